@@ -11,7 +11,7 @@ use gloo_events::EventListener;
 use gloo_timers::callback::{Interval, Timeout};
 use room::{Client, Heard, HostTrouble, ParticipantId, RoomAct, RoomRefusal, RoomSeat, RoomToken};
 use script::Sentence;
-use state::room::UnreadableRun;
+use state::room::{Divergence, UnreadableRun};
 use state::{AppState, RunAction};
 use text::{Key, key};
 use yew::prelude::*;
@@ -139,6 +139,7 @@ impl RoomState {
     pub fn players(&self, shared: &Shared) -> Vec<AttrValue> {
         let table = match self.role() {
             Some(RoomRole::Seat(seat)) => usize::from(seat.table),
+            Some(RoomRole::Follower) => self.client().map_or(0, |it| it.room().stage.into()),
             _ => self.shown_table(),
         };
         self.players_at(table, shared)
@@ -235,6 +236,11 @@ impl RoomState {
     #[must_use]
     pub fn mistake(&self) -> Option<Sentence> {
         self.desk.0.borrow().following.mistake.as_ref().map(UnreadableRun::sentence)
+    }
+
+    /// Whether this page has differed from the presenter's.
+    pub(super) fn divergence(&self) -> Option<Divergence> {
+        self.desk.0.borrow().following.divergence()
     }
 
     /// Why the last thing that was asked for has not been done.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use raft::ServerId;
 use room::{ParticipantId, Room, RoomAct, RoomSeat};
-use state::room::{RunFollower, UnreadableRun};
+use state::room::{Divergence, RunFollower, UnreadableRun};
 use state::{AppState, LessonAction, Reading, RunAction, Verdict};
 
 use super::desk::RoomDesk;
@@ -30,6 +30,11 @@ impl Following {
     /// Whether nothing that the presenter shows has been shown here yet.
     pub(super) fn is_new(&self) -> bool {
         self.shown.is_none()
+    }
+
+    /// Whether this page has differed from the presenter's.
+    pub(super) fn divergence(&self) -> Option<Divergence> {
+        self.follower.divergence()
     }
 
     /// Shows what the presenter shows from now on.
@@ -81,12 +86,16 @@ impl Following {
         }
         it.shown = news;
         let server = seat.and_then(|seat| ServerId::new(seat.server.into()));
+        let had_differed = it.divergence().is_some();
         match it.follower.follow(session, table, server) {
             Ok(page) => {
                 it.mistake = None;
                 shared.act(RunAction::Follow(page.into()));
             }
             Err(mistake) => it.mistake = Some(mistake),
+        }
+        if it.divergence().is_some() && !had_differed {
+            desk.ask(RoomAct::Differ);
         }
     }
 }

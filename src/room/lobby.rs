@@ -116,6 +116,7 @@ fn open_room(shared: &Shared, state: &RoomState, client: &Client, cluster: &Rc<C
         people.sort_by_key(|(_, it)| Reverse(it.right));
     }
     let has_lots = room.participants.values().any(|it| it.seat.is_some());
+    let unseat = RoomAct::Seat(room.participants.keys().map(|id| (*id, None)).collect());
     let count = [("count", room.participants.len().into())];
     html! {
         <div class={classes!("lobby-open", has_lots.then_some("has-lots"))}>
@@ -130,6 +131,9 @@ fn open_room(shared: &Shared, state: &RoomState, client: &Client, cluster: &Rc<C
                     { rules(shared, state, room) }
                     <div class="panel-row">
                         { lots(shared, state, room, cluster.servers()) }
+                        if has_lots {
+                            <Button name={shared.text(key!("room-unseat"))} onclick={asking(state, unseat)} />
+                        }
                         <Button name={shared.text(key!("room-lock"))} pressed={room.locked}
                             onclick={asking(state, RoomAct::Lock(!room.locked))} />
                         <Button name={shared.text(key!("room-end"))} onclick={asking(state, RoomAct::End)} />
@@ -203,6 +207,7 @@ fn person(
             if let Some(seat) = it.seat { <b>{ format!("S{}", seat.server) }</b> }
             <span>{ name }</span>
             if scores && it.answered > 0 { <small>{ format!("{}/{}", it.right, it.answered) }</small> }
+            if it.has_differed { <small>{ shared.text(key!("room-has-differed")) }</small> }
             <Button name={remove} sign={Icon::Cross} compact=true {onclick} />
         </li>
     }

@@ -7,6 +7,7 @@ use cluster::{Cluster, Envelope};
 use raft::ServerId;
 use room::{Client, RoomAct, RoomSeat};
 use state::AppState;
+use state::room::Divergence;
 use text::{Language, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -64,6 +65,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
                 if let Some(RoomRole::Seat(seat)) = role {
                     <OwnNotes cluster={cluster.clone()} {seat} />
                 }
+                { free_seats(&shared, &room, cluster) }
                 <SharedPage />
                 <Lamps cluster={cluster.clone()} />
                 <Why branch={session.history().branch().clone()} place={session.place()}
@@ -108,7 +110,38 @@ fn said(shared: &Shared, room: &RoomState) -> Option<String> {
     }
     let why = room.refusal().map(refusal).or_else(|| room.trouble().map(trouble));
     let mistake = room.mistake().map(|sentence| explain::sentence(&shared.texts, &sentence));
-    why.map(|why| shared.texts.get(why)).or(mistake)
+    let divergence = room.divergence().map(|divergence| match divergence {
+        Divergence::Mended => shared.texts.get(key!("room-replayed")),
+        Divergence::Lasting => shared.texts.get(key!("room-differs")),
+    });
+    why.map(|why| shared.texts.get(why)).or(mistake).or(divergence)
+}
+
+/// For whoever has come late or shares a seat: the servers of the table that nobody plays.
+fn free_seats(shared: &Shared, state: &RoomState, cluster: &Cluster) -> Option<Html> {
+    let client = state.client()?;
+    let room = client.room();
+    let own = room.seat_of(client.you()?);
+    let table = own.map_or(room.stage, |seat| seat.table);
+    let is_needed = room.seats_at(table).filter(|seat| Some(*seat) == own).count() == 1;
+    let row = |server: ServerId| {
+        let (state, seat) = (state.clone(), RoomSeat { table, server: server.number() as u8 });
+        let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAct::Sit(seat)));
+        room.is_free(seat).then(|| html! {
+            <div key={seat.server} role="group" aria-label={server.to_string()}>
+                <b>{ server.to_string() }</b><Button name={shared.text(key!("room-sit"))} {onclick} />
+            </div>
+        })
+    };
+    let rows: Vec<Html> = cluster.servers().iter().filter_map(row).collect();
+    (!is_needed && !rows.is_empty()).then(|| {
+        html! {
+            <section class="room-free" aria-labelledby="room-free-title">
+                <h3 id="room-free-title">{ shared.text(key!("room-free")) }</h3>
+                <div>{ for rows }</div>
+            </section>
+        }
+    })
 }
 
 /// The way back to what the presenter shows.

@@ -27,6 +27,7 @@ pub(super) fn refusal(why: RoomRefusal) -> Key {
         RoomRefusal::NotInvited => key!("room-not-invited"),
         RoomRefusal::OnlyParticipant => key!("room-only-participant"),
         RoomRefusal::NoSeat => key!("room-no-seat"),
+        RoomRefusal::SeatTaken => key!("room-seat-taken"),
         RoomRefusal::Locked => key!("room-locked"),
         RoomRefusal::SentOut => key!("room-sent-out"),
         RoomRefusal::Over => key!("room-over"),
@@ -38,6 +39,7 @@ pub(super) fn refusal(why: RoomRefusal) -> Key {
         RoomRefusal::Full => key!("room-full"),
         RoomRefusal::TooLong => key!("room-too-long"),
         RoomRefusal::TooFast => key!("room-too-fast"),
+        RoomRefusal::TooMuch => key!("room-too-much"),
     }
 }
 

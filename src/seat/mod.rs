@@ -104,6 +104,7 @@ pub fn SeatPanel(props: &SeatProps) -> Html {
             if let Some(panel) = node.cast::<HtmlElement>().filter(|_| server.is_some()) {
                 // What can't take the focus just doesn't get it.
                 let _ = panel.focus();
+                panel.set_scroll_top(0);
             }
         });
     }

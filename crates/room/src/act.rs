@@ -56,6 +56,10 @@ pub enum RoomAct {
     },
     /// A participant goes, and leaves the seat.
     Leave,
+    /// A participant takes a seat that is free.
+    Sit(RoomSeat),
+    /// A participant's page has come to another checksum than the presenter's.
+    Differ,
     /// At a seat: what this server answers to what has come.
     Answer {
         /// How many moments had been at the table.
@@ -151,7 +155,7 @@ pub struct ShownTable {
     /// What stops at a seat until it is answered: the line of a script that hands it over.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub waits: String,
-    /// The checksum of the cluster's state at this moment.
+    /// The checksum of the cluster's state at this moment; empty while a long run is told in parts.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub checksum: String,
     /// The last entry whose wishes have been dealt with.

@@ -27,6 +27,13 @@ pub const TRY_COST_MS: u64 = 1_000;
 /// The most acts in a room. What the presenter shows while time goes by is none.
 pub const MAX_ACTS_IN_ROOM: u64 = 100_000;
 
+/// The most of them by one participant. What somebody has done makes way when they go or are sent out, so that no
+/// stranger fills a room for good.
+pub const MAX_ACTS_EACH: u64 = 5_000;
+
+/// The most people who ever come into a room: the host remembers each.
+pub const MAX_ARRIVALS: u32 = 10_000;
+
 /// The most characters of a name.
 pub const MAX_NAME_CHARS: usize = 40;
 

@@ -16,6 +16,8 @@ pub enum RoomRefusal {
     OnlyParticipant,
     /// Whoever does this needs a seat.
     NoSeat,
+    /// Somebody has this seat, or nobody plays at its table.
+    SeatTaken,
     /// The room is locked.
     Locked,
     /// They were sent out of the room.
@@ -38,4 +40,6 @@ pub enum RoomRefusal {
     TooLong,
     /// More acts a second than one person can do.
     TooFast,
+    /// More acts in all than one person may do.
+    TooMuch,
 }

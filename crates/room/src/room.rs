@@ -8,8 +8,8 @@ use crate::act::{
     Answering, ParticipantId, Poll, RoomAct, RoomEntry, RoomQuestion, RoomSeat, ShownTable,
 };
 use crate::limits::{
-    MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES, MAX_LEADING_PAGES, MAX_NAME_CHARS,
-    MAX_PARTICIPANTS, MAX_TABLES, MAX_WISHES, MAX_WISHES_EACH,
+    MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_ARRIVALS, MAX_CHOICES,
+    MAX_LEADING_PAGES, MAX_NAME_CHARS, MAX_PARTICIPANTS, MAX_TABLES, MAX_WISHES, MAX_WISHES_EACH,
 };
 use crate::refusal::RoomRefusal;
 use crate::run_text::RunText;
@@ -65,6 +65,12 @@ pub struct Participant {
     pub right: u32,
     /// Out of how many.
     pub answered: u32,
+    /// How many acts they have done since they came.
+    #[serde(default)]
+    pub acts: u64,
+    /// Whether their page has ever come to another state than the presenter's.
+    #[serde(default)]
+    pub has_differed: bool,
 }
 
 /// A cluster of the room.
@@ -106,6 +112,14 @@ impl Room {
     pub fn seats_at(&self, table: u8) -> impl Iterator<Item = RoomSeat> {
         let seats = self.participants.values().filter_map(|participant| participant.seat);
         seats.filter(move |seat| seat.table == table)
+    }
+
+    /// Whether a seat can be taken: people play at its table, and nobody plays this server. Before lots are drawn none
+    /// can, for a table waits for whoever sits at it.
+    #[must_use]
+    pub fn is_free(&self, seat: RoomSeat) -> bool {
+        let mut taken = self.seats_at(seat.table).peekable();
+        taken.peek().is_some() && taken.all(|taken| taken != seat)
     }
 
     /// The number of the question of the exam that the room is asked; `None` where it is asked none.
@@ -192,6 +206,8 @@ impl Room {
             | RoomAct::ComeToLead
             | RoomAct::Rename { .. }
             | RoomAct::Leave
+            | RoomAct::Sit(_)
+            | RoomAct::Differ
             | RoomAct::Answer { .. }
             | RoomAct::Hand { .. }
             | RoomAct::Vote { .. } => Err(RoomRefusal::OnlyParticipant),
@@ -232,8 +248,11 @@ impl Room {
             self.tables.get(usize::from(seat.table)).ok_or(RoomRefusal::TooLate)
         };
         match act {
-            RoomAct::Rename { name } => check_name(name),
             RoomAct::Leave => Ok(()),
+            _ if participant.acts >= MAX_ACTS_EACH => Err(RoomRefusal::TooMuch),
+            RoomAct::Rename { name } => check_name(name),
+            RoomAct::Sit(seat) if !self.is_free(*seat) => Err(RoomRefusal::SeatTaken),
+            RoomAct::Sit(_) | RoomAct::Differ => Ok(()),
             RoomAct::Answer { answers, .. } if answers.len() > MAX_ANSWER_BYTES => {
                 Err(RoomRefusal::TooLong)
             }
@@ -257,7 +276,7 @@ impl Room {
         if self.locked {
             return Err(RoomRefusal::Locked);
         }
-        if self.participants.len() >= MAX_PARTICIPANTS {
+        if self.participants.len() >= MAX_PARTICIPANTS || self.came >= MAX_ARRIVALS {
             return Err(RoomRefusal::Full);
         }
         check_name(name)
@@ -308,6 +327,9 @@ impl Room {
     }
 
     fn apply_participant(&mut self, number: u64, id: ParticipantId, act: &RoomAct) {
+        if let Some(participant) = self.participants.get_mut(&id) {
+            participant.apply(act);
+        }
         match act {
             RoomAct::Come { name } => {
                 self.came = id.0;
@@ -317,11 +339,6 @@ impl Room {
             RoomAct::ComeToLead => {
                 self.came = id.0;
                 self.leading.insert(id);
-            }
-            RoomAct::Rename { name } => {
-                if let Some(participant) = self.participants.get_mut(&id) {
-                    participant.name.clone_from(name);
-                }
             }
             RoomAct::Leave => self.forget(id),
             RoomAct::Answer { .. } | RoomAct::Hand { .. } => {
@@ -359,7 +376,8 @@ impl Room {
     }
 
     fn forget(&mut self, id: ParticipantId) {
-        self.participants.remove(&id);
+        let acts = self.participants.remove(&id).map_or(0, |gone| gone.acts);
+        self.acts = self.acts.saturating_sub(acts);
         self.votes.remove(&id);
         self.leading.remove(&id);
         // The page that opened the room can't be sent out of it.
@@ -389,6 +407,19 @@ impl Room {
         if let Some(participant) = self.participants.get_mut(&id) {
             participant.answered += 1;
             participant.right += u32::from(right);
+        }
+    }
+}
+
+impl Participant {
+    /// What an act of their own changes about them.
+    fn apply(&mut self, act: &RoomAct) {
+        self.acts += 1;
+        match act {
+            RoomAct::Rename { name } => self.name.clone_from(name),
+            RoomAct::Sit(seat) => self.seat = Some(*seat),
+            RoomAct::Differ => self.has_differed = true,
+            _ => {}
         }
     }
 }

@@ -255,6 +255,8 @@ pub enum SeatAction {
     Choose(usize, Answer),
     /// All is answered.
     Answer,
+    /// The same, but a wrong answer to a call is what the server does.
+    AnswerFreely,
     /// See what Raft does, without an answer; where no seat is asked, the answer to the question of the page.
     ShowMe,
     /// Let the server do as the reader said, against what Raft does.

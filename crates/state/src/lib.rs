@@ -72,6 +72,9 @@ pub const SPEEDS: [u32; 10] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 /// flies for an eighth of a second.
 const READABLE_SLOWNESS: u32 = 20;
 
+/// A hand on the tape that goes over more moments in one frame sees no note twice.
+const READABLE_LEAP: u64 = 8;
+
 /// How many times slower time is shown at first: a note flies for one to one and a half seconds.
 const DEFAULT_SLOWNESS: u32 = 100;
 
@@ -144,6 +147,8 @@ pub struct AppState {
     pub selected_note: Option<EnvelopeId>,
     /// Whether a hand goes through time: what is read beside the table waits until it rests.
     pub is_scrubbing: bool,
+    /// Over how many moments the latest seek went.
+    leap: u64,
     /// The panel that is open beside the table.
     pub panel: Option<Panel>,
     choices: Rc<Choices>,
@@ -199,6 +204,7 @@ impl AppState {
             has_selected_server: false,
             selected_note: None,
             is_scrubbing: false,
+            leap: 0,
             panel: None,
             choices: Rc::new(Choices { sides: vec![0; settings.servers], ..Choices::default() }),
             verdict: None,
@@ -245,7 +251,9 @@ impl AppState {
     /// flicker.
     #[must_use]
     pub fn is_readable(&self) -> bool {
-        !self.is_playing() || self.slowness >= READABLE_SLOWNESS
+        let clock_races = self.is_playing() && self.slowness < READABLE_SLOWNESS;
+        let hand_races = self.is_scrubbing && self.leap > READABLE_LEAP;
+        !clock_races && !hand_races
     }
 
     /// This state with time shown this many times slower, within the limits of [`SPEEDS`].

@@ -13,7 +13,7 @@ use super::activity::Activity;
 use super::lesson::Reading;
 use super::line::LineReplay;
 use super::undo::UndoLabel;
-use super::{AppState, Notice, Panel, SeatAction};
+use super::{AppState, Notice, SeatAction};
 
 /// A note that has stopped at a seat.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -63,22 +63,24 @@ impl Verdict {
     /// and nothing stands in the way of trying it.
     #[must_use]
     pub fn deviation(&self) -> Option<Deviation> {
-        self.turn.note().filter(|_| self.line.is_none())?;
-        let said = self.answers.iter().flatten().find_map(|(answer, is_right)| match answer {
-            Answer::Response(response) if !is_right => Some(response),
-            _ => None,
-        });
-        said.map(|response| match response {
-            SeatResponse::Yes => Deviation::Yes,
-            SeatResponse::No => Deviation::No,
-            SeatResponse::Silence => Deviation::Silence,
-        })
+        deviation_of(&self.turn, self.answers.as_ref().filter(|_| self.line.is_none())?)
     }
 
     /// The line whose rest comes next.
     fn rest(&self) -> Option<&LineReplay> {
         self.line.as_ref().filter(|line| !line.is_over())
     }
+}
+
+/// How a server deviates that answers a call with these answers, each with whether it is Raft's.
+fn deviation_of(turn: &Turn, answers: &[(Answer, bool)]) -> Option<Deviation> {
+    turn.note()?;
+    answers.iter().find_map(|answer| match answer {
+        (Answer::Response(SeatResponse::Yes), false) => Some(Deviation::Yes),
+        (Answer::Response(SeatResponse::No), false) => Some(Deviation::No),
+        (Answer::Response(SeatResponse::Silence), false) => Some(Deviation::Silence),
+        _ => None,
+    })
 }
 
 impl AppState {
@@ -89,6 +91,7 @@ impl AppState {
             SeatAction::TakeOnly(servers) => self.ask_seats(servers),
             SeatAction::Choose(nth, answer) => self.choose_answer(nth, answer),
             SeatAction::Answer => return self.answer(),
+            SeatAction::AnswerFreely => return self.answer_freely(),
             SeatAction::ShowMe => return self.show_me(),
             SeatAction::Deviate => return self.deviate(),
             SeatAction::GoOn => return self.go_on_from_seat(),
@@ -213,8 +216,8 @@ impl AppState {
         let answers = turn.questions().iter().map(|question| question.present.clone()).collect();
         self.selected_note = turn.note().map(|note| note.id);
         self.selected_server = turn.server();
-        // Who looks at all tables of a room, or puts the exam to it, goes on doing so.
-        self.panel.take_if(|panel| !matches!(panel, Panel::Room | Panel::Exam));
+        // Who looks at something else than the table, such as a room or a plan, goes on doing so.
+        self.panel.take_if(|panel| !panel.hides_the_table());
         self.verdict = None;
         let asked = Rc::new(Asked { turn: Rc::new(turn), answers, line });
         self.activity = Activity::Asking { asked, resumes: self.activity.resumes() };
@@ -338,10 +341,29 @@ impl AppState {
         };
         self.back_by_a_moment();
         self.cluster = verdict.turn.before().clone();
+        self.carry_out_deviating(&verdict.turn, deviation)
+    }
+
+    /// What is answered happens, though Raft would answer otherwise; a line of a lesson ends there.
+    fn answer_freely(&mut self) -> Result<(), Notice> {
+        let deviating = self.asked().and_then(|asked| {
+            let answers = asked.complete()?;
+            let marks = asked.turn.marks(&answers);
+            let marked: Vec<_> = answers.into_iter().zip(marks).collect();
+            Some((asked.turn.clone(), deviation_of(&asked.turn, &marked)?))
+        });
+        let Some((turn, deviation)) = deviating else {
+            return self.answer();
+        };
+        self.take_question();
+        self.carry_out_deviating(&turn, deviation)
+    }
+
+    fn carry_out_deviating(&mut self, turn: &Turn, deviation: Deviation) -> Result<(), Notice> {
         let position = self.position();
-        let command = Command::Deviate(verdict.turn.server(), deviation);
+        let command = Command::Deviate(turn.server(), deviation);
         self.carry_out(&command)?;
-        self.carry_out(verdict.turn.command())?;
+        self.carry_out(turn.command())?;
         self.can_go_back_to(position, UndoLabel::Command(command.into()));
         Ok(())
     }

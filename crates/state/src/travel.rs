@@ -120,7 +120,8 @@ impl AppState {
         self.leave_show();
         self.selected_note = None;
         let branch = self.history.branch();
-        self.place = place.min(branch.len());
+        let place = place.min(branch.len());
+        (self.leap, self.place) = (self.place.abs_diff(place), place);
         let first = self.place.saturating_sub(RECENT_MOMENTS as u64);
         let at_hand_from = self.past.front().map_or(u64::MAX, |moment| moment.place);
         let at_hand = |place: u64| {

@@ -1,12 +1,12 @@
 //! How much of everything there can be: whoever meets a limit is told which, and nothing has changed.
 
 use room::limits::{
-    MAX_ACTS_A_SECOND, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES, MAX_LEADING_PAGES,
-    MAX_MESSAGE_BYTES, MAX_NAME_CHARS, MAX_PARTICIPANTS, MAX_ROOMS, MAX_RUN_BYTES, MAX_TABLES,
-    MAX_TRIES_AT_ONCE, MAX_WISHES_EACH, TRY_COST_MS,
+    MAX_ACTS_A_SECOND, MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_ARRIVALS,
+    MAX_CHOICES, MAX_LEADING_PAGES, MAX_MESSAGE_BYTES, MAX_NAME_CHARS, MAX_PARTICIPANTS, MAX_ROOMS,
+    MAX_RUN_BYTES, MAX_TABLES, MAX_TRIES_AT_ONCE, MAX_WISHES_EACH, TRY_COST_MS,
 };
 use room::{
-    HostTrouble, ParticipantId, Poll, RoomAct, RoomQuestion, RoomRefusal, RoomSeat, RunEdit,
+    HostTrouble, ParticipantId, Poll, Room, RoomAct, RoomQuestion, RoomRefusal, RoomSeat, RunEdit,
     ShownTable, ToHost,
 };
 
@@ -111,6 +111,45 @@ fn a_room_takes_only_so_many_acts_and_the_presenter_can_still_end_it() {
     }
     assert_eq!(act(&mut hall, &anna, 1, rename("Ann")), Err(RoomRefusal::Full));
     act(&mut hall, &presenter, MAX_ACTS_IN_ROOM, RoomAct::End).expect("it can be ended");
+}
+
+#[test]
+fn nobody_fills_a_room_alone_and_what_they_did_goes_with_them() {
+    let mut hall = Hall::default();
+    let presenter = hall.open(1);
+    let eve = hall.enter(2, "Eve");
+    for id in 1..=MAX_ACTS_EACH {
+        hall.wait(50);
+        act(&mut hall, &eve, id, rename("E")).expect("there is space");
+    }
+    assert_eq!(act(&mut hall, &eve, MAX_ACTS_EACH + 1, rename("E")), Err(RoomRefusal::TooMuch));
+    act(&mut hall, &presenter, 1, RoomAct::Remove(ParticipantId(1))).expect("she is sent out");
+    assert_eq!(hall.room().acts, 2, "she came, and was sent out");
+}
+
+#[test]
+fn only_so_many_people_ever_come() {
+    let comes_after = |came| {
+        let act = RoomAct::Come { name: String::new() };
+        Room { came, ..Room::default() }.check(Some(ParticipantId(came + 1)), &act)
+    };
+    assert_eq!(comes_after(MAX_ARRIVALS - 1), Ok(()));
+    assert_eq!(comes_after(MAX_ARRIVALS), Err(RoomRefusal::Full));
+}
+
+#[test]
+fn only_a_free_seat_at_a_table_that_plays_can_be_taken() {
+    let mut hall = Hall::default();
+    let presenter = hall.open(1);
+    hall.enter(2, "Anna");
+    let boris = hall.enter(3, "Boris");
+    let seat = |server| RoomSeat { table: 0, server };
+    assert_eq!(act(&mut hall, &boris, 1, RoomAct::Sit(seat(2))), Err(RoomRefusal::SeatTaken));
+    let lots = RoomAct::Seat(vec![(ParticipantId(1), Some(seat(1)))]);
+    act(&mut hall, &presenter, 1, lots).expect("she sits down");
+    assert_eq!(act(&mut hall, &boris, 2, RoomAct::Sit(seat(1))), Err(RoomRefusal::SeatTaken));
+    act(&mut hall, &boris, 3, RoomAct::Sit(seat(2))).expect("it is free");
+    assert_eq!(hall.room().seat_of(ParticipantId(2)), Some(seat(2)));
 }
 
 #[test]

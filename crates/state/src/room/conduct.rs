@@ -4,14 +4,19 @@
 use cluster::{Command, EnvelopeId};
 use lesson::seat::Answer;
 use raft::{Micros, ServerSet};
-use room::{ParticipantId, Room, RoomAct, RoomTable, SeatedTogether, Wish};
+use room::{ParticipantId, Room, RoomAct, RoomTable, SeatedTogether, ShownTable, Wish};
 
 use super::follow::seats_at;
 use super::write::{RunWriter, UntoldRun};
-use crate::{Action, AppState, Asked, ClusterAction, SeatAction};
+use crate::{
+    Action, AppState, Asked, ClockAction, ClusterAction, LessonAction, RunAction, SeatAction,
+};
 
 /// The least time between two messages about a clock that runs, in milliseconds.
 const MIN_PAUSE_MS: u64 = 100;
+
+/// More presses of the key that leads on than a line of a lesson takes.
+const MAX_PRESSES_A_LINE: usize = 1_000;
 
 /// The last wish, the place, and where a lesson stood: the page, and its steps.
 type HandMoment = (u64, u64, Option<(usize, (usize, usize))>);
@@ -22,6 +27,8 @@ pub struct Conductor {
     /// Which table, from 0.
     table: u8,
     writer: RunWriter,
+    /// Whether the page has come as far as the room was when it began to conduct.
+    has_caught_up: bool,
     /// The seats that people had when the table learned of it last.
     seats: ServerSet,
     /// The last wish that has been dealt with.
@@ -72,6 +79,19 @@ impl Conductor {
         let unknown = RoomTable::default();
         let table = room.tables.get(usize::from(self.table)).unwrap_or(&unknown);
         self.dealt_with = self.dealt_with.max(table.shown.dealt_with);
+        if !self.has_caught_up {
+            // After a reload the lesson comes a little later than the room.
+            if session.lesson_to_take_up().is_some() && session.is_behind(&table.shown) {
+                return None;
+            }
+            self.has_caught_up = true;
+            if let Some(page) = session.caught_up_with(&table.shown) {
+                return Some(TableStep {
+                    actions: vec![RunAction::Follow(page.into()).into()],
+                    act: None,
+                });
+            }
+        }
         let seats = seats_at(room, self.table).intersection(session.cluster().servers());
         let is_new = std::mem::replace(&mut self.seats, seats) != seats;
         // Where time flows a lesson chooses its own seats; afterwards people have theirs again.
@@ -167,13 +187,11 @@ impl Conductor {
         let Some(answers) = chosen else {
             return Some(TableStep { actions: vec![SeatAction::ShowMe.into()], act: None });
         };
-        let deviates = room.answering.happens && !is_right(asked, &answers);
+        let answer =
+            if room.answering.happens { SeatAction::AnswerFreely } else { SeatAction::Answer };
         let choose = |(nth, answer)| SeatAction::Choose(nth, answer).into();
         let mut actions: Vec<Action> = answers.into_iter().enumerate().map(choose).collect();
-        actions.push(SeatAction::Answer.into());
-        if deviates {
-            actions.push(SeatAction::Deviate.into());
-        }
+        actions.push(answer.into());
         Some(TableStep { actions, act: Some(RoomAct::Score(points)) })
     }
 
@@ -192,6 +210,26 @@ impl Conductor {
         let shown = told.ok()??;
         self.told_at = now_ms;
         Some(TableStep { actions: Vec::new(), act: Some(RoomAct::Show(shown)) })
+    }
+}
+
+impl AppState {
+    /// Whether the room has been shown more than is here: moments, or a question.
+    fn is_behind(&self, shown: &ShownTable) -> bool {
+        (self.place(), self.asked().is_some()) < (shown.place, !shown.waits.is_empty())
+    }
+
+    /// A reload leaves a lesson before the line that was being played. This page in that line where the room is, so that
+    /// nobody answers twice; `None` if the line does not lead there.
+    fn caught_up_with(&self, shown: &ShownTable) -> Option<Self> {
+        let lesson = shown.lesson.as_deref().filter(|it| !it.is_left && self.is_behind(shown))?;
+        let still = self.clone().after(ClockAction::Animate(false));
+        let pages = std::iter::successors(Some(still), |page| {
+            Some(page.clone().after(LessonAction::Forward))
+        });
+        let in_line = pages.take_while(|page| page.shown_lesson().as_ref() == Some(lesson));
+        let page = in_line.take(MAX_PRESSES_A_LINE).find(|page| !page.is_behind(shown))?;
+        Some(page.after(ClockAction::Animate(self.animate)))
     }
 }
 

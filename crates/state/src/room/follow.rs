@@ -10,7 +10,7 @@ use script::Sentence;
 use share::lines::{ActLines, read_beginning};
 use share::link::LinkError;
 
-use super::write::BY_ITSELF;
+use super::write::{BY_ITSELF, checksum};
 use crate::activity::Activity;
 use crate::clock::{at_time, in_mode};
 use crate::{AppState, Asked, MAX_RESTORED_MOMENTS};
@@ -26,6 +26,16 @@ pub struct RunFollower {
     text: RunText,
     /// The place of the question that has been answered here and nobody has dealt with yet.
     answered: Option<u64>,
+    divergence: Option<Divergence>,
+}
+
+/// How it went on after a page had come to another checksum than the presenter's.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Divergence {
+    /// It has carried out the run anew, and agrees again.
+    Mended,
+    /// It still differs: it is of another version, say.
+    Lasting,
 }
 
 /// Why a page can't show what a room is shown.
@@ -62,17 +72,16 @@ impl RunFollower {
         table: &RoomTable,
         seat: Option<ServerId>,
     ) -> Result<AppState, UnreadableRun> {
-        let RoomTable { run: text, shown, .. } = table;
+        let shown = &table.shown;
         // What has been answered here is on its way.
         if self.answered == Some(shown.place) && !shown.waits.is_empty() {
             return Ok(page.clone());
         }
         self.answered = None;
-        let run = self.read(text)?;
+        let mut page = page.clone();
+        let run = self.repeat(&mut page, table)?;
         let seats = seat.into_iter().collect();
         let asked = asked(&run, &shown.waits, seats)?;
-        let mut page = page.clone();
-        page.turn_to(&run, shown).map_err(UnreadableRun::Run)?;
         page.sit_at(seats, asked.as_ref());
         Ok(page)
     }
@@ -89,17 +98,16 @@ impl RunFollower {
     ) -> Result<AppState, UnreadableRun> {
         let mut page = page.clone();
         page.standby.get_or_insert_default();
-        let Some(RoomTable { run: text, shown, .. }) = room.tables.get(usize::from(number)) else {
+        let Some(table @ RoomTable { shown, .. }) = room.tables.get(usize::from(number)) else {
             return Ok(page);
         };
-        let run = self.read(text)?;
+        let run = self.repeat(&mut page, table)?;
         let waiting = shown.waits.split(' ').next().unwrap_or_default();
         let mut servers = (1..=MAX_SERVERS).filter_map(ServerId::new);
         let waiting = servers.find(|server| server.to_string() == waiting);
         // A lesson asks at seats of its own.
         let seats = waiting.into_iter().fold(seats_at(room, number), ServerSet::with);
         let asked = asked(&run, &shown.waits, seats)?;
-        page.turn_to(&run, shown).map_err(UnreadableRun::Run)?;
         page.resume_later(shown.resumes);
         page.read_along(shown.lesson.as_deref());
         page.sit_at(seats, asked.as_ref());
@@ -130,6 +138,27 @@ impl RunFollower {
     /// What has been answered here does not count: if it is still open, it is asked again.
     pub fn ask_again(&mut self) {
         self.answered = None;
+    }
+
+    /// Whether the page has differed from the presenter's, and whether it still does.
+    #[must_use]
+    pub fn divergence(&self) -> Option<Divergence> {
+        self.divergence
+    }
+
+    /// Has the page show the table's run. One that differs forgets what it has made of the run, and carries out all of
+    /// it anew; once, where that does not help.
+    fn repeat(&mut self, page: &mut AppState, table: &RoomTable) -> Result<Run, UnreadableRun> {
+        let run = self.read(&table.run)?;
+        page.turn_to(&run, &table.shown).map_err(UnreadableRun::Run)?;
+        if page.agrees_with(&table.shown) {
+            self.divergence = self.divergence.map(|_| Divergence::Mended);
+        } else if self.divergence != Some(Divergence::Lasting) {
+            (self.run, self.divergence) = (None, Some(Divergence::Lasting));
+            page.forget_run().map_err(UnreadableRun::Run)?;
+            return self.repeat(page, table);
+        }
+        Ok(run)
     }
 
     /// The run in this text. What was read before is not read again.
@@ -183,6 +212,19 @@ impl AppState {
         self.shown_until
     }
 
+    /// Whether the run here leads to the state that the presenter shows, though the page may not be there yet.
+    fn agrees_with(&self, shown: &ShownTable) -> bool {
+        let ours = || checksum(&self.history.branch().seek(shown.place));
+        shown.checksum.is_empty() || shown.checksum == ours()
+    }
+
+    /// Nothing of the run has happened any more.
+    fn forget_run(&mut self) -> Result<(), RunError> {
+        let unplayed = self.history.branch().unplayed();
+        self.clear_the_table(unplayed.settings).map_err(|_| RunError::TooLong)?;
+        Rc::make_mut(&mut self.history).follow(&unplayed).map(drop)
+    }
+
     /// The table as the presenter shows it.
     fn turn_to(&mut self, run: &Run, shown: &ShownTable) -> Result<(), RunError> {
         if self.animation().is_some() {
@@ -197,6 +239,8 @@ impl AppState {
         };
         if is_other {
             self.clear_the_table(run.settings).map_err(|_| RunError::TooLong)?;
+            // All sit down anew, before their own sheets.
+            self.ask_seats(ServerSet::default());
         }
         let was_led = self.shown_until.replace(shown.at_us).is_some();
         let is_on_the_way = was_led && !is_other && self.place <= stayed;
@@ -248,6 +292,7 @@ impl AppState {
 
     /// Plays these servers and no others, and answers what has come to one.
     fn sit_at(&mut self, seats: ServerSet, asked: Option<&Command>) {
+        let seats = seats.intersection(self.cluster.servers());
         if self.choices.seats != seats {
             self.ask_seats(seats);
             self.selected_server = seats.iter().next().unwrap_or(self.selected_server);
@@ -268,5 +313,50 @@ impl AppState {
             self.settle_animation();
             self.stops_at_seat(command, false);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use cluster::Settings;
+    use room::{RoomAct, RoomEntry};
+    use support::s;
+
+    use super::super::write::RunWriter;
+    use super::*;
+    use crate::ClusterAction;
+
+    fn fresh() -> AppState {
+        AppState::new(Settings::default()).expect("the settings are in order")
+    }
+
+    /// A table at which this server has crashed.
+    fn table_without(server: usize) -> RoomTable {
+        let page = fresh().after(ClusterAction::Do(Command::Crash(s(server))));
+        let shown = RunWriter::default().tell(&page, 0, (0, &RoomTable::default()), 0);
+        let act = RoomAct::Show(shown.ok().flatten().expect("there is something to tell"));
+        let mut room = Room::default();
+        room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, act });
+        room.tables.remove(0)
+    }
+
+    #[test]
+    fn a_page_that_has_gone_wrong_carries_out_the_run_anew() {
+        let (mut follower, table) = (RunFollower::default(), table_without(1));
+        let page = follower.follow(&fresh(), &table_without(2), None).expect("it can be read");
+        assert_eq!(follower.divergence(), None);
+        // It believes that it has read this.
+        follower.text = table.run.clone();
+        let page = follower.follow(&page, &table, None).expect("it can be read");
+        assert_eq!(checksum(page.cluster()), table.shown.checksum);
+        assert_eq!(follower.divergence(), Some(Divergence::Mended));
+    }
+
+    #[test]
+    fn a_page_that_always_comes_to_something_else_knows_it() {
+        let mut follower = RunFollower::default();
+        let table = RoomTable { run: table_without(2).run, ..table_without(1) };
+        follower.follow(&fresh(), &table, None).expect("it can be read");
+        assert_eq!(follower.divergence(), Some(Divergence::Lasting));
     }
 }

@@ -9,6 +9,6 @@ mod race;
 mod write;
 
 pub use self::conduct::{Conductor, TableStep};
-pub use self::follow::{RunFollower, UnreadableRun};
+pub use self::follow::{Divergence, RunFollower, UnreadableRun};
 pub use self::race::ahead;
-pub use self::write::{RunWriter, UntoldRun};
+pub use self::write::{RunWriter, UntoldRun, checksum};

@@ -1,7 +1,7 @@
 //! What a presenter's page tells its room of a table: the run, line by line, and what of it is shown.
 
-use cluster::Command;
 use cluster::history::{Act, Branch, Run};
+use cluster::{Cluster, Command};
 use raft::Micros;
 use room::{RoomTable, RunEdit, RunText, ShownTable};
 use share::lines::{ActLines, write_beginning};
@@ -34,6 +34,12 @@ pub enum UntoldRun {
     Act(usize),
 }
 
+/// The checksum of a cluster's state, as the pages of a room compare it.
+#[must_use]
+pub fn checksum(cluster: &Cluster) -> String {
+    format!("{:016x}", cluster.checksum())
+}
+
 impl RunWriter {
     /// What the room has to be told of a table that this page shows at a virtual time; `None` if it
     /// knows it all.
@@ -63,7 +69,11 @@ impl RunWriter {
             resumes: session.activity.resumes(),
             lesson: session.shown_lesson().map(Box::new),
             waits: self.waits(session, branch),
-            checksum: format!("{:016x}", session.cluster().checksum()),
+            checksum: if session.place() <= moments {
+                checksum(session.cluster())
+            } else {
+                String::new()
+            },
             dealt_with,
             edit: None,
         };

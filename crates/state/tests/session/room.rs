@@ -1,6 +1,9 @@
 //! A room: whatever the presenter does, the other pages show it.
 
+use std::rc::Rc;
+
 use cluster::{Command, Settings};
+use lesson::Lesson;
 use lesson::seat::Points;
 use proptest::prelude::*;
 use raft::{ServerId, ServerSet};
@@ -10,7 +13,8 @@ use room::{
 };
 use state::room::{Conductor, RunFollower, RunWriter, ahead};
 use state::{
-    Action, AppState, ClockAction, ClusterAction, LessonAction, RunAction, SeatAction, TravelAction,
+    Action, AppState, ClockAction, ClusterAction, LessonAction, Panel, RunAction, SeatAction,
+    TravelAction, UiAction,
 };
 use support::cases::cases;
 use support::s;
@@ -64,6 +68,7 @@ impl Together {
     fn follow(&mut self) {
         let page = self.follower.follow(&self.page.0, &self.room.tables[0], self.seat);
         let page = page.expect("it was just told");
+        assert_eq!(self.follower.divergence(), None);
         self.page.tries(RunAction::Follow(page.into()));
         // Whose clock runs has shown no more than the presenter.
         if let Some(until) = self.page.0.shown_until() {
@@ -426,4 +431,66 @@ fn a_server_that_nobody_plays_hands_over_its_notes_beside_the_stage() {
     assert_eq!(beside.next_beside(&stage, false), None, "it is not its turn");
     let action = beside.next_beside(&stage, true).expect("S1 has asked");
     assert!(beside.after(action).asked().is_some(), "S2 is asked");
+}
+
+#[test]
+fn at_a_new_table_a_seat_sees_its_own_sheet() {
+    let mut room = asked();
+    room.presenter = Page::of(5);
+    room.does(ClockAction::ToggleHold);
+    assert_eq!(room.page.0.selected_server, s(3));
+}
+
+#[test]
+fn a_question_at_a_seat_leaves_open_what_lies_over_the_table() {
+    let mut page = Page::of(1);
+    page.does(SeatAction::Take(s(1)));
+    page.does(UiAction::Open(Panel::Plan));
+    page.does(ClockAction::Tick(1_000_000));
+    assert!(page.0.asked().is_some());
+    assert_eq!(page.0.panel, Some(Panel::Plan));
+}
+
+/// A game in one line, in which S3 gets a request for its vote and a heartbeat.
+fn game(answering: Answering) -> (Conducted, Rc<Lesson>) {
+    let text = super::lesson::TEXT.replace("deliver S1->S2 RequestVote", "settle");
+    let lesson = Rc::new(lesson::read("t", &text).expect("it is in order"));
+    let mut room = Conducted::asked(1, answering);
+    let reader = super::lesson::reader().after(LessonAction::Present(true));
+    room.page = Page(reader.after(LessonAction::Open(lesson.clone(), 0)));
+    for _ in 0..2 {
+        room.goes_on();
+        room.page.does(LessonAction::Forward);
+    }
+    room.goes_on();
+    (room, lesson)
+}
+
+#[test]
+fn a_presenter_who_reloads_in_the_middle_of_a_line_goes_on_with_the_open_question() {
+    let (mut room, lesson) = game(Answering::default());
+    room.answers(1, true);
+    while room.page.0.asked().is_none() {
+        room.page.does(LessonAction::Forward);
+    }
+    room.goes_on();
+    let shown = room.room.tables[0].shown.clone();
+    let (restored, _) = AppState::restored(&room.page.0.stored()).expect("it can be read");
+    (room.page.0, room.conductor) = (restored, Conductor::of(0));
+    room.goes_on();
+    room.page.does(LessonAction::Resume(Some(lesson)));
+    room.goes_on();
+    assert_eq!(room.room.tables[0].shown, shown);
+    room.answers(1, true);
+    assert_eq!(room.points(), [(2, 2)]);
+}
+
+#[test]
+fn a_wrong_answer_can_happen_in_a_game_that_the_presenter_leads() {
+    let (mut room, _) = game(Answering { happens: true, ..Answering::default() });
+    room.answers(1, false);
+    assert_eq!(room.vote(), None);
+    assert!(room.page.0.is_off_the_path());
+    room.page.does(LessonAction::Forward);
+    assert!(!room.page.0.is_off_the_path(), "one key leads back to the game");
 }
