@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::follow::Follower;
 use super::message::{LessonPosition, Order, SheetReport, StageReport};
+use super::picture::LivePicture;
 use super::timer::clock_face;
 use crate::lesson::minutes::{progress_words, sum};
 use crate::lesson::words::blocks;
@@ -89,7 +90,10 @@ pub fn Board(props: &BoardProps) -> Html {
             <main class="presenter-main">
                 { notes(props) }
                 <div class="presenter-pages">{ now(props) }{ next(props) }</div>
-                { lessons(props) }
+                <div class="presenter-overview">
+                    <LivePicture name={props.text(key!("presenter-picture"))} />
+                    { lessons(props) }
+                </div>
             </main>
             if let Some(report) = report {
                 if props.follower.is_there() {

@@ -9,6 +9,7 @@ mod button;
 mod channel;
 pub mod follow;
 pub mod message;
+mod picture;
 mod stage;
 pub mod timer;
 
