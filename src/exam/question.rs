@@ -45,8 +45,9 @@ pub(crate) fn ExamPage(props: &ExamPageProps) -> Html {
 
 /// What is asked, the logs, and what stands below.
 pub(crate) fn question(shared: &Shared, task: &Task, below: Html) -> Html {
+    let (servers, entries) = (task.logs.len(), task.logs.iter().map(Vec::len).max().unwrap_or(0));
     html! {
-        <div class="exam-question">
+        <div class="exam-question" style={format!("--exam--servers: {servers}; --exam--entries: {entries}")}>
             <p>{ asked(shared, task) }</p>
             <LogTable logs={task.logs.clone()} />
             { below }

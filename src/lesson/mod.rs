@@ -107,8 +107,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let place = [("page", (reading.page() + 1).into()), ("count", lesson.pages.len().into())];
     let is_last = reading.page() + 1 == lesson.pages.len();
     html! {
-        <section class="lesson" aria-labelledby="lesson-title"
-            data-lesson={lesson.slug.clone()} data-page={(reading.page() + 1).to_string()}>
+        <section class="lesson" aria-labelledby="lesson-title">
             <div class="lesson-top">
                 <h2 id="lesson-title">{ &lesson.title }</h2>
                 <span class="lesson-place">{ shared.texts.with(key!("lesson-place"), &place) }</span>

@@ -98,8 +98,11 @@ pub fn App(props: &AppProps) -> Html {
                 data-mode={if session.is_holding() { "hold" } else { "flow" }}
                 data-playing={session.is_playing().to_string()}
                 data-events={session.cluster().steps().to_string()}
+                data-run="own"
+                data-lesson={session.open_reading().map(|it| it.lesson().slug.clone())}
+                data-page={session.open_reading().map(|it| (it.page() + 1).to_string())}
                 data-deferred={deferred.name()}
-                data-checksum={room_code.as_ref().map(|_| format!("{:016x}", session.cluster().checksum()))}
+                data-checksum={room_code.as_ref().map(|_| state::room::checksum(session.cluster()))}
                 data-room={room_code.unwrap_or_default()}
                 data-room-role={room_role.map(RoomRole::name)}
                 ondragover={dropping.ondragover} ondragleave={dropping.ondragleave}

@@ -26,6 +26,8 @@ pub struct TableProps {
     pub pieces: Vec<Pieces>,
     /// The note that the latest step handed over.
     pub delivered: Option<Rc<Envelope>>,
+    /// Whether anybody could follow a note. Else its way would flicker, and all the table be painted for it.
+    pub readable: bool,
 }
 
 /// The table.
@@ -47,7 +49,7 @@ pub fn Table(props: &TableProps) -> Html {
             { for walls(&props.cluster, &props.layout).into_iter().map(wall) }
             { for cuts.iter().map(|link| cut(&props.layout, link)) }
             { for props.delivered.iter().map(|note| route_of_latest(&props.layout, note)) }
-            { for routes(&props.cluster, &props.layout) }
+            if props.readable { { for routes(&props.cluster, &props.layout) } }
             { for props.sheets.iter().flat_map(|sheet| votes(&props.layout, sheet)) }
             { for props.pieces.iter().map(|pieces| broken(&props.layout, pieces)) }
         </svg>

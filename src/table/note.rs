@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use cluster::{Command, Origin};
 use explain::NoteText;
+use raft::Message;
 use scene::{NoteView, Widths};
 use state::{ClusterAction, UiAction};
 use text::key;
@@ -40,6 +41,7 @@ pub fn Note(props: &NoteProps) -> Html {
     let kind = message.kind();
     let verdict = consent.map(|consent| if consent { "consent" } else { "refusal" });
     let copy = matches!(origin, Origin::CopyOf(_)).then_some("copy");
+    let is_forced = matches!(props.view.note.message, Message::RequestVote(asked) if asked.forced);
     let select = {
         let shared = shared.clone();
         Callback::from(move |()| shared.act(UiAction::SelectNote(Some(id))))
@@ -53,7 +55,7 @@ pub fn Note(props: &NoteProps) -> Html {
             style={width} tabindex="0" aria-label={label.clone()}
             data-note={id.0.to_string()} data-kind={kind.name()}
             data-from={from.to_string()} data-to={to.to_string()}
-            data-term={message.term().to_string()}
+            data-term={message.term().to_string()} data-forced={is_forced.then_some("true")}
             onclick={select.reform(|_: MouseEvent| ())} onfocus={select.reform(|_: FocusEvent| ())}>
             if props.readable {
                 <b class="note-way">{ format!("{from}→{to}") }</b>

@@ -120,7 +120,7 @@ pub fn Stage(props: &StageProps) -> Html {
             style={format!("font-size: {:.2}px", layout.space.rem)} ref={node}>
             <Table cluster={cluster.clone()} layout={layout.clone()}
                 sheets={sheets.iter().map(|(sheet, _)| sheet.clone()).collect::<Vec<_>>()}
-                pieces={props.pieces(&layout)} delivered={props.delivered()} />
+                pieces={props.pieces(&layout)} delivered={props.delivered()} readable={props.readable} />
             { props.draw_still(&layout) }
             <Legend cluster={cluster.clone()} layout={layout.clone()} />
             <Client news={props.client_news()} waiting={cluster.clients().waiting()}
@@ -199,10 +199,10 @@ impl StageProps {
         let refused = || self.cluster.check(&Command::Deliver(view.note.id)).err();
         let no_deliver = waits.then(refused).flatten();
         let selected = self.selected_note == Some(view.note.id);
-        let buttons = self.shows_buttons() || selected;
+        let buttons = (self.shows_buttons() || selected) && !self.scrubbing;
         html! {
             <Note key={view.note.id.0} view={view.clone()} {selected} {waits}
-                buttons={buttons && !self.scrubbing} readable={buttons || self.readable}
+                {buttons} readable={buttons || self.readable}
                 no_deliver={no_deliver.map(|why| explain::refusal(&shared.texts, &why))} />
         }
     }

@@ -190,7 +190,7 @@ const place = () => {
   const steps = it.querySelector(".lesson-steps")?.getAttribute("aria-label");
   const { events } = document.querySelector("[data-events]").dataset;
   const [page, isLast] = [`${it.dataset.lesson} ${it.dataset.page}`, !it.querySelector(".lesson-way .main")];
-  return { page, steps, events, isLast, text: it.textContent };
+  return { page, steps, events, isLast, text: it.querySelector(".lesson").textContent };
 };
 const seen = [];
 let here = place();

@@ -187,3 +187,13 @@ fn a_note_on_its_way_does_not_flicker() {
     let most: (usize, u32) = page.script("return [sizes.size, Math.max(...sizes.values())];", &[]);
     assert!(most.0 > 0 && most.1 <= 2, "of {} notes one changed its size {} times", most.0, most.1);
 }
+
+#[test]
+fn the_notes_of_an_election_that_a_hand_has_forced_say_so() {
+    let page = Page::open("seed=7&servers=3&speed=1000");
+    page.click("Hold notes");
+    page.server("S1").button("Time out").click();
+    let forced =
+        "return document.querySelectorAll('[data-run=own] [data-from=S1][data-forced]').length;";
+    page.until("both say so", |page| page.script::<usize>(forced, &[]) == 2);
+}
