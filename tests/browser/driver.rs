@@ -81,6 +81,14 @@ impl Browser {
     /// # Panics
     /// If it does not start.
     pub fn start() -> Self {
+        Self::start_program("")
+    }
+
+    /// The same with this program; if it is empty, the driver looks for Chromium.
+    ///
+    /// # Panics
+    /// If it does not start.
+    pub fn start_program(program: &str) -> Self {
         let config = ureq::Agent::config_builder()
             .http_status_as_error(false)
             .timeout_global(Some(COMMAND_DEADLINE))
@@ -94,6 +102,7 @@ impl Browser {
             &json!({ "capabilities": { "alwaysMatch": {
                 "browserName": "chrome",
                 "goog:chromeOptions": {
+                    "binary": program,
                     "args": flags,
                     "perfLoggingPrefs": { "enableNetwork": true, "enablePage": false },
                 },

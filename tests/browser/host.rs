@@ -1,69 +1,81 @@
-//! The program `raft-workshop`, which serves the built page with rooms: as a presenter starts it, or as it
-//! dies.
+//! The program `raft-workshop`, which serves the built page with rooms: as a presenter starts it, as it dies, and as
+//! one of several.
 
-use std::io::{BufRead, BufReader};
-use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::{env, fs, process};
+use std::net::{Shutdown, TcpListener, TcpStream};
+use std::{io, thread};
+
+use support::programs::{Folder, Nats, Running, serve};
 
 use crate::driver::setting;
 
-/// How many there have been.
-static STARTED: AtomicU64 = AtomicU64::new(0);
-
 /// A host of rooms on a port of its own; it ends with the test.
 pub struct RoomsHost {
-    process: Child,
-    /// Where its page is.
+    program: Running,
+    /// As `127.0.0.1:40123`.
+    address: String,
+    /// Where pages find it.
     pub url: String,
-    /// What it keeps its rooms in.
-    folder: PathBuf,
+    arguments: Vec<String>,
+    _folder: Option<Folder>,
 }
 
 impl RoomsHost {
     /// Starts a host that knows no rooms.
     pub fn start() -> Self {
-        let nth = STARTED.fetch_add(1, Ordering::Relaxed);
-        let folder = env::temp_dir().join(format!("raft-workshop-{}-{nth}", process::id()));
-        fs::create_dir_all(&folder).expect("there is a place for temporary files");
-        let (process, url) = serve(&folder, "0");
-        Self { process, url, folder }
+        let folder = Folder::new("rooms");
+        let file = folder.0.join("rooms");
+        Self::call(["--rooms", &file.to_string_lossy()], Some(folder))
     }
 
-    /// Kills it in the middle of whatever it does, and starts it again where it was.
+    /// Starts two hosts whose rooms this NATS keeps. Pages find both at the address of one balancer.
+    pub fn pair(nats: &Nats) -> [Self; 2] {
+        let hosts = [(); 2].map(|()| Self::call(["--nats", &nats.url], None));
+        let url = balance(hosts.each_ref().map(|host| host.address.clone()));
+        hosts.map(|host| Self { url: url.clone(), ..host })
+    }
+
+    fn call([store, place]: [&str; 2], folder: Option<Folder>) -> Self {
+        let arguments =
+            ["--dir", &setting("RAFT_WORKSHOP_DIST"), store, place].map(str::to_owned).to_vec();
+        let (program, address) = serve(&setting("RAFT_WORKSHOP_HOST"), "0", &arguments);
+        Self { program, url: format!("http://{address}/"), address, arguments, _folder: folder }
+    }
+
+    /// Kills it by SIGKILL, in the middle of whatever it does.
+    pub fn die(&mut self) {
+        self.program.kill();
+    }
+
+    /// Kills it, and starts it again where it was.
     pub fn die_and_return(&mut self) {
-        self.process.kill().expect("it runs");
-        self.process.wait().expect("it has ended");
-        let port = self.url.trim_end_matches('/').rsplit(':').next().expect("it has a port");
-        (self.process, self.url) = serve(&self.folder, port);
+        self.die();
+        let port = self.address.rsplit(':').next().expect("it has a port");
+        (self.program, _) = serve(&setting("RAFT_WORKSHOP_HOST"), port, &self.arguments);
     }
 }
 
-impl Drop for RoomsHost {
-    fn drop(&mut self) {
-        // It may have ended by itself, and what is left lies among temporary files.
-        let _ = self.process.kill();
-        let _ = self.process.wait();
-        let _ = fs::remove_dir_all(&self.folder);
-    }
-}
-
-/// Starts the program, and waits until it says where it is.
-fn serve(folder: &PathBuf, port: &str) -> (Child, String) {
-    let mut process = Command::new(setting("RAFT_WORKSHOP_HOST"))
-        .args(["serve", "--port", port, "--dir", &setting("RAFT_WORKSHOP_DIST"), "--rooms"])
-        .arg(folder.join("rooms"))
-        .stdout(Stdio::piped())
-        .spawn()
-        .expect("the program starts");
-    let said = process.stdout.take().expect("it is piped");
-    let mut lines = BufReader::new(said).lines().map_while(Result::ok);
-    let url = lines.find_map(|line| {
-        let from = line.find("http://")?;
-        Some(line[from..].split_whitespace().next()?.to_owned())
+/// Hands connections to these addresses in turn, or to the one that still answers. Returns its own URL.
+fn balance(mut hosts: [String; 2]) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+    let url = format!("http://{}/", listener.local_addr().expect("it listens"));
+    thread::spawn(move || {
+        for page in listener.incoming().flatten() {
+            hosts.reverse();
+            let Some(host) = hosts.iter().find_map(|host| TcpStream::connect(host).ok()) else {
+                return;
+            };
+            pipe(&page, &host);
+            pipe(&host, &page);
+        }
     });
-    // What else it says is read, so that it never waits for a reader.
-    std::thread::spawn(move || lines.for_each(drop));
-    (process, url.expect("it says where it is"))
+    url
+}
+
+fn pipe(from: &TcpStream, to: &TcpStream) {
+    let [mut from, mut to] = [from, to].map(|it| it.try_clone().expect("it is a socket"));
+    thread::spawn(move || {
+        // However one end goes, the other one learns of it.
+        let _ = to.set_nodelay(true).and_then(|()| io::copy(&mut from, &mut to));
+        let _ = to.shutdown(Shutdown::Both);
+    });
 }

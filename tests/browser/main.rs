@@ -18,6 +18,7 @@ mod embed;
 mod exam;
 mod first_minute;
 mod futures;
+mod games;
 mod host;
 mod keyboard;
 mod languages;

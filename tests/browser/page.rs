@@ -199,13 +199,14 @@ impl Page {
         page.run_first(include_str!("scripts/watch.js"));
         page.run_first(include_str!("scripts/calm.js"));
         page.run_first(KEEP_NOTHING);
-        page.go_to(&format!("?{query}"));
+        page.open_beside(&format!("?{query}"));
+        page.state();
         page
     }
 
     /// Opens the page in a browser that keeps it some seconds later, so that it opens without a network.
     pub fn open_to_keep(query: &str) -> Self {
-        let page = Self { browser: Tab::open(), acted: Cell::new(false) };
+        let page = Self { browser: Tab::alone(), acted: Cell::new(false) };
         page.resize(PROJECTOR);
         page.go_to(&format!("?{query}"));
         page
@@ -239,6 +240,15 @@ impl Page {
         self.browser.devtools(
             "Network.emulateNetworkConditions",
             json!({ "offline": true, "latency": 0, "downloadThroughput": 0, "uploadThroughput": 0 }),
+        );
+    }
+
+    /// From here on the network is a poor phone's: 400 ms there and back, 400 kbit/s.
+    pub fn throttle_the_network(&self) {
+        self.browser.devtools("Network.enable", json!({}));
+        self.browser.devtools(
+            "Network.emulateNetworkConditions",
+            json!({ "offline": false, "latency": 400, "downloadThroughput": 50_000, "uploadThroughput": 50_000 }),
         );
     }
 
@@ -869,6 +879,7 @@ fn selector(role: &str) -> &'static str {
         "button" => "button, [role=button]",
         // The line that opens more: it has no role, and goes by its tag.
         "summary" => "summary",
+        "group" => "[role=group]",
         "switch" => "[role=switch]",
         "searchbox" => "input[type=search]",
         "textbox" | "spinbutton" => "input, textarea",

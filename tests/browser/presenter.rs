@@ -134,6 +134,10 @@ fn the_presenter_rules_the_room_s_screen_and_acts_on_the_table() {
     page.find("textbox", "Any command of the script language; Enter does it").type_in("crash S1");
     page.press(&["Enter"]);
     page.until("S1 is seen to be down", |page| has(page, "button", "Restart"));
+    page.find("image", "What the room sees");
+    let is_down =
+        "return !!frames[0].document.querySelector('[data-server=S1][data-alive=crashed]');";
+    page.until("the picture shows it", |page| page.script(is_down, &[]));
     page.turn_to(&stage);
     page.wait_until("S1 is down", |state| state.server("S1").alive == "crashed");
     let said = TERMS.split("???").nth(1).expect("it has notes");

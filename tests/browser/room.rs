@@ -20,7 +20,7 @@ const HEARS_LATE: &str = "
 ";
 
 /// Of a page in a room: the role, how many events it shows, and the checksum of its cluster.
-fn shown(page: &Page) -> (String, u64, String) {
+pub fn shown(page: &Page) -> (String, u64, String) {
     page.script(
         "const it = document.querySelector('.app').dataset;
          return [it.roomRole ?? '', +it.events, it.checksum ?? ''];",
@@ -33,7 +33,7 @@ fn lesson_text(page: &Page) -> String {
 }
 
 /// A presenter's page whose notes are held, with an open room, and the room's code.
-fn open_room(host: &RoomsHost, query: &str) -> (Page, String) {
+pub fn open_room(host: &RoomsHost, query: &str) -> (Page, String) {
     let page = Page::visit(&host.url, PROJECTOR, &format!("lang=en&{query}"));
     if query.contains("lesson=") {
         page.until("the lesson lies open", |page| !lesson_text(page).is_empty());
@@ -49,7 +49,7 @@ fn open_room(host: &RoomsHost, query: &str) -> (Page, String) {
 }
 
 /// Comes into a room by its link, under this name.
-fn join(host: &RoomsHost, code: &str, name: &str) -> Page {
+pub fn join(host: &RoomsHost, code: &str, name: &str) -> Page {
     let page = Page::visit(&host.url, PHONE, &format!("lang=en&room={code}"));
     page.find("textbox", "Your name, if you like").type_in(name);
     page.click("Join");
@@ -66,7 +66,7 @@ fn open_room_for_two(host: &RoomsHost, query: &str) -> (Page, [Page; 2]) {
     (presenter, phones)
 }
 
-fn wait_for_people(presenter: &Page, people: usize) {
+pub fn wait_for_people(presenter: &Page, people: usize) {
     let words = if people == 1 {
         "1 person is here".to_owned()
     } else {
@@ -76,7 +76,7 @@ fn wait_for_people(presenter: &Page, people: usize) {
 }
 
 /// All pages show the same moment of the same run.
-fn agree(pages: &[&Page]) {
+pub fn agree(pages: &[&Page]) {
     let now = |page: &Page| {
         let (_, events, checksum) = shown(page);
         (events, checksum)
@@ -88,7 +88,7 @@ fn agree(pages: &[&Page]) {
 }
 
 /// The browser complains of the line that was cut, and of nothing else.
-fn forgive_the_cut(pages: &[&Page]) {
+pub fn forgive_the_cut(pages: &[&Page]) {
     for complaint in pages.iter().flat_map(|page| page.complaints()) {
         let is_cut =
             ["WebSocket", "/room", "net::ERR_CONNECTION"].iter().any(|it| complaint.contains(it));
@@ -96,7 +96,7 @@ fn forgive_the_cut(pages: &[&Page]) {
     }
 }
 
-fn is_asked(page: &Page) -> bool {
+pub fn is_asked(page: &Page) -> bool {
     page.script("return !!document.querySelector('.seat-question');", &[])
 }
 
@@ -242,6 +242,43 @@ fn whoever_closes_the_tab_and_opens_the_link_again_is_the_same_person() {
     wait_for_people(&presenter, 1);
 }
 
+#[test]
+fn whoever_comes_late_takes_a_free_seat_until_all_follow_again() {
+    let host = RoomsHost::start();
+    let (presenter, code) = open_room(&host, "servers=3&seed=7");
+    let ann = join(&host, &code, "Ann");
+    wait_for_people(&presenter, 1);
+    presenter.click("Draw lots");
+    let bob = join(&host, &code, "Bob");
+    let free = bob.find("region", "Servers that nobody plays");
+    bob.until("two seats are free", |_| free.buttons().len() == 2);
+    free.inside().find("group", "S3").inside().button("Take this seat").click();
+    bob.until("he has it", |page| page.body().contains("You are S3"));
+    presenter.click("Everybody follows");
+    for phone in [&ann, &bob] {
+        phone.until("it follows", |page| shown(page).0 == "follower");
+    }
+}
+
+/// From its next load on, a page hears other checksums than the presenter tells.
+const MISHEARS: &str = r#"
+    const { get } = Object.getOwnPropertyDescriptor(MessageEvent.prototype, 'data');
+    Object.defineProperty(MessageEvent.prototype, 'data', {
+        get() { return get.call(this)?.replaceAll?.('"checksum":"', '"checksum":"0'); },
+    });
+"#;
+
+#[test]
+fn a_page_that_differs_tells_its_reader_and_the_presenter() {
+    let host = RoomsHost::start();
+    let (presenter, code) = open_room(&host, "servers=3&seed=7");
+    let phone = join(&host, &code, "Ann");
+    phone.run_first(MISHEARS);
+    phone.reload();
+    phone.until("it says so", |page| page.body().contains("does not show what the room sees"));
+    presenter.until("it is told", |page| page.body().contains("their page differed"));
+}
+
 fn hand_to_s2(phone: &Page) -> Element<'_> {
     phone.find("button", "Hand over AppendEntries → S2")
 }
@@ -306,6 +343,10 @@ fn a_question_of_a_lesson_is_put_to_the_room() {
         phone.until("it sees the answer", |page| {
             page.script("return !!document.querySelector('.choices .right p');", &[])
         });
+        phone.resize(Screen { height: 640, ..PHONE });
+        let is_above = "const title = document.querySelector('.lesson h2');
+            return title.offsetTop + title.scrollHeight <= title.nextElementSibling.offsetTop;";
+        phone.until("the title stands above the text", |page| page.script(is_above, &[]));
     }
 }
 

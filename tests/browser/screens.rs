@@ -112,3 +112,11 @@ fn in_another_page() {
     page.click("Pause");
     check(&page, "embedded");
 }
+
+#[test]
+fn beside_a_presenter() {
+    let page = task("en");
+    page.click("Presenter");
+    page.find("button", "Show controls");
+    check(&page, "beside a presenter");
+}

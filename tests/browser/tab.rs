@@ -50,15 +50,16 @@ impl Tab {
     /// If there is none to be had.
     pub fn open_at(address: &str) -> Self {
         let idle = IDLE.lock().unwrap_or_else(PoisonError::into_inner).pop();
-        Self::open_in(idle.unwrap_or_else(start), true, address)
+        Self::open_in(idle.unwrap_or_else(|| with_keeper(start_lightest())), true, address)
     }
 
-    /// Opens an empty tab in a browser that nobody else uses: all files have the same address.
+    /// Opens an empty tab in a whole Chromium that nobody else uses: all files have the same address, and the
+    /// headless shell installs no apps.
     ///
     /// # Panics
     /// If there is none to be had.
     pub fn alone() -> Self {
-        Self::open_in(start(), false, &setting("RAFT_WORKSHOP_URL"))
+        Self::open_in(with_keeper(Browser::start()), false, &setting("RAFT_WORKSHOP_URL"))
     }
 
     fn open_in((browser, keeper): (Browser, String), is_shared: bool, address: &str) -> Self {
@@ -142,9 +143,14 @@ impl Drop for Tab {
     }
 }
 
-/// A new browser, and the window that keeps it open.
-fn start() -> (Browser, String) {
-    let browser = Browser::start();
+/// Chromium's headless shell where there is one: the same engine, but no windows and toolbars that take a third of the
+/// time.
+fn start_lightest() -> Browser {
+    Browser::start_program(&env::var("RAFT_WORKSHOP_HEADLESS_SHELL").unwrap_or_default())
+}
+
+/// A browser, and the window that keeps it open.
+fn with_keeper(browser: Browser) -> (Browser, String) {
     let keeper = browser.get("window").unwrap_or_else(|failure| panic!("no window: {failure}"));
     (browser, handle(&keeper))
 }

@@ -90,7 +90,7 @@ const STEPS: &[TestStep] = &[
         name: "browser",
         about: "the tests that drive the released page in a browser",
         uses: Some(DIST),
-        needs: &[BROWSER, &[Need::Tool(&tools::AXE)]],
+        needs: &[BROWSER, &[Need::Tool(&tools::AXE), Need::System(&tools::NATS)]],
         run: browser,
     },
 ];
@@ -111,6 +111,9 @@ const PACKAGE: &str = "raft-workshop";
 
 /// The program that serves rooms.
 const HOST: &str = "raft-workshop";
+
+/// Chromium without its windows, which most tests take where it is installed.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// The documentation is for those who work here and shows private items: links may lead to them.
 const DOC_LINTS: &str = "--deny warnings --allow rustdoc::private-intra-doc-links";
@@ -348,13 +351,15 @@ fn release(session: &mut Session) -> Result<()> {
 /// Serves the release, starts a browser's driver, and tells the tests where both are, and the program that
 /// serves rooms.
 fn browser(session: &mut Session) -> Result<()> {
-    shell::run(&mut session.cargo(&["build", "--workspace", "--bin", HOST]))?;
+    // The host as its own tests have it: `cargo build` would choose other features, and build all again.
+    shell::run(&mut session.cargo(&["test", "--workspace", "--test", "program", "--no-run"]))?;
     let server = StaticServer::start(project::dist_dir())?;
     let driver = Driver::start()?;
     // The whole workspace, so that what the native tests were built with serves again.
     let mut command = session.cargo(&["test", "--workspace", "--test", "browser"]);
     driver::tell_where(&mut command, &server, &driver);
     command.env("RAFT_WORKSHOP_HOST", project::target_dir().join("debug").join(HOST));
+    command.env("RAFT_WORKSHOP_HEADLESS_SHELL", shell::find(HEADLESS_SHELL).unwrap_or_default());
     command.env("RAFT_WORKSHOP_DIST", project::dist_dir());
     command.env("RAFT_WORKSHOP_AXE", tools::AXE.package_dir()?.join("axe.min.js"));
     // Half of its time a test waits for frames and for timers that run out.

@@ -1,56 +1,16 @@
-//! A host that runs, NATS that keeps its rooms, and pages that are connected to it over sockets.
+//! A host that runs, and pages that are connected to it over sockets.
 
-use std::io::{BufRead, BufReader, Read, Write};
+use std::io::{Read, Write};
 use std::net::TcpStream;
-use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
-use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
-use std::{env, fs, process, thread};
 
 use room::{FromHost, PROTOCOL, Poll, Room, RoomAct, RoomQuestion, RoomToken, ToHost};
+use support::programs::{Folder, Nats, Running, serve};
 use tungstenite::stream::MaybeTlsStream;
 use tungstenite::{Message, WebSocket};
 
 /// Longer than anything takes here.
 const PATIENCE: Duration = Duration::from_secs(30);
-
-/// A folder that is removed when the test ends.
-struct Folder(PathBuf);
-
-impl Folder {
-    fn new(name: &str) -> Self {
-        static FOLDERS: AtomicU32 = AtomicU32::new(0);
-        let number = FOLDERS.fetch_add(1, Ordering::Relaxed);
-        let name = format!("raft-workshop-{name}-{}-{number}", process::id());
-        let folder = env::temp_dir().join(name);
-        fs::create_dir_all(&folder).expect("a folder can be made");
-        Self(folder)
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0);
-    }
-}
-
-/// A program that is stopped when the test ends.
-struct Running(Child);
-
-impl Running {
-    /// Ends it at once, by SIGKILL.
-    fn kill(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
-}
-
-impl Drop for Running {
-    fn drop(&mut self) {
-        self.kill();
-    }
-}
 
 /// A host of rooms.
 pub struct Host {
@@ -124,58 +84,7 @@ impl Host {
 
 /// Starts the program on a free port, which it tells.
 fn start(arguments: &[String]) -> (Running, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_raft-workshop"));
-    command.args(["serve", "--port", "0"]).args(arguments).stdout(Stdio::piped());
-    let mut program = command.spawn().expect("the program starts");
-    let said = program.stdout.take().expect("it is piped");
-    let address = find_line(said, "http://");
-    (Running(program), address.split('/').next().unwrap_or_default().to_owned())
-}
-
-/// The rest of the first line behind these words. What the program says later does not fill the pipe.
-fn find_line(said: impl Read + Send + 'static, words: &str) -> String {
-    let mut lines = BufReader::new(said).lines().map_while(Result::ok);
-    let found = lines.find_map(|line| Some(line.split_once(words)?.1.to_owned()));
-    thread::spawn(move || lines.for_each(drop));
-    found.unwrap_or_else(|| panic!("the program has not said {words}"))
-}
-
-/// A server of NATS with JetStream.
-pub struct Nats {
-    program: Running,
-    pub url: String,
-    folder: Folder,
-}
-
-impl Nats {
-    pub fn start(name: &str) -> Self {
-        let folder = Folder::new(name);
-        // Any port that is free.
-        let (program, url) = Self::call(&folder, "-1");
-        Self { program, url, folder }
-    }
-
-    /// Dies at once, by SIGKILL, and is started again.
-    pub fn restart(&mut self) {
-        self.program.kill();
-        let port = self.url.rsplit(':').next().unwrap_or_default();
-        (self.program, self.url) = Self::call(&self.folder, port);
-    }
-
-    fn call(folder: &Folder, port: &str) -> (Running, String) {
-        // Debian has it where only root looks for programs.
-        let start = |program| {
-            let mut command = Command::new(program);
-            command.args(["--addr", "127.0.0.1", "--port", port, "--jetstream", "--store_dir"]);
-            command.arg(&folder.0).stderr(Stdio::piped()).spawn()
-        };
-        let program = start("nats-server").or_else(|_| start("/usr/sbin/nats-server"));
-        let mut program =
-            program.expect("nats-server is installed, as by `cargo xtask test native`");
-        let said = program.stderr.take().expect("it is piped");
-        let address = find_line(said, "Listening for client connections on ");
-        (Running(program), format!("nats://{address}"))
-    }
+    serve(env!("CARGO_BIN_EXE_raft-workshop"), "0", arguments)
 }
 
 /// A page that is connected to a host.

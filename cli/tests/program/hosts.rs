@@ -3,8 +3,9 @@
 use std::thread;
 
 use room::{Client, FromHost, RoomAct, RoomEntry};
+use support::programs::Nats;
 
-use super::host::{Host, Nats, Page, ask, enter, open, room_of, token};
+use super::host::{Host, Page, ask, enter, open, room_of, token};
 
 /// How much is done at each host.
 const ACTS: u64 = 40;

@@ -11,6 +11,8 @@ pub mod host;
 pub mod lessons;
 pub mod lone;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod programs;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod schedule;
 pub mod table;
 pub mod transcripts;

@@ -134,7 +134,7 @@ pub static AXE: Tool = Tool {
 pub static BROWSER: System = System {
     what: "Chromium with ChromeDriver",
     program: "chromedriver",
-    packages: &["chromium", "chromium-driver", "fonts-dejavu"],
+    packages: &["chromium", "chromium-driver", "chromium-headless-shell", "fonts-dejavu"],
 };
 
 pub static NATS: System =

@@ -1,0 +1,122 @@
+//! The five games of the role-play, played to their end by a room in which everything fails once.
+
+use serde::Deserialize;
+use support::programs::Nats;
+
+use crate::host::RoomsHost;
+use crate::page::{LAPTOP, Page};
+use crate::room::{agree, forgive_the_cut, is_asked, join, open_room, shown, wait_for_people};
+
+const GAMES: [&str; 5] = ["game-1", "game-2", "game-3", "game-4", "game-5"];
+
+/// More than the games need: where they are stuck, the test ends.
+const MAX_TURNS: usize = 1_000;
+
+/// Where the presenter's page is.
+#[derive(Deserialize)]
+struct GameTurn {
+    lesson: String,
+    events: u64,
+    /// The number of the server whose seat is asked.
+    asked: Option<usize>,
+    is_over: bool,
+}
+
+fn turn(presenter: &Page) -> GameTurn {
+    presenter.script(
+        "const { lesson = '', events } = document.querySelector('.app').dataset;
+         const asked = document.querySelector('.sheet.asked')?.dataset.server;
+         const is_over = !!document.querySelector('.plan-sheet');
+         return { lesson, events: +events, asked: asked ? +asked.slice(1) : null, is_over };",
+        &[],
+    )
+}
+
+/// Five phones at their seats, S1 first.
+fn seat_five(host: &RoomsHost, presenter: &Page, code: &str) -> [Page; 5] {
+    let mut phones = ["Ann", "Bob", "Cem", "Dan", "Eve"].map(|name| join(host, code, name));
+    wait_for_people(presenter, 5);
+    presenter.click("Draw lots");
+    phones.sort_by_cached_key(|phone| {
+        phone.until("it has a server", |page| shown(page).0 == "seat");
+        phone.script::<String>("return document.querySelector('.room-place b').innerText;", &[])
+    });
+    phones
+}
+
+/// Takes the first choice of each question, which is right now and then, once the phone is as far as the presenter.
+fn guess(phone: &Page, events: u64) {
+    phone.until("it is asked", |page| {
+        page.script(include_str!("scripts/guess.js"), &[events.into()])
+    });
+}
+
+fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost)) {
+    let (presenter, code) = open_room(host, "seed=7");
+    let phones = seat_five(host, &presenter, &code);
+    let followers = ["Fay", "Gus"].map(|name| join(host, &code, name));
+    followers[0].throttle_the_network();
+    let all: Vec<&Page> = [&presenter].into_iter().chain(&phones).chain(&followers).collect();
+    all.iter().for_each(|page| page.wish(&[("prefers-reduced-motion", "reduce")]));
+    presenter.resize(LAPTOP);
+    presenter.go_to(&format!("?lang=en&plan={}", GAMES.join(",")));
+    presenter.until("it has its room", |page| {
+        page.body().contains("Start the plan") && shown(page).0 == "presenter"
+    });
+    presenter.click("Start the plan");
+
+    let (mut games, mut answers) = (Vec::new(), 0);
+    for now in (0..MAX_TURNS).map(|_| turn(&presenter)).take_while(|now| !now.is_over) {
+        let Some(phone) = now.asked.map(|server| &phones[server - 1]) else {
+            presenter.press(&["PageDown"]);
+            continue;
+        };
+        if games.last() != Some(&now.lesson) {
+            agree(&all);
+            phone.until("it is asked", is_asked);
+            match now.lesson.as_str() {
+                "game-2" => phone.reload(),
+                "game-3" => presenter.reload(),
+                "game-4" => kill(host),
+                _ => {}
+            }
+            games.push(now.lesson);
+        }
+        guess(phone, now.events);
+        presenter.until("the answer has happened", |page| turn(page).events != now.events);
+        answers += 1;
+    }
+    assert_eq!(games, GAMES);
+    assert!(presenter.body().contains("This was the last lesson."));
+    agree(&all);
+    let end = presenter.state();
+    assert!(end.properties.contains(&("election-safety".to_owned(), false)), "so game 5 ends");
+    all.iter().for_each(|page| assert_eq!(page.state().servers, end.servers));
+    each_answer_counts_once(&presenter, answers);
+    forgive_the_cut(&all);
+}
+
+fn each_answer_counts_once(presenter: &Page, answers: u32) {
+    presenter.click("Room");
+    wait_for_people(presenter, 7);
+    assert!(!presenter.body().contains("differed"));
+    let scores: Vec<(u32, u32)> = presenter.script(
+        "return [...document.querySelectorAll('.room-people small')].map((it) => it.innerText.split('/').map(Number));",
+        &[],
+    );
+    let right: u32 = scores.iter().map(|(right, _)| right).sum();
+    assert_eq!(scores.iter().map(|(_, all)| all).sum::<u32>(), answers);
+    assert!(0 < right && right < answers, "some guesses are wrong: {scores:?}");
+}
+
+#[test]
+fn at_a_host_that_is_killed_and_returns() {
+    play_all_games(&mut RoomsHost::start(), RoomsHost::die_and_return);
+}
+
+#[test]
+fn at_two_hosts_of_which_one_is_killed() {
+    let nats = Nats::start("games");
+    let [mut host, _other] = RoomsHost::pair(&nats);
+    play_all_games(&mut host, RoomsHost::die);
+}
