@@ -10,8 +10,8 @@ use clap::builder::{PossibleValue, PossibleValuesParser, RangedI64ValueParser, T
 use clap::value_parser;
 use raft::{BreakableRule, BrokenRules};
 use search::{
-    Bounds, FoundSchedule, Grain, Limit, MAX_BOUND, Model, Outcome, Search, SearchGoal,
-    SearchProgress, servers_for,
+    Bounds, FoundSchedule, Grain, LeaseClocks, Limit, MAX_BOUND, Model, Outcome, Search,
+    SearchGoal, SearchProgress, servers_for,
 };
 use serde_json::{Value, json};
 
@@ -39,6 +39,12 @@ pub struct SearchArguments {
     /// How many servers, 2 to 5; as many as it takes, mostly 3, if it is not said
     #[arg(long, value_name = "N")]
     servers: Option<usize>,
+    /// Leaders answer reads by the clock, and time passes
+    #[arg(long)]
+    lease: bool,
+    /// By how many percent the clocks of all servers but S1 run fast, with --lease
+    #[arg(long, value_name = "N", requires = "lease", allow_negative_numbers = true)]
+    drift: Option<i8>,
     /// Each step is one event, not a sequence of events that belong together
     #[arg(long)]
     single_events: bool,
@@ -97,6 +103,9 @@ struct BoundArguments {
     /// Servers that start anew with an empty disk
     #[arg(long, value_name = "N", value_parser = bound())]
     wipes: Option<u8>,
+    /// Waits until a server may vote again, with --lease
+    #[arg(long, value_name = "N", value_parser = bound(), requires = "lease")]
+    waits: Option<u8>,
 }
 
 const EXAMPLES: &str = "\
@@ -109,6 +118,7 @@ Examples:
   raft-workshop search --until \"S1 log a@1 then S1 log b@2\" --servers 5
   raft-workshop search --until lost-entry
   raft-workshop search --wipes 1
+  raft-workshop search --lease --drift 10 --terms 2
 
 Exit codes: 0 if there is such a schedule, 1 if none was found, 2 if the call is wrong or something
 can't be written.";
@@ -206,6 +216,11 @@ impl SearchArguments {
         if self.single_events {
             model = model.in_single_events();
         }
+        if self.lease {
+            // How many waits it takes depends on the terms.
+            model.bounds.terms = self.bounds.terms.unwrap_or(model.bounds.terms);
+            model = model.with_leases(LeaseClocks { first: 0, others: self.drift.unwrap_or(0) });
+        }
         model.max_states = self.max_states.unwrap_or(model.max_states);
         let bytes = |megabytes: usize| megabytes.saturating_mul(1 << 20);
         model.max_bytes = self.max_mb.map_or(model.max_bytes, bytes);
@@ -228,6 +243,7 @@ impl BoundArguments {
             (&mut bounds.lost_elections, self.lost_elections),
             (&mut bounds.unanswered, self.unanswered),
             (&mut bounds.wipes, self.wipes),
+            (&mut bounds.waits, self.waits),
         ] {
             *bound = asked.unwrap_or(*bound);
         }
@@ -315,6 +331,9 @@ fn of_model(model: &Model) -> Value {
         "lost_elections": bounds.lost_elections,
         "unanswered": bounds.unanswered,
         "wipes": bounds.wipes,
+        "waits": bounds.waits,
+        "lease": model.leases.is_some(),
+        "drift": model.leases.map_or(0, |clocks| clocks.others),
         "max_states": model.max_states,
         "max_bytes": model.max_bytes,
     })

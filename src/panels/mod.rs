@@ -12,7 +12,7 @@ mod share;
 mod split;
 mod trouble;
 
-use raft::Config;
+use search::LeaseClocks;
 use state::{AppState, Panel as OpenPanel, UiAction};
 use text::{Key, key};
 use wasm_bindgen::JsCast;
@@ -86,8 +86,8 @@ impl PanelForm {
                 trouble: session.trouble(),
             }),
             OpenPanel::Rules => {
-                let Config { broken, lease, .. } = cluster.settings().raft;
-                Self::Rules(RulesProps { broken, lease })
+                let broken = cluster.settings().raft.broken;
+                Self::Rules(RulesProps { broken, leases: LeaseClocks::of(cluster) })
             }
             OpenPanel::Share => {
                 Self::Share(ShareProps { saved: (!session.is_playing()).then(|| session.saved()) })

@@ -1,6 +1,7 @@
 //! The rules that can be broken, by section of the paper.
 
 use raft::{BreakableRule, BrokenRules};
+use search::LeaseClocks;
 use state::ClusterAction;
 use text::key;
 use yew::prelude::*;
@@ -13,8 +14,8 @@ use crate::ui::toggle::Toggle;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct RulesProps {
     pub(super) broken: BrokenRules,
-    /// Whether leaders read by the clock.
-    pub(super) lease: bool,
+    /// The clocks by which leaders read, if they do.
+    pub(super) leases: Option<LeaseClocks>,
 }
 
 /// A switch a rule, with what the paper demands and what is done instead.
@@ -26,7 +27,7 @@ pub(super) fn RuleList(props: &RulesProps) -> Html {
     html! {
         <>
             <p>{ shared.text(key!("rules-help")) }</p>
-            <SearchPanel broken={props.broken} lease={props.lease} />
+            <SearchPanel broken={props.broken} leases={props.leases} />
             { for sections.map(|rules| section(&shared, rules, props.broken)) }
             <div class="panel-row">
                 <Button name={shared.text(key!("banner-mend"))} {reason}

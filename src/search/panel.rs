@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use raft::BrokenRules;
-use search::{DEFAULT_SERVERS, GoalPreset, MAX_SEARCH_SERVERS, servers_for};
+use search::{DEFAULT_SERVERS, GoalPreset, LeaseClocks, MAX_SEARCH_SERVERS, servers_for};
 use state::Action;
 use text::{Arg, Key, key};
 use yew::prelude::*;
@@ -19,9 +19,9 @@ use crate::ui::shared::{Shared, use_shared};
 pub struct SearchPanelProps {
     /// The rules that are broken.
     pub broken: BrokenRules,
-    /// Whether leaders read by the clock, which the search can't follow.
+    /// The clocks by which leaders read, if they do.
     #[prop_or_default]
-    pub lease: bool,
+    pub leases: Option<LeaseClocks>,
 }
 
 /// Asks what to look for, starts a search, shows how far it is, and plays what it finds.
@@ -35,15 +35,12 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     let servers = (*chosen).max(fewest);
     let order = SearchOrder {
         broken: props.broken,
+        leases: props.leases,
         servers,
         until: (*until).clone(),
         ..SearchOrder::default()
     };
-    let mistake = match order.goal() {
-        Err(wrong) => Some(explain::sentence(&shared.texts, &wrong)),
-        Ok(goal) => (props.lease && goal.seeks_stale_read())
-            .then(|| shared.texts.get(key!("search-no-lease"))),
-    };
+    let mistake = order.goal().err().map(|wrong| explain::sentence(&shared.texts, &wrong));
     let SearchHandle { report, start, cancel } = use_search(&order);
     let is_searching = matches!(report, Some(SearchReport::Searching(_)));
     let choice = |count: usize| {

@@ -5,7 +5,7 @@ use cluster::{Cluster, Property};
 use js_sys::{Array, Reflect};
 use raft::{BreakableRule, BrokenRules};
 use script::Sentence;
-use search::{Limit, Model, Outcome, Search, SearchGoal, SearchProgress};
+use search::{LeaseClocks, Limit, Model, Outcome, Search, SearchGoal, SearchProgress};
 use share::{Saved, Shown, View, link};
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -14,6 +14,8 @@ use wasm_bindgen::{JsCast, JsValue};
 pub struct SearchOrder {
     /// The rules that are broken.
     pub broken: BrokenRules,
+    /// The clocks by which leaders read, if they do.
+    pub leases: Option<LeaseClocks>,
     /// How many servers there are.
     pub servers: usize,
     /// Conditions as [`SearchGoal::read`] takes them; none where any property may fall.
@@ -45,7 +47,10 @@ impl SearchOrder {
     /// The model that is searched.
     #[must_use]
     pub fn model(&self) -> Model {
-        Model::for_goal(&self.goal().unwrap_or_default(), self.broken, self.servers)
+        let goal = self.goal().unwrap_or_default();
+        let model = Model::for_goal(&goal, self.broken, self.servers);
+        let leases = self.leases.filter(|_| goal.depends_on_leases(self.broken));
+        leases.map_or(model, |clocks| model.with_leases(clocks))
     }
 
     /// Any fall that can come of this table; `None` if it can't be searched.
@@ -71,7 +76,8 @@ impl SearchOrder {
     pub(super) fn to_js(&self) -> JsValue {
         let rules = self.broken.iter().map(|rule| JsValue::from(rule.name()));
         let first = [self.servers.into(), JsValue::from(&self.until), JsValue::from(&self.table)];
-        first.into_iter().chain(rules).collect::<Array>().into()
+        let clocks = [self.leases.map(|it| it.first), self.leases.map(|it| it.others)];
+        first.into_iter().chain(clocks.map(JsValue::from)).chain(rules).collect::<Array>().into()
     }
 
     pub(super) fn from_js(value: &JsValue) -> Option<Self> {
@@ -83,8 +89,10 @@ impl SearchOrder {
         let servers = words.get(0).as_f64()? as usize;
         let until = words.get(1).as_string()?;
         let table = words.get(2).as_string()?;
-        let broken = words.iter().skip(3).map(rule).collect::<Option<BrokenRules>>()?;
-        Some(Self { broken, servers, until, table })
+        let clock = |nth| words.get(nth).as_f64().map(|percent| percent as i8);
+        let leases = clock(3).zip(clock(4)).map(|(first, others)| LeaseClocks { first, others });
+        let broken = words.iter().skip(5).map(rule).collect::<Option<BrokenRules>>()?;
+        Some(Self { broken, leases, servers, until, table })
     }
 }
 

@@ -1550,7 +1550,6 @@ instead-commit-before-change = When it is broken, it changes them at once; a lea
 search-title = Can this happen?
 search-help = Looks through every schedule (order of events) of a small cluster with the rules as they are now, the shortest first, for one that makes a property fall, or leads to what you ask for.
 search-goals = What to look for
-search-no-lease = In the search time stands still, so it can’t tell what a leader that reads by the clock (lease) would say. Switch that off in the settings first.
 search-any-fall = A property falls
 search-split-vote = Split vote
 search-two-leaders = Two leaders

@@ -1374,7 +1374,6 @@ instead-commit-before-change = 打破后，它立刻变更成员；早先任期�
 search-title = 这会发生吗？
 search-help = 按当前的规则，从短到长遍历一个小集群所有可能的运行，找出一次会违反某条性质、或者通向你所问情形的运行。
 search-goals = 要找什么
-search-no-lease = 搜索时时间是静止的，所以它说不出凭时钟读取（租约）的领导者会怎么回答。请先在设置里关掉它。
 search-any-fall = 违反某条性质
 search-split-vote = 选票被瓜分
 search-two-leaders = 两个领导者

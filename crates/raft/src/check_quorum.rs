@@ -65,7 +65,8 @@ impl Server {
                     && !self.receivers().contains(from)
             }
         };
-        let is_faithful = || self.leader_heard_lately(now).is_some() || self.owes_lease(now);
+        let is_faithful =
+            || self.leader_heard_lately(now).is_some() || self.owes_lease_until(now).is_some();
         disturbs && self.config.leader_stickiness && is_faithful()
     }
 

@@ -35,10 +35,11 @@ impl Server {
         }
     }
 
-    /// §6.4.1: whether a leader that this server has heard may still go by that. It need not remember
-    /// which one: it may have gone on to another term since, or have crashed.
-    pub(super) fn owes_lease(&self, now: Micros) -> bool {
-        let ends_at = |heard_at: Micros| heard_at + self.config.election_timeout_min_us;
-        self.config.lease && self.volatile.heard_leader_at.is_some_and(|at| now < ends_at(at))
+    /// §6.4.1: until when a leader that this server has heard may still go by that. It need not remember
+    /// which one: it may have gone on to another term since, or have crashed. `None` if that is over.
+    #[must_use]
+    pub fn owes_lease_until(&self, now: Micros) -> Option<Micros> {
+        let ends_at = self.volatile.heard_leader_at? + self.config.election_timeout_min_us;
+        (self.config.lease && now < ends_at).then_some(ends_at)
     }
 }

@@ -43,6 +43,8 @@ pub enum Happening {
     Read(ServerId),
     /// A server starts anew with an empty disk.
     Wipe(ServerId),
+    /// So much time passes, in which no note arrives and nobody stands.
+    Wait(Micros),
 }
 
 /// One step of the search.
@@ -80,6 +82,10 @@ pub(super) enum SearchAct {
     Read(ServerId),
     /// A server starts anew with an empty disk.
     Wipe(ServerId),
+    /// A client reads at a leader, and exactly these servers confirm it: it has a lease.
+    Confirm { leader: ServerId, asked: ServerSet },
+    /// Time passes until, by this server's clock, no leader can go by its word any more.
+    Wait(ServerId),
 }
 
 /// What came of an act.
@@ -125,6 +131,23 @@ pub(super) fn possible(state: &SearchState, cache: &StepCache, acts: &mut Vec<Se
             timers(state, cache, acts);
             deliveries(state, model, acts);
         }
+    }
+    if model.leases.is_some() {
+        leases(state, model, acts);
+    }
+}
+
+/// Dissertation §6.4.1: leaders get leases, and others wait them out. No other moments are worth waiting for:
+/// in between nobody may do more than before, and leases only run out.
+fn leases(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
+    for server in state.leaders().filter(|it| it.lease_ends_at(state.now).is_none()) {
+        let leader = server.id();
+        let peers = server.peers().iter().filter(|&it| state.up(it).is_some()).collect();
+        acts.extend(subsets(peers).map(|asked| SearchAct::Confirm { leader, asked }));
+    }
+    if state.used.waits < model.bounds.waits {
+        let bound = state.servers().iter().filter(|&it| state.bound_until(it).is_some());
+        acts.extend(bound.map(SearchAct::Wait));
     }
 }
 
@@ -199,7 +222,8 @@ fn elections(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) 
     let may_be_lost = state.used.lost_elections < model.bounds.lost_elections;
     let is_up = |server: &ServerId| state.up(*server).is_some();
     for candidate in state.servers().iter() {
-        let Some(server) = state.up(candidate).filter(|server| may_time_out(server)) else {
+        let Some(server) = state.up(candidate).filter(|server| may_time_out(server, state, model))
+        else {
             continue;
         };
         let term = server.current_term();
@@ -235,8 +259,10 @@ fn elections(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) 
     }
 }
 
-fn may_time_out(server: &Server) -> bool {
-    !server.is_leader() && server.may_campaign()
+/// A lease rests on this: no timer runs out sooner than the shortest election timeout after a leader's word.
+fn may_time_out(server: &Server, state: &SearchState, model: &Model) -> bool {
+    let is_too_soon = model.leases.is_some() && state.bound_until(server.id()).is_some();
+    !server.is_leader() && server.may_campaign() && !is_too_soon
 }
 
 fn exchanges(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
@@ -260,7 +286,7 @@ fn late_notes(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
 
 fn timers(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     for server in state.servers.iter().filter_map(|server_state| server_state.node.up()) {
-        if may_time_out(server) && server.current_term() < cache.last_term {
+        if may_time_out(server, state, &cache.model) && server.current_term() < cache.last_term {
             acts.push(SearchAct::Timeout(server.id()));
         }
         if server.is_leader() && state.used.heartbeats < cache.model.bounds.heartbeats {
@@ -332,6 +358,10 @@ impl SearchAct {
             Self::Heartbeat(leader) => format!("heartbeat {leader}"),
             Self::Read(server) => format!("read at {server}"),
             Self::Wipe(server) => format!("wipe {server}"),
+            Self::Confirm { leader, asked } => {
+                format!("read at {leader}, confirmed by {}", asked.with(leader))
+            }
+            Self::Wait(server) => format!("wait until {server} may vote again"),
         }
     }
 
@@ -373,7 +403,8 @@ impl SearchAct {
             | Self::Restart(server)
             | Self::Wipe(server)
             | Self::Heartbeat(server) => only(server),
-            Self::Read(_) => state.servers(),
+            Self::Confirm { leader, asked } => asked.with(leader),
+            Self::Read(_) | Self::Wait(_) => state.servers(),
         }
     }
 
@@ -464,6 +495,8 @@ impl Scene<'_> {
                 self.beat(leader)?;
             }
             SearchAct::Read(server) => return self.read(server),
+            SearchAct::Confirm { leader, asked } => return self.confirm(leader, asked),
+            SearchAct::Wait(server) => self.wait_for(server),
         }
         Ok(Came::On)
     }
@@ -476,7 +509,7 @@ impl Scene<'_> {
         let number = u64::from(self.state.used.requests) + 1;
         let mut nodes: Vec<Node> = self.state.servers.iter().map(|it| it.node.clone()).collect();
         let mut did = Vec::new();
-        let now = self.cache.now;
+        let now = self.state.now;
         step_node(&mut nodes[server.slot()], (now, Input::ReadHere(number)), &mut did);
         let mut notes = VecDeque::new();
         loop {
@@ -503,6 +536,27 @@ impl Scene<'_> {
                 step_node(&mut nodes[to.slot()], (now, input), &mut did);
                 self.told.push(Happening::Deliver(from, to, message));
             }
+        }
+    }
+
+    /// What the client is told is not looked at here, but in [`SearchAct::Read`].
+    fn confirm(&mut self, leader: ServerId, asked: ServerSet) -> Result<Came, Came> {
+        self.told.push(Happening::Read(leader));
+        self.step(leader, Input::Read(0))?;
+        for follower in asked.iter() {
+            for (from, to) in [(leader, follower), (follower, leader)] {
+                self.take_last(from, to).map_or(Ok(()), |note| self.deliver(&note))?;
+            }
+        }
+        let lease = self.state.up(leader).and_then(|it| it.lease_ends_at(self.state.now));
+        Ok(if lease.is_some() { Came::On } else { Came::ToNothing })
+    }
+
+    fn wait_for(&mut self, server: ServerId) {
+        if let Some(until) = self.state.bound_until(server) {
+            self.state.used.waits += 1;
+            self.told.push(Happening::Wait(until - self.state.now));
+            self.state.now = until;
         }
     }
 
@@ -596,7 +650,7 @@ impl Scene<'_> {
 
     fn restart(&mut self, server: ServerId) -> Result<(), Came> {
         self.told.push(Happening::Restart(server));
-        let (config, now) = (self.cache.config, self.cache.now);
+        let (config, now) = (self.cache.settings.config_of(server), self.state.now);
         let node = self.state.server_state(server).node.clone().restarted(config, now);
         self.state.put(self.cache, node);
         self.look(Ok(()))
@@ -608,7 +662,8 @@ impl Scene<'_> {
         let node = self.state.server_state(server).node.clone();
         let was_up = node.is_up();
         let wiped = node.wiped();
-        let node = if was_up { wiped.restarted(self.cache.config, self.cache.now) } else { wiped };
+        let config = self.cache.settings.config_of(server);
+        let node = if was_up { wiped.restarted(config, self.state.now) } else { wiped };
         self.state.put(self.cache, node);
         self.look(Ok(()))
     }
@@ -649,7 +704,8 @@ impl Scene<'_> {
         self.told.push(Happening::Timeout(server));
         // As the cluster does it: nobody hears a server that was removed.
         let nodes = self.state.servers.iter().map(|it| &it.node);
-        let forced = is_forced_election_heard(nodes, server, self.cache.model.broken);
+        let Model { leases, broken, .. } = self.cache.model;
+        let forced = leases.is_none() && is_forced_election_heard(nodes, server, broken);
         let input = if forced { Input::ForceElection } else { Input::Timer(Timer::Election) };
         self.step(server, input)
     }

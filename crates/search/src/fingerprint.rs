@@ -8,10 +8,11 @@
 //! - the notes on the table, as a multiset;
 //! - of what the checker has seen: who was elected in which term with which log, what was
 //!   committed in which term, what was applied, and where clients' commands were;
-//! - how much of the bounds is used up.
+//! - how much of the bounds is used up;
+//! - with leases: the time, how fast each clock runs, who heard a leader when, and since when a lease holds.
 //!
-//! Left out are the clock and all timers, for time stands still and timers run out when the
-//! search says so; the generators, which draw nothing but timers; who voted for a leader, and who
+//! Left out are all timers, for they run out when the search says
+//! so; the generators, which draw nothing but timers; who voted for a leader, and who
 //! refused a candidate, which only say when to ask again. Whom a follower takes for its leader
 //! counts only where clients are sent on or members change, and where the goal asks for it. Where only
 //! logs matter there is less yet: see [`of_logs`].
@@ -27,7 +28,7 @@
 
 use std::hash::{BuildHasher, Hash};
 
-use cluster::{DigestedEntry, Node, Safety};
+use cluster::{ClockDrifts, DigestedEntry, Node, Safety};
 use foldhash::quality::FixedState;
 use raft::{
     AppendEntries, Configuration, EntriesUnderWay, Entry, Input, MAX_SERVERS, Message, Payload,
@@ -85,6 +86,8 @@ pub(super) struct Minds {
     pub(super) known_leaders: bool,
     /// When it heard a leader: it may take no notice of candidates then.
     pub(super) hearing: bool,
+    /// Its lease, and by which of these clocks it goes.
+    pub(super) clocks: Option<ClockDrifts>,
     /// The members that its cluster began with. Mostly they are the same for all.
     pub(super) first_members: bool,
 }
@@ -98,6 +101,12 @@ pub(super) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
         for member in node.first_members().iter() {
             add_bit(&mut about, member, 5);
         }
+    }
+    if let Some(clocks) = minds.clocks {
+        let leader = node.up().and_then(|server| server.role().as_leader());
+        // Reads have names in them, but none waits between two acts.
+        let lease = leader.map(|leader| (leader.lease, leader.read_round, &leader.reads));
+        local = mix(local, hash_of(&(clocks.of(node.id()), lease)));
     }
     if persistent.log.start().index > 0 {
         local = mix(local, hash_of(&persistent.log.start()));

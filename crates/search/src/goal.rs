@@ -3,7 +3,7 @@
 use std::fmt;
 
 use cluster::{NodeState, Property, Refusal};
-use raft::{BrokenRules, Entry, Index, RoleKind, ServerId, ServerSet, Term, Value};
+use raft::{BreakableRule, BrokenRules, Entry, Index, RoleKind, ServerId, ServerSet, Term, Value};
 use script::{Condition, Conditions, Fact, Sentence, parse_course};
 use text::key;
 
@@ -95,11 +95,13 @@ impl SearchGoal {
         self.conditions().any(|condition| condition.fact == Fact::Agreed)
     }
 
-    /// Whether it asks for a read from the past. A leader that reads by the clock (dissertation §6.4.1) may
-    /// give one with all rules in force, and the search, in which time stands still, never finds it.
+    /// Whether leases are worth the time that they cost a search: it asks for a read from the past, or for
+    /// any fall where nothing else can fall (dissertation §6.4.1).
     #[must_use]
-    pub fn seeks_stale_read(&self) -> bool {
-        self.facts().any(|fact| *fact == Fact::Violated(Property::Linearizability))
+    pub fn depends_on_leases(&self, broken: BrokenRules) -> bool {
+        let is_sound = broken.without(BreakableRule::RandomTimeouts).is_empty();
+        (self.is_any_fall() && is_sound)
+            || self.facts().any(|fact| *fact == Fact::Violated(Property::Linearizability))
     }
 
     /// Whether nothing but logs matters to it, with what leaders know of them.
@@ -196,7 +198,7 @@ fn entries_of(fact: &Fact) -> Vec<SoughtEntry> {
     }
 }
 
-/// Whether a search can tell: its time stands still, and its notes are lost, not left on the table.
+/// Whether a search can tell: its timers run out at will, and its notes are lost, not left on the table.
 fn is_seen(fact: &Fact) -> bool {
     !matches!(
         fact,

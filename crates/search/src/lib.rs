@@ -67,6 +67,17 @@
 //! heartbeat whose answer is lost. All other notes are lost. How a server comes to hear of a newer
 //! term needs no act of its own: it is asked in an election and refuses, or answers an exchange.
 //!
+//! # Leases
+//!
+//! Only where leaders read by the clock does safety depend on time (dissertation §6.4.1). With
+//! [`Model::with_leases`] there is a clock, and each server reads it at its own speed. No election is forced,
+//! nobody stands within the shortest election timeout of a leader's word, and either grain has two more acts:
+//!
+//! | act | events |
+//! | --- | --- |
+//! | read at S1, confirmed by S1 S2 | a client reads, and exactly these answer the leader, at once: it has a lease |
+//! | wait until S2 may vote again | time passes until that timeout is over by S2's clock |
+//!
 //! # What "shortest" means
 //!
 //! No schedule of the model with fewer acts (or events, in single events) gets there. Then all events
@@ -85,11 +96,12 @@
 //!
 //! # What is left out
 //!
-//! Time stands still: timers run out when the search says so, and nothing else does. Hence no
+//! But for leases time stands still: timers run out when the search says so, and nothing else does. Hence no
 //! retries, no check of the quorum, no pre-vote, which would never forget a leader that it once
 //! heard. No pauses and no walls: a note that isn't delivered comes to the same. No snapshots,
 //! no leadership transfer, no servers that come to the table later; reads only where a rule about them
-//! is broken, and none by the clock. Liveness is no property that a schedule of some length could break: with
+//! is broken or there are leases, and those not from a table that is there. Liveness is no property that a
+//! schedule of some length could break: with
 //! [`RandomTimeouts`] broken the search finds nothing, and says why.
 //!
 //! [`RandomTimeouts`]: raft::BreakableRule::RandomTimeouts
@@ -115,7 +127,7 @@ pub use act::Happening;
 pub use engine::{FoundSchedule, Limit, Outcome, Search, SearchProgress};
 pub use goal::SearchGoal;
 pub use model::{
-    Bounds, DEFAULT_MAX_BYTES, DEFAULT_MAX_STATES, DEFAULT_SERVERS, Grain, MAX_BOUND,
+    Bounds, DEFAULT_MAX_BYTES, DEFAULT_MAX_STATES, DEFAULT_SERVERS, Grain, LeaseClocks, MAX_BOUND,
     MAX_SEARCH_SERVERS, MIN_SEARCH_SERVERS, Model, ModelError, servers_for,
 };
 pub use preset::GoalPreset;

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use cluster::{Cluster, Settings};
-use raft::{BreakableRule, BrokenRules, Config, Micros};
+use cluster::{ClockDrifts, Cluster, MAX_LATENCY_US, Settings, SettingsError};
+use raft::{BreakableRule, BrokenRules, Config, Micros, ServerSet};
 
 /// The fewest servers of a search.
 pub const MIN_SEARCH_SERVERS: usize = 2;
@@ -39,7 +39,7 @@ pub const MAX_STATES_FROM_TABLE: usize = 150_000;
 /// of a server, so that nothing else happens while somebody waits for a client.
 pub(super) const CLIENT_RETRY_US: Micros = 1_000;
 
-/// How long notes are under way while clients wait: longer than any search lets the clock run.
+/// How long notes are under way while clients wait: longer than they ever do.
 pub(super) const LATENCY_WITH_CLIENTS_US: Micros = 1_000_000;
 
 /// How much one step of the search is.
@@ -78,6 +78,8 @@ pub struct Bounds {
     pub unanswered: u8,
     /// Servers that start anew with an empty disk.
     pub wipes: u8,
+    /// How often time passes, until some server may vote again. Only with leases.
+    pub waits: u8,
 }
 
 impl Bounds {
@@ -96,12 +98,13 @@ impl Bounds {
             lost_elections: self.lost_elections.max(other.lost_elections),
             unanswered: self.unanswered.max(other.unanswered),
             wipes: self.wipes.max(other.wipes),
+            waits: self.waits.max(other.waits),
         }
     }
 
-    fn all(self) -> [u8; 11] {
+    fn all(self) -> [u8; 12] {
         let Self { terms, requests, crashes, late, repeats, changes, heartbeats, .. } = self;
-        let Self { duplicates, lost_elections, unanswered, wipes, .. } = self;
+        let Self { duplicates, lost_elections, unanswered, wipes, waits, .. } = self;
         [
             terms,
             requests,
@@ -114,7 +117,34 @@ impl Bounds {
             lost_elections,
             unanswered,
             wipes,
+            waits,
         ]
+    }
+}
+
+/// By how many percent clocks run fast where leaders read by them (dissertation §6.4.1). A lease is in most
+/// danger where its holder has the slowest clock and all others the fastest.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct LeaseClocks {
+    /// That of `S1`.
+    pub first: i8,
+    /// Those of all others.
+    pub others: i8,
+}
+
+impl LeaseClocks {
+    /// The slowest and the fastest clock of this table; `None` if its leaders don't read by them.
+    #[must_use]
+    pub fn of(cluster: &Cluster) -> Option<Self> {
+        let Settings { raft, clocks, .. } = cluster.settings();
+        let drifts = || cluster.servers().iter().map(|server| clocks.of(server));
+        raft.lease.then_some(Self { first: drifts().min()?, others: drifts().max()? })
+    }
+
+    fn among(self, servers: usize) -> ClockDrifts {
+        ServerSet::first(servers).iter().fold(ClockDrifts::default(), |clocks, server| {
+            clocks.with(server, if server.number() == 1 { self.first } else { self.others })
+        })
     }
 }
 
@@ -129,6 +159,8 @@ pub struct Model {
     pub grain: Grain,
     /// How often each thing may happen.
     pub bounds: Bounds,
+    /// The clocks by which leaders read; `None` if they ask a majority each time.
+    pub leases: Option<LeaseClocks>,
     /// How many different states are kept; the search ends when there are more.
     pub max_states: usize,
     /// How much memory the search takes, in bytes and about; it ends when it needs more.
@@ -146,6 +178,8 @@ pub enum ModelError {
     NoTerms,
     /// A search must be able to keep a state.
     NoRoom,
+    /// The servers can't be set up like this.
+    Settings(SettingsError),
 }
 
 impl fmt::Display for ModelError {
@@ -159,6 +193,7 @@ impl fmt::Display for ModelError {
             Self::Bound => write!(f, "a bound of a search is at most {MAX_BOUND}"),
             Self::NoTerms => write!(f, "without a term to stand in nothing can happen"),
             Self::NoRoom => write!(f, "a search needs room for at least one state"),
+            Self::Settings(error) => error.fmt(f),
         }
     }
 }
@@ -177,6 +212,7 @@ impl Model {
             servers,
             grain: Grain::Acts,
             bounds: bounds.unwrap_or(default),
+            leases: None,
             max_states: DEFAULT_MAX_STATES,
             max_bytes: DEFAULT_MAX_BYTES,
         }
@@ -196,6 +232,7 @@ impl Model {
             servers: cluster.nodes().len(),
             grain: Grain::Acts,
             bounds,
+            leases: None,
             max_states: MAX_STATES_FROM_TABLE,
             max_bytes: DEFAULT_MAX_BYTES,
         })
@@ -206,6 +243,15 @@ impl Model {
     pub fn in_single_events(mut self) -> Self {
         self.grain = Grain::SingleEvents;
         self.bounds.heartbeats = self.bounds.heartbeats.max(1);
+        self
+    }
+
+    /// This model with leaders that read by these clocks. No election is forced then, so that each but the
+    /// first may have to be waited for.
+    #[must_use]
+    pub fn with_leases(mut self, clocks: LeaseClocks) -> Self {
+        self.leases = Some(clocks);
+        self.bounds.waits = self.bounds.terms.saturating_sub(1);
         self
     }
 
@@ -223,7 +269,8 @@ impl Model {
             (self.bounds.terms > 0, ModelError::NoTerms),
             (self.max_states > 0 && self.max_bytes > 0, ModelError::NoRoom),
         ];
-        checks.into_iter().find(|(holds, _)| !holds).map_or(Ok(()), |(_, error)| Err(error))
+        checks.into_iter().find(|(holds, _)| !holds).map_or(Ok(()), |(_, error)| Err(error))?;
+        self.settings().validate().map_err(ModelError::Settings)
     }
 
     /// Whether none of the broken rules bears on any of the properties.
@@ -241,13 +288,17 @@ impl Model {
     pub(super) fn is_plain(&self) -> bool {
         let Bounds { terms, requests, crashes, .. } = self.bounds;
         let plain = Bounds { terms, requests, crashes, ..Bounds::default() };
-        self.broken.is_empty() && self.grain == Grain::Acts && self.bounds == plain
+        self.broken.is_empty()
+            && self.leases.is_none()
+            && self.grain == Grain::Acts
+            && self.bounds == plain
     }
 
-    /// Whether clients read. Where the rules for that hold, no read can show anything old.
+    /// Whether clients read. Where the rules for that hold and no clock is trusted, no read can show
+    /// anything old.
     pub(super) fn has_reads(&self) -> bool {
         let rules = [BreakableRule::ReadConfirmation, BreakableRule::CommitBeforeRead];
-        rules.into_iter().any(|rule| self.broken.contains(rule))
+        self.leases.is_some() || rules.into_iter().any(|rule| self.broken.contains(rule))
     }
 
     /// Whether a server can come back in an earlier term.
@@ -275,22 +326,27 @@ impl Model {
     /// How the cluster is set up on which a schedule is played.
     pub(super) fn settings(&self) -> Settings {
         let single_server_changes = self.has_single_server_changes();
-        let raft = Config { single_server_changes, ..Config::default() };
-        let settings = Settings { servers: self.servers, raft, ..Settings::default() };
-        if !self.has_sessions() {
+        let lease = self.leases.is_some();
+        let settings = Settings {
+            servers: self.servers,
+            raft: Config { single_server_changes, lease, ..Config::default() },
+            clocks: self.leases.unwrap_or_default().among(self.servers),
+            client_retry_us: self.has_sessions().then_some(CLIENT_RETRY_US),
+            ..Settings::default()
+        };
+        if !lease && !self.has_sessions() {
             return settings;
         }
-        Settings {
-            client_retry_us: Some(CLIENT_RETRY_US),
-            latency_min_us: LATENCY_WITH_CLIENTS_US,
-            latency_max_us: LATENCY_WITH_CLIENTS_US,
-            ..settings
-        }
+        // While the clock runs, no note is to arrive by itself.
+        let latency = if lease { MAX_LATENCY_US } else { LATENCY_WITH_CLIENTS_US };
+        Settings { latency_min_us: latency, latency_max_us: latency, ..settings }
     }
 
-    /// How the servers are set up.
-    pub(super) fn config(&self) -> Config {
-        Config { broken: self.broken, ..self.settings().raft }
+    /// The same once its rules have been broken.
+    pub(super) fn broken_settings(&self) -> Settings {
+        let mut settings = self.settings();
+        settings.raft.broken = self.broken;
+        settings
     }
 }
 

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use cluster::{
-    Cluster, Command, Envelope, EnvelopeId, Event, EventKind, ServerEvent, Settings, Violation,
+    Cluster, Command, Envelope, EnvelopeId, Event, EventKind, Node, ServerEvent, Settings,
+    Violation,
 };
 use raft::{Effect, Message, Micros, ServerId, Value};
 use script::{NoteAct, NoteFilter, Selector, Setting};
@@ -33,6 +34,8 @@ pub(super) struct ScheduleStage {
     lines: Vec<Line>,
     /// How much of the goal has held, one after the other.
     reached: usize,
+    /// Whether elections are not forced, as a forced one would break any lease.
+    minds_leases: bool,
 }
 
 impl ScheduleStage {
@@ -43,7 +46,7 @@ impl ScheduleStage {
     pub(super) fn new(model: &Model) -> Self {
         let settings = model.settings();
         let cluster = Cluster::new(settings).expect("a valid model has valid settings");
-        let mut stage = Self::on(cluster);
+        let mut stage = Self { minds_leases: model.leases.is_some(), ..Self::on(cluster) };
         stage.head.push(script::Instruction::Cluster(model.servers));
         let settings = Setting::changes(&Settings::default(), &settings);
         stage.head.extend(settings.into_iter().map(script::Instruction::Set));
@@ -67,7 +70,7 @@ impl ScheduleStage {
     }
 
     fn on(cluster: Cluster) -> Self {
-        Self { cluster, head: Vec::new(), lines: Vec::new(), reached: 0 }
+        Self { cluster, head: Vec::new(), lines: Vec::new(), reached: 0, minds_leases: false }
     }
 
     /// What can be done of this comes before everything else in the script.
@@ -126,6 +129,7 @@ impl ScheduleStage {
     /// may have waited.
     pub(super) fn perform(&mut self, happening: &Happening) -> bool {
         match *happening {
+            Happening::Timeout(server) if self.minds_leases => self.let_timer_run_out(server),
             Happening::Timeout(server) => self.does(Command::Timeout(server)),
             Happening::Heartbeat(leader) => self.does(Command::Heartbeat(leader)),
             Happening::Deliver(from, to, ref message) => {
@@ -142,7 +146,31 @@ impl ScheduleStage {
             Happening::Read(server) => self.does(Command::ReadHere(server)),
             Happening::Wipe(server) => self.does(Command::Wipe(server)),
             Happening::Members(target) => self.does(Command::ChangeMembers(target)),
+            Happening::Wait(span) => self.wait(span),
         }
+    }
+
+    /// The election timer runs out by itself, unless the server has heard a leader too lately for that.
+    fn let_timer_run_out(&mut self, id: ServerId) -> bool {
+        let server = self.cluster.node(id).and_then(Node::up);
+        let is_free = server.is_some_and(|it| it.owes_lease_until(self.cluster.now()).is_none());
+        is_free && self.does(Command::SetTimer(id, 0)) && self.run(0)
+    }
+
+    /// Time passes; election timers that would run out meanwhile are put off.
+    fn wait(&mut self, span: Micros) -> bool {
+        let until = self.cluster.now() + span;
+        for id in self.cluster.servers().iter() {
+            let timer = self.cluster.node(id).and_then(|it| it.up()?.role().election_timer());
+            if timer.is_some_and(|timer| timer.ends_at <= until) {
+                self.does(Command::SetTimer(id, span + MAX_WAIT_US));
+            }
+        }
+        self.run(span)
+    }
+
+    fn run(&mut self, span: Micros) -> bool {
+        self.does_as(script::Instruction::Run(span), &Command::Run(self.cluster.now() + span))
     }
 
     fn does(&mut self, act: Command) -> bool {

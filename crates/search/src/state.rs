@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use arrayvec::ArrayVec;
 use cluster::{Node, Safety};
-use raft::{Input, MAX_SERVERS, Message, Server, ServerId, ServerSet};
+use raft::{Input, MAX_SERVERS, Message, Micros, Server, ServerId, ServerSet};
 
 use super::fingerprint::{self, Names};
 
@@ -75,6 +75,7 @@ pub(super) struct Used {
     pub(super) lost_elections: u8,
     pub(super) unanswered: u8,
     pub(super) wipes: u8,
+    pub(super) waits: u8,
     /// What was asked for last, by its place among the values, if it may be asked for again.
     pub(super) value: u8,
     /// How much of the goal has held, one after the other.
@@ -89,6 +90,8 @@ pub(super) struct SearchState {
     pub(super) envelopes: Vec<Arc<DigestedEnvelope>>,
     pub(super) history: Arc<CheckerHistory>,
     pub(super) used: Used,
+    /// The time. It stands still unless a lease is waited for.
+    pub(super) now: Micros,
 }
 
 impl SearchState {
@@ -99,6 +102,11 @@ impl SearchState {
     /// The server, if it is up.
     pub(super) fn up(&self, server: ServerId) -> Option<&Server> {
         self.server_state(server).node.up()
+    }
+
+    /// Until when this server neither votes nor stands, as a leader may go by its word.
+    pub(super) fn bound_until(&self, server: ServerId) -> Option<Micros> {
+        self.up(server)?.owes_lease_until(self.now)
     }
 
     pub(super) fn servers(&self) -> ServerSet {

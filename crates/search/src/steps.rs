@@ -7,9 +7,9 @@ use std::collections::HashMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use cluster::{Cluster, Envelope, Node, Safety, Violation};
+use cluster::{Cluster, Envelope, Node, Safety, Settings, Violation};
 use foldhash::fast::FixedState;
-use raft::{self, Config, Effect, Input, Micros, Persistent, Server, ServerId, ServerSet, Term};
+use raft::{self, Effect, Input, Micros, Persistent, Server, ServerId, ServerSet, Term};
 use rand_pcg::Pcg32;
 
 use super::fingerprint::{self, Minds};
@@ -44,9 +44,7 @@ pub(super) struct StepCache {
     /// What is looked for, if that is not just any property that falls.
     pub(super) watch: Option<Watch>,
     /// How the servers are set up.
-    pub(super) config: Config,
-    /// When all of it happens: time stands still.
-    pub(super) now: Micros,
+    pub(super) settings: Settings,
     /// The latest term that somebody may stand in.
     pub(super) last_term: Term,
     /// The first letter that clients ask for.
@@ -66,8 +64,8 @@ pub(super) struct StepCache {
     servers: Memory<u64, Arc<ServerState>>,
     /// By the fingerprint of what the checker has seen.
     histories: Memory<u64, Arc<CheckerHistory>>,
-    /// By place and input.
-    steps: Memory<(u32, u64), Arc<Stepped>>,
+    /// By place, time and input.
+    steps: Memory<(u32, Micros, u64), Arc<Stepped>>,
     /// By history and step.
     views: Memory<(u32, u32), Seen>,
     next_id: u32,
@@ -82,14 +80,14 @@ impl StepCache {
         Self {
             model,
             watch: (!goal.is_any_fall()).then(|| Watch::new(goal, &model)),
-            config: model.config(),
-            now: 0,
+            settings: model.broken_settings(),
             last_term: Term::from(model.bounds.terms),
             first_letter: b'a',
             has_old_notes: false,
             minds: Minds {
                 known_leaders: model.minds_known_leaders() || goal.minds_known_leaders(),
-                hearing: model.bounds.changes > 0,
+                hearing: model.bounds.changes > 0 || model.leases.is_some(),
+                clocks: model.leases.map(|_| model.settings().clocks),
                 first_members: false,
             },
             only_logs_matter: goal.is_about_logs() && model.is_plain(),
@@ -117,12 +115,11 @@ impl StepCache {
             _ => None,
         });
         Self {
-            config: cluster.settings().raft,
-            now: cluster.now(),
+            settings: *cluster.settings(),
             last_term: latest + Term::from(model.bounds.terms),
             first_letter: letters.max().unwrap_or(b'a'),
             has_old_notes: true,
-            minds: Minds { known_leaders: true, hearing: true, first_members: true },
+            minds: Minds { known_leaders: true, hearing: true, clocks: None, first_members: true },
             ..Self::new(model, &SearchGoal::default())
         }
     }
@@ -188,15 +185,21 @@ impl StepCache {
 
     /// What comes of a step of the server at this place; nothing if it is not up.
     /// The digest of the input stands for it.
-    fn step(&mut self, from: &ServerState, input: Input<'_>, digest: u64) -> Option<Arc<Stepped>> {
-        let key = (from.id, digest);
+    fn step(
+        &mut self,
+        from: &ServerState,
+        now: Micros,
+        input: Input<'_>,
+        digest: u64,
+    ) -> Option<Arc<Stepped>> {
+        let key = (from.id, now, digest);
         if let Some(stepped) = self.steps.get(&key) {
             return Some(stepped.clone());
         }
         let mut node = from.node.clone();
         let server = node.up_mut()?;
         let mut did = std::mem::take(&mut self.did);
-        server.step(self.now, input, &mut did);
+        server.step(now, input, &mut did);
         let concerns_checker = !self.only_logs_matter && Safety::is_moved_by(server, &did);
         let id = server.id();
         let envelope = |event: &raft::StepEvent| {
@@ -245,12 +248,10 @@ impl SearchState {
     /// Fresh servers, as those of a new cluster.
     pub(super) fn start(cache: &mut StepCache) -> Self {
         let members = ServerSet::first(cache.model.servers);
-        let config = cache.config;
         let mut start = |id: ServerId| {
-            // Time stands still, and timers run out when the search says so: whatever is drawn
-            // makes no difference.
+            // Timers run out when the search says so: whatever is drawn makes no difference.
             let random = Pcg32::new(0, id.number() as u64);
-            let persistent = Persistent::default();
+            let (config, persistent) = (cache.settings.config_of(id), Persistent::default());
             let server = Server::start(id, members, config, persistent, random, 0);
             cache.server_state(Node::Up(server))
         };
@@ -259,6 +260,7 @@ impl SearchState {
             envelopes: Vec::new(),
             history: cache.history(Safety::default()),
             used: Used::default(),
+            now: 0,
         };
         if let Some(watch) = &cache.watch {
             watch.look(&mut fresh, None);
@@ -277,6 +279,7 @@ impl SearchState {
             envelopes: cluster.network().envelopes().iter().map(digested).collect(),
             history: cache.history(cluster.safety().cloned().unwrap_or_default()),
             used: Used::default(),
+            now: cluster.now(),
         }
     }
 
@@ -298,7 +301,7 @@ impl SearchState {
         input: Input<'_>,
         digest: u64,
     ) -> Result<(), Violation> {
-        let Some(stepped) = cache.step(self.server_state(id), input, digest) else {
+        let Some(stepped) = cache.step(self.server_state(id), self.now, input, digest) else {
             return Ok(());
         };
         cache.sent.extend(stepped.sent.iter().cloned());

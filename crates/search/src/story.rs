@@ -8,7 +8,7 @@ use script::Instruction;
 
 use super::engine::{Limit, Outcome, SearchProgress};
 use super::goal::SearchGoal;
-use super::model::{Grain, Model};
+use super::model::{Grain, LeaseClocks, Model};
 use super::stage::{Line, ScheduleStage};
 
 /// The column at which comments begin.
@@ -55,6 +55,7 @@ fn tell(event: &Event) -> Option<String> {
         Effect::Truncated { first, last } if first == last => format!("{server} removes {first}"),
         Effect::Truncated { first, last } => format!("{server} removes {first} to {last}"),
         Effect::CommitAdvanced { to, .. } => format!("{server} commits up to {to}"),
+        Effect::ReadByLease { .. } => format!("{server} answers by its lease"),
         Effect::Refused { kind, .. } => format!("{server} refuses the {}", kind.name()),
         Effect::MembersChanged { to, .. } => format!("{server} goes by the members {to}"),
         _ => return None,
@@ -70,6 +71,13 @@ impl fmt::Display for Model {
             write!(f, "{}{}", if nth == 0 { "" } else { " and " }, rule.name())?;
         }
         f.write_str(if self.broken.is_empty() { "no rule broken, " } else { " broken, " })?;
+        match self.leases {
+            Some(LeaseClocks { first, others }) if first != others => {
+                write!(f, "leases by clocks of {first:+}% (S1) and {others:+}%, ")?;
+            }
+            Some(_) => f.write_str("leases by equal clocks, ")?,
+            None => {}
+        }
         f.write_str(match self.grain {
             Grain::Acts => "in acts, at most ",
             Grain::SingleEvents => "in single events, at most ",
@@ -87,6 +95,7 @@ impl fmt::Display for Model {
             (bounds.lost_elections, "lost election", "lost elections"),
             (bounds.unanswered, "unanswered note", "unanswered notes"),
             (bounds.wipes, "emptied disk", "emptied disks"),
+            (bounds.waits, "wait", "waits"),
         ]
         .into_iter()
         .filter(|&(bound, ..)| bound > 0)

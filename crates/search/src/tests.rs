@@ -12,7 +12,7 @@ use raft::{
 use super::act::{Came, SearchAct, possible};
 use super::engine::{Outcome, Search, SearchProgress};
 use super::goal::SearchGoal;
-use super::model::{Bounds, DEFAULT_SERVERS, Grain, Model};
+use super::model::{Bounds, DEFAULT_SERVERS, Grain, LeaseClocks, Model};
 use super::state::{DigestedEnvelope, SearchState};
 use super::steps::StepCache;
 
@@ -101,8 +101,8 @@ fn account(state: &SearchState, model: &Model, to: &Renaming) -> String {
     let applied: Vec<_> = safety.applications().map(link).collect();
     let commands: Vec<_> = safety.places_of_commands().collect();
     format!(
-        "{nodes:?} {envelopes:?} {elected:?} {committed:?} {applied:?} {commands:?} {:?}",
-        state.used
+        "{nodes:?} {envelopes:?} {elected:?} {committed:?} {applied:?} {commands:?} {:?} {}",
+        state.used, state.now
     )
 }
 
@@ -118,8 +118,8 @@ fn account_of_node(node: &Node, model: &Model, to: &Renaming) -> String {
     };
     let volatile = server.volatile();
     text += &format!(" {} {:?}", volatile.commit_index, volatile.state_machine);
-    if model.bounds.changes > 0 {
-        text += &format!(" {}", volatile.heard_leader_at.is_some());
+    if model.bounds.changes > 0 || model.leases.is_some() {
+        text += &format!(" {:?}", volatile.heard_leader_at);
     }
     text + &match &volatile.role {
         Role::Follower { leader, .. } if model.minds_known_leaders() => {
@@ -138,7 +138,7 @@ fn account_of_node(node: &Node, model: &Model, to: &Renaming) -> String {
             let catch_up = leader
                 .catch_up
                 .map(|it| (renamed_set(it.target, to), renamed_set(it.learners, to)));
-            format!(" leads {progress:?} {catch_up:?}")
+            format!(" leads {progress:?} {catch_up:?} {:?} {}", leader.lease, leader.read_round)
         }
     }
 }
@@ -187,6 +187,10 @@ fn renamed_act(
         SearchAct::Deliver(nth) => SearchAct::Deliver(envelope(nth)),
         SearchAct::Duplicate(nth) => SearchAct::Duplicate(envelope(nth)),
         SearchAct::Wipe(server) => SearchAct::Wipe(name(server)),
+        SearchAct::Confirm { leader, asked } => {
+            SearchAct::Confirm { leader: name(leader), asked: renamed_set(asked, to) }
+        }
+        SearchAct::Wait(server) => SearchAct::Wait(name(server)),
     }
 }
 
@@ -204,14 +208,17 @@ fn models() -> impl Strategy<Value = Model> {
         lost_elections: 1,
         unanswered: 1,
         wipes: 1,
+        waits: 2,
     };
     let grain = prop_oneof![Just(Grain::Acts), Just(Grain::SingleEvents)];
     let rule = prop_oneof![
         3 => Just(None),
         1 => (0..BreakableRule::ALL.len()).prop_map(|nth| Some(BreakableRule::ALL[nth])),
     ];
-    (3..=4_usize, grain, rule, 0..=1_u8, 0..=2_u8).prop_map(
-        move |(servers, grain, rule, repeats, changes)| Model {
+    let leases = proptest::option::weighted(0.3, Just(LeaseClocks::default()));
+    (3..=4_usize, grain, rule, 0..=1_u8, 0..=2_u8, leases).prop_map(
+        move |(servers, grain, rule, repeats, changes, leases)| Model {
+            leases,
             grain,
             bounds: Bounds { repeats, changes, ..bounds },
             ..Model::for_rules(rule.into_iter().collect(), servers)

@@ -38,8 +38,7 @@ struct Watched {
 
 impl Watch {
     pub(super) fn new(goal: &SearchGoal, model: &Model) -> Self {
-        let mut settings = model.settings();
-        settings.raft = model.config();
+        let settings = model.broken_settings();
         let cluster = Cluster::new(settings).expect("a valid model has valid settings");
         let mut watch = Self {
             course: Vec::new(),

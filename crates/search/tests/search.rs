@@ -5,6 +5,7 @@ mod search {
     mod challenges;
     mod from_table;
     mod goals;
+    mod leases;
     mod limits;
     mod rules;
     mod shortest;

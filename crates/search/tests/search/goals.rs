@@ -30,19 +30,6 @@ fn found(text: &str, broken: BrokenRules, servers: usize) -> FoundSchedule {
     (**found).clone()
 }
 
-#[test]
-fn a_goal_knows_whether_it_is_a_read_from_the_past() {
-    for (text, is_one) in [
-        ("violated linearizability", true),
-        ("S1 leader then violated linearizability", true),
-        ("not violated linearizability", false),
-        ("violated election-safety", false),
-    ] {
-        let goal = SearchGoal::read(text, 3).unwrap_or_else(|wrong| panic!("{text}: {wrong}"));
-        assert_eq!(goal.seeks_stale_read(), is_one, "{text}");
-    }
-}
-
 /// All that the script expects is so, on a real cluster.
 fn assert_plays(script: &str) {
     let (mut runner, mut events) = (Runner::new(), Vec::new());

@@ -1,0 +1,72 @@
+//! Reads by the clock are as good as the clocks (dissertation §6.4.1).
+
+use cluster::{Cluster, Property, SettingsError};
+use raft::{BreakableRule, BrokenRules};
+use script::{Runner, lines};
+use search::{Bounds, LeaseClocks, Model, ModelError, Outcome, SearchGoal};
+
+use super::{found, outcome_of, sound_model};
+
+/// Just enough for a second leader to commit behind the back of the first.
+fn model(first: i8, others: i8) -> Model {
+    let bounds = Bounds { terms: 2, requests: 2, crashes: 1, ..Bounds::default() };
+    Model { bounds, ..sound_model() }.with_leases(LeaseClocks { first, others })
+}
+
+fn played(script: &str) -> Result<Cluster, script::Error> {
+    let mut runner = Runner::new();
+    for line in lines(script) {
+        runner.run_line(&line?, &mut Vec::new())?;
+    }
+    Ok(runner.into_cluster())
+}
+
+#[test]
+fn a_clock_that_drifts_gives_a_read_from_the_past() {
+    for (first, others) in [(0, 1), (-50, 0), (10, 0)] {
+        let script = found(model(first, others)).script;
+        let end = played(&script).unwrap_or_else(|error| panic!("{error}\n{script}"));
+        assert_eq!(end.violation().map(|it| it.property()), Some(Property::Linearizability));
+        assert!(script.contains("answers by its lease"), "{script}");
+        assert!(!script.contains("\ntimeout"), "a forced election needs no drift:\n{script}");
+        assert!(script.contains("\nrun 1"), "nor does a timer that runs out too soon:\n{script}");
+    }
+}
+
+#[test]
+fn equal_clocks_give_none() {
+    for percent in [0, 30] {
+        let outcome = outcome_of(model(percent, percent));
+        assert!(matches!(outcome, Outcome::Nothing(it) if it.unplayable == 0), "{outcome:?}");
+    }
+}
+
+#[test]
+fn a_clock_that_can_not_be_is_told() {
+    assert_eq!(model(-100, 0).validate(), Err(ModelError::Settings(SettingsError::ClockRange)));
+}
+
+#[test]
+fn of_a_table_the_slowest_and_the_fastest_clock_count() {
+    let clocks = |script: &str| LeaseClocks::of(&played(script).expect("it runs"));
+    let drifting = "cluster 7\nset clock S2 +5% S6 -10% S7 +20%\n";
+    assert_eq!(clocks(drifting), None);
+    let with_leases = clocks(&format!("{drifting}set lease on"));
+    assert_eq!(with_leases, Some(LeaseClocks { first: -10, others: 20 }));
+}
+
+#[test]
+fn a_goal_knows_whether_it_depends_on_leases() {
+    let broken = BrokenRules::from_iter([BreakableRule::VoteOnce]);
+    assert!(SearchGoal::default().depends_on_leases(BrokenRules::default()));
+    assert!(!SearchGoal::default().depends_on_leases(broken));
+    for (text, does) in [
+        ("violated linearizability", true),
+        ("S1 leader then violated linearizability", true),
+        ("not violated linearizability", false),
+        ("violated election-safety", false),
+    ] {
+        let goal = SearchGoal::read(text, 3).unwrap_or_else(|wrong| panic!("{text}: {wrong}"));
+        assert_eq!(goal.depends_on_leases(broken), does, "{text}");
+    }
+}
