@@ -1,4 +1,7 @@
 //! The course of time: notes arrive or break, timers run out, servers act.
+//!
+//! What every note passes through is inlined, as copying it from call to call costs more than the work; but not
+//! for the page, where bytes count.
 
 use std::rc::Rc;
 
@@ -8,7 +11,7 @@ use super::client::Witness;
 use super::event::{NetworkEvent, ServerEvent};
 use super::{
     Cluster, Envelope, EnvelopeId, Event, EventKind, Fate, Loss, MAX_EVENTS_PER_RUN, MAX_TIME_US,
-    Next, Origin, Refusal,
+    Next, Origin, Refusal, Safety,
 };
 
 impl Cluster {
@@ -53,7 +56,9 @@ impl Cluster {
             Next::Client(request) => self.ask_again(request, events),
             Next::Write(server) => self.finish_write(server, events),
         }
-        self.end_split_vote(events);
+        if self.split_vote.is_some() {
+            self.end_split_vote(events);
+        }
     }
 
     /// Leads a note to its receiver, or to its end.
@@ -71,7 +76,7 @@ impl Cluster {
         if let Some(loss) = loss {
             return self.log(events, EventKind::Network(NetworkEvent::Lost(envelope, loss)));
         }
-        self.log(events, EventKind::Network(NetworkEvent::Delivered(envelope.clone())));
+        self.log_with(events, || EventKind::Network(NetworkEvent::Delivered(envelope.clone())));
         if self.deviates(&envelope, events) {
             return;
         }
@@ -98,10 +103,16 @@ impl Cluster {
     /// Lets a server take a step, with all that comes of it.
     pub(super) fn act(&mut self, server: ServerId, input: Input<'_>, events: &mut Vec<Event>) {
         let did = self.take_step(server, input);
-        self.tell(server, did, events);
+        // Nothing comes of the answer to a heartbeat.
+        if did.is_empty() && self.disks.is_none() && self.violation.is_none() {
+            self.spare_list = did;
+        } else {
+            self.tell(server, did, events);
+        }
     }
 
     /// Lets a server take a step and holds the properties against what it did.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn take_step(&mut self, server: ServerId, input: Input<'_>) -> Vec<raft::StepEvent> {
         let mut did = std::mem::take(&mut self.spare_list);
         let Some(actor) = self.nodes[server.slot()].up_mut() else {
@@ -109,6 +120,7 @@ impl Cluster {
         };
         actor.step(self.now, input, &mut did);
         if let Some(safety) = &mut self.safety
+            && Safety::is_moved_by(actor, &did)
             && let Err(violation) = safety.observe(actor, &did)
         {
             self.violation.get_or_insert(violation);
@@ -131,7 +143,7 @@ impl Cluster {
         }
         for event in did.drain(..) {
             let Effect::Sent { to, message, reason } = event.effect else {
-                self.log(events, EventKind::Server(ServerEvent::Acted(server, event)));
+                self.log_with(events, || EventKind::Server(ServerEvent::Acted(server, event)));
                 continue;
             };
             let content = (message, reason);
@@ -166,6 +178,7 @@ impl Cluster {
         answers
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn send(
         &mut self,
         (from, to): (ServerId, ServerId),
@@ -180,7 +193,7 @@ impl Cluster {
             return self.log(events, EventKind::Network(NetworkEvent::TableFull(from)));
         };
         let id = envelope.id;
-        self.log(events, EventKind::Network(NetworkEvent::Sent(envelope)));
+        self.log_with(events, || EventKind::Network(NetworkEvent::Sent(envelope)));
         if copied {
             self.copy(id, events);
         }
@@ -202,6 +215,16 @@ impl Cluster {
 
     pub(super) fn log(&self, events: &mut Vec<Event>, kind: EventKind) {
         events.push(Event { at: self.now, step: self.steps, kind });
+    }
+
+    /// The same for what happens to every note: the event is made where it will lie, and not copied there.
+    #[inline]
+    fn log_with(&self, events: &mut Vec<Event>, kind: impl FnOnce() -> EventKind) {
+        events.extend(std::iter::once_with(|| Event {
+            at: self.now,
+            step: self.steps,
+            kind: kind(),
+        }));
     }
 
     /// A command that changes something is a step of its own.

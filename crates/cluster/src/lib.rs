@@ -457,6 +457,7 @@ impl Cluster {
 
     /// The next thing when the clock runs. Of what is due at the same time, notes go before
     /// writes and those before timers, the oldest note and the first server before the others.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn next_in_time(&self) -> Option<(Micros, Next)> {
         // Mostly nobody sleeps and nothing is held back: then no note needs to be asked.
         let mut some_wait = self.split_vote.is_some();
@@ -476,9 +477,12 @@ impl Cluster {
         if let Some((at, server)) = self.next_write().filter(|&(at, _)| at <= earliest) {
             (earliest, next) = (at, Some(Next::Write(server)));
         }
-        let ready = |envelope: &&Rc<Envelope>| !(some_wait && self.waits(envelope));
-        let envelopes = self.network.envelopes().iter().filter(ready);
-        let soonest = envelopes.min_by_key(|envelope| envelope.ends_at());
+        let envelopes = self.network.envelopes().iter();
+        let soonest = if some_wait {
+            envelopes.filter(|it| !self.waits(it)).min_by_key(|it| it.ends_at())
+        } else {
+            envelopes.min_by_key(|it| it.ends_at())
+        };
         if let Some(envelope) = soonest.filter(|envelope| envelope.ends_at() <= earliest) {
             (earliest, next) = (envelope.ends_at(), Some(Next::Envelope(envelope.id)));
         }

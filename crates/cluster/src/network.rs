@@ -204,6 +204,7 @@ impl Network {
     }
 
     /// Puts a new note on the table; `None` if there are [`MAX_ENVELOPES`] already.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn put(
         &mut self,
         now: Micros,
@@ -250,7 +251,9 @@ impl Network {
 
     /// Takes a note off the table.
     pub(super) fn take(&mut self, id: EnvelopeId) -> Option<Rc<Envelope>> {
-        self.place(id).map(|place| self.envelopes.remove(place))
+        // Mostly it is one of the oldest.
+        let place = self.envelopes.iter().position(|envelope| envelope.id == id)?;
+        Some(self.envelopes.remove(place))
     }
 
     /// Whether something happens that does so in `percent` of a hundred cases.

@@ -133,13 +133,12 @@ impl Server {
         }
         let entries = log.entries_from(progress.next_index, self.config.max_entries);
         progress.retry_at = (!entries.is_empty()).then_some(step.now + self.config.retry_us);
-        let call = AppendEntries {
-            term: self.persistent.current_term,
-            prev: log.before(progress.next_index),
-            entries,
-            commit: self.volatile.commit_index,
-        };
-        self.send(step, rule, follower, call, None);
+        let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
+        let prev = log.before(progress.next_index);
+        step.emit_with(rule, || {
+            let message = AppendEntries { term, prev, entries, commit }.into();
+            Effect::Sent { to: follower, message, reason: None }
+        });
     }
 
     /// §5.3: the follower's side.
@@ -167,7 +166,8 @@ impl Server {
         self.follow_commit_index(step, commit.min(match_index));
         let term = self.persistent.current_term;
         let reply = AppendEntriesReply { term, accepted: true, match_index, hint: None };
-        self.send(step, Rule::AppendEntries, leader, reply, None);
+        let sent = || Effect::Sent { to: leader, message: reply.into(), reason: None };
+        step.emit_with(Rule::AppendEntries, sent);
     }
 
     /// §5.2: a candidate gives up, and every follower waits anew.
@@ -182,7 +182,9 @@ impl Server {
         }
         self.volatile.heard_leader_at = Some(step.now);
         self.restart_election_timer(step, Rule::Heartbeat);
-        self.ask_again_for_index(step, leader);
+        if !self.volatile.reads.is_empty() {
+            self.ask_again_for_index(step, leader);
+        }
     }
 
     /// §5.3: the consistency check. The place before the new entries must hold the same entry

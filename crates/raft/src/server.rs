@@ -93,6 +93,12 @@ impl Step<'_> {
     pub(super) fn emit(&mut self, rule: Rule, effect: Effect) {
         self.events.push(StepEvent { rule, effect });
     }
+
+    /// The same for what happens at every heartbeat: the event is made where it will lie, and not copied there.
+    #[inline]
+    pub(super) fn emit_with(&mut self, rule: Rule, effect: impl FnOnce() -> Effect) {
+        self.events.extend(std::iter::once_with(|| StepEvent { rule, effect: effect() }));
+    }
 }
 
 impl Server {
@@ -290,7 +296,7 @@ impl Server {
         if let Some(timer) = self.volatile.role.election_timer_mut() {
             *timer = countdown;
             let timeout_us = countdown.ends_at - countdown.started_at;
-            step.emit(rule, Effect::TimerStarted { timeout_us });
+            step.emit_with(rule, || Effect::TimerStarted { timeout_us });
         }
     }
 
