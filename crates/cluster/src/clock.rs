@@ -76,6 +76,7 @@ impl Cluster {
         if let Some(loss) = loss {
             return self.log(events, EventKind::Network(NetworkEvent::Lost(envelope, loss)));
         }
+        self.deliveries += 1;
         self.log_with(events, || EventKind::Network(NetworkEvent::Delivered(envelope.clone())));
         if self.deviates(&envelope, events) {
             return;

@@ -95,6 +95,7 @@ pub struct Cluster {
     mode: Mode,
     now: Micros,
     steps: u64,
+    deliveries: u64,
     nodes: Vec<Node>,
     network: Network,
     clients: Clients,
@@ -126,6 +127,7 @@ impl Cluster {
             mode: Mode::Flow,
             now: 0,
             steps: 0,
+            deliveries: 0,
             nodes: members.iter().map(start).collect(),
             network: Network::new(random(&settings, 0)),
             clients: Clients::default(),
@@ -161,6 +163,7 @@ impl Cluster {
             mode: Mode::Hold,
             now: 0,
             steps: 0,
+            deliveries: 0,
             nodes,
             network: Network::new(random(&settings, 0)),
             clients: Clients::default(),
@@ -300,6 +303,12 @@ impl Cluster {
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.steps
+    }
+
+    /// How many notes have reached their receivers.
+    #[must_use]
+    pub fn deliveries(&self) -> u64 {
+        self.deliveries
     }
 
     /// A number that tells this state from others: of what is on the sheets, and which notes are under

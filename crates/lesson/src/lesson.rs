@@ -146,14 +146,14 @@ impl Page {
         };
         let (mut runner, mut done) = (Runner::new(), ActCounts::default());
         for (place, line) in self.lines.iter().enumerate() {
-            let mut events = Vec::new();
+            let before = runner.cluster().clone();
             runner.record();
             // What an earlier page has left is not there to be mended.
-            let _ = runner.run_line(line, &mut events);
+            let _ = runner.run_line(line, &mut Vec::new());
             if place <= nth {
                 continue;
             }
-            done.count_arrivals(&events);
+            done.count_arrivals(&before, runner.cluster());
             for played in runner.take_record() {
                 if let Played::Command(command) = played {
                     done.count(&command);

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use cluster::{Command, Event, EventKind, NetworkEvent};
+use cluster::{Cluster, Command};
 use text::key;
 
 use super::sentence::Sentence;
@@ -153,10 +153,8 @@ impl ActCounts {
         self.0[kind as usize] += 1;
     }
 
-    /// Counts the notes that have arrived.
-    pub fn count_arrivals(&mut self, events: &[Event]) {
-        let arrives =
-            |it: &&Event| matches!(it.kind, EventKind::Network(NetworkEvent::Delivered(_)));
-        self.0[ActKind::Deliver as usize] += events.iter().filter(arrives).count() as u64;
+    /// Counts the notes that have arrived between two moments of a run.
+    pub fn count_arrivals(&mut self, before: &Cluster, after: &Cluster) {
+        self.0[ActKind::Deliver as usize] += after.deliveries().saturating_sub(before.deliveries());
     }
 }

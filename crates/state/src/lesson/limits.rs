@@ -2,7 +2,7 @@
 
 use script::{ActCounts, ActLimits};
 
-use super::{AppState, Reading};
+use super::{AppState, Checkpoint, Reading};
 
 impl Reading {
     /// What is limited on the way to the goal of this page, until it is reached.
@@ -12,12 +12,11 @@ impl Reading {
         self.lesson.pages[self.at.page].limits()
     }
 
-    /// After how many moments the task was set.
-    fn task_place(&self) -> Option<u64> {
+    /// Where the task was set.
+    fn task_start(&self) -> Option<&Checkpoint> {
         let (nth, _) = self.lesson.pages[self.at.page].goal()?;
         let mut turns = self.trail.iter().chain([&self.at]);
-        let start = turns.find(|it| it.page == self.at.page && it.progress.next() > nth)?;
-        Some(start.position.place)
+        turns.find(|it| it.page == self.at.page && it.progress.next() > nth)
     }
 }
 
@@ -27,14 +26,13 @@ impl AppState {
     #[must_use]
     pub fn done_for_task(&self) -> ActCounts {
         let mut done = ActCounts::default();
-        let Some(start) = self.reading().and_then(Reading::task_place) else {
+        let Some(start) = self.reading().and_then(Reading::task_start) else {
             return done;
         };
-        let since = |place: u64| (start..self.place).contains(&place);
+        let since = |place: u64| (start.position.place..self.place).contains(&place);
         let acts = self.history.branch().acts().iter().filter(|act| since(act.after));
         acts.for_each(|act| done.count(&act.command));
-        let moments = self.past.iter().filter(|moment| since(moment.place));
-        moments.for_each(|moment| done.count_arrivals(&moment.events));
+        done.count_arrivals(start.runner.cluster(), &self.cluster);
         done
     }
 }

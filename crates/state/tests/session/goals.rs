@@ -6,7 +6,8 @@ use cluster::{Command, Settings};
 use raft::ServerId;
 use script::ActKind;
 use state::{
-    ACT_READER, AppState, ClockAction, ClusterAction, Forward, LessonAction, TravelAction,
+    ACT_READER, AppState, ClockAction, ClusterAction, Forward, LessonAction, RECENT_MOMENTS,
+    TravelAction,
 };
 use support::lessons::{TASK, lesson_file};
 use support::s;
@@ -96,4 +97,17 @@ fn with_more_than_a_task_allows_the_goal_does_not_count_until_it_is_taken_back()
     assert_eq!(left(&taken_back), None);
     assert!(!seen(&leads(taken_back)).0, "and now it is reached");
     assert!(!seen(&leads(start)).0);
+}
+
+#[test]
+fn deliveries_since_the_task_was_set_count_however_long_ago_they_were() {
+    let task =
+        "forge S1->S2 RequestVoteReply term 0 refused\nsettle\nlimit deliver 2\ngoal leader S3";
+    let text = lesson_file(&TASK).replace("goal leader S3", task);
+    let stands = reads(&text).after(ClusterAction::Do(Command::Timeout(s(1))));
+    let mut session = hands_over(stands, s(1), s(2));
+    for _ in 0..RECENT_MOMENTS {
+        session = session.after(ClusterAction::Do(Command::SetTimer(s(2), 150_000)));
+    }
+    assert_eq!(session.done_for_task().of(ActKind::Deliver), 1);
 }
