@@ -118,7 +118,7 @@ Examples:
   raft-workshop search --until \"S1 log a@1 then S1 log b@2\" --servers 5
   raft-workshop search --until lost-entry
   raft-workshop search --wipes 1
-  raft-workshop search --lease --drift 10 --terms 2
+  raft-workshop search --lease --drift 10
 
 Exit codes: 0 if there is such a schedule, 1 if none was found, 2 if the call is wrong or something
 can't be written.";
@@ -212,14 +212,14 @@ impl SearchArguments {
     }
 
     fn model(&self, goal: &SearchGoal) -> Model {
-        let mut model = Model::for_goal(goal, self.broken(), self.servers());
+        let mut model = if self.lease {
+            let clocks = LeaseClocks { first: 0, others: self.drift.unwrap_or(0) };
+            Model::for_leases(goal, self.broken(), self.servers(), clocks)
+        } else {
+            Model::for_goal(goal, self.broken(), self.servers())
+        };
         if self.single_events {
             model = model.in_single_events();
-        }
-        if self.lease {
-            // How many waits it takes depends on the terms.
-            model.bounds.terms = self.bounds.terms.unwrap_or(model.bounds.terms);
-            model = model.with_leases(LeaseClocks { first: 0, others: self.drift.unwrap_or(0) });
         }
         model.max_states = self.max_states.unwrap_or(model.max_states);
         let bytes = |megabytes: usize| megabytes.saturating_mul(1 << 20);

@@ -48,9 +48,10 @@ impl SearchOrder {
     #[must_use]
     pub fn model(&self) -> Model {
         let goal = self.goal().unwrap_or_default();
-        let model = Model::for_goal(&goal, self.broken, self.servers);
-        let leases = self.leases.filter(|_| goal.depends_on_leases(self.broken));
-        leases.map_or(model, |clocks| model.with_leases(clocks))
+        match self.leases.filter(|_| goal.depends_on_leases(self.broken)) {
+            Some(clocks) => Model::for_leases(&goal, self.broken, self.servers, clocks),
+            None => Model::for_goal(&goal, self.broken, self.servers),
+        }
     }
 
     /// Any fall that can come of this table; `None` if it can't be searched.

@@ -1906,7 +1906,7 @@ unreachable-candidate = { $voter } voted for a server that gave its own vote to 
 # What a script expected or waited for, and what is there instead: $actual is one of the texts actual-….
 error-not-so = expected { $condition }, but { $actual }
 error-not-within = { $condition } did not hold within { $seconds } s: { $actual }
-error-not-searched = the search can't look for `{ $condition }`: its clock stands still, and it has no notes on the table, no pauses, no pre-vote, no snapshots and no reads
+error-not-searched = the search can't look for `{ $condition }`: it keeps no track of times, of notes on the table or of what was read, and has no pauses, no pre-vote and no snapshots
 
 actual-leads = { $server } leads term { $term }
 actual-nobody-leads = nobody leads

@@ -1979,7 +1979,7 @@ unreachable-candidate = { $voter } голосовал за сервер, кот�
 # What a script expected or waited for, and what is there instead: $actual is one of the texts actual-….
 error-not-so = ожидалось { $condition }, но { $actual }
 error-not-within = { $condition } не наступило за { $seconds } с: { $actual }
-error-not-searched = поиск не может искать `{ $condition }`: часы в нём стоят, и в нём нет записок на столе, пауз, pre-vote, снимков и чтений
+error-not-searched = поиск не может искать `{ $condition }`: он не следит за временем, записками на столе и тем, что прочитано, и в нём нет пауз, pre-vote и снимков
 
 actual-leads = { $server } — лидер терма { $term }
 actual-nobody-leads = лидера нет
@@ -2673,7 +2673,7 @@ task-learner =
     }
 task-transfer = Пусть { $from } передаст лидерство { $to }.
 task-break = Отключите правило «{ $rule }».
-task-mend = Верните правило «{ $rule }».
+task-mend = Снова включите правило «{ $rule }».
 task-hold = Включите «Держать записки».
 task-flow = Выключите «Держать записки».
 task-other = Сделайте вот что: { $command }.

@@ -1674,7 +1674,7 @@ unreachable-candidate = { $voter } 投给了一台在那个任期把自己的票
 # 脚本期望或等待的是什么，实际又是什么：$actual 是 actual-… 中的一条。
 error-not-so = 期望 { $condition }，实际情况：{ $actual }
 error-not-within = { $condition } 在 { $seconds } s 内没有成立，实际情况：{ $actual }
-error-not-searched = 搜索无法寻找 `{ $condition }`：它的时钟静止不动，桌上没有纸条，也没有暂停、预投票、快照和读取
+error-not-searched = 搜索无法寻找 `{ $condition }`：它不记录时间、桌上的纸条和读到的内容，也没有暂停、预投票和快照
 
 actual-leads = { $server } 是任期 { $term } 的领导者
 actual-nobody-leads = 没有领导者

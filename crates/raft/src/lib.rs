@@ -64,7 +64,7 @@
 //! | §8 | a repeated command is applied once | `take_command`, `apply` |
 //! | §8 | a read waits until the leader is sure that it leads | `handle_read`, `release_reads`, `confirm_leadership`, `answer_reads` |
 //! | §8 | the others tell it | `handle_read_index`, `handle_read_index_reply` |
-//! | §6.4.1 of the dissertation | who was confirmed a moment ago need not ask again | `lease_ends_at`, `owes_lease` |
+//! | §6.4.1 of the dissertation | who was confirmed a moment ago need not ask again | `lease_ends_at`, `owes_lease_until` |
 //! | §6.4 of the dissertation | a follower answers once it has applied what its leader says is committed | `handle_read_here`, `take_index`, `answer_own_reads`, `ask_again_for_index`, `give_up_own_reads` |
 //! | §3.10 of the dissertation | the leadership is handed over | `handle_transfer`, `transfer_if_caught_up`, `give_up_transfer` |
 //! | §3.10 of the dissertation | meanwhile the end of the log stands still | `append_as_leader`, `hands_over_to` |

@@ -7,7 +7,7 @@ use raft::{BreakableRule, BrokenRules, Entry, Index, RoleKind, ServerId, ServerS
 use script::{Condition, Conditions, Fact, Sentence, parse_course};
 use text::key;
 
-use super::model::{Bounds, MAX_BOUND, Model};
+use super::model::{Bounds, LeaseClocks, MAX_BOUND, Model};
 use super::preset::GoalPreset;
 
 /// What a search looks for. By default it is a schedule that breaks a property.
@@ -228,6 +228,24 @@ impl Model {
         let minds_rules = !broken.is_empty()
             || goal.conditions().any(|condition| is_about_falls(&condition.fact));
         Self { bounds: if minds_rules { bounds.max(model.bounds) } else { bounds }, ..model }
+    }
+
+    /// The same where leaders read by these clocks.
+    #[must_use]
+    pub fn for_leases(
+        goal: &SearchGoal,
+        broken: BrokenRules,
+        servers: usize,
+        clocks: LeaseClocks,
+    ) -> Self {
+        let mut model = Self::for_goal(goal, broken, servers);
+        let is_enough =
+            goal.is_any_fall() || *goal == SearchGoal::fall_of(Property::Linearizability);
+        if is_enough && broken.is_empty() && clocks.first != clocks.others {
+            // A read from the past takes two leaders, with a commit each.
+            model.bounds = Bounds { terms: 2, requests: 2, ..Bounds::default() };
+        }
+        model.with_leases(clocks)
     }
 }
 

@@ -132,7 +132,7 @@ fn a_search_for_a_condition_is_given_up_at_its_limit() {
 #[test]
 fn what_no_search_can_see_is_said() {
     for (text, sentence) in [
-        ("time >= 200ms", "the search can't look for `time >= 200ms`: its clock stands still"),
+        ("time >= 200ms", "the search can't look for `time >= 200ms`: it keeps no track"),
         ("leader and not S1 paused", "the search can't look for `not S1 paused`"),
         ("S4 leader", "there is no server S4"),
         ("S1 leads", "there is no condition of a server `leads`"),

@@ -7,7 +7,7 @@ use search::{Bounds, LeaseClocks, Model, ModelError, Outcome, SearchGoal};
 
 use super::{found, outcome_of, sound_model};
 
-/// Just enough for a second leader to commit behind the back of the first.
+/// Enough for a second leader to commit behind the back of the first, and for a voter to forget.
 fn model(first: i8, others: i8) -> Model {
     let bounds = Bounds { terms: 2, requests: 2, crashes: 1, ..Bounds::default() };
     Model { bounds, ..sound_model() }.with_leases(LeaseClocks { first, others })
@@ -24,7 +24,8 @@ fn played(script: &str) -> Result<Cluster, script::Error> {
 #[test]
 fn a_clock_that_drifts_gives_a_read_from_the_past() {
     for (first, others) in [(0, 1), (-50, 0), (10, 0)] {
-        let script = found(model(first, others)).script;
+        let (goal, clocks) = (SearchGoal::default(), LeaseClocks { first, others });
+        let script = found(Model::for_leases(&goal, BrokenRules::default(), 3, clocks)).script;
         let end = played(&script).unwrap_or_else(|error| panic!("{error}\n{script}"));
         assert_eq!(end.violation().map(|it| it.property()), Some(Property::Linearizability));
         assert!(script.contains("answers by its lease"), "{script}");
@@ -35,6 +36,7 @@ fn a_clock_that_drifts_gives_a_read_from_the_past() {
 
 #[test]
 fn equal_clocks_give_none() {
+    found(model(0, 30));
     for percent in [0, 30] {
         let outcome = outcome_of(model(percent, percent));
         assert!(matches!(outcome, Outcome::Nothing(it) if it.unplayable == 0), "{outcome:?}");

@@ -153,3 +153,18 @@ fn lines_of_a_script_are_done_to_what_is_on_the_table() {
     let unread = led.clone().after(Action::play_lines("explode"));
     assert!(matches!(unread.notice, Some(Notice::Script(_))) && unread.cluster() == led.cluster());
 }
+
+/// So the search writes it where there are leases.
+#[test]
+fn time_passes_by_a_line_while_notes_are_held_be_it_none_at_all() {
+    let mut page = playing(
+        "cluster 3\nset latency 10s..10s\nhold\ntimer S1 0ms\nrun 0ms\ndeliver S1->S2\n\
+         deliver S2->S1\nrun 136363us\ntimer S2 0ms\nrun 0ms\nexpect S1 leader and S2 term 2\n",
+    );
+    while next(&page).is_some() {
+        page.does(ClockAction::Step);
+    }
+    assert_eq!(page.cluster().now(), 136_363);
+    let again = page.0.history().branch().run().play(|_, _| {}).expect("it is a run");
+    assert_eq!(again.nodes(), page.cluster().nodes());
+}
