@@ -80,7 +80,7 @@ struct Lettering {
 
 #[test]
 fn all_lettering_on_the_stage_can_be_read() {
-    for (screen, least, least_of_nine) in [(PROJECTOR, 26.0, 20.0), (LAPTOP, 17.0, 13.0)] {
+    for (screen, least, least_of_nine) in [(PROJECTOR, 26.0, 20.0), (LAPTOP, 18.0, 13.0)] {
         for (servers, least) in [(5, least), (9, least_of_nine)] {
             let page = Page::open_on(screen, &format!("seed=42&servers={servers}&speed=10"));
             let check = |when: &str| {
