@@ -5,7 +5,7 @@ use std::{
     env,
     ffi::OsString,
     fs::{self, File},
-    path::PathBuf,
+    path::{Path, PathBuf},
     process::{Child, Command},
     thread,
     time::{Duration, Instant},
@@ -112,8 +112,9 @@ const PACKAGE: &str = "raft-workshop";
 /// The program that serves rooms.
 const HOST: &str = "raft-workshop";
 
-/// Chromium without its windows, which most tests take where it is installed.
-const HEADLESS_SHELL: &str = "chromium-headless-shell";
+/// Chromium without its windows, which most tests take where Debian has installed it. On the search path is only
+/// a script that starts it: the driver would end the script, and leave the browser running.
+const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
 /// The documentation is for those who work here and shows private items: links may lead to them.
 const DOC_LINTS: &str = "--deny warnings --allow rustdoc::private-intra-doc-links";
@@ -359,7 +360,9 @@ fn browser(session: &mut Session) -> Result<()> {
     let mut command = session.cargo(&["test", "--workspace", "--test", "browser"]);
     driver::tell_where(&mut command, &server, &driver);
     command.env("RAFT_WORKSHOP_HOST", project::target_dir().join("debug").join(HOST));
-    command.env("RAFT_WORKSHOP_HEADLESS_SHELL", shell::find(HEADLESS_SHELL).unwrap_or_default());
+    if Path::new(HEADLESS_SHELL).exists() {
+        command.env("RAFT_WORKSHOP_HEADLESS_SHELL", HEADLESS_SHELL);
+    }
     command.env("RAFT_WORKSHOP_DIST", project::dist_dir());
     command.env("RAFT_WORKSHOP_AXE", tools::AXE.package_dir()?.join("axe.min.js"));
     // Half of its time a test waits for frames and for timers that run out.
