@@ -214,6 +214,7 @@ impl RoomState {
         match is_cut {
             true => Some(key!("room-lost")),
             false if is_late() => Some(key!("room-not-conducting")),
+            false if self.desk.0.borrow().presenting.differs() => Some(key!("room-differs")),
             false => is_untold().then(|| key!("room-untold")),
         }
     }
@@ -352,7 +353,10 @@ fn leave(desk: &Rc<RefCell<RoomDesk>>, trouble: Option<RoomTrouble>) {
         desk.client = None;
         desk.trouble = trouble;
     }
-    keep(None);
+    // A page that only has to be loaded again comes back to its place.
+    if trouble != Some(RoomTrouble::Host(HostTrouble::Version)) {
+        keep(None);
+    }
     tell_change(desk);
 }
 

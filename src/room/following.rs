@@ -76,7 +76,7 @@ impl Following {
         {
             it.sent = Some(verdict.clone());
             let place = table.shown.place;
-            it.follower.answered(place);
+            it.follower.answered(&table.shown);
             return desk.ask(RoomAct::Answer { place, answers: written(verdict) });
         }
         let news = Some((table.number, seat));

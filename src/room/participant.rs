@@ -110,31 +110,31 @@ fn said(shared: &Shared, room: &RoomState) -> Option<String> {
     }
     let why = room.refusal().map(refusal).or_else(|| room.trouble().map(trouble));
     let mistake = room.mistake().map(|sentence| explain::sentence(&shared.texts, &sentence));
-    let divergence = room.divergence().map(|divergence| match divergence {
-        Divergence::Mended => shared.texts.get(key!("room-replayed")),
-        Divergence::Lasting => shared.texts.get(key!("room-differs")),
-    });
-    why.map(|why| shared.texts.get(why)).or(mistake).or(divergence)
+    let why = match room.divergence() {
+        Some(Divergence::Lasting) => Some(key!("room-differs")),
+        Some(Divergence::Mended) => why.or(Some(key!("room-replayed"))),
+        None => why,
+    };
+    why.map(|why| shared.texts.get(why)).or(mistake)
 }
 
 /// For whoever has come late or shares a seat: the servers of the table that nobody plays.
 fn free_seats(shared: &Shared, state: &RoomState, cluster: &Cluster) -> Option<Html> {
     let client = state.client()?;
     let room = client.room();
-    let own = room.seat_of(client.you()?);
-    let table = own.map_or(room.stage, |seat| seat.table);
-    let is_needed = room.seats_at(table).filter(|seat| Some(*seat) == own).count() == 1;
+    let you = client.you()?;
+    let table = room.seat_of(you).map_or(room.stage, |seat| seat.table);
     let row = |server: ServerId| {
         let (state, seat) = (state.clone(), RoomSeat { table, server: server.number() as u8 });
         let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAct::Sit(seat)));
-        room.is_free(seat).then(|| html! {
+        room.can_take(you, seat).then(|| html! {
             <div key={seat.server} role="group" aria-label={server.to_string()}>
                 <b>{ server.to_string() }</b><Button name={shared.text(key!("room-sit"))} {onclick} />
             </div>
         })
     };
     let rows: Vec<Html> = cluster.servers().iter().filter_map(row).collect();
-    (!is_needed && !rows.is_empty()).then(|| {
+    (!rows.is_empty()).then(|| {
         html! {
             <section class="room-free" aria-labelledby="room-free-title">
                 <h3 id="room-free-title">{ shared.text(key!("room-free")) }</h3>

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use cluster::Cluster;
 use room::{Poll, Room, RoomAct, RoomQuestion};
-use state::room::{Conductor, RunFollower};
+use state::room::{Conductor, Divergence, RunFollower};
 use state::{Action, AppState, ClockAction, Panel, Reading, RunAction, SeatAction, UiAction};
 
 use super::desk::RoomDesk;
@@ -247,6 +247,12 @@ impl Presenting {
     /// Whether the room can't be shown the run of a table.
     pub(super) fn is_untold(&self) -> bool {
         self.tables.iter().any(|it| it.is_unreadable || it.conductor.untold().is_some())
+    }
+
+    /// Whether this page comes to other states than the one that conducts.
+    pub(super) fn differs(&self) -> bool {
+        let differs = |it: &PresentedTable| it.follower.divergence() == Some(Divergence::Lasting);
+        !self.conducts && self.tables.iter().any(differs)
     }
 
     /// The table that the stage shows, from 0.

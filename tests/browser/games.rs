@@ -13,7 +13,7 @@ const GAMES: [&str; 5] = ["game-1", "game-2", "game-3", "game-4", "game-5"];
 const MAX_TURNS: usize = 1_000;
 
 /// Where the presenter's page is.
-#[derive(Deserialize)]
+#[derive(PartialEq, Deserialize)]
 struct GameTurn {
     lesson: String,
     events: u64,
@@ -80,6 +80,7 @@ fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost)) {
                 "game-4" => kill(host),
                 _ => {}
             }
+            presenter.until("the question is still open", |page| turn(page) == now);
             games.push(now.lesson);
         }
         guess(phone, now.events);

@@ -31,8 +31,8 @@ pub const MAX_ACTS_IN_ROOM: u64 = 100_000;
 /// stranger fills a room for good.
 pub const MAX_ACTS_EACH: u64 = 5_000;
 
-/// The most people who ever come into a room: the host remembers each.
-pub const MAX_ARRIVALS: u32 = 10_000;
+/// The most servers at a table.
+pub const MAX_SEATS: u8 = 9;
 
 /// The most characters of a name.
 pub const MAX_NAME_CHARS: usize = 40;

@@ -16,7 +16,7 @@ pub enum RoomRefusal {
     OnlyParticipant,
     /// Whoever does this needs a seat.
     NoSeat,
-    /// Somebody has this seat, or nobody plays at its table.
+    /// This seat can't be taken: somebody else was first, say.
     SeatTaken,
     /// The room is locked.
     Locked,

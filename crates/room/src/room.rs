@@ -8,8 +8,8 @@ use crate::act::{
     Answering, ParticipantId, Poll, RoomAct, RoomEntry, RoomQuestion, RoomSeat, ShownTable,
 };
 use crate::limits::{
-    MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_ARRIVALS, MAX_CHOICES,
-    MAX_LEADING_PAGES, MAX_NAME_CHARS, MAX_PARTICIPANTS, MAX_TABLES, MAX_WISHES, MAX_WISHES_EACH,
+    MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES, MAX_LEADING_PAGES,
+    MAX_NAME_CHARS, MAX_PARTICIPANTS, MAX_SEATS, MAX_TABLES, MAX_WISHES, MAX_WISHES_EACH,
 };
 use crate::refusal::RoomRefusal;
 use crate::run_text::RunText;
@@ -65,7 +65,7 @@ pub struct Participant {
     pub right: u32,
     /// Out of how many.
     pub answered: u32,
-    /// How many acts they have done since they came.
+    /// How many acts they have done; to come is one.
     #[serde(default)]
     pub acts: u64,
     /// Whether their page has ever come to another state than the presenter's.
@@ -114,12 +114,14 @@ impl Room {
         seats.filter(move |seat| seat.table == table)
     }
 
-    /// Whether a seat can be taken: people play at its table, and nobody plays this server. Before lots are drawn none
-    /// can, for a table waits for whoever sits at it.
+    /// Whether somebody can take a seat: people play at its table, nobody plays this server, and no other server is left
+    /// without a player. Before lots are drawn nobody can, for a table waits for whoever sits at it.
     #[must_use]
-    pub fn is_free(&self, seat: RoomSeat) -> bool {
-        let mut taken = self.seats_at(seat.table).peekable();
-        taken.peek().is_some() && taken.all(|taken| taken != seat)
+    pub fn can_take(&self, who: ParticipantId, seat: RoomSeat) -> bool {
+        let players = |seat: RoomSeat| self.seats_at(seat.table).filter(|it| *it == seat).count();
+        let exists =
+            (1..=MAX_SEATS).contains(&seat.server) && self.seats_at(seat.table).next().is_some();
+        exists && players(seat) == 0 && self.seat_of(who).is_none_or(|own| players(own) > 1)
     }
 
     /// The number of the question of the exam that the room is asked; `None` where it is asked none.
@@ -175,14 +177,11 @@ impl Room {
             RoomAct::Stage(table) if usize::from(*table) >= MAX_TABLES => Err(RoomRefusal::Full),
             RoomAct::Remove(id) if self.has(Some(*id)) => Ok(()),
             RoomAct::Remove(_) => Err(RoomRefusal::Nobody),
-            RoomAct::Seat(seats) => seats.iter().try_for_each(|(id, seat)| {
-                self.find(*id)?;
+            // Whoever has gone meanwhile is left out: the others still get their seats.
+            RoomAct::Seat(seats) => seats.iter().try_for_each(|(_, seat)| {
                 let exists = |seat: &RoomSeat| usize::from(seat.table) < MAX_TABLES;
                 if seat.as_ref().is_none_or(exists) { Ok(()) } else { Err(RoomRefusal::Full) }
             }),
-            RoomAct::Score(points) => {
-                points.iter().try_for_each(|(id, _)| self.find(*id).map(drop))
-            }
             RoomAct::Ask(poll) if poll.choices > MAX_CHOICES => Err(RoomRefusal::Full),
             RoomAct::Ask(Poll { question: RoomQuestion::Page { lesson, .. }, .. })
                 if lesson.len() > MAX_ANSWER_BYTES =>
@@ -198,6 +197,7 @@ impl Room {
             | RoomAct::Invite(_)
             | RoomAct::Stage(_)
             | RoomAct::Lock(_)
+            | RoomAct::Score(_)
             | RoomAct::Answering(_)
             | RoomAct::Ask(_)
             | RoomAct::PutAway
@@ -251,7 +251,7 @@ impl Room {
             RoomAct::Leave => Ok(()),
             _ if participant.acts >= MAX_ACTS_EACH => Err(RoomRefusal::TooMuch),
             RoomAct::Rename { name } => check_name(name),
-            RoomAct::Sit(seat) if !self.is_free(*seat) => Err(RoomRefusal::SeatTaken),
+            RoomAct::Sit(seat) if !self.can_take(id, *seat) => Err(RoomRefusal::SeatTaken),
             RoomAct::Sit(_) | RoomAct::Differ => Ok(()),
             RoomAct::Answer { answers, .. } if answers.len() > MAX_ANSWER_BYTES => {
                 Err(RoomRefusal::TooLong)
@@ -276,7 +276,7 @@ impl Room {
         if self.locked {
             return Err(RoomRefusal::Locked);
         }
-        if self.participants.len() >= MAX_PARTICIPANTS || self.came >= MAX_ARRIVALS {
+        if self.participants.len() >= MAX_PARTICIPANTS {
             return Err(RoomRefusal::Full);
         }
         check_name(name)
@@ -334,7 +334,7 @@ impl Room {
             RoomAct::Come { name } => {
                 self.came = id.0;
                 self.participants
-                    .insert(id, Participant { name: name.clone(), ..Default::default() });
+                    .insert(id, Participant { name: name.clone(), acts: 1, ..Default::default() });
             }
             RoomAct::ComeToLead => {
                 self.came = id.0;

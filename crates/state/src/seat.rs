@@ -350,13 +350,16 @@ impl AppState {
             let answers = asked.complete()?;
             let marks = asked.turn.marks(&answers);
             let marked: Vec<_> = answers.into_iter().zip(marks).collect();
-            Some((asked.turn.clone(), deviation_of(&asked.turn, &marked)?))
+            Some((asked.clone(), deviation_of(&asked.turn, &marked)?))
         });
-        let Some((turn, deviation)) = deviating else {
+        let Some((asked, deviation)) = deviating else {
             return self.answer();
         };
-        self.take_question();
-        self.carry_out_deviating(&turn, deviation)
+        let resumes = self.take_question().is_some_and(|(_, resumes)| resumes);
+        self.carry_out_deviating(&asked.turn, deviation)?;
+        self.leave_line(asked.line.clone(), asked.turn.before().mode());
+        self.resume_if(resumes);
+        Ok(())
     }
 
     fn carry_out_deviating(&mut self, turn: &Turn, deviation: Deviation) -> Result<(), Notice> {

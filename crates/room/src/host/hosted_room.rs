@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::allowance::Allowance;
 use super::kept::KeptEntry;
 use crate::act::{ParticipantId, RoomAct, RoomEntry};
-use crate::limits::{MAX_ACTS_A_SECOND, MAX_PRESENTER_ACTS_A_SECOND};
+use crate::limits::{MAX_ACTS_A_SECOND, MAX_PARTICIPANTS, MAX_PRESENTER_ACTS_A_SECOND};
 use crate::message::FromHost;
 use crate::refusal::RoomRefusal;
 use crate::room::Room;
@@ -22,6 +22,9 @@ pub type ActOutcome = Result<u64, RoomRefusal>;
 
 /// For how long somebody may do acts faster than the limit says, as long as they were slower before.
 const BURST_MS: u64 = 3_000;
+
+/// Once the host knows so many people of a room, it forgets those who have gone.
+const MAX_BADGES: usize = 2 * MAX_PARTICIPANTS;
 
 /// Fewer bytes than this are never worth a short form.
 const MIN_SHORT_BYTES: usize = 64 << 10;
@@ -39,7 +42,7 @@ pub struct HostedRoom {
     /// What lets another page of the presenter in, once.
     #[serde(default)]
     invitation: Option<RoomToken>,
-    /// Of everybody who has ever come: who was sent out is still known.
+    /// Of everybody who has come, up to [`MAX_BADGES`]: who was sent out is still known.
     badges: BTreeMap<ParticipantId, Badge>,
     /// The last entries, for pages that have all before them, each with its size.
     #[serde(skip)]
@@ -112,6 +115,9 @@ impl HostedRoom {
             (RoomAct::Invite(_), ..) => self.invitation = token,
             (act, Some(newcomer), Some(token)) => {
                 self.invitation.take_if(|_| *act == RoomAct::ComeToLead);
+                if self.badges.len() >= MAX_BADGES {
+                    self.badges.retain(|id, _| self.room.has(Some(*id)));
+                }
                 self.badges.insert(newcomer, Badge::new(token));
             }
             _ => {}

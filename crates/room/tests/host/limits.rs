@@ -1,12 +1,12 @@
 //! How much of everything there can be: whoever meets a limit is told which, and nothing has changed.
 
 use room::limits::{
-    MAX_ACTS_A_SECOND, MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_ARRIVALS,
-    MAX_CHOICES, MAX_LEADING_PAGES, MAX_MESSAGE_BYTES, MAX_NAME_CHARS, MAX_PARTICIPANTS, MAX_ROOMS,
+    MAX_ACTS_A_SECOND, MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES,
+    MAX_LEADING_PAGES, MAX_MESSAGE_BYTES, MAX_NAME_CHARS, MAX_PARTICIPANTS, MAX_ROOMS,
     MAX_RUN_BYTES, MAX_TABLES, MAX_TRIES_AT_ONCE, MAX_WISHES_EACH, TRY_COST_MS,
 };
 use room::{
-    HostTrouble, ParticipantId, Poll, Room, RoomAct, RoomQuestion, RoomRefusal, RoomSeat, RunEdit,
+    HostTrouble, ParticipantId, Poll, RoomAct, RoomQuestion, RoomRefusal, RoomSeat, RunEdit,
     ShownTable, ToHost,
 };
 
@@ -124,17 +124,21 @@ fn nobody_fills_a_room_alone_and_what_they_did_goes_with_them() {
     }
     assert_eq!(act(&mut hall, &eve, MAX_ACTS_EACH + 1, rename("E")), Err(RoomRefusal::TooMuch));
     act(&mut hall, &presenter, 1, RoomAct::Remove(ParticipantId(1))).expect("she is sent out");
-    assert_eq!(hall.room().acts, 2, "she came, and was sent out");
+    assert_eq!(hall.room().acts, 1, "she was sent out");
 }
 
 #[test]
-fn only_so_many_people_ever_come() {
-    let comes_after = |came| {
-        let act = RoomAct::Come { name: String::new() };
-        Room { came, ..Room::default() }.check(Some(ParticipantId(came + 1)), &act)
-    };
-    assert_eq!(comes_after(MAX_ARRIVALS - 1), Ok(()));
-    assert_eq!(comes_after(MAX_ARRIVALS), Err(RoomRefusal::Full));
+fn whoever_comes_and_goes_takes_no_space_and_spoils_no_lots() {
+    let mut hall = Hall::default();
+    let presenter = hall.open(1);
+    hall.enter(2, "Anna");
+    let eve = hall.enter(3, "Eve");
+    act(&mut hall, &eve, 1, RoomAct::Leave).expect("she can go");
+    assert_eq!(hall.room().acts, 1, "Anna has come");
+    let seat = Some(RoomSeat { table: 0, server: 1 });
+    let lots = RoomAct::Seat(vec![(ParticipantId(1), seat), (ParticipantId(2), seat)]);
+    act(&mut hall, &presenter, 1, lots).expect("Anna is there");
+    assert_eq!(hall.room().seats_at(0).count(), 1);
 }
 
 #[test]
@@ -148,7 +152,9 @@ fn only_a_free_seat_at_a_table_that_plays_can_be_taken() {
     let lots = RoomAct::Seat(vec![(ParticipantId(1), Some(seat(1)))]);
     act(&mut hall, &presenter, 1, lots).expect("she sits down");
     assert_eq!(act(&mut hall, &boris, 2, RoomAct::Sit(seat(1))), Err(RoomRefusal::SeatTaken));
-    act(&mut hall, &boris, 3, RoomAct::Sit(seat(2))).expect("it is free");
+    assert_eq!(act(&mut hall, &boris, 3, RoomAct::Sit(seat(0))), Err(RoomRefusal::SeatTaken));
+    act(&mut hall, &boris, 4, RoomAct::Sit(seat(2))).expect("it is free");
+    assert_eq!(act(&mut hall, &boris, 5, RoomAct::Sit(seat(3))), Err(RoomRefusal::SeatTaken));
     assert_eq!(hall.room().seat_of(ParticipantId(2)), Some(seat(2)));
 }
 

@@ -21,7 +21,9 @@ impl AppState {
             return Some(LessonAction::Open(theirs.lesson().clone(), theirs.page()).into());
         };
         let is_behind = ours.steps().0 < theirs.steps().0;
-        let goes_on = is_behind && !is_busy && !self.leaves_next_line_to_people();
+        // Where a wrong answer has happened, people see what comes of it until the page is turned.
+        let has_deviated = self.latest_deviation().is_some() && self.is_off_the_path();
+        let goes_on = is_behind && !has_deviated && !is_busy && !self.leaves_next_line_to_people();
         goes_on.then(|| LessonAction::Forward.into())
     }
 

@@ -1,10 +1,12 @@
 //! What the presenter's page does for a table of its room: it carries out what people at the seats want,
 //! and tells the others what came of it.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use cluster::{Command, EnvelopeId};
 use lesson::seat::Answer;
 use raft::{Micros, ServerSet};
-use room::{ParticipantId, Room, RoomAct, RoomTable, SeatedTogether, ShownTable, Wish};
+use room::{ParticipantId, Room, RoomAct, RoomSeat, RoomTable, SeatedTogether, ShownTable, Wish};
 
 use super::follow::seats_at;
 use super::write::{RunWriter, UntoldRun};
@@ -14,6 +16,9 @@ use crate::{
 
 /// The least time between two messages about a clock that runs, in milliseconds.
 const MIN_PAUSE_MS: u64 = 100;
+
+/// How long a table waits for a seat whose phones are all gone, in milliseconds. A reload takes less.
+const MAX_AWAY_MS: u64 = 30_000;
 
 /// More presses of the key that leads on than a line of a lesson takes.
 const MAX_PRESSES_A_LINE: usize = 1_000;
@@ -43,6 +48,8 @@ pub struct Conductor {
     told_at: u64,
     /// The place of the question that is open, and since when it is.
     asked: Option<(u64, u64)>,
+    /// The seats whose people are all away, and since when, in milliseconds.
+    away: BTreeMap<RoomSeat, u64>,
 }
 
 /// What has to be done next.
@@ -102,6 +109,7 @@ impl Conductor {
                 act: None,
             });
         }
+        self.note_who_is_away(room, here, now_ms);
         let Some(asked) = session.asked() else {
             self.asked = None;
             return self
@@ -115,8 +123,18 @@ impl Conductor {
         self.asked = Some((session.place(), since));
         let limit_ms = u64::from(room.answering.limit_s) * 1_000;
         let is_late = limit_ms > 0 && now_ms.saturating_sub(since) >= limit_ms;
-        self.answer(session, asked, (room, table), here, is_late)
+        let is_gone = self.away.iter().any(|(seat, since)| {
+            usize::from(seat.server) == asked.turn.server().number()
+                && now_ms >= since + MAX_AWAY_MS
+        });
+        self.answer(session, asked, (room, table), here, is_late || is_gone)
             .or_else(|| self.tell(session, table, now, now_ms))
+    }
+
+    fn note_who_is_away(&mut self, room: &Room, here: &[ParticipantId], now_ms: u64) {
+        let present: BTreeSet<RoomSeat> = here.iter().filter_map(|id| room.seat_of(*id)).collect();
+        let away = room.seats_at(self.table).filter(|seat| !present.contains(seat));
+        self.away = away.map(|seat| (seat, *self.away.get(&seat).unwrap_or(&now_ms))).collect();
     }
 
     /// Whoever has written a note hands it over, one after the other. One that comes before its time in a lesson waits.
@@ -157,7 +175,7 @@ impl Conductor {
     ) -> Option<TableStep> {
         let server = asked.turn.server().number();
         let is_at_seat =
-            |seat: room::RoomSeat| (seat.table, usize::from(seat.server)) == (self.table, server);
+            |seat: RoomSeat| (seat.table, usize::from(seat.server)) == (self.table, server);
         let given: Vec<(&Wish, &str)> = table
             .wishes
             .iter()

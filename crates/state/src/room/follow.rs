@@ -24,9 +24,16 @@ pub struct RunFollower {
     /// The run that has been read, and its text.
     run: Option<Run>,
     text: RunText,
-    /// The place of the question that has been answered here and nobody has dealt with yet.
-    answered: Option<u64>,
+    /// The question that has been answered here and nobody has dealt with yet.
+    answered: Option<ShownQuestion>,
     divergence: Option<Divergence>,
+}
+
+/// What tells a question from others: its table, its place, and what has come to which seat.
+type ShownQuestion = (u8, u64, String);
+
+fn question_of(shown: &ShownTable) -> ShownQuestion {
+    (shown.table, shown.place, shown.waits.clone())
 }
 
 /// How it went on after a page had come to another checksum than the presenter's.
@@ -74,7 +81,7 @@ impl RunFollower {
     ) -> Result<AppState, UnreadableRun> {
         let shown = &table.shown;
         // What has been answered here is on its way.
-        if self.answered == Some(shown.place) && !shown.waits.is_empty() {
+        if self.answered == Some(question_of(shown)) && !shown.waits.is_empty() {
             return Ok(page.clone());
         }
         self.answered = None;
@@ -129,10 +136,10 @@ impl RunFollower {
         Ok(self.stand_by(&page, room, number)?.leading())
     }
 
-    /// The question at this place has been answered here: it is not asked again while nobody has dealt
+    /// The question that is shown has been answered here: it is not asked again while nobody has dealt
     /// with the answer.
-    pub fn answered(&mut self, place: u64) {
-        self.answered = Some(place);
+    pub fn answered(&mut self, shown: &ShownTable) {
+        self.answered = Some(question_of(shown));
     }
 
     /// What has been answered here does not count: if it is still open, it is asked again.

@@ -141,7 +141,7 @@ fn what_comes_to_a_seat_is_asked_on_the_page_of_whoever_has_it() {
         room.page.does(SeatAction::Choose(nth, question.right.clone()));
     }
     room.page.does(SeatAction::Answer);
-    room.follower.answered(place);
+    room.follower.answered(&room.room.tables[0].shown);
     room.follow();
     assert!(room.page.0.asked().is_none() && room.page.0.verdict().is_some());
     // Refused, it has to be answered again.
@@ -493,4 +493,28 @@ fn a_wrong_answer_can_happen_in_a_game_that_the_presenter_leads() {
     assert!(room.page.0.is_off_the_path());
     room.page.does(LessonAction::Forward);
     assert!(!room.page.0.is_off_the_path(), "one key leads back to the game");
+}
+
+#[test]
+fn beside_the_stage_a_wrong_answer_that_has_happened_is_not_taken_back() {
+    let (mut room, lesson) = game(Answering { happens: true, ..Answering::default() });
+    room.answers(1, false);
+    let stage = super::lesson::reader().after(LessonAction::Open(lesson, 0));
+    let stage = stage.after(LessonAction::Forward).after(LessonAction::Forward);
+    assert_eq!(room.page.0.next_beside(&stage, true), None);
+}
+
+#[test]
+fn a_table_waits_for_whoever_thinks_but_not_for_a_phone_that_is_gone() {
+    let mut room = Conducted::asked(1, Answering::default());
+    let is_asked_after = |room: &mut Conducted, ms| {
+        room.now_ms += ms;
+        room.goes_on();
+        room.page.0.asked().is_some()
+    };
+    assert!(is_asked_after(&mut room, 600_000));
+    room.here.clear();
+    assert!(is_asked_after(&mut room, 0) && is_asked_after(&mut room, 29_000));
+    assert!(!is_asked_after(&mut room, 1_000));
+    assert_eq!(room.vote(), Some(s(1)));
 }
