@@ -7,7 +7,8 @@ use std::process::ExitCode;
 
 use anyhow::{Result, anyhow, bail};
 use observed::{
-    ObservedRun, TraceBreach, TraceDescription, TraceMistake, TraceReader, check_read_by,
+    ObservedMoment, ObservedRun, TraceBreach, TraceDescription, TraceMistake, TraceReader,
+    check_read_by,
 };
 use serde_json::{Value, json};
 use text::Texts;
@@ -19,7 +20,8 @@ use crate::output::{Format, MaybeUnread, complain, stdout};
 ///
 /// The trace has a JSON object a line: who did something, what, and as much of the state as you like;
 /// docs/trace-format.md says how to write it. What raft-workshop trace writes and the traces of
-/// etcd-io/raft and CCF can be read, too. What no line tells is not held against anybody.
+/// etcd-io/raft and CCF can be read, too, and logs of ShiViz. What no line tells is not held against
+/// anybody.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct CheckArguments {
@@ -76,15 +78,16 @@ pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
     });
     written?;
     out.flush()?;
-    let lines = match read {
-        Ok(lines) => lines,
-        Err(TraceMistake::Unreadable(error)) => return Err(unreadable(path, error)),
-        Err(mistake @ TraceMistake::Line(..)) => bail!("{}:{mistake}", path.display()),
-    };
+    let summary = read.map_err(|mistake| in_file(path, &mistake))?;
+    let lines = summary.lines;
     if lines == 0 {
         bail!("there is nothing in {}", path.display());
     }
+    if let Some(caveat) = summary.caveat(&english) {
+        complain(format_args!("{caveat}"));
+    }
     match found {
+        0 if summary.has_clocks => complain(format_args!("{lines} events; the page draws them")),
         0 => complain(format_args!("{lines} lines, and Raft allows every step")),
         found if found > arguments.most => {
             complain(format_args!("{} more; --most {found} tells them", found - arguments.most));
@@ -109,20 +112,22 @@ fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCode> {
         open(path)?.read_to_end(&mut trace).map_err(|error| unreadable(path, error))?;
         let reader =
             arguments.words.as_deref().map_or_else(|| Ok(TraceReader::default()), described)?;
-        let mut run = ObservedRun::read_by(reader, trace);
-        run.read_on(usize::MAX)
-            .map_err(|(line, why)| anyhow!("{}:{line}: {why}", path.display()))?;
+        let run = ObservedRun::read_by(reader, &trace);
+        if let Some(mistake) = &run.progress().mistake {
+            return Err(in_file(path, mistake));
+        }
         if run.is_empty() {
             bail!("there is nothing in {}", path.display());
         }
-        Ok(run)
+        Ok((run, trace))
     };
     let paths = [&arguments.file, other];
     let runs = [read(paths[0])?, read(paths[1])?];
     let (mut out, english) = (MaybeUnread(stdout()), Texts::english());
-    let differences = runs[0].differences_from(&runs[1]);
+    let differences = runs[0].0.differences_from(&runs[1].0);
     for difference in differences.iter().take(arguments.most) {
-        let told = runs[0].tell_difference(&runs[1], difference, &english);
+        let told = runs[0].0.tell_difference(&runs[1].0, difference, &english);
+        let told = sides(told, [&runs[0].1, &runs[1].1]);
         match arguments.format {
             Format::Text => {
                 for (path, (line, says)) in paths.iter().zip(told) {
@@ -147,12 +152,30 @@ fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCode> {
     Ok(ExitCode::from(u8::from(!differences.is_empty())))
 }
 
+/// The numbers of two lines, and what they say. Where words don't show the difference, they are told as they are.
+fn sides(
+    told: [(Option<ObservedMoment>, String); 2],
+    traces: [&[u8]; 2],
+) -> [(Option<usize>, String); 2] {
+    [0, 1].map(|nth| match &told[nth] {
+        (Some(moment), says) if *says == told[1 - nth].1 => {
+            let line = &traces[nth][moment.bytes.start as usize..moment.bytes.end as usize];
+            (Some(moment.number), String::from_utf8_lossy(line).trim().to_owned())
+        }
+        (moment, says) => (moment.as_ref().map(|moment| moment.number), says.clone()),
+    })
+}
+
+/// `file:line: sentence`.
+fn in_file(path: &Path, mistake: &TraceMistake) -> anyhow::Error {
+    anyhow!("{}:{}", path.display(), mistake.sentence(&Texts::english()))
+}
+
 /// Reads a log as this file says.
 fn described(path: &Path) -> Result<TraceReader> {
     let text = fs::read_to_string(path).map_err(|error| unreadable(path, error))?;
     let description = TraceDescription::of(&text);
-    let description =
-        description.map_err(|(line, why)| anyhow!("{}:{line}: {why}", path.display()))?;
+    let description = description.map_err(|mistake| in_file(path, &mistake))?;
     Ok(TraceReader::described(description))
 }
 

@@ -103,7 +103,8 @@ fn check_trace(place: &str, reader: TraceReader, (name, trace): (&str, &str)) {
         let told = format!("\n> {name}:{line}: {told}\n");
         assert!(docs.contains(&told), "{place}: not in the text:{told}");
     };
-    check_read_by(reader, &mut trace.as_bytes(), told).unwrap_or_else(|it| panic!("{place}: {it}"));
+    check_read_by(reader, &mut trace.as_bytes(), told)
+        .unwrap_or_else(|it| panic!("{place}: {it:?}"));
 }
 
 /// There is no nginx and no Caddy here to read a recipe: quotes and braces are closed, a statement of

@@ -1,4 +1,4 @@
-//! The view of a trace that another implementation wrote.
+//! The view of a trace that another implementation wrote; in a worker, its reader.
 
 fn main() {
     raft_workshop::trace::run();

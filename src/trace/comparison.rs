@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
-use observed::{ObservedMoment, ObservedRun, StateChange, TraceDifference};
+use observed::{ObservedMoment, StateChange, TraceDifference};
 use text::{Texts, key};
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::open::MAX_TRACE_BYTES;
-use super::reading::{SharedRun, bytes_of, use_progress};
+use super::found::cut_short;
+use super::reading::{RawLine, ReadingStage, SharedRun, use_reading};
 use super::sheet::TraceSheet;
 use super::walk::Walk;
 use crate::ui::button::Button;
@@ -22,7 +21,7 @@ pub struct TraceComparisonProps {
     pub texts: Rc<Texts>,
     /// The trace.
     pub run: SharedRun,
-    /// Whether it has been read to its end.
+    /// Whether no more of it is read.
     pub is_read: bool,
     /// The ways through it.
     pub walk: Walk,
@@ -33,7 +32,6 @@ pub struct TraceComparisonProps {
 pub fn TraceComparison(props: &TraceComparisonProps) -> Html {
     let texts = &props.texts;
     let open = use_state_eq(|| None::<(SharedRun, AttrValue)>);
-    let is_too_large = use_state_eq(|| false);
     if let Some((other, name)) = &*open {
         let onclose = {
             let open = open.setter();
@@ -44,30 +42,18 @@ pub fn TraceComparison(props: &TraceComparisonProps) -> Html {
         };
     }
     let onchange = {
-        let (run, open, is_too_large) = (props.run.clone(), open.setter(), is_too_large.setter());
+        let (words, open) = (props.run.words.clone(), open.setter());
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
-            let has_room = file.size() <= f64::from(MAX_TRACE_BYTES);
-            is_too_large.set(!has_room);
-            let (run, open) = (run.clone(), open.clone());
-            spawn_local(async move {
-                // What can't be read leaves what is.
-                if has_room && let Ok(bytes) = bytes_of(&file).await {
-                    let other = SharedRun::new(run.0.borrow().another(bytes));
-                    open.set(Some((other, file.name().into())));
-                }
-            });
+            let name = file.name().into();
+            open.set(Some((SharedRun::of_file(file.into(), words.clone()), name)));
         })
     };
-    let most = [("most", u64::from(MAX_TRACE_BYTES >> 20).into())];
     html! {
         <div>
             <label class="button">{ texts.get(key!("trace-compare")) }
                 <input type="file" class="only-heard" {onchange} /></label>
-            if *is_too_large {
-                <p class="trace-mistake" role="alert">{ texts.with(key!("trace-large"), &most) }</p>
-            }
         </div>
     }
 }
@@ -88,10 +74,10 @@ struct ComparedTraceProps {
 fn ComparedTrace(props: &ComparedTraceProps) -> Html {
     let ComparedTraceProps { trace, other, .. } = props;
     let TraceComparisonProps { texts, run, is_read, walk } = trace;
-    let progress = use_progress(other);
-    let is_over = *is_read && progress.is_over;
+    let (stage, _) = use_reading(other);
+    let is_over = *is_read && stage != ReadingStage::UnderWay;
     let differences = use_memo((run.clone(), other.clone(), is_over), |(run, other, is_over)| {
-        if *is_over { run.0.borrow().differences_from(&other.0.borrow()) } else { Vec::new() }
+        if *is_over { run.borrow().differences_from(&other.borrow()) } else { Vec::new() }
     });
     {
         let (go, first) = (walk.go.clone(), differences.first().map(|first| first.place));
@@ -100,9 +86,10 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
     let next = differences.iter().find(|difference| difference.place > walk.at);
     let next = next.or(differences.first()).map(|difference| difference.place);
     let here = differences.iter().filter(|difference| difference.place == walk.at);
-    let (run, other) = (run.0.borrow(), other.0.borrow());
     let status = match differences.len() {
-        _ if !is_over => texts.with(key!("trace-reading"), &[("lines", other.len().into())]),
+        _ if !is_over => {
+            texts.with(key!("trace-reading"), &[("lines", other.borrow().len().into())])
+        }
         0 => texts.get(key!("trace-same")),
         count => texts.with(key!("trace-differences"), &[("count", count.into())]),
     };
@@ -113,12 +100,9 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
                 <Button name={texts.get(key!("trace-compare-end"))} sign={Icon::Cross} compact=true
                     onclick={props.onclose.reform(|_| ())} />
             </header>
-            if let Some((line, reason)) = &progress.mistake {
-                <p class="trace-mistake" role="alert">{ texts.with(key!("trace-mistake"),
-                    &[("line", (*line).into()), ("reason", reason.as_str().into())]) }</p>
-            }
+            { cut_short(texts, &other.borrow(), stage) }
             <p role="status">{ status }</p>
-            { for here.map(|difference| compared(texts, (&run, &other), difference)) }
+            { for here.map(|difference| compared(texts, [run, other], difference)) }
             if let Some(next) = next {
                 <Button name={texts.get(key!("trace-next-difference"))} sign={Icon::Next}
                     onclick={walk.go.reform(move |_| next)} />
@@ -128,24 +112,20 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
 }
 
 /// What a server does here and there, with its sheet after it.
-fn compared(
-    texts: &Texts,
-    (run, other): (&ObservedRun, &ObservedRun),
-    difference: &TraceDifference,
-) -> Html {
-    let told = run.tell_difference(other, difference, texts);
-    let moments = [(run, difference.here), (other, difference.there)]
-        .map(|(run, place)| place.and_then(|place| run.at(place)));
-    let state = |moment: &Option<ObservedMoment>| {
+fn compared(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) -> Html {
+    let told = runs[0].borrow().tell_difference(&runs[1].borrow(), difference, texts);
+    let state = |(moment, _): &(Option<ObservedMoment>, String)| {
         moment.as_ref().and_then(|moment| moment.state(&difference.server).cloned())
     };
-    let states = moments.each_ref().map(state);
+    let states = told.each_ref().map(state);
     let side = |nth: usize| {
-        let (line, says) = &told[nth];
-        let title = match (line, nth) {
+        let (moment, says) = &told[nth];
+        // Where words don't show the difference, the lines do.
+        let raw = moment.as_ref().filter(|_| told[0].1 == told[1].1);
+        let title = match (moment.as_ref().map(|moment| moment.number), nth) {
             (None, _) => String::new(),
-            (Some(line), 0) => texts.with(key!("trace-line"), &[("line", (*line).into())]),
-            (Some(line), _) => texts.with(key!("trace-line-there"), &[("line", (*line).into())]),
+            (Some(line), 0) => texts.with(key!("trace-line"), &[("line", line.into())]),
+            (Some(line), _) => texts.with(key!("trace-line-there"), &[("line", line.into())]),
         };
         let unlike = states[1 - nth].as_ref().zip(states[nth].as_ref());
         let unlike =
@@ -156,11 +136,15 @@ fn compared(
             change: Some((&unlike, None)),
             style: None,
             chip: false,
+            is_crashed: moment.as_ref().is_some_and(|it| it.is_crashed(&it.server)),
         });
         html! {
             <figure>
                 <figcaption>{ title }</figcaption>
                 <p>{ says }</p>
+                if let Some(raw) = raw {
+                    <div class="trace-raw"><RawLine run={runs[nth].clone()} bytes={raw.bytes.clone()} /></div>
+                }
                 { for sheet.map(|sheet| sheet.draw(texts)) }
             </figure>
         }

@@ -32,8 +32,7 @@ pub struct CourseTrace {
 
 impl CourseTrace {
     fn new(name: &str, text: &str) -> Option<Self> {
-        let mut run = ObservedRun::new(text.into());
-        run.read_on(usize::MAX).ok()?;
+        let run = ObservedRun::of(text);
         let broken = run.breaches().first()?.1.rule;
         let order = RULES.iter().position(|rule| rule.name == broken.name);
         Some(Self { name: name.to_owned(), text: text.to_owned(), says: broken.says, order })
@@ -80,7 +79,7 @@ pub fn Course(props: &CourseProps) -> Html {
     });
     let run = use_memo(*chosen, |chosen| {
         let text = chosen.and_then(|nth| traces.get(nth)).map(|trace| trace.text.clone());
-        SharedRun::new(ObservedRun::new(text.unwrap_or_default().into()))
+        SharedRun::of_text(&text.unwrap_or_default())
     });
     let Some((nth, trace)) = chosen.and_then(|nth| Some((nth, traces.get(nth)?))) else {
         let onchoose = {

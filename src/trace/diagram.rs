@@ -2,18 +2,19 @@
 
 use std::rc::Rc;
 
-use observed::{ObservedMoment, ObservedState, TraceBreach, role_key};
+use observed::{ObservedMoment, ObservedState, TraceBreach};
 use scene::diagram::{Geometry, REACH, Sample, TraceDrawing, trace_strip};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
 use super::reading::SharedRun;
+use super::sheet::{role_kind, standing};
 use super::walk::Walk;
 use crate::diagram::run::Pointed;
 use crate::diagram::scroll::{self, Course, PAGE_ROWS, Pages, ScrollWindow};
 use crate::diagram::selection::{KeyCallbacks, PointerCallbacks, use_selection};
 use crate::diagram::signs::sign_list;
-use crate::ui::names::term_class;
+use crate::ui::names::{role_sign, term_class};
 use crate::ui::space::use_space;
 
 /// So many servers have a lane.
@@ -26,15 +27,17 @@ const LANE_REM: usize = 3;
 const BEFORE: u64 = 2;
 
 /// The signs, and what they mean.
-const SIGNS: [(Sample, Key); 9] = [
+const SIGNS: [(Sample, Key); 11] = [
     (Sample::Leader, key!("role-leader")),
     (Sample::Candidate, key!("role-candidate")),
     (Sample::Follower, key!("role-follower")),
+    (Sample::Crashed, key!("state-crashed")),
     (Sample::Unknown, key!("trace-sign-unknown")),
     (Sample::Voted, key!("diagram-sign-voted")),
     (Sample::Wrote, key!("diagram-sign-wrote")),
     (Sample::Committed, key!("diagram-sign-committed")),
     (Sample::Received, key!("trace-sign-joined")),
+    (Sample::Lost, key!("diagram-sign-lost")),
     (Sample::UnderWay, key!("trace-sign-one-end")),
 ];
 
@@ -65,7 +68,7 @@ pub fn TraceDiagram(props: &TraceDiagramProps) -> Html {
     let pages = use_state_eq(Pages::default);
     let selection = use_selection();
     let lanes = names.len().min(MOST_LANES);
-    let last_line = props.run.0.borrow().number(props.len.saturating_sub(1)).unwrap_or_default();
+    let last_line = props.run.borrow().progress().last_line;
     let geometry = Geometry::of_trace(space.width, space.rem, lanes, last_line);
     let course = Course { len: props.len as u64, place: walk.at as u64 + 1, follows: *follows };
     let window = scroll::use_window(&node, space, &geometry, course, &pages);
@@ -122,13 +125,18 @@ pub(super) fn signs(texts: &Texts) -> Html {
 /// The servers over their lanes, as after the line that is shown.
 fn heads(props: &TraceDiagramProps, geometry: &Geometry, lanes: usize) -> Html {
     let unknown = ObservedState::default();
+    let has_roles = !props.run.borrow().progress().summary.has_clocks;
     let head = |(slot, name): (usize, &String)| {
         let state = props.moment.state(name).unwrap_or(&unknown);
-        let role = state.role.map_or_else(|| "?".to_owned(), |it| props.texts.get(role_key(it)));
+        let word = standing(&props.texts, state, props.moment.is_crashed(name));
+        // A word without room gives way to its sign.
+        let has_room = text::letters(&word) as f64 * geometry.font * 0.55 <= geometry.pitch;
+        let sign = state.role.map_or("✗", |role| role_sign(role_kind(role)));
+        let role = has_roles.then(|| if has_room { word } else { sign.to_owned() });
         let style =
             format!("left: {:.0}px; max-width: {:.0}px", geometry.slot(slot), geometry.pitch);
         html! {
-            <span key={name.clone()} class="lane-head" {style}>
+            <span key={name.clone()} class="lane-head" title={name.clone()} {style}>
                 <span class={classes!("lane-name", term_class(state.term.unwrap_or_default()))}>
                     <b>{ name }</b><small>{ role }</small>
                 </span>
@@ -182,7 +190,7 @@ fn TraceStrip(props: &TraceStripProps) -> Html {
     let made = use_memo((run, names, range, read, geometry, wrong, texts), |made| {
         let (run, names, range, read, geometry, wrong, texts) = made;
         let around = range.0.saturating_sub(BEFORE) as usize..*read as usize;
-        let moments = run.0.borrow().between(around);
+        let moments = run.borrow().between(around);
         let names = &names[..names.len().min(MOST_LANES)];
         let range = range.0..range.1;
         let drawing =
@@ -232,7 +240,7 @@ fn card(
         Pointed::Row(row) => row,
         Pointed::Arrow(_, note) => note.0,
     };
-    let (texts, run, row) = (&props.texts, props.run.0.borrow(), told.row());
+    let (texts, run, row) = (&props.texts, props.run.borrow(), told.row());
     let moment = run.at(place as usize)?;
     let is_told = props.walk.breaches.contains(&moment.place);
     let here = run.breaches().iter().filter(|(place, _)| is_told && *place == moment.place);

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use js_sys::Date;
-use observed::{RecognizedFields, TraceDescription};
+use observed::{RecognizedFields, TraceDescription, TraceReason};
 use text::{Texts, key};
 use yew::prelude::*;
 
@@ -22,8 +22,8 @@ const MOST_MS: f64 = 300.0;
 pub struct TraceLogProps {
     /// The words of the page.
     pub texts: Rc<Texts>,
-    /// The log.
-    pub log: Rc<Vec<u8>>,
+    /// The beginning of the log.
+    pub log: AttrValue,
     /// What its lines tell, if that can be read.
     pub description: Rc<Option<TraceDescription>>,
     /// A pattern is wanted that fits this line.
@@ -32,7 +32,7 @@ pub struct TraceLogProps {
 
 impl PartialEq for TraceLogProps {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.log, &other.log)
+        self.log == other.log
             && Rc::ptr_eq(&self.description, &other.description)
             && self.onadd == other.onadd
     }
@@ -43,7 +43,7 @@ impl PartialEq for TraceLogProps {
 pub fn TraceLog(props: &TraceLogProps) -> Html {
     let TraceLogProps { texts, log, description, onadd } = props;
     let lines = use_memo(log.clone(), |log| {
-        let beginning = String::from_utf8_lossy(&log[..log.len().min(SHOWN_BYTES)]);
+        let beginning = &log[..log.floor_char_boundary(SHOWN_BYTES)];
         let short = |line: &str| line.chars().take(SHOWN_LETTERS).collect::<String>();
         beginning.lines().take(SHOWN_LINES).map(short).collect::<Vec<_>>()
     });
@@ -52,9 +52,10 @@ pub fn TraceLog(props: &TraceLogProps) -> Html {
         Some(description) if Date::now() < end => description.recognize(line),
         _ => Ok(None),
     };
-    let read: Vec<Result<Option<RecognizedFields>, String>> = lines.iter().map(recognize).collect();
+    let read: Vec<Result<Option<RecognizedFields>, TraceReason>> =
+        lines.iter().map(recognize).collect();
     let count = read.iter().filter(|read| matches!(read, Ok(Some(_)))).count();
-    let line = |(line, read): (&String, &Result<Option<RecognizedFields>, String>)| {
+    let line = |(line, read): (&String, &Result<Option<RecognizedFields>, TraceReason>)| {
         let add = {
             let line = line.clone();
             onadd.reform(move |_: MouseEvent| line.clone())
@@ -63,14 +64,18 @@ pub fn TraceLog(props: &TraceLogProps) -> Html {
             Ok(Some(fields)) => html! { <li class="recognized">{ marked(line, fields) }</li> },
             Ok(None) if line.trim().is_empty() => html! { <li></li> },
             Ok(None) => html! { <li><button type="button" onclick={add}>{ line }</button></li> },
-            Err(mistake) => html! { <li>{ line }<p class="trace-mistake">{ mistake }</p></li> },
+            Err(mistake) => {
+                html! { <li>{ line }<p class="trace-mistake">{ mistake.sentence(texts) }</p></li> }
+            }
         }
     };
     let args = [("count", count.into()), ("lines", lines.len().into())];
     html! {
         <>
             <h2>{ texts.get(key!("trace-words-log")) }</h2>
-            <p role="status">{ texts.with(key!("trace-words-count"), &args) }</p>
+            if !Option::as_ref(description).is_some_and(TraceDescription::is_of_clocks) {
+                <p role="status">{ texts.with(key!("trace-words-count"), &args) }</p>
+            }
             <ol class="trace-log">{ for lines.iter().zip(&read).map(line) }</ol>
         </>
     }

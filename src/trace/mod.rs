@@ -11,18 +11,21 @@
 //! | `quiz.rs` | what its reader is asked |
 //! | `patterns.rs` | which lines of a log in words tell something |
 //! | `log.rs` | its first lines, with what is recognized |
-//! | `reading.rs` | reads it slice by slice |
+//! | `reading.rs` | has it read, and takes in what comes |
+//! | `worker.rs` | reads and judges it: the same program, in a worker |
 //! | `view.rs` | what is shown of it |
 //! | `walk.rs` | how one goes through it |
 //! | `table.rs` | the servers after a line, round the table |
 //! | `diagram.rs` | the lines as rows, the servers as lanes |
+//! | `aligned.rs` | all logs, aligned by index |
 //! | `sheet.rs` | a server |
 //! | `note.rs` | the message of a line |
 //! | `step.rs` | a line in words, and why Raft does not allow it |
 //! | `comparison.rs` | where another trace differs |
-//! | `found.rs` | all that Raft does not allow |
+//! | `found.rs` | the properties, all that Raft does not allow, and why it does the rest |
 //! | `tape.rs` | the lines along the lower edge |
 
+mod aligned;
 mod comparison;
 mod course;
 mod diagram;
@@ -40,12 +43,13 @@ mod tape;
 mod view;
 mod walk;
 mod window;
+mod worker;
 
 use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
 use js_sys::{Function, Promise, Reflect, global};
-use observed::{ObservedRun, is_known};
+use observed::BEGINNING_BYTES;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{future_to_promise, spawn_local};
@@ -54,7 +58,8 @@ use yew::{AppHandle, Callback, Renderer};
 
 use self::course::unpack;
 use self::open::FUNCTION;
-use self::reading::{SharedRun, bytes_of};
+use self::reading::text_in;
+use self::view::mark_page;
 use self::window::{TraceSource, TraceWindow, TraceWindowProps};
 use crate::shell::language;
 
@@ -66,8 +71,11 @@ thread_local! {
     static OPEN: RefCell<Option<(AppHandle<TraceWindow>, Element)>> = const { RefCell::new(None) };
 }
 
-/// Offers the function that opens a trace.
+/// Offers the function that opens a trace; in a worker, reads one.
 pub fn run() {
+    if web_sys::window().is_none() {
+        return worker::run(global().unchecked_ref());
+    }
     let open = Closure::<dyn Fn(JsValue, Function) -> Promise>::new(|what, play| {
         future_to_promise(show(what, play))
     });
@@ -83,12 +91,8 @@ async fn show(what: JsValue, play: Function) -> Result<JsValue, JsValue> {
     let first = language::whole_texts().await.ok_or(JsValue::NULL)?;
     let source = match what.dyn_into::<File>() {
         Ok(file) => {
-            let (log, name) = (bytes_of(&file).await?, file.name().into());
-            if is_known(&log) {
-                TraceSource::File { run: SharedRun::new(ObservedRun::new(log)), name }
-            } else {
-                TraceSource::Words { log: log.into(), name }
-            }
+            let beginning = text_in(&file, 0..BEGINNING_BYTES.into()).await.ok_or(JsValue::NULL)?;
+            TraceSource::File { file, beginning: beginning.into() }
         }
         Err(name) => {
             let packed = language::fetch(COURSE).await.map_err(|_| JsValue::NULL)?;
@@ -124,7 +128,8 @@ fn lay_over_the_page(props: TraceWindowProps) -> Result<(), JsValue> {
     let document = web_sys::window().and_then(|window| window.document()).ok_or(JsValue::NULL)?;
     let place = document.create_element("div")?;
     document.body().ok_or(JsValue::NULL)?.append_child(&place)?;
-    set_inert(true);
+    // What lies under a trace can't be reached.
+    mark_page("inert", Some(""));
     let handle = Renderer::<TraceWindow>::with_root_and_props(place.clone(), props).render();
     OPEN.set(Some((handle, place)));
     Ok(())
@@ -134,15 +139,6 @@ fn close() {
     if let Some((handle, place)) = OPEN.take() {
         handle.destroy();
         place.remove();
-        set_inert(false);
-    }
-}
-
-/// What lies under a trace can't be reached.
-fn set_inert(is_covered: bool) {
-    let document = web_sys::window().and_then(|window| window.document());
-    if let Some(page) = document.and_then(|it| it.query_selector(".app").ok().flatten()) {
-        // The name is that of an attribute.
-        let _ = page.toggle_attribute_with_force("inert", is_covered);
+        mark_page("inert", None);
     }
 }

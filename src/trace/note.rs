@@ -30,8 +30,11 @@ pub(super) fn note(texts: &Texts, moment: &ObservedMoment, style: Option<String>
     }
 }
 
-/// What the receiver makes of a request, if the line tells, with the class of its color.
+/// What has become of a message, if the line tells, with the class of its color.
 pub(super) fn answer(texts: &Texts, moment: &ObservedMoment) -> Option<(&'static str, String)> {
+    if matches!(moment.event, ObservedEvent::Lost(_)) {
+        return Some(("trace-no", format!("✗ {}", texts.get(key!("diagram-sign-lost")))));
+    }
     let is_vote = matches!(moment.message()?.rpc, ObservedRpc::RequestVote { .. });
     let (class, key) = match (is_vote, moment.consent?) {
         (true, true) => ("trace-yes", key!("note-vote-granted")),

@@ -19,9 +19,6 @@ pub(super) const FUNCTION: &str = "openTrace";
 /// What the address has a trace of the course under.
 pub(crate) const PARAM: &str = "trace";
 
-/// The largest trace that the page reads.
-pub(super) const MAX_TRACE_BYTES: u32 = 64 << 20;
-
 /// How much of a file says what it is.
 const BEGINNING_BYTES: i32 = 1 << 16;
 
@@ -38,22 +35,24 @@ pub(crate) async fn is_trace(file: &File) -> bool {
 fn begins_like_a_trace(text: &str) -> bool {
     let mut lines = text.lines().map(str::trim_start);
     let line = lines.find(|line| line.starts_with('{')).unwrap_or_default();
-    let names = ["\"server\"", "\"nid\"", "\"e\"", "\"raft_trace\""];
+    let names = ["\"server\"", "\"nid\"", "\"e\"", "\"raft_trace\"", "\"VCString\""];
     !line.contains("\"format\"") && names.iter().any(|it| line.contains(it))
 }
 
-/// A log has several lines of text, of which none is a command of a script; or objects, each in a line.
+/// A log has several lines of text, of which none is a command of a script, unless there are vector clocks; or
+/// objects, each in a line.
 fn begins_like_a_log(text: &str) -> bool {
     // A letter may have been cut in two.
     let text = text.trim_end_matches(char::REPLACEMENT_CHARACTER);
     let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
     let is_object = |line: &str| line.starts_with('{') && line.len() > 1;
     let is_command = |line| matches!(parse_line(line), Ok(Some(_)));
+    let has_clock = |line: &str| line.contains(" {\"") && parse_line(line).is_err();
     lines().nth(1).is_some()
         && reason_to_refuse(text).is_none()
         && !is_lesson(text)
         && (!text.trim_start().starts_with('{') || lines().take(2).all(is_object))
-        && !lines().any(is_command)
+        && (lines().any(has_clock) || !lines().any(is_command))
 }
 
 /// Opens a trace.
@@ -61,10 +60,6 @@ fn begins_like_a_log(text: &str) -> bool {
 /// # Errors
 /// Why it can't be shown.
 pub(crate) async fn open(file: &File, onplay: Callback<String>) -> Result<(), (String, Sentence)> {
-    if file.size() > f64::from(MAX_TRACE_BYTES) {
-        let most = u64::from(MAX_TRACE_BYTES >> 20).into();
-        return Err((String::new(), Sentence::with(key!("trace-large"), [("most", most)])));
-    }
     show(file, onplay).await.map_err(|sentence| (String::new(), sentence))
 }
 

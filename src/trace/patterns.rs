@@ -4,7 +4,10 @@
 use std::rc::Rc;
 use std::slice;
 
-use observed::{MAX_DESCRIPTION_BYTES, ObservedRun, TraceDescription, TraceReader, pattern_for};
+use observed::{
+    MAX_DESCRIPTION_BYTES, TraceDescription, TraceReason, guess_at, is_known, is_parser,
+    pattern_for,
+};
 use text::{Key, Texts, key};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement, HtmlSelectElement, Url};
@@ -12,7 +15,7 @@ use yew::prelude::*;
 
 use super::log::TraceLog;
 use super::open::PARAM;
-use super::reading::{SharedRun, bytes_of};
+use super::reading::{SharedRun, text_in};
 use super::view::{STYLE, TraceView, use_dialog_focus};
 use crate::shell::dropping::use_dropping;
 use crate::shell::files::save_text;
@@ -38,7 +41,7 @@ const FIELDS: &str = "{server}, {term}, {votedFor}, {log}, {commit}, {from}";
 const NOT_COPIED: Key = key!("share-not-copied");
 
 /// What a line can tell, as a description begins its own.
-const EVENTS: [&str; 12] = [
+const EVENTS: [&str; 13] = [
     "state",
     "candidate",
     "leader",
@@ -51,7 +54,12 @@ const EVENTS: [&str; 12] = [
     "receive type=AppendEntries",
     "receive type=AppendEntriesReply success=true",
     "receive type=AppendEntriesReply success=false",
+    SHIVIZ,
 ];
+
+/// What stands before a parser expression of ShiViz, and the usual one.
+const SHIVIZ: &str = "shiviz";
+const USUAL_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
 /// A line of a description: what is told by the lines of the log that its pattern fits.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -67,13 +75,14 @@ impl PatternRow {
             rest.is_some_and(|rest| rest.starts_with(char::is_whitespace))
         };
         let known = EVENTS.iter().filter(begins).max_by_key(|event| event.len()).copied();
+        let known = known.or(is_parser(line).then_some(SHIVIZ));
         let event = known.or(line.split_whitespace().next()).unwrap_or(EVENTS[0]);
-        let pattern = line.strip_prefix(event).unwrap_or_default().trim();
+        let pattern = line.strip_prefix(event).unwrap_or(line).trim();
         Self { event: event.to_owned(), pattern: pattern.to_owned() }
     }
 
-    fn mistake(&self) -> Option<String> {
-        TraceDescription::of(&text_of(slice::from_ref(self))).err().map(|(_, why)| why)
+    fn mistake(&self) -> Option<TraceReason> {
+        TraceDescription::of(&text_of(slice::from_ref(self))).err().map(|mistake| mistake.reason)
     }
 }
 
@@ -100,15 +109,15 @@ fn link_to(text: &str) -> Option<String> {
     (text.len() <= MOST_IN_LINK).then(|| address.href())
 }
 
-/// A log in words, and who closes it.
+/// A file, and who closes it.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TracePatternsProps {
     /// The words of the page.
     pub texts: Rc<Texts>,
-    /// The log.
-    pub log: Rc<Vec<u8>>,
-    /// The name of its file.
-    pub name: AttrValue,
+    /// The file.
+    pub file: File,
+    /// Its beginning.
+    pub log: AttrValue,
     /// It is closed.
     pub onclose: Callback<()>,
     /// The page goes on with this script.
@@ -117,35 +126,45 @@ pub struct TracePatternsProps {
     pub onopen: Callback<File>,
 }
 
-/// The patterns, and then the run that they read from the log; closed, it leads back to them.
+/// The patterns, and then the run that they read from the log; closed, it leads back to them. A trace of a known format
+/// needs none.
 #[component]
 pub fn TracePatterns(props: &TracePatternsProps) -> Html {
-    let TracePatternsProps { texts, log, name, onclose, onplay, onopen } = props.clone();
+    let TracePatternsProps { texts, file, log, onclose, onplay, onopen } = props.clone();
+    let name = file.name();
     let text = use_state_eq(|| {
         let kept = || local_storage()?.get_item(KEPT).ok()?;
         query_param(WORDS_PARAM).or_else(kept).unwrap_or_default()
     });
-    let run = use_state_eq(|| None::<SharedRun>);
+    let run =
+        use_state_eq(|| is_known(&log).then(|| SharedRun::of_file(file.clone().into(), None)));
     if let Some(open) = &*run {
-        let onclose = {
+        let back = {
             let run = run.setter();
             Callback::from(move |()| run.set(None))
         };
-        return html! { <TraceView {texts} run={open.clone()} {name} {onclose} {onplay} {onopen} /> };
+        let ondescribe = back.reform(move |()| {
+            if !is_parser(&text) {
+                text.set(USUAL_PARSER.to_owned());
+            }
+        });
+        let onclose = if open.words.is_some() { back } else { onclose };
+        return html! { <TraceView {texts} run={open.clone()} {name} {onclose} {onplay} {onopen} {ondescribe} /> };
     }
     let onread = {
-        let (run, kept, log) = (run.setter(), text.setter(), log.clone());
+        let (run, kept) = (run.setter(), text.setter());
         Callback::from(move |text: String| {
-            let Ok(description) = TraceDescription::of(&text) else { return };
+            if TraceDescription::of(&text).is_err() {
+                return;
+            }
             if let Some(storage) = local_storage() {
                 // Without room they are there for this visit.
                 let _ = storage.set_item(KEPT, &text);
             }
             // What came with a link is kept now, and must not come back.
             set_query_param(WORDS_PARAM, None);
+            run.set(Some(SharedRun::of_file(file.clone().into(), Some(text.as_str().into()))));
             kept.set(text);
-            let reader = TraceReader::described(description);
-            run.set(Some(SharedRun::new(ObservedRun::read_by(reader, log.to_vec()))));
         })
     };
     html! { <PatternFields {texts} {log} {name} text={(*text).clone()} {onread} {onclose} {onopen} /> }
@@ -154,7 +173,7 @@ pub fn TracePatterns(props: &TracePatternsProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct PatternFieldsProps {
     texts: Rc<Texts>,
-    log: Rc<Vec<u8>>,
+    log: AttrValue,
     name: AttrValue,
     /// The description that is there at first.
     text: String,
@@ -212,6 +231,7 @@ fn PatternFields(props: &PatternFieldsProps) -> Html {
             </header>
             <div class="trace-list" tabindex="0" role="group" aria-labelledby="trace-title">
                 <h2>{ texts.get(key!("trace-words")) }</h2>
+                if !is_parser(&text) { <p class="trace-guess">{ guess_at(log).sentence(texts) }</p> }
                 <p>{ texts.with(key!("trace-words-about"), &[("fields", FIELDS.into())]) }</p>
                 <ol class="trace-patterns">
                     { for rows.iter().enumerate().map(|(nth, row)| fields(texts, &rows, nth, row)) }
@@ -234,10 +254,9 @@ fn taking(rows: &UseStateHandle<Vec<PatternRow>>, onopen: &Callback<File>) -> Ca
     Callback::from(move |file: File| {
         let (rows, onopen) = (rows.clone(), onopen.clone());
         spawn_local(async move {
-            let is_small = file.size() <= MAX_DESCRIPTION_BYTES as f64;
-            let bytes =
-                if is_small { bytes_of(&file).await.unwrap_or_default() } else { Vec::new() };
-            let text = String::from_utf8_lossy(&bytes);
+            // One byte more is too long.
+            let text =
+                text_in(&file, 0..MAX_DESCRIPTION_BYTES as u64 + 1).await.unwrap_or_default();
             let read = rows_of(&text);
             if TraceDescription::of(&text).is_ok() && !text_of(&read).is_empty() {
                 rows.set(read);
@@ -264,7 +283,12 @@ fn fields(
         }
     };
     let on_event = change(|all, nth, value| all[nth].event = value);
-    let on_pattern = change(|all, nth, value| all[nth].pattern = value);
+    let on_pattern = change(|all, nth, value| {
+        if is_parser(&value) {
+            SHIVIZ.clone_into(&mut all[nth].event);
+        }
+        all[nth].pattern = value;
+    });
     let on_remove = change(|all, nth, _| {
         all.remove(nth);
         if all.is_empty() {
@@ -296,7 +320,7 @@ fn fields(
                 autocapitalize="off" autocomplete="off" />
             <Button name={texts.get(key!("trace-words-remove"))} sign={Icon::Cross} compact=true
                 onclick={move |_| on_remove(String::new())} />
-            if let Some(mistake) = mistake { <p class="trace-mistake" role="alert">{ mistake }</p> }
+            if let Some(mistake) = mistake { <p class="trace-mistake" role="alert">{ mistake.sentence(texts) }</p> }
         </li>
     }
 }

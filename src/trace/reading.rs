@@ -1,77 +1,166 @@
-//! Reads a trace slice by slice, so that the page answers in between.
+//! The page's end of reading: it takes in what the worker sends, and fetches single lines from the file.
 
-use std::cell::RefCell;
+use std::cell::{Ref, RefCell};
+use std::ops::Range;
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
-use js_sys::{Date, Uint8Array};
-use observed::ObservedRun;
-use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::JsFuture;
-use web_sys::File;
+use gloo_events::EventListener;
+use js_sys::{Array, Uint8Array};
+use observed::{ObservedRun, TracePiece};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{Blob, MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::prelude::*;
 
-/// How much is read at once, and for how long one goes on before the page can answer, in milliseconds: what a log in
-/// words costs depends on its patterns.
-const SLICE_BYTES: usize = 1 << 14;
-const SLICE_MS: f64 = 30.0;
+use crate::ui::entry::TRACE_WORKER;
+
+/// So much of a line is shown, in bytes.
+const MOST_SHOWN_BYTES: u64 = 1 << 14;
 
 /// A trace that is read on and on.
 #[derive(Clone)]
-pub struct SharedRun(pub(super) Rc<RefCell<ObservedRun>>);
+pub struct SharedRun {
+    run: Rc<RefCell<ObservedRun>>,
+    file: Option<Blob>,
+    /// The patterns by which it is read, if any.
+    pub(super) words: Option<Rc<str>>,
+}
 
 impl SharedRun {
-    /// A trace that is read from now on.
-    #[must_use]
-    pub fn new(run: ObservedRun) -> Self {
-        Self(Rc::new(RefCell::new(run)))
+    /// A file of which nothing has been read.
+    pub(super) fn of_file(file: Blob, words: Option<Rc<str>>) -> Self {
+        Self { run: Rc::default(), file: Some(file), words }
+    }
+
+    /// A short trace of our own, which is read at once.
+    pub(super) fn of_text(text: &str) -> Self {
+        let file = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok();
+        Self { run: Rc::new(ObservedRun::of(text).into()), file, words: None }
+    }
+
+    /// What has been read.
+    pub(super) fn borrow(&self) -> Ref<'_, ObservedRun> {
+        self.run.borrow()
+    }
+
+    /// Which part of the file that is, from 0 to 1.
+    pub(super) fn share(&self) -> f64 {
+        self.borrow().progress().bytes as f64 / self.file.as_ref().map_or(0.0, Blob::size).max(1.0)
     }
 
     /// What tells it from others that are open.
     pub(super) fn id(&self) -> usize {
-        Rc::as_ptr(&self.0).addr()
+        Rc::as_ptr(&self.run).addr()
     }
-}
-
-/// What is in a file.
-pub(super) async fn bytes_of(file: &File) -> Result<Vec<u8>, JsValue> {
-    let buffer = JsFuture::from(file.array_buffer()).await?;
-    Ok(Uint8Array::new(&buffer).to_vec())
 }
 
 impl PartialEq for SharedRun {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
+        Rc::ptr_eq(&self.run, &other.run)
     }
 }
 
-/// How far a trace has been read.
-#[derive(Clone, PartialEq, Default)]
-pub(super) struct TraceProgress {
-    slices: u32,
-    pub(super) is_over: bool,
-    /// What can't be read: the number of the line, and why.
-    pub(super) mistake: Option<(usize, String)>,
+/// A part of a file.
+pub(super) async fn text_in(file: &Blob, bytes: Range<u64>) -> Option<String> {
+    let part = file.slice_with_f64_and_f64(bytes.start as f64, bytes.end as f64).ok()?;
+    JsFuture::from(part.text()).await.ok()?.as_string()
 }
 
-/// Reads a trace to its end.
+/// How it stands with the reading of a trace.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ReadingStage {
+    UnderWay,
+    /// It has come to the end, or to a line that can't be read.
+    Over,
+    Canceled,
+    /// There is no worker, or it has died.
+    Failed,
+}
+
+/// Has a trace read, and draws anew with each piece. The callback cancels; what has been read stays.
 #[hook]
-pub(super) fn use_progress(run: &SharedRun) -> TraceProgress {
-    let progress = use_state_eq(TraceProgress::default);
-    let (run, setter) = (run.clone(), progress.setter());
-    use_effect_with((*progress).clone(), move |progress| {
-        let TraceProgress { slices, is_over, .. } = *progress;
-        let read_on = move || {
-            let begin = Date::now();
-            let mut read = Ok(true);
-            while matches!(read, Ok(true)) && Date::now() - begin < SLICE_MS {
-                read = run.0.borrow_mut().read_on(SLICE_BYTES);
-            }
-            let is_over = !matches!(read, Ok(true));
-            setter.set(TraceProgress { slices: slices + 1, is_over, mistake: read.err() });
-        };
-        let next = (!is_over).then(|| Timeout::new(0, read_on));
-        move || drop(next)
+pub(super) fn use_reading(run: &SharedRun) -> (ReadingStage, Callback<MouseEvent>) {
+    let stage = use_state(|| stage_of(&run.borrow()));
+    let setter = stage.setter();
+    use_effect_with((run.clone(), *stage), move |(run, stage)| {
+        let worker = (*stage == ReadingStage::UnderWay).then(|| TraceWorker::start(run, &setter));
+        if matches!(worker, Some(None)) {
+            setter.set(ReadingStage::Failed);
+        }
+        move || drop(worker)
     });
-    (*progress).clone()
+    (*stage, Callback::from(move |_| stage.set(ReadingStage::Canceled)))
+}
+
+fn stage_of(run: &ObservedRun) -> ReadingStage {
+    if run.progress().is_over { ReadingStage::Over } else { ReadingStage::UnderWay }
+}
+
+/// A worker that reads. Whoever lets go of it ends it, and frees its memory.
+struct TraceWorker {
+    worker: Worker,
+    _listeners: [EventListener; 2],
+}
+
+impl TraceWorker {
+    fn start(run: &SharedRun, stage: &UseStateSetter<ReadingStage>) -> Option<Self> {
+        let order = Array::of2(run.file.as_ref()?, &run.words.as_deref().into());
+        let options = WorkerOptions::new();
+        options.set_type(WorkerType::Module);
+        let worker = Worker::new_with_options(TRACE_WORKER, &options).ok()?;
+        let on_message = {
+            let (asked, run, stage) = (worker.clone(), run.run.clone(), stage.clone());
+            EventListener::new(&worker, "message", move |event| {
+                let data = event.unchecked_ref::<MessageEvent>().data();
+                if data.is_null() && asked.post_message(&order).is_ok() {
+                    return;
+                }
+                let piece =
+                    data.dyn_ref().and_then(|it| TracePiece::unpack(&Uint8Array::to_vec(it)));
+                stage.set(piece.map_or(ReadingStage::Failed, |piece| {
+                    run.borrow_mut().add(piece);
+                    stage_of(&run.borrow())
+                }));
+            })
+        };
+        let stage = stage.clone();
+        let on_error =
+            EventListener::new(&worker, "error", move |_| stage.set(ReadingStage::Failed));
+        Some(Self { worker, _listeners: [on_message, on_error] })
+    }
+}
+
+impl Drop for TraceWorker {
+    fn drop(&mut self) {
+        self.worker.terminate();
+    }
+}
+
+/// A trace, and where a line stands in its file.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct RawLineProps {
+    pub(super) run: SharedRun,
+    pub(super) bytes: Range<u64>,
+}
+
+/// A line as it stands in the file; a question mark if that has changed or gone since.
+#[component]
+pub(super) fn RawLine(props: &RawLineProps) -> Html {
+    let line = use_state_eq(String::new);
+    let setter = Rc::new(line.setter());
+    use_effect_with(props.clone(), move |RawLineProps { run, bytes }| {
+        let (file, wanted) = (run.file.clone(), Rc::downgrade(&setter));
+        let shown = bytes.start..bytes.end.min(bytes.start + MOST_SHOWN_BYTES);
+        let rest = if shown == *bytes { "" } else { "…" };
+        spawn_local(async move {
+            let Some(file) = file else { return };
+            let text = text_in(&file, shown).await;
+            // Another line may be shown by now.
+            if let Some(line) = wanted.upgrade() {
+                line.set(text.as_deref().map_or("?", str::trim).to_owned() + rest);
+            }
+        });
+        move || drop(setter)
+    });
+    html! { <code>{ line.as_str() }</code> }
 }

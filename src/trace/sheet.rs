@@ -23,6 +23,7 @@ pub(super) struct TraceSheet<'a> {
     pub(super) style: Option<String>,
     /// Whether only its chip is shown.
     pub(super) chip: bool,
+    pub(super) is_crashed: bool,
 }
 
 /// An entry on a sheet.
@@ -36,19 +37,17 @@ impl TraceSheet<'_> {
     pub(super) fn draw(&self, texts: &Texts) -> Html {
         let Self { name, state, .. } = self;
         let change = self.change.map(|(change, _)| change.clone()).unwrap_or_default();
-        let role = state.role.map(|role| match role {
-            ObservedRole::Follower => RoleKind::Follower,
-            ObservedRole::Candidate => RoleKind::Candidate,
-            ObservedRole::Leader => RoleKind::Leader,
-        });
-        let label = state.role.map_or_else(|| "?".to_owned(), |role| texts.get(role_key(role)));
+        let role = state.role.map(role_kind);
+        let label = standing(texts, state, self.is_crashed);
+        let alive = if self.is_crashed { "crashed" } else { "up" };
         let number = |known: Option<u64>| known.map_or_else(|| "?".to_owned(), |it| it.to_string());
         let lit = |is_new: bool| is_new.then_some("changed");
         html! {
-            <div role="group" key={(*name).to_owned()} class={classes!("sheet", "up", role.map(RoleKind::name), term_class(state.term.unwrap_or(0)),
+            <div role="group" key={(*name).to_owned()} class={classes!("sheet", alive, role.map(RoleKind::name), term_class(state.term.unwrap_or(0)),
                     self.change.map(|_| "acted"), self.chip.then_some("chip"))}
                 style={self.style.clone()} aria-label={(*name).to_owned()} data-trace-server={(*name).to_owned()}
-                data-term={number(state.term)} data-commit={number(state.commit)}>
+                data-term={number(state.term)} data-commit={number(state.commit)} data-alive={alive}
+                data-role={role.map_or("?", RoleKind::name)}>
                 <div class="sheet-top">
                     <b class="trace-name">{ *name }</b>
                     <b class={classes!("sheet-role", lit(change.role))}>
@@ -76,8 +75,11 @@ impl TraceSheet<'_> {
         let Some(log) = &self.state.log else {
             return html! { <span class="log-hidden">{ "?" }</span> };
         };
-        let mut cells: Vec<TraceCell> =
-            log.entries().map(|(index, term)| self.cell(index, term)).collect();
+        if log.terms.is_empty() && log.first > 1 {
+            return html! { <span class="trace-log-end">{ format!("… {}@?", log.last_index()) }</span> };
+        }
+        let last = log.entries_from(log.last_index().saturating_sub(CELLS as u64));
+        let mut cells: Vec<TraceCell> = last.map(|(index, term)| self.cell(index, term)).collect();
         if let Some((StateChange { torn: Some(torn), .. }, Some(before))) = self.change {
             let torn = before.entries().filter(|(index, _)| torn.contains(index));
             let torn = torn.take(TORN_CELLS).map(|(index, term)| TraceCell {
@@ -102,10 +104,25 @@ impl TraceSheet<'_> {
     }
 
     fn cell(&self, index: u64, term: u64) -> TraceCell {
-        let is_committed = self.state.commit.is_none_or(|commit| index <= commit);
+        let is_committed = self.state.commit.is_some_and(|commit| index <= commit);
         let written = self.change.and_then(|(change, _)| change.written.as_ref());
         let is_new = written.is_some_and(|written| written.contains(&index));
         let class = classes!((!is_committed).then_some("uncommitted"), is_new.then_some("changed"));
         TraceCell { index, term, class }
+    }
+}
+
+/// What a server is, in a word.
+pub(super) fn standing(texts: &Texts, state: &ObservedState, is_crashed: bool) -> String {
+    let key = is_crashed.then_some(key!("state-crashed")).or(state.role.map(role_key));
+    key.map_or_else(|| "?".to_owned(), |key| texts.get(key))
+}
+
+/// The same role of a server of ours.
+pub(super) fn role_kind(role: ObservedRole) -> RoleKind {
+    match role {
+        ObservedRole::Follower => RoleKind::Follower,
+        ObservedRole::Candidate => RoleKind::Candidate,
+        ObservedRole::Leader => RoleKind::Leader,
     }
 }

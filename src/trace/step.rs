@@ -5,22 +5,25 @@ use text::{Key, Texts, key};
 use yew::prelude::*;
 
 use super::note::answer;
+use super::reading::{RawLine, SharedRun};
 use super::sheet::TraceSheet;
 
 /// A line in words, and the line itself for whoever wants it.
-pub(super) fn step(texts: &Texts, moment: &ObservedMoment, line: &str) -> Html {
+pub(super) fn step(texts: &Texts, moment: &ObservedMoment, run: &SharedRun) -> Html {
     let answer = answer(texts, moment);
     let changes = moment.changes(texts);
     html! {
         <div class="trace-step" role="status">
-            <small>{ texts.with(key!("trace-line"), &[("line", moment.number.into())]) }</small>
+            <small>{ texts.with(key!("trace-line"), &[("line", moment.number.into())]) }
+                { moment.time.as_ref().map(|time| format!(" · {time}")) }</small>
             <h2>{ moment.sentence(texts) }</h2>
             <ul class="trace-changes">
                 if let Some((class, answer)) = answer { <li {class}>{ answer }</li> }
                 { for changes.into_iter().map(|change| html! { <li>{ change }</li> }) }
             </ul>
             <details class="trace-raw">
-                <summary>{ texts.get(key!("trace-raw")) }</summary><code>{ line }</code>
+                <summary>{ texts.get(key!("trace-raw")) }</summary>
+                <RawLine run={run.clone()} bytes={moment.bytes.clone()} />
             </details>
         </div>
     }
@@ -54,6 +57,11 @@ pub(super) fn breach<'a>(
             change: is_after.then_some((&change, moment.before.log.as_deref())),
             style: None,
             chip: false,
+            is_crashed: if is_after {
+                moment.is_crashed(&moment.server)
+            } else {
+                moment.was_crashed
+            },
         };
         html! { <figure><figcaption>{ texts.get(title) }</figcaption>{ sheet.draw(texts) }</figure> }
     };

@@ -56,6 +56,7 @@ pub(super) fn TraceTable(props: &TraceTableProps) -> Html {
             state: moment.state(name).unwrap_or(&unknown),
             change: has_acted.then_some((&change, before)),
             style: place.map(|(layout, _)| lies_at(&layout.sheets[nth])),
+            is_crashed: moment.is_crashed(name),
             chip: place.is_some_and(|(layout, id)| layout.is_chip(id)),
         };
         sheet.draw(texts)

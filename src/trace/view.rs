@@ -2,16 +2,18 @@
 
 use std::rc::Rc;
 
-use observed::ObservedMoment;
+use observed::{ObservedMoment, ObservedRun};
+use share::View;
 use text::{Texts, key};
 use web_sys::{File, HtmlElement};
 use yew::prelude::*;
 
+use super::aligned::TraceLogs;
 use super::comparison::TraceComparison;
 use super::diagram::{TraceDiagram, signs};
-use super::found::found;
+use super::found::{found, is_whole, lamps, why};
 use super::quiz::{Quiz, QuizStage, TraceExercise};
-use super::reading::{SharedRun, use_progress};
+use super::reading::{ReadingStage, SharedRun, use_reading};
 use super::step::{breach, step};
 use super::table::TraceTable;
 use super::tape::tape;
@@ -43,6 +45,9 @@ pub struct TraceViewProps {
     pub onplay: Option<Callback<String>>,
     /// Another file is dropped on it.
     pub onopen: Callback<File>,
+    /// Its reader wants to say where host, clock and words stand in a log with vector clocks.
+    #[prop_or_default]
+    pub ondescribe: Callback<()>,
     /// If its reader looks for the mistake: then nothing is told of it before it is found.
     #[prop_or_default]
     pub exercise: Option<TraceExercise>,
@@ -52,17 +57,16 @@ pub struct TraceViewProps {
 #[component]
 pub fn TraceView(props: &TraceViewProps) -> Html {
     let texts = &props.texts;
-    let progress = use_progress(&props.run);
+    let (reading, oncancel) = use_reading(&props.run);
     let place = use_dialog_focus();
     let stage = use_state_eq(|| QuizStage::of(props.exercise.as_ref()));
     let is_told = *stage == QuizStage::Over;
     let dropping = use_dropping(&props.onopen);
-    let is_diagram = use_state_eq(|| false);
-    let turn = {
-        let is_diagram = is_diagram.clone();
-        Callback::from(move |()| is_diagram.set(!*is_diagram))
-    };
-    let run = props.run.0.borrow();
+    let run = props.run.borrow();
+    let has_clocks = run.progress().summary.has_clocks;
+    let chosen = use_state_eq(|| View::Table);
+    let view = if has_clocks { View::Diagram } else { *chosen };
+    let turn = Callback::from(move |to| chosen.set(if to == view { View::Table } else { to }));
     let mut marked: Vec<usize> = run.breaches().iter().map(|(place, _)| *place).collect();
     marked.dedup();
     marked.truncate(if is_told { MARKED } else { 0 });
@@ -73,15 +77,11 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     let quiz = quiz.map(|exercise| Quiz { texts, run: &run, walk: &walk, exercise, stage: &stage });
     let onenter = quiz.as_ref().map_or_else(Callback::noop, Quiz::guess);
     let here = run.breaches().iter().filter(|(place, _)| *place == at).map(|(_, breach)| breach);
-    let names: Rc<Vec<String>> = Rc::new(run.names().into_iter().map(str::to_owned).collect());
+    let names = Rc::new(run.names().to_vec());
     let moment = run.at(at).map(Rc::new);
-    let lines = [("lines", run.len().into())];
-    let status = if progress.is_over { key!("trace-lines") } else { key!("trace-reading") };
-    let verdict = match run.breaches().first() {
-        _ if !is_told => None,
-        Some((place, _)) => run.number(*place).map(|number| number.to_string()),
-        None => progress.is_over.then(|| "ok".to_owned()),
-    };
+    let verdict = use_verdict(&run, is_told);
+    let is_raft = !has_clocks && !run.is_empty();
+    let onplay = props.onplay.as_ref().filter(|_| is_raft);
     html! {
         <div class="trace" ref={place} tabindex="-1" role="dialog" aria-label={props.name.clone()}
             data-run="trace" data-verdict={verdict}
@@ -90,47 +90,106 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
             <style>{ STYLE }</style>
             <header class="trace-top">
                 <h1>{ &props.name }</h1>
-                <p role="status">{ texts.with(status, &lines) }</p>
-                <Button name={texts.get(key!("view-diagram"))} key_name="D" pressed={*is_diagram}
-                    onclick={turn.reform(|_| ())} />
+                { extent(texts, &props.run, (reading == ReadingStage::UnderWay).then_some(oncancel)) }
+                if has_clocks {
+                    <Button name={texts.get(key!("trace-describe"))} onclick={props.ondescribe.reform(|_| ())} />
+                } else {
+                    { views(texts, view, &turn) }
+                }
                 <Button name={texts.get(key!("button-close"))} sign={Icon::Cross}
                     onclick={props.onclose.reform(|_| ())} />
             </header>
-            { lay_out(props, &names, moment.as_ref(), &walk, *is_diagram) }
+            { lay_out(props, &names, moment.as_ref(), &walk, view) }
             <aside class="trace-side" tabindex="0">
                 { quiz.map(|quiz| quiz.draw()) }
                 if let Some(moment) = &moment {
-                    { step(texts, moment, &run.line(at).unwrap_or_default()) }
+                    { step(texts, moment, &props.run) }
                     if walk.breaches.contains(&at) {
                         { breach(texts, moment, here) }
                     }
-                    { for props.onplay.as_ref().map(|it| go_on(texts, moment.to_script(&names), it)) }
+                    { for onplay.map(|it| go_on(texts, moment.to_script(&names), it)) }
                 }
                 if props.exercise.is_none() {
-                    <TraceComparison texts={texts.clone()} run={props.run.clone()} is_read={progress.is_over}
-                        walk={walk.clone()} />
+                    <TraceComparison texts={texts.clone()} run={props.run.clone()}
+                        is_read={reading != ReadingStage::UnderWay} walk={walk.clone()} />
                 }
-                if *is_diagram { { signs(texts) } }
-                if is_told { <div class="trace-found">{ found(texts, &run, &progress, &walk) }</div> }
+                if is_raft && view == View::Diagram { { signs(texts) } }
+                if is_told { { found(texts, &run, reading, &walk) } }
+                if is_told && is_raft { { lamps(texts, &run, at) }{ why(texts, &run, &walk) } }
             </aside>
             { tape(texts, &walk) }
         </div>
     }
 }
 
-/// The servers as after the line that is shown: round the table, or with all lines as a diagram.
+/// How much has been read and what memory it takes; while more comes, how far that is and the way to cancel it.
+fn extent(texts: &Texts, shared: &SharedRun, oncancel: Option<Callback<MouseEvent>>) -> Html {
+    let run = shared.borrow();
+    let key = if oncancel.is_some() { key!("trace-reading") } else { key!("trace-lines") };
+    let lines = texts.with(key, &[("lines", run.len().into())]);
+    let size = [("size", run.progress().memory.div_ceil(1 << 20).into())];
+    html! {
+        <div class="trace-extent">
+            <p role="status" aria-busy={oncancel.is_some().to_string()}>
+                { format!("{lines} · {}", texts.with(key!("trace-memory"), &size)) }
+            </p>
+            if let Some(onclick) = oncancel {
+                <progress value={format!("{:.3}", shared.share())} aria-label={lines} />
+                <Button name={texts.get(key!("trace-cancel"))} {onclick} />
+            }
+        </div>
+    }
+}
+
+/// What can be shown instead of the table.
+fn views(texts: &Texts, shown: View, turn: &Callback<View>) -> Html {
+    let button = |(view, name, key_name): (View, _, &'static str)| {
+        html! { <Button name={texts.get(name)} {key_name} pressed={view == shown} onclick={turn.reform(move |_| view)} /> }
+    };
+    let views = [(View::Diagram, key!("view-diagram"), "D"), (View::Logs, key!("view-logs"), "L")];
+    views.into_iter().map(button).collect()
+}
+
+/// `ok`, or the number of the first wrong line, as soon as that is known and told. The page's root bears it, too.
+#[hook]
+fn use_verdict(run: &ObservedRun, is_told: bool) -> Option<String> {
+    let first = run.breaches().first().map(|(_, breach)| breach.line.to_string());
+    let verdict = first.or_else(|| is_whole(run).then(|| "ok".to_owned())).filter(|_| is_told);
+    use_effect_with(verdict.clone(), |verdict| {
+        mark_page("data-run", Some("trace"));
+        mark_page("data-verdict", verdict.as_deref());
+        || {
+            mark_page("data-run", Some("own"));
+            mark_page("data-verdict", None);
+        }
+    });
+    verdict
+}
+
+/// Sets or removes an attribute of the page below, which another program draws.
+pub(super) fn mark_page(name: &str, value: Option<&str>) {
+    let document = web_sys::window().and_then(|window| window.document());
+    if let Some(page) = document.and_then(|it| it.query_selector(".app").ok().flatten()) {
+        // The name is that of an attribute.
+        let _ =
+            value.map_or_else(|| page.remove_attribute(name), |it| page.set_attribute(name, it));
+    }
+}
+
+/// The servers as after the line that is shown: round the table, by their logs, or with all lines as a diagram.
 fn lay_out(
     props: &TraceViewProps,
     names: &Rc<Vec<String>>,
     moment: Option<&Rc<ObservedMoment>>,
     walk: &Walk,
-    is_diagram: bool,
+    view: View,
 ) -> Html {
     let (texts, names) = (props.texts.clone(), names.clone());
     match moment.cloned() {
         None => html! { <div></div> },
-        Some(moment) if is_diagram => {
-            let (run, len) = (props.run.clone(), props.run.0.borrow().len());
+        Some(moment) if view == View::Logs => html! { <TraceLogs {texts} {names} {moment} /> },
+        Some(moment) if view == View::Diagram => {
+            let (run, len) = (props.run.clone(), props.run.borrow().len());
             html! { <TraceDiagram {texts} {run} {len} {names} {moment} walk={walk.clone()} /> }
         }
         Some(moment) => html! { <TraceTable {texts} {names} {moment} /> },

@@ -1,6 +1,7 @@
 //! How one goes through a trace: by keys, by buttons, or as a film.
 
 use gloo_timers::callback::Timeout;
+use share::View;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -43,7 +44,7 @@ impl Walk {
         &self,
         onclose: &Callback<()>,
         onenter: Callback<()>,
-        onview: Callback<()>,
+        onview: Callback<View>,
     ) -> Callback<KeyboardEvent> {
         let (walk, onclose) = (self.clone(), onclose.clone());
         Callback::from(move |event: KeyboardEvent| {
@@ -62,7 +63,8 @@ impl Walk {
                 "ArrowRight" | "." => walk.go.emit(walk.at + 1),
                 "Home" => walk.go.emit(0),
                 "End" => walk.go.emit(walk.last),
-                "d" | "D" => onview.emit(()),
+                "d" | "D" => onview.emit(View::Diagram),
+                "l" | "L" => onview.emit(View::Logs),
                 "n" | "N" => walk.go_to(walk.next_breach()),
                 "p" | "P" => walk.go_to(walk.previous_breach()),
                 _ => return,

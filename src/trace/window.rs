@@ -8,25 +8,16 @@ use yew::prelude::*;
 
 use super::course::{Course, CourseTrace};
 use super::patterns::TracePatterns;
-use super::reading::SharedRun;
-use super::view::TraceView;
 
 /// What is looked at.
 #[derive(Clone, PartialEq)]
 pub enum TraceSource {
     /// A file.
     File {
-        /// What is in it.
-        run: SharedRun,
-        /// Its name.
-        name: AttrValue,
-    },
-    /// A log in words.
-    Words {
-        /// What is in it.
-        log: Rc<Vec<u8>>,
-        /// The name of its file.
-        name: AttrValue,
+        /// The file.
+        file: File,
+        /// As much of it as says what it is.
+        beginning: AttrValue,
     },
     /// The traces of the debugging course.
     Course {
@@ -57,11 +48,8 @@ pub struct TraceWindowProps {
 pub fn TraceWindow(props: &TraceWindowProps) -> Html {
     let TraceWindowProps { texts, source, onclose, onplay, onopen } = props.clone();
     match source {
-        TraceSource::File { run, name } => {
-            html! { <TraceView {texts} {run} {name} {onclose} {onplay} {onopen} /> }
-        }
-        TraceSource::Words { log, name } => {
-            html! { <TracePatterns {texts} {log} {name} {onclose} {onplay} {onopen} /> }
+        TraceSource::File { file, beginning } => {
+            html! { <TracePatterns {texts} {file} log={beginning} {onclose} {onplay} {onopen} /> }
         }
         TraceSource::Course { traces, first } => {
             html! { <Course {texts} {traces} {first} {onclose} {onopen} /> }

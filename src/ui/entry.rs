@@ -14,6 +14,9 @@ pub(crate) const LESSON_READER: &str = "lesson-reader";
 /// The view of a trace that another implementation wrote.
 pub(crate) const TRACE_VIEWER: &str = "trace-viewer";
 
+/// The script that starts the same program in a worker, where it reads a trace.
+pub(crate) const TRACE_WORKER: &str = "trace-viewer_loader.js";
+
 /// The script that starts the search, in a worker.
 pub(crate) const SEARCH_WORKER: &str = "search-worker_loader.js";
 

@@ -25,6 +25,11 @@ fn line(page: &Page) -> String {
     page.script("return document.querySelector('.trace-raw code')?.textContent ?? '';", &[])
 }
 
+/// What the page's root says of the run, and the verdict.
+fn hooks(page: &Page) -> String {
+    page.script("const it = document.querySelector('.app').dataset; return `${it.run} ${it.verdict ?? '-'}`;", &[])
+}
+
 #[test]
 fn the_first_wrong_step_is_shown_with_its_line_and_the_servers() {
     for (screen, lang, forgets) in [
@@ -59,7 +64,9 @@ fn what_is_not_as_it_should_be_is_told_with_its_line() {
     page.until("it is told", |page| {
         page.body().contains("Line 2 can’t be read: missing field `event`")
     });
+    assert_eq!(hooks(&page), "trace -", "half a trace is not called right");
     page.click("Close");
+    page.until("the run is its own", |page| hooks(page) == "own -");
     drop_file(&page, "{\"server\":1,\"event\":\"state\",\"term\":2}\n");
     page.until("there is nothing wrong", |page| page.body().contains("Raft allows every step"));
 }
@@ -80,6 +87,11 @@ fn a_line_is_told_in_words_and_its_note_lies_between_the_two() {
         "return document.querySelector('.trace-note[data-from=\"1\"][data-to=\"2\"]').innerText;";
     let note: String = page.script(note, &[]);
     assert!(note.contains("✓ vote granted"), "{note}");
+    page.press(&["l"]);
+    let logs = "return [...document.querySelectorAll('.trace-logs td:nth-child(2)')].map((it) => it.innerText);";
+    page.until("the logs are aligned", |page| page.script::<Vec<String>>(logs, &[]) == ["", "1"]);
+    access::check_now(&page, "with the logs of a trace");
+    assert_eq!(hooks(&page), "trace 3");
     page.press(&["Home", "n"]);
     page.until("the next wrong step is shown", |page| line(page).contains("restart"));
     page.press(&["Home", " "]);
@@ -236,4 +248,26 @@ fn a_log_in_words_is_read_by_patterns_which_are_kept() {
     page.until("the pattern is kept", |page| {
         page.body().contains("2 of the first 4 lines are recognized.")
     });
+}
+
+#[test]
+fn vector_clocks_are_a_diagram_and_a_long_reading_can_be_canceled() {
+    let page = Page::open("seed=7&speed=1000");
+    drop_file(&page, "heal\nb {\"a\":1,\"b\":1}\nasks\na {\"a\":1}\n");
+    page.until("causes come first", |page| rows(page) == ["Line 3: a: asks", "Line 1: b: heal"]);
+    page.click("Parser expression");
+    page.click("Show the servers");
+    page.until("the usual one reads the same", |page| rows(page).len() == 2);
+    // Ten million lines, all of the same piece of memory.
+    page.script::<()>(
+        "const data = new DataTransfer(), part = new Blob([arguments[0].repeat(100_000)]);
+         data.items.add(new File(Array(100).fill(part), 'long.jsonl'));
+         document.querySelector('.trace').dispatchEvent(
+             new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));",
+        &["{\"server\":1,\"event\":\"timer\"}\n".into()],
+    );
+    page.until("its beginning is shown", |page| line(page).contains("timer"));
+    page.click("Cancel");
+    page.until("it is said", |page| page.body().contains("Reading was canceled"));
+    assert!(page.body().contains("MB in memory") && hooks(&page) == "trace -");
 }

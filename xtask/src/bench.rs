@@ -52,6 +52,11 @@ const PARTS: &[Benchmark] = &[
         run: diagram,
     },
     Benchmark {
+        name: "trace",
+        needs: &[trunk::NEEDS_RELEASE, &[Need::System(&tools::BROWSER)]],
+        run: trace,
+    },
+    Benchmark {
         name: "soak",
         needs: &[trunk::NEEDS_RELEASE, &[Need::System(&tools::BROWSER)]],
         run: soak,
@@ -168,6 +173,12 @@ fn page(toolbox: &Toolbox) -> Result<()> {
 /// How smoothly a long run's diagram scrolls.
 fn diagram(toolbox: &Toolbox) -> Result<()> {
     in_browser(toolbox, "diagram")
+}
+
+/// How fast large traces are read, natively and on the page.
+fn trace(toolbox: &Toolbox) -> Result<()> {
+    shell::run(&mut native_bench(toolbox, "observed", "reading"))?;
+    in_browser(toolbox, "trace")
 }
 
 /// What becomes of the page when it runs for long.

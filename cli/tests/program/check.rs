@@ -45,8 +45,8 @@ fn what_is_no_trace_is_told() {
     let trace = file("no-trace.jsonl", b"{\"server\":1,\"event\":\"state\"}\n{hello\n");
     let done = call(&["check", &trace]);
     assert_eq!((done.code, done.out.as_str()), (Some(2), ""));
-    assert_eq!(done.err, format!("error: {trace}:2: key must be a string, at column 2\n"));
-    assert_eq!(call_with(&["check", "-"], b"").err, "error: there is nothing in -\n");
+    assert_eq!(done.err, format!("error: {trace}:2: this is no JSON from column 2 on\n"));
+    assert_eq!(call_with(&["check", "-"], b"").err, "error: -:1: there is nothing in this file\n");
     assert_eq!(call(&["check", "none.jsonl"]).err, "error: there is no file none.jsonl\n");
 }
 
@@ -101,4 +101,15 @@ fn the_first_difference_of_two_traces_is_told_with_both_lines() {
     let done = call(&["check", &one, "--compare", &one]);
     assert_eq!((done.code, done.out.as_str()), (Some(0), ""));
     assert_eq!(done.err, "each server does the same in both\n");
+}
+
+#[test]
+fn a_log_with_vector_clocks_is_read_and_not_called_right() {
+    let done = call_with(&["check", "-"], b"a {\"a\":1}\nstarts\na {\"a\":2}\nends\n");
+    assert_eq!(done.code, Some(0));
+    assert!(
+        done.err.ends_with("no step is judged.\n2 events; the page draws them\n"),
+        "{}",
+        done.err
+    );
 }

@@ -56,6 +56,6 @@ fn entries(before: &ObservedState, after: &ObservedState) -> Option<(Indexes, In
     let (before, after) = (before.log.as_deref()?, after.log.as_deref()?);
     let change = LogChange::between(Some(before), Some(after));
     let torn = change.lost.map(|first| first..=before.last_index());
-    let first = change.new_entries(after).next().map(|(index, _)| index);
-    Some((torn, first.map(|first| first..=after.last_index())))
+    let written = change.first_new..=after.last_index();
+    Some((torn, Some(written).filter(|written| !written.is_empty())))
 }

@@ -2,18 +2,26 @@
 
 use std::collections::BTreeMap;
 
-use text::Texts;
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use text::{Texts, key};
 
+use crate::format::{MAX_NAMES, ToldLine};
 use crate::knowledge::{CommonKnowledge, KnownServer, LogChange, ObservedStep};
-use crate::observation::{Observation, ObservedEvent, ObservedRole, ObservedRpc, ObservedState};
-use crate::rules::{RULES, RaftRule, TraceReason};
+use crate::observation::{Observation, ObservedEvent};
+use crate::possible::MAX_STATES;
+use crate::reason::{TraceMistake, TraceReason};
+use crate::rules::{ANY_ACTION, RULES, RaftRule};
 
 /// A step that Raft does not allow.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct TraceBreach {
+    /// The number of its line, from 1; 0 if it is from no file.
+    pub line: usize,
     /// Whose.
     pub server: String,
     /// The rule that it breaks.
+    #[serde(serialize_with = "pack_rule", deserialize_with = "unpack_rule")]
     pub rule: &'static RaftRule,
     /// What is wrong.
     pub reason: TraceReason,
@@ -23,26 +31,64 @@ impl TraceBreach {
     /// What the server does, in words.
     #[must_use]
     pub fn sentence(&self, texts: &Texts) -> String {
-        self.reason.of(&self.server, texts)
+        self.reason.clone().with("server", self.server.as_str()).sentence(texts)
+    }
+}
+
+fn pack_rule<S: Serializer>(rule: &RaftRule, packed: S) -> Result<S::Ok, S::Error> {
+    rule.name.serialize(packed)
+}
+
+fn unpack_rule<'de, D: Deserializer<'de>>(packed: D) -> Result<&'static RaftRule, D::Error> {
+    let name = String::deserialize(packed)?;
+    RULES.iter().find(|rule| rule.name == name).ok_or_else(|| Error::custom("no such rule"))
+}
+
+/// What has been judged.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct TraceSummary {
+    /// How many lines tell something.
+    pub lines: usize,
+    /// How many breaches there are in them.
+    pub breaches: usize,
+    /// Whether they are events with vector clocks, which tell nothing of Raft.
+    pub has_clocks: bool,
+    /// The most states in which a server could be after a line.
+    pub most_states: usize,
+    /// The number of the first line after which there were more than [`MAX_STATES`].
+    pub out_of_bound: Option<usize>,
+}
+
+impl TraceSummary {
+    /// What has not been judged, if anything, as a sentence.
+    #[must_use]
+    pub fn caveat(&self, texts: &Texts) -> Option<String> {
+        if self.has_clocks {
+            return Some(texts.get(key!("trace-clocks-only")));
+        }
+        let args = [("line", self.out_of_bound?.into()), ("most", MAX_STATES.into())];
+        Some(texts.with(key!("trace-out-of-bound"), &args))
     }
 }
 
 /// Follows a trace, line by line.
 #[derive(Clone, Debug, Default)]
 pub struct TraceChecker {
-    servers: BTreeMap<String, KnownServer>,
+    servers: BTreeMap<String, Box<KnownServer>>,
     common: CommonKnowledge,
+    summary: TraceSummary,
 }
 
 impl TraceChecker {
-    /// One that begins in the middle of a trace, with what was told of each server before.
-    pub(crate) fn of(servers: BTreeMap<String, KnownServer>) -> Self {
-        Self { servers, common: CommonKnowledge::default() }
+    /// Every step is told from now on: what changes without one is wrong.
+    pub fn expect_every_step(&mut self) {
+        let common = &mut self.common;
+        (common.is_complete, common.tells_votes, common.tells_matches) = (true, true, true);
     }
 
-    /// What is known of each server.
-    pub(crate) fn servers(&self) -> &BTreeMap<String, KnownServer> {
-        &self.servers
+    /// What has been judged so far.
+    pub(crate) fn summary(&self) -> TraceSummary {
+        self.summary
     }
 
     /// Everybody who has been named.
@@ -50,57 +96,72 @@ impl TraceChecker {
         self.common.names.iter().map(String::as_str)
     }
 
-    /// Takes in what a line tells, and says what Raft does not allow of it.
+    /// Takes in a line, and says what Raft does not allow of it.
+    pub(crate) fn judge(&mut self, line: &ToldLine) -> Result<Vec<TraceBreach>, TraceMistake> {
+        let (origin, content) = line;
+        if content.is_complete {
+            self.expect_every_step();
+        }
+        let breaches = content.observations.iter().flat_map(|it| self.observe(it));
+        let breaches: Vec<_> =
+            breaches.map(|it| TraceBreach { line: origin.number, ..it }).collect();
+        content.reply.iter().for_each(|reply| self.common.send(reply));
+        if self.common.names.len() > MAX_NAMES {
+            let reason = TraceReason::new(key!("trace-names-many")).with("most", MAX_NAMES);
+            return Err(reason.at(origin.number));
+        }
+        if self.summary.most_states > MAX_STATES {
+            self.summary.out_of_bound.get_or_insert(origin.number);
+        }
+        self.summary.lines += usize::from(!content.observations.is_empty());
+        self.summary.breaches += breaches.len();
+        Ok(breaches)
+    }
+
+    /// Takes in something that a server did, and says what Raft does not allow of it.
     pub fn observe(&mut self, observation: &Observation) -> Vec<TraceBreach> {
         let Observation { server, event, .. } = observation;
-        let mut known = self.servers.remove(server).unwrap_or_default();
-        let state = implied(observation, known.last.term);
-        known.enter_term(state.term, event);
         self.common.hear_of(server, event);
-        match event {
-            ObservedEvent::Received(message) => known.receive(message, state.term),
-            ObservedEvent::Restarted => known.restart(),
-            ObservedEvent::Other | ObservedEvent::Sent(_) | ObservedEvent::TimedOut => {}
+        if matches!(event, ObservedEvent::Noted { .. }) {
+            self.summary.has_clocks = true;
+            return Vec::new();
         }
-        let change = LogChange::between(known.last.log.as_deref(), state.log.as_deref());
-        let (before, after) = (&known, &state);
-        let (common, others) = (&self.common, &self.servers);
-        let step = ObservedStep { server, event, before, after, change, common, others };
-        let breach = |rule: &'static RaftRule| {
-            let reason = (rule.broken_by)(&step)?;
-            Some(TraceBreach { server: server.clone(), rule, reason })
-        };
-        let breaches = RULES.iter().filter_map(breach).collect();
-        self.common.learn(server, &known, &state, change);
-        known.learn(&state, matches!(event, ObservedEvent::Sent(_)));
-        self.servers.insert(server.clone(), known);
+        let known = self.servers.remove_entry(server);
+        let (name, mut known) = known.unwrap_or_else(|| (server.clone(), Box::default()));
+        let breaches = self.step(observation, &mut known);
+        let states = known.possible.count();
+        self.summary.most_states = self.summary.most_states.max(states);
+        if states > MAX_STATES || !breaches.is_empty() {
+            known.possible.begin_anew(&observation.state);
+        }
+        self.servers.insert(name, known);
         breaches
     }
-}
 
-/// The state that a line tells, with what follows from what happened: a server starts as a follower, it sends its own
-/// term, only leaders send AppendEntries, and whoever grants a vote has given it. A message may go out late, when the
-/// server is in another term.
-fn implied(observation: &Observation, known_term: Option<u64>) -> ObservedState {
-    let mut state = observation.state.clone();
-    if observation.event == ObservedEvent::Restarted {
-        state.role = state.role.or(Some(ObservedRole::Follower));
-    }
-    let ObservedEvent::Sent(message) = &observation.event else {
-        return state;
-    };
-    if message.term < state.term.or(known_term) {
-        return state;
-    }
-    state.term = state.term.or(message.term);
-    match &message.rpc {
-        ObservedRpc::AppendEntries { .. } => {
-            state.role = state.role.or(Some(ObservedRole::Leader));
+    fn step(&mut self, observation: &Observation, known: &mut KnownServer) -> Vec<TraceBreach> {
+        let Observation { server, event, .. } = observation;
+        let after = &*observation.implied(known.last.term);
+        known.enter_term(after.term, event);
+        match event {
+            ObservedEvent::Received(message) => known.receive(message, after.term),
+            ObservedEvent::Restarted => known.restart(),
+            _ => {}
         }
-        ObservedRpc::RequestVoteReply { granted: true } if state.voted_for.is_none() => {
-            state.voted_for = Some(Some(message.to.clone()));
+        let unexplained = known.possible.follow(observation, self.common.is_complete).err();
+        let change = LogChange::between(known.last.log.as_deref(), after.log.as_deref());
+        let (before, common, others) = (&*known, &self.common, &self.servers);
+        let step =
+            ObservedStep { server, event, before, after, change, common, unexplained, others };
+        let breach = |rule: &'static RaftRule| {
+            let reason = (rule.broken_by)(&step)?;
+            Some(TraceBreach { line: 0, server: server.clone(), rule, reason })
+        };
+        let mut breaches: Vec<_> = RULES.iter().filter_map(breach).collect();
+        if breaches.len() > 1 {
+            breaches.retain(|breach| breach.rule.name != ANY_ACTION);
         }
-        _ => {}
+        self.common.learn(server, known, after, change);
+        known.learn(after, matches!(event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)));
+        breaches
     }
-    state
 }

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::mem;
 
+use serde::{Deserialize, Serialize};
+
 use crate::observation::{Observation, ObservedEvent};
 
 /// So many differences of a server are looked for: what comes after the first one may follow from it.
@@ -29,21 +31,24 @@ pub struct TraceDifference {
 }
 
 /// A line of a server: its place, and a digest of what it tells.
-type LineDigest = (usize, u64);
+type LineDigest = (u32, u32);
 
 /// What each server did, by its name.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct TraceDigests(BTreeMap<String, Vec<LineDigest>>);
 
 impl TraceDigests {
     /// Takes in what the line at this place tells.
     pub(crate) fn take_in(&mut self, place: usize, mut observation: Observation) {
-        // Ids are others in each run.
-        if let ObservedEvent::Sent(message) | ObservedEvent::Received(message) =
-            &mut observation.event
-        {
-            message.id = None;
+        // Ids and places are others in each run.
+        match &mut observation.event {
+            ObservedEvent::Sent(it) | ObservedEvent::Received(it) | ObservedEvent::Lost(it) => {
+                it.id = None
+            }
+            ObservedEvent::Noted { senders, .. } => senders.iter_mut().for_each(|it| it.1 = 0),
+            _ => {}
         }
+        let place = place as u32;
         let mut hasher = DefaultHasher::new();
         observation.hash(&mut hasher);
         let lines = self.0.entry(mem::take(&mut observation.server)).or_default();
@@ -51,19 +56,27 @@ impl TraceDigests {
             // A line can tell of several things.
             Some((last, digest)) if *last == place => {
                 digest.hash(&mut hasher);
-                *digest = hasher.finish();
+                *digest = hasher.finish() as u32;
             }
-            _ => lines.push((place, hasher.finish())),
+            _ => lines.push((place, hasher.finish() as u32)),
         }
+    }
+
+    /// Takes in the lines that come next.
+    pub(crate) fn append(&mut self, next: Self) {
+        for (server, lines) in next.0 {
+            self.0.entry(server).or_default().extend(lines);
+        }
+    }
+
+    fn of(&self, server: &str) -> &[LineDigest] {
+        self.0.get(server).map_or(&[], Vec::as_slice)
     }
 
     /// Where another trace differs, the first difference first.
     pub(crate) fn differences_from(&self, other: &Self) -> Vec<TraceDifference> {
         let others_own = other.0.keys().filter(|name| !self.0.contains_key(*name));
-        let of_server = |name: &String| {
-            let lines = |of: &Self| of.0.get(name).cloned().unwrap_or_default();
-            differences(name, &lines(self), &lines(other))
-        };
+        let of_server = |name: &String| differences(name, self.of(name), other.of(name));
         let mut all: Vec<TraceDifference> =
             self.0.keys().chain(others_own).flat_map(of_server).collect();
         all.sort_by_key(|difference| (difference.place, difference.here.is_none()));
@@ -72,8 +85,8 @@ impl TraceDigests {
 }
 
 fn differences(server: &str, ours: &[LineDigest], theirs: &[LineDigest]) -> Vec<TraceDifference> {
-    let place = |lines: &[LineDigest]| lines.first().map(|(place, _)| *place);
-    let last = ours.last().map_or(0, |(place, _)| *place);
+    let place = |lines: &[LineDigest]| lines.first().map(|(place, _)| *place as usize);
+    let last = ours.last().map_or(0, |(place, _)| *place as usize);
     let (mut here, mut there) = (ours, theirs);
     let mut found = Vec::new();
     while found.len() < MOST_DIFFERENCES {

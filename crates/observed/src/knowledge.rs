@@ -1,10 +1,13 @@
 //! What is known of the servers so far.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::mem::{Discriminant, discriminant};
 
 use crate::observation::{
     ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
 };
+use crate::possible::PossibleStates;
+use crate::reason::TraceReason;
 
 /// What is known of a server.
 #[derive(Clone, Debug, Default)]
@@ -16,7 +19,7 @@ pub(crate) struct KnownServer {
     /// The highest commit index that it ever told: what is committed stays, whatever a crash wipes.
     pub(crate) committed: u64,
     /// Up to where its committed entries have been compared with those of others.
-    compared: u64,
+    pub(crate) compared: u64,
     /// The commit index that it told last in its term.
     pub(crate) commit_in_term: Option<u64>,
     /// Whether the trace has seen it enter its term, and so all that it received in it.
@@ -28,6 +31,8 @@ pub(crate) struct KnownServer {
     pub(crate) matches: BTreeMap<String, u64>,
     /// The last call for votes of each candidate, with its term and the end of its log.
     pub(crate) calls: BTreeMap<String, (u64, Place)>,
+    /// The states in which it can be.
+    pub(crate) possible: PossibleStates,
 }
 
 /// What all servers together have shown.
@@ -44,6 +49,38 @@ pub(crate) struct CommonKnowledge {
     /// Whether the trace tells of votes and acceptances that servers received.
     pub(crate) tells_votes: bool,
     pub(crate) tells_matches: bool,
+    /// Whether it tells of every step.
+    pub(crate) is_complete: bool,
+    /// If so, the digests of the messages that were sent, by their kind.
+    pub(crate) sent: HashMap<Discriminant<ObservedRpc>, HashSet<u64>>,
+    pub(crate) requests: KnownRequests,
+}
+
+/// What clients have asked for, by the ids of their requests.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KnownRequests {
+    /// At which index each command has taken effect, and which one at each index.
+    pub(crate) indexes: BTreeMap<String, u64>,
+    pub(crate) commands: BTreeMap<u64, String>,
+    /// The highest index from which a client has been answered, and what that was when each read first came.
+    answered: u64,
+    pub(crate) reads: BTreeMap<String, u64>,
+}
+
+impl KnownRequests {
+    fn hear_of(&mut self, event: &ObservedEvent) {
+        match event {
+            ObservedEvent::Applied(request, index) => {
+                self.indexes.entry(request.clone()).or_insert(*index);
+                self.commands.entry(*index).or_insert_with(|| request.clone());
+            }
+            ObservedEvent::Asked(request) => {
+                self.reads.entry(request.clone()).or_insert(self.answered);
+            }
+            ObservedEvent::Answered(_, index) => self.answered = self.answered.max(*index),
+            _ => {}
+        }
+    }
 }
 
 /// An entry that somebody has committed.
@@ -64,8 +101,10 @@ pub(crate) struct ObservedStep<'a> {
     pub(crate) after: &'a ObservedState,
     pub(crate) change: LogChange,
     pub(crate) common: &'a CommonKnowledge,
+    /// What was expected instead, if no action of Figure 2 leads here.
+    pub(crate) unexplained: Option<TraceReason>,
     /// The other servers, by name.
-    pub(crate) others: &'a BTreeMap<String, KnownServer>,
+    pub(crate) others: &'a BTreeMap<String, Box<KnownServer>>,
 }
 
 /// How a log differs from what was last told of it.
@@ -74,7 +113,7 @@ pub(crate) struct LogChange {
     /// The first entry that has gone.
     pub(crate) lost: Option<u64>,
     /// From where on its entries are new.
-    first_new: u64,
+    pub(crate) first_new: u64,
 }
 
 impl KnownServer {
@@ -82,10 +121,12 @@ impl KnownServer {
     pub(crate) fn enter_term(&mut self, term: Option<u64>, event: &ObservedEvent) {
         let stands = *event == ObservedEvent::TimedOut;
         if stands || term.is_some() && term != self.last.term {
+            // A term that is told only now may have begun some lines ago.
+            let is_seen = self.now.term.is_some() && self.now.term < term;
             self.votes.clear();
             self.matches.clear();
             self.commit_in_term = None;
-            self.is_term_whole = stands || self.last.term < term && self.last.term.is_some();
+            self.is_term_whole = stands || is_seen;
         }
     }
 
@@ -110,40 +151,22 @@ impl KnownServer {
 
     /// What a crash wipes: all but term, vote and log (Figure 2).
     pub(crate) fn restart(&mut self) {
-        for state in [&mut self.last, &mut self.now] {
-            (state.role, state.commit, state.applied) = (None, None, None);
-        }
+        self.last.wipe();
+        self.now.wipe();
         self.votes.clear();
         self.matches.clear();
     }
 
-    pub(crate) fn learn(&mut self, state: &ObservedState, has_only_sent: bool) {
-        let last = &mut self.last;
-        if state.term.is_some() && state.term != last.term {
-            // What it was and whom it voted for belong to a term.
-            (last.role, last.voted_for) = (None, None);
-        }
-        fn keep<T: Clone>(known: &mut Option<T>, told: &Option<T>) {
-            if told.is_some() {
-                known.clone_from(told);
-            }
-        }
-        keep(&mut last.term, &state.term);
-        keep(&mut last.role, &state.role);
-        keep(&mut last.voted_for, &state.voted_for);
-        keep(&mut last.log, &state.log);
-        keep(&mut last.commit, &state.commit);
-        keep(&mut last.applied, &state.applied);
-        if !state.members.is_empty() {
-            last.members.clone_from(&state.members);
-        }
+    pub(crate) fn learn(&mut self, state: &ObservedState, is_unchanged: bool) {
+        self.last.learn(state);
         self.commit_in_term = state.commit.or(self.commit_in_term);
         self.committed = self.committed.max(state.commit.unwrap_or_default());
         if let Some(log) = &state.log {
             self.compared = self.compared.max(self.committed.min(log.last_index()));
         }
-        if !has_only_sent || state.log.is_some() {
-            self.now = state.clone();
+        if !is_unchanged || state.log.is_some() {
+            let (voted_for, log) = (state.voted_for.clone(), state.log.clone());
+            self.now = ObservedState { voted_for, log, members: Vec::new(), ..*state };
         }
     }
 }
@@ -157,16 +180,25 @@ impl CommonKnowledge {
         };
         name(server);
         // What is no message of Raft may come from a client.
-        if let ObservedEvent::Sent(message) | ObservedEvent::Received(message) = event
+        if let Some(message) = event.message()
             && message.rpc != ObservedRpc::Other
         {
             name(&message.from);
             name(&message.to);
         }
+        self.requests.hear_of(event);
+        if let (ObservedEvent::Sent(message), true) = (event, self.is_complete) {
+            self.send(message);
+        }
         if let ObservedEvent::Received(message) = event {
             self.tells_votes |= matches!(message.rpc, ObservedRpc::RequestVoteReply { .. });
             self.tells_matches |= matches!(message.rpc, ObservedRpc::AppendEntriesReply { .. });
         }
+    }
+
+    /// A message can be received from now on.
+    pub(crate) fn send(&mut self, message: &ObservedMessage) {
+        self.sent.entry(discriminant(&message.rpc)).or_default().insert(message.digest());
     }
 
     /// Keeps what a server says for the others to be compared with; the first who says something counts.
@@ -212,7 +244,7 @@ impl LogChange {
 
     /// The entries of the log afterwards that the server didn't have before: index and term.
     pub(crate) fn new_entries(self, log: &ObservedLog) -> impl Iterator<Item = (u64, u64)> {
-        log.entries().skip_while(move |(index, _)| *index < self.first_new)
+        log.entries_from(self.first_new)
     }
 }
 
@@ -221,7 +253,8 @@ pub(crate) fn newly_committed<'a>(
     before: &KnownServer,
     after: &'a ObservedState,
 ) -> impl Iterator<Item = (u64, u64)> + use<'a> {
-    let new = before.compared + 1..=before.committed.max(after.commit.unwrap_or_default());
-    let entries = after.log.iter().flat_map(|log| log.entries());
-    entries.filter(move |(index, _)| new.contains(index))
+    let first = before.compared + 1;
+    let last = before.committed.max(after.commit.unwrap_or_default());
+    let entries = after.log.iter().flat_map(move |log| log.entries_from(first));
+    entries.take_while(move |(index, _)| *index <= last)
 }

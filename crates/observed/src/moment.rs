@@ -1,10 +1,42 @@
 //! What has happened in a line of a trace.
 
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
 use crate::change::StateChange;
-use crate::checker::TraceChecker;
+use crate::format::ToldLine;
 use crate::observation::{
     Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
 };
+
+/// The last that was told of each server, by name. Copies share what is equal.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct ObservedServers(BTreeMap<Rc<str>, Rc<ObservedServer>>);
+
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+struct ObservedServer {
+    state: ObservedState,
+    is_crashed: bool,
+}
+
+impl ObservedServers {
+    /// Takes in what a server did.
+    pub(crate) fn learn(&mut self, observation: &Observation) {
+        let Observation { server, event, .. } = observation;
+        if matches!(event, ObservedEvent::Lost(_) | ObservedEvent::Noted { .. }) {
+            return;
+        }
+        let known = Rc::make_mut(self.0.entry(server.as_str().into()).or_default());
+        known.is_crashed = *event == ObservedEvent::Crashed;
+        if known.is_crashed || *event == ObservedEvent::Restarted {
+            known.state.wipe();
+        }
+        known.state.learn(&observation.implied(known.state.term));
+    }
+}
 
 /// A line of a trace, and what is known after it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -13,14 +45,19 @@ pub struct ObservedMoment {
     pub place: usize,
     /// The number of the line in the file, from 1.
     pub number: usize,
+    /// Where it stands there.
+    pub bytes: Range<u64>,
+    /// When it happened, by whatever clock.
+    pub time: Option<String>,
     /// Who acted.
     pub server: String,
     /// What it did.
     pub event: ObservedEvent,
     /// The last that was told of it before.
     pub before: ObservedState,
-    /// The last that was told of each server, by name.
-    pub servers: Vec<(String, ObservedState)>,
+    /// Whether it was down before.
+    pub was_crashed: bool,
+    servers: ObservedServers,
     /// Whether it did what a request asked for, if the line tells.
     pub consent: Option<bool>,
     /// The place of the line at the other end of its message, if any tells of it.
@@ -28,46 +65,53 @@ pub struct ObservedMoment {
 }
 
 impl ObservedMoment {
-    /// Has the checker take in a line.
+    /// Has the servers take in a line.
     pub(crate) fn after(
-        (place, number): (usize, usize),
-        told: Vec<Observation>,
-        checker: &mut TraceChecker,
+        place: usize,
+        (origin, content): ToldLine,
+        servers: &mut ObservedServers,
     ) -> Self {
-        let server = told.first().map(|first| first.server.clone()).unwrap_or_default();
-        let known = |checker: &TraceChecker| checker.servers().get(&server).cloned();
-        let before = known(checker).unwrap_or_default().last;
-        let mut event = ObservedEvent::Other;
-        for observation in told {
-            checker.observe(&observation);
-            if observation.event != ObservedEvent::Other {
-                event = observation.event;
-            }
-        }
+        let mut observations = content.observations;
+        let before = observations.first().and_then(|first| servers.0.get(first.server.as_str()));
+        let before = before.map(|known| ObservedServer::clone(known)).unwrap_or_default();
+        observations.iter().for_each(|observation| servers.learn(observation));
+        // Those before the last one only tell the state before it.
+        let Observation { server, event, state } = observations.pop().unwrap_or_default();
         let consent = match &event {
-            ObservedEvent::Received(message) => {
-                known(checker).and_then(|known| consent(message, &known.now))
-            }
+            ObservedEvent::Received(message) => consent(message, &state),
             _ => None,
         };
-        let servers = checker.servers().iter();
-        let servers = servers.map(|(name, known)| (name.clone(), known.last.clone())).collect();
-        Self { place, number, server, event, before, servers, consent, other_end: None }
+        Self {
+            place,
+            number: origin.number,
+            bytes: origin.bytes,
+            time: content.time,
+            server,
+            event,
+            before: before.state,
+            was_crashed: before.is_crashed,
+            servers: servers.clone(),
+            consent,
+            other_end: None,
+        }
     }
 
     /// The last that was told of a server.
     #[must_use]
     pub fn state(&self, server: &str) -> Option<&ObservedState> {
-        self.servers.iter().find(|(name, _)| name == server).map(|(_, state)| state)
+        self.servers.0.get(server).map(|known| &known.state)
     }
 
-    /// The message that was sent or received.
+    /// Whether a server has crashed, and has done nothing since.
+    #[must_use]
+    pub fn is_crashed(&self, server: &str) -> bool {
+        self.servers.0.get(server).is_some_and(|known| known.is_crashed)
+    }
+
+    /// The message that was sent, received or lost.
     #[must_use]
     pub fn message(&self) -> Option<&ObservedMessage> {
-        match &self.event {
-            ObservedEvent::Sent(message) | ObservedEvent::Received(message) => Some(message),
-            _ => None,
-        }
+        self.event.message()
     }
 
     /// What has changed of the server that acted.
@@ -102,8 +146,7 @@ fn consent(message: &ObservedMessage, now: &ObservedState) -> Option<bool> {
         }
         ObservedRpc::AppendEntries { prev: Some(prev), .. } => {
             let log = now.log.as_ref()?;
-            // A snapshot stands for what everybody has.
-            Some(prev.index < log.first || log.term_at(prev.index) == Some(prev.term))
+            (prev.index >= log.first || log.first == 1).then(|| log.has(*prev))
         }
         _ => None,
     }

@@ -1,10 +1,18 @@
 //! What a line of a trace can tell. Whatever it leaves out is unknown.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::iter;
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
+/// So many of the last entries of a log are kept to be shown. All are judged.
+const MAX_KEPT_ENTRIES: usize = 2_000;
+
 /// Something that a server did.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Observation {
     /// The server's name.
     pub server: String,
@@ -15,7 +23,7 @@ pub struct Observation {
 }
 
 /// What a server did, as far as the rules depend on it.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum ObservedEvent {
     /// Something else: only its state counts.
     #[default]
@@ -28,10 +36,27 @@ pub enum ObservedEvent {
     TimedOut,
     /// It started again after a crash.
     Restarted,
+    /// It crashed.
+    Crashed,
+    /// This got lost on its way from it or to it, which changes nobody.
+    Lost(ObservedMessage),
+    /// The command of a client with this id took effect, as the entry at this index.
+    Applied(String, u64),
+    /// A client's read with this id came.
+    Asked(String),
+    /// It answered the command or the read with this id, from what is applied up to this index.
+    Answered(String, u64),
+    /// Something in a log with vector clocks, which need not be Raft's.
+    Noted {
+        /// What the log says.
+        words: String,
+        /// The events of others that it hears of here: whose they are, and their places.
+        senders: Vec<(String, usize)>,
+    },
 }
 
 /// The state of a server.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct ObservedState {
     /// currentTerm.
     pub term: Option<u64>,
@@ -50,7 +75,7 @@ pub struct ObservedState {
 }
 
 /// What a server is.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "the paper's words")]
 pub enum ObservedRole {
     Follower,
@@ -59,16 +84,36 @@ pub enum ObservedRole {
 }
 
 /// The terms of the entries of a log.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[serde(from = "PackedLog", into = "PackedLog")]
 pub struct ObservedLog {
-    /// The index of the first of them: 1, unless a snapshot stands for those before it.
+    /// The index of the first of them: 1, unless a snapshot stands for those before it, or only the end is told.
     pub first: u64,
     /// The terms from there on.
     pub terms: Vec<u64>,
 }
 
+/// The end of a log: its first index, and each term with the number of its entries.
+#[derive(Serialize, Deserialize)]
+struct PackedLog(u64, Vec<(u64, usize)>);
+
+impl From<ObservedLog> for PackedLog {
+    fn from(log: ObservedLog) -> Self {
+        let ObservedLog { first, terms } = log.end(MAX_KEPT_ENTRIES);
+        Self(first, terms.chunk_by(u64::eq).map(|equal| (equal[0], equal.len())).collect())
+    }
+}
+
+impl From<PackedLog> for ObservedLog {
+    fn from(PackedLog(first, counted): PackedLog) -> Self {
+        let mut terms = Vec::new();
+        counted.into_iter().for_each(|(term, count)| terms.extend(iter::repeat_n(term, count)));
+        Self { first, terms }
+    }
+}
+
 /// A place in a log.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Place {
     /// The term of the entry there: what makes a log newer comes first (§5.4.1).
     pub term: u64,
@@ -88,7 +133,7 @@ impl Place {
 }
 
 /// A message.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct ObservedMessage {
     /// What tells it from others that say the same, if it has such a thing.
     pub id: Option<String>,
@@ -103,7 +148,7 @@ pub struct ObservedMessage {
 }
 
 /// The RPCs of Figure 2.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum ObservedRpc {
     /// RequestVote.
     RequestVote {
@@ -135,7 +180,95 @@ pub enum ObservedRpc {
     Other,
 }
 
+impl Observation {
+    /// The state that it tells, with what follows from what happened: a server starts as a follower, it sends its own
+    /// term, only leaders send AppendEntries, and whoever grants a vote has given it. A message may go out late, when
+    /// the server is in another term.
+    pub(crate) fn implied(&self, known_term: Option<u64>) -> Cow<'_, ObservedState> {
+        let mut state = Cow::Borrowed(&self.state);
+        if self.event == ObservedEvent::Restarted {
+            state.to_mut().role.get_or_insert(ObservedRole::Follower);
+        }
+        let ObservedEvent::Sent(message) = &self.event else {
+            return state;
+        };
+        if message.term < state.term.or(known_term) {
+            return state;
+        }
+        if state.term.is_none() {
+            state.to_mut().term = message.term;
+        }
+        match &message.rpc {
+            ObservedRpc::AppendEntries { .. } if state.role.is_none() => {
+                state.to_mut().role = Some(ObservedRole::Leader);
+            }
+            ObservedRpc::RequestVoteReply { granted: true } if state.voted_for.is_none() => {
+                state.to_mut().voted_for = Some(Some(message.to.clone()));
+            }
+            _ => {}
+        }
+        state
+    }
+}
+
+impl ObservedEvent {
+    /// The message that was sent, received or lost.
+    pub(crate) fn message(&self) -> Option<&ObservedMessage> {
+        match self {
+            Self::Sent(message) | Self::Received(message) | Self::Lost(message) => Some(message),
+            _ => None,
+        }
+    }
+}
+
+impl ObservedMessage {
+    /// What is the same at both its ends: its way, and its id or else all that is in it.
+    pub(crate) fn digest(&self) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        match &self.id {
+            Some(id) => (id, &self.from, &self.to).hash(&mut hasher),
+            None => self.hash(&mut hasher),
+        }
+        hasher.finish()
+    }
+}
+
+impl ObservedState {
+    /// What a crash wipes: all but term, vote and log (Figure 2).
+    pub(crate) fn wipe(&mut self) {
+        (self.role, self.commit, self.applied) = (None, None, None);
+    }
+
+    /// Takes over the parts that a later line tells.
+    pub(crate) fn learn(&mut self, told: &Self) {
+        fn keep<T: Clone>(known: &mut Option<T>, told: &Option<T>) {
+            if told.is_some() {
+                known.clone_from(told);
+            }
+        }
+        if told.term.is_some() && told.term != self.term {
+            // What it was and whom it voted for belong to a term.
+            (self.role, self.voted_for) = (None, None);
+        }
+        keep(&mut self.term, &told.term);
+        keep(&mut self.role, &told.role);
+        keep(&mut self.voted_for, &told.voted_for);
+        keep(&mut self.log, &told.log);
+        keep(&mut self.commit, &told.commit);
+        keep(&mut self.applied, &told.applied);
+        if !told.members.is_empty() && told.members != self.members {
+            self.members.clone_from(&told.members);
+        }
+    }
+}
+
 impl ObservedLog {
+    /// One of which only the last index is told, and maybe the term there.
+    pub(crate) fn ending(index: u64, term: Option<u64>) -> Option<Self> {
+        let terms: Vec<u64> = term.filter(|_| index > 0).into_iter().collect();
+        (index <= MAX_INDEX).then(|| Self { first: index + 1 - terms.len() as u64, terms })
+    }
+
     /// The index of the last entry.
     #[must_use]
     pub fn last_index(&self) -> u64 {
@@ -162,10 +295,66 @@ impl ObservedLog {
         (self.first..).zip(self.terms.iter().copied())
     }
 
+    /// The same from this index on.
+    pub fn entries_from(&self, index: u64) -> impl Iterator<Item = (u64, u64)> {
+        (index.max(self.first)..).zip(self.terms_from(index).iter().copied())
+    }
+
+    fn terms_from(&self, index: u64) -> &[u64] {
+        let before = index.saturating_sub(self.first).min(self.terms.len() as u64);
+        &self.terms[before as usize..]
+    }
+
+    /// So many of its last entries.
+    pub(crate) fn end(&self, count: usize) -> Self {
+        let first = self.first + self.terms.len().saturating_sub(count) as u64;
+        Self { first, terms: self.terms_from(first).to_vec() }
+    }
+
+    /// Whether it can have this entry.
+    pub(crate) fn has(&self, Place { term, index }: Place) -> bool {
+        index < self.first || self.term_at(index) == Some(term)
+    }
+
+    /// Whether it can have the entries of an AppendEntries, and the one before them.
+    pub(crate) fn has_all_of(&self, rpc: &ObservedRpc) -> bool {
+        let ObservedRpc::AppendEntries { prev: Some(prev), entries, .. } = rpc else {
+            return true;
+        };
+        let terms = iter::once(&prev.term).chain(entries.iter().flatten());
+        (prev.index..).zip(terms).all(|(index, term)| self.has(Place { term: *term, index }))
+    }
+
+    /// Whether the entries are equal that both tell.
+    pub(crate) fn agrees(&self, other: &Self) -> bool {
+        let (own, others) = (self.terms_from(other.first), other.terms_from(self.first));
+        std::ptr::eq(self, other) || own.iter().zip(others).all(|(own, other)| own == other)
+    }
+
     /// The first entry that a later log of the same server does not have any more.
     pub(crate) fn first_lost(&self, later: &Self) -> Option<u64> {
-        let known = self.entries().skip_while(|(index, _)| *index < later.first);
-        let is_lost = |(index, term): &(u64, u64)| later.term_at(*index) != Some(*term);
-        known.into_iter().find(is_lost).map(|(index, _)| index)
+        let (own, others) = (self.terms_from(later.first), later.terms_from(self.first));
+        let kept = own.iter().zip(others).take_while(|(own, other)| own == other).count();
+        (kept < own.len()).then(|| self.first.max(later.first) + kept as u64)
+    }
+
+    /// What it becomes by an AppendEntries of the current term; `None` if that can't be told.
+    pub(crate) fn appended(&self, rpc: &ObservedRpc) -> Option<Self> {
+        let ObservedRpc::AppendEntries { prev: Some(prev), entries: Some(entries), .. } = rpc
+        else {
+            return None;
+        };
+        // A snapshot may hold it.
+        if prev.index < self.first && self.first > 1 {
+            return None;
+        }
+        let mut log = self.clone();
+        for (index, term) in (prev.index + 1..).zip(entries).filter(|_| self.has(*prev)) {
+            if log.term_at(index) != Some(*term) {
+                log.terms.truncate(usize::try_from(index - log.first).ok()?);
+                log.terms.push(*term);
+            }
+        }
+        Some(log)
     }
 }

@@ -1,73 +1,32 @@
-//! Which line receives what another one sends. Messages are told apart by what is in them.
+//! Which line receives or loses what another one sends. Messages are told apart by their ids, or else by what is in
+//! them.
 
-use std::collections::HashMap;
-use std::hash::{DefaultHasher, Hash, Hasher};
+use std::collections::{HashMap, VecDeque};
 
-use crate::observation::{ObservedEvent, ObservedMessage};
+use crate::observation::ObservedEvent;
 
-/// So many messages are waited for at least; of those that were sent before, no line tells any more.
-const MOST_UNDER_WAY: usize = 5_000;
+/// For so many lines a message is waited for at least.
+const WAITED_LINES: usize = 20_000;
 
-/// For each line that sends or receives something the place of the one at the other end.
+/// Where each message was sent that has come to no end yet, by its digest.
 #[derive(Debug, Default)]
-pub(crate) struct OtherEnds {
-    known: Vec<Option<usize>>,
-    /// Where each message was sent that no line has received yet, by a digest of what is in it.
-    under_way: HashMap<u64, Vec<usize>>,
-    count: usize,
-}
+pub(crate) struct MessagesUnderWay(HashMap<u64, VecDeque<usize>>);
 
-impl OtherEnds {
-    /// The place of the line at the other end, if any tells of it.
-    pub(crate) fn of(&self, place: usize) -> Option<usize> {
-        self.known.get(place).copied().flatten()
-    }
-
-    /// Takes in what happened in the line at this place. What is received was sent by the last line that sends the
-    /// same: of equal ones the earlier may be lost.
-    pub(crate) fn take_in(&mut self, place: usize, event: &ObservedEvent) {
-        match event {
-            ObservedEvent::Sent(message) => {
-                if self.count == 2 * MOST_UNDER_WAY {
-                    self.forget_before(place);
-                }
-                self.under_way.entry(digest(message)).or_default().push(place);
-                self.count += 1;
-            }
-            ObservedEvent::Received(message) => {
-                let sent = self.under_way.get_mut(&digest(message));
-                if let Some(sender) = sent.and_then(Vec::pop) {
-                    self.count -= 1;
-                    self.join(sender, place);
-                }
-            }
-            ObservedEvent::Other | ObservedEvent::TimedOut | ObservedEvent::Restarted => {}
+impl MessagesUnderWay {
+    /// Takes in what happened at this place; where its message was sent, if it comes to an end here. Of equal ones the
+    /// first in is the first out.
+    pub(crate) fn sender(&mut self, place: usize, event: &ObservedEvent) -> Option<usize> {
+        if place.is_multiple_of(WAITED_LINES) {
+            self.0.retain(|_, places| {
+                places.retain(|sent| sent + WAITED_LINES >= place);
+                !places.is_empty()
+            });
         }
-    }
-
-    fn join(&mut self, sender: usize, receiver: usize) {
-        if self.known.len() <= receiver {
-            self.known.resize(receiver + 1, None);
+        let digest = event.message()?.digest();
+        if matches!(event, ObservedEvent::Sent(_)) {
+            self.0.entry(digest).or_default().push_back(place);
+            return None;
         }
-        self.known[sender] = Some(receiver);
-        self.known[receiver] = Some(sender);
+        self.0.get_mut(&digest)?.pop_front()
     }
-
-    /// Keeps the latest half, so that it is done seldom.
-    fn forget_before(&mut self, place: usize) {
-        let mut places: Vec<usize> = self.under_way.values().flatten().copied().collect();
-        places.sort_unstable();
-        let first = places.get(places.len() / 2).copied().unwrap_or(place);
-        self.under_way.retain(|_, places| {
-            places.retain(|place| *place >= first);
-            !places.is_empty()
-        });
-        self.count = self.under_way.values().map(Vec::len).sum();
-    }
-}
-
-fn digest(message: &ObservedMessage) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    message.hash(&mut hasher);
-    hasher.finish()
 }

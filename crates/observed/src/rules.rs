@@ -1,34 +1,12 @@
 //! The rules of the paper, as far as a trace can break them: one function each, which says what is wrong.
 
-use text::{Arg, Key, Texts, key};
+use std::mem::discriminant;
+
+use text::{Key, key};
 
 use crate::knowledge::{ObservedStep, newly_committed};
-use crate::observation::{ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc};
-
-/// What is wrong with a step.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct TraceReason {
-    key: Key,
-    args: Vec<(&'static str, Arg)>,
-}
-
-impl TraceReason {
-    fn new(key: Key) -> Self {
-        Self { key, args: Vec::new() }
-    }
-
-    /// Names something that is in the text.
-    fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
-        self.args.push((name, value.into()));
-        self
-    }
-
-    /// The same as a clause about this server.
-    pub(crate) fn of(&self, server: &str, texts: &Texts) -> String {
-        let args = [&self.args[..], &[("server", server.into())]].concat();
-        texts.with(self.key, &args)
-    }
-}
+use crate::observation::{ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, Place};
+use crate::reason::TraceReason;
 
 /// A rule of Raft.
 #[derive(Debug)]
@@ -55,8 +33,11 @@ const fn rule(
     RaftRule { name, section, lesson, says, broken_by }
 }
 
-/// All of them, in the order of the paper.
-pub static RULES: [RaftRule; 19] = [
+/// The rule that is named only where no other one says more.
+pub(crate) const ANY_ACTION: &str = "figure-2";
+
+/// All of them, in the order of the paper; those about all of Figure 2 come last.
+pub static RULES: [RaftRule; 24] = [
     rule(
         "term-never-falls",
         "§5.1",
@@ -172,6 +153,19 @@ pub static RULES: [RaftRule; 19] = [
         key!("trace-rule-state-machine-safety"),
         state_machine_safety,
     ),
+    rule("members-change", "§6", "members", key!("trace-rule-members-change"), members_change),
+    rule("exactly-once", "§8", "exactly-once", key!("trace-rule-exactly-once"), exactly_once),
+    rule("linearizability", "§8", "reads", key!("trace-rule-linearizability"), linearizability),
+    rule(
+        "message-was-sent",
+        "§2",
+        "byzantine",
+        key!("trace-rule-message-was-sent"),
+        message_was_sent,
+    ),
+    rule(ANY_ACTION, "§5", "your-sheet", key!("trace-rule-figure-2"), |step| {
+        step.unexplained.clone()
+    }),
 ];
 
 impl ObservedStep<'_> {
@@ -262,6 +256,7 @@ fn vote_once(step: &ObservedStep) -> Option<TraceReason> {
 fn majority_elects(step: &ObservedStep) -> Option<TraceReason> {
     let votes = &step.before.votes;
     // Whoever has led the term before is no winner either, and breaks another rule.
+    let term = step.term()?;
     let is_elected = step.leads()
         && !step.led()
         && step.before.is_term_whole
@@ -270,7 +265,6 @@ fn majority_elects(step: &ObservedStep) -> Option<TraceReason> {
     lacks.then(|| {
         let voters: Vec<&str> =
             [step.server].into_iter().chain(votes.iter().map(String::as_str)).collect();
-        let term = step.term().unwrap_or_default();
         TraceReason::new(key!("trace-no-majority"))
             .with("term", term)
             .with("voters", voters.join(", "))
@@ -294,8 +288,11 @@ fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
     let message = step.received()?;
     let (before, after) = (step.before.now.log.as_ref()?, step.after.log.as_ref()?);
     let is_old = message.term? < step.term()?;
-    let expected = appended(before, &message.rpc)?;
-    if before.first != after.first || after == before || !is_old && **after == expected {
+    if before.first != after.first || after == before {
+        return None;
+    }
+    let expected = before.appended(&message.rpc)?;
+    if !is_old && **after == expected {
         return None;
     }
     let reason = if is_old {
@@ -305,28 +302,6 @@ fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
         TraceReason::new(key!("trace-log")).with("entry", first)
     };
     Some(reason.with("from", message.from.as_str()))
-}
-
-/// What a log becomes by an AppendEntries of the current term; `None` if that can't be told.
-fn appended(log: &ObservedLog, rpc: &ObservedRpc) -> Option<ObservedLog> {
-    let ObservedRpc::AppendEntries { prev: Some(prev), entries: Some(entries), .. } = rpc else {
-        return None;
-    };
-    let mut log = log.clone();
-    let is_held = match prev.index {
-        0 if log.first == 1 => true,
-        // A snapshot may hold it.
-        index if index < log.first => return None,
-        index => log.term_at(index) == Some(prev.term),
-    };
-    let entries = entries.iter().filter(|_| is_held);
-    for (index, term) in (prev.index + 1..).zip(entries) {
-        if log.term_at(index) != Some(*term) {
-            log.terms.truncate(usize::try_from(index - log.first).ok()?);
-            log.terms.push(*term);
-        }
-    }
-    Some(log)
 }
 
 /// Whoever accepts an AppendEntries has the leader's log up to its last entry. As long as both are in its term, this
@@ -405,7 +380,9 @@ fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
 
 /// A leader never overwrites or deletes entries in its log (Figure 3).
 fn leader_append_only(step: &ObservedStep) -> Option<TraceReason> {
-    let lost = step.change.lost.filter(|_| step.led() && step.leads())?;
+    let (before, after) = (step.before.last.log.as_ref()?, step.after.log.as_ref()?);
+    let cut_off = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
+    let lost = step.change.lost.or(cut_off).filter(|_| step.led() && step.leads())?;
     Some(TraceReason::new(key!("trace-leader-removes")).with("entry", lost))
 }
 
@@ -425,15 +402,11 @@ fn log_matching(step: &ObservedStep) -> Option<TraceReason> {
 /// No vote for a candidate whose log is behind.
 fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
     let candidate = step.after.voted_for.as_ref()?.as_ref()?;
-    let is_new = !step.is_in_its_term()
-        || step
-            .before
-            .last
-            .voted_for
-            .as_ref()
-            .is_some_and(|before| before.as_ref() != Some(candidate));
+    let now = &step.before.now;
+    let is_new = now.term.is_some() && now.term < step.term()
+        || now.voted_for.as_ref().is_some_and(|before| before.as_ref() != Some(candidate));
     let (term, theirs) = step.before.calls.get(candidate)?;
-    let own = step.before.now.log.as_ref()?.last()?;
+    let own = now.log.as_ref()?.last()?;
     let is_behind = is_new && Some(*term) == step.term() && *theirs < own;
     is_behind.then(|| {
         let vote = TraceReason::new(key!("trace-vote-behind")).with("other", candidate.as_str());
@@ -468,12 +441,85 @@ fn leader_completeness(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Nobody commits another entry at the same place, and nobody loses a committed one (Figure 3).
 fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
-    if let Some(lost) = step.change.lost.filter(|lost| *lost <= step.before.committed) {
+    // What it has committed since it last told its log may be what has replaced the lost entry.
+    let is_short =
+        step.after.log.as_ref().is_some_and(|log| log.last_index() < step.before.committed);
+    let committed = if is_short { step.before.committed } else { step.before.compared };
+    if let Some(lost) = step.change.lost.filter(|lost| *lost <= committed) {
         return Some(TraceReason::new(key!("trace-loses-committed")).with("entry", lost));
+    }
+    if let ObservedEvent::Applied(request, index) = step.event
+        && let Some(other) = step.common.requests.commands.get(index).filter(|it| *it != request)
+    {
+        let reason = TraceReason::new(key!("trace-applies-another")).with("entry", *index);
+        return Some(reason.with("request", request.as_str()).with("other", other.as_str()));
     }
     newly_committed(step.before, step.after).find_map(|(index, term)| {
         let other = step.common.committed.get(&index).filter(|other| other.term != term)?;
         let reason = TraceReason::new(key!("trace-commits-another")).with("entry", index);
         Some(reason.with("own", term).with("other", other.by.as_str()).with("term", other.term))
     })
+}
+
+/// Without joint consensus a leader's entry changes one member, and only after one of its own term is committed
+/// (dissertation §4.1, as repaired in 2015).
+fn members_change(step: &ObservedStep) -> Option<TraceReason> {
+    let ([before], [after]) = (&step.before.last.members[..], &step.after.members[..]) else {
+        return None;
+    };
+    let log = step
+        .after
+        .log
+        .as_ref()
+        .filter(|_| step.common.is_complete && step.led() && step.leads())?;
+    step.change.new_entries(log).next()?;
+    let key = match before.symmetric_difference(after).count() {
+        0 => return None,
+        1 if log.has(Place::of(step.term(), step.after.commit)?) && step.after.commit > Some(0) => {
+            return None;
+        }
+        1 => key!("trace-changes-early"),
+        _ => key!("trace-changes-several"),
+    };
+    Some(TraceReason::new(key))
+}
+
+/// A command takes effect at one place of the log, however often it stands there.
+fn exactly_once(step: &ObservedStep) -> Option<TraceReason> {
+    let ObservedEvent::Applied(request, index) = step.event else {
+        return None;
+    };
+    let first = step.common.requests.indexes.get(request).filter(|first| *first != index)?;
+    let reason = TraceReason::new(key!("trace-applies-twice")).with("request", request.as_str());
+    Some(reason.with("entry", *index).with("other", *first))
+}
+
+/// A read sees all that any client had been told before it came.
+fn linearizability(step: &ObservedStep) -> Option<TraceReason> {
+    let ObservedEvent::Answered(request, index) = step.event else {
+        return None;
+    };
+    let least = step.common.requests.reads.get(request).filter(|least| *least > index)?;
+    let reason = TraceReason::new(key!("trace-reads-stale")).with("request", request.as_str());
+    Some(reason.with("entry", *index).with("other", *least))
+}
+
+/// The network loses, delays and repeats messages, but makes none up. It takes a complete trace to see that: by the
+/// lines that send such messages, or else by the state of the sender.
+fn message_was_sent(step: &ObservedStep) -> Option<TraceReason> {
+    let message = step.event.message().filter(|it| it.rpc != ObservedRpc::Other)?;
+    if !step.common.is_complete {
+        return None;
+    }
+    let was_sent = if let Some(sent) = step.common.sent.get(&discriminant(&message.rpc)) {
+        sent.contains(&message.digest())
+    } else {
+        let sender = &step.others.get(&message.from)?.now;
+        let (term, own) = (message.term?, sender.term?);
+        let grants = message.rpc == ObservedRpc::RequestVoteReply { granted: true };
+        let has_voted = sender.voted_for.as_ref().is_none_or(|it| it.as_ref() == Some(&message.to));
+        term < own || term == own && (has_voted || !grants)
+    };
+    (!was_sent)
+        .then(|| TraceReason::new(key!("trace-never-sent")).with("from", message.from.as_str()))
 }

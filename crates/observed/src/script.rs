@@ -53,10 +53,10 @@ fn entries(state: &ObservedState, all: &[&ObservedState]) -> BTreeMap<u64, u64> 
     let Some(log) = state.log.as_deref() else {
         return BTreeMap::new();
     };
-    let first_term = log.terms.first().copied().unwrap_or(1);
+    let first_term = log.terms.first().copied();
     let elsewhere = |index: u64| all.iter().find_map(|it| it.log.as_deref()?.term_at(index));
     // More than can be shown need not be looked for.
     let before = (1..log.first).take(MOST_ENTRIES as usize + 1);
-    let before = before.map(|index| (index, elsewhere(index).unwrap_or(first_term)));
+    let before = before.map_while(|index| Some((index, elsewhere(index).or(first_term)?)));
     before.chain(log.entries()).collect()
 }

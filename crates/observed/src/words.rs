@@ -19,6 +19,9 @@ impl ObservedMoment {
         let say = |key: Key, args: &[(&'static str, Arg)]| {
             texts.with(key, &[args, &[("server", self.server.as_str().into())]].concat())
         };
+        let serves = |key: Key, request: &str, entry: u64| {
+            say(key, &[("request", request.into()), ("entry", entry.into())])
+        };
         match &self.event {
             ObservedEvent::TimedOut => say(key!("trace-tells-candidate"), &[]),
             ObservedEvent::Restarted => say(key!("trace-tells-restart"), &[]),
@@ -30,6 +33,18 @@ impl ObservedMoment {
                 let args = [("other", message.from.as_str().into()), named(message, texts)];
                 say(key!("trace-tells-received"), &args)
             }
+            ObservedEvent::Lost(message) => {
+                let (from, to) = (message.from.as_str().into(), message.to.as_str().into());
+                say(
+                    key!("trace-tells-lost"),
+                    &[("from", from), ("other", to), named(message, texts)],
+                )
+            }
+            ObservedEvent::Crashed => say(key!("trace-tells-crash"), &[]),
+            ObservedEvent::Applied(id, index) => serves(key!("trace-tells-applied"), id, *index),
+            ObservedEvent::Asked(id) => serves(key!("trace-tells-asked"), id, 0),
+            ObservedEvent::Answered(id, index) => serves(key!("trace-tells-answered"), id, *index),
+            ObservedEvent::Noted { words, .. } => format!("{}: {words}", self.server),
             ObservedEvent::Other => {
                 let change = self.change();
                 let after = self.state(&self.server);
@@ -50,6 +65,34 @@ impl ObservedMoment {
                 }
             }
         }
+    }
+
+    /// The rule of Raft by which a server does such a thing, as far as the line shows it.
+    #[must_use]
+    pub fn why(&self) -> Option<Key> {
+        let (after, change) = (self.state(&self.server)?, self.change());
+        let leads = after.role == Some(ObservedRole::Leader);
+        Some(match &self.event {
+            ObservedEvent::TimedOut => key!("trace-why-stands"),
+            ObservedEvent::Received(it) if self.consent == Some(false) => why_refused(it, after)?,
+            _ if self.begins_to_lead() => key!("trace-rule-majority-elects"),
+            ObservedEvent::Received(_)
+                if change.vote && self.consent == Some(true) && self.is_call() =>
+            {
+                key!("trace-why-votes")
+            }
+            ObservedEvent::Received(_) if change.term => key!("trace-rule-newer-term-is-taken"),
+            ObservedEvent::Received(_) if change.torn.is_some() => {
+                key!("trace-rule-append-entries")
+            }
+            _ if change.commit && leads => key!("trace-rule-majority-commits"),
+            ObservedEvent::Received(_) if change.commit => key!("trace-rule-follower-commit"),
+            _ => return None,
+        })
+    }
+
+    fn is_call(&self) -> bool {
+        self.message().is_some_and(|it| matches!(it.rpc, ObservedRpc::RequestVote { .. }))
     }
 
     /// What it has changed of the server, each in a few words.
@@ -110,15 +153,15 @@ impl ObservedMoment {
 }
 
 impl ObservedRun {
-    /// What the server does here and in the other trace: the numbers of the lines, and what they say. Where words don't
-    /// show the difference, the lines are told as they are.
+    /// What the server does here and in the other trace: the lines, and what they say. Words may not show the
+    /// difference: then both are equal.
     #[must_use]
     pub fn tell_difference(
         &self,
         other: &Self,
         difference: &TraceDifference,
         texts: &Texts,
-    ) -> [(Option<usize>, String); 2] {
+    ) -> [(Option<ObservedMoment>, String); 2] {
         let places = [(self, difference.here), (other, difference.there)];
         let moments = places.map(|(run, place)| place.and_then(|place| run.at(place)));
         let says = |own: &Option<ObservedMoment>, other: &Option<ObservedMoment>| {
@@ -134,14 +177,24 @@ impl ObservedRun {
             }
         };
         let [here, there] = &moments;
-        let mut said = [says(here, there), says(there, here)];
-        if said[0] == said[1] {
-            said = places
-                .map(|(run, place)| place.and_then(|place| run.line(place)).unwrap_or_default());
-        }
-        let [here, there] = moments.map(|moment| moment.map(|moment| moment.number));
-        let [ours, theirs] = said;
+        let (ours, theirs) = (says(here, there), says(there, here));
+        let [here, there] = moments;
         [(here, ours), (there, theirs)]
+    }
+}
+
+/// Why a server with this state has refused a request, if that shows.
+fn why_refused(message: &ObservedMessage, state: &ObservedState) -> Option<Key> {
+    let own = state.log.as_ref().and_then(|log| log.last());
+    match message.rpc {
+        _ if message.term? < state.term? => Some(key!("trace-why-old")),
+        _ if message.term > state.term => None,
+        ObservedRpc::AppendEntries { .. } => Some(key!("trace-why-gap")),
+        _ if matches!(state.voted_for, Some(Some(_))) => Some(key!("trace-rule-vote-once")),
+        ObservedRpc::RequestVote { last } if last? < own? => {
+            Some(key!("trace-rule-up-to-date-vote"))
+        }
+        _ => None,
     }
 }
 

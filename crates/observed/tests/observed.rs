@@ -2,10 +2,12 @@
 
 mod observed {
     mod by_hand;
+    mod clocks;
     mod compare;
     mod described;
     mod formats;
     mod own_runs;
+    mod possible;
     mod run;
     mod words;
 }

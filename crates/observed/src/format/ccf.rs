@@ -5,14 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 use serde::de::IgnoredAny;
-use serde_json::Value;
 
+use super::json::object;
+use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::observation::{
     Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
 };
+use crate::reason::TraceReason;
 
 /// The tag of its lines.
-pub(super) const TAG: &str = "raft_trace";
+pub(super) const TAG: &str = "\"raft_trace\"";
 
 #[derive(Deserialize)]
 struct CcfLine {
@@ -54,12 +56,20 @@ struct CcfPacket {
     vote_granted: Option<bool>,
 }
 
+pub(super) struct CcfFormat;
+
+impl TraceFormat for CcfFormat {
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+        // What else a node logs has words as its `msg`.
+        let line: Option<CcfLine> = if line.contains(TAG) { object(line)? } else { None };
+        Ok(line.and_then(|line| line.msg).map(observations).unwrap_or_default().into())
+    }
+}
+
 /// What a line tells.
-pub(super) fn read(line: Value) -> serde_json::Result<Vec<Observation>> {
-    let CcfLine { msg } = serde_json::from_value(line)?;
-    let Some((event, state)) = msg.and_then(|mut event| event.state.take().map(|it| (event, it)))
-    else {
-        return Ok(Vec::new());
+fn observations(mut event: CcfEvent) -> Vec<Observation> {
+    let Some(state) = event.state.take() else {
+        return Vec::new();
     };
     let server = state.node_id.clone();
     let tells_members = state.pre_vote_enabled.is_some();
@@ -70,7 +80,7 @@ pub(super) fn read(line: Value) -> serde_json::Result<Vec<Observation>> {
         message.map(|(term, rpc)| ObservedMessage { id: None, from, to, term, rpc })
     };
     let own = server.clone();
-    Ok(match (event.from_node_id, event.to_node_id) {
+    match (event.from_node_id, event.to_node_id) {
         (Some(from), None) if event.function.starts_with("recv_") => {
             let received = message(from, own).map(ObservedEvent::Received).unwrap_or_default();
             vec![
@@ -82,10 +92,14 @@ pub(super) fn read(line: Value) -> serde_json::Result<Vec<Observation>> {
             let sent = message(own, to).map(ObservedEvent::Sent).unwrap_or_default();
             vec![observed(sent, after)]
         }
-        _ if event.function.starts_with("drop_") => Vec::new(),
+        (from, to) if event.function.starts_with("drop_") => {
+            let lost = from.zip(to).and_then(|(from, to)| message(from, to));
+            let lost = lost.map(|it| observed(ObservedEvent::Lost(it), ObservedState::default()));
+            lost.into_iter().collect()
+        }
         _ if event.function == "become_candidate" => vec![observed(ObservedEvent::TimedOut, after)],
         _ => vec![observed(ObservedEvent::Other, after)],
-    })
+    }
 }
 
 impl CcfState {

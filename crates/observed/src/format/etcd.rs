@@ -6,13 +6,19 @@ use std::collections::BTreeSet;
 use serde::Deserialize;
 use serde_json::Value;
 
+use super::json::{object, plain};
+use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::observation::{
-    Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
+    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
+    ObservedState, Place,
 };
+use crate::reason::TraceReason;
 
 #[derive(Deserialize)]
 struct EtcdLine {
-    event: EtcdEvent,
+    ts: Option<Value>,
+    /// What else the program logs has none.
+    event: Option<EtcdEvent>,
 }
 
 #[derive(Deserialize)]
@@ -21,6 +27,8 @@ struct EtcdEvent {
     nid: String,
     state: EtcdState,
     role: String,
+    /// The last index.
+    log: Option<u64>,
     #[serde(default)]
     conf: Vec<Option<BTreeSet<String>>>,
     msg: Option<EtcdMessage>,
@@ -50,9 +58,19 @@ struct EtcdMessage {
 /// The name of nobody.
 const NOBODY: &str = "0";
 
+pub(super) struct EtcdFormat;
+
+impl TraceFormat for EtcdFormat {
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+        let Some(EtcdLine { ts, event: Some(event) }) = object(line)? else {
+            return Ok(LineContent::default());
+        };
+        Ok(LineContent { time: ts.as_ref().map(plain), ..observations(event).into() })
+    }
+}
+
 /// What a line tells.
-pub(super) fn read(line: Value) -> serde_json::Result<Vec<Observation>> {
-    let EtcdLine { event } = serde_json::from_value(line)?;
+fn observations(event: EtcdEvent) -> Vec<Observation> {
     let members = event.conf.into_iter().flatten().filter(|members| !members.is_empty());
     let role = match event.role.as_str() {
         "StateFollower" => Some(ObservedRole::Follower),
@@ -66,11 +84,12 @@ pub(super) fn read(line: Value) -> serde_json::Result<Vec<Observation>> {
         state.term = Some(event.state.term);
         state.voted_for = Some(Some(event.state.vote).filter(|vote| vote != NOBODY));
         state.commit = Some(event.state.commit);
+        state.log = event.log.and_then(|last| ObservedLog::ending(last, None)).map(Into::into);
     }
     let server = event.nid;
     let observed = |event, state| Observation { server: server.clone(), event, state };
     let message = event.msg.map(EtcdMessage::observed);
-    Ok(match message {
+    match message {
         _ if event.name == "InitState" => vec![observed(ObservedEvent::Restarted, state)],
         Some(message) if event.name.starts_with("Receive") => {
             let received = ObservedEvent::Received(message);
@@ -82,7 +101,7 @@ pub(super) fn read(line: Value) -> serde_json::Result<Vec<Observation>> {
         Some(message) => vec![observed(ObservedEvent::Sent(message), state)],
         None if event.name == "BecomeCandidate" => vec![observed(ObservedEvent::TimedOut, state)],
         None => vec![observed(ObservedEvent::Other, state)],
-    })
+    }
 }
 
 impl EtcdMessage {

@@ -1,139 +1,150 @@
-//! The formats that are read, a module each: which lines are its own, and what they tell.
+//! The formats that are read, a module each under the trait in `line.rs`, and how a file comes to its own.
 
 mod ccf;
+mod clocks;
+mod disviz;
 mod etcd;
+mod expression;
+mod guess;
+mod json;
+mod line;
 mod own;
 mod raft_tla;
+mod shiviz;
 mod words;
 
-use std::rc::Rc;
+use std::io::{self, BufRead, Chain, Cursor, Read};
+use std::str;
 
-use serde_json::Value;
+use text::key;
 
+pub use self::guess::guess_at;
+use self::json::has_fields;
+pub use self::line::MAX_NAMES;
+use self::line::TraceFormat;
+pub(crate) use self::line::{LineContent, LineOrigin, ToldLine};
+use self::shiviz::ShiVizFormat;
+pub use self::shiviz::is_parser;
 pub use self::words::{MAX_DESCRIPTION_BYTES, RecognizedFields, TraceDescription, pattern_for};
-
-use crate::observation::Observation;
+use crate::reason::{TraceMistake, TraceReason};
 
 /// The longest line of a trace, in bytes.
 pub const MAX_LINE_BYTES: usize = 1 << 20;
 
-/// A format of traces; each line is a JSON object.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum TraceFormat {
-    /// That of `docs/trace-format.md`.
-    Own,
-    /// What `raft-workshop trace` writes for `raft.tla`.
-    RaftTla,
-    /// The state trace of etcd-io/raft, as its own validation against TLA+ reads it.
-    Etcd,
-    /// The Raft trace of microsoft/CCF.
-    Ccf,
+/// So much of a file says what it is.
+pub const BEGINNING_BYTES: u32 = 1 << 20;
+
+/// What some editors put before a text.
+const BYTE_ORDER_MARK: char = '\u{feff}';
+
+/// The format that has such lines of JSON.
+fn format_of_line(line: &str) -> Option<Box<dyn TraceFormat>> {
+    Some(match line {
+        _ if has_fields(line, &["VCString"]) => Box::new(disviz::DisVizFormat::default()),
+        _ if has_fields(line, &["server", "event"]) => Box::new(own::OwnFormat),
+        _ if has_fields(line, &["e", "i"]) => Box::new(raft_tla::TlaFormat),
+        _ if has_fields(line, &["event", "nid"]) => Box::new(etcd::EtcdFormat),
+        _ if has_fields(line, &["tag"]) && line.contains(ccf::TAG) => Box::new(ccf::CcfFormat),
+        _ => return None,
+    })
 }
 
-impl TraceFormat {
-    /// The format of a trace that begins with this line.
-    ///
-    /// # Errors
-    /// What is missing, where it is none that is known.
-    pub fn of(line: &Value) -> Result<Self, String> {
-        let has = |name: &str| line.get(name).is_some();
-        if has("server") {
-            Ok(Self::Own)
-        } else if has("e") && has("i") {
-            Ok(Self::RaftTla)
-        } else if line.pointer("/event/nid").is_some() {
-            Ok(Self::Etcd)
-        } else if line.get("tag").is_some_and(|tag| tag == ccf::TAG) {
-            Ok(Self::Ccf)
-        } else {
-            Err("this is no known trace: a line says with \"server\" who did something, and with \
-                 \"event\" what"
-                .to_owned())
-        }
-    }
-
-    /// What a line tells.
-    ///
-    /// # Errors
-    /// What is wrong with it.
-    pub fn read(self, line: Value) -> Result<Vec<Observation>, String> {
-        let read = match self {
-            Self::Own => own::read(line),
-            Self::RaftTla => raft_tla::read(line),
-            Self::Etcd => etcd::read(line),
-            Self::Ccf => ccf::read(line),
-        };
-        read.map_err(|error| in_line(&error))
+/// The format of a file that begins so.
+fn format_of(beginning: &str) -> Result<Option<Box<dyn TraceFormat>>, TraceMistake> {
+    let beginning = beginning.trim_start_matches(BYTE_ORDER_MARK);
+    match beginning.lines().find_map(format_of_line) {
+        None => Ok(ShiVizFormat::of(beginning)?.map(|format| Box::new(format) as _)),
+        format => Ok(format),
     }
 }
 
-/// Reads the lines of a trace. The first one decides about the format, unless somebody has described them.
-#[derive(Clone, Debug, Default)]
-pub struct TraceReader {
-    format: Option<TraceFormat>,
-    description: Option<Rc<TraceDescription>>,
+/// Whether a file that begins so is a trace of a known format, be it with a mistake.
+#[must_use]
+pub fn is_known(beginning: &str) -> bool {
+    !matches!(format_of(beginning), Ok(None))
 }
+
+/// How a trace is read: as its beginning shows, unless somebody has described its lines.
+#[derive(Debug, Default)]
+pub struct TraceReader(Option<TraceDescription>);
 
 impl TraceReader {
     /// Reads a log in words.
     #[must_use]
     pub fn described(description: TraceDescription) -> Self {
-        Self { format: None, description: Some(Rc::new(description)) }
+        Self(Some(description))
     }
 
-    /// One that reads another trace in the same way, and has read nothing yet.
-    #[must_use]
-    pub fn anew(&self) -> Self {
-        Self { format: None, description: self.description.clone() }
-    }
-
-    /// What a line tells. Other words may stand between the lines of a trace, such as those of a test.
-    ///
-    /// # Errors
-    /// What is wrong with it.
-    pub fn read(&mut self, line: &[u8]) -> Result<Vec<Observation>, String> {
-        if line.len() > MAX_LINE_BYTES {
-            return Err(format!("a line has at most {MAX_LINE_BYTES} bytes"));
-        }
-        if let Some(description) = &self.description {
-            return description.read(&String::from_utf8_lossy(line));
-        }
-        if !begins_object(line.trim_ascii_start()) {
-            return Ok(Vec::new());
-        }
-        let value: Value = serde_json::from_slice(line).map_err(|error| in_line(&error))?;
-        let format = match self.format {
-            Some(format) => format,
-            None => *self.format.insert(TraceFormat::of(&value)?),
+    /// Begins to read.
+    pub(crate) fn open(self, trace: &mut dyn BufRead) -> Result<TraceLines<'_>, TraceMistake> {
+        let mut beginning = Vec::new();
+        let read = (&mut *trace).take(BEGINNING_BYTES.into()).read_to_end(&mut beginning);
+        read.map_err(|error| unreadable(&error).at(1))?;
+        let text = String::from_utf8_lossy(&beginning);
+        let format = match self.0 {
+            Some(description) => Ok(description.into_format()),
+            None => format_of(&text)?.ok_or_else(|| guess_at(&text)),
         };
-        format.read(value)
+        let source = Some(Cursor::new(beginning).chain(trace));
+        Ok(TraceLines { source, format, line: Vec::new(), origin: LineOrigin::default() })
     }
 }
 
-/// Whether a line is one of JSON, and not `{3 4}`, as Go prints a struct.
-fn begins_object(line: &[u8]) -> bool {
-    line.strip_prefix(b"{").is_some_and(|inside| !inside.first().is_some_and(u8::is_ascii_digit))
+/// The lines of a trace, one by one.
+pub(crate) struct TraceLines<'a> {
+    /// What is left of it.
+    source: Option<Chain<Cursor<Vec<u8>>, &'a mut dyn BufRead>>,
+    /// Its format; as long as no line has shown it, what the file seems to be.
+    format: Result<Box<dyn TraceFormat>, TraceReason>,
+    /// The last line, and where it stands.
+    line: Vec<u8>,
+    origin: LineOrigin,
 }
 
-/// Whether a log is a trace of a known format: its first object is a line of one, or can't be read.
-#[must_use]
-pub fn is_known(log: &[u8]) -> bool {
-    let mut lines = log.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii);
-    let Some(line) = lines.find(|line| begins_object(line)) else {
-        return false;
-    };
-    match serde_json::from_slice(line) {
-        Ok(line) => TraceFormat::of(&line).is_ok(),
-        Err(_) => String::from_utf8_lossy(line).contains("\"server\""),
+impl TraceLines<'_> {
+    /// How many bytes have been read.
+    pub(crate) fn bytes(&self) -> u64 {
+        self.origin.bytes.end
+    }
+
+    /// The next line, which may tell nothing; `None` at the end.
+    pub(crate) fn next_line(&mut self) -> Result<Option<ToldLine>, TraceMistake> {
+        let number = self.origin.number + 1;
+        self.line.clear();
+        if let Some(source) = &mut self.source {
+            let read = source.take(MAX_LINE_BYTES as u64 + 1).read_until(b'\n', &mut self.line);
+            read.map_err(|error| unreadable(&error).at(number))?;
+        }
+        if self.line.is_empty() {
+            self.source = None;
+            return Ok(self.format.as_mut().map_err(|guess| guess.clone().at(1))?.held_back());
+        }
+        let bytes = self.bytes()..self.bytes() + self.line.len() as u64;
+        self.origin = LineOrigin { number, bytes };
+        let content = self.content().map_err(|reason| reason.at(number))?;
+        Ok(Some((self.origin.clone(), content)))
+    }
+
+    fn content(&mut self) -> Result<LineContent, TraceReason> {
+        if self.line.len() > MAX_LINE_BYTES {
+            return Err(TraceReason::new(key!("trace-line-long")).with("most", MAX_LINE_BYTES));
+        }
+        // The strict way is much the faster one.
+        let line = str::from_utf8(&self.line);
+        let line = line.map_or_else(|_| String::from_utf8_lossy(&self.line), Into::into);
+        let line = line.trim_start_matches(BYTE_ORDER_MARK).trim_end_matches(['\r', '\n']);
+        if self.format.is_err()
+            && let Some(format) = format_of_line(line)
+        {
+            self.format = Ok(format);
+        }
+        match &mut self.format {
+            Ok(format) => format.read(line, &self.origin),
+            Err(_) => Ok(LineContent::default()),
+        }
     }
 }
 
-/// A mistake without the number of the line: it counts from each line anew.
-fn in_line(error: &serde_json::Error) -> String {
-    let text = error.to_string();
-    let end = text.rfind(" at line ").unwrap_or(text.len());
-    match error.column() {
-        0 => text[..end].to_owned(),
-        column => format!("{}, at column {column}", &text[..end]),
-    }
+fn unreadable(error: &io::Error) -> TraceReason {
+    TraceReason::new(key!("trace-unreadable")).with("reason", error.to_string())
 }

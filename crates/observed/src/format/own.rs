@@ -1,15 +1,24 @@
 //! The format of `docs/trace-format.md`.
 
 use std::collections::BTreeSet;
+use std::fmt;
 
-use serde::de::Error;
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
+use text::key;
 
+use super::json::{object, plain};
+use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::observation::{
     MAX_INDEX, Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place,
 };
+use crate::reason::TraceReason;
+
+/// The version of the format.
+const VERSION: u64 = 1;
 
 /// A line. What is not listed here is left alone.
 #[derive(Deserialize)]
@@ -17,6 +26,9 @@ use crate::observation::{
 struct OwnLine {
     server: OwnName,
     event: String,
+    version: Option<Value>,
+    complete: Option<Value>,
+    time: Option<Value>,
     term: Option<u64>,
     role: Option<Value>,
     #[serde(default, deserialize_with = "present")]
@@ -24,6 +36,8 @@ struct OwnLine {
     log: Option<Vec<OwnEntry>>,
     #[serde(default = "first_index")]
     log_from: u64,
+    last_index: Option<u64>,
+    last_term: Option<u64>,
     commit: Option<u64>,
     applied: Option<u64>,
     #[serde(default)]
@@ -33,25 +47,58 @@ struct OwnLine {
     from: Option<OwnName>,
     to: Option<OwnName>,
     message: Option<OwnMessage>,
+    request: Option<Value>,
+    index: Option<Value>,
 }
 
 /// Servers go by names or numbers.
 #[derive(Deserialize)]
-#[serde(untagged)]
-enum OwnName {
-    Text(String),
-    Number(i64),
+#[serde(try_from = "Value")]
+struct OwnName(String);
+
+impl TryFrom<Value> for OwnName {
+    type Error = &'static str;
+
+    fn try_from(name: Value) -> Result<Self, Self::Error> {
+        match name {
+            Value::String(name) => Ok(Self(name)),
+            Value::Number(number) => Ok(Self(number.to_string())),
+            _ => Err("no name"),
+        }
+    }
 }
 
-/// An entry, or its term only.
+/// An entry, or its term only. Most of a trace is these, and an untagged enum would read each twice.
+struct OwnEntry(u64);
+
 #[derive(Deserialize)]
-#[serde(untagged)]
-enum OwnEntry {
-    Term(u64),
-    Whole {
-        #[serde(alias = "Term")]
-        term: u64,
-    },
+struct WholeEntry {
+    #[serde(alias = "Term")]
+    term: u64,
+}
+
+struct EntryVisitor;
+
+impl<'de> Deserialize<'de> for OwnEntry {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(EntryVisitor).map(Self)
+    }
+}
+
+impl<'de> Visitor<'de> for EntryVisitor {
+    type Value = u64;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("an entry")
+    }
+
+    fn visit_u64<E>(self, term: u64) -> Result<u64, E> {
+        Ok(term)
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, entry: A) -> Result<u64, A::Error> {
+        WholeEntry::deserialize(MapAccessDeserializer::new(entry)).map(|entry| entry.term)
+    }
 }
 
 /// A message. Go writes the names of its fields with capitals.
@@ -96,10 +143,7 @@ fn present<'de, D: Deserializer<'de>>(
 
 impl OwnName {
     fn text(&self) -> String {
-        match self {
-            Self::Text(name) => name.clone(),
-            Self::Number(number) => number.to_string(),
-        }
+        self.0.clone()
     }
 
     /// Nobody has no name; many programs write -1.
@@ -108,45 +152,69 @@ impl OwnName {
     }
 }
 
-/// What a line tells.
-pub(super) fn read(line: Value) -> serde_json::Result<Vec<Observation>> {
-    let line: OwnLine = serde_json::from_value(line)?;
-    if !(1..=MAX_INDEX).contains(&line.log_from) {
-        return Err(Error::custom("`logFrom` is a number from 1 to 2^53"));
+pub(super) struct OwnFormat;
+
+impl TraceFormat for OwnFormat {
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+        read(line)
     }
-    // A message that is lost changes nobody.
-    if line.event == "drop" {
-        return Ok(Vec::new());
+}
+
+/// What a line tells.
+pub(super) fn read(text: &str) -> Result<LineContent, TraceReason> {
+    // A line of another version may look otherwise in any way.
+    let version = || serde_json::from_str::<Value>(text).ok()?.get("version").and_then(unknown);
+    let Some(line) = object::<OwnLine>(text).map_err(|reason| version().unwrap_or(reason))? else {
+        return Ok(LineContent::default());
+    };
+    if let Some(reason) = line.version.as_ref().and_then(unknown) {
+        return Err(reason);
+    }
+    if !(1..=MAX_INDEX).contains(&line.log_from) {
+        return Err(TraceReason::new(key!("trace-field-wrong")).with("field", "logFrom"));
+    }
+    if line.event == "drop" && line.message.is_none() {
+        return Ok(LineContent::default());
     }
     let event = line.happened()?;
-    Ok(vec![Observation { event, state: line.state(), server: line.server.text() }])
+    // It may be the network that tells of a loss.
+    let state = if line.event == "drop" { ObservedState::default() } else { line.state() };
+    Ok(LineContent {
+        observations: vec![Observation { event, state, server: line.server.0 }],
+        time: line.time.as_ref().map(plain),
+        is_complete: line.complete == Some(Value::Bool(true)),
+        reply: None,
+    })
+}
+
+/// Why a version is not read. What is no number is that of somebody's own program.
+fn unknown(version: &Value) -> Option<TraceReason> {
+    let version = version.as_u64().filter(|version| *version > VERSION)?;
+    Some(TraceReason::new(key!("trace-version")).with("told", version).with("most", VERSION))
 }
 
 impl OwnLine {
     /// What the server did.
-    fn happened(&self) -> serde_json::Result<ObservedEvent> {
-        let is_sent = self.event == "send";
-        let message = self.message.as_ref().filter(|_| is_sent || self.event == "receive");
-        let Some(message) = message else {
-            return Ok(match self.event.as_str() {
-                "candidate" => ObservedEvent::TimedOut,
-                "restart" => ObservedEvent::Restarted,
-                _ => ObservedEvent::Other,
-            });
+    fn happened(&self) -> Result<ObservedEvent, TraceReason> {
+        let (own, from, to) = (Some(&self.server), self.from.as_ref(), self.to.as_ref());
+        let request = self.request.as_ref().map(plain);
+        let index = || {
+            let index = self.index.as_ref().and_then(Value::as_u64);
+            index.ok_or_else(|| missing("index"))
         };
-        let other = if is_sent { &self.to } else { &self.from };
-        let other = other.as_ref().map(OwnName::text).ok_or_else(|| {
-            Error::custom("a message goes `to` somebody, or comes `from` somebody")
-        })?;
-        let own = self.server.text();
-        let rpc = message.rpc();
-        // What is no message of Figure 2 binds nobody to its term.
-        let term = message.term.filter(|_| rpc != ObservedRpc::Other);
-        let id = message.id.as_ref().map(Value::to_string);
-        Ok(if is_sent {
-            ObservedEvent::Sent(ObservedMessage { id, from: own, to: other, term, rpc })
-        } else {
-            ObservedEvent::Received(ObservedMessage { id, from: other, to: own, term, rpc })
+        Ok(match (self.event.as_str(), &self.message, request) {
+            ("send", Some(message), _) => ObservedEvent::Sent(message.between(own, to)?),
+            ("receive", Some(message), _) => ObservedEvent::Received(message.between(from, own)?),
+            ("drop", Some(message), _) => {
+                ObservedEvent::Lost(message.between(from.or(own), to.or(own))?)
+            }
+            ("apply", _, Some(request)) => ObservedEvent::Applied(request, index()?),
+            ("read", _, Some(request)) => ObservedEvent::Asked(request),
+            ("answer", _, Some(request)) => ObservedEvent::Answered(request, index()?),
+            ("candidate", ..) => ObservedEvent::TimedOut,
+            ("crash", ..) => ObservedEvent::Crashed,
+            ("restart", ..) => ObservedEvent::Restarted,
+            _ => ObservedEvent::Other,
         })
     }
 
@@ -163,7 +231,9 @@ impl OwnLine {
         let members = [&self.members, &self.new_members];
         let members = members.map(|it| it.iter().map(OwnName::text).collect::<BTreeSet<_>>());
         let log = self.log.as_deref().map(terms);
-        let log = log.map(|terms| ObservedLog { first: self.log_from, terms }.into());
+        let log = log.map(|terms| ObservedLog { first: self.log_from, terms });
+        let log =
+            log.or_else(|| ObservedLog::ending(self.last_index?, self.last_term)).map(Into::into);
         ObservedState {
             term: self.term,
             role,
@@ -180,13 +250,27 @@ impl OwnLine {
 }
 
 fn terms(entries: &[OwnEntry]) -> Vec<u64> {
-    let term = |entry: &OwnEntry| match entry {
-        OwnEntry::Term(term) | OwnEntry::Whole { term } => *term,
-    };
-    entries.iter().map(term).collect()
+    entries.iter().map(|OwnEntry(term)| *term).collect()
+}
+
+fn missing(field: &str) -> TraceReason {
+    TraceReason::new(key!("trace-field-missing")).with("field", field)
 }
 
 impl OwnMessage {
+    fn between(
+        &self,
+        from: Option<&OwnName>,
+        to: Option<&OwnName>,
+    ) -> Result<ObservedMessage, TraceReason> {
+        let from = from.ok_or_else(|| missing("from"))?.text();
+        let to = to.ok_or_else(|| missing("to"))?.text();
+        let rpc = self.rpc();
+        // What is no message of Figure 2 binds nobody to its term.
+        let term = self.term.filter(|_| rpc != ObservedRpc::Other);
+        Ok(ObservedMessage { id: self.id.as_ref().map(plain), from, to, term, rpc })
+    }
+
     /// What it is; one that leaves out what it is about tells nothing.
     fn rpc(&self) -> ObservedRpc {
         let rpc = match self.kind.as_str() {

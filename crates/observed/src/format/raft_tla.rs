@@ -1,12 +1,15 @@
 //! What `raft-workshop trace` writes: see the crate `trace`.
 
 use serde::Deserialize;
-use serde_json::Value;
+use text::key;
 
+use super::json::object;
+use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place,
 };
+use crate::reason::TraceReason;
 
 #[derive(Deserialize)]
 struct TlaLine {
@@ -55,21 +58,59 @@ enum TlaRpc {
     AppendEntriesReply { success: bool, r#match: u64 },
 }
 
-/// What a line tells.
-pub(super) fn read(line: Value) -> serde_json::Result<Vec<Observation>> {
-    let TlaLine { e, i, m, st } = serde_json::from_value(line)?;
-    // What has no state is the network's.
-    let Some(state) = st else {
-        return Ok(Vec::new());
+pub(super) struct TlaFormat;
+
+impl TraceFormat for TlaFormat {
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+        let Some(observation) = object(line)?.and_then(observation) else {
+            return Ok(LineContent::default());
+        };
+        let (own, reply) = match &observation.event {
+            ObservedEvent::Sent(message) => (&message.from, None),
+            ObservedEvent::Received(message) => (&message.to, reply(message, &observation.state)),
+            _ => (&observation.server, None),
+        };
+        if *own != observation.server {
+            return Err(TraceReason::new(key!("trace-field-wrong")).with("field", "i"));
+        }
+        Ok(LineContent { observations: vec![observation], time: None, is_complete: true, reply })
+    }
+}
+
+/// What `raft.tla` answers to a request that leaves this state.
+fn reply(request: &ObservedMessage, state: &ObservedState) -> Option<ObservedMessage> {
+    let (is_current, log) = (request.term == state.term, state.log.as_ref()?);
+    let rpc = match &request.rpc {
+        ObservedRpc::RequestVote { last } => {
+            let has_voted = state.voted_for.as_ref()?.as_ref() == Some(&request.from);
+            ObservedRpc::RequestVoteReply {
+                granted: is_current && has_voted && *last >= log.last(),
+            }
+        }
+        rpc @ ObservedRpc::AppendEntries { prev: Some(prev), entries: Some(entries), .. } => {
+            let success = is_current && log.has_all_of(rpc);
+            let last = if success { prev.index + entries.len() as u64 } else { 0 };
+            ObservedRpc::AppendEntriesReply { success, match_index: Some(last) }
+        }
+        _ => return None,
     };
+    let (from, to) = (request.to.clone(), request.from.clone());
+    Some(ObservedMessage { id: None, from, to, term: state.term, rpc })
+}
+
+/// What a line tells.
+fn observation(TlaLine { e, i, m, st }: TlaLine) -> Option<Observation> {
     let event = match (e.as_str(), m) {
+        ("Drop", Some(message)) => ObservedEvent::Lost(message.observed()),
+        // A copy shows where it is received.
+        _ if st.is_none() => return None,
         ("Send", Some(message)) => ObservedEvent::Sent(message.observed()),
         ("Recv", Some(message)) => ObservedEvent::Received(message.observed()),
         ("Timeout", _) => ObservedEvent::TimedOut,
         ("Restart", _) => ObservedEvent::Restarted,
         _ => ObservedEvent::Other,
     };
-    Ok(vec![Observation { server: i, event, state: state.observed() }])
+    Some(Observation { server: i, event, state: st.map(TlaState::observed).unwrap_or_default() })
 }
 
 impl TlaState {

@@ -1,23 +1,25 @@
 //! Logs in words. A description says which of their lines tell something, and what: each line of it names an event
 //! and gives a regular expression, whose groups are called as the fields of `docs/trace-format.md`.
 //!
-//! The expressions may be a stranger's. `regex_lite` never goes back in a text, so that a line takes a time that grows
-//! with its length times the size of the expression at most; both are bounded here, and so is their number.
+//! The expressions may be a stranger's: their number and size are bounded, and so is what they see of a line.
 
 use std::ops::Range;
 
-use regex_lite::{Captures, Regex, RegexBuilder};
+use regex_lite::{Captures, Regex};
 use serde_json::{Map, Value};
+use text::key;
 
+use super::expression::{MAX_PATTERN_BYTES, compiled};
+use super::line::{LineContent, LineOrigin, TraceFormat};
 use super::own;
-use crate::observation::Observation;
+use super::shiviz::{self, ShiVizFormat};
+use crate::reason::{TraceMistake, TraceReason};
 
 /// The longest description, in bytes.
 pub const MAX_DESCRIPTION_BYTES: usize = 1 << 16;
 
-/// How many regular expressions there can be, and how much memory all of them take, in bytes.
+/// How many regular expressions there can be.
 const MAX_PATTERNS: usize = 32;
-const MAX_PATTERN_BYTES: usize = 1 << 18;
 
 /// So much of a line is looked at, in bytes.
 const MAX_DESCRIBED_BYTES: usize = 1 << 11;
@@ -26,6 +28,8 @@ const MAX_DESCRIBED_BYTES: usize = 1 << 11;
 #[derive(Debug)]
 pub struct TraceDescription {
     lines: Vec<DescribedLine>,
+    /// A parser expression of ShiViz, which counts instead of them.
+    parser: Option<Regex>,
 }
 
 /// Lines that tell of the same event.
@@ -66,7 +70,7 @@ impl TraceFieldKind {
 }
 
 /// The fields, and whether they belong to a message.
-const FIELDS: [(&str, TraceFieldKind, bool); 23] = [
+const FIELDS: [(&str, TraceFieldKind, bool); 28] = [
     ("server", TraceFieldKind::Text, false),
     ("event", TraceFieldKind::Text, false),
     ("term", TraceFieldKind::Number, false),
@@ -76,6 +80,11 @@ const FIELDS: [(&str, TraceFieldKind, bool); 23] = [
     ("logFrom", TraceFieldKind::Number, false),
     ("commit", TraceFieldKind::Number, false),
     ("applied", TraceFieldKind::Number, false),
+    ("lastIndex", TraceFieldKind::Number, false),
+    ("lastTerm", TraceFieldKind::Number, false),
+    ("time", TraceFieldKind::Text, false),
+    ("request", TraceFieldKind::Text, false),
+    ("index", TraceFieldKind::Number, false),
     ("from", TraceFieldKind::Text, false),
     ("to", TraceFieldKind::Text, false),
     ("type", TraceFieldKind::Text, true),
@@ -92,10 +101,11 @@ const FIELDS: [(&str, TraceFieldKind, bool); 23] = [
     ("success", TraceFieldKind::YesOrNo, true),
 ];
 
-fn field(name: &str) -> Result<TraceField, String> {
+fn field(name: &str) -> Result<TraceField, TraceReason> {
     let found = FIELDS.iter().find(|(known, ..)| *known == name);
     found.ok_or_else(|| {
-        format!("`{name}` is no field; there are {}", FIELDS.map(|(name, ..)| name).join(", "))
+        let fields = FIELDS.map(|(name, ..)| name).join(", ");
+        TraceReason::new(key!("trace-pattern-field")).with("field", name).with("fields", fields)
     })
 }
 
@@ -104,47 +114,73 @@ impl TraceDescription {
     ///
     /// # Errors
     /// The number of a line, from 1, and what is wrong with it.
-    pub fn of(text: &str) -> Result<Self, (usize, String)> {
+    pub fn of(text: &str) -> Result<Self, TraceMistake> {
         if text.len() > MAX_DESCRIPTION_BYTES {
-            return Err((1, format!("a description has at most {MAX_DESCRIPTION_BYTES} bytes")));
+            let reason = TraceReason::new(key!("trace-patterns-long"));
+            return Err(reason.with("most", MAX_DESCRIPTION_BYTES).at(1));
         }
         let numbered = text.lines().map(str::trim).enumerate();
         let told = numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
         let told: Vec<(usize, &str)> = told.collect();
         if let Some((nth, _)) = told.get(MAX_PATTERNS) {
-            return Err((nth + 1, format!("a description has at most {MAX_PATTERNS} patterns")));
+            let reason = TraceReason::new(key!("trace-patterns-many"));
+            return Err(reason.with("most", MAX_PATTERNS).at(nth + 1));
+        }
+        if let Some((nth, line)) = told.iter().find(|(_, line)| shiviz::is_parser(line)) {
+            let parser = shiviz::parser(line.trim_start_matches("shiviz ").trim_start());
+            let parser = parser.map_err(|why| why.at(nth + 1))?;
+            return Ok(Self { lines: Vec::new(), parser: Some(parser) });
         }
         let most_bytes = MAX_PATTERN_BYTES / told.len().max(1);
         let line = |(nth, line): &(usize, &str)| {
-            DescribedLine::of(line, most_bytes).map_err(|why| (nth + 1, why))
+            DescribedLine::of(line, most_bytes).map_err(|why| why.at(nth + 1))
         };
-        Ok(Self { lines: told.iter().map(line).collect::<Result<_, _>>()? })
+        Ok(Self { lines: told.iter().map(line).collect::<Result<_, _>>()?, parser: None })
+    }
+
+    /// Whether it is a parser expression of ShiViz, whose events need not be single lines.
+    #[must_use]
+    pub fn is_of_clocks(&self) -> bool {
+        self.parser.is_some()
+    }
+
+    pub(super) fn into_format(self) -> Box<dyn TraceFormat> {
+        match self.parser {
+            Some(parser) => Box::new(ShiVizFormat::described(parser)),
+            None => Box::new(self),
+        }
     }
 
     /// What it recognizes in a line; `None` if no pattern fits.
     ///
     /// # Errors
     /// What is wrong with a value.
-    pub fn recognize(&self, line: &str) -> Result<Option<RecognizedFields>, String> {
+    pub fn recognize(&self, line: &str) -> Result<Option<RecognizedFields>, TraceReason> {
         let line = beginning(line);
-        self.read(line)?;
+        self.content(line)?;
         let fits = |it: &DescribedLine| it.pattern.captures(line).map(|found| it.places(&found));
         Ok(self.lines.iter().find_map(fits))
     }
 
     /// What a line tells: what the first line of the description says that fits.
-    pub(super) fn read(&self, line: &str) -> Result<Vec<Observation>, String> {
+    fn content(&self, line: &str) -> Result<LineContent, TraceReason> {
         let line = beginning(line).trim_end();
         let fits = |it: &DescribedLine| it.pattern.captures(line).map(|found| it.object(&found));
         let Some(object) = self.lines.iter().find_map(fits) else {
-            return Ok(Vec::new());
+            return Ok(LineContent::default());
         };
-        own::read(object?).map_err(|error| error.to_string())
+        own::read(&object?.to_string())
+    }
+}
+
+impl TraceFormat for TraceDescription {
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+        self.content(line)
     }
 }
 
 impl DescribedLine {
-    fn of(line: &str, most_bytes: usize) -> Result<Self, String> {
+    fn of(line: &str, most_bytes: usize) -> Result<Self, TraceReason> {
         let (event, mut rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
         let mut given = vec![(field("event")?, Value::from(event))];
         while let Some((name, value, after)) = given_in(rest) {
@@ -153,17 +189,15 @@ impl DescribedLine {
         }
         let pattern = rest.trim_start();
         if pattern.is_empty() {
-            return Err("an event is followed by a pattern".to_owned());
+            return Err(TraceReason::new(key!("trace-pattern-none")));
         }
-        let pattern = written_out(pattern)?;
-        let pattern = RegexBuilder::new(&pattern).size_limit(most_bytes).build();
-        let pattern = pattern.map_err(|error| error.to_string())?;
+        let pattern = compiled(&written_out(pattern)?, most_bytes)?;
         let mut names: Vec<&str> = given.iter().map(|((name, ..), _)| *name).collect();
         for name in pattern.capture_names().flatten() {
             names.push(field(name)?.0);
         }
         if !names.contains(&"server") {
-            return Err("it does not say who: a group is called `server`".to_owned());
+            return Err(TraceReason::new(key!("trace-pattern-group")).with("field", "server"));
         }
         Ok(Self { given, pattern })
     }
@@ -177,7 +211,7 @@ impl DescribedLine {
     }
 
     /// The same as a line of `docs/trace-format.md`.
-    fn object(&self, found: &Captures) -> Result<Value, String> {
+    fn object(&self, found: &Captures) -> Result<Value, TraceReason> {
         let (mut own, mut message) = (Map::new(), Map::new());
         let mut put = |&(name, _, is_in_message): TraceField, value: Value| {
             let name = if name == "messageTerm" { "term" } else { name };
@@ -204,7 +238,7 @@ fn beginning(line: &str) -> &str {
 }
 
 /// A pattern whose fields are written out: `{term}` is short for `(?<term>\d+)`.
-fn written_out(pattern: &str) -> Result<String, String> {
+fn written_out(pattern: &str) -> Result<String, TraceReason> {
     let mut whole = String::new();
     let mut rest = pattern;
     while let Some((before, after)) = rest.split_once('{') {
@@ -248,7 +282,7 @@ pub fn pattern_for(line: &str) -> String {
 }
 
 /// A value that a line of a description gives before its pattern, and what comes after it.
-fn given_in(rest: &str) -> Option<(TraceField, Result<Value, String>, &str)> {
+fn given_in(rest: &str) -> Option<(TraceField, Result<Value, TraceReason>, &str)> {
     let (word, after) = rest.trim_start().split_once(char::is_whitespace)?;
     // `term={term}` and `term=\d+` are where the pattern begins.
     let (name, value) =
@@ -257,9 +291,10 @@ fn given_in(rest: &str) -> Option<(TraceField, Result<Value, String>, &str)> {
     Some((field, value_of(field, value), after))
 }
 
-fn value_of(&(name, kind, _): TraceField, text: &str) -> Result<Value, String> {
+fn value_of(&(name, kind, _): TraceField, text: &str) -> Result<Value, TraceReason> {
     let number = |text: &str| {
-        text.parse::<u64>().map_err(|_| format!("`{name}` is a number, and not “{text}”"))
+        let reason = || TraceReason::new(key!("trace-pattern-number")).with("field", name);
+        text.parse::<u64>().map_err(|_| reason().with("told", text))
     };
     Ok(match kind {
         TraceFieldKind::Text if matches!(text, "nil" | "null" | "None") => Value::Null,

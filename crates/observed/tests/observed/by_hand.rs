@@ -8,11 +8,11 @@ use observed::{RULES, check};
 pub fn broken(trace: &str) -> Vec<(usize, &'static str)> {
     let mut found = Vec::new();
     let read = check(&mut trace.as_bytes(), |line, breach| found.push((line, breach.rule.name)));
-    read.unwrap_or_else(|mistake| panic!("{mistake}\n{trace}"));
+    read.unwrap_or_else(|mistake| panic!("{mistake:?}\n{trace}"));
     found
 }
 
-const CASES: [(&str, &str); 19] = [
+const CASES: [(&str, &str); 24] = [
     (
         "term-never-falls",
         r#"{"server":1,"event":"state","term":3}
@@ -104,6 +104,36 @@ const CASES: [(&str, &str); 19] = [
         r#"{"server":1,"event":"state","term":1,"log":[1],"commit":1}
            {"server":2,"event":"state","term":2,"log":[2],"commit":1}"#,
     ),
+    (
+        "members-change",
+        r#"{"server":1,"event":"leader","complete":true,"term":1,"log":[1],"commit":1,"members":[1,2]}
+           {"server":1,"event":"leader","term":1,"log":[1,1],"commit":1,"members":[1,2,3]}
+           {"server":1,"event":"leader","term":1,"log":[1,1,1],"commit":1,"members":[1,4,5]}"#,
+    ),
+    (
+        "exactly-once",
+        r#"{"server":1,"event":"apply","request":"a","index":1}
+           {"server":2,"event":"apply","request":"a","index":1}
+           {"server":1,"event":"apply","request":"a","index":2}"#,
+    ),
+    (
+        "linearizability",
+        r#"{"server":2,"event":"read","request":"early"}
+           {"server":1,"event":"answer","request":"a","index":5}
+           {"server":2,"event":"read","request":"late"}
+           {"server":2,"event":"answer","request":"early","index":4}
+           {"server":2,"event":"answer","request":"late","index":4}"#,
+    ),
+    (
+        "message-was-sent",
+        r#"{"server":2,"event":"state","complete":true,"term":1,"votedFor":3}
+           {"server":1,"event":"receive","from":2,"message":{"type":"RequestVoteReply","term":1,"voteGranted":true}}"#,
+    ),
+    (
+        "figure-2",
+        r#"{"server":1,"event":"follower","term":1}
+           {"server":1,"event":"leader","term":1}"#,
+    ),
 ];
 
 #[test]
@@ -153,6 +183,10 @@ fn what_raft_allows_is_no_breach() {
         // The trace begins in the middle of an election.
         r#"{"server":1,"event":"receive","from":3,"term":5,"role":"candidate","members":[1,2,3,4,5],"message":{"type":"RequestVoteReply","term":5,"voteGranted":true}}
            {"server":1,"event":"leader","term":5}"#,
+        // An entry was replaced before its place was committed, and the log is told only later.
+        r#"{"server":1,"event":"state","log":[1]}
+           {"server":1,"event":"commit","commit":1}
+           {"server":1,"event":"state","log":[2]}"#,
         // Clients are no voters.
         r#"{"server":1,"event":"candidate","term":1}
            {"server":1,"event":"receive","from":"a","message":{"type":"Put"}}
@@ -191,5 +225,20 @@ fn what_raft_allows_is_no_breach() {
 fn a_log_that_a_crash_has_wiped_is_found() {
     let trace = r#"{"server":1,"event":"state","term":1,"log":[1,1],"commit":2}
         {"server":1,"event":"restart","term":1,"log":[],"commit":0}"#;
+    assert_eq!(broken(trace), [(2, "state-machine-safety")]);
+}
+
+#[test]
+fn the_end_of_a_log_is_enough_for_some_rules() {
+    let trace = r#"{"server":1,"event":"leader","term":2,"lastIndex":7}
+        {"server":1,"event":"leader","term":2,"lastIndex":6,"lastTerm":2}
+        {"server":1,"event":"receive","from":2,"term":3,"votedFor":2,"message":{"type":"RequestVote","term":3,"lastLogIndex":9,"lastLogTerm":1}}"#;
+    assert_eq!(broken(trace), [(2, "leader-append-only"), (3, "up-to-date-vote")]);
+}
+
+#[test]
+fn two_commands_at_one_index_are_found() {
+    let trace = r#"{"server":1,"event":"apply","request":"a","index":1}
+        {"server":2,"event":"apply","request":"b","index":1}"#;
     assert_eq!(broken(trace), [(2, "state-machine-safety")]);
 }

@@ -9,9 +9,7 @@ fn run(lines: &[&str]) -> ObservedRun {
         let (server, commit) = line.split_once(' ').expect("a server and an index");
         format!(r#"{{"server":{server},"event":"commit","term":1,"commit":{commit}}}"#)
     };
-    let mut run = ObservedRun::new(lines.iter().map(line).collect::<Vec<_>>().join("\n").into());
-    run.read_on(usize::MAX).expect("it is a trace");
-    run
+    ObservedRun::of(&lines.iter().map(line).collect::<Vec<_>>().join("\n"))
 }
 
 /// The lines of each difference, from 0.
@@ -45,6 +43,7 @@ fn a_difference_is_told_in_words() {
     let (one, other) = (run(&["1 1", "1 2"]), run(&["1 1", "1 3"]));
     let difference = &one.differences_from(&other)[0];
     let told = one.tell_difference(&other, difference, &Texts::english());
+    let told = told.map(|(moment, says)| (moment.map(|moment| moment.number), says));
     let says = |line, commit| (Some(line), format!("Server 1 commits up to entry {commit}"));
     assert_eq!(told, [says(2, 2), says(2, 3)]);
 }

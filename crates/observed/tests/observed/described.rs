@@ -1,18 +1,24 @@
 //! Logs in words, and what somebody says of their lines.
 
 use observed::{ObservedRun, TraceDescription, TraceReader, is_known, pattern_for};
+use text::Texts;
 
 const LOG: &str =
     "008258 VOTE S1: grants its vote to S0 at T3\n008315 LEAD S2 leads T3 (log [1 3])\n";
 
 fn described(text: &str) -> TraceDescription {
-    TraceDescription::of(text).unwrap_or_else(|(line, why)| panic!("{line}: {why}"))
+    TraceDescription::of(text).unwrap_or_else(|mistake| panic!("{mistake:?}"))
+}
+
+/// What is wrong with a description.
+pub fn refused(text: &str) -> String {
+    TraceDescription::of(text).expect_err("it is wrong").sentence(&Texts::english())
 }
 
 fn read(description: &str, log: &str) -> ObservedRun {
     let reader = TraceReader::described(described(description));
-    let mut run = ObservedRun::read_by(reader, log.into());
-    run.read_on(usize::MAX).expect("it is a log");
+    let run = ObservedRun::read_by(reader, log.as_bytes());
+    assert_eq!(run.progress().mistake, None);
     run
 }
 
@@ -24,8 +30,7 @@ fn a_field_in_braces_is_short_for_a_group() {
     let (short, long) = (read(short, LOG), read(long, LOG));
     assert_eq!(short.len(), 2);
     assert_eq!(short.between(0..2), long.between(0..2));
-    let wrong = TraceDescription::of("state S{sever}").expect_err("there is no such field");
-    assert!(wrong.1.starts_with("`sever` is no field"), "{}", wrong.1);
+    assert!(refused("state S{sever}").starts_with("1: `sever` is no field"));
 }
 
 #[test]
@@ -65,10 +70,8 @@ fn no_pattern_takes_forever() {
     let log = format!("{}\n", "a".repeat(100_000)).repeat(20);
     assert!(read(description, &log).is_empty());
     let many = "state S{server}\n".repeat(33);
-    let refused = TraceDescription::of(&many).expect_err("there are too many");
-    assert_eq!(refused, (33, "a description has at most 32 patterns".to_owned()));
-    let large = TraceDescription::of("state {server}(a{100}){1000}").expect_err("it is too large");
-    assert!(large.1.contains("size"), "{}", large.1);
+    assert_eq!(refused(&many), "33: a description has at most 32 patterns");
+    assert!(refused("state {server}(a{100}){1000}").contains("too large"));
 }
 
 #[test]
@@ -79,8 +82,15 @@ fn a_log_in_words_is_told_from_a_trace() {
         ("{\"level\":\"info\",\"msg\":\"S1 leads\"}\n", false),
         ("S1 {0 1 2}\n{1 2 3}\n", false),
         ("=== RUN Test\n{\"server\":1,\"event\":\"state\"}\n", true),
-        ("{\"server\":1,\"event\"\n", true),
+        ("{\"server\":1,\"event\":\n", true),
     ] {
-        assert_eq!(is_known(log.as_bytes()), is_trace, "{log}");
+        assert_eq!(is_known(log), is_trace, "{log}");
     }
+}
+
+#[test]
+fn columns_are_named_by_one_pattern() {
+    let run =
+        read(r"state ^{time}\t{server}\t{event}\t{term}", "0.5\ta\tleader\t1\n0.7\tb\tleader\t1\n");
+    assert_eq!(run.breaches()[0].1.rule.name, "election-safety");
 }

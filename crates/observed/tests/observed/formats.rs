@@ -1,29 +1,32 @@
 //! What is read, and what is said of the rest.
 
 use observed::{MAX_LINE_BYTES, TraceDescription, TraceReader, check, check_read_by};
+use text::Texts;
 
-fn mistake(trace: &str) -> String {
+/// Why a trace can't be read.
+pub fn mistake(trace: &str) -> String {
     let read = check(&mut trace.as_bytes(), |_, _| ());
-    read.expect_err("it can't be read").to_string()
+    read.expect_err("it can't be read").sentence(&Texts::english())
 }
 
 #[test]
 fn what_is_wrong_with_a_line_is_told_with_its_number() {
     for (trace, told) in [
-        ("\n\n{nonsense", "3: key must be a string, at column 2"),
         (
-            r#"{"name":"S1"}"#,
-            "1: this is no known trace: a line says with \"server\" who did something, and with \"event\" what",
+            "\n\n{nonsense\n{\"server\":1,\"event\":\"state\"}",
+            "3: this is no JSON from column 2 on",
         ),
-        (r#"{"server":"S1"}"#, "1: missing field `event`"),
+        ("{\"server\":1,\"event\":\"state\"}\n{\"server\":1}", "2: missing field `event`"),
+        (r#"{"server":1,"event":"state","term":1,"term":2}"#, "1: `term` is there twice"),
+        (r#"{"server":1,"event":"apply","request":"a"}"#, "1: missing field `index`"),
         (
             "{\"server\":1,\"event\":\"state\"}\n{\"server\":1,\"event\":\"state\",\"term\":-1}",
-            "2: invalid value: integer `-1`, expected u64",
+            "2: `term` can’t have this value",
         ),
-        (r#"{"server":1,"event":"state","logFrom":0}"#, "1: `logFrom` is a number from 1 to 2^53"),
+        (r#"{"server":1,"event":"state","logFrom":0}"#, "1: `logFrom` can’t have this value"),
         (
             r#"{"server":1,"event":"send","message":{"type":"RequestVote"}}"#,
-            "1: a message goes `to` somebody, or comes `from` somebody",
+            "1: missing field `to`",
         ),
     ] {
         assert_eq!(mistake(trace), told);
@@ -44,7 +47,7 @@ fn numbers_without_measure_are_refused_or_end_at_once() {
             u64::MAX
         )
     };
-    assert_eq!(mistake(&trace(1 << 60)), "1: `logFrom` is a number from 1 to 2^53");
+    assert_eq!(mistake(&trace(1 << 60)), "1: `logFrom` can’t have this value");
     assert_eq!(super::by_hand::broken(&trace(1 << 53)), [(2, "commit-within-log")]);
 }
 
@@ -121,7 +124,7 @@ fn a_log_in_words_is_read_as_it_is_described() {
     let reader = TraceReader::described(TraceDescription::of(description).expect("it is right"));
     let mut found = Vec::new();
     let told = |line, breach: observed::TraceBreach| found.push((line, breach.rule.name));
-    let lines = check_read_by(reader, &mut log.as_bytes(), told).expect("it can be read");
+    let lines = check_read_by(reader, &mut log.as_bytes(), told).expect("it can be read").lines;
     assert_eq!((lines, found), (4, vec![(4, "majority-elects")]));
 }
 
@@ -129,16 +132,52 @@ fn a_log_in_words_is_read_as_it_is_described() {
 fn what_is_wrong_with_a_description_is_told_with_its_line() {
     for (description, told) in [
         ("\nleader", (2, "an event is followed by a pattern")),
-        ("leader leads", (1, "it does not say who: a group is called `server`")),
-        ("leader (?<server>", (1, "")),
+        ("leader leads", (1, "a group called `server` is missing")),
+        ("leader (?<server>", (1, "a bracket lacks")),
+        ("leader {server}(?=x)", (1, "a pattern can’t look ahead")),
+        ("leader {server} {server}", (1, "a field stands in a pattern only once")),
+        ("leader *{server}", (1, "this is no regular expression")),
         ("leader (?<who>S1)", (1, "`who` is no field; there are server, event, term, role")),
         ("state term=x (?<server>S1)", (1, "`term` is a number, and not “x”")),
     ] {
-        let (line, why) = TraceDescription::of(description).expect_err("it is wrong");
-        assert!(line == told.0 && why.starts_with(told.1), "{description}: {line}: {why}");
+        let why = super::described::refused(description);
+        assert!(why.starts_with(&format!("{}: {}", told.0, told.1)), "{description}: {why}");
     }
     let words = TraceDescription::of("state (?<server>S1) (?<term>.*)").expect("it is right");
     let read = check_read_by(TraceReader::described(words), &mut "S1 x".as_bytes(), |_, _| ());
-    let mistake = read.expect_err("it can't be read").to_string();
+    let mistake = read.expect_err("it can't be read").sentence(&Texts::english());
     assert_eq!(mistake, "1: `term` is a number, and not “x”");
+}
+
+#[test]
+fn a_later_version_is_refused_whatever_else_its_line_has() {
+    let line = |rest: &str| format!(r#"{{"server":1,"event":"state",{rest}}}"#);
+    for rest in [r#""version":2"#, r#""term":[1,2],"version":2"#] {
+        assert!(mistake(&line(rest)).starts_with("1: this is version 2 of the format"));
+    }
+    for rest in [r#""version":1"#, r#""version":"3.5.1""#] {
+        assert_eq!(super::by_hand::broken(&line(rest)), []);
+    }
+}
+
+#[test]
+fn a_file_of_an_unknown_kind_gets_a_guess() {
+    for (file, guess) in [
+        ("", "nothing in this file"),
+        ("\u{1f}\0\0", "unpack it"),
+        (r#"[{"server":1,"event":"leader"}]"#, "one JSON document"),
+        (r#"{"node":1,"event":"leader"}"#, "the fields node, event; it lacks server,"),
+        ("008258 VOTE S1 grants its vote", "MIT 6.5840"),
+        ("1\tleader\t3", "columns"),
+        ("somebody leads", "a log in words"),
+    ] {
+        assert!(mistake(file).contains(guess), "{}", mistake(file));
+    }
+}
+
+#[test]
+fn names_have_their_limit() {
+    let line = |server| format!("{{\"server\":{server},\"event\":\"state\"}}\n");
+    let trace: String = (0..2_000).map(line).collect();
+    assert_eq!(mistake(&trace), "1001: a trace names at most 1000 servers");
 }

@@ -2,8 +2,12 @@
 //! and with one it is.
 
 use std::collections::BTreeSet;
+use std::fs;
 
-use cluster::{Cluster, Event, EventKind, NetworkEvent, Node, OperatorEvent, ServerEvent};
+use cluster::{
+    ClientEvent, Cluster, Command, Event, EventKind, NetworkEvent, Node, OperatorEvent, ReadNews,
+    ServerEvent,
+};
 use observed::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place, TraceChecker,
@@ -11,8 +15,10 @@ use observed::{
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
-use raft::{BreakableRule, BrokenRules, EntryId, Message, Role, Timer};
-use support::schedule::{Schedule, churns, duels};
+use raft::{BreakableRule, BrokenRules, Effect, EntryId, Message, Payload, Role, ServerSet, Timer};
+use script::{Played, Runner};
+use support::schedule::{RandomAct, Schedule, churns, duels, readings};
+use text::Texts;
 
 /// What is found in a run with these rules broken: their names, and how many lines there were.
 fn found(schedule: &Schedule, broken: BrokenRules) -> (BTreeSet<&'static str>, usize) {
@@ -33,6 +39,10 @@ fn found(schedule: &Schedule, broken: BrokenRules) -> (BTreeSet<&'static str>, u
 
 /// What the servers tell after a command: who received something first.
 fn observations(cluster: &Cluster, events: &[Event]) -> Vec<Observation> {
+    let answered = |server, request| {
+        let applied = state(cluster.node(server)?).applied?;
+        Some((server, ObservedEvent::Answered(request, applied)))
+    };
     let acted = events.iter().filter_map(|event| match &event.kind {
         EventKind::Network(NetworkEvent::Delivered(envelope)) => {
             let [from, to] = [envelope.from, envelope.to].map(|it| it.to_string());
@@ -47,6 +57,21 @@ fn observations(cluster: &Cluster, events: &[Event]) -> Vec<Observation> {
         EventKind::Operator(OperatorEvent::Restarted(server)) => {
             Some((*server, ObservedEvent::Restarted))
         }
+        EventKind::Server(ServerEvent::Acted(server, did)) => match &did.effect {
+            Effect::Applied { id, payload: Payload::Command(session, _) } => {
+                Some((*server, ObservedEvent::Applied(session.to_string(), id.index)))
+            }
+            _ => None,
+        },
+        EventKind::Client(ClientEvent::Read(read, server, ReadNews::Asked)) => {
+            Some((*server, ObservedEvent::Asked(read.to_string())))
+        }
+        EventKind::Client(ClientEvent::Read(
+            read,
+            server,
+            ReadNews::Answered(_) | ReadNews::Stale(_),
+        )) => answered(*server, read.to_string()),
+        EventKind::Client(ClientEvent::Answered(server, _)) => answered(*server, String::new()),
         _ => None,
     });
     let others = cluster.nodes().iter().map(|node| (node.id(), ObservedEvent::Other));
@@ -60,6 +85,8 @@ fn observations(cluster: &Cluster, events: &[Event]) -> Vec<Observation> {
 fn state(node: &Node) -> ObservedState {
     let persistent = node.persistent();
     let server = node.server();
+    let voters = server.map(|server| server.configuration().parts());
+    let names = |set: ServerSet| set.iter().map(|server| server.to_string()).collect();
     ObservedState {
         term: Some(persistent.current_term),
         role: server.map(|server| match server.role() {
@@ -77,7 +104,7 @@ fn state(node: &Node) -> ObservedState {
         ),
         commit: server.map(|server| server.volatile().commit_index),
         applied: server.map(|server| server.volatile().last_applied),
-        members: Vec::new(),
+        members: voters.into_iter().flatten().map(names).collect(),
     }
 }
 
@@ -100,8 +127,18 @@ fn message(message: &Message) -> Option<(u64, ObservedRpc)> {
     Some((message.term(), rpc))
 }
 
+/// A line without those parts of its state whose bits are set.
+fn with_gaps(mut line: Observation, gaps: u8) -> Observation {
+    line.state.term.take_if(|_| gaps & 1 > 0);
+    line.state.role.take_if(|_| gaps & 2 > 0);
+    line.state.voted_for.take_if(|_| gaps & 4 > 0);
+    line.state.log.take_if(|_| gaps & 8 > 0);
+    line.state.commit.take_if(|_| gaps & 16 > 0);
+    line
+}
+
 fn runs() -> impl Strategy<Value = Schedule> {
-    prop_oneof![churns(20..120), duels(20..120)]
+    prop_oneof![churns(20..120), duels(20..120), readings(20..120)]
 }
 
 proptest! {
@@ -111,6 +148,20 @@ proptest! {
     fn our_own_cluster_breaks_no_rule(schedule in runs()) {
         let (names, _) = found(&schedule, BrokenRules::default());
         prop_assert_eq!(names, BTreeSet::new());
+    }
+
+    #[test]
+    fn whatever_lines_leave_out_a_state_fits(schedule in runs(), gaps in any::<[u8; 31]>()) {
+        let (mut cluster, mut checker) = (schedule.cluster(), TraceChecker::default());
+        let mut gaps = gaps.into_iter().cycle();
+        for act in &schedule.acts {
+            act.carry_out(&mut cluster, &mut Vec::new(), &mut |cluster, events| {
+                for (line, gaps) in observations(cluster, events).into_iter().zip(&mut gaps) {
+                    let found = checker.observe(&with_gaps(line, gaps));
+                    assert!(found.is_empty(), "{found:?}");
+                }
+            });
+        }
     }
 }
 
@@ -133,5 +184,74 @@ fn a_broken_rule_of_our_own_cluster_is_found() {
             found(&schedule, BrokenRules::default().with(broken)).0.contains(name)
         });
         assert!(is_found, "{name}");
+    }
+}
+
+/// The first thing that is found in the run of one of the scripts of the crate `script`.
+fn first_in_script(name: &str) -> Option<String> {
+    let text = fs::read_to_string(format!("../script/tests/scripts/{name}.raft"));
+    let mut runner = Runner::new();
+    let (mut cluster, mut checker) = (runner.cluster().clone(), TraceChecker::default());
+    runner.record();
+    for line in script::lines(&text.expect("it is there")) {
+        runner.run_line(&line.expect("it is a script"), &mut Vec::new()).expect("it runs");
+    }
+    let mut found = Vec::new();
+    for played in runner.take_record() {
+        let mut observe = |cluster: &Cluster, events: &[Event]| {
+            // Sheets that are laid on the table are no steps.
+            if events
+                .iter()
+                .any(|it| matches!(it.kind, EventKind::Operator(OperatorEvent::Booted(_))))
+            {
+                checker = TraceChecker::default();
+            }
+            checker.expect_every_step();
+            found.extend(observations(cluster, events).iter().flat_map(|it| checker.observe(it)));
+        };
+        let mut events = Vec::new();
+        match played {
+            Played::Fresh(settings, commands) => {
+                (cluster, checker) = (Cluster::new(settings).ok()?, TraceChecker::default());
+                commands.iter().try_for_each(|command| cluster.apply(command, &mut events)).ok()?;
+            }
+            Played::Command(Command::Run(until)) => {
+                RandomAct::Run(until - cluster.now()).carry_out(
+                    &mut cluster,
+                    &mut events,
+                    &mut observe,
+                );
+            }
+            Played::Command(command) => {
+                cluster.apply(&command, &mut events).ok()?;
+                observe(&cluster, &events);
+            }
+        }
+    }
+    found.first().map(|breach| breach.sentence(&Texts::english()))
+}
+
+/// Equal timeouts are missing: they make no step wrong.
+#[test]
+fn each_rule_that_can_be_broken_is_found_at_the_step_that_breaks_it() {
+    for (script, step) in [
+        ("commit_before_change", "S3 changes the members before it has committed"),
+        ("commit_before_read", "S2 answers the read 2 as of entry 0"),
+        ("current_term_commit", "by counting"),
+        ("log_matching_check", "has another log after a message of S1"),
+        ("majority", "S1 leads term 1 with the votes of S1, S3 only"),
+        ("persist_log", "S2 has log = [], where Figure 2 leads to [1]"),
+        ("persist_vote", "S3 goes back from term 1 to term 0"),
+        ("read_confirmation", "S1 answers the read 3 as of entry 2"),
+        ("step_down_on_newer_term", "S1 hears of term 2 and does not become a follower"),
+        ("truncate_only_on_conflict", "S2 has another log after a message of S1"),
+        ("up_to_date_check", "S1 votes for S3, whose log ends"),
+        ("vote_once", "S3 votes for S2 in term 1, in which it voted for S1"),
+        ("sessions/without_sessions_a_command_is_applied_twice", "S1 applies C1.1 as entry 2"),
+        ("members/without_joint_consensus_two_leaders_are_elected", "S1 changes several members"),
+    ] {
+        let topic = if script.contains('/') { "" } else { "broken-rules/without_" };
+        let first = first_in_script(&format!("{topic}{script}")).unwrap_or_default();
+        assert!(first.contains(step), "{script}: {first}");
     }
 }

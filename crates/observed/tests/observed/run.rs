@@ -2,7 +2,8 @@
 
 use std::fs;
 
-use observed::{ObservedRole, ObservedRun};
+use observed::{ObservedRole, ObservedRun, TracePiece, TraceReader, TraceReading};
+use text::Texts;
 
 /// So many terms, each with a leader of its own, of which the last one forgets an entry.
 fn trace(terms: usize) -> String {
@@ -19,29 +20,27 @@ fn trace(terms: usize) -> String {
 
 #[test]
 fn every_line_can_be_gone_to_and_a_breach_names_its_own() {
-    let mut run = ObservedRun::new(trace(2_000).into_bytes());
-    assert!(run.read_on(1_000).expect("it is a trace") && run.len() < 100);
-    assert!(!run.read_on(usize::MAX).expect("it is a trace"));
+    let run = ObservedRun::of(&trace(2_000));
     assert_eq!(run.len(), 2_000);
     let first = run.breaches().first().map(|(place, breach)| (*place, breach.rule.name));
     assert_eq!(first, Some((1_999, "commit-never-falls")));
-    for place in [1_999, 0, 499, 500, 1_234] {
+    for place in [1_999, 0, 63, 64, 1_234] {
         let moment = run.at(place).expect("there is such a line");
         let term = place as u64 + 1;
-        let (_, state) =
-            moment.servers.iter().find(|(name, _)| *name == moment.server).expect("it acted");
+        let state = moment.state(&moment.server).expect("it acted");
         assert_eq!((moment.number, state.term), (2 * place + 1, Some(term)));
         assert_eq!(state.role, Some(ObservedRole::Leader));
-        assert_eq!(moment.servers.len(), (place + 1).min(3));
+        let known = run.names().iter().filter_map(|name| moment.state(name));
+        assert_eq!(known.count(), (place + 1).min(3));
     }
     assert!(run.at(2_000).is_none());
 }
 
 #[test]
 fn what_can_not_be_read_ends_it() {
-    let mut run = ObservedRun::new(b"{\"server\":1,\"event\":\"state\"}\n{nonsense\n{}".to_vec());
-    assert_eq!(run.read_on(usize::MAX), Err((2, "key must be a string, at column 2".to_owned())));
-    assert_eq!(run.read_on(usize::MAX), Ok(false));
+    let run = ObservedRun::of("{\"server\":1,\"event\":\"state\"}\n{nonsense\n{}");
+    let mistake = run.progress().mistake.as_ref().expect("it can't be read");
+    assert_eq!(mistake.sentence(&Texts::english()), "2: this is no JSON from column 2 on");
     assert_eq!(run.len(), 1);
 }
 
@@ -50,8 +49,7 @@ fn every_trace_of_the_course_has_a_line_to_find_and_a_rule_to_name() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/lab/traces");
     for entry in fs::read_dir(folder).expect("the traces are there") {
         let path = entry.expect("it can be read").path();
-        let mut run = ObservedRun::new(fs::read(&path).expect("it can be read"));
-        run.read_on(usize::MAX).expect("it is a trace");
+        let run = ObservedRun::of(&fs::read_to_string(&path).expect("it can be read"));
         let (place, breach) = run.breaches().first().expect("it has a mistake");
         assert!(*place > 0, "{}", path.display());
         let choices = run.rules_to_choose_from(4);
@@ -65,8 +63,7 @@ fn a_moment_goes_on_as_a_script() {
     let trace = r#"{"server":"a","event":"state","term":3,"votedFor":"b","log":[1,3]}
         {"server":"b","event":"state","logFrom":2,"log":[2]}
         {"server":"c","event":"restart"}"#;
-    let mut run = ObservedRun::new(trace.into());
-    assert_eq!(run.read_on(usize::MAX), Ok(false));
+    let run = ObservedRun::of(trace);
     let moment = run.at(2).expect("there are three");
     let names = ["a", "b", "c"].map(str::to_owned);
     let script = "cluster 3\nhold\nboot! S1 term 3 voted S2 log a@1 c@3\nboot! S2 term 2 log a@1 b@2\nboot! S3 term 0\n";
@@ -74,29 +71,75 @@ fn a_moment_goes_on_as_a_script() {
     assert_eq!(moment.to_script(&[]), None);
 }
 
-/// Where the other end of each line's message is. `+` sends one, `-` receives it; what follows is its id.
+/// Where the other end of each line's message is. `+` sends one, `-` receives it, `x` loses it; what follows is its id.
 fn other_ends(lines: &[&str]) -> Vec<Option<usize>> {
     let line = |line: &&str| {
         let (is_sent, id) = (line.starts_with('+'), &line[1..]);
         let who = if is_sent {
             r#""server":1,"event":"send","to":2"#
+        } else if line.starts_with('x') {
+            r#""server":1,"event":"drop","to":2"#
         } else {
             r#""server":2,"event":"receive","from":1"#
         };
         let id = if id.is_empty() { String::new() } else { format!(r#","id":{id}"#) };
         format!(r#"{{{who},"message":{{"type":"AppendEntries","term":1{id}}}}}"#)
     };
-    let mut run = ObservedRun::new(lines.iter().map(line).collect::<Vec<_>>().join("\n").into());
-    run.read_on(usize::MAX).expect("it is a trace");
+    let run = ObservedRun::of(&lines.iter().map(line).collect::<Vec<_>>().join("\n"));
     run.between(0..run.len()).into_iter().map(|moment| moment.other_end).collect()
 }
 
 #[test]
-fn a_message_is_joined_with_the_last_line_that_sends_the_same_or_with_its_id() {
-    assert_eq!(other_ends(&["+", "+", "-", "-", "-"]), [Some(3), Some(2), Some(1), Some(0), None]);
-    assert_eq!(other_ends(&["+7", "+8", "-7"]), [Some(2), None, Some(0)]);
-    // Those that nobody waits for any more.
-    let sent = vec!["+"; 20_000];
-    let ends = other_ends(&[&sent[..], &["-"; 20_000]].concat());
-    assert!(ends[19_999] == Some(20_000) && ends[0].is_none());
+fn a_message_is_joined_by_its_id_or_else_first_in_first_out() {
+    assert_eq!(other_ends(&["+", "+", "-", "-", "-"]), [Some(2), Some(3), Some(0), Some(1), None]);
+    assert_eq!(other_ends(&["+7", "+8", "-8"]), [None, Some(2), Some(1)]);
+    assert_eq!(other_ends(&["+", "x", "+", "-"]), [Some(1), Some(0), Some(3), Some(2)]);
+    // Nobody waits for ever.
+    let ends = other_ends(&[&["+"; 40_000][..], &["-"]].concat());
+    assert_eq!(ends[40_000], Some(20_000));
+}
+
+#[test]
+fn pieces_that_come_as_bytes_make_the_same_run() {
+    let text = trace(300);
+    let (whole, mut run, mut read) = (ObservedRun::of(&text), ObservedRun::default(), Vec::new());
+    let mut source = text.as_bytes();
+    let mut reading = TraceReading::new(TraceReader::default(), &mut source);
+    while let Some(piece) = reading.next_piece(&|| true) {
+        assert!(!run.progress().is_over);
+        run.add(TracePiece::unpack(&piece.pack()).expect("it is a piece"));
+        read.push(run.progress().bytes as usize);
+    }
+    assert!(read.len() > 5 && read.is_sorted() && read.ends_with(&[text.len()]), "{read:?}");
+    assert_eq!(run.between(0..300), whole.between(0..300));
+    assert_eq!(run.breaches()[0].1.reason, whole.breaches()[0].1.reason);
+    assert_eq!(run.differences_from(&whole), []);
+    let bytes = run.at(41).expect("there is such a line").bytes;
+    assert!(text[bytes.start as usize..bytes.end as usize].contains(r#""term":42,"#));
+}
+
+#[test]
+fn long_lines_take_little_memory() {
+    let line = format!("{{\"server\":1,\"event\":\"state\",\"log\":{:?}}}\n", [1; 300]);
+    let run = ObservedRun::of(&line.repeat(500));
+    assert!(run.progress().memory < 60 * run.len(), "{:?}", run.progress());
+}
+
+#[test]
+fn of_many_breaches_all_are_counted_and_the_first_of_each_rule_is_kept() {
+    let early = "{\"server\":1,\"event\":\"apply\",\"commit\":1,\"applied\":2}\n".repeat(1_500);
+    let run = ObservedRun::of(&(early + r#"{"server":1,"event":"state","commit":0}"#));
+    assert_eq!((run.progress().summary.breaches, run.breaches().len()), (1_501, 1_001));
+}
+
+#[test]
+fn a_server_is_down_from_its_crash_to_its_next_line_and_a_line_has_its_time() {
+    let run = ObservedRun::of(
+        r#"{"server":1,"event":"crash","time":"12:00:01"}
+           {"server":1,"event":"drop","from":2,"message":{"type":"RequestVote"},"time":7.5}
+           {"server":1,"event":"restart"}"#,
+    );
+    let moments = run.between(0..3);
+    let told: Vec<_> = moments.iter().map(|it| (it.is_crashed("1"), it.time.as_deref())).collect();
+    assert_eq!(told, [(true, Some("12:00:01")), (true, Some("7.5")), (false, None)]);
 }

@@ -16,8 +16,7 @@ const TRACE: &str = r#"{"server":"S2","event":"state","term":3,"votedFor":"S3","
 
 /// A line of the trace: the sentence, whether it is as asked for, and what has changed.
 fn told(place: usize) -> (String, Option<bool>, String) {
-    let mut run = ObservedRun::new(TRACE.into());
-    run.read_on(usize::MAX).expect("it is a trace");
+    let run = ObservedRun::of(TRACE);
     let texts = Texts::english();
     let moment = run.at(place).expect("there is such a line");
     (moment.sentence(&texts), moment.consent, moment.changes(&texts).join(", "))
@@ -42,4 +41,13 @@ fn a_line_tells_what_happened_what_came_of_it_and_what_has_changed() {
     ] {
         assert_eq!(told(place), (sentence.to_owned(), consent, changes.to_owned()), "{place}");
     }
+}
+
+#[test]
+fn a_line_names_the_rule_behind_it_where_it_shows_one() {
+    let run = ObservedRun::of(TRACE);
+    let why = |place| Some(run.at(place)?.why()?.name());
+    let rules = ["trace-why-votes", "trace-rule-append-entries", "trace-why-old"];
+    assert_eq!([1, 2, 3].map(why), rules.map(Some));
+    assert_eq!(why(7), None);
 }

@@ -52,10 +52,12 @@ pub fn draw_trace(drawing: &TraceDrawing<'_>) -> Vec<Shape> {
     }
     drawing.draw_lanes(&mut shapes);
     shapes.extend(drawing.moments.iter().filter_map(|moment| drawing.arrow(moment)));
+    shapes.extend(drawing.moments.iter().flat_map(|moment| drawing.clock_arrows(moment)));
     for moment in drawing.moments_within() {
         if let Some(slot) = drawing.slot(&moment.server) {
             let change = moment.change();
             drawing.draw_signs(moment, &change, slot, &mut shapes);
+            words.extend(drawing.own_words(moment, slot));
             words.extend(drawing.message_words(moment, slot));
             words.extend(drawing.sign_words(moment, &change, slot));
         }
@@ -108,11 +110,21 @@ impl TraceDrawing<'_> {
 
     fn draw_lanes(&self, shapes: &mut Vec<Shape>) {
         for (slot, name) in self.names.iter().enumerate() {
+            if self.moments.first().is_some_and(has_clock) {
+                // There are no roles, and words lie across it.
+                let height = (self.range.end - self.range.start) as f64 * self.geometry.row;
+                let lane = [0.0, height].map(|y| Point { x: self.geometry.slot(slot), y });
+                shapes.push(Shape::Line(
+                    lane.into(),
+                    Stroke::new(Ink::Term(color(slot)), 2.0).faint(0.4),
+                ));
+                continue;
+            }
             let sides = |moment: &ObservedMoment| {
-                let after = lane_style(moment.state(name));
+                let after = lane_style(moment.state(name), moment.is_crashed(name));
                 let has_acted = moment.server == *name;
-                let before = if has_acted { lane_style(Some(&moment.before)) } else { after };
-                (moment.place as u64, before, after)
+                let before = lane_style(Some(&moment.before), moment.was_crashed);
+                (moment.place as u64, if has_acted { before } else { after }, after)
             };
             let stretches = self.grid().stretches(self.moments_within().map(sides));
             shapes.extend(self.grid().lane(slot, stretches));
@@ -131,17 +143,18 @@ impl TraceDrawing<'_> {
         (end.abs_diff(moment.place) as u64 <= REACH).then_some(end as u64)
     }
 
-    /// The arrow of a message, where it was received, or where it was sent if nobody is known to have received it.
+    /// The arrow of a message, where it was received or lost, or where it was sent if neither is known.
     /// Dashed is one of which only one end is known.
     fn arrow(&self, moment: &ObservedMoment) -> Option<Shape> {
         let message = moment.message()?;
-        let is_sent = !has_come(moment);
+        let is_sent = matches!(moment.event, ObservedEvent::Sent(_));
         let other = Self::other_end(moment);
         if is_sent && other.is_some() {
             return None;
         }
         let (grid, Geometry { row, font, .. }) = (self.grid(), *self.geometry);
         let (from, to) = self.edges(message)?;
+        let to = if is_lost(moment) { self.where_lost(from, to) } else { to };
         let (sent, received) =
             (Point { x: from, y: self.y(moment) }, Point { x: to, y: self.y(moment) });
         let (start, end) = match other {
@@ -159,10 +172,58 @@ impl TraceDrawing<'_> {
         let whole = Stroke::new(ink, font * 0.11);
         let stroke = if other.is_some() { whole } else { whole.dashed(font * 0.35, font * 0.3) };
         let mut parts = vec![Shape::Touch(vec![start, end]), Shape::Line(vec![start, end], stroke)];
-        if !is_sent {
+        if is_lost(moment) {
+            parts.extend(grid.pen().cross(end, font * 0.4));
+        } else if !is_sent {
             parts.push(grid.pen().head(start, end, ink));
         }
         Some(Shape::Note(EnvelopeId(moment.place as u64), parts))
+    }
+
+    /// Where the cross of a lost message stands: before its receiver, and on no lane.
+    fn where_lost(&self, from: f64, to: f64) -> f64 {
+        to - (self.geometry.pitch * 0.35).copysign(to - from)
+    }
+
+    /// The arrows from the events that one with a vector clock hears of; dashes come from far away.
+    fn clock_arrows(&self, moment: &ObservedMoment) -> Vec<Shape> {
+        let ObservedEvent::Noted { senders, .. } = &moment.event else {
+            return Vec::new();
+        };
+        let (grid, font) = (self.grid(), self.geometry.font);
+        let arrow = |(sender, sent): &(String, usize)| {
+            let slot = self.slot(sender)?;
+            let (from, to) = grid.edges(slot, self.slot(&moment.server)?);
+            let is_near = moment.place.abs_diff(*sent) as u64 <= REACH;
+            let row = if is_near { *sent } else { moment.place - 1 } as u64;
+            let (start, end) =
+                (Point { x: from, y: grid.y(row) }, Point { x: to, y: self.y(moment) });
+            let ink = Ink::Term(color(slot));
+            let whole = Stroke::new(ink, font * 0.11);
+            let stroke = if is_near { whole } else { whole.dashed(font * 0.35, font * 0.3) };
+            let (way, head) = (vec![start, end], grid.pen().head(start, end, ink));
+            let parts = vec![Shape::Touch(way.clone()), Shape::Line(way, stroke), head];
+            (row < self.range.end).then_some(Shape::Note(EnvelopeId(moment.place as u64), parts))
+        };
+        senders.iter().filter_map(arrow).collect()
+    }
+
+    /// What a log with vector clocks says of an event. Its row is its own: the words may cross other lanes.
+    fn own_words(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
+        let ObservedEvent::Noted { words, .. } = &moment.event else {
+            return None;
+        };
+        let Geometry { width, gutter, font, .. } = *self.geometry;
+        let x = self.geometry.slot(slot);
+        // Strangers' words have more capitals than ours.
+        let room = |px: f64| self.geometry.letters((px - font) * 0.85);
+        let (left, right) = (room(x - gutter), room(width - x));
+        let (side, x, room) = match right >= left.min(text::letters(words)) {
+            true => (Side::Right, x + font, right),
+            false => (Side::Left, x - font, left),
+        };
+        let at = Point { x, y: self.y(moment) };
+        Some(self.grid().words(at, side, text::shortened(words, room), Ink::Ink))
     }
 
     /// What a message says: beside the arrow's head, or beside its sender if nobody is known to have received it.
@@ -180,6 +241,12 @@ impl TraceDrawing<'_> {
         ];
         let edges = self.edges(message)?;
         let place = (slot, self.y(moment));
+        if is_lost(moment) {
+            // Behind the cross, as behind the head of an arrow.
+            let edges = (edges.0, self.where_lost(edges.0, edges.1));
+            let place = (self.slot(&message.to)?, place.1);
+            return self.grid().head_words(edges, place, forms.into_iter().skip(2), Ink::Soft);
+        }
         if !has_come(moment) {
             let side = if edges.0 < edges.1 { Side::Left } else { Side::Right };
             return match Self::other_end(moment) {
@@ -208,6 +275,8 @@ impl TraceDrawing<'_> {
         let term = after.and_then(|after| after.term).unwrap_or_default();
         if let Some(sign) = sign(moment, change) {
             shapes.extend(pen.mark(at, sign, term));
+        } else if has_clock(moment) {
+            shapes.push(pen.disk(at, color(slot)));
         } else if votes(moment, change) {
             shapes.push(pen.disk(at, term));
         } else if moment.message().is_none() && !change.commit {
@@ -235,6 +304,7 @@ impl TraceDrawing<'_> {
                 let server = ("server", moment.server.as_str().into());
                 self.texts.with(key!("mark-restarted"), &[server])
             }
+            (Some(Sign::Crashes), _) => self.texts.get(key!("state-crashed")),
             (Some(Sign::Leads(term) | Sign::Stands(term)), Some(role)) => {
                 let term = self.texts.with(key!("diagram-term"), &[("term", term.into())]);
                 format!("{} · {term}", self.texts.get(role_key(role)))
@@ -247,7 +317,10 @@ impl TraceDrawing<'_> {
         let from_right = edges.is_some_and(|(from, to)| (from > to) == has_come(moment));
         let side = if from_right { Side::Left } else { Side::Right };
         let is_weighty = sign.is_some_and(|sign| sign <= Sign::Wakes);
-        self.grid().lane_words((slot, self.y(moment)), side, forms, is_weighty)
+        // Bold and Cyrillic letters are wider than they are counted, and behind the last lane the screen may end.
+        let geometry =
+            &Geometry { width: self.geometry.width - self.geometry.font * 0.7, ..*self.geometry };
+        Grid { geometry, ..self.grid() }.lane_words((slot, self.y(moment)), side, forms, is_weighty)
     }
 }
 
@@ -255,9 +328,23 @@ fn has_come(moment: &ObservedMoment) -> bool {
     matches!(moment.event, ObservedEvent::Received(_))
 }
 
+fn has_clock(moment: &ObservedMoment) -> bool {
+    matches!(moment.event, ObservedEvent::Noted { .. })
+}
+
+/// Where there are no terms, their colors tell the lanes apart.
+fn color(slot: usize) -> Term {
+    slot as Term + 1
+}
+
+fn is_lost(moment: &ObservedMoment) -> bool {
+    matches!(moment.event, ObservedEvent::Lost(_))
+}
+
 /// How the lane of a server looks of which this is known.
-fn lane_style(state: Option<&ObservedState>) -> (LaneStyle, Term) {
+fn lane_style(state: Option<&ObservedState>, is_crashed: bool) -> (LaneStyle, Term) {
     let style = match state.and_then(|state| state.role) {
+        _ if is_crashed => LaneStyle::Crashed,
         None => LaneStyle::Unknown,
         Some(ObservedRole::Follower) => LaneStyle::Follower,
         Some(ObservedRole::Candidate) => LaneStyle::Candidate,
@@ -274,6 +361,7 @@ fn sign(moment: &ObservedMoment, change: &StateChange) -> Option<Sign> {
     Some(match moment.event {
         ObservedEvent::TimedOut => Sign::Stands(term),
         ObservedEvent::Restarted => Sign::Restarts,
+        ObservedEvent::Crashed => Sign::Crashes,
         _ if moment.begins_to_lead() => Sign::Leads(term),
         _ if change.role && is_follower => Sign::StepsDown(term),
         _ if votes(moment, change) => return None,

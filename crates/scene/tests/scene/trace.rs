@@ -29,13 +29,11 @@ fn drawn_in<T>(
     range: Range<u64>,
     draw: impl Fn(&TraceDrawing<'_>) -> T,
 ) -> T {
-    let mut run = ObservedRun::new(trace.into());
-    run.read_on(usize::MAX).expect("it is a trace");
-    let names: Vec<String> = run.names().into_iter().map(str::to_owned).collect();
+    let run = ObservedRun::of(trace);
     draw(&TraceDrawing {
         moments: &run.between(0..run.len()),
         range,
-        names: &names,
+        names: run.names(),
         wrong: &[4],
         geometry,
         texts: &Texts::english(),
@@ -111,7 +109,7 @@ fn words_end_where_the_diagram_does() {
         for shape in drawn_in(&geometry, &trace, 0..8, draw_trace) {
             if let Shape::Words { at, side: Side::Right, text, size, .. } = shape {
                 let end = at.x + text::letters(&text) as f64 * size * 0.5;
-                assert!(end <= width + size * 0.5, "“{text}” ends at {end} of {width}");
+                assert!(end <= width - size * 0.5, "“{text}” ends at {end} of {width}");
             }
         }
     }
@@ -122,4 +120,24 @@ fn names_of_strangers_are_no_markup() {
     let trace = r#"{"server":"<u>&","event":"restart"}"#;
     let svg = drawn(trace, 0..1, trace_strip);
     assert!(svg.contains("&lt;u&gt;&amp;") && !svg.contains("<u>"), "{svg}");
+}
+
+#[test]
+fn a_lost_message_ends_in_a_cross_before_its_receiver() {
+    let lost = r#"{"server":1,"event":"drop","to":3,"message":{"type":"RequestVote","term":1}}"#;
+    let shapes = drawn(&(TRACE.to_owned() + lost), 0..6, draw_trace);
+    let ([start, end], stroke, _) = arrow(&shapes, 5).expect("it was lost");
+    assert_eq!((start, end.1, stroke.dash, arrow(&shapes, 1)), ((0, 1.0), 5.0, None, None));
+    let is_cross = |part: &Shape| matches!(part, Shape::Line(points, stroke) if stroke.ink == Ink::No && points[1].x < geometry().slot(2));
+    assert!(
+        shapes.iter().any(|it| matches!(it, Shape::Note(_, parts) if parts.iter().any(is_cross)))
+    );
+}
+
+#[test]
+fn events_with_vector_clocks_have_their_words_and_arrows() {
+    let log = "b {\"a\":1,\"b\":1} gets <it>\na {\"a\":1} sends\n";
+    let (ends, _, has_head) = arrow(&drawn(log, 0..2, draw_trace), 1).expect("b hears of a");
+    assert_eq!((ends, has_head), ([(0, 0.0), (1, 1.0)], true));
+    assert!(drawn(log, 0..2, trace_strip).contains("gets &lt;it&gt;"));
 }

@@ -55,7 +55,18 @@ fn replay(schedule: Schedule) -> Replayed {
         events.clear();
         compare(&model, &cluster);
     }
+    assert_eq!(first_wrong(&replayed.lines), None, "`check` allows what raft.tla allows");
     replayed
+}
+
+/// The first line that `raft-workshop check` does not allow, and the rule.
+pub fn first_wrong(lines: &[Value]) -> Option<(usize, &'static str)> {
+    let trace: String = lines.iter().map(|line| format!("{line}\n")).collect();
+    let mut first = None;
+    let found =
+        |line, breach: observed::TraceBreach| first = first.or(Some((line, breach.rule.name)));
+    let mistake = observed::check(&mut trace.as_bytes(), found).err().filter(|_| !lines.is_empty());
+    first.or(mistake.map(|mistake| (mistake.line, "format")))
 }
 
 impl Replayed {

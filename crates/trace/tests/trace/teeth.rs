@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::play::lines;
 use super::raft_tla::check;
+use super::replay::first_wrong;
 
 const SERVERS: usize = 3;
 
@@ -100,6 +101,33 @@ fn a_trace_with_any_field_of_any_line_changed_is_refused() {
     }
     assert!(accepted.is_empty(), "{} of\n{tried:?}\n{}", accepted.len(), accepted.join("\n"));
     assert!(tried.len() > 80, "{tried:?}");
+}
+
+/// `check` allows more than `raft.tla`, see `docs/trace-format.md`; but no other term, no other vote, and no other log
+/// once it knows a server.
+#[test]
+fn check_refuses_a_changed_sheet_as_well() {
+    let mut lines = run();
+    lines.truncate(60);
+    for nth in 20..40 {
+        let line = lines[nth].clone();
+        for (path, other) in changed(line.as_object().expect("a line is an object")) {
+            lines[nth] = other;
+            if ["st.term", "st.voted", "st.log"].contains(&path.as_str()) {
+                assert!(first_wrong(&lines).is_some(), "{path}: {}", lines[nth]);
+            }
+        }
+        lines[nth] = line;
+    }
+}
+
+#[test]
+fn check_refuses_a_reply_that_nobody_gave_at_its_line() {
+    let mut lines = run();
+    let nth = lines.iter().position(|line| line["m"]["mtype"] == "aer" && line["e"] == "Recv");
+    let nth = nth.expect("somebody answers");
+    lines[nth]["m"]["match"] = json!(9);
+    assert_eq!(first_wrong(&lines), Some((nth + 1, "message-was-sent")));
 }
 
 /// What says that a server acted, and is not only about a message.

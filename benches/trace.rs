@@ -1,0 +1,86 @@
+//! How soon a large trace is on the page, and how smoothly one goes through it.
+//!
+//! `cargo xtask bench trace` has `crates/observed/benches/reading.rs` write the traces, builds and serves the page and
+//! runs this in Chromium. Every figure is a line of its own, `name: value`.
+
+#[path = "../tests/browser/driver.rs"]
+#[allow(dead_code, reason = "the tests need more of it")]
+mod driver;
+
+use std::path::Path;
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use serde_json::{Value, json};
+
+use driver::{Browser, ElementId, setting};
+
+/// How long a trace may take.
+const DEADLINE: Duration = Duration::from_secs(300);
+
+/// Measures from the moment when a file is chosen, and leaves `figures` behind.
+const MEASURE: &str = "
+    const the = (selector) => document.querySelector(selector);
+    const all = [];
+    // Does something in each frame until it says false.
+    const frames = async (name, act) => {
+        const gaps = [];
+        for (let last = performance.now(); act(gaps.length); last += gaps.at(-1)) {
+            await new Promise(requestAnimationFrame);
+            gaps.push(performance.now() - last);
+        }
+        gaps.sort((one, other) => one - other);
+        for (const share of name ? [50, 99] : [])
+            all.push([`${name}: frame, ${share}th percentile ms`, gaps[Math.floor(gaps.length * share / 100)] ?? 0]);
+    };
+    addEventListener('change', async () => {
+        const start = performance.now();
+        await frames('', () => !the('[data-trace-server]'));
+        all.push(['first picture, ms', performance.now() - start]);
+        await frames('while it is read', () => !the('.trace[data-verdict=ok]'));
+        const tape = the('.trace-slider input');
+        all.push(['read and checked, lines/s', tape.max * 1000 / (performance.now() - start)]);
+        const jump = (nth) => {
+            tape.value = nth * 7919 % tape.max;
+            return tape.dispatchEvent(new InputEvent('input', { bubbles: true })) && nth < 120;
+        };
+        await frames('jumping on the tape', jump);
+        the('.trace').dispatchEvent(new KeyboardEvent('keydown', { key: 'd', bubbles: true }));
+        await frames('', () => !the('.trace .diagram-strip'));
+        await frames('scrolling the diagram', (nth) => (the('.trace .diagram-scroll').scrollTop -= 120, nth < 300));
+        await frames('jumping in the diagram', jump);
+        window.figures = all;
+    }, { capture: true, once: true });
+    return null;
+";
+
+fn main() {
+    let browser = Browser::start();
+    let size = json!({ "width": 1920, "height": 1080, "deviceScaleFactor": 1, "mobile": false });
+    browser.devtools("Emulation.setDeviceMetricsOverride", size);
+    for name in ["10MB.jsonl", "500MB.jsonl"] {
+        let url = format!("{}?trace=", setting("RAFT_WORKSHOP_URL"));
+        browser.post("url", &json!({ "url": url })).expect("the page opens");
+        let field = wait_for(&browser, "return document.querySelector('.trace input[type=file]')");
+        let field = ElementId::from_json(&field).expect("it is an element");
+        browser.script::<Value>(MEASURE, &[]);
+        let file = json!({ "text": Path::new(env!("CARGO_TARGET_TMPDIR")).join(name) });
+        browser.post(&format!("element/{field}/value"), &file).expect("the trace is there");
+        let figures = serde_json::from_value(wait_for(&browser, "return window.figures"));
+        let figures: Vec<(String, f64)> = figures.expect("they are figures");
+        for (figure, value) in figures {
+            println!("{name}: {figure}: {value:.0}");
+        }
+    }
+}
+
+fn wait_for(browser: &Browser, script: &str) -> Value {
+    let start = Instant::now();
+    loop {
+        if let Some(value) = browser.script(script, &[]) {
+            return value;
+        }
+        assert!(start.elapsed() < DEADLINE, "nothing comes of `{script}`");
+        sleep(Duration::from_millis(500));
+    }
+}

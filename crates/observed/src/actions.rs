@@ -1,0 +1,346 @@
+//! The actions of Figure 2, on states of which parts are open. What a majority must have said for them is left to
+//! `rules.rs`; `docs/trace-format.md` lists what they allow beyond the figure.
+
+use std::rc::Rc;
+
+use crate::observation::ObservedRole::{self, Candidate, Follower, Leader};
+use crate::observation::{
+    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc, ObservedState,
+};
+
+/// So many of the last entries are followed of a log that no line tells, and so many are named of one.
+const FOLLOWED_ENTRIES: usize = 256;
+const NAMED_ENTRIES: usize = 6;
+
+/// A number between two others, both included.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct OpenNumber(u64, u64);
+
+impl OpenNumber {
+    const ANY: Self = Self(0, u64::MAX);
+
+    fn can_be(self, number: u64) -> bool {
+        self.covers(Self(number, number))
+    }
+
+    fn covers(self, other: Self) -> bool {
+        self.0 <= other.0 && other.1 <= self.1
+    }
+
+    fn or_more(self) -> Self {
+        Self(self.0, u64::MAX)
+    }
+
+    fn plus_one(self) -> Self {
+        Self(self.0.saturating_add(1), self.1.saturating_add(1))
+    }
+
+    /// Becomes what is told, if it can.
+    fn fit(&mut self, told: Option<u64>) -> bool {
+        let Some(told) = told else { return true };
+        self.can_be(told).then(|| *self = Self(told, told)).is_some()
+    }
+
+    fn written(self) -> String {
+        match self {
+            Self(least, most) if least == most => least.to_string(),
+            Self(least, u64::MAX) => format!("≥ {least}"),
+            Self(least, most) => format!("{least}–{most}"),
+        }
+    }
+}
+
+/// A state in which a server can be; `None` is open.
+#[derive(Clone, Debug)]
+pub(crate) struct PossibleState {
+    term: OpenNumber,
+    role: ObservedRole,
+    vote: Option<Option<Rc<str>>>,
+    log: Option<Rc<ObservedLog>>,
+    commit: OpenNumber,
+}
+
+/// A part of a state.
+pub(crate) struct StatePart {
+    /// What a line calls it.
+    pub(crate) name: &'static str,
+    /// Makes it what is told, if it can be that.
+    pub(crate) fit: fn(&mut PossibleState, &ObservedState) -> bool,
+    /// Its value as in a line.
+    pub(crate) written: fn(&PossibleState) -> String,
+}
+
+impl PossibleState {
+    pub(crate) const PARTS: [StatePart; 5] = [
+        StatePart {
+            name: "term",
+            fit: |state, told| state.term.fit(told.term),
+            written: |state| state.term.written(),
+        },
+        StatePart {
+            name: "role",
+            fit: |state, told| told.role.is_none_or(|role| role == state.role),
+            written: |state| format!("{:?}", state.role).to_ascii_lowercase(),
+        },
+        StatePart {
+            name: "votedFor",
+            fit: |state, told| {
+                told.voted_for.as_ref().is_none_or(|it| state.fit_vote(it.as_deref()))
+            },
+            written: |state| state.vote.clone().flatten().as_deref().unwrap_or("null").to_owned(),
+        },
+        StatePart {
+            name: "log",
+            fit: |state, told| told.log.as_ref().is_none_or(|log| state.fit_log(log)),
+            written: |state| state.log.as_deref().map(written_log).unwrap_or_default(),
+        },
+        StatePart {
+            name: "commit",
+            fit: |state, told| state.commit.fit(told.commit),
+            written: |state| state.commit.written(),
+        },
+    ];
+
+    /// Those of a server of which nothing is known.
+    pub(crate) fn any() -> Vec<Self> {
+        let (term, commit) = (OpenNumber::ANY, OpenNumber::ANY);
+        let any = |role| Self { term, role, vote: None, log: None, commit };
+        [Follower, Candidate, Leader].map(any).into()
+    }
+
+    /// Whether it can be all that another one can.
+    pub(crate) fn covers(&self, other: &Self) -> bool {
+        self.role == other.role
+            && self.term.covers(other.term)
+            && self.commit.covers(other.commit)
+            && (self.vote.is_none() || self.vote == other.vote)
+            && (self.log.is_none() || self.log == other.log)
+    }
+
+    /// Whether it is the leader of just this term.
+    pub(crate) fn leads(&self, term: Option<u64>) -> bool {
+        self.role == Leader && term.is_some_and(|term| self.term == OpenNumber(term, term))
+    }
+
+    fn fit_vote(&mut self, told: Option<&str>) -> bool {
+        self.vote.get_or_insert_with(|| told.map(Rc::from)).as_deref() == told
+    }
+
+    fn fit_log(&mut self, told: &Rc<ObservedLog>) -> bool {
+        let fits = |own: &ObservedLog| own.last_index() == told.last_index() && own.agrees(told);
+        self.log.as_deref().is_none_or(fits).then(|| self.log = Some(told.clone())).is_some()
+    }
+
+    /// Whether it can send this. A message may go out late, when the server is in another term.
+    pub(crate) fn sends(&mut self, message: &ObservedMessage, is_complete: bool) -> bool {
+        let Some(term) = message.term else { return true };
+        if self.term.1 > term && !is_complete {
+            return true;
+        }
+        let log = self.log.clone();
+        let holds = |fits: &dyn Fn(&ObservedLog) -> bool| log.as_deref().is_none_or(fits);
+        self.term.fit(Some(term))
+            && match &message.rpc {
+                ObservedRpc::RequestVote { last } if self.role == Candidate => {
+                    holds(&|log| last.is_none_or(|it| it.index == log.last_index() && log.has(it)))
+                }
+                rpc @ ObservedRpc::AppendEntries { commit, .. } if self.role == Leader => {
+                    *commit <= Some(self.commit.1) && holds(&|log| log.has_all_of(rpc))
+                }
+                ObservedRpc::RequestVote { .. } | ObservedRpc::AppendEntries { .. } => !is_complete,
+                ObservedRpc::RequestVoteReply { granted: true } if is_complete => {
+                    self.fit_vote(Some(&message.to))
+                }
+                ObservedRpc::AppendEntriesReply { success: true, match_index } => {
+                    holds(&|log| *match_index <= Some(log.last_index()))
+                }
+                _ => true,
+            }
+    }
+
+    fn becomes(&self, role: ObservedRole) -> Self {
+        Self { role, ..self.clone() }
+    }
+
+    /// All servers: a newer term makes a follower (§5.1).
+    fn takes_term(&self, term: u64) -> Option<Self> {
+        let newer = OpenNumber(term, term);
+        (self.term.0 < term).then(|| Self {
+            term: newer,
+            vote: Some(None),
+            ..self.becomes(Follower)
+        })
+    }
+
+    /// Candidates: the next term, and a vote for itself (§5.2).
+    fn stands(&self, own: &str) -> Option<Self> {
+        let (term, vote) = (self.term.plus_one(), Some(Some(own.into())));
+        (self.role != Leader).then(|| Self { term, vote, ..self.becomes(Candidate) })
+    }
+
+    /// Candidates: votes make a leader (§5.2).
+    fn wins(&self) -> Option<Self> {
+        (self.role == Candidate).then(|| self.becomes(Leader))
+    }
+
+    /// Leaders: entries of its own term come to the log, as many as the line tells, and more is committed (§5.3).
+    fn leads_on(&mut self, told: &ObservedState) {
+        let goes_on = |(own, told): (&Rc<ObservedLog>, &Rc<ObservedLog>)| {
+            let mut new = told.entries_from(own.last_index() + 1);
+            own.last_index() <= told.last_index()
+                && own.agrees(told)
+                && new.all(|(_, term)| self.term.can_be(term))
+        };
+        if self.log.as_ref().zip(told.log.as_ref()).is_none_or(goes_on) {
+            self.log.clone_from(&told.log);
+        }
+        self.commit = self.commit.or_more();
+    }
+
+    /// The receiver of a request of its own term does what it asks for, if it may (§5.2 to §5.4).
+    fn obeys(&self, message: &ObservedMessage) -> Option<Self> {
+        let mut next = self.becomes(Follower);
+        if self.role == Leader || !next.term.fit(message.term) {
+            return None;
+        }
+        match &message.rpc {
+            ObservedRpc::RequestVote { last } => {
+                let own = self.log.as_ref().and_then(|log| log.last());
+                let is_behind = last.is_some() && *last < own;
+                let grants = self.role == Follower && !is_behind && next.fit_vote(None);
+                grants.then(|| Self { vote: Some(Some(message.from.as_str().into())), ..next })
+            }
+            ObservedRpc::AppendEntries { .. } => Some(next.appends(&message.rpc)),
+            _ => None,
+        }
+    }
+
+    fn appends(mut self, rpc: &ObservedRpc) -> Self {
+        let ObservedRpc::AppendEntries { prev, entries, commit } = rpc else { return self };
+        if self.log.as_ref().zip(*prev).is_some_and(|(log, prev)| !log.has(prev)) {
+            return self;
+        }
+        let compared = prev.zip(entries.as_ref()).map(|(prev, new)| prev.index + new.len() as u64);
+        let most = commit.unwrap_or(u64::MAX).min(compared.unwrap_or(u64::MAX));
+        self.commit.1 = self.commit.1.max(most);
+        if entries.as_ref().is_none_or(|entries| !entries.is_empty()) {
+            let log = self.log.and_then(|log| log.appended(rpc));
+            self.log = log.map(|log| log.end(FOLLOWED_ENTRIES).into());
+        }
+        self
+    }
+}
+
+/// The terms of the last entries, behind the number of those before them.
+fn written_log(log: &ObservedLog) -> String {
+    match log.end(NAMED_ENTRIES) {
+        ObservedLog { first: 1, terms } => format!("{terms:?}"),
+        ObservedLog { first, terms } => format!("{} + {terms:?}", first - 1),
+    }
+}
+
+/// The states of a server on their way through a line.
+pub(crate) struct Stepping<'a> {
+    pub(crate) states: &'a mut Vec<PossibleState>,
+    pub(crate) line: &'a Observation,
+    /// Whether the trace tells of every step.
+    pub(crate) is_complete: bool,
+}
+
+impl Stepping<'_> {
+    /// An action may have been taken, or not.
+    fn maybe(&mut self, action: &dyn Fn(&PossibleState) -> Option<PossibleState>) {
+        for nth in 0..self.states.len() {
+            let state = &self.states[nth];
+            // Terms only rise: one that is too high will not fit.
+            let can_fit = |next: &PossibleState| {
+                self.line.state.term.is_none_or(|told| next.term.0 <= told) && !state.covers(next)
+            };
+            let next = action(state).filter(can_fit);
+            self.states.extend(next);
+        }
+    }
+
+    /// What the event of the line leads to.
+    pub(crate) fn take_step(&mut self) {
+        let own = &self.line.server;
+        match &self.line.event {
+            ObservedEvent::Sent(_) | ObservedEvent::Lost(_) => {}
+            ObservedEvent::Received(message) => self.receive(message),
+            ObservedEvent::Restarted => {
+                for state in self.states.iter_mut() {
+                    // Some write their commit index down.
+                    (state.role, state.commit.0) = (Follower, 0);
+                }
+            }
+            ObservedEvent::TimedOut if self.is_complete => {
+                *self.states = self.states.iter().filter_map(|it| it.stands(own)).collect();
+            }
+            // The next term is among the untold steps. It may also stay in its own, and only ask (pre-vote).
+            ObservedEvent::TimedOut => self.maybe(&|state| Some(state.becomes(Candidate))),
+            _ if self.is_complete => self.act_alone(),
+            _ => {}
+        }
+    }
+
+    /// What can have happened since the last line: all that Figure 2 allows, but for messages that change the log
+    /// where those are told.
+    pub(crate) fn take_untold_steps(
+        &mut self,
+        received: Option<&ObservedMessage>,
+        keeps_log: bool,
+    ) {
+        let event = &self.line.event;
+        self.hear_anything(
+            keeps_log && (event.message().is_some() || *event == ObservedEvent::TimedOut),
+        );
+        if let Some(message) = received {
+            self.receive(message);
+        }
+    }
+
+    fn hear_anything(&mut self, keeps_log: bool) {
+        for state in self.states.iter_mut() {
+            state.commit = state.commit.or_more();
+            state.vote.take_if(|vote| vote.is_none());
+            state.log.take_if(|_| !keeps_log);
+        }
+        self.maybe(&|state| {
+            let term = state.term.plus_one().or_more();
+            Some(PossibleState { term, vote: None, ..state.becomes(Candidate) })
+        });
+        self.act_alone();
+    }
+
+    /// What a server does unasked. It may always become a follower (check quorum).
+    fn act_alone(&mut self) {
+        self.maybe(&|state| Some(state.becomes(Follower)));
+        self.maybe(&PossibleState::wins);
+        self.lead_on();
+    }
+
+    fn lead_on(&mut self) {
+        let leaders = self.states.iter_mut().filter(|state| state.role == Leader);
+        leaders.for_each(|state| state.leads_on(&self.line.state));
+    }
+
+    /// A server may take no notice of a message: it might as well have been lost.
+    fn receive(&mut self, message: &ObservedMessage) {
+        let Some(term) = message.term.filter(|_| message.rpc != ObservedRpc::Other) else {
+            // A snapshot, a pre-vote, a client's command: Figure 2 does not say what comes of it.
+            return self.hear_anything(false);
+        };
+        self.maybe(&|state| state.takes_term(term));
+        match message.rpc {
+            ObservedRpc::RequestVoteReply { granted: true } => {
+                self.maybe(&PossibleState::wins);
+                self.lead_on();
+            }
+            ObservedRpc::AppendEntriesReply { success: true, .. } => {
+                let leaders = self.states.iter_mut().filter(|state| state.role == Leader);
+                leaders.for_each(|state| state.commit = state.commit.or_more());
+            }
+            _ => self.maybe(&|state| state.obeys(message)),
+        }
+    }
+}

@@ -1,0 +1,38 @@
+//! The logs of DisViz: an event a line of JSON, with a vector clock.
+
+use serde::Deserialize;
+use serde_json::Value;
+use text::key;
+
+use super::clocks::{ClockedEvents, clock_in};
+use super::json::{object, plain};
+use super::line::{LineContent, LineOrigin, ToldLine, TraceFormat};
+use crate::reason::TraceReason;
+
+#[derive(Default)]
+pub(super) struct DisVizFormat(ClockedEvents);
+
+#[derive(Deserialize)]
+struct DisVizLine {
+    #[serde(rename = "processId")]
+    host: Value,
+    #[serde(default)]
+    message: String,
+    /// An object, or one in a string.
+    #[serde(rename = "VCString")]
+    clock: Value,
+}
+
+impl TraceFormat for DisVizFormat {
+    fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason> {
+        if let Some(DisVizLine { host, message, clock }) = object(line)? {
+            let clock = clock_in(&plain(&clock)).ok_or(TraceReason::new(key!("trace-clock")))?;
+            self.0.push(origin.clone(), (&plain(&host), &clock), &message)?;
+        }
+        Ok(LineContent::default())
+    }
+
+    fn held_back(&mut self) -> Option<ToldLine> {
+        self.0.next_line()
+    }
+}

@@ -1,0 +1,44 @@
+//! What a file may be that is no known trace, and what it lacks.
+
+use text::key;
+
+use super::json::{fields, is_object};
+use crate::reason::TraceReason;
+
+/// So many lines are looked at, and so many of their fields are named.
+const LOOKED_AT: usize = 50;
+const NAMED_FIELDS: usize = 8;
+
+/// What a file seems to be that begins so, and how it becomes a trace.
+#[must_use]
+pub fn guess_at(beginning: &str) -> TraceReason {
+    let lines = beginning.lines().map(str::trim).filter(|line| !line.is_empty());
+    let lines: Vec<&str> = lines.take(LOOKED_AT).collect();
+    let most = |are: fn(&str) -> bool| lines.iter().filter(|it| are(it)).count() * 2 > lines.len();
+    TraceReason::new(match lines.first() {
+        None => key!("trace-guess-empty"),
+        _ if beginning.contains('\0') => key!("trace-guess-binary"),
+        Some(first) if matches!(*first, "[" | "{") || first.starts_with("[{") => {
+            key!("trace-guess-document")
+        }
+        _ if most(is_object) => return other_objects(&lines),
+        _ if most(is_of_the_labs) => key!("trace-guess-labs"),
+        _ if most(|line| line.contains('\t')) => key!("trace-guess-columns"),
+        _ => key!("trace-guess-words"),
+    })
+}
+
+fn other_objects(lines: &[&str]) -> TraceReason {
+    let first = lines.iter().copied().find(|line| is_object(line)).unwrap_or_default();
+    let has: Vec<&str> = fields(first).take(NAMED_FIELDS).collect();
+    let mut lacks = vec!["server", "event"];
+    lacks.retain(|name| !fields(first).any(|field| field == *name));
+    let reason = TraceReason::new(key!("trace-guess-objects"));
+    reason.with("has", text::shortened(&has.join(", "), 100)).with("lacks", lacks.join(", "))
+}
+
+/// `008258 VOTE S1 …`: time, topic and server.
+fn is_of_the_labs(line: &str) -> bool {
+    let words: Vec<&str> = line.split_whitespace().take(3).collect();
+    matches!(words[..], [time, _, server] if time.parse::<u64>().is_ok() && server.starts_with('S'))
+}

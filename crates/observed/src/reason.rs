@@ -1,0 +1,75 @@
+//! What is wrong with a step, a line or a pattern, to be told in any language.
+
+use std::borrow::Cow;
+
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use text::{Arg, Key, Texts};
+
+/// What is wrong.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct TraceReason {
+    #[serde(serialize_with = "pack_key", deserialize_with = "unpack_key")]
+    key: Key,
+    args: Vec<NamedArg>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+struct NamedArg(Cow<'static, str>, #[serde(with = "PackedArg")] Arg);
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Arg")]
+enum PackedArg {
+    Number(u64),
+    Words(String),
+}
+
+/// Why a trace or a description is not read further.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct TraceMistake {
+    /// The number of the line, from 1.
+    pub line: usize,
+    /// What is wrong with it.
+    pub reason: TraceReason,
+}
+
+impl TraceReason {
+    pub(crate) fn new(key: Key) -> Self {
+        Self { key, args: Vec::new() }
+    }
+
+    /// Names something that is in the text.
+    pub(crate) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
+        self.args.push(NamedArg(name.into(), value.into()));
+        self
+    }
+
+    /// The same of the line with this number.
+    pub(crate) fn at(self, line: usize) -> TraceMistake {
+        TraceMistake { line, reason: self }
+    }
+
+    /// The same in words.
+    #[must_use]
+    pub fn sentence(&self, texts: &Texts) -> String {
+        let args = self.args.iter().map(|NamedArg(name, value)| (&**name, value.clone()));
+        texts.with(self.key, &args.collect::<Vec<_>>())
+    }
+}
+
+impl TraceMistake {
+    /// `line: sentence`.
+    #[must_use]
+    pub fn sentence(&self, texts: &Texts) -> String {
+        format!("{}: {}", self.line, self.reason.sentence(texts))
+    }
+}
+
+/// By its place: the names of texts are no part of the page.
+fn pack_key<S: Serializer>(key: &Key, packed: S) -> Result<S::Ok, S::Error> {
+    Key::all().take_while(|other| other != key).count().serialize(packed)
+}
+
+fn unpack_key<'de, D: Deserializer<'de>>(packed: D) -> Result<Key, D::Error> {
+    Key::all().nth(usize::deserialize(packed)?).ok_or_else(|| Error::custom("no such text"))
+}

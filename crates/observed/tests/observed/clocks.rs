@@ -1,0 +1,95 @@
+//! Logs with vector clocks.
+
+use observed::{ObservedEvent, ObservedMoment, ObservedRun, TraceDescription, TraceReader};
+use proptest::prelude::*;
+
+use super::formats::mistake;
+
+/// The logs of three hosts behind each other: c hears of a only through b.
+const EVENTS: [(&str, &str, &str); 4] = [
+    ("c", r#"{"a":1, "b":2, "c":1}"#, "ends"),
+    ("b", r#"{"a":1, "b":1}"#, "gets"),
+    ("b", r#"{"a":1, "b":2}"#, "passes on"),
+    ("a", r#"{"a":1}"#, "begins"),
+];
+const IN_ORDER: [&str; 4] = ["a begins []", "b gets [0]", "b passes on []", "c ends [2]"];
+
+fn log(form: &str) -> String {
+    let event = |(host, clock, words): (&str, &str, &str)| {
+        let form = form.replace("QUOTED", &format!("{clock:?}")).replace("CLOCK", clock);
+        form.replace("HOST", host).replace("WORDS", words) + "\n"
+    };
+    EVENTS.map(event).concat()
+}
+
+/// Host and words of each event, and the places of those that it hears of.
+fn events(run: &ObservedRun) -> Vec<String> {
+    assert_eq!(run.progress().mistake, None);
+    let event = |moment: ObservedMoment| {
+        let ObservedEvent::Noted { words, senders } = moment.event else { panic!("{moment:?}") };
+        let places: Vec<usize> = senders.iter().map(|(_, place)| *place).collect();
+        assert!(places.iter().all(|place| *place < moment.place));
+        format!("{} {words} {places:?}", moment.server)
+    };
+    run.between(0..run.len()).into_iter().map(event).collect()
+}
+
+#[test]
+fn the_usual_layouts_need_no_expression() {
+    for form in [
+        "WORDS\nHOST CLOCK ",
+        "HOST CLOCK\r\nWORDS\r",
+        "[INFO] [akka://x/user/HOST] CLOCK WORDS\nsomething else",
+        r#"{"processId":"HOST","message":"WORDS","VCString":CLOCK}"#,
+        r#"{"processId":"HOST","message":"WORDS","VCString":QUOTED}"#,
+    ] {
+        let run = ObservedRun::of(&log(form));
+        assert_eq!(events(&run), IN_ORDER, "{form}");
+        assert!(run.progress().summary.has_clocks);
+    }
+}
+
+#[test]
+fn an_expression_stands_in_the_first_line_or_in_a_description() {
+    let parser = r#"^<(?<event>.*)> \d{1,2}\n\/ "(?<clock>{.*})"\n(?<host>\S*)"#;
+    let log = log("<WORDS> 12\n/ QUOTED\nHOST");
+    assert_eq!(events(&ObservedRun::of(&format!("{parser}\n\n{log}"))), IN_ORDER);
+    let description = TraceDescription::of(&format!("shiviz {parser}")).expect("it is right");
+    let run = ObservedRun::read_by(TraceReader::described(description), log.as_bytes());
+    assert_eq!((events(&run), run.number(0)), (IN_ORDER.map(String::from).into(), Some(10)));
+}
+
+#[test]
+fn executions_follow_each_other() {
+    let log = log("HOST CLOCK\nWORDS");
+    let head = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n^-- (?<trace>.*)\n";
+    for both in [format!("=== 1 ===\n{log}=== 2 ===\n{log}"), format!("{head}{log}-- 2\n{log}")] {
+        let events = events(&ObservedRun::of(&both));
+        assert_eq!(events[3..6], ["c ends [2]", "a begins []", "b gets [4]"]);
+    }
+}
+
+#[test]
+fn an_event_can_hear_of_several() {
+    let run = ObservedRun::of("a {\"a\":1} x\nb {\"b\":1} y\nc {\"a\":1,\"b\":1,\"c\":1} z");
+    assert_eq!(events(&run)[2], "c z [0, 1]");
+}
+
+#[test]
+fn what_is_wrong_is_told_with_its_line() {
+    let with = |line: &str| mistake(&format!("(?<host>.) (?<clock>.*) (?<event>.)\n\n{line}"));
+    assert!(with("a {1} x").starts_with("3: a vector clock is a JSON object"));
+    assert!(with("a {\"b\":1} x").starts_with("3: the vector clock has no number for its own"));
+    assert_eq!(mistake("(?<host>.) (?<clock>.*)"), "1: a group called `event` is missing");
+}
+
+proptest! {
+    #[test]
+    fn clocks_that_contradict_each_other_lose_no_event(
+        clocks in prop::collection::vec(("[ab]", 0..4_u64, prop_oneof![0..4_u64, Just(u64::MAX)]), 1..12),
+    ) {
+        let line = |(host, a, b): &(String, u64, u64)| format!("{host} {{\"a\":{a},\"b\":{b}}} x\n");
+        let run = ObservedRun::of(&clocks.iter().map(line).collect::<String>());
+        prop_assert_eq!(events(&run).len(), clocks.len());
+    }
+}
