@@ -4,8 +4,8 @@ use serde::Deserialize;
 use support::programs::Nats;
 
 use crate::host::RoomsHost;
-use crate::page::{LAPTOP, Page};
-use crate::room::{agree, forgive_the_cut, is_asked, join, open_room, shown, wait_for_people};
+use crate::page::{LAPTOP, PHONE, Page};
+use crate::room::{agree, come_in, forgive_the_cut, is_asked, open_room, shown, wait_for_people};
 
 const GAMES: [&str; 5] = ["game-1", "game-2", "game-3", "game-4", "game-5"];
 
@@ -32,9 +32,15 @@ fn turn(presenter: &Page) -> GameTurn {
     )
 }
 
+/// A phone that has scanned the code. Motion on seven of them would take most of the machine.
+fn invited(host: &RoomsHost, code: &str) -> Page {
+    Page::visit_still(&host.url, PHONE, &format!("lang=en&room={code}"))
+}
+
 /// Five phones at their seats, S1 first.
 fn seat_five(host: &RoomsHost, presenter: &Page, code: &str) -> [Page; 5] {
-    let mut phones = ["Ann", "Bob", "Cem", "Dan", "Eve"].map(|name| join(host, code, name));
+    let mut phones =
+        ["Ann", "Bob", "Cem", "Dan", "Eve"].map(|name| come_in(invited(host, code), name));
     wait_for_people(presenter, 5);
     presenter.click("Draw lots");
     phones.sort_by_cached_key(|phone| {
@@ -54,10 +60,11 @@ fn guess(phone: &Page, events: u64) {
 fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost)) {
     let (presenter, code) = open_room(host, "seed=7");
     let phones = seat_five(host, &presenter, &code);
-    let followers = ["Fay", "Gus"].map(|name| join(host, &code, name));
+    let followers = [invited(host, &code), invited(host, &code)];
     followers[0].throttle_the_network();
+    let followers = followers.map(|page| come_in(page, ""));
     let all: Vec<&Page> = [&presenter].into_iter().chain(&phones).chain(&followers).collect();
-    all.iter().for_each(|page| page.wish(&[("prefers-reduced-motion", "reduce")]));
+    presenter.wish(&[("prefers-reduced-motion", "reduce")]);
     presenter.resize(LAPTOP);
     presenter.go_to(&format!("?lang=en&plan={}", GAMES.join(",")));
     presenter.until("it has its room", |page| {

@@ -192,6 +192,11 @@ impl Page {
         Self::open_in(Tab::open_at(address), screen, &[], query)
     }
 
+    /// The same for somebody who wants no motion.
+    pub fn visit_still(address: &str, screen: Screen, query: &str) -> Self {
+        Self::open_in(Tab::open_at(address), screen, &[("prefers-reduced-motion", "reduce")], query)
+    }
+
     fn open_in(browser: Tab, screen: Screen, features: &[(&str, &str)], query: &str) -> Self {
         let page = Self { browser, acted: Cell::new(false) };
         page.resize(screen);

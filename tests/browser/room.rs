@@ -49,8 +49,11 @@ pub fn open_room(host: &RoomsHost, query: &str) -> (Page, String) {
 }
 
 /// Comes into a room by its link, under this name.
-pub fn join(host: &RoomsHost, code: &str, name: &str) -> Page {
-    let page = Page::visit(&host.url, PHONE, &format!("lang=en&room={code}"));
+fn join(host: &RoomsHost, code: &str, name: &str) -> Page {
+    come_in(Page::visit(&host.url, PHONE, &format!("lang=en&room={code}")), name)
+}
+
+pub fn come_in(page: Page, name: &str) -> Page {
     page.find("textbox", "Your name, if you like").type_in(name);
     page.click("Join");
     page.until("it is in the room", |page| !shown(page).0.is_empty());

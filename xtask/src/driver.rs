@@ -35,6 +35,8 @@ const FLAGS: &[&str] = &[
     "--disable-backgrounding-occluded-windows",
     "--disable-renderer-backgrounding",
     "--no-first-run",
+    // Letters are as wide in the headless shell as in the whole browser.
+    "--font-render-hinting=slight",
 ];
 
 /// The flags to start Chromium with.

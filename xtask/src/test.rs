@@ -112,8 +112,7 @@ const PACKAGE: &str = "raft-workshop";
 /// The program that serves rooms.
 const HOST: &str = "raft-workshop";
 
-/// Chromium without its windows, which most tests take where Debian has installed it. On the search path is only
-/// a script that starts it: the driver would end the script, and leave the browser running.
+/// Chromium without its windows, which most tests take where Debian has installed it.
 const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
 /// The documentation is for those who work here and shows private items: links may lead to them.

@@ -134,7 +134,6 @@ fn what_comes_to_a_seat_is_asked_on_the_page_of_whoever_has_it() {
     assert_eq!(one.turn.questions(), other.turn.questions());
 
     // Answered there, the question is not asked again while the answer is on its way.
-    let place = room.room.tables[0].shown.place;
     for (nth, question) in other.turn.questions().iter().enumerate() {
         let text = question.write_answer(&question.right).expect("it can be given");
         assert_eq!(question.read_answer(&text).as_ref(), Some(&question.right));
