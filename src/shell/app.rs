@@ -94,7 +94,7 @@ pub fn App(props: &AppProps) -> Html {
         <ContextProvider<DeferredState> context={deferred}>
             <div class={classes!("app", classes(&session), props.embedded.then_some("embedded"),
                     presenter.is_bare.then_some("presented"), is_guest.then_some("guest"))}
-                inert={printing} data-run="own"
+                inert={printing}
                 data-mode={if session.is_holding() { "hold" } else { "flow" }}
                 data-playing={session.is_playing().to_string()}
                 data-events={session.cluster().steps().to_string()}

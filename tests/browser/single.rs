@@ -93,3 +93,10 @@ fn it_asks_nobody() {
         "{complaints:#?}"
     );
 }
+
+#[test]
+fn a_trace_is_read_in_its_worker() {
+    let page = Page::open_file(LAPTOP, "?seed=42&speed=1000");
+    crate::share::drop_file(&page, crate::trace::TRACE);
+    page.until("the wrong step is named", |page| page.body().contains("Server 2 forgets"));
+}

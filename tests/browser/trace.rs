@@ -7,7 +7,7 @@ use crate::page::{PHONE, PROJECTOR, Page};
 use crate::share::drop_file;
 
 /// A server forgets its vote in a crash.
-const TRACE: &str = r#"{"server":1,"event":"candidate","term":1,"votedFor":1,"log":[],"commit":0}
+pub const TRACE: &str = r#"{"server":1,"event":"candidate","term":1,"votedFor":1,"log":[],"commit":0}
 {"server":2,"event":"receive","from":1,"message":{"type":"RequestVote","term":1,"lastLogIndex":0,"lastLogTerm":0},"term":1,"votedFor":1,"log":[1],"commit":0}
 {"server":2,"event":"restart","term":1,"votedFor":null,"log":[1],"commit":0}
 {"server":1,"event":"leader","term":1}

@@ -42,7 +42,7 @@ impl Lettering {
     /// are more between more servers.
     fn covered(self, servers: usize) -> f64 {
         match self {
-            Self::Usual if servers <= MOST_WITH_CAPTION => 0.47,
+            Self::Usual if servers <= MOST_WITH_CAPTION => 0.455,
             Self::Usual => 0.38,
             Self::Largest => 0.65,
         }

@@ -118,11 +118,12 @@ fn nobody_fills_a_room_alone_and_what_they_did_goes_with_them() {
     let mut hall = Hall::default();
     let presenter = hall.open(1);
     let eve = hall.enter(2, "Eve");
-    for id in 1..=MAX_ACTS_EACH {
+    // That she has come is one, too.
+    for id in 1..MAX_ACTS_EACH {
         hall.wait(50);
         act(&mut hall, &eve, id, rename("E")).expect("there is space");
     }
-    assert_eq!(act(&mut hall, &eve, MAX_ACTS_EACH + 1, rename("E")), Err(RoomRefusal::TooMuch));
+    assert_eq!(act(&mut hall, &eve, MAX_ACTS_EACH, rename("E")), Err(RoomRefusal::TooMuch));
     act(&mut hall, &presenter, 1, RoomAct::Remove(ParticipantId(1))).expect("she is sent out");
     assert_eq!(hall.room().acts, 1, "she was sent out");
 }
