@@ -17,6 +17,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{broadcast, mpsc};
 use tokio::time;
 use tokio_tungstenite::tungstenite::Message;
+use tokio_tungstenite::tungstenite::client::IntoClientRequest;
 use tokio_tungstenite::tungstenite::protocol::WebSocketConfig;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, accept_async_with_config, connect_async};
 
@@ -28,6 +29,9 @@ const ACTS: usize = 200;
 
 /// Between two of them. At a tenth of the real speed a cluster does something about so often.
 const PAUSE: Duration = Duration::from_millis(100);
+
+/// Whoever has not heard of an act by then never will.
+const PATIENCE: Duration = Duration::from_secs(10);
 
 /// The rooms, and how many follow in each.
 const SIZES: [(usize, usize); 2] = [(1, 1_000), (50, 30)];
@@ -81,8 +85,11 @@ impl Server {
         Ok(Self { process, address })
     }
 
-    async fn connect(&self) -> Outcome<Line> {
-        Ok(connect_async(format!("ws://{}/room", self.address)).await?.0)
+    /// Each room is a venue of its own, as a proxy tells it: from one address only so many can be opened.
+    async fn connect(&self, room: usize) -> Outcome<Line> {
+        let mut request = format!("ws://{}/room", self.address).into_client_request()?;
+        request.headers_mut().insert("x-forwarded-for", format!("127.0.1.{room}").parse()?);
+        Ok(connect_async(request).await?.0)
     }
 
     /// CPU time in milliseconds and memory in KB, where the system tells them as Linux does.
@@ -147,13 +154,13 @@ async fn measure(
     let (heard, mut hears) = mpsc::unbounded_channel();
     let mut presenters = Vec::new();
     for room in 0..rooms {
-        let mut presenter = server.connect().await?;
+        let mut presenter = server.connect(room).await?;
         let code = if is_host { open(&mut presenter, room).await? } else { room.to_string() };
         if !is_host {
             presenter.send(Message::text(code.clone())).await?;
         }
         for follower in 0..followers {
-            let mut line = server.connect().await?;
+            let mut line = server.connect(room).await?;
             let token = token(room, follower + 1);
             let (room, name) = (code.clone(), String::new());
             let enter =
@@ -189,7 +196,8 @@ async fn measure(
         let mut last = sent;
         let mut missing = followers;
         while missing > 0 {
-            let (text, at): (Message, Instant) = hears.recv().await.ok_or("everybody has gone")?;
+            let next = time::timeout(PATIENCE, hears.recv()).await.ok().flatten();
+            let (text, at): (Message, Instant) = next.ok_or("not everybody hears of an act")?;
             if text.to_text()?.contains(&marker) {
                 (missing, last) = (missing - 1, last.max(at));
             }
