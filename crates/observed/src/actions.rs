@@ -232,7 +232,7 @@ impl PossibleState {
 }
 
 /// The terms of the last entries, behind the number of those before them.
-fn written_log(log: &ObservedLog) -> String {
+pub(crate) fn written_log(log: &ObservedLog) -> String {
     match log.end(NAMED_ENTRIES) {
         ObservedLog { first: 1, terms } => format!("{terms:?}"),
         ObservedLog { first, terms } => format!("{} + {terms:?}", first - 1),

@@ -6,12 +6,13 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use text::{Texts, key};
 
-use crate::format::{MAX_NAMES, ToldLine};
-use crate::knowledge::{CommonKnowledge, KnownServer, LogChange, ObservedStep};
+use crate::format::{LineContent, MAX_NAMES, ToldLine};
+use crate::knowledge::{CommonKnowledge, KnownLine, KnownServer, LogChange, ObservedStep};
 use crate::observation::{Observation, ObservedEvent};
+use crate::options::TraceOptions;
 use crate::possible::MAX_STATES;
 use crate::reason::{TraceMistake, TraceReason};
-use crate::rules::{ANY_ACTION, RULES, RaftRule};
+use crate::rules::{ANY_ACTION, ANY_OPTION, RULES, RaftRule};
 
 /// A step that Raft does not allow.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -57,6 +58,10 @@ pub struct TraceSummary {
     pub most_states: usize,
     /// The number of the first line after which there were more than [`MAX_STATES`].
     pub out_of_bound: Option<usize>,
+    /// The options that are on.
+    pub options: TraceOptions,
+    /// The region of TiKV that is read, if the lines of others are left out.
+    pub only_region: Option<u64>,
 }
 
 impl TraceSummary {
@@ -65,6 +70,11 @@ impl TraceSummary {
     pub fn caveat(&self, texts: &Texts) -> Option<String> {
         if self.has_clocks {
             return Some(texts.get(key!("trace-clocks-only")));
+        }
+        if let Some(region) = self.only_region {
+            return Some(
+                texts.with(key!("trace-one-region"), &[("region", region.to_string().into())]),
+            );
         }
         let args = [("line", self.out_of_bound?.into()), ("most", MAX_STATES.into())];
         Some(texts.with(key!("trace-out-of-bound"), &args))
@@ -86,6 +96,11 @@ impl TraceChecker {
         (common.is_complete, common.tells_votes, common.tells_matches) = (true, true, true);
     }
 
+    /// Only these options are on from now on.
+    pub fn allow(&mut self, options: TraceOptions) {
+        (self.common.options, self.summary.options) = (options, options);
+    }
+
     /// What has been judged so far.
     pub(crate) fn summary(&self) -> TraceSummary {
         self.summary
@@ -99,16 +114,20 @@ impl TraceChecker {
     /// Takes in a line, and says what Raft does not allow of it.
     pub(crate) fn judge(&mut self, line: &ToldLine) -> Result<Vec<TraceBreach>, TraceMistake> {
         let (origin, content) = line;
-        if content.is_complete {
-            self.expect_every_step();
+        let many =
+            || TraceReason::new(key!("trace-names-many")).with("most", MAX_NAMES).at(origin.number);
+        let members = |it: &Observation| it.state.members.iter().flatten().count();
+        // Joint consensus has two sets.
+        if content.observations.iter().any(|it| members(it) > 2 * MAX_NAMES) {
+            return Err(many());
         }
+        self.prepare_for(content);
         let breaches = content.observations.iter().flat_map(|it| self.observe(it));
         let breaches: Vec<_> =
             breaches.map(|it| TraceBreach { line: origin.number, ..it }).collect();
-        content.reply.iter().for_each(|reply| self.common.send(reply));
+        content.remarks.reply.iter().for_each(|reply| self.common.send(reply));
         if self.common.names.len() > MAX_NAMES {
-            let reason = TraceReason::new(key!("trace-names-many")).with("most", MAX_NAMES);
-            return Err(reason.at(origin.number));
+            return Err(many());
         }
         if self.summary.most_states > MAX_STATES {
             self.summary.out_of_bound.get_or_insert(origin.number);
@@ -116,6 +135,25 @@ impl TraceChecker {
         self.summary.lines += usize::from(!content.observations.is_empty());
         self.summary.breaches += breaches.len();
         Ok(breaches)
+    }
+
+    /// Takes in what a line says of how it is to be judged.
+    fn prepare_for(&mut self, content: &LineContent) {
+        let remarks = &content.remarks;
+        if remarks.is_complete {
+            self.expect_every_step();
+        }
+        self.allow(remarks.options.unwrap_or(self.common.options));
+        self.summary.only_region = self.summary.only_region.or(remarks.only_region);
+        if let Some(first) = content.observations.first().filter(|_| remarks.takes_back) {
+            self.servers.remove(&first.server);
+        }
+        self.common.line = KnownLine {
+            time: content.time.as_ref().and_then(|time| time.parse().ok()),
+            shown: remarks.shown.clone(),
+            // `raft.tla` has no options.
+            refusal: remarks.refusal.clone().filter(|_| self.common.options == TraceOptions::NONE),
+        };
     }
 
     /// Takes in something that a server did, and says what Raft does not allow of it.
@@ -148,6 +186,7 @@ impl TraceChecker {
             _ => {}
         }
         let unexplained = known.possible.follow(observation, self.common.is_complete).err();
+        let unexplained = unexplained.or(self.common.line.refusal.take());
         let change = LogChange::between(known.last.log.as_deref(), after.log.as_deref());
         let (before, common, others) = (&*known, &self.common, &self.servers);
         let step =
@@ -157,11 +196,15 @@ impl TraceChecker {
             Some(TraceBreach { line: 0, server: server.clone(), rule, reason })
         };
         let mut breaches: Vec<_> = RULES.iter().filter_map(breach).collect();
-        if breaches.len() > 1 {
-            breaches.retain(|breach| breach.rule.name != ANY_ACTION);
+        for general in [ANY_OPTION, ANY_ACTION] {
+            if breaches.len() > 1 {
+                breaches.retain(|breach| breach.rule.name != general);
+            }
         }
         self.common.learn(server, known, after, change);
         known.learn(after, matches!(event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)));
+        known.follow_timer(self.common.line.time);
+        self.common.line.shown.clear();
         breaches
     }
 }

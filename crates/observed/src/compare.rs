@@ -40,7 +40,8 @@ pub(crate) struct TraceDigests(BTreeMap<String, Vec<LineDigest>>);
 impl TraceDigests {
     /// Takes in what the line at this place tells.
     pub(crate) fn take_in(&mut self, place: usize, mut observation: Observation) {
-        // Ids and places are others in each run.
+        // Timeouts, ids and places are others in each run.
+        observation.state.new_timeout = None;
         match &mut observation.event {
             ObservedEvent::Sent(it) | ObservedEvent::Received(it) | ObservedEvent::Lost(it) => {
                 it.id = None

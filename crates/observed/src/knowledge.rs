@@ -6,6 +6,7 @@ use std::mem::{Discriminant, discriminant};
 use crate::observation::{
     ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
 };
+use crate::options::{TraceOption, TraceOptions};
 use crate::possible::PossibleStates;
 use crate::reason::TraceReason;
 
@@ -31,6 +32,8 @@ pub(crate) struct KnownServer {
     pub(crate) matches: BTreeMap<String, u64>,
     /// The last call for votes of each candidate, with its term and the end of its log.
     pub(crate) calls: BTreeMap<String, (u64, Place)>,
+    /// When it last restarted its election timer, and with which timeout.
+    pub(crate) timer: Option<(f64, f64)>,
     /// The states in which it can be.
     pub(crate) possible: PossibleStates,
 }
@@ -54,6 +57,19 @@ pub(crate) struct CommonKnowledge {
     /// If so, the digests of the messages that were sent, by their kind.
     pub(crate) sent: HashMap<Discriminant<ObservedRpc>, HashSet<u64>>,
     pub(crate) requests: KnownRequests,
+    pub(crate) options: TraceOptions,
+    pub(crate) line: KnownLine,
+}
+
+/// What the line that is judged tells besides its step.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KnownLine {
+    /// Its time, if that is a number.
+    pub(crate) time: Option<f64>,
+    /// The options that its words show.
+    pub(crate) shown: Vec<TraceOption>,
+    /// Why `raft.tla` refuses it.
+    pub(crate) refusal: Option<TraceReason>,
 }
 
 /// What clients have asked for, by the ids of their requests.
@@ -107,6 +123,54 @@ pub(crate) struct ObservedStep<'a> {
     pub(crate) others: &'a BTreeMap<String, Box<KnownServer>>,
 }
 
+impl ObservedStep<'_> {
+    /// The term afterwards. Where no line tells it, it may be a new one.
+    pub(crate) fn term(&self) -> Option<u64> {
+        self.after.term
+    }
+
+    /// Whether the server is in the term that it was in before.
+    pub(crate) fn is_in_its_term(&self) -> bool {
+        self.term().is_some() && self.term() == self.before.last.term
+    }
+
+    pub(crate) fn led(&self) -> bool {
+        self.before.last.role == Some(ObservedRole::Leader) && self.is_in_its_term()
+    }
+
+    pub(crate) fn leads(&self) -> bool {
+        self.after.role == Some(ObservedRole::Leader)
+    }
+
+    /// Whether it leads the term in which its last line had it stand.
+    pub(crate) fn wins(&self) -> bool {
+        self.leads()
+            && self.is_in_its_term()
+            && self.before.now.role == Some(ObservedRole::Candidate)
+    }
+
+    pub(crate) fn received(&self) -> Option<&ObservedMessage> {
+        match self.event {
+            ObservedEvent::Received(message) => Some(message),
+            _ => None,
+        }
+    }
+
+    /// Whether these servers and the one that acts are a majority, of each set during joint consensus.
+    pub(crate) fn is_majority<'a>(&self, others: impl Iterator<Item = &'a String> + Clone) -> bool {
+        let members = [&self.after.members, &self.before.last.members];
+        let members = members
+            .into_iter()
+            .find(|it| !it.is_empty())
+            .map_or_else(|| std::slice::from_ref(&self.common.names), |members| &members[..]);
+        members.iter().all(|members| {
+            let agrees =
+                |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
+            members.iter().filter(agrees).count() * 2 > members.len()
+        })
+    }
+}
+
 /// How a log differs from what was last told of it.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct LogChange {
@@ -153,8 +217,24 @@ impl KnownServer {
     pub(crate) fn restart(&mut self) {
         self.last.wipe();
         self.now.wipe();
+        self.timer = None;
         self.votes.clear();
         self.matches.clear();
+    }
+
+    /// For how long it has been waiting and with which timeout, if that is over twice: real timers are a little late.
+    pub(crate) fn overdue(&self, time: Option<f64>) -> Option<(f64, f64)> {
+        let (since, timeout) = self.timer?;
+        Some((time? - since, timeout)).filter(|(waited, _)| *waited > 2.0 * timeout)
+    }
+
+    /// Follows its election timer through a line that it has learned. A leader has none.
+    pub(crate) fn follow_timer(&mut self, time: Option<f64>) {
+        let timeout = self.last.new_timeout.as_ref();
+        if timeout.is_some() || self.overdue(time).is_some() {
+            self.timer = time.zip(timeout.and_then(|timeout| timeout.parse().ok()));
+        }
+        self.timer.take_if(|_| self.last.role.is_none_or(|role| role == ObservedRole::Leader));
     }
 
     pub(crate) fn learn(&mut self, state: &ObservedState, is_unchanged: bool) {
@@ -166,7 +246,9 @@ impl KnownServer {
         }
         if !is_unchanged || state.log.is_some() {
             let (voted_for, log) = (state.voted_for.clone(), state.log.clone());
-            self.now = ObservedState { voted_for, log, members: Vec::new(), ..*state };
+            let ObservedState { term, role, commit, .. } = *state;
+            self.now =
+                ObservedState { term, role, voted_for, log, commit, ..ObservedState::default() };
         }
     }
 }

@@ -11,6 +11,8 @@
 //! | `checker.rs` | goes through a trace, line by line |
 //! | `knowledge.rs` | what is known of the servers so far |
 //! | `rules.rs` | the rules, one function each |
+//! | `options.rs` | what may be done beyond the plainest Raft |
+//! | `beyond.rs` | which of that a step does |
 //! | `possible.rs` | the states in which a server can be |
 //! | `actions.rs` | how Figure 2 leads from one to the next |
 //! | `reason.rs` | what is wrong, in any language |
@@ -23,16 +25,20 @@
 //! | `moment.rs` | what has happened in a line |
 //! | `change.rs` | what it has changed |
 //! | `words.rs` | both in words |
+//! | `course.rs` | the mistakes behind the traces of the debugging course |
 
 mod actions;
+mod beyond;
 mod block;
 mod change;
 mod checker;
 mod compare;
+mod course;
 mod format;
 mod knowledge;
 mod moment;
 mod observation;
+mod options;
 mod other_ends;
 mod possible;
 mod reading;
@@ -47,6 +53,7 @@ use std::io::BufRead;
 pub use self::change::StateChange;
 pub use self::checker::{TraceBreach, TraceChecker, TraceSummary};
 pub use self::compare::TraceDifference;
+pub use self::course::mistake_behind;
 pub use self::format::{
     BEGINNING_BYTES, MAX_DESCRIPTION_BYTES, MAX_LINE_BYTES, MAX_NAMES, RecognizedFields,
     TraceDescription, TraceReader, guess_at, is_known, is_parser, pattern_for,
@@ -56,6 +63,7 @@ pub use self::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place,
 };
+pub use self::options::{TraceOption, TraceOptions};
 pub use self::possible::MAX_STATES;
 pub use self::reading::{TracePiece, TraceProgress, TraceReading};
 pub use self::reason::{TraceMistake, TraceReason};

@@ -72,6 +72,10 @@ pub struct ObservedState {
     pub applied: Option<u64>,
     /// Whose majority decides; two sets during joint consensus, each with a majority of its own.
     pub members: Vec<BTreeSet<String>>,
+    /// The timeout with which this very step has restarted the election timer, as it is written.
+    pub new_timeout: Option<String>,
+    /// nextIndex for each of the others, where this very step has made it leader.
+    pub next_index: Vec<(String, u64)>,
 }
 
 /// What a server is.
@@ -256,6 +260,8 @@ impl ObservedState {
         keep(&mut self.log, &told.log);
         keep(&mut self.commit, &told.commit);
         keep(&mut self.applied, &told.applied);
+        self.new_timeout.clone_from(&told.new_timeout);
+        self.next_index.clone_from(&told.next_index);
         if !told.members.is_empty() && told.members != self.members {
             self.members.clone_from(&told.members);
         }

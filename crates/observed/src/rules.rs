@@ -4,8 +4,10 @@ use std::mem::discriminant;
 
 use text::{Key, key};
 
+use crate::beyond::option_is_on;
 use crate::knowledge::{ObservedStep, newly_committed};
-use crate::observation::{ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, Place};
+use crate::observation::{ObservedEvent, ObservedRole, ObservedRpc, Place};
+use crate::options::TraceOption;
 use crate::reason::TraceReason;
 
 /// A rule of Raft.
@@ -33,11 +35,12 @@ const fn rule(
     RaftRule { name, section, lesson, says, broken_by }
 }
 
-/// The rule that is named only where no other one says more.
+/// The rules that are named only where no other one says more.
+pub(crate) const ANY_OPTION: &str = "option-is-on";
 pub(crate) const ANY_ACTION: &str = "figure-2";
 
 /// All of them, in the order of the paper; those about all of Figure 2 come last.
-pub static RULES: [RaftRule; 24] = [
+pub static RULES: [RaftRule; 28] = [
     rule(
         "term-never-falls",
         "§5.1",
@@ -67,6 +70,14 @@ pub static RULES: [RaftRule; 24] = [
         "election-safety",
         key!("trace-rule-election-safety"),
         election_safety,
+    ),
+    rule("timer-restarts", "§5.2", "candidate", key!("trace-rule-timer-restarts"), timer_restarts),
+    rule(
+        "timer-runs-out",
+        "§5.2",
+        "leader-fails",
+        key!("trace-rule-timer-runs-out"),
+        timer_runs_out,
     ),
     rule(
         "append-entries",
@@ -125,6 +136,7 @@ pub static RULES: [RaftRule; 24] = [
         leader_append_only,
     ),
     rule("log-matching", "§5.3", "log-matching", key!("trace-rule-log-matching"), log_matching),
+    rule("next-index", "§5.3", "back-up", key!("trace-rule-next-index"), next_index),
     rule(
         "up-to-date-vote",
         "§5.4.1",
@@ -163,51 +175,11 @@ pub static RULES: [RaftRule; 24] = [
         key!("trace-rule-message-was-sent"),
         message_was_sent,
     ),
+    rule(ANY_OPTION, "§5", "your-sheet", key!("trace-rule-option-is-on"), option_is_on),
     rule(ANY_ACTION, "§5", "your-sheet", key!("trace-rule-figure-2"), |step| {
         step.unexplained.clone()
     }),
 ];
-
-impl ObservedStep<'_> {
-    /// The term afterwards. Where no line tells it, it may be a new one.
-    fn term(&self) -> Option<u64> {
-        self.after.term
-    }
-
-    /// Whether the server is in the term that it was in before.
-    fn is_in_its_term(&self) -> bool {
-        self.term().is_some() && self.term() == self.before.last.term
-    }
-
-    fn led(&self) -> bool {
-        self.before.last.role == Some(ObservedRole::Leader) && self.is_in_its_term()
-    }
-
-    fn leads(&self) -> bool {
-        self.after.role == Some(ObservedRole::Leader)
-    }
-
-    fn received(&self) -> Option<&ObservedMessage> {
-        match self.event {
-            ObservedEvent::Received(message) => Some(message),
-            _ => None,
-        }
-    }
-
-    /// Whether these servers and the one that acts are a majority, of each set during joint consensus.
-    fn is_majority<'a>(&self, others: impl Iterator<Item = &'a String> + Clone) -> bool {
-        let members = [&self.after.members, &self.before.last.members];
-        let members = members
-            .into_iter()
-            .find(|it| !it.is_empty())
-            .map_or_else(|| std::slice::from_ref(&self.common.names), |members| &members[..]);
-        members.iter().all(|members| {
-            let agrees =
-                |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
-            members.iter().filter(agrees).count() * 2 > members.len()
-        })
-    }
-}
 
 /// Terms increase, also across a crash (Figure 2: currentTerm is persistent).
 fn term_never_falls(step: &ObservedStep) -> Option<TraceReason> {
@@ -280,6 +252,47 @@ fn election_safety(step: &ObservedStep) -> Option<TraceReason> {
             .with("term", term)
             .with("other", other.as_str()),
     )
+}
+
+/// Of all messages only those of the leader restart the election timer, and a call that gets the vote (Figure 2). Whoever
+/// changes its role may begin anew, and etcd does with each term.
+fn timer_restarts(step: &ObservedStep) -> Option<TraceReason> {
+    let message = step.received().filter(|_| step.after.new_timeout.is_some() && !step.leads())?;
+    let is_current = message.term? == step.term()?;
+    let has_cause = match message.rpc {
+        ObservedRpc::AppendEntries { .. } => is_current,
+        ObservedRpc::RequestVote { .. } => {
+            step.after.voted_for.as_ref()?.as_ref() == Some(&message.from)
+        }
+        ObservedRpc::RequestVoteReply { .. } | ObservedRpc::AppendEntriesReply { .. } => false,
+        ObservedRpc::Other => true,
+    };
+    let begins_anew = step.before.now.role? != step.after.role?
+        || !step.is_in_its_term() && step.common.options.has(TraceOption::Etcd);
+    (!has_cause && !begins_anew).then(|| {
+        TraceReason::new(key!("trace-timer-restarted")).with("from", message.from.as_str())
+    })
+}
+
+/// When the election timeout elapses, a new election starts (Figure 2).
+fn timer_runs_out(step: &ObservedStep) -> Option<TraceReason> {
+    // Others may tell of these, long after the server has stopped.
+    let is_own = !matches!(step.event, ObservedEvent::Lost(_) | ObservedEvent::Crashed);
+    let (waited, timeout) = step.before.overdue(step.common.line.time).filter(|_| is_own)?;
+    let rounded = |span: f64| ((span * 1e3).round() / 1e3).to_string();
+    let reason = TraceReason::new(key!("trace-timer-overdue"));
+    Some(reason.with("waited", rounded(waited)).with("timeout", rounded(timeout)))
+}
+
+/// nextIndex is "reinitialized after election" to the leader's last index + 1 (Figure 2), before or after a no-op.
+fn next_index(step: &ObservedStep) -> Option<TraceReason> {
+    let log = step.after.log.as_ref().filter(|_| step.wins())?;
+    let has_no_op = log.last().is_none_or(|last| Some(last.term) == step.term());
+    let behind = log.last_index() + 1;
+    let right = behind - u64::from(has_no_op)..=behind;
+    let (other, told) = step.after.next_index.iter().find(|(_, next)| !right.contains(next))?;
+    let reason = TraceReason::new(key!("trace-next-index-kept")).with("other", other.as_str());
+    Some(reason.with("told", *told).with("expected", behind))
 }
 
 /// The log after an AppendEntries is the one that Figure 2 leads to, or, where the server took no notice, the one

@@ -8,7 +8,7 @@ use crate::compare::{TraceDifference, TraceDigests};
 use crate::format::TraceReader;
 use crate::moment::ObservedMoment;
 use crate::reading::{TracePiece, TraceProgress, TraceReading};
-use crate::rules::{ANY_ACTION, RULES, RaftRule};
+use crate::rules::{ANY_ACTION, ANY_OPTION, RULES, RaftRule};
 
 /// What the lines of a trace tell, as far as it has been read.
 #[derive(Debug, Default)]
@@ -97,7 +97,8 @@ impl ObservedRun {
         };
         let here = || self.breaches.iter().filter(|(other, _)| other == place);
         let is_broken = |rule: &RaftRule| {
-            rule.name == ANY_ACTION || here().any(|(_, breach)| breach.rule.name == rule.name)
+            [ANY_ACTION, ANY_OPTION].contains(&rule.name)
+                || here().any(|(_, breach)| breach.rule.name == rule.name)
         };
         let right = RULES.iter().position(|rule| rule.name == first.rule.name).unwrap_or_default();
         let others = (1..RULES.len()).map(|nth| (right + nth * APART) % RULES.len());

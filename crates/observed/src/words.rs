@@ -98,7 +98,8 @@ impl ObservedMoment {
     /// What it has changed of the server, each in a few words.
     #[must_use]
     pub fn changes(&self, texts: &Texts) -> Vec<String> {
-        let Some(after) = self.state(&self.server) else {
+        let is_lost = matches!(self.event, ObservedEvent::Lost(_));
+        let Some(after) = self.state(&self.server).filter(|_| !is_lost) else {
             return Vec::new();
         };
         let (before, change) = (&self.before, self.change());
@@ -117,6 +118,9 @@ impl ObservedMoment {
         };
         // Whoever grants a vote has voted.
         let votes = change.vote && self.consent != Some(true);
+        let next: Vec<_> =
+            after.next_index.iter().map(|(to, next)| format!("nextIndex[{to}] = {next}")).collect();
+        let timer = |timeout: &str| texts.with(key!("trace-timer"), &[("timeout", timeout.into())]);
         let parts = [
             change.term.then(|| from_to(key!("trace-term"), before.term, after.term)),
             after.role.filter(|_| change.role).map(|role| texts.get(role_key(role))),
@@ -124,6 +128,8 @@ impl ObservedMoment {
             change.torn.as_ref().map(|torn| entries(key!("trace-torn"), torn)),
             change.written.as_ref().map(|written| entries(key!("trace-written"), written)),
             change.commit.then(|| from_to(key!("trace-commit"), before.commit, after.commit)),
+            (!next.is_empty()).then(|| next.join(", ")),
+            after.new_timeout.as_deref().map(timer),
         ];
         parts.into_iter().flatten().collect()
     }

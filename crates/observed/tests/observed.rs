@@ -6,6 +6,8 @@ mod observed {
     mod compare;
     mod described;
     mod formats;
+    mod options;
+    mod others;
     mod own_runs;
     mod possible;
     mod run;

@@ -1,33 +1,45 @@
-//! The Raft trace of microsoft/CCF. It tells of a received message with the state before it, and of a log only where
-//! it ends. Entries count only once they are signed, so that acceptances are not held against a leader's commits.
+//! The Raft trace of microsoft/CCF. It tells of a received message with the state before it. Logs are not read: servers
+//! drop entries that are not signed yet, which Figure 2 does not know. Its first form, of 2023, has other names.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 use serde::de::IgnoredAny;
+use serde_json::Value;
 
-use super::json::object;
+use super::json::{object, plain};
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::observation::{
-    Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
+    Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
 };
+use crate::options::TraceOption;
 use crate::reason::TraceReason;
 
-/// The tag of its lines.
-pub(super) const TAG: &str = "\"raft_trace\"";
+/// Whether a line has its tag.
+pub(super) fn has_tag(line: &str) -> bool {
+    line.contains("\"raft_trace\"") || line.contains("\"tla\"") && line.contains("\"current_view\"")
+}
 
 #[derive(Deserialize)]
 struct CcfLine {
+    h_ts: Option<Value>,
     /// The lines of the program that drives a test have none.
     msg: Option<CcfEvent>,
 }
 
 #[derive(Deserialize)]
 struct CcfEvent {
+    #[serde(default)]
     function: String,
+    /// Where the first form has the function, and the role.
+    event: Option<Box<Self>>,
+    leadership: Option<String>,
     state: Option<CcfState>,
+    #[serde(alias = "from")]
     from_node_id: Option<String>,
+    #[serde(alias = "to")]
     to_node_id: Option<String>,
+    #[serde(alias = "paket")]
     packet: Option<CcfPacket>,
     #[serde(default)]
     configurations: Vec<CcfConfiguration>,
@@ -35,12 +47,11 @@ struct CcfEvent {
 
 #[derive(Deserialize)]
 struct CcfState {
+    #[serde(alias = "my_node_id")]
     node_id: String,
-    leadership_state: String,
+    leadership_state: Option<String>,
     current_view: u64,
     commit_idx: u64,
-    /// Traces that don't have it don't tell the members either.
-    pre_vote_enabled: Option<IgnoredAny>,
 }
 
 #[derive(Deserialize)]
@@ -50,8 +61,14 @@ struct CcfConfiguration {
 
 #[derive(Deserialize)]
 struct CcfPacket {
-    msg: String,
-    term: u64,
+    /// Its kind: a name, or in the first form a number.
+    msg: Value,
+    term: Option<u64>,
+    prev_idx: Option<u64>,
+    prev_term: Option<u64>,
+    success: Option<Value>,
+    last_log_idx: Option<u64>,
+    election_type: Option<String>,
     leader_commit_idx: Option<u64>,
     vote_granted: Option<bool>,
 }
@@ -61,21 +78,31 @@ pub(super) struct CcfFormat;
 impl TraceFormat for CcfFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         // What else a node logs has words as its `msg`.
-        let line: Option<CcfLine> = if line.contains(TAG) { object(line)? } else { None };
-        Ok(line.and_then(|line| line.msg).map(observations).unwrap_or_default().into())
+        let line: Option<CcfLine> = if has_tag(line) { object(line)? } else { None };
+        let Some(CcfLine { h_ts, msg: Some(event) }) = line else {
+            return Ok(LineContent::default());
+        };
+        let asks_first = event.packet.as_ref().is_some_and(CcfPacket::is_pre_vote);
+        let mut content =
+            LineContent { time: h_ts.as_ref().map(plain), ..observations(event).into() };
+        content.remarks.shown.extend(asks_first.then_some(TraceOption::PreVote));
+        Ok(content)
     }
 }
 
 /// What a line tells.
 fn observations(mut event: CcfEvent) -> Vec<Observation> {
-    let Some(state) = event.state.take() else {
+    // In the first form the ledger of a test has lines, too, with a state that is made up.
+    let is_ledger = event.event.as_ref().is_some_and(|inner| inner.function == "append");
+    let Some(mut state) = event.state.take().filter(|_| !is_ledger) else {
         return Vec::new();
     };
     let server = state.node_id.clone();
-    let tells_members = state.pre_vote_enabled.is_some();
+    state.leadership_state = state.leadership_state.or(event.leadership);
+    event.function = event.event.map_or(event.function, |inner| inner.function);
     let after = state.observed(&event.configurations);
     let observed = |event, state| Observation { server: server.clone(), event, state };
-    let message = event.packet.map(|packet| packet.rpc(tells_members));
+    let message = event.packet.map(CcfPacket::rpc);
     let message = |from: String, to: String| {
         message.map(|(term, rpc)| ObservedMessage { id: None, from, to, term, rpc })
     };
@@ -107,7 +134,7 @@ impl CcfState {
         let members = |it: &CcfConfiguration| it.nodes.keys().cloned().collect::<BTreeSet<_>>();
         ObservedState {
             term: Some(self.current_view),
-            role: match self.leadership_state.as_str() {
+            role: match self.leadership_state.as_deref().unwrap_or_default() {
                 "Follower" => Some(ObservedRole::Follower),
                 "Candidate" => Some(ObservedRole::Candidate),
                 "Leader" => Some(ObservedRole::Leader),
@@ -121,20 +148,34 @@ impl CcfState {
 }
 
 impl CcfPacket {
+    fn is_pre_vote(&self) -> bool {
+        self.election_type.as_deref() == Some("PreVote") || plain(&self.msg).contains("pre_vote")
+    }
+
     /// Its term, if that binds its receiver, and what else is in it.
-    fn rpc(self, tells_members: bool) -> (Option<u64>, ObservedRpc) {
-        let rpc = match (self.msg.as_str(), self.vote_granted) {
-            ("raft_append_entries", _) => ObservedRpc::AppendEntries {
-                prev: None,
+    fn rpc(self) -> (Option<u64>, ObservedRpc) {
+        let rpc = match (plain(&self.msg).as_str(), self.vote_granted) {
+            _ if self.is_pre_vote() => ObservedRpc::Other,
+            ("raft_append_entries" | "0", _) => ObservedRpc::AppendEntries {
+                prev: Place::of(self.prev_term, self.prev_idx),
                 entries: None,
                 commit: self.leader_commit_idx,
             },
-            ("raft_request_vote", _) => ObservedRpc::RequestVote { last: None },
-            ("raft_request_vote_response", Some(granted)) if tells_members => {
+            ("raft_append_entries_response" | "1", _) => ObservedRpc::AppendEntriesReply {
+                success: self.success.is_some_and(|it| it == "OK" || it == 0),
+                match_index: self.last_log_idx,
+            },
+            ("raft_request_vote" | "3", _) => ObservedRpc::RequestVote { last: None },
+            ("raft_request_vote_response" | "4", Some(granted)) => {
                 ObservedRpc::RequestVoteReply { granted }
             }
             _ => ObservedRpc::Other,
         };
-        (Some(self.term).filter(|_| rpc != ObservedRpc::Other), rpc)
+        // A refusal may have the term of an entry instead of its sender's.
+        let binds = !matches!(
+            rpc,
+            ObservedRpc::Other | ObservedRpc::AppendEntriesReply { success: false, .. }
+        );
+        (self.term.filter(|_| binds), rpc)
     }
 }

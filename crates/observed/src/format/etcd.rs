@@ -1,7 +1,7 @@
 //! The state trace of etcd-io/raft. It tells of a received message with the state before it, and of a log only
 //! where it ends.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 use serde_json::Value;
@@ -12,6 +12,7 @@ use crate::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place,
 };
+use crate::options::TraceOption;
 use crate::reason::TraceReason;
 
 #[derive(Deserialize)]
@@ -53,20 +54,61 @@ struct EtcdMessage {
     index: u64,
     commit: u64,
     reject: bool,
+    /// How many.
+    #[serde(default)]
+    entries: u64,
 }
 
 /// The name of nobody.
 const NOBODY: &str = "0";
 
-pub(super) struct EtcdFormat;
+#[derive(Default)]
+pub(super) struct EtcdFormat {
+    /// Term and vote of each server at its last `Ready`: only then it writes them down, and its messages go out.
+    written: BTreeMap<String, ObservedState>,
+}
 
 impl TraceFormat for EtcdFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         let Some(EtcdLine { ts, event: Some(event) }) = object(line)? else {
             return Ok(LineContent::default());
         };
-        Ok(LineContent { time: ts.as_ref().map(plain), ..observations(event).into() })
+        let (shown, is_ready) = (shown(&event), event.name == "Ready");
+        let mut content =
+            LineContent { time: ts.as_ref().map(plain), ..observations(event).into() };
+        content.remarks.shown = shown;
+        if let [Observation { server, event, state }] = &mut content.observations[..] {
+            if is_ready {
+                let (term, voted_for) = (state.term, state.voted_for.clone());
+                self.written.insert(
+                    server.clone(),
+                    ObservedState { term, voted_for, ..ObservedState::default() },
+                );
+            } else if *event == ObservedEvent::Restarted
+                && let Some(written) = self.written.get(server)
+            {
+                let earlier = Observation {
+                    server: server.clone(),
+                    event: ObservedEvent::Other,
+                    state: written.clone(),
+                };
+                content.observations.insert(0, earlier);
+                content.remarks.takes_back = true;
+            }
+        }
+        Ok(content)
     }
+}
+
+/// The options that a line shows.
+fn shown(event: &EtcdEvent) -> Vec<TraceOption> {
+    let message = event.msg.as_ref();
+    let is_batch = message.is_some_and(|it| it.kind == "MsgApp" && it.entries > 1);
+    let names = message.map(|it| &*it.kind).into_iter().chain([&*event.role]);
+    names
+        .filter_map(TraceOption::shown_by)
+        .chain(is_batch.then_some(TraceOption::Batches))
+        .collect()
 }
 
 /// What a line tells.

@@ -5,6 +5,7 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use crate::observation::{Observation, ObservedMessage};
+use crate::options::{TraceOption, TraceOptions};
 use crate::reason::TraceReason;
 
 /// So many servers a trace can name.
@@ -25,12 +26,33 @@ pub(crate) struct LineContent {
     pub(crate) observations: Vec<Observation>,
     /// When, by whatever clock.
     pub(crate) time: Option<String>,
+    #[serde(skip)]
+    pub(crate) remarks: LineRemarks,
+}
+
+/// What only the checker needs of a line.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct LineRemarks {
     /// Whether every step is told from here on.
-    #[serde(skip)]
     pub(crate) is_complete: bool,
+    /// The options that are on from here on.
+    pub(crate) options: Option<TraceOptions>,
+    /// Those that its words show.
+    pub(crate) shown: Vec<TraceOption>,
     /// The reply that goes out here, in a format that has no line for that.
-    #[serde(skip)]
     pub(crate) reply: Option<ObservedMessage>,
+    /// Why `raft.tla` refuses it, in the format for that.
+    pub(crate) refusal: Option<TraceReason>,
+    /// Whether a crash has undone the last lines of its server, of which nobody else had heard.
+    pub(crate) takes_back: bool,
+    /// The region that is read, if this line is left out for being of another one.
+    pub(crate) only_region: Option<u64>,
+}
+
+impl From<LineRemarks> for LineContent {
+    fn from(remarks: LineRemarks) -> Self {
+        Self { remarks, ..Self::default() }
+    }
 }
 
 impl From<Vec<Observation>> for LineContent {

@@ -11,6 +11,8 @@ mod line;
 mod own;
 mod raft_tla;
 mod shiviz;
+mod specification;
+mod tikv;
 mod words;
 
 use std::io::{self, BufRead, Chain, Cursor, Read};
@@ -26,6 +28,7 @@ pub(crate) use self::line::{LineContent, LineOrigin, ToldLine};
 use self::shiviz::ShiVizFormat;
 pub use self::shiviz::is_parser;
 pub use self::words::{MAX_DESCRIPTION_BYTES, RecognizedFields, TraceDescription, pattern_for};
+use crate::options::TraceOptions;
 use crate::reason::{TraceMistake, TraceReason};
 
 /// The longest line of a trace, in bytes.
@@ -42,9 +45,9 @@ fn format_of_line(line: &str) -> Option<Box<dyn TraceFormat>> {
     Some(match line {
         _ if has_fields(line, &["VCString"]) => Box::new(disviz::DisVizFormat::default()),
         _ if has_fields(line, &["server", "event"]) => Box::new(own::OwnFormat),
-        _ if has_fields(line, &["e", "i"]) => Box::new(raft_tla::TlaFormat),
-        _ if has_fields(line, &["event", "nid"]) => Box::new(etcd::EtcdFormat),
-        _ if has_fields(line, &["tag"]) && line.contains(ccf::TAG) => Box::new(ccf::CcfFormat),
+        _ if has_fields(line, &["e", "i"]) => Box::new(raft_tla::TlaFormat::default()),
+        _ if has_fields(line, &["event", "nid"]) => Box::new(etcd::EtcdFormat::default()),
+        _ if has_fields(line, &["tag"]) && ccf::has_tag(line) => Box::new(ccf::CcfFormat),
         _ => return None,
     })
 }
@@ -53,6 +56,9 @@ fn format_of_line(line: &str) -> Option<Box<dyn TraceFormat>> {
 fn format_of(beginning: &str) -> Result<Option<Box<dyn TraceFormat>>, TraceMistake> {
     let beginning = beginning.trim_start_matches(BYTE_ORDER_MARK);
     match beginning.lines().find_map(format_of_line) {
+        None if beginning.lines().any(tikv::tells_a_step) => {
+            Ok(Some(Box::new(tikv::TikvFormat::default())))
+        }
         None => Ok(ShiVizFormat::of(beginning)?.map(|format| Box::new(format) as _)),
         format => Ok(format),
     }
@@ -66,13 +72,22 @@ pub fn is_known(beginning: &str) -> bool {
 
 /// How a trace is read: as its beginning shows, unless somebody has described its lines.
 #[derive(Debug, Default)]
-pub struct TraceReader(Option<TraceDescription>);
+pub struct TraceReader {
+    description: Option<TraceDescription>,
+    options: Option<TraceOptions>,
+}
 
 impl TraceReader {
     /// Reads a log in words.
     #[must_use]
     pub fn described(description: TraceDescription) -> Self {
-        Self(Some(description))
+        Self { description: Some(description), options: None }
+    }
+
+    /// The same with these options, if any, whatever the trace says of its own.
+    #[must_use]
+    pub fn with_options(self, options: Option<TraceOptions>) -> Self {
+        Self { options, ..self }
     }
 
     /// Begins to read.
@@ -81,12 +96,18 @@ impl TraceReader {
         let read = (&mut *trace).take(BEGINNING_BYTES.into()).read_to_end(&mut beginning);
         read.map_err(|error| unreadable(&error).at(1))?;
         let text = String::from_utf8_lossy(&beginning);
-        let format = match self.0 {
+        let format = match self.description {
             Some(description) => Ok(description.into_format()),
             None => format_of(&text)?.ok_or_else(|| guess_at(&text)),
         };
         let source = Some(Cursor::new(beginning).chain(trace));
-        Ok(TraceLines { source, format, line: Vec::new(), origin: LineOrigin::default() })
+        Ok(TraceLines {
+            source,
+            format,
+            options: self.options,
+            line: Vec::new(),
+            origin: LineOrigin::default(),
+        })
     }
 }
 
@@ -96,6 +117,8 @@ pub(crate) struct TraceLines<'a> {
     source: Option<Chain<Cursor<Vec<u8>>, &'a mut dyn BufRead>>,
     /// Its format; as long as no line has shown it, what the file seems to be.
     format: Result<Box<dyn TraceFormat>, TraceReason>,
+    /// The options that count instead of its own.
+    options: Option<TraceOptions>,
     /// The last line, and where it stands.
     line: Vec<u8>,
     origin: LineOrigin,
@@ -121,7 +144,8 @@ impl TraceLines<'_> {
         }
         let bytes = self.bytes()..self.bytes() + self.line.len() as u64;
         self.origin = LineOrigin { number, bytes };
-        let content = self.content().map_err(|reason| reason.at(number))?;
+        let mut content = self.content().map_err(|reason| reason.at(number))?;
+        content.remarks.options = self.options.or(content.remarks.options);
         Ok(Some((self.origin.clone(), content)))
     }
 

@@ -10,15 +10,26 @@ use serde_json::Value;
 use text::key;
 
 use super::json::{object, plain};
-use super::line::{LineContent, LineOrigin, TraceFormat};
+use super::line::{LineContent, LineOrigin, LineRemarks, TraceFormat};
 use crate::observation::{
     MAX_INDEX, Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place,
 };
+use crate::options::{TraceOption, TraceOptions};
 use crate::reason::TraceReason;
 
 /// The version of the format.
 const VERSION: u64 = 1;
+
+/// Other names of events.
+const PAST_TENSES: [(&str, &str); 6] = [
+    ("sent", "send"),
+    ("received", "receive"),
+    ("dropped", "drop"),
+    ("applied", "apply"),
+    ("crashed", "crash"),
+    ("restarted", "restart"),
+];
 
 /// A line. What is not listed here is left alone.
 #[derive(Deserialize)]
@@ -28,7 +39,10 @@ struct OwnLine {
     event: String,
     version: Option<Value>,
     complete: Option<Value>,
+    options: Option<Value>,
     time: Option<Value>,
+    new_timeout: Option<Value>,
+    next_index: Option<Value>,
     term: Option<u64>,
     role: Option<Value>,
     #[serde(default, deserialize_with = "present")]
@@ -162,28 +176,57 @@ impl TraceFormat for OwnFormat {
 
 /// What a line tells.
 pub(super) fn read(text: &str) -> Result<LineContent, TraceReason> {
-    // A line of another version may look otherwise in any way.
-    let version = || serde_json::from_str::<Value>(text).ok()?.get("version").and_then(unknown);
-    let Some(line) = object::<OwnLine>(text).map_err(|reason| version().unwrap_or(reason))? else {
-        return Ok(LineContent::default());
+    let mut line = match object::<OwnLine>(text) {
+        Ok(Some(line)) => line,
+        Ok(None) => return Ok(LineContent::default()),
+        Err(reason) => return without_step(text, reason),
     };
-    if let Some(reason) = line.version.as_ref().and_then(unknown) {
-        return Err(reason);
+    let mut remarks = header([&line.version, &line.complete, &line.options].map(Option::as_ref))?;
+    if let Some((_, event)) = PAST_TENSES.iter().find(|(past, _)| *past == line.event) {
+        line.event = (*event).to_owned();
     }
     if !(1..=MAX_INDEX).contains(&line.log_from) {
         return Err(TraceReason::new(key!("trace-field-wrong")).with("field", "logFrom"));
     }
     if line.event == "drop" && line.message.is_none() {
-        return Ok(LineContent::default());
+        return Ok(remarks.into());
     }
+    remarks.shown = line.shown();
     let event = line.happened()?;
     // It may be the network that tells of a loss.
     let state = if line.event == "drop" { ObservedState::default() } else { line.state() };
     Ok(LineContent {
         observations: vec![Observation { event, state, server: line.server.0 }],
         time: line.time.as_ref().map(plain),
-        is_complete: line.complete == Some(Value::Bool(true)),
-        reply: None,
+        remarks,
+    })
+}
+
+/// A line that is no step for this reason. With neither server nor event it is a header, or somebody else's.
+fn without_step(text: &str, reason: TraceReason) -> Result<LineContent, TraceReason> {
+    let Ok(line) = serde_json::from_str::<Value>(text) else { return Err(reason) };
+    // A line of another version may look otherwise in any way.
+    let remarks = header(["version", "complete", "options"].map(|name| line.get(name)))?;
+    if line.get("server").or(line.get("event")).is_some() {
+        Err(reason)
+    } else {
+        Ok(remarks.into())
+    }
+}
+
+/// What a line says of the whole trace.
+fn header([version, complete, options]: [Option<&Value>; 3]) -> Result<LineRemarks, TraceReason> {
+    if let Some(reason) = version.and_then(unknown) {
+        return Err(reason);
+    }
+    let names = options.and_then(|options| match options {
+        Value::Array(names) => Some(names.iter().map(plain).collect::<Vec<_>>().join(",")),
+        other => other.as_str().map(str::to_owned),
+    });
+    Ok(LineRemarks {
+        is_complete: complete == Some(&Value::Bool(true)),
+        options: names.as_deref().map(TraceOptions::of).transpose()?,
+        ..LineRemarks::default()
     })
 }
 
@@ -218,6 +261,22 @@ impl OwnLine {
         })
     }
 
+    /// The options that its words show.
+    fn shown(&self) -> Vec<TraceOption> {
+        let names =
+            [self.role.as_ref().and_then(Value::as_str), self.message.as_ref().map(|it| &*it.kind)];
+        let named = names.into_iter().flatten().filter_map(TraceOption::shown_by);
+        named.chain((self.log_from > 1).then_some(TraceOption::Snapshots)).collect()
+    }
+
+    /// With which nextIndex a new leader begins for each of the others.
+    fn first_next_index(&self) -> Vec<(String, u64)> {
+        let told = self.next_index.as_ref().filter(|_| self.event == "leader");
+        let all = told.and_then(Value::as_object).into_iter().flatten();
+        let others = all.filter(|(name, _)| **name != self.server.0);
+        others.filter_map(|(name, next)| Some((name.clone(), next.as_u64()?))).collect()
+    }
+
     /// The server's state afterwards.
     fn state(&self) -> ObservedState {
         // Some events say the role. One that is written in another way is not told.
@@ -244,6 +303,8 @@ impl OwnLine {
             log,
             commit: self.commit,
             applied: self.applied,
+            new_timeout: self.new_timeout.as_ref().filter(|it| it.as_f64() > Some(0.0)).map(plain),
+            next_index: self.first_next_index(),
             members: members.into_iter().filter(|members| !members.is_empty()).collect(),
         }
     }

@@ -4,16 +4,18 @@ use serde::Deserialize;
 use text::key;
 
 use super::json::object;
-use super::line::{LineContent, LineOrigin, TraceFormat};
+use super::line::{LineContent, LineOrigin, LineRemarks, TraceFormat};
+use super::specification::{Specification, TlaAction};
 use crate::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place,
 };
+use crate::options::TraceOptions;
 use crate::reason::TraceReason;
 
 #[derive(Deserialize)]
 struct TlaLine {
-    e: String,
+    e: TlaAction,
     i: String,
     m: Option<TlaMessage>,
     st: Option<TlaState>,
@@ -58,27 +60,36 @@ enum TlaRpc {
     AppendEntriesReply { success: bool, r#match: u64 },
 }
 
-pub(super) struct TlaFormat;
+#[derive(Default)]
+pub(super) struct TlaFormat(Specification);
 
 impl TraceFormat for TlaFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        let Some(observation) = object(line)?.and_then(observation) else {
+        let Some(line) = object::<TlaLine>(line)? else {
             return Ok(LineContent::default());
         };
-        let (own, reply) = match &observation.event {
-            ObservedEvent::Sent(message) => (&message.from, None),
-            ObservedEvent::Received(message) => (&message.to, reply(message, &observation.state)),
-            _ => (&observation.server, None),
-        };
-        if *own != observation.server {
-            return Err(TraceReason::new(key!("trace-field-wrong")).with("field", "i"));
+        let (action, mut step) = (line.e, observation(line)?);
+        let reply = step.event.message().filter(|_| action == TlaAction::Recv);
+        let reply = reply.and_then(|request| reply_to(request, &step.state));
+        let refusal = self.0.take(action, &step, reply.as_ref()).err();
+        // A copy shows where it is received, unless there is nothing to be copied.
+        let is_shown = action != TlaAction::Dup || refusal.is_some();
+        if action == TlaAction::Dup {
+            step.event = ObservedEvent::Other;
         }
-        Ok(LineContent { observations: vec![observation], time: None, is_complete: true, reply })
+        let options = Some(TraceOptions::NONE);
+        let remarks =
+            LineRemarks { is_complete: true, options, reply, refusal, ..LineRemarks::default() };
+        Ok(LineContent {
+            observations: is_shown.then_some(step).into_iter().collect(),
+            time: None,
+            remarks,
+        })
     }
 }
 
 /// What `raft.tla` answers to a request that leaves this state.
-fn reply(request: &ObservedMessage, state: &ObservedState) -> Option<ObservedMessage> {
+fn reply_to(request: &ObservedMessage, state: &ObservedState) -> Option<ObservedMessage> {
     let (is_current, log) = (request.term == state.term, state.log.as_ref()?);
     let rpc = match &request.rpc {
         ObservedRpc::RequestVote { last } => {
@@ -98,19 +109,32 @@ fn reply(request: &ObservedMessage, state: &ObservedState) -> Option<ObservedMes
     Some(ObservedMessage { id: None, from, to, term: state.term, rpc })
 }
 
-/// What a line tells.
-fn observation(TlaLine { e, i, m, st }: TlaLine) -> Option<Observation> {
-    let event = match (e.as_str(), m) {
-        ("Drop", Some(message)) => ObservedEvent::Lost(message.observed()),
-        // A copy shows where it is received.
-        _ if st.is_none() => return None,
-        ("Send", Some(message)) => ObservedEvent::Sent(message.observed()),
-        ("Recv", Some(message)) => ObservedEvent::Received(message.observed()),
-        ("Timeout", _) => ObservedEvent::TimedOut,
-        ("Restart", _) => ObservedEvent::Restarted,
-        _ => ObservedEvent::Other,
+/// What a line tells. What the network does is told of the receiver, whoever `i` is.
+fn observation(TlaLine { e, i, m, st }: TlaLine) -> Result<Observation, TraceReason> {
+    let missing = |field| TraceReason::new(key!("trace-field-missing")).with("field", field);
+    let wrong = |field| TraceReason::new(key!("trace-field-wrong")).with("field", field);
+    let message = m.map(TlaMessage::observed).ok_or_else(|| missing("m"));
+    let event = match e {
+        TlaAction::Drop | TlaAction::Dup => {
+            let (message, state) = (message?, ObservedState::default());
+            return Ok(Observation {
+                server: message.to.clone(),
+                event: ObservedEvent::Lost(message),
+                state,
+            });
+        }
+        TlaAction::Send => ObservedEvent::Sent(message?),
+        TlaAction::Recv => ObservedEvent::Received(message?),
+        _ if message.is_ok() => return Err(wrong("m")),
+        TlaAction::Timeout => ObservedEvent::TimedOut,
+        TlaAction::Restart => ObservedEvent::Restarted,
+        TlaAction::BecomeLeader | TlaAction::Propose | TlaAction::Commit => ObservedEvent::Other,
     };
-    Some(Observation { server: i, event, state: st.map(TlaState::observed).unwrap_or_default() })
+    let own = event.message().map(|it| if e == TlaAction::Send { &it.from } else { &it.to });
+    if own.is_some_and(|own| *own != i) {
+        return Err(wrong("i"));
+    }
+    Ok(Observation { server: i, event, state: st.ok_or_else(|| missing("st"))?.observed() })
 }
 
 impl TlaState {

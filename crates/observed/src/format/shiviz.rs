@@ -1,7 +1,7 @@
 //! The logs of ShiViz: any words, and for each event a host and a vector clock. A parser expression says where they
 //! stand; without one the clocks are looked for.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 
 use regex_lite::Regex;
 use text::key;
@@ -123,6 +123,16 @@ impl EventLayout {
         let before = |nth: usize| nth.checked_sub(1).map_or("", |nth| lines[nth]);
         let event = |nth: usize| Some((nth, WrittenEvent::of(before(nth), lines[nth])?));
         let (nth, first) = (0..lines.len()).find_map(event)?;
+        // Other logs have objects of numbers, too; but a clock goes on with each event of its host.
+        let execution = (nth..lines.len()).take_while(|nth| !is_heading(lines[*nth]));
+        let counts: Vec<_> = execution
+            .filter_map(event)
+            .map(|(_, it)| (it.clock.get(&it.host).copied(), it.host))
+            .collect();
+        let is_usual = lines[nth].starts_with(&format!("{} {{", first.host));
+        if !is_usual && counts.iter().collect::<BTreeSet<_>>().len() * 2 <= counts.len() {
+            return None;
+        }
         Some(match before(nth) {
             _ if !first.words.is_empty() || nth + 1 < lines.len() && event(nth + 1).is_some() => {
                 Self::OneLine
@@ -185,12 +195,13 @@ impl WrittenEvent {
     }
 }
 
-/// Where a word ends that stands in a text by itself, for the last time.
+/// Where a word ends that stands in a text by itself, for the last time; the name of a field is none.
 fn end_of_word(text: &str, word: &str) -> Option<usize> {
     let (before, behind) = text.rsplit_once(word)?;
     let is_part =
         before.ends_with(char::is_alphanumeric) || behind.starts_with(char::is_alphanumeric);
-    (!is_part).then_some(text.len() - behind.len())
+    let is_field = behind.starts_with("\":");
+    (!is_part && !is_field).then_some(text.len() - behind.len())
 }
 
 fn is_heading(line: &str) -> bool {

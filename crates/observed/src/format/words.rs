@@ -70,7 +70,7 @@ impl TraceFieldKind {
 }
 
 /// The fields, and whether they belong to a message.
-const FIELDS: [(&str, TraceFieldKind, bool); 28] = [
+const FIELDS: [(&str, TraceFieldKind, bool); 29] = [
     ("server", TraceFieldKind::Text, false),
     ("event", TraceFieldKind::Text, false),
     ("term", TraceFieldKind::Number, false),
@@ -83,6 +83,7 @@ const FIELDS: [(&str, TraceFieldKind, bool); 28] = [
     ("lastIndex", TraceFieldKind::Number, false),
     ("lastTerm", TraceFieldKind::Number, false),
     ("time", TraceFieldKind::Text, false),
+    ("newTimeout", TraceFieldKind::Number, false),
     ("request", TraceFieldKind::Text, false),
     ("index", TraceFieldKind::Number, false),
     ("from", TraceFieldKind::Text, false),

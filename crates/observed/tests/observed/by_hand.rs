@@ -12,7 +12,7 @@ pub fn broken(trace: &str) -> Vec<(usize, &'static str)> {
     found
 }
 
-const CASES: [(&str, &str); 24] = [
+const CASES: [(&str, &str); 28] = [
     (
         "term-never-falls",
         r#"{"server":1,"event":"state","term":3}
@@ -43,6 +43,17 @@ const CASES: [(&str, &str); 24] = [
         "election-safety",
         r#"{"server":1,"event":"leader","term":1}
            {"server":2,"event":"leader","term":1}"#,
+    ),
+    (
+        "timer-restarts",
+        r#"{"server":1,"event":"follower","term":2}
+           {"server":1,"event":"receive","from":2,"term":2,"role":"follower","newTimeout":300,"message":{"type":"AppendEntries","term":1}}"#,
+    ),
+    (
+        "timer-runs-out",
+        r#"{"server":1,"event":"follower","term":1,"time":0,"newTimeout":0.3}
+           {"server":1,"event":"candidate","term":2,"time":0.5,"newTimeout":0.2}
+           {"server":1,"event":"candidate","term":3,"time":1}"#,
     ),
     (
         "append-entries",
@@ -83,6 +94,11 @@ const CASES: [(&str, &str); 24] = [
         "log-matching",
         r#"{"server":1,"event":"state","term":2,"log":[1,2]}
            {"server":2,"event":"state","term":2,"log":[2,2]}"#,
+    ),
+    (
+        "next-index",
+        r#"{"server":1,"event":"candidate","term":2}
+           {"server":1,"event":"leader","term":2,"log":[1,1],"nextIndex":{"2":3,"3":2}}"#,
     ),
     (
         "up-to-date-vote",
@@ -128,6 +144,11 @@ const CASES: [(&str, &str); 24] = [
         "message-was-sent",
         r#"{"server":2,"event":"state","complete":true,"term":1,"votedFor":3}
            {"server":1,"event":"receive","from":2,"message":{"type":"RequestVoteReply","term":1,"voteGranted":true}}"#,
+    ),
+    (
+        "option-is-on",
+        r#"{"version":1,"options":["no-op"]}
+           {"server":1,"event":"state","logFrom":3,"log":[]}"#,
     ),
     (
         "figure-2",
@@ -241,4 +262,21 @@ fn two_commands_at_one_index_are_found() {
     let trace = r#"{"server":1,"event":"apply","request":"a","index":1}
         {"server":2,"event":"apply","request":"b","index":1}"#;
     assert_eq!(broken(trace), [(2, "state-machine-safety")]);
+}
+
+#[test]
+fn other_words_and_right_timers_are_no_breach() {
+    for trace in [
+        // A restart in other words, and with a line of somebody else.
+        r#"{"server":1,"event":"committed","commit":2}
+           {"level":"info","message":"listening"}
+           {"server":1,"event":"restarted","commit":0}"#,
+        // nextIndex is set before the no-op, and its own is of no use. A leader has no timer, nor has a server that is down.
+        r#"{"server":1,"event":"candidate","term":2,"time":0,"newTimeout":1}
+           {"server":1,"event":"leader","term":2,"log":[1,2],"nextIndex":{"1":0,"2":2}}
+           {"server":1,"event":"follower","term":3,"time":10,"newTimeout":1}
+           {"server":1,"event":"restart","time":20}"#,
+    ] {
+        assert_eq!(broken(trace), [], "{trace}");
+    }
 }

@@ -10,7 +10,7 @@ use cluster::{
 };
 use observed::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
-    ObservedState, Place, TraceChecker,
+    ObservedState, Place, TraceChecker, TraceOption, TraceOptions,
 };
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
@@ -26,6 +26,10 @@ fn found(schedule: &Schedule, broken: BrokenRules) -> (BTreeSet<&'static str>, u
     (settings.raft.broken, settings.raft.snapshot_at) = (broken, None);
     let mut cluster = Cluster::new(settings).expect("the settings are right");
     let (mut checker, mut names, mut lines) = (TraceChecker::default(), BTreeSet::new(), 0);
+    // Ours has none of etcd's ways, and these runs have no snapshots.
+    checker.allow(
+        TraceOptions::default().with(TraceOption::Etcd, false).with(TraceOption::Snapshots, false),
+    );
     for act in &schedule.acts {
         act.carry_out(&mut cluster, &mut Vec::new(), &mut |cluster, events| {
             for observation in observations(cluster, events) {
@@ -105,6 +109,7 @@ fn state(node: &Node) -> ObservedState {
         commit: server.map(|server| server.volatile().commit_index),
         applied: server.map(|server| server.volatile().last_applied),
         members: voters.into_iter().flatten().map(names).collect(),
+        ..ObservedState::default()
     }
 }
 

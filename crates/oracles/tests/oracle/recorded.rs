@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use observed::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
-    ObservedState, Place, TraceChecker,
+    ObservedState, Place, TraceChecker, TraceOptions,
 };
 use proptest::prelude::*;
 use support::cases::cases;
@@ -27,6 +27,8 @@ proptest! {
     #[test]
     fn the_traces_of_the_crate_raft_break_no_rule(schedule in schedules(20..80)) {
         CHECKER.take();
+        let options = TraceOptions::of("no-op, batches, etcd").expect("these are options");
+        CHECKER.with_borrow_mut(|checker| checker.allow(options));
         let mut table = Table::<Recorded>::new(schedule.servers, schedule.one_by_one);
         schedule.acts.iter().for_each(|act| table.carry_out(act));
     }
@@ -54,8 +56,8 @@ impl Recorded {
             voted_for: Some(vote.map(|server| server.to_string())),
             log: Some(ObservedLog { first: 1, terms }.into()),
             commit: Some(commit),
-            applied: None,
             members: vec![self.members.clone()],
+            ..ObservedState::default()
         };
         let observation = Observation { server: self.id.to_string(), event, state };
         let breaches = CHECKER.with_borrow_mut(|checker| checker.observe(&observation));

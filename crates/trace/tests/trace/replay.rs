@@ -1,6 +1,7 @@
 //! Random schedules, replayed line by line.
 
 use std::collections::BTreeMap;
+use std::fmt::Display;
 
 use cluster::{Cluster, Settings};
 use proptest::prelude::*;
@@ -60,7 +61,7 @@ fn replay(schedule: Schedule) -> Replayed {
 }
 
 /// The first line that `raft-workshop check` does not allow, and the rule.
-pub fn first_wrong(lines: &[Value]) -> Option<(usize, &'static str)> {
+pub fn first_wrong(lines: &[impl Display]) -> Option<(usize, &'static str)> {
     let trace: String = lines.iter().map(|line| format!("{line}\n")).collect();
     let mut first = None;
     let found =

@@ -1,5 +1,7 @@
 //! The checker refuses what isn't so: a true trace with one thing changed.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use serde_json::{Map, Value, json};
 
 use super::play::lines;
@@ -84,40 +86,47 @@ fn changed(object: &Map<String, Value>) -> Vec<(String, Value)> {
 }
 
 #[test]
-fn a_trace_with_any_field_of_any_line_changed_is_refused() {
+fn a_trace_with_any_field_of_any_line_changed_is_refused_and_by_check_at_the_same_line() {
     let mut lines = run();
-    let mut tried = std::collections::BTreeMap::<String, usize>::new();
-    let mut accepted = Vec::new();
+    let mut texts: Vec<String> = lines.iter().map(Value::to_string).collect();
+    let (mut tried, mut verdicts) = (BTreeSet::new(), BTreeMap::<_, usize>::new());
     for nth in 0..lines.len() {
         let line = lines[nth].clone();
         for (path, other) in changed(line.as_object().expect("a line is an object")) {
-            *tried.entry(format!("{} {path}", line["e"])).or_default() += 1;
-            lines[nth] = other;
-            if check(SERVERS, &lines).is_ok() {
-                accepted.push(format!("{}: {path}: {}", nth + 1, lines[nth]));
-            }
+            tried.insert(format!("{} {path}", line["e"]));
+            (texts[nth], lines[nth]) = (other.to_string(), other);
+            let Err((refused, _)) = check(SERVERS, &lines) else {
+                panic!("{}: {path}: {}", nth + 1, texts[nth]);
+            };
+            let verdict = match first_wrong(&texts[..refused]) {
+                Some((found, _)) if found == refused => ("the same line", true),
+                _ => (excuse(&path, &lines[nth]), first_wrong(&texts).is_some()),
+            };
+            *verdicts.entry(verdict).or_default() += 1;
         }
-        lines[nth] = line;
+        (texts[nth], lines[nth]) = (line.to_string(), line);
     }
-    assert!(accepted.is_empty(), "{} of\n{tried:?}\n{}", accepted.len(), accepted.join("\n"));
     assert!(tried.len() > 80, "{tried:?}");
+    // With whether it is refused at all. `docs/trace-format.md` has these numbers.
+    let expected = [
+        (("the same line", true), 5_307),
+        (("there may be a fourth server", true), 31),
+        (("what the network does has no i", true), 17),
+        (("what the network does has no i", false), 99),
+        (("raft.tla has no such mark", false), 4),
+    ];
+    assert_eq!(verdicts, expected.into());
 }
 
-/// `check` allows more than `raft.tla`, see `docs/trace-format.md`; but no other term, no other vote, and no other log
-/// once it knows a server.
-#[test]
-fn check_refuses_a_changed_sheet_as_well() {
-    let mut lines = run();
-    lines.truncate(60);
-    for nth in 20..40 {
-        let line = lines[nth].clone();
-        for (path, other) in changed(line.as_object().expect("a line is an object")) {
-            lines[nth] = other;
-            if ["st.term", "st.voted", "st.log"].contains(&path.as_str()) {
-                assert!(first_wrong(&lines).is_some(), "{path}: {}", lines[nth]);
-            }
+/// Why `check` does not name the same line as the replay, which knows more than a trace tells `raft.tla`.
+fn excuse(path: &str, line: &Value) -> &'static str {
+    match path {
+        "i" | "m.to" | "m.from" if line.get("st").is_none() => "what the network does has no i",
+        "i" | "m.to" if line["i"] == "s4" || line["m"]["to"] == "s4" => {
+            "there may be a fourth server"
         }
-        lines[nth] = line;
+        "m.forced" => "raft.tla has no such mark",
+        _ => panic!("{path}: {line}"),
     }
 }
 
@@ -140,8 +149,11 @@ fn a_trace_with_an_act_left_out_or_told_twice_is_refused() {
     for (nth, line) in acts {
         let without = [&lines[..nth], &lines[nth + 1..]].concat();
         assert!(check(SERVERS, &without).is_err(), "without line {}: {line}", nth + 1);
+        assert!(first_wrong(&without).is_some(), "without line {}: {line}", nth + 1);
         let twice = [&lines[..=nth], &lines[nth..]].concat();
         assert!(check(SERVERS, &twice).is_err(), "twice line {}: {line}", nth + 1);
+        // AdvanceCommitIndex need not advance; that it does is only the way of our traces.
+        assert_eq!(first_wrong(&twice).is_none(), line["e"] == "Commit", "twice: {line}");
     }
 }
 

@@ -1,0 +1,98 @@
+//! Each option allows what it says, and nothing else does.
+
+use observed::{ObservedRun, TraceOption, TraceOptions, TraceReader};
+use text::Texts;
+
+const FOLLOWER: &str = r#""event":"follower","term":1,"votedFor":null,"log":[],"commit":0"#;
+const CANDIDATE: &str = r#""event":"candidate","term":1,"log":[]"#;
+const LEADER: &str = r#""event":"leader","term":1,"members":[1,2]"#;
+
+/// An option, and two lines of server 1 of which the second one needs it.
+const USES: [(&str, &str, &str); 17] = [
+    ("pre-vote", FOLLOWER, r#""event":"send","to":2,"message":{"type":"PreVote","term":2}"#),
+    ("pre-vote", FOLLOWER, CANDIDATE),
+    ("no-op", CANDIDATE, r#""event":"leader","term":1,"log":[1]"#),
+    (
+        "batches",
+        LEADER,
+        r#""event":"send","to":2,"message":{"type":"AppendEntries","entries":[1,1]}"#,
+    ),
+    ("snapshots", FOLLOWER, r#""event":"restart","logFrom":3,"log":[],"commit":2"#),
+    ("snapshots", LEADER, r#""event":"send","to":2,"message":{"type":"InstallSnapshot"}"#),
+    ("single-server", LEADER, r#""event":"append","term":1,"members":[1,2,3]"#),
+    ("joint-consensus", LEADER, r#""event":"append","term":1,"members":[1,2],"newMembers":[3]"#),
+    ("check-quorum", LEADER, r#""event":"follower","term":1"#),
+    (
+        "check-quorum",
+        FOLLOWER,
+        r#""event":"receive","from":2,"term":1,"message":{"type":"RequestVote","term":2}"#,
+    ),
+    (
+        "check-quorum",
+        FOLLOWER,
+        r#""event":"receive","from":2,"term":1,"votedFor":null,"log":[],"message":{"type":"RequestVote","term":1,"lastLogIndex":0,"lastLogTerm":0}"#,
+    ),
+    ("etcd", LEADER, r#""event":"send","to":2,"message":{"type":"MsgHeartbeat"}"#),
+    ("etcd", LEADER, r#""event":"send","to":1,"message":{"type":"AppendEntriesReply"}"#),
+    ("etcd", LEADER, r#""event":"restart","log":[1],"commit":1"#),
+    (
+        "etcd",
+        CANDIDATE,
+        r#""event":"receive","from":2,"term":1,"role":"candidate","message":{"type":"AppendEntries","term":1}"#,
+    ),
+    (
+        "etcd",
+        FOLLOWER,
+        r#""event":"receive","from":2,"term":1,"log":[],"message":{"type":"AppendEntries","term":1,"prevLogIndex":0,"prevLogTerm":0,"entries":[1]}"#,
+    ),
+    (
+        "etcd",
+        FOLLOWER,
+        r#""event":"receive","from":2,"term":2,"role":"follower","newTimeout":9,"message":{"type":"RequestVoteReply","term":2,"voteGranted":false}"#,
+    ),
+];
+
+fn found(trace: &str, options: Option<TraceOptions>) -> Vec<String> {
+    let run = ObservedRun::read_by(TraceReader::default().with_options(options), trace.as_bytes());
+    assert_eq!(run.progress().mistake, None);
+    assert!(options.is_none_or(|options| options == run.progress().summary.options));
+    let texts = Texts::english();
+    run.breaches().iter().map(|(_, it)| format!("{}: {}", it.line, it.sentence(&texts))).collect()
+}
+
+#[test]
+fn a_step_needs_its_option_and_the_reader_overrules_the_header() {
+    for option in TraceOption::ALL {
+        let name = option.name();
+        assert!(
+            include_str!("../../../../docs/trace-format.md").contains(&format!("| `{name}` |"))
+        );
+        let others = TraceOptions::default().with(option, false).with(TraceOption::Etcd, false);
+        assert_eq!(TraceOptions::of(&others.to_string()), Ok(others));
+        for (_, first, second) in USES.iter().filter(|(needed, ..)| *needed == name) {
+            let trace = format!(
+                "{{\"server\":1,\"options\":[{name:?}],{first}}}\n{{\"server\":1,{second}}}"
+            );
+            assert_eq!(found(&trace, None), [""; 0], "{trace}");
+            let off = found(&trace, Some(others));
+            let named = if second.contains("newTimeout") { "timer" } else { name };
+            assert!(
+                matches!(&off[..], [it] if it.starts_with("2:") && it.contains(named)),
+                "{trace}: {off:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn an_unknown_option_is_told_with_those_that_there_are() {
+    let told = super::formats::mistake(r#"{"server":1,"event":"state","options":["noop"]}"#);
+    assert!(told.starts_with("1: `noop` is no option; there are pre-vote, no-op,"), "{told}");
+}
+
+#[test]
+fn raft_tla_counts_for_its_traces_until_an_option_is_on() {
+    let trace = r#"{"e":"Restart","i":"s1","st":{"term":3,"role":"follower","voted":"nil","log":[],"commit":0}}"#;
+    assert_eq!(found(trace, None), ["1: server s1 tells term = 3, where raft.tla leads to 1"]);
+    assert_eq!(found(trace, TraceOptions::of("all").ok()), [""; 0]);
+}
