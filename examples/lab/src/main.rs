@@ -24,7 +24,7 @@ use raft::{Disk, Raft, SERVERS};
 use world::World;
 
 /// The mistakes that can be made, in the order of Figure 2.
-const MISTAKES: [&str; 11] = [
+const MISTAKES: [&str; 13] = [
     "vote-not-persisted",
     "logs-not-compared",
     "lock-released",
@@ -33,7 +33,9 @@ const MISTAKES: [&str; 11] = [
     "late-entries-truncate",
     "leader-stays",
     "any-message-restarts-timer",
+    "lock-held",
     "old-votes-count",
+    "next-index-kept",
     "match-index-guessed",
     "old-term-committed",
 ];

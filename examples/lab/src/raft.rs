@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::mpsc::Sender;
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::{Arc, Mutex, MutexGuard, TryLockError};
 
 use crate::rpc::{AppendEntries, AppendEntriesReply, Entry, RequestVote, RequestVoteReply, terms};
 use crate::world::World;
@@ -16,6 +16,8 @@ pub const SERVERS: usize = 3;
 // In milliseconds.
 const HEARTBEAT: u64 = 100;
 const ELECTION_TIMEOUT: u64 = 250;
+const CALL_TIMEOUT: u64 = 1_000;
+const LOCK_RETRY: u64 = 20;
 
 pub struct Raft {
     me: usize,
@@ -54,6 +56,8 @@ struct State {
     role: Role,
     votes: usize,
     election_at: u64,
+    /// For the trace: the timeout, if the timer was restarted since the lock was taken.
+    new_timeout: Option<u64>,
     disk: Disk,
     has_crashed: bool,
 }
@@ -75,7 +79,7 @@ impl Default for Disk {
 /// RequestVote RPC, at the receiver.
 impl Raft {
     pub fn request_vote(&self, args: &RequestVote) -> Option<RequestVoteReply> {
-        let mut state = self.lock()?;
+        let mut state = self.lock_within(CALL_TIMEOUT)?;
         self.hear_of_term(&mut state, args.term);
 
         // 1. No vote in a term that is over (§5.1).
@@ -107,7 +111,7 @@ impl Raft {
 /// AppendEntries RPC, at the receiver.
 impl Raft {
     pub fn append_entries(&self, args: &AppendEntries) -> Option<AppendEntriesReply> {
-        let mut state = self.lock()?;
+        let mut state = self.lock_within(CALL_TIMEOUT)?;
         self.hear_of_term(&mut state, args.term);
         let success = self.accept(&mut state, args);
         self.persist(&mut state);
@@ -205,6 +209,9 @@ impl Raft {
     fn restart_election_timer(&self, state: &mut State) {
         let timeout = ELECTION_TIMEOUT + self.world.random(ELECTION_TIMEOUT);
         state.election_at = self.world.now() + timeout;
+        // Where the mistake is about something else, the timer would only lead its reader astray.
+        let is_told = ["", "any-message-restarts-timer", "lock-held"].contains(&self.mistake);
+        state.new_timeout = is_told.then_some(timeout);
     }
 
     /// Whoever hears of no leader for long enough stands itself (§5.2).
@@ -238,7 +245,10 @@ impl Raft {
     }
 
     fn ask_for_vote(self: &Arc<Self>, peer: usize, args: &RequestVote) -> Option<()> {
+        // With this mistake all else waits for the answer, and two candidates wait for each other.
+        let held = self.mistake("lock-held").then(|| self.lock());
         let reply = self.world.call(self.me, peer, |raft| raft.request_vote(args))?;
+        drop(held);
         let mut state = self.lock()?;
         self.hear_of_term(&mut state, reply.term);
         self.persist(&mut state);
@@ -263,9 +273,14 @@ impl Raft {
 impl Raft {
     fn lead(self: &Arc<Self>, state: &mut State) {
         state.role = Role::Leader;
-        state.next_index = self.peers().map(|peer| (peer, state.log.len())).collect();
+        // With this mistake it goes by a log that has changed since it last led.
+        if !self.mistake("next-index-kept") || state.next_index.is_empty() {
+            state.next_index = self.peers().map(|peer| (peer, state.log.len())).collect();
+        }
         state.match_index = self.peers().map(|peer| (peer, 0)).collect();
-        self.tell(state, "leader", "");
+        let next: Vec<_> =
+            state.next_index.iter().map(|(peer, next)| format!(r#""{peer}":{next}"#)).collect();
+        self.tell(state, "leader", &format!(r#","nextIndex":{{{}}}"#, next.join(",")));
         let (raft, term) = (self.clone(), state.current_term);
         self.world.go(move || raft.send_heartbeats(term));
     }
@@ -292,7 +307,8 @@ impl Raft {
             // It hears of a leader, too: itself.
             self.restart_election_timer(&mut state);
             for peer in self.peers() {
-                let next = state.next_index[&peer];
+                // Only one that was kept can lie beyond the log.
+                let next = state.next_index[&peer].min(state.log.len());
                 let args = AppendEntries {
                     term,
                     leader_id: self.me,
@@ -387,8 +403,22 @@ impl Raft {
 
     /// `None` if the server has crashed: its threads end here, and its successor speaks for it.
     fn lock(&self) -> Option<MutexGuard<'_, State>> {
-        let state = self.state.lock().expect("no thread panics while it holds the lock");
-        (!state.has_crashed).then_some(state)
+        self.lock_within(u64::MAX)
+    }
+
+    /// The same, or `None` after so long. It waits by the clock of the world, so that whoever has the lock can go on.
+    fn lock_within(&self, ms: u64) -> Option<MutexGuard<'_, State>> {
+        for _ in 0..ms / LOCK_RETRY {
+            match self.state.try_lock() {
+                Ok(mut state) => {
+                    state.new_timeout = None;
+                    return (!state.has_crashed).then_some(state);
+                }
+                Err(TryLockError::WouldBlock) => self.world.sleep(LOCK_RETRY)?,
+                Err(TryLockError::Poisoned(_)) => panic!("a thread has panicked with the lock"),
+            }
+        }
+        None
     }
 
     fn mistake(&self, name: &str) -> bool {
@@ -406,8 +436,10 @@ impl Raft {
         let role = format!("{:?}", state.role).to_lowercase();
         let voted_for = state.voted_for.map_or("null".to_owned(), |server| server.to_string());
         let (log, commit) = (terms(&state.log[1..]), state.commit_index);
+        let timer = state.new_timeout.map_or(String::new(), |ms| format!(r#","newTimeout":{ms}"#));
+        let header = if self.world.lines() == 0 { r#","options":["batches"]"# } else { "" };
         self.world.write(format!(
-            r#"{{"time":{now},"server":{me},"event":"{event}"{more},"term":{term},"role":"{role}","votedFor":{voted_for},"log":{log:?},"commit":{commit}}}"#
+            r#"{{"time":{now},"server":{me},"event":"{event}"{more},"term":{term},"role":"{role}","votedFor":{voted_for},"log":{log:?},"commit":{commit}{timer}{header}}}"#
         ));
     }
 }

@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
-use observed::check;
+use observed::{check, mistake_behind};
 use support::docs::calls_of;
 use support::golden;
 
 use super::{MISTAKES, Run, Settings, read_arguments, run};
 
-/// In which run each mistake shows, and the rule that it breaks. The one that breaks none is missing.
-const SHOWN: [(&str, u64, &str); 10] = [
+/// In which run each mistake shows, and the rule that it breaks.
+const SHOWN: [(&str, u64, &str); 13] = [
     ("vote-not-persisted", 1, "vote-once"),
     ("logs-not-compared", 60, "up-to-date-vote"),
     ("lock-released", 75, "vote-once"),
@@ -17,13 +17,16 @@ const SHOWN: [(&str, u64, &str); 10] = [
     ("heartbeat-always-succeeds", 5, "consistency-check"),
     ("late-entries-truncate", 24, "append-entries"),
     ("leader-stays", 13, "step-down-on-newer-term"),
+    (RESTLESS, 21, "timer-restarts"),
+    ("lock-held", 36, "timer-runs-out"),
     ("old-votes-count", 594, "majority-elects"),
+    ("next-index-kept", 16, "next-index"),
     ("match-index-guessed", 3, "majority-commits"),
     ("old-term-committed", 9, "current-term-commit"),
 ];
 
-/// The mistake that breaks no rule: servers only wait for longer than they should.
-const ALLOWED: &str = "any-message-restarts-timer";
+/// The mistake that shows in many lines of each run.
+const RESTLESS: &str = "any-message-restarts-timer";
 
 /// What is found in a run: the lines, and the rules.
 fn found(run: &Run) -> Vec<(usize, &'static str)> {
@@ -39,30 +42,35 @@ fn found(run: &Run) -> Vec<(usize, &'static str)> {
 fn every_mistake_shows_in_one_line_of_its_trace() {
     for (mistake, seed, rule) in SHOWN {
         let run = run(&Settings { mistake, seed, lines: 60 });
-        let found = found(&run);
+        let mut found = found(&run);
+        if mistake == RESTLESS {
+            found.dedup_by_key(|(_, rule)| *rule);
+        }
+        assert!(mistake_behind(mistake).is_some(), "{mistake} has its words in the course");
         assert!(matches!(found[..], [(_, it)] if it == rule), "{mistake}: {found:?}");
         let file = format!("{}/traces/{mistake}.jsonl", env!("CARGO_MANIFEST_DIR"));
         let trace = run.trace.join("\n") + "\n";
         golden::hold(Path::new(&file), &trace).unwrap_or_else(|error| panic!("{error}"));
     }
-    let shown = SHOWN.map(|(mistake, ..)| mistake);
-    assert!(MISTAKES.iter().all(|mistake| shown.contains(mistake) != (*mistake == ALLOWED)));
+    assert_eq!(SHOWN.map(|(mistake, ..)| mistake), MISTAKES);
 }
 
-/// Who waits for longer than it should breaks no rule, but there is less to tell: nobody leads meanwhile.
+/// Who waits for longer than it should loses nothing, but there is less to tell: nobody leads meanwhile.
 #[test]
 fn without_a_mistake_everything_is_right_and_soon_done() {
     let time = |mistake| -> u64 {
         let runs = (0..8).map(|seed| run(&Settings { mistake, seed, lines: 300 }));
         let times = runs.enumerate().map(|(seed, run)| {
-            assert_eq!((found(&run), run.apply_error), (Vec::new(), None), "seed {seed}");
+            let mut found = found(&run);
+            found.retain(|(_, rule)| (mistake, *rule) != (RESTLESS, "timer-restarts"));
+            assert_eq!((found, run.apply_error), (Vec::new(), None), "seed {seed}");
             assert!(run.trace.iter().any(|line| line.contains(r#""event":"commit""#)));
             let time = run.trace[299].split([':', ',']).nth(1);
             time.and_then(|ms| ms.parse::<u64>().ok()).expect("a line begins with its time")
         });
         times.sum()
     };
-    assert!(time("") < time(ALLOWED));
+    assert!(time("") < time(RESTLESS));
 }
 
 #[test]
