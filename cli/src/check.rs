@@ -7,8 +7,8 @@ use std::process::ExitCode;
 
 use anyhow::{Result, anyhow, bail};
 use observed::{
-    ObservedMoment, ObservedRun, TraceBreach, TraceDescription, TraceMistake, TraceReader,
-    check_read_by,
+    ObservedMoment, ObservedRun, TraceBreach, TraceDescription, TraceMistake, TraceOptions,
+    TraceReader, check_read_by,
 };
 use serde_json::{Value, json};
 use text::Texts;
@@ -20,8 +20,8 @@ use crate::output::{Format, MaybeUnread, complain, stdout};
 ///
 /// The trace has a JSON object a line: who did something, what, and as much of the state as you like;
 /// docs/trace-format.md says how to write it. What raft-workshop trace writes and the traces of
-/// etcd-io/raft and CCF can be read, too, and logs of ShiViz. What no line tells is not held against
-/// anybody.
+/// etcd-io/raft and CCF can be read, too, and logs of TiKV and ShiViz. What no line tells is not held
+/// against anybody.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct CheckArguments {
@@ -30,6 +30,10 @@ pub struct CheckArguments {
     /// What the lines of a log in words tell; docs/trace-format.md says how to write it
     #[arg(long, value_name = "FILE")]
     words: Option<PathBuf>,
+    /// What is allowed, whatever the trace says: all, none, or some of pre-vote, no-op, batches, snapshots,
+    /// single-server, joint-consensus, check-quorum, etcd
+    #[arg(long, value_name = "NAMES", value_parser = options_in)]
+    options: Option<TraceOptions>,
     /// Another trace: tells where its servers do something else, instead of checking
     #[arg(long, value_name = "FILE")]
     compare: Option<PathBuf>,
@@ -46,6 +50,7 @@ Examples:
   raft-workshop check run.jsonl
   go test -run TestBackup3B | raft-workshop check -
   raft-workshop check run.jsonl --format json
+  raft-workshop check run.jsonl --options batches,snapshots
   raft-workshop check run.log --words words.txt
   raft-workshop check run.jsonl --compare earlier.jsonl
 
@@ -66,7 +71,7 @@ pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
     let (mut found, mut written) = (0_usize, Ok(()));
     let reader =
         arguments.words.as_deref().map_or_else(|| Ok(TraceReader::default()), described)?;
-    let read = check_read_by(reader, &mut trace, |line, breach| {
+    let read = check_read_by(reader.with_options(arguments.options), &mut trace, |line, breach| {
         found += 1;
         if found <= arguments.most && written.is_ok() {
             let place = format!("{}:{line}", path.display());
@@ -95,6 +100,10 @@ pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
         _ => {}
     }
     Ok(ExitCode::from(u8::from(found > 0)))
+}
+
+fn options_in(names: &str) -> Result<TraceOptions, String> {
+    TraceOptions::of(names).map_err(|reason| reason.sentence(&Texts::english()))
 }
 
 fn open(path: &Path) -> Result<Box<dyn BufRead>> {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lesson::ReadLessons;
-use observed::{ObservedRun, RULES};
+use observed::{ObservedRun, RULES, mistake_behind};
 use text::{Key, Texts, key};
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
@@ -98,7 +98,8 @@ pub fn Course(props: &CourseProps) -> Html {
         Callback::from(move |()| found.set(keep(&name)))
     };
     let next = Some(nth + 1).filter(|next| *next < traces.len());
-    let exercise = TraceExercise { onfound, onnext: to(next) };
+    let exercise =
+        TraceExercise { mistake: mistake_behind(&trace.name), onfound, onnext: to(next) };
     let title = texts.with(key!("trace-exercise"), &[("number", (nth + 1).into())]);
     html! {
         <TraceView key={nth} texts={texts.clone()} run={(*run).clone()} name={title} {exercise}

@@ -14,6 +14,7 @@
 //! | `reading.rs` | has it read, and takes in what comes |
 //! | `worker.rs` | reads and judges it: the same program, in a worker |
 //! | `view.rs` | what is shown of it |
+//! | `options.rs` | what it may do beyond the plainest Raft |
 //! | `walk.rs` | how one goes through it |
 //! | `table.rs` | the servers after a line, round the table |
 //! | `diagram.rs` | the lines as rows, the servers as lanes |
@@ -33,6 +34,7 @@ mod found;
 mod log;
 mod note;
 pub(crate) mod open;
+mod options;
 mod patterns;
 mod quiz;
 mod reading;

@@ -149,7 +149,13 @@ pub fn TracePatterns(props: &TracePatternsProps) -> Html {
             }
         });
         let onclose = if open.words.is_some() { back } else { onclose };
-        return html! { <TraceView {texts} run={open.clone()} {name} {onclose} {onplay} {onopen} {ondescribe} /> };
+        let onoptions = {
+            let (open, run) = (open.clone(), run.setter());
+            Callback::from(move |options| run.set(Some(open.with_options(options))))
+        };
+        return html! {
+            <TraceView {texts} run={open.clone()} {name} {onclose} {onplay} {onopen} {ondescribe} {onoptions} />
+        };
     }
     let onread = {
         let (run, kept) = (run.setter(), text.setter());

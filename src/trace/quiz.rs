@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use observed::{ObservedRun, RaftRule};
-use text::{Texts, key};
+use text::{Key, Texts, key};
 use yew::prelude::*;
 
 use super::walk::Walk;
@@ -19,6 +19,8 @@ const TRIES: u32 = 2;
 /// What makes a trace an exercise.
 #[derive(Clone, PartialEq)]
 pub struct TraceExercise {
+    /// What is wrong in the code behind it: that is told at the end.
+    pub mistake: Option<Key>,
     /// Line and rule have been found.
     pub onfound: Callback<()>,
     /// The reader wants the next one.
@@ -78,8 +80,11 @@ impl Quiz<'_> {
             QuizStage::Line { wrong, last } => self.ask_line(*wrong, *last),
             QuizStage::Rule { wrong } => self.ask_rule(wrong),
             QuizStage::Over => html! {
-                <Button class="main" name={self.texts.get(key!("trace-go-on"))} sign={Icon::Next}
-                    onclick={self.exercise.onnext.reform(|_| ())} />
+                <>
+                    <p>{ self.exercise.mistake.map(|mistake| self.texts.get(mistake)) }</p>
+                    <Button class="main" name={self.texts.get(key!("trace-go-on"))} sign={Icon::Next}
+                        onclick={self.exercise.onnext.reform(|_| ())} />
+                </>
             },
         };
         html! { <section class="trace-quiz">{ asked }</section> }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
-use observed::{ObservedRun, TracePiece};
+use observed::{ObservedRun, TraceOptions, TracePiece};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, MessageEvent, Worker, WorkerOptions, WorkerType};
@@ -24,18 +24,30 @@ pub struct SharedRun {
     file: Option<Blob>,
     /// The patterns by which it is read, if any.
     pub(super) words: Option<Rc<str>>,
+    /// The options that its reader has chosen instead of its own.
+    options: Option<TraceOptions>,
 }
 
 impl SharedRun {
     /// A file of which nothing has been read.
     pub(super) fn of_file(file: Blob, words: Option<Rc<str>>) -> Self {
-        Self { run: Rc::default(), file: Some(file), words }
+        Self { run: Rc::default(), file: Some(file), words, options: None }
     }
 
     /// A short trace of our own, which is read at once.
     pub(super) fn of_text(text: &str) -> Self {
         let file = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok();
-        Self { run: Rc::new(ObservedRun::of(text).into()), file, words: None }
+        Self { run: Rc::new(ObservedRun::of(text).into()), file, words: None, options: None }
+    }
+
+    /// The same file, to be read anew with these options.
+    pub(super) fn with_options(&self, options: TraceOptions) -> Self {
+        Self { run: Rc::default(), options: Some(options), ..self.clone() }
+    }
+
+    /// The options with which it is judged.
+    pub(super) fn options(&self) -> TraceOptions {
+        self.options.unwrap_or(self.borrow().progress().summary.options)
     }
 
     /// What has been read.
@@ -81,7 +93,9 @@ pub(super) enum ReadingStage {
 #[hook]
 pub(super) fn use_reading(run: &SharedRun) -> (ReadingStage, Callback<MouseEvent>) {
     let stage = use_state(|| stage_of(&run.borrow()));
-    let setter = stage.setter();
+    let (anew, setter) = (stage.setter(), stage.setter());
+    // With other options it is another run.
+    use_effect_with(run.clone(), move |run| anew.set(stage_of(&run.borrow())));
     use_effect_with((run.clone(), *stage), move |(run, stage)| {
         let worker = (*stage == ReadingStage::UnderWay).then(|| TraceWorker::start(run, &setter));
         if matches!(worker, Some(None)) {
@@ -104,7 +118,8 @@ struct TraceWorker {
 
 impl TraceWorker {
     fn start(run: &SharedRun, stage: &UseStateSetter<ReadingStage>) -> Option<Self> {
-        let order = Array::of2(run.file.as_ref()?, &run.words.as_deref().into());
+        let chosen = run.options.map(|options| options.to_string());
+        let order = Array::of3(run.file.as_ref()?, &run.words.as_deref().into(), &chosen.into());
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         let worker = Worker::new_with_options(TRACE_WORKER, &options).ok()?;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use observed::{ObservedMoment, ObservedRun};
+use observed::{ObservedMoment, ObservedRun, TraceOptions};
 use share::View;
 use text::{Texts, key};
 use web_sys::{File, HtmlElement};
@@ -12,6 +12,7 @@ use super::aligned::TraceLogs;
 use super::comparison::TraceComparison;
 use super::diagram::{TraceDiagram, signs};
 use super::found::{found, is_whole, lamps, why};
+use super::options::switches;
 use super::quiz::{Quiz, QuizStage, TraceExercise};
 use super::reading::{ReadingStage, SharedRun, use_reading};
 use super::step::{breach, step};
@@ -48,6 +49,9 @@ pub struct TraceViewProps {
     /// Its reader wants to say where host, clock and words stand in a log with vector clocks.
     #[prop_or_default]
     pub ondescribe: Callback<()>,
+    /// It is to be judged with other options. Without this, as in the course, nothing offers that.
+    #[prop_or_default]
+    pub onoptions: Option<Callback<TraceOptions>>,
     /// If its reader looks for the mistake: then nothing is told of it before it is found.
     #[prop_or_default]
     pub exercise: Option<TraceExercise>,
@@ -101,6 +105,7 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
             </header>
             { lay_out(props, &names, moment.as_ref(), &walk, view) }
             <aside class="trace-side" tabindex="0">
+                { props.onoptions.as_ref().filter(|_| !has_clocks).map(|it| switches(texts, props.run.options(), it)) }
                 { quiz.map(|quiz| quiz.draw()) }
                 if let Some(moment) = &moment {
                     { step(texts, moment, &props.run) }

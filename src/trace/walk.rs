@@ -50,8 +50,10 @@ impl Walk {
         Callback::from(move |event: KeyboardEvent| {
             event.stop_propagation();
             let target = event.target_dyn_into::<HtmlElement>().map(|it| it.tag_name());
-            let has_own_keys = event.target_dyn_into::<HtmlInputElement>().is_some();
-            let is_pressed = matches!(target.as_deref(), Some("BUTTON" | "SUMMARY" | "A"));
+            let input = event.target_dyn_into::<HtmlInputElement>();
+            let has_own_keys = input.is_some_and(|input| input.type_() != "checkbox");
+            let is_pressed =
+                matches!(target.as_deref(), Some("BUTTON" | "SUMMARY" | "A" | "INPUT"));
             match latin_key(&event).as_str() {
                 "Escape" => onclose.emit(()),
                 _ if has_own_keys || event.ctrl_key() || event.meta_key() || event.alt_key() => {

@@ -5,7 +5,7 @@ use std::io::{self, BufReader, Read};
 
 use gloo_events::EventListener;
 use js_sys::{Array, Date, Uint8Array};
-use observed::{TraceDescription, TraceReader, TraceReading};
+use observed::{TraceDescription, TraceOptions, TraceReader, TraceReading};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, DedicatedWorkerGlobalScope, DomException, FileReaderSync, MessageEvent};
 
@@ -16,13 +16,13 @@ const SLICE_BYTES: usize = 4 << 20;
 const FIRST_PIECE_MS: f64 = 20.0;
 const PIECE_MS: f64 = 250.0;
 
-/// Waits for a file and the patterns for it, if any. It says `null` when it listens, then packed pieces, and `false` if
-/// it gives up.
+/// Waits for a file, and the patterns and options for it, if any. It says `null` when it listens, then packed pieces,
+/// and `false` if it gives up.
 pub(super) fn run(scope: &DedicatedWorkerGlobalScope) {
     let page = scope.clone();
     let listener = EventListener::new(scope, "message", move |event| {
         let order = Array::from(&event.unchecked_ref::<MessageEvent>().data());
-        if read(&page, order.get(0).unchecked_into(), order.get(1).as_string()).is_none() {
+        if read(&page, &order).is_none() {
             // Plain values can always be sent.
             let _ = page.post_message(&JsValue::FALSE);
         }
@@ -32,9 +32,12 @@ pub(super) fn run(scope: &DedicatedWorkerGlobalScope) {
     let _ = scope.post_message(&JsValue::NULL);
 }
 
-fn read(page: &DedicatedWorkerGlobalScope, file: Blob, words: Option<String>) -> Option<()> {
+fn read(page: &DedicatedWorkerGlobalScope, order: &Array) -> Option<()> {
+    let file: Blob = order.get(0).unchecked_into();
+    let [words, options] = [1, 2].map(|nth| order.get(nth).as_string());
+    let options = options.as_deref().map(TraceOptions::of).transpose().ok()?;
     let description = words.as_deref().map(TraceDescription::of).transpose().ok()?;
-    let reader = description.map(TraceReader::described).unwrap_or_default();
+    let reader = description.map(TraceReader::described).unwrap_or_default().with_options(options);
     let slices = FileSlices { file, at: 0.0, reader: FileReaderSync::new().ok()? };
     let mut trace = BufReader::with_capacity(SLICE_BYTES, slices);
     let mut reading = TraceReading::new(reader, &mut trace);

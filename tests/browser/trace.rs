@@ -126,14 +126,30 @@ fn a_reader_of_the_course_finds_the_line_and_names_the_rule() {
     page.press(&["End", "Enter"]);
     page.until("it is earlier", |page| page.body().contains("it went wrong earlier."));
     page.click("Show the line");
-    page.click("A leader only appends to its log: it never removes or replaces an entry.");
+    page.click("Only what is in the log can be committed.");
     assert!(!page.body().contains("Raft does not allow"), "another one can be tried");
     page.click("A server votes once a term, and remembers it through a crash.");
     page.until("all is told", |page| page.body().contains("Raft does not allow this"));
+    assert!(page.body().contains("Write all three before answering."));
     access::check_now(&page, "with an exercise that is done");
     page.click("Close");
     page.until("it is kept", |page| page.body().contains("✓ A server votes once a term"));
     access::check_now(&page, "with the course");
+}
+
+#[test]
+fn an_option_is_switched_and_the_trace_is_judged_anew() {
+    let page = Page::open("seed=7&speed=1000");
+    drop_file(&page, r#"{"options":["no-op"],"server":1,"event":"state","logFrom":3,"log":[]}"#);
+    page.until("the header counts", |page| hooks(page) == "trace 1");
+    assert!(page.body().contains("Options: 1 of 8 allowed"));
+    let click = "document.querySelector(`.trace-options ${arguments[0]}`).click(); return true;";
+    page.script::<bool>(click, &[json!("summary")]);
+    for verdict in ["trace ok", "trace 1"] {
+        page.script::<bool>(click, &[json!("[name=snapshots]")]);
+        page.until("it is judged anew", |page| hooks(page) == verdict);
+    }
+    access::check_now(&page, "with the options of a trace");
 }
 
 /// The rows of the diagram in words.

@@ -113,3 +113,12 @@ fn a_log_with_vector_clocks_is_read_and_not_called_right() {
         done.err
     );
 }
+
+#[test]
+fn the_options_of_the_call_count_instead_of_those_of_the_trace() {
+    let trace =
+        file("options.jsonl", br#"{"options":[],"server":1,"event":"state","logFrom":3,"log":[]}"#);
+    assert!(call(&["check", &trace]).out.contains("the option snapshots"));
+    assert_eq!(call(&["check", &trace, "--options", "no-op,snapshots"]).code, Some(0));
+    assert!(call(&["check", &trace, "--options", "noop"]).err.contains("is no option"));
+}

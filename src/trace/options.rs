@@ -1,0 +1,31 @@
+//! What a trace may do beyond the plainest Raft: a switch for each option.
+
+use observed::{TraceOption, TraceOptions};
+use text::{Texts, key};
+use yew::prelude::*;
+
+/// The switches, folded; each has the trace judged anew.
+pub(super) fn switches(
+    texts: &Texts,
+    options: TraceOptions,
+    onchange: &Callback<TraceOptions>,
+) -> Html {
+    let switch = |option: TraceOption| {
+        let checked = options.has(option);
+        let onchange = onchange.reform(move |_: Event| options.with(option, !checked));
+        html! {
+            <label>
+                <input type="checkbox" name={option.name()} {checked} {onchange} />
+                <span><b>{ option.name() }</b>{ " · " }{ texts.get(option.says()) }</span>
+            </label>
+        }
+    };
+    let count = TraceOption::ALL.into_iter().filter(|option| options.has(*option)).count();
+    let args = [("count", count.into()), ("all", TraceOption::ALL.len().into())];
+    html! {
+        <details class="trace-options">
+            <summary>{ texts.with(key!("trace-options"), &args) }</summary>
+            { for TraceOption::ALL.map(switch) }
+        </details>
+    }
+}
