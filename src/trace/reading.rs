@@ -92,18 +92,23 @@ pub(super) enum ReadingStage {
 /// Has a trace read, and draws anew with each piece. The callback cancels; what has been read stays.
 #[hook]
 pub(super) fn use_reading(run: &SharedRun) -> (ReadingStage, Callback<MouseEvent>) {
-    let stage = use_state(|| stage_of(&run.borrow()));
-    let (anew, setter) = (stage.setter(), stage.setter());
-    // With other options it is another run.
-    use_effect_with(run.clone(), move |run| anew.set(stage_of(&run.borrow())));
-    use_effect_with((run.clone(), *stage), move |(run, stage)| {
-        let worker = (*stage == ReadingStage::UnderWay).then(|| TraceWorker::start(run, &setter));
+    let known = use_state(|| (run.clone(), stage_of(&run.borrow())));
+    let (known_run, known_stage) = &*known;
+    // With other options it is another run, of which the stage of the last one says nothing.
+    let stage = if known_run == run { *known_stage } else { stage_of(&run.borrow()) };
+    let on_stage = {
+        let (run, known) = (run.clone(), known.setter());
+        Callback::from(move |stage: ReadingStage| known.set((run.clone(), stage)))
+    };
+    let cancel = on_stage.reform(|_: MouseEvent| ReadingStage::Canceled);
+    use_effect_with((run.clone(), stage), move |(run, stage)| {
+        let worker = (*stage == ReadingStage::UnderWay).then(|| TraceWorker::start(run, &on_stage));
         if matches!(worker, Some(None)) {
-            setter.set(ReadingStage::Failed);
+            on_stage.emit(ReadingStage::Failed);
         }
         move || drop(worker)
     });
-    (*stage, Callback::from(move |_| stage.set(ReadingStage::Canceled)))
+    (stage, cancel)
 }
 
 fn stage_of(run: &ObservedRun) -> ReadingStage {
@@ -117,7 +122,7 @@ struct TraceWorker {
 }
 
 impl TraceWorker {
-    fn start(run: &SharedRun, stage: &UseStateSetter<ReadingStage>) -> Option<Self> {
+    fn start(run: &SharedRun, stage: &Callback<ReadingStage>) -> Option<Self> {
         let chosen = run.options.map(|options| options.to_string());
         let order = Array::of3(run.file.as_ref()?, &run.words.as_deref().into(), &chosen.into());
         let options = WorkerOptions::new();
@@ -132,7 +137,7 @@ impl TraceWorker {
                 }
                 let piece =
                     data.dyn_ref().and_then(|it| TracePiece::unpack(&Uint8Array::to_vec(it)));
-                stage.set(piece.map_or(ReadingStage::Failed, |piece| {
+                stage.emit(piece.map_or(ReadingStage::Failed, |piece| {
                     run.borrow_mut().add(piece);
                     stage_of(&run.borrow())
                 }));
@@ -140,7 +145,7 @@ impl TraceWorker {
         };
         let stage = stage.clone();
         let on_error =
-            EventListener::new(&worker, "error", move |_| stage.set(ReadingStage::Failed));
+            EventListener::new(&worker, "error", move |_| stage.emit(ReadingStage::Failed));
         Some(Self { worker, _listeners: [on_message, on_error] })
     }
 }

@@ -2996,7 +2996,7 @@ trace-rule-message-was-sent = Сеть теряет, задерживает и �
 trace-rule-figure-2 = Сервер меняется только по шагам рисунка 2.
 trace-timer = таймер заведён заново: { $timeout }
 trace-timer-restarted = сервер { $server } заново заводит таймер выборов из-за { $from }, хотя тот ему не лидер и голоса не получает
-trace-timer-overdue = сервер { $server } не выдвигался в течение { $waited }, а его тайм-аут был { $timeout }
+trace-timer-overdue = сервер { $server } не выдвигался в течение { $waited }, а его таймаут был { $timeout }
 trace-next-index-kept = сервер { $server } становится лидером с nextIndex { $told } для { $other }, а по рисунку 2 должно быть { $expected }
 trace-tla-disabled = сервер { $server } делает шаг, который raft.tla допускает только при { $condition }
 trace-tla-differs = у сервера { $server } { $field } = { $told }, а по raft.tla должно быть { $expected }

@@ -92,9 +92,11 @@ fn ignores_entries(step: &ObservedStep) -> Option<bool> {
     Some(is_due && (step.after.role == Some(Candidate) || lacks()?))
 }
 
-/// What a snapshot stands for is committed from the start.
+/// What a snapshot stands for is committed from the start. A single entry may be just the end of a log, which does not
+/// tell how far its snapshot goes.
 fn remembers_its_commit(step: &ObservedStep) -> Option<bool> {
     let has_snapshots = step.common.options.has(TraceOption::Snapshots);
-    let first = if has_snapshots { step.after.log.as_ref()?.first } else { 1 };
+    let log = step.after.log.as_ref().filter(|log| log.terms.len() != 1);
+    let first = if has_snapshots { log?.first } else { 1 };
     Some(*step.event == ObservedEvent::Restarted && step.after.commit? >= first)
 }

@@ -203,7 +203,7 @@ impl TraceChecker {
         }
         self.common.learn(server, known, after, change);
         known.learn(after, matches!(event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)));
-        known.follow_timer(self.common.line.time);
+        known.follow_timer(event, self.common.line.time);
         self.common.line.shown.clear();
         breaches
     }

@@ -142,11 +142,18 @@ impl ObservedStep<'_> {
         self.after.role == Some(ObservedRole::Leader)
     }
 
-    /// Whether it leads the term in which its last line had it stand.
+    /// Whether it leads the term in which it was last told to stand.
     pub(crate) fn wins(&self) -> bool {
         self.leads()
             && self.is_in_its_term()
-            && self.before.now.role == Some(ObservedRole::Candidate)
+            && self.before.last.role == Some(ObservedRole::Candidate)
+    }
+
+    /// Whether the members are known before it or after it, and the server is none of them.
+    pub(crate) fn is_outsider(&self) -> bool {
+        [&self.before.last.members, &self.after.members]
+            .iter()
+            .any(|sets| !sets.is_empty() && !sets.iter().any(|set| set.contains(self.server)))
     }
 
     pub(crate) fn received(&self) -> Option<&ObservedMessage> {
@@ -228,13 +235,14 @@ impl KnownServer {
         Some((time? - since, timeout)).filter(|(waited, _)| *waited > 2.0 * timeout)
     }
 
-    /// Follows its election timer through a line that it has learned. A leader has none.
-    pub(crate) fn follow_timer(&mut self, time: Option<f64>) {
+    /// Follows its election timer through a line that it has learned. A leader has none, nor has who has crashed.
+    pub(crate) fn follow_timer(&mut self, event: &ObservedEvent, time: Option<f64>) {
         let timeout = self.last.new_timeout.as_ref();
         if timeout.is_some() || self.overdue(time).is_some() {
             self.timer = time.zip(timeout.and_then(|timeout| timeout.parse().ok()));
         }
-        self.timer.take_if(|_| self.last.role.is_none_or(|role| role == ObservedRole::Leader));
+        let may_lead = self.last.role.is_none_or(|role| role == ObservedRole::Leader);
+        self.timer.take_if(|_| may_lead || *event == ObservedEvent::Crashed);
     }
 
     pub(crate) fn learn(&mut self, state: &ObservedState, is_unchanged: bool) {

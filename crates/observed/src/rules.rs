@@ -262,7 +262,7 @@ fn timer_restarts(step: &ObservedStep) -> Option<TraceReason> {
     let has_cause = match message.rpc {
         ObservedRpc::AppendEntries { .. } => is_current,
         ObservedRpc::RequestVote { .. } => {
-            step.after.voted_for.as_ref()?.as_ref() == Some(&message.from)
+            is_current && step.after.voted_for.as_ref()?.as_ref() == Some(&message.from)
         }
         ObservedRpc::RequestVoteReply { .. } | ObservedRpc::AppendEntriesReply { .. } => false,
         ObservedRpc::Other => true,
@@ -278,7 +278,8 @@ fn timer_restarts(step: &ObservedStep) -> Option<TraceReason> {
 fn timer_runs_out(step: &ObservedStep) -> Option<TraceReason> {
     // Others may tell of these, long after the server has stopped.
     let is_own = !matches!(step.event, ObservedEvent::Lost(_) | ObservedEvent::Crashed);
-    let (waited, timeout) = step.before.overdue(step.common.line.time).filter(|_| is_own)?;
+    let (waited, timeout) =
+        step.before.overdue(step.common.line.time).filter(|_| is_own && !step.is_outsider())?;
     let rounded = |span: f64| ((span * 1e3).round() / 1e3).to_string();
     let reason = TraceReason::new(key!("trace-timer-overdue"));
     Some(reason.with("waited", rounded(waited)).with("timeout", rounded(timeout)))

@@ -11,5 +11,6 @@ mod observed {
     mod own_runs;
     mod possible;
     mod run;
+    mod timers;
     mod words;
 }

@@ -44,7 +44,7 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 fn format_of_line(line: &str) -> Option<Box<dyn TraceFormat>> {
     Some(match line {
         _ if has_fields(line, &["VCString"]) => Box::new(disviz::DisVizFormat::default()),
-        _ if has_fields(line, &["server", "event"]) => Box::new(own::OwnFormat),
+        _ if has_fields(line, &["server", "event"]) => Box::new(own::OwnFormat::default()),
         _ if has_fields(line, &["e", "i"]) => Box::new(raft_tla::TlaFormat::default()),
         _ if has_fields(line, &["event", "nid"]) => Box::new(etcd::EtcdFormat::default()),
         _ if has_fields(line, &["tag"]) && ccf::has_tag(line) => Box::new(ccf::CcfFormat),

@@ -6,7 +6,7 @@ use std::fmt;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
-use serde_json::Value;
+use serde_json::{Map, Value};
 use text::key;
 
 use super::json::{object, plain};
@@ -20,6 +20,9 @@ use crate::reason::TraceReason;
 
 /// The version of the format.
 const VERSION: u64 = 1;
+
+/// The fields that are about the whole trace.
+const HEADER: [&str; 3] = ["version", "complete", "options"];
 
 /// Other names of events.
 const PAST_TENSES: [(&str, &str); 6] = [
@@ -166,22 +169,29 @@ impl OwnName {
     }
 }
 
-pub(super) struct OwnFormat;
+#[derive(Default)]
+pub(super) struct OwnFormat {
+    /// The header ends with the first step.
+    has_begun: bool,
+}
 
 impl TraceFormat for OwnFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        read(line)
+        let content = read(line, !self.has_begun)?;
+        self.has_begun |= !content.observations.is_empty();
+        Ok(content)
     }
 }
 
 /// What a line tells.
-pub(super) fn read(text: &str) -> Result<LineContent, TraceReason> {
+pub(super) fn read(text: &str, may_be_header: bool) -> Result<LineContent, TraceReason> {
     let mut line = match object::<OwnLine>(text) {
         Ok(Some(line)) => line,
         Ok(None) => return Ok(LineContent::default()),
-        Err(reason) => return without_step(text, reason),
+        Err(reason) => return without_step(text, reason, may_be_header),
     };
-    let mut remarks = header([&line.version, &line.complete, &line.options].map(Option::as_ref))?;
+    let fields = [&line.version, &line.complete, &line.options];
+    let mut remarks = header(fields.map(|field| field.as_ref().filter(|_| may_be_header)))?;
     if let Some((_, event)) = PAST_TENSES.iter().find(|(past, _)| *past == line.event) {
         line.event = (*event).to_owned();
     }
@@ -203,15 +213,17 @@ pub(super) fn read(text: &str) -> Result<LineContent, TraceReason> {
 }
 
 /// A line that is no step for this reason. With neither server nor event it is a header, or somebody else's.
-fn without_step(text: &str, reason: TraceReason) -> Result<LineContent, TraceReason> {
-    let Ok(line) = serde_json::from_str::<Value>(text) else { return Err(reason) };
+fn without_step(
+    text: &str,
+    reason: TraceReason,
+    may_be_header: bool,
+) -> Result<LineContent, TraceReason> {
+    let Ok(line) = serde_json::from_str::<Map<String, Value>>(text) else { return Err(reason) };
+    let is_ours = line.contains_key("server") || line.contains_key("event");
+    let is_header = may_be_header && (is_ours || line.keys().all(|name| HEADER.contains(&&**name)));
     // A line of another version may look otherwise in any way.
-    let remarks = header(["version", "complete", "options"].map(|name| line.get(name)))?;
-    if line.get("server").or(line.get("event")).is_some() {
-        Err(reason)
-    } else {
-        Ok(remarks.into())
-    }
+    let remarks = header(HEADER.map(|name| line.get(name).filter(|_| is_header)))?;
+    if is_ours { Err(reason) } else { Ok(remarks.into()) }
 }
 
 /// What a line says of the whole trace.
@@ -272,9 +284,20 @@ impl OwnLine {
     /// With which nextIndex a new leader begins for each of the others.
     fn first_next_index(&self) -> Vec<(String, u64)> {
         let told = self.next_index.as_ref().filter(|_| self.event == "leader");
-        let all = told.and_then(Value::as_object).into_iter().flatten();
-        let others = all.filter(|(name, _)| **name != self.server.0);
-        others.filter_map(|(name, next)| Some((name.clone(), next.as_u64()?))).collect()
+        let all = match told {
+            Some(Value::Object(all)) => {
+                all.iter().map(|(name, next)| (name.clone(), next)).collect()
+            }
+            // Positions are names, if its own is among them.
+            Some(Value::Array(all))
+                if self.server.0.parse().is_ok_and(|own: usize| own < all.len()) =>
+            {
+                all.iter().enumerate().map(|(nth, next)| (nth.to_string(), next)).collect()
+            }
+            _ => Vec::new(),
+        };
+        let others = all.into_iter().filter(|(name, _)| *name != self.server.0);
+        others.filter_map(|(name, next)| Some((name, next.as_u64()?))).collect()
     }
 
     /// The server's state afterwards.

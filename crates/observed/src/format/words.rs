@@ -170,7 +170,7 @@ impl TraceDescription {
         let Some(object) = self.lines.iter().find_map(fits) else {
             return Ok(LineContent::default());
         };
-        own::read(&object?.to_string())
+        own::read(&object?.to_string(), true)
     }
 }
 

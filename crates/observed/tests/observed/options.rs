@@ -34,7 +34,7 @@ const USES: [(&str, &str, &str); 17] = [
     ),
     ("etcd", LEADER, r#""event":"send","to":2,"message":{"type":"MsgHeartbeat"}"#),
     ("etcd", LEADER, r#""event":"send","to":1,"message":{"type":"AppendEntriesReply"}"#),
-    ("etcd", LEADER, r#""event":"restart","log":[1],"commit":1"#),
+    ("etcd", LEADER, r#""event":"restart","log":[1,1],"commit":1"#),
     (
         "etcd",
         CANDIDATE,
@@ -95,4 +95,25 @@ fn raft_tla_counts_for_its_traces_until_an_option_is_on() {
     let trace = r#"{"e":"Restart","i":"s1","st":{"term":3,"role":"follower","voted":"nil","log":[],"commit":0}}"#;
     assert_eq!(found(trace, None), ["1: server s1 tells term = 3, where raft.tla leads to 1"]);
     assert_eq!(found(trace, TraceOptions::of("all").ok()), [""; 0]);
+}
+
+#[test]
+fn a_snapshot_may_stand_for_all_of_a_log_whose_end_is_told() {
+    let trace = r#"{"server":1,"event":"restart","lastIndex":10,"lastTerm":3,"commit":10}"#;
+    assert_eq!(found(trace, TraceOptions::of("batches,snapshots").ok()), [""; 0]);
+    assert_eq!(found(trace, TraceOptions::of("batches").ok()).len(), 1);
+}
+
+#[test]
+fn neither_foreign_lines_nor_those_behind_the_first_step_are_a_header() {
+    let first = r#"{"server":1,"event":"restart","term":4}"#;
+    for field in [r#""options":"fast""#, r#""version":3"#, r#""complete":true"#] {
+        let trace = format!(
+            r#"{{"level":"info",{field}}}
+            {first}
+            {{{field}}}
+            {{"server":1,"event":"candidate","term":6,{field}}}"#
+        );
+        assert_eq!(found(&trace, None), [""; 0], "{trace}");
+    }
 }

@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
 
+use super::line::Line;
 use super::play::lines;
-use super::raft_tla::check;
+use super::raft_tla::{Model, check};
 use super::replay::first_wrong;
 
 const SERVERS: usize = 3;
@@ -90,20 +91,28 @@ fn a_trace_with_any_field_of_any_line_changed_is_refused_and_by_check_at_the_sam
     let mut lines = run();
     let mut texts: Vec<String> = lines.iter().map(Value::to_string).collect();
     let (mut tried, mut verdicts) = (BTreeSet::new(), BTreeMap::<_, usize>::new());
+    let takes = |model: &mut Model, json: &Value| {
+        Line::read(json).and_then(|line| model.take(&line)).is_ok()
+    };
+    // The lines before the one that is changed are replayed only once.
+    let mut before = Model::new(SERVERS);
     for nth in 0..lines.len() {
         let line = lines[nth].clone();
         for (path, other) in changed(line.as_object().expect("a line is an object")) {
             tried.insert(format!("{} {path}", line["e"]));
             (texts[nth], lines[nth]) = (other.to_string(), other);
-            let Err((refused, _)) = check(SERVERS, &lines) else {
+            let mut model = before.clone();
+            let Some(taken) = lines[nth..].iter().position(|line| !takes(&mut model, line)) else {
                 panic!("{}: {path}: {}", nth + 1, texts[nth]);
             };
+            let refused = nth + taken + 1;
             let verdict = match first_wrong(&texts[..refused]) {
                 Some((found, _)) if found == refused => ("the same line", true),
                 _ => (excuse(&path, &lines[nth]), first_wrong(&texts).is_some()),
             };
             *verdicts.entry(verdict).or_default() += 1;
         }
+        assert!(takes(&mut before, &line));
         (texts[nth], lines[nth]) = (line.to_string(), line);
     }
     assert!(tried.len() > 80, "{tried:?}");

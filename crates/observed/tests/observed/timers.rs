@@ -1,0 +1,58 @@
+//! The rules that keep a cluster going: timers and nextIndex.
+
+use super::by_hand::broken;
+
+const WAITS: &str =
+    r#"{"server":1,"event":"follower","term":2,"votedFor":2,"time":0,"newTimeout":10}"#;
+
+fn is_late_after(between: &str, fields: &str) -> bool {
+    let late = format!(r#"{{"server":1,"event":"state","time":99{fields}}}"#);
+    broken(&[WAITS, between, &late].join("\n")).contains(&(3, "timer-runs-out"))
+}
+
+#[test]
+fn a_crash_stops_the_timer() {
+    assert!(is_late_after("", ""));
+    assert!(!is_late_after(r#"{"server":1,"event":"crash","time":1}"#, ""));
+}
+
+#[test]
+fn only_members_have_to_stand() {
+    assert!(is_late_after("", r#","members":[2,3],"newMembers":[1,2]"#));
+    assert!(!is_late_after("", r#","members":[2,3]"#));
+    assert!(!is_late_after(r#"{"server":1,"event":"state","members":[2,3]}"#, ""));
+}
+
+#[test]
+fn an_old_call_of_whom_it_has_voted_for_restarts_no_timer() {
+    let called_in = |term: u8| {
+        broken(&format!(
+            r#"{WAITS}
+            {{"server":1,"event":"receive","from":2,"term":2,"role":"follower","votedFor":2,"newTimeout":10,"message":{{"type":"RequestVote","term":{term}}}}}"#
+        ))
+    };
+    assert_eq!(called_in(2), []);
+    assert_eq!(called_in(1), [(2, "timer-restarts")]);
+}
+
+fn wins_after(event: &str, fields: &str) -> String {
+    format!(
+        r#"{{"server":1,"event":"candidate","term":2,"log":[1],"options":"none"}}
+        {{"server":1,"event":"{event}","term":2,"log":[1]}}
+        {{"server":1,"event":"leader","term":2,{fields}}}"#
+    )
+}
+
+#[test]
+fn a_candidate_stays_one_through_lines_without_a_role() {
+    let wins = |fields| broken(&wins_after("state", fields));
+    assert_eq!(wins(r#""log":[1],"nextIndex":{"2":7}"#), [(3, "next-index")]);
+    assert_eq!(wins(r#""log":[1,2]"#), [(3, "option-is-on")]);
+}
+
+#[test]
+fn the_positions_in_a_list_of_next_indexes_are_names() {
+    let wins = |fields| broken(&wins_after("candidate", fields));
+    assert_eq!(wins(r#""log":[1],"nextIndex":[2,0,2]"#), []);
+    assert_eq!(wins(r#""log":[1],"nextIndex":[2,0,7]"#), [(3, "next-index")]);
+}
