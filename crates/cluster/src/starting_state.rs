@@ -188,7 +188,7 @@ impl Cluster {
         let mut state = StartingState {
             now: *now,
             mode: *mode,
-            nodes: nodes.iter().map(StartingNode::of).collect(),
+            nodes: nodes.iter().map(|node| StartingNode::of(node, *now)).collect(),
             envelopes: network.envelopes().iter().map(|it| Envelope::clone(it)).collect(),
             next_envelope: network.next_id(),
             sides: network.sides().to_vec(),
@@ -248,7 +248,8 @@ impl Cluster {
 }
 
 impl StartingNode {
-    fn of(node: &Node) -> Self {
+    fn of(node: &Node, now: Micros) -> Self {
+        let is_leased = node.server().is_some_and(|server| server.lease_ends_at(now).is_some());
         let mut head = match node {
             Node::Up(server) => Head::Up(server.volatile().clone()),
             Node::Paused(server) => Head::Paused(server.volatile().clone()),
@@ -259,7 +260,7 @@ impl StartingNode {
             volatile.reads = Vec::new();
             if let Role::Leader(leader) = &mut volatile.role {
                 leader.reads = Vec::new();
-                if leader.lease != Lease::GivenUp {
+                if leader.lease != Lease::GivenUp && !is_leased {
                     leader.lease = Lease::None;
                 }
             }
@@ -325,6 +326,9 @@ fn each_time_of_role(role: &mut Role, see: &mut impl FnMut(&mut Micros)) {
         Role::Leader(leader) => {
             leader.progress.iter_mut().flat_map(|it| &mut it.retry_at).for_each(&mut *see);
             see(&mut leader.heartbeat_at);
+            if let Lease::Since(began_at) = &mut leader.lease {
+                see(began_at);
+            }
             leader.transfer.iter_mut().for_each(|transfer| see(&mut transfer.ends_at));
             if let Some(watch) = &mut leader.quorum_watch {
                 watch.answered_at.iter_mut().for_each(&mut *see);

@@ -31,6 +31,9 @@ const SENDS_AHEAD: u8 = 7;
 /// From this one on, it is told as well whom the leader doubts.
 const DOUBTS: u8 = 9;
 
+/// With this one, it is told as well since when its lease holds.
+const LEASED: u8 = 11;
+
 /// The most bytes of a rule's name.
 const MAX_RULE_BYTES: usize = 40;
 
@@ -259,7 +262,7 @@ fn read_volatile(bytes: &mut ByteReader<'_>, before: &mut DeltaBase) -> Option<V
         2 => Role::Candidate(read_candidate(bytes, false)?),
         4 => Role::PreCandidate(read_candidate(bytes, true)?),
         5 => Role::Candidate(read_candidate(bytes, true)?),
-        kind @ (3 | 6..=10) => Role::Leader(read_leader(bytes, kind)?),
+        kind @ (3 | 6..=LEASED) => Role::Leader(read_leader(bytes, kind)?),
         _ => return None,
     };
     Some(Volatile {
@@ -324,6 +327,7 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     let doubted = progress.iter().zip(1..).filter(|(progress, _)| progress.doubted);
     let doubted: ServerSet = doubted.filter_map(|(_, number)| ServerId::new(number)).collect();
     let kind = match (*lease == Lease::GivenUp, under_way.is_empty(), doubted.is_empty()) {
+        _ if matches!(lease, Lease::Since(_)) => LEASED,
         (false, true, true) => 3,
         (true, true, true) => 6,
         (false, false, true) => SENDS_AHEAD,
@@ -362,6 +366,9 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     }
     if kind >= DOUBTS {
         out.servers(doubted);
+    }
+    if let Lease::Since(began_at) = lease {
+        out.number(*began_at);
     }
 }
 
@@ -411,6 +418,9 @@ fn read_leader(bytes: &mut ByteReader<'_>, kind: u8) -> Option<Leader> {
     }
     if kind >= DOUBTS {
         bytes.servers()?.iter().for_each(|it| leader.progress[it.slot()].doubted = true);
+    }
+    if kind == LEASED {
+        leader.lease = Lease::Since(read_time(bytes)?);
     }
     Some(leader)
 }

@@ -55,6 +55,21 @@ proptest! {
 }
 
 #[test]
+fn a_lease_goes_over_with_what_is_left_of_it() {
+    let mut runner = script::Runner::new();
+    let text = "cluster 3\nset lease on\nuntil leader\nrequest \"a\"\nrun 1s\nread\nrun 100ms";
+    for line in script::lines(text) {
+        runner.run_line(&line.expect("it is a line"), &mut Vec::new()).expect("it runs");
+    }
+    let (settings, start) = runner.cluster().starting_state().expect("nothing has fallen");
+    let run = Run { settings, start: Some(start.into()), acts: Vec::new(), moments: 0 };
+    let linked = from_fragment(&to_fragment(&saved(run)).expect("it is short")).expect("it opens");
+    let table = linked.run.play(|_, _| {}).expect("it can begin");
+    let ends_at = table.leaders().find_map(|leader| leader.lease_ends_at(table.now()));
+    assert_eq!(ends_at, Some(table.now() + 50_000));
+}
+
+#[test]
 fn a_script_has_no_words_for_it() {
     let error = to_script(&gone_on()).expect_err("the language has no words for it");
     assert!(error.to_string().contains("save it as a file"), "{error}");
