@@ -106,6 +106,12 @@ struct BoundArguments {
     /// Waits until a server may vote again, with --lease
     #[arg(long, value_name = "N", value_parser = bound(), requires = "lease")]
     waits: Option<u8>,
+    /// Reads whose answers or notes --until can look at
+    #[arg(long, value_name = "N", value_parser = bound())]
+    reads: Option<u8>,
+    /// Disks that fall behind: answers wait, and a crash loses what is not written
+    #[arg(long, value_name = "N", value_parser = bound())]
+    stalls: Option<u8>,
 }
 
 const EXAMPLES: &str = "\
@@ -244,6 +250,8 @@ impl BoundArguments {
             (&mut bounds.unanswered, self.unanswered),
             (&mut bounds.wipes, self.wipes),
             (&mut bounds.waits, self.waits),
+            (&mut bounds.reads, self.reads),
+            (&mut bounds.stalls, self.stalls),
         ] {
             *bound = asked.unwrap_or(*bound);
         }
@@ -332,6 +340,8 @@ fn of_model(model: &Model) -> Value {
         "unanswered": bounds.unanswered,
         "wipes": bounds.wipes,
         "waits": bounds.waits,
+        "reads": bounds.reads,
+        "stalls": bounds.stalls,
         "lease": model.leases.is_some(),
         "drift": model.leases.map_or(0, |clocks| clocks.others),
         "max_states": model.max_states,

@@ -41,7 +41,9 @@ pub fn Outlook(props: &OutlookProps) -> Html {
     };
     let show = |script: &str| {
         let name = shared.text(key!("outlook-show"));
-        let (shared, script, place) = (shared.clone(), script.to_owned(), place.1);
+        // The search began where the writes under way are finished.
+        let script = search::written_out(after).1 + script;
+        let (shared, place) = (shared.clone(), place.1);
         let onclick = move |_| shared.act(Action::go_on_with_script(place, &script));
         html! { <Button class="main" {name} {onclick} /> }
     };

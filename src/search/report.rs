@@ -57,8 +57,7 @@ impl SearchOrder {
     /// Any fall that can come of this table; `None` if it can't be searched.
     #[must_use]
     pub fn from_table(cluster: &Cluster) -> Option<Self> {
-        Search::from_table(cluster)?;
-        let (settings, start) = cluster.starting_state().ok()?;
+        let (settings, start) = search::written_out(cluster).0.starting_state().ok()?;
         let shown = Shown { place: 0, at: start.now, mode: start.mode, view: View::default() };
         let run = Run { settings, start: Some(start.into()), acts: Vec::new(), moments: 0 };
         let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
@@ -71,7 +70,7 @@ impl SearchOrder {
             return Search::until(self.goal().ok()?, self.model()).ok().map(|search| vec![search]);
         }
         let run = link::from_fragment(&self.table).ok()?.run;
-        Search::from_table(&run.play(|_, _| {}).ok()?).map(Vec::from)
+        Search::from_table(&run.play(|_, _| {}).ok()?)
     }
 
     pub(super) fn to_js(&self) -> JsValue {

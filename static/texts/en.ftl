@@ -1619,7 +1619,7 @@ outlook-bounds = A step is a note on the table that arrives, an election, a lead
    *[other] requests
   } and { $most } states.
 outlook-show = Show me how
-outlook-unsearched = This table can’t be searched: there is too much on it, or its disks take time.
+outlook-unsearched = This table can’t be searched: there is too much on it.
 
 ## A script that is played line by line
 script-title = Script
@@ -1906,7 +1906,6 @@ unreachable-candidate = { $voter } voted for a server that gave its own vote to 
 # What a script expected or waited for, and what is there instead: $actual is one of the texts actual-….
 error-not-so = expected { $condition }, but { $actual }
 error-not-within = { $condition } did not hold within { $seconds } s: { $actual }
-error-not-searched = the search can't look for `{ $condition }`: it keeps no track of times, of notes on the table or of what was read, and has no pauses, no pre-vote and no snapshots
 
 actual-leads = { $server } leads term { $term }
 actual-nobody-leads = nobody leads

@@ -1662,7 +1662,7 @@ outlook-harm = Может: свойство «{ $property }» нарушится
   }.
 outlook-bounds = Шаг — это доставка записки со стола, выборы, обмен лидера с сервером или запрос клиента. Новых термов — до { $terms }, запросов — до { $requests }, состояний — до { $most }.
 outlook-show = Показать, как
-outlook-unsearched = Здесь поиск невозможен: на столе слишком много всего, или диски пишут не сразу.
+outlook-unsearched = Здесь поиск невозможен: на столе слишком много всего.
 
 ## A script that is played line by line
 script-title = Скрипт
@@ -1979,7 +1979,6 @@ unreachable-candidate = { $voter } голосовал за сервер, кот�
 # What a script expected or waited for, and what is there instead: $actual is one of the texts actual-….
 error-not-so = ожидалось { $condition }, но { $actual }
 error-not-within = { $condition } не наступило за { $seconds } с: { $actual }
-error-not-searched = поиск не может искать `{ $condition }`: он не следит за временем, записками на столе и тем, что прочитано, и в нём нет пауз, pre-vote и снимков
 
 actual-leads = { $server } — лидер терма { $term }
 actual-nobody-leads = лидера нет

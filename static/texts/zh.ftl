@@ -1410,7 +1410,7 @@ outlook-nothing = { $depth } 步之内不会出任何问题（查过 { $states }
 outlook-harm = 会：再经过 { $events } 个事件，“{ $property }”就可能被违反。
 outlook-bounds = 一步是：桌上一张纸条送达、一次选举、领导者与一台服务器的一次往来，或客户端的一个请求。最多 { $terms } 个新任期、{ $requests } 个请求、{ $most } 个状态。
 outlook-show = 演示给我看
-outlook-unsearched = 这张桌子无法搜索：桌上的内容太多，或者磁盘写入需要时间。
+outlook-unsearched = 这张桌子无法搜索：桌上的内容太多。
 
 ## 逐行播放的脚本
 script-title = 脚本
@@ -1674,7 +1674,6 @@ unreachable-candidate = { $voter } 投给了一台在那个任期把自己的票
 # 脚本期望或等待的是什么，实际又是什么：$actual 是 actual-… 中的一条。
 error-not-so = 期望 { $condition }，实际情况：{ $actual }
 error-not-within = { $condition } 在 { $seconds } s 内没有成立，实际情况：{ $actual }
-error-not-searched = 搜索无法寻找 `{ $condition }`：它不记录时间、桌上的纸条和读到的内容，也没有暂停、预投票和快照
 
 actual-leads = { $server } 是任期 { $term } 的领导者
 actual-nobody-leads = 没有领导者

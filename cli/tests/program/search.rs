@@ -61,7 +61,6 @@ fn what_is_wrong_with_a_condition_is_one_line() {
     for (conditions, line) in [
         ("S1 leads", "error: --until: there is no condition of a server `leads`"),
         ("S7 leader", "error: --until: there is no server S7"),
-        ("time 1s", "error: --until: the search can't look for `time 1s`: it keeps no track"),
     ] {
         let done = call(&["search", "--until", conditions]);
         assert_eq!((done.code, done.out.as_str()), (Some(2), ""));

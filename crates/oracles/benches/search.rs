@@ -19,7 +19,7 @@ mod native {
         Server, ServerId, ServerSet, Value,
     };
     use rand_pcg::Pcg32;
-    use search::{Bounds, Grain, Model, Outcome, Search};
+    use search::{Bounds, Grain, Model, Outcome, Search, SearchGoal};
     use stateright::actor::{Actor, ActorModel, ActorModelState, Id, Network, Out, model_timeout};
     use stateright::{Checker, Expectation, Model as _};
 
@@ -46,6 +46,10 @@ mod native {
         let (ours, theirs) = (our_states(1), states_of_stateright(1));
         say(&format!("search, one term to its end, generated states: {ours}"));
         say(&format!("stateright, one term to its end, generated states: {theirs}"));
+        for goal in ["lost-entry", "committed \"abc\"", "read \"ab\""] {
+            let ours = median(|| rate(|| states_until(goal)));
+            say(&format!("search until {goal}, 5 servers, generated states/s: {ours:.0}"));
+        }
         for rule in BreakableRule::ALL {
             for servers in [3, 5] {
                 tell_counterexample(rule, servers);
@@ -97,6 +101,14 @@ mod native {
             Some(times.filter_map(|ticks| ticks.parse::<f64>().ok()).sum::<f64>())
         };
         in_ticks().map_or_else(|| START.elapsed().as_secs_f64(), |ticks| ticks / 100.0)
+    }
+
+    fn states_until(conditions: &str) -> u64 {
+        let goal = SearchGoal::read(conditions, 5).expect("these are conditions");
+        let model = Model::for_goal(&goal, BrokenRules::default(), 5);
+        let mut search = Search::until(goal, model).expect("the model is sound");
+        search.advance(MAX_STATES as u64);
+        search.progress().generated
     }
 
     fn our_states(terms: u8) -> u64 {

@@ -2,15 +2,17 @@
 
 use std::collections::{HashSet, VecDeque};
 use std::hash::{BuildHasherDefault, Hasher};
-use std::sync::Arc;
+use std::rc::Rc;
 
 use cluster::{Cluster, Violation};
 use raft::ServerSet;
 use script::{Runner, lines};
 
-use super::act::{Came, Happening, SearchAct, possible};
+use super::act::{SearchAct, possible};
 use super::goal::SearchGoal;
-use super::model::{Model, ModelError};
+use super::happening::Happening;
+use super::model::{LeaseClocks, Model, ModelError};
+use super::scene::Came;
 use super::shrink::{perform, play_from, shrink};
 use super::stage::ScheduleStage;
 use super::state::SearchState;
@@ -39,7 +41,7 @@ pub struct Search {
     end: Option<Outcome>,
     acts: Vec<SearchAct>,
     /// Whether acts are left out that could have come before the last one. They can't where several
-    /// things are to happen one after the other.
+    /// things are to happen one after the other, nor on whole tables.
     leaves_out_orders: bool,
 }
 
@@ -57,7 +59,7 @@ struct Waiting {
     node: u32,
     depth: u32,
     /// The state before and the act that led on; none for the start.
-    from: Option<(Arc<SearchState>, SearchAct)>,
+    from: Option<(Rc<SearchState>, SearchAct)>,
 }
 
 /// How far a search is.
@@ -154,23 +156,26 @@ impl Search {
 
     /// Searches for any fall that can come of this table, to be made one after the other: in the first
     /// one only what lies there already goes on. None of them has begun. `None` where a property has
-    /// fallen, or writes take time, which no search looks at.
+    /// fallen.
     #[must_use]
-    pub fn from_table(cluster: &Cluster) -> Option<[Self; 2]> {
-        if cluster.violation().is_some() || cluster.settings().disk_us.is_some() {
+    pub fn from_table(cluster: &Cluster) -> Option<Vec<Self>> {
+        if cluster.violation().is_some() {
             return None;
         }
-        let stage = ScheduleStage::on_table(cluster);
         let search = |model| {
+            let stage = ScheduleStage::on_table(cluster, &model);
             let mut cache = StepCache::from_table(model, stage.cluster());
             let start = SearchState::of_table(stage.cluster(), &mut cache);
-            Self::begin(SearchGoal::default(), cache, start, stage.clone())
+            Self::begin(SearchGoal::default(), cache, start, stage)
         };
-        Some(Model::from_table(stage.cluster()).map(search))
+        let [near, far] = Model::from_table(cluster);
+        // Leases have a search of their own, in which no election is forced: that would break any lease.
+        let by_clocks = LeaseClocks::of(cluster).map(|clocks| far.with_leases(clocks));
+        Some([near, far].into_iter().chain(by_clocks).map(search).collect())
     }
 
     fn begin(goal: SearchGoal, cache: StepCache, start: SearchState, stage: ScheduleStage) -> Self {
-        let leaves_out_orders = goal.course().len() < 2;
+        let leaves_out_orders = goal.course().len() < 2 && start.table.is_none();
         let mut search = Self {
             goal,
             cache,
@@ -271,7 +276,7 @@ impl Search {
         let mut acts = std::mem::take(&mut self.acts);
         acts.clear();
         possible(&now, &self.cache, &mut acts);
-        let now = Arc::new(now);
+        let now = Rc::new(now);
         let mut has_children = false;
         for &act in &acts {
             if let Some((before, last)) = &next.from
@@ -305,7 +310,7 @@ impl Search {
             self.parents_bytes += now.bytes();
         }
         if let Some((before, _)) = next.from
-            && let Some(before) = Arc::into_inner(before)
+            && let Some(before) = Rc::into_inner(before)
         {
             self.parents_bytes -= before.bytes();
         }
@@ -324,7 +329,7 @@ impl Search {
         }
     }
 
-    fn add(&mut self, parent: u32, act: SearchAct, depth: u32, before: &Arc<SearchState>) {
+    fn add(&mut self, parent: u32, act: SearchAct, depth: u32, before: &Rc<SearchState>) {
         let node = self.nodes.len() as u32;
         self.nodes.push(SearchNode { parent, act });
         self.depth = depth;

@@ -9,7 +9,8 @@
 //! - of what the checker has seen: who was elected in which term with which log, what was
 //!   committed in which term, what was applied, and where clients' commands were;
 //! - how much of the bounds is used up;
-//! - with leases: the time, how fast each clock runs, who heard a leader when, and since when a lease holds.
+//! - with leases: the time, how fast each clock runs, who heard a leader when, and since when a lease holds;
+//! - on a whole table: disks, reads and transfers under way, what was read, and the notes that the goal needs.
 //!
 //! Left out are all timers, for they run out when the search says
 //! so; the generators, which draw nothing but timers; who voted for a leader, and who
@@ -32,7 +33,7 @@ use cluster::{ClockDrifts, DigestedEntry, Node, Safety};
 use foldhash::quality::FixedState;
 use raft::{
     AppendEntries, Configuration, EntriesUnderWay, Entry, Input, MAX_SERVERS, Message, Payload,
-    Role, ServerId, Term,
+    Persistent, Role, ServerId, Term,
 };
 
 use super::model::Model;
@@ -135,6 +136,32 @@ pub(super) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
     (local, about)
 }
 
+/// Adds what a server has only on a whole table: a disk that is behind, and reads, snapshots and transfers
+/// under way.
+pub(super) fn add_unfinished(
+    (local, about): &mut (u64, Names),
+    node: &Node,
+    stalled: Option<&Persistent>,
+) {
+    if let Some(disk) = stalled {
+        *local = mix(*local, hash_of(&(disk.current_term, &disk.log)));
+        disk.voted_for.into_iter().for_each(|candidate| add_bit(about, candidate, 6));
+    }
+    let Some(server) = node.up() else { return };
+    *local = mix(*local, hash_of(&server.volatile().reads));
+    let Some(leader) = server.role().as_leader() else { return };
+    *local = mix(*local, leader.read_round);
+    leader.transfer.into_iter().for_each(|transfer| add_bit(about, transfer.target, 7));
+    for id in server.receivers().iter() {
+        let about = &mut about[id.slot()];
+        *about = mix(*about, hash_of(&leader.progress[id.slot()].snapshot));
+        for read in &leader.reads {
+            let part = (read.follower == Some(id), read.confirmed_by.contains(id));
+            *about = mix(*about, hash_of(&(read.index, read.round, part)));
+        }
+    }
+}
+
 /// The same where only logs matter: commit indexes and votes don't, as every term that anybody has heard
 /// of has its leader.
 pub(super) fn of_logs(node: &Node) -> (u64, Names) {
@@ -163,7 +190,10 @@ fn add_role(role: &Role, own: ServerId, minds_leaders: bool, about: &mut Names) 
             }
             1
         }
-        Role::PreCandidate(_) => 2,
+        Role::PreCandidate(candidate) => {
+            candidate.votes.iter().for_each(|voter| add_bit(about, voter, 2));
+            2
+        }
         Role::Candidate(candidate) => {
             candidate.votes.iter().for_each(|voter| add_bit(about, voter, 2));
             3

@@ -3,10 +3,14 @@
 use std::fmt;
 
 use cluster::{NodeState, Property, Refusal};
-use raft::{BreakableRule, BrokenRules, Entry, Index, RoleKind, ServerId, ServerSet, Term, Value};
-use script::{Condition, Conditions, Fact, Sentence, parse_course};
-use text::key;
+use raft::{
+    BreakableRule, BrokenRules, Configuration, Entry, EntryId, Index, MessageKind, RoleKind,
+    ServerId, ServerSet, Term, Value,
+};
+use script::{Comparison, Condition, Conditions, Fact, Field, Sentence, parse_course};
 
+use super::arrange::{sleeper, wants_notes};
+use super::extras::{Extras, entries_in, fields_in, kind_in, members_in};
 use super::model::{Bounds, LeaseClocks, MAX_BOUND, Model};
 use super::preset::GoalPreset;
 
@@ -23,15 +27,11 @@ impl SearchGoal {
     /// `S1 log a@1 then S1 log b@2`.
     ///
     /// # Errors
-    /// What is wrong with them, or what of them no search can see.
+    /// What is wrong with them.
     pub fn read(text: &str, servers: usize) -> Result<Self, Sentence> {
         let preset = GoalPreset::ALL.into_iter().find(|preset| preset.name() == text.trim());
         let conditions = preset.map(|preset| preset.conditions(servers));
         let goal = Self { course: parse_course(conditions.as_deref().unwrap_or(text))? };
-        if let Some(unseen) = goal.conditions().find(|condition| !is_seen(&condition.fact)) {
-            let parts = [("condition", unseen.to_string().into())];
-            return Err(Sentence::with(key!("error-not-searched"), parts));
-        }
         let present = ServerSet::first(servers);
         match goal.servers().iter().find(|&server| !present.contains(server)) {
             Some(missing) => Err(Refusal::NoSuchServer(missing).into()),
@@ -60,15 +60,23 @@ impl SearchGoal {
         self.course.iter().flat_map(|conditions| &conditions.0)
     }
 
-    /// What is to hold, without what must not.
-    fn facts(&self) -> impl Iterator<Item = &Fact> {
-        self.conditions().filter(|condition| !condition.negated).map(|condition| &condition.fact)
+    /// What is to hold, without what must not. A number that must not be small is to be large.
+    fn facts(&self) -> impl Iterator<Item = Fact> {
+        self.conditions().filter_map(|Condition { negated, fact }| {
+            if *negated { above(fact.clone()) } else { Some(fact.clone()) }
+        })
+    }
+
+    /// Whether it takes a whole cluster to tell whether it holds, or to get there.
+    pub(super) fn needs_table(&self) -> bool {
+        self.conditions().any(|it| sleeper(it).is_some() || needs_table(&it.fact))
     }
 
     /// The servers that it names.
     pub(super) fn servers(&self) -> ServerSet {
         let named = self.course.iter().map(Conditions::servers);
-        named.fold(ServerSet::default(), ServerSet::union)
+        let members = self.conditions().flat_map(|it| members_in(&it.fact)).map(|it| it.everyone());
+        named.chain(members).fold(ServerSet::default(), ServerSet::union)
     }
 
     /// Whether it stays the same when these two change names.
@@ -77,6 +85,8 @@ impl SearchGoal {
         let renamed = |word: &str| match word {
             word if word == one => other.clone(),
             word if word == other => one.clone(),
+            // Links and lists have names inside of words: those servers stand for no other.
+            word if one != other && (word.contains(&one) || word.contains(&other)) => String::new(),
             word => word.to_owned(),
         };
         self.course.iter().all(|conditions| {
@@ -101,16 +111,18 @@ impl SearchGoal {
     pub fn depends_on_leases(&self, broken: BrokenRules) -> bool {
         let is_sound = broken.without(BreakableRule::RandomTimeouts).is_empty();
         (self.is_any_fall() && is_sound)
-            || self.facts().any(|fact| *fact == Fact::Violated(Property::Linearizability))
+            || self.facts().any(|fact| fact == Fact::Violated(Property::Linearizability))
     }
 
-    /// Whether nothing but logs matters to it, with what leaders know of them.
+    /// Whether nothing but logs matters to it, with what leaders know of them, and what can be had with any logs.
     pub(super) fn is_about_logs(&self) -> bool {
-        use Fact::{Log, LogText, Match, Terms};
+        use Fact::{Log, LogText, Match, State, Terms, Time};
         let is_of_log = |fact: &Fact| matches!(fact, Log(..) | LogText(..) | Terms(..));
         !self.is_any_fall()
             && self.conditions().all(|Condition { negated, fact }| {
-                is_of_log(fact) || (!negated && matches!(fact, Match(..)))
+                is_of_log(fact)
+                    || (!negated
+                        && matches!(fact, Match(..) | Time(_) | State(_, NodeState::Paused)))
             })
     }
 
@@ -132,7 +144,7 @@ impl SearchGoal {
 
     /// The entries that there must be, each once.
     pub(super) fn entries(&self) -> Vec<SoughtEntry> {
-        let mut all: Vec<SoughtEntry> = self.facts().flat_map(entries_of).collect();
+        let mut all: Vec<SoughtEntry> = self.facts().flat_map(|fact| entries_of(&fact)).collect();
         // What says more comes first: it stands for what says less.
         all.sort_by_key(|entry| (entry.term.is_none(), entry.value.is_none()));
         let mut sought: Vec<SoughtEntry> = Vec::new();
@@ -187,23 +199,80 @@ fn entries_of(fact: &Fact) -> Vec<SoughtEntry> {
             sought(entries.iter().map(|it| (Some(it.term), it.payload.value().copied())).collect())
         }
         Fact::Terms(_, terms) => sought(terms.iter().map(|&term| (Some(term), None)).collect()),
-        Fact::LogText(_, text) | Fact::Applied(_, text) | Fact::Committed(text) => {
+        Fact::LogText(_, text)
+        | Fact::Applied(_, text)
+        | Fact::Committed(text)
+        | Fact::Read(text) => {
             let value = |letter: char| Value::new(letter.encode_utf8(&mut [0; 4])).ok();
             sought(text.chars().map(|letter| (None, value(letter))).collect())
         }
-        Fact::Commit(_, number) | Fact::Match(_, _, number) => {
-            sought(vec![(None, None); number.value.min(MAX_BOUND.into()) as usize])
+        Fact::Commit(_, number) | Fact::Match(_, _, number) | Fact::Written(_, number) => {
+            sought(any_entries(number.value))
+        }
+        Fact::Next(_, _, number) => sought(any_entries(number.value.saturating_sub(1))),
+        Fact::Note(_, fields) => {
+            let before = fields.iter().find_map(|field| match field {
+                Field::Prev(prev) => Some(prev.index),
+                Field::Offset(offset) => Some(offset.value),
+                _ => None,
+            });
+            let mut told = any_entries(before.unwrap_or(0));
+            told.extend(entries_in(fact).map(|it| (Some(it.term), it.payload.value().copied())));
+            for field in fields {
+                if let Field::Values(values) = field {
+                    told.extend(values.iter().map(|&value| (None, Some(value))));
+                }
+            }
+            let last = fields.iter().map(|field| place_in(field).index).max().unwrap_or(0);
+            told.extend(any_entries(last.saturating_sub(told.len() as Index)));
+            sought(told)
         }
         _ => Vec::new(),
     }
 }
 
-/// Whether a search can tell: its timers run out at will, and its notes are lost, not left on the table.
-fn is_seen(fact: &Fact) -> bool {
-    !matches!(
+fn any_entries(count: Index) -> Vec<(Option<Term>, Option<Value>)> {
+    vec![(None, None); count.min(MAX_BOUND.into()) as usize]
+}
+
+/// Up to which index and term there must have been logs for a note to say this.
+fn place_in(field: &Field) -> EntryId {
+    match *field {
+        Field::Last(id) | Field::Prev(id) => id,
+        // The leader has something else there, or more.
+        Field::Conflict(id) => {
+            EntryId { index: id.index.saturating_add(1), term: id.term.saturating_add(1) }
+        }
+        Field::End(end) => EntryId { index: end.value.saturating_add(1), term: 0 },
+        Field::Commit(it) | Field::Match(it) | Field::At(it) | Field::Received(it) => {
+            EntryId { index: it.value, term: 0 }
+        }
+        Field::Term(term) => EntryId { index: 0, term: term.value },
+        _ => EntryId { index: 0, term: 0 },
+    }
+}
+
+/// The fact with the next number, where it says that a number is at most so much.
+fn above(mut fact: Fact) -> Option<Fact> {
+    let (Fact::Term(_, number)
+    | Fact::Commit(_, number)
+    | Fact::Match(_, _, number)
+    | Fact::Next(_, _, number)
+    | Fact::Snapshot(_, number)
+    | Fact::Written(_, number)
+    | Fact::Leaders(number)) = &mut fact
+    else {
+        return None;
+    };
+    number.value = number.value.saturating_add(1);
+    (number.comparison == Comparison::AtMost).then_some(fact)
+}
+
+fn needs_table(fact: &Fact) -> bool {
+    matches!(
         fact,
         Fact::Role(_, RoleKind::PreCandidate)
-            | Fact::State(_, NodeState::Paused)
+            | Fact::Written(..)
             | Fact::Notes(..)
             | Fact::Note(..)
             | Fact::Time(_)
@@ -215,19 +284,28 @@ fn is_seen(fact: &Fact) -> bool {
 
 impl Model {
     /// The model in which a goal is reached soon, if it can be, with these rules broken and so many
-    /// servers.
+    /// servers. What the goal says is broken is so, too.
     #[must_use]
     pub fn for_goal(goal: &SearchGoal, broken: BrokenRules, servers: usize) -> Self {
+        let broken = goal.facts().fold(broken, |broken, fact| match fact {
+            Fact::Broken(rule) => broken.with(rule),
+            _ => broken,
+        });
         let model = Self::for_rules(broken, servers);
         let is_about_falls =
             |fact: &Fact| matches!(fact, Fact::Violated(_) | Fact::Safe | Fact::Broken(_));
         if goal.is_any_fall() {
             return model;
         }
-        let bounds = bounds_for(goal, servers);
+        let bounds = with_room_for_table(bounds_for(goal, servers), goal);
+        let extras = Extras::for_facts(goal.conditions().map(|condition| &condition.fact));
         let minds_rules = !broken.is_empty()
             || goal.conditions().any(|condition| is_about_falls(&condition.fact));
-        Self { bounds: if minds_rules { bounds.max(model.bounds) } else { bounds }, ..model }
+        Self {
+            bounds: if minds_rules { bounds.max(model.bounds) } else { bounds },
+            extras,
+            ..model
+        }
     }
 
     /// The same where leaders read by these clocks.
@@ -249,19 +327,72 @@ impl Model {
     }
 }
 
+/// How many changes lead to these members: one that removes servers, one for each learner, and the one that
+/// is under way.
+fn changes_to(members: Configuration, servers: usize) -> usize {
+    let removes = members.old().union(members.learners()).len() < servers;
+    (usize::from(removes) + members.learners().len() + usize::from(members.is_joint())).max(1)
+}
+
+fn bound(count: usize) -> u8 {
+    count.min(MAX_BOUND.into()) as u8
+}
+
+/// These bounds, and what it takes for the goal's notes, reads, snapshots and disks.
+fn with_room_for_table(bounds: Bounds, goal: &SearchGoal) -> Bounds {
+    use MessageKind::{AppendEntriesReply, PreVote, PreVoteReply, ReadIndex, ReadIndexReply};
+    use MessageKind::{InstallSnapshotReply, RequestVote, RequestVoteReply};
+    let notes = |kinds: &[MessageKind]| {
+        let wanted = goal.conditions().filter(|it| wants_notes(it));
+        // Where any kind will do, a call for votes is the first to be had.
+        wanted.filter(|it| kinds.contains(&kind_in(&it.fact).unwrap_or(RequestVote))).count()
+    };
+    let small = |number: u64| number.min(MAX_BOUND.into()) as usize;
+    let (mut reads, mut slow) = (notes(&[ReadIndex, ReadIndexReply]), ServerSet::default());
+    for Condition { fact, .. } in goal.conditions() {
+        reads += usize::from(matches!(fact, Fact::Read(_)));
+        if let Fact::Written(server, _) = fact {
+            slow.insert(*server);
+        }
+        for field in fields_in(fact) {
+            if let Field::Round(round) = field {
+                reads = reads.max(small(round.value));
+            }
+        }
+    }
+    // A log begins behind its snapshot.
+    let compacted = goal.facts().filter_map(|fact| match fact {
+        Fact::Snapshot(_, number) => Some(small(number.value)),
+        _ => None,
+    });
+    let minds_logs = goal
+        .conditions()
+        .any(|it| matches!(it.fact, Fact::Log(..) | Fact::LogText(..) | Fact::Terms(..)));
+    bounds.max(Bounds {
+        requests: bound(goal.entries().len().max(minds_logs.into()) + compacted.max().unwrap_or(0)),
+        lost_elections: bound(notes(&[RequestVote, RequestVoteReply, PreVote, PreVoteReply])),
+        unanswered: bound(notes(&[AppendEntriesReply, InstallSnapshotReply])),
+        reads: bound(reads),
+        stalls: bound(slow.len()),
+        ..bounds
+    })
+}
+
 /// What it takes to get there, and a little more.
 fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
-    let count = |is_it: fn(&Fact) -> bool| goal.facts().filter(|fact| is_it(fact)).count();
+    let count = |is_it: fn(&Fact) -> bool| goal.facts().filter(is_it).count();
     let entries = goal.entries();
     let terms_said = goal.facts().filter_map(|fact| match fact {
         Fact::Term(_, number) | Fact::Leaderless(number) => Some(number.value),
-        _ => None,
+        Fact::Leaders(number) => number.value.checked_sub(1).filter(|&older| older > 2),
+        _ => fields_in(&fact).iter().map(|field| place_in(field).term).max(),
     });
     let newest = entries.iter().filter_map(|entry| entry.term).chain(terms_said).max();
     // Who stood and did not win: each once.
     let stood = goal.facts().filter_map(|fact| match fact {
-        Fact::Role(server, RoleKind::Candidate) | Fact::Term(server, _) => Some(*server),
-        Fact::Voted(_, candidate) => *candidate,
+        Fact::Role(server, RoleKind::Candidate | RoleKind::PreCandidate)
+        | Fact::Term(server, _) => Some(server),
+        Fact::Voted(_, candidate) => candidate,
         _ => None,
     });
     let stood =
@@ -275,8 +406,10 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
         _ => false,
     });
     let crashes = count(|fact| matches!(fact, Fact::State(_, NodeState::Crashed)));
-    let changes = count(|fact| matches!(fact, Fact::Members(_) | Fact::MembersOf(..)));
-    let bound = |count: usize| count.min(MAX_BOUND.into()) as u8;
+    let changes_for = |conditions: &Conditions| {
+        let lists = conditions.0.iter().flat_map(|condition| members_in(&condition.fact));
+        lists.map(|members| changes_to(members, servers)).max()
+    };
     // Entries can be handed on in a later term, and what held be undone in one later still.
     let later = goal.course.len() as Term;
     let terms = newest.unwrap_or(0).saturating_add(later).clamp(3, MAX_BOUND.into()) as u8;
@@ -286,7 +419,7 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
         terms,
         requests: bound(entries.len().max(1)),
         crashes: bound(crashes.max(returns)),
-        changes: bound(changes.min(1)),
+        changes: bound(goal.course.iter().filter_map(changes_for).sum()),
         lost_elections: bound(stood.min(servers)),
         unanswered: bound(missed.count().min(2)),
         ..Bounds::default()

@@ -25,7 +25,7 @@
 //!
 //! # Goals
 //!
-//! A goal is what `expect` takes in a script, about what lasts: sheets, roles, logs, what leaders know.
+//! A goal is whatever `expect` takes in a script.
 //! With `then` between them conditions are to hold one after the other. Goals that many ask for have
 //! names: see [`GoalPreset`].
 //!
@@ -78,6 +78,24 @@
 //! | read at S1, confirmed by S1 S2 | a client reads, and exactly these answer the leader, at once: it has a lease |
 //! | wait until S2 may vote again | time passes until that timeout is over by S2's clock |
 //!
+//! # Whole tables
+//!
+//! Where a goal speaks of notes, times, timers, pauses, pre-votes, snapshots, learners, reads or disks, each state
+//! is a whole [`Cluster`](cluster::Cluster), which is slower. The model has the settings ([`Extras`]) and the acts
+//! that the goal needs, and no others:
+//!
+//! | act | events |
+//! | --- | --- |
+//! | timeout S1, asking S2 | an election, or a pre-vote, that stops halfway |
+//! | read at S1, among S1 S2 | a client reads, and the notes between these arrive |
+//! | snapshot S1, transfer S1 S2, demote S3 | |
+//! | the disk of S1 falls behind, catches up | in between it finishes no write: answers wait, and a crash loses what it lacks ([`Bounds::stalls`]) |
+//! | time passes | until it is as late as the goal says |
+//!
+//! Some things can be had at any time: a note is lost or copied (up to a hundred notes), a timer has so much left, a
+//! server sleeps. They are arranged as soon as all else holds, as a part of that act; only before a `then` is it an
+//! act of its own to lose notes.
+//!
 //! # What "shortest" means
 //!
 //! No schedule of the model with fewer acts (or events, in single events) gets there. Then all events
@@ -96,22 +114,27 @@
 //!
 //! # What is left out
 //!
-//! But for leases time stands still: timers run out when the search says so, and nothing else does. Hence no
-//! retries, no check of the quorum, no pre-vote, which would never forget a leader that it once
-//! heard. No pauses and no walls: a note that isn't delivered comes to the same. No snapshots,
-//! no leadership transfer, no servers that come to the table later; reads only where a rule about them
-//! is broken or there are leases, and those not from a table that is there. Liveness is no property that a
+//! But for leases, pre-votes and goals about it time stands still: timers run out when the search says so, and
+//! nothing else does. Hence no retries and no check of the quorum. No walls: a note that isn't delivered comes to
+//! the same. No forged notes, no servers that come to the table later; reads only where a rule about them is broken,
+//! there are leases, or the goal asks. Elections are forced, but for leases.
+//! From a table that is there nobody crashes, so that slow disks only make
+//! notes late. Liveness is no property that a
 //! schedule of some length could break: with
 //! [`RandomTimeouts`] broken the search finds nothing, and says why.
 //!
 //! [`RandomTimeouts`]: raft::BreakableRule::RandomTimeouts
 
 mod act;
+mod arrange;
 mod engine;
+mod extras;
 mod fingerprint;
 mod goal;
+mod happening;
 mod model;
 mod preset;
+mod scene;
 mod shrink;
 mod sought_logs;
 mod stage;
@@ -123,12 +146,14 @@ mod symmetry;
 mod tests;
 mod watch;
 
-pub use act::Happening;
 pub use engine::{FoundSchedule, Limit, Outcome, Search, SearchProgress};
+pub use extras::Extras;
 pub use goal::SearchGoal;
+pub use happening::Happening;
 pub use model::{
     Bounds, DEFAULT_MAX_BYTES, DEFAULT_MAX_STATES, DEFAULT_SERVERS, Grain, LeaseClocks, MAX_BOUND,
     MAX_SEARCH_SERVERS, MIN_SEARCH_SERVERS, Model, ModelError, servers_for,
 };
 pub use preset::GoalPreset;
 pub use shrink::{PlayedSchedule, play};
+pub use stage::written_out;

@@ -5,6 +5,8 @@ use std::fmt;
 use cluster::{ClockDrifts, Cluster, MAX_LATENCY_US, Settings, SettingsError};
 use raft::{BreakableRule, BrokenRules, Config, Micros, ServerSet};
 
+use super::extras::{Extra, Extras};
+
 /// The fewest servers of a search.
 pub const MIN_SEARCH_SERVERS: usize = 2;
 
@@ -41,6 +43,9 @@ pub(super) const CLIENT_RETRY_US: Micros = 1_000;
 
 /// How long notes are under way while clients wait: longer than they ever do.
 pub(super) const LATENCY_WITH_CLIENTS_US: Micros = 1_000_000;
+
+/// How long a write takes where disks can fall behind. Scripts finish them by hand.
+const WRITE_US: Micros = 10_000;
 
 /// How much one step of the search is.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -80,6 +85,10 @@ pub struct Bounds {
     pub wipes: u8,
     /// How often time passes, until some server may vote again. Only with leases.
     pub waits: u8,
+    /// Reads whose answers or notes a goal can look at.
+    pub reads: u8,
+    /// Disks that fall behind: they finish no write until they catch up, and a crash loses what they lack.
+    pub stalls: u8,
 }
 
 impl Bounds {
@@ -99,12 +108,14 @@ impl Bounds {
             unanswered: self.unanswered.max(other.unanswered),
             wipes: self.wipes.max(other.wipes),
             waits: self.waits.max(other.waits),
+            reads: self.reads.max(other.reads),
+            stalls: self.stalls.max(other.stalls),
         }
     }
 
-    fn all(self) -> [u8; 12] {
+    fn all(self) -> [u8; 14] {
         let Self { terms, requests, crashes, late, repeats, changes, heartbeats, .. } = self;
-        let Self { duplicates, lost_elections, unanswered, wipes, waits, .. } = self;
+        let Self { duplicates, lost_elections, unanswered, wipes, waits, reads, stalls, .. } = self;
         [
             terms,
             requests,
@@ -118,6 +129,8 @@ impl Bounds {
             unanswered,
             wipes,
             waits,
+            reads,
+            stalls,
         ]
     }
 }
@@ -161,6 +174,8 @@ pub struct Model {
     pub bounds: Bounds,
     /// The clocks by which leaders read; `None` if they ask a majority each time.
     pub leases: Option<LeaseClocks>,
+    /// What it has for the sake of a goal.
+    pub extras: Extras,
     /// How many different states are kept; the search ends when there are more.
     pub max_states: usize,
     /// How much memory the search takes, in bytes and about; it ends when it needs more.
@@ -213,6 +228,7 @@ impl Model {
             grain: Grain::Acts,
             bounds: bounds.unwrap_or(default),
             leases: None,
+            extras: Extras::default(),
             max_states: DEFAULT_MAX_STATES,
             max_bytes: DEFAULT_MAX_BYTES,
         }
@@ -233,6 +249,7 @@ impl Model {
             grain: Grain::Acts,
             bounds,
             leases: None,
+            extras: Extras::default(),
             max_states: MAX_STATES_FROM_TABLE,
             max_bytes: DEFAULT_MAX_BYTES,
         })
@@ -292,6 +309,17 @@ impl Model {
             && self.leases.is_none()
             && self.grain == Grain::Acts
             && self.bounds == plain
+            && !self.extras.has(Extra::NoOp)
+    }
+
+    /// Whether it has acts that only a whole cluster can carry out.
+    pub(super) fn needs_table(&self) -> bool {
+        self.bounds.reads > 0 || self.bounds.stalls > 0 || self.extras.has(Extra::Learners)
+    }
+
+    /// Whether there are acts for which time has to pass.
+    pub(super) fn has_waits(&self) -> bool {
+        self.leases.is_some() || self.has_sessions() || self.extras.has(Extra::PreVote)
     }
 
     /// Whether clients read. Where the rules for that hold and no clock is trusted, no read can show
@@ -312,9 +340,12 @@ impl Model {
     }
 
     /// Whether who leads makes a difference to who follows: to a client that is sent on, and to
-    /// who takes no notice of servers that are no members.
+    /// who takes no notice of servers that are no members, is asked for a pre-vote or answers reads.
     pub(super) fn minds_known_leaders(&self) -> bool {
-        self.has_sessions() || self.bounds.changes > 0
+        self.has_sessions()
+            || self.bounds.changes > 0
+            || self.extras.has(Extra::PreVote)
+            || self.extras.has(Extra::FollowerReads)
     }
 
     /// Whether members change one server at a time: only then does the rule for that matter.
@@ -329,16 +360,18 @@ impl Model {
         let lease = self.leases.is_some();
         let settings = Settings {
             servers: self.servers,
-            raft: Config { single_server_changes, lease, ..Config::default() },
+            raft: Config { single_server_changes, lease, ..self.extras.config() },
             clocks: self.leases.unwrap_or_default().among(self.servers),
             client_retry_us: self.has_sessions().then_some(CLIENT_RETRY_US),
+            disk_us: (self.bounds.stalls > 0).then_some((WRITE_US, WRITE_US)),
             ..Settings::default()
         };
-        if !lease && !self.has_sessions() {
+        let waits_long = lease || self.extras.has(Extra::Time) || self.extras.has(Extra::PreVote);
+        if !waits_long && !self.has_sessions() {
             return settings;
         }
         // While the clock runs, no note is to arrive by itself.
-        let latency = if lease { MAX_LATENCY_US } else { LATENCY_WITH_CLIENTS_US };
+        let latency = if waits_long { MAX_LATENCY_US } else { LATENCY_WITH_CLIENTS_US };
         Settings { latency_min_us: latency, latency_max_us: latency, ..settings }
     }
 

@@ -2,8 +2,8 @@
 
 use cluster::Violation;
 
-use super::act::Happening;
 use super::goal::SearchGoal;
+use super::happening::Happening;
 use super::model::Model;
 use super::stage::ScheduleStage;
 
@@ -77,7 +77,27 @@ pub(super) fn shrink(
             part /= 2;
         }
     }
-    Some(schedule)
+    match without_copy(start, goal, &schedule) {
+        Some(shorter) => shrink(start, goal, shorter),
+        None => Some(schedule),
+    }
+}
+
+/// Leaves out a copy of a note together with a later delivery or loss: neither can go alone where notes
+/// are counted.
+fn without_copy(
+    start: &ScheduleStage,
+    goal: &SearchGoal,
+    schedule: &[Happening],
+) -> Option<Vec<Happening>> {
+    let copies = (0..schedule.len()).filter(|&at| matches!(schedule[at], Happening::Duplicate(..)));
+    let takes = |&at: &usize| matches!(schedule[at], Happening::Deliver(..) | Happening::Drop(..));
+    copies
+        .flat_map(|copy| (copy + 1..schedule.len()).filter(takes).map(move |end| (copy, end)))
+        .map(|(copy, end)| {
+            [&schedule[..copy], &schedule[copy + 1..end], &schedule[end + 1..]].concat()
+        })
+        .find(|shorter| play_from(start, goal, shorter).is_reached)
 }
 
 /// Leaves out one part after the other, wherever the goal is reached all the same.

@@ -3,19 +3,32 @@
 use std::rc::Rc;
 
 use cluster::{
-    Cluster, Command, Envelope, EnvelopeId, Event, EventKind, Node, ServerEvent, Settings,
-    Violation,
+    Cluster, Command, Envelope, EnvelopeId, Event, EventKind, MAX_TIME_US, NetworkEvent, Node,
+    ServerEvent, Settings, Violation,
 };
-use raft::{Effect, Message, Micros, ServerId, Value};
-use script::{NoteAct, NoteFilter, Selector, Setting};
+use raft::{Effect, LearnerChange, Message, Micros, ServerId, ServerSet, Value};
+use script::{MAX_RUN_US, NoteAct, NoteFilter, Selector, Setting};
 
-use super::act::Happening;
 use super::goal::SearchGoal;
+use super::happening::Happening;
 use super::model::{CLIENT_RETRY_US, Model};
 
 /// How long the clock may run altogether while clients wait: until then no timer of a server
 /// runs out and no note arrives.
 const MAX_WAIT_US: Micros = 40_000;
+
+/// Up to when servers can stay awake while time passes: later the table would be full of their heartbeats.
+const MAX_AWAKE_US: Micros = 1_000_000;
+
+/// This table once all writes under way are finished, and the lines of script that get it there. A table
+/// that is handed on as a starting state would lose the answers that wait for those writes.
+#[must_use]
+pub fn written_out(cluster: &Cluster) -> (Cluster, String) {
+    let mut stage = ScheduleStage::on(cluster.clone());
+    stage.prepare(cluster.writing().map(Command::Resume));
+    let lines = stage.head.iter().map(|line| line.to_string() + "\n").collect();
+    (stage.cluster, lines)
+}
 
 /// A line of the script that is being written.
 #[derive(Clone, Debug)]
@@ -36,6 +49,14 @@ pub(super) struct ScheduleStage {
     reached: usize,
     /// Whether elections are not forced, as a forced one would break any lease.
     minds_leases: bool,
+    /// Whether the script begins with a cluster of its own.
+    begins_anew: bool,
+    /// Whether everybody has slept while time passed, so that notes may be overdue.
+    has_slept: bool,
+    /// When the last wait ended.
+    waited_until: Micros,
+    /// Whose disks are behind. All others finish each write before anything else happens.
+    stalled: ServerSet,
 }
 
 impl ScheduleStage {
@@ -46,7 +67,8 @@ impl ScheduleStage {
     pub(super) fn new(model: &Model) -> Self {
         let settings = model.settings();
         let cluster = Cluster::new(settings).expect("a valid model has valid settings");
-        let mut stage = Self { minds_leases: model.leases.is_some(), ..Self::on(cluster) };
+        let mut stage =
+            Self { minds_leases: model.leases.is_some(), begins_anew: true, ..Self::on(cluster) };
         stage.head.push(script::Instruction::Cluster(model.servers));
         let settings = Setting::changes(&Settings::default(), &settings);
         stage.head.extend(settings.into_iter().map(script::Instruction::Set));
@@ -55,14 +77,20 @@ impl ScheduleStage {
         stage
     }
 
+    /// The same for the states of a search, which write no script.
+    pub(super) fn unscripted(model: &Model) -> Self {
+        Self { head: Vec::new(), ..Self::new(model) }
+    }
+
     /// This table, with its notes held, everybody awake and no note copied by chance. Walls are in
     /// nobody's way who hands notes over.
-    pub(super) fn on_table(cluster: &Cluster) -> Self {
-        let mut stage = Self::on(cluster.clone());
+    pub(super) fn on_table(cluster: &Cluster, model: &Model) -> Self {
+        let mut stage = Self { minds_leases: model.leases.is_some(), ..Self::on(cluster.clone()) };
         let resumed = cluster.servers().iter().map(Command::Resume);
         stage.prepare([Command::Hold].into_iter().chain(resumed));
         let settings = cluster.settings();
-        if settings.duplication_percent > 0 {
+        // New settings would end all leases.
+        if settings.duplication_percent > 0 && !stage.minds_leases {
             let uncopied = Settings { duplication_percent: 0, ..*settings };
             stage.prepare([Command::Set(uncopied)].into_iter());
         }
@@ -70,7 +98,17 @@ impl ScheduleStage {
     }
 
     fn on(cluster: Cluster) -> Self {
-        Self { cluster, head: Vec::new(), lines: Vec::new(), reached: 0, minds_leases: false }
+        Self {
+            cluster,
+            head: Vec::new(),
+            lines: Vec::new(),
+            reached: 0,
+            minds_leases: false,
+            begins_anew: false,
+            has_slept: false,
+            waited_until: 0,
+            stalled: ServerSet::default(),
+        }
     }
 
     /// What can be done of this comes before everything else in the script.
@@ -78,6 +116,7 @@ impl ScheduleStage {
         for command in commands {
             self.does(command);
         }
+        self.finish_writes();
         let lines = std::mem::take(&mut self.lines);
         self.head.extend(lines.into_iter().map(|line| line.command));
     }
@@ -89,7 +128,19 @@ impl ScheduleStage {
 
     /// Whether the script begins with a cluster of its own, and not on a table that is there.
     pub(super) fn begins_anew(&self) -> bool {
-        matches!(self.head.first(), Some(script::Instruction::Cluster(_)))
+        self.begins_anew
+    }
+
+    pub(super) fn is_stalled(&self, server: ServerId) -> bool {
+        self.stalled.contains(server)
+    }
+
+    /// Forgets the lines so far, and gives the notes that were sent in them.
+    pub(super) fn take_sent(&mut self) -> impl Iterator<Item = Rc<Envelope>> {
+        self.lines.drain(..).flat_map(|line| line.events).filter_map(|event| match event.kind {
+            EventKind::Network(NetworkEvent::Sent(note)) => Some(note),
+            _ => None,
+        })
     }
 
     /// What the script begins with.
@@ -128,6 +179,24 @@ impl ScheduleStage {
     /// Makes this happen; tells whether it could. If not, nothing has changed, except that a client
     /// may have waited.
     pub(super) fn perform(&mut self, happening: &Happening) -> bool {
+        let is_done = self.begin(happening);
+        self.finish_writes();
+        is_done
+    }
+
+    fn finish_writes(&mut self) {
+        for server in self.cluster.writing().collect::<ServerSet>().difference(self.stalled).iter()
+        {
+            while self.does(Command::FinishWrite(server)) {}
+        }
+    }
+
+    /// Tells whether that is news.
+    fn set_stalled(&mut self, stalled: ServerSet) -> bool {
+        std::mem::replace(&mut self.stalled, stalled) != stalled
+    }
+
+    fn begin(&mut self, happening: &Happening) -> bool {
         match *happening {
             Happening::Timeout(server) if self.minds_leases => self.let_timer_run_out(server),
             Happening::Timeout(server) => self.does(Command::Timeout(server)),
@@ -140,13 +209,29 @@ impl ScheduleStage {
             }
             Happening::Request(leader, value) => self.request(leader, value),
             Happening::Repeat(leader) => self.repeat(leader),
-            Happening::Crash(server) => self.does(Command::Crash(server)),
+            Happening::Crash(server) => {
+                self.stalled = self.stalled.without(server);
+                self.does(Command::Crash(server))
+            }
             Happening::Restart(server) => self.does(Command::Restart(server)),
             Happening::Read(server) if self.leads(server) => self.does(Command::Read(Some(server))),
             Happening::Read(server) => self.does(Command::ReadHere(server)),
             Happening::Wipe(server) => self.does(Command::Wipe(server)),
             Happening::Members(target) => self.does(Command::ChangeMembers(target)),
             Happening::Wait(span) => self.wait(span),
+            Happening::Drop(from, to, ref message) => {
+                self.with_note(from, to, message, NoteAct::Drop)
+            }
+            Happening::SetTimer(server, left) => self.does(Command::SetTimer(server, left)),
+            Happening::Pause(server) => self.does(Command::Pause(server)),
+            Happening::Resume(server) => self.does(Command::Resume(server)),
+            Happening::Snapshot(server) => self.does(Command::TakeSnapshot(server)),
+            Happening::Transfer(from, to) => self.does(Command::Transfer(from, to)),
+            Happening::Demote(server) => {
+                self.does(Command::ChangeLearner(LearnerChange::Demote, server))
+            }
+            Happening::Stall(server) => self.set_stalled(self.stalled.with(server)),
+            Happening::Write(server) => self.set_stalled(self.stalled.without(server)),
         }
     }
 
@@ -154,12 +239,53 @@ impl ScheduleStage {
     fn let_timer_run_out(&mut self, id: ServerId) -> bool {
         let server = self.cluster.node(id).and_then(Node::up);
         let is_free = server.is_some_and(|it| it.owes_lease_until(self.cluster.now()).is_none());
-        is_free && self.does(Command::SetTimer(id, 0)) && self.run(0)
+        if !is_free || !self.does(Command::SetTimer(id, 0)) {
+            return false;
+        }
+        if self.has_slept {
+            self.drop_all();
+        }
+        self.run(0)
+    }
+
+    fn drop_all(&mut self) {
+        let mut events = Vec::new();
+        while let Some(id) = self.cluster.network().envelopes().first().map(|note| note.id)
+            && self.cluster.apply(&Command::Drop(id), &mut events).is_ok()
+        {}
+        let all = Selector::Matching(NoteFilter::default());
+        let command = script::Instruction::Notes(NoteAct::Drop, all);
+        self.lines.extend((!events.is_empty()).then_some(Line { command, events }));
+    }
+
+    /// Time passes while everybody sleeps: no note arrives, however fast it is, and no write ends.
+    fn sleep_until(&mut self, until: Micros) {
+        let servers = self.cluster.servers();
+        let asleep: ServerSet =
+            servers.iter().filter(|&id| self.does(Command::Pause(id))).collect();
+        while self.cluster.now() < until && self.run(MAX_RUN_US.min(until - self.cluster.now())) {}
+        for id in asleep.iter() {
+            self.does(Command::Resume(id));
+            if self.minds_leases || self.has_sessions() {
+                self.does(Command::SetTimer(id, MAX_WAIT_US));
+            }
+        }
+        self.has_slept = true;
     }
 
     /// Time passes; election timers that would run out meanwhile are put off.
     fn wait(&mut self, span: Micros) -> bool {
-        let until = self.cluster.now() + span;
+        let until = self.cluster.now().saturating_add(span);
+        // Clients that ask again don't sleep, and would fill the logs of servers that are awake.
+        let is_asked = self.has_sessions() && self.cluster.clients().waiting() > 0;
+        if until > MAX_TIME_US || (is_asked && span > MAX_AWAKE_US) {
+            return false;
+        }
+        self.waited_until = until;
+        if is_asked || !self.begins_anew || until > MAX_AWAKE_US || !self.stalled.is_empty() {
+            self.sleep_until(until);
+            return true;
+        }
         for id in self.cluster.servers().iter() {
             let timer = self.cluster.node(id).and_then(|it| it.up()?.role().election_timer());
             if timer.is_some_and(|timer| timer.ends_at <= until) {
@@ -217,6 +343,10 @@ impl ScheduleStage {
         }
     }
 
+    fn has_sessions(&self) -> bool {
+        self.cluster.settings().client_retry_us.is_some()
+    }
+
     fn leads(&self, server: ServerId) -> bool {
         self.cluster.leaders().any(|leader| leader.id() == server)
     }
@@ -234,7 +364,7 @@ impl ScheduleStage {
         let before = self.clone();
         let mut told = Vec::new();
         let mut waited = 0;
-        while self.cluster.now() + CLIENT_RETRY_US <= MAX_WAIT_US {
+        while self.cluster.now() + CLIENT_RETRY_US <= self.waited_until + MAX_WAIT_US {
             waited += CLIENT_RETRY_US;
             let until = self.cluster.now() + CLIENT_RETRY_US;
             let from = told.len();

@@ -1,12 +1,14 @@
 //! One point of a schedule: the servers, the notes between them, and what the checker has seen.
 
+use std::rc::Rc;
 use std::sync::Arc;
 
 use arrayvec::ArrayVec;
-use cluster::{Node, Safety};
+use cluster::{Envelope, Node, Safety};
 use raft::{Input, MAX_SERVERS, Message, Micros, Server, ServerId, ServerSet};
 
 use super::fingerprint::{self, Names};
+use super::stage::ScheduleStage;
 
 /// A server's place, with what the fingerprint needs of it.
 #[derive(Debug)]
@@ -43,6 +45,15 @@ impl DigestedEnvelope {
         Self { from, to, message, content, about: about.map(Box::new), input }
     }
 
+    pub(super) fn of(note: &Envelope) -> Arc<Self> {
+        Arc::new(Self::new(note.from, note.to, note.message.clone()))
+    }
+
+    /// Whether it stands for this note.
+    pub(super) fn is(&self, note: &Envelope) -> bool {
+        (self.from, self.to) == (note.from, note.to) && self.message == note.message
+    }
+
     /// Whether nobody can tell the two apart.
     pub(super) fn equals(&self, other: &Self) -> bool {
         (self.from, self.to, self.content) == (other.from, other.to, other.content)
@@ -76,10 +87,12 @@ pub(super) struct Used {
     pub(super) unanswered: u8,
     pub(super) wipes: u8,
     pub(super) waits: u8,
+    pub(super) reads: u8,
+    pub(super) stalls: u8,
     /// What was asked for last, by its place among the values, if it may be asked for again.
     pub(super) value: u8,
     /// How much of the goal has held, one after the other.
-    pub(super) reached: u8,
+    pub(super) reached: u16,
 }
 
 /// One point of a schedule.
@@ -90,8 +103,12 @@ pub(super) struct SearchState {
     pub(super) envelopes: Vec<Arc<DigestedEnvelope>>,
     pub(super) history: Arc<CheckerHistory>,
     pub(super) used: Used,
-    /// The time. It stands still unless a lease is waited for.
+    /// The time. It stands still unless something is waited for.
     pub(super) now: Micros,
+    /// The whole cluster, where servers alone don't tell enough. The rest follows it after each act.
+    pub(super) table: Option<Rc<ScheduleStage>>,
+    /// A digest of what else on that table matters to the goal: notes, and what was read.
+    pub(super) on_table: u64,
 }
 
 impl SearchState {
@@ -101,7 +118,14 @@ impl SearchState {
 
     /// The server, if it is up.
     pub(super) fn up(&self, server: ServerId) -> Option<&Server> {
-        self.server_state(server).node.up()
+        match &self.table {
+            Some(table) => table.cluster().node(server)?.up(),
+            None => self.server_state(server).node.up(),
+        }
+    }
+
+    pub(super) fn all_up(&self) -> impl Iterator<Item = &Server> {
+        self.servers.iter().filter_map(|server_state| server_state.node.up())
     }
 
     /// Until when this server neither votes nor stands, as a leader may go by its word.
@@ -114,10 +138,7 @@ impl SearchState {
     }
 
     pub(super) fn leaders(&self) -> impl Iterator<Item = &Server> {
-        self.servers
-            .iter()
-            .filter_map(|server_state| server_state.node.up())
-            .filter(|server| server.is_leader())
+        self.all_up().filter(|server| server.is_leader())
     }
 
     /// About how much memory a state takes, in bytes, besides what is shared with others.
@@ -125,8 +146,15 @@ impl SearchState {
         size_of::<Self>()
             + self.envelopes.len() * size_of::<Arc<DigestedEnvelope>>()
             + STATE_HEAP_BYTES
+            + self
+                .table
+                .as_ref()
+                .map_or(0, |_| TABLE_BYTES + self.servers.len() * size_of::<Node>())
     }
 }
+
+/// About how much a whole table takes besides its servers, in bytes.
+const TABLE_BYTES: usize = 4_096;
 
 /// About how much of a state is its own and lies elsewhere, in bytes: now and then a place or a
 /// history that is not remembered any more.

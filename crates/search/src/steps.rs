@@ -7,15 +7,17 @@ use std::collections::HashMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use cluster::{Cluster, Envelope, Node, Safety, Settings, Violation};
+use cluster::{Cluster, Node, Safety, Settings, Violation};
 use foldhash::fast::FixedState;
-use raft::{self, Effect, Input, Micros, Persistent, Server, ServerId, ServerSet, Term};
+use raft::{self, Effect, Input, Micros, Persistent, Server, ServerId, ServerSet, Term, Written};
 use rand_pcg::Pcg32;
 
-use super::fingerprint::{self, Minds};
+use super::extras::Extra;
+use super::fingerprint::{self, Minds, Names, hash_of};
 use super::goal::SearchGoal;
 use super::model::Model;
 use super::sought_logs::SoughtLogs;
+use super::stage::ScheduleStage;
 use super::state::{CheckerHistory, DigestedEnvelope, SearchState, ServerState, Used};
 use super::watch::Watch;
 
@@ -51,6 +53,8 @@ pub(super) struct StepCache {
     pub(super) first_letter: u8,
     /// Whether the notes that lay on the table at first can still arrive.
     pub(super) has_old_notes: bool,
+    /// Whether each state has a whole table.
+    has_tables: bool,
     /// What of a server's head makes a difference.
     minds: Minds,
     /// Whether only logs make a difference. Where no rule is broken no property falls, so that nobody
@@ -84,9 +88,12 @@ impl StepCache {
             last_term: Term::from(model.bounds.terms),
             first_letter: b'a',
             has_old_notes: false,
+            has_tables: goal.needs_table() || model.needs_table(),
             minds: Minds {
                 known_leaders: model.minds_known_leaders() || goal.minds_known_leaders(),
-                hearing: model.bounds.changes > 0 || model.leases.is_some(),
+                hearing: model.bounds.changes > 0
+                    || model.leases.is_some()
+                    || model.extras.has(Extra::PreVote),
                 clocks: model.leases.map(|_| model.settings().clocks),
                 first_members: false,
             },
@@ -119,7 +126,12 @@ impl StepCache {
             last_term: latest + Term::from(model.bounds.terms),
             first_letter: letters.max().unwrap_or(b'a'),
             has_old_notes: true,
-            minds: Minds { known_leaders: true, hearing: true, clocks: None, first_members: true },
+            minds: Minds {
+                known_leaders: true,
+                hearing: true,
+                clocks: model.leases.map(|_| cluster.settings().clocks),
+                first_members: true,
+            },
             ..Self::new(model, &SearchGoal::default())
         }
     }
@@ -132,6 +144,11 @@ impl StepCache {
     /// Whether what is looked for can still come of this state, as far as one can tell.
     pub(super) fn is_within_reach(&self, state: &SearchState) -> bool {
         !self.only_logs_matter || self.sought_logs.are_within_reach(state, &self.model)
+    }
+
+    /// How much time must pass before what is to hold next can; `None` if it is too late.
+    pub(super) fn time_to_goal(&self, state: &SearchState) -> Option<Micros> {
+        self.watch.as_ref().map_or(Some(0), |watch| watch.time_to_next(state))
     }
 
     fn new_id(&mut self) -> u32 {
@@ -151,22 +168,25 @@ impl StepCache {
         }
     }
 
-    fn server_state(&mut self, node: Node) -> Arc<ServerState> {
-        let (mut local, mut about) = fingerprint::of_node(&node, self.minds);
+    fn server_state(&mut self, node: &Node) -> Arc<ServerState> {
+        self.digested(node, fingerprint::of_node(node, self.minds))
+    }
+
+    fn digested(&mut self, node: &Node, (mut local, mut about): (u64, Names)) -> Arc<ServerState> {
         let key = fingerprint::with_names(node.id(), local, &about);
         if let Some(server_state) = self.servers.get(&key) {
             return server_state.clone();
         }
         if self.only_logs_matter {
-            (local, about) = fingerprint::of_logs(&node);
+            (local, about) = fingerprint::of_logs(node);
         }
         if let Some(watch) = &self.watch {
             local = fingerprint::mix(local, watch.kind(node.id()));
         }
         self.remember(size_of::<ServerState>() + MAP_ENTRY_BYTES);
-        let is_so = self.watch.as_ref().map_or(0, |watch| watch.bits(&node));
+        let is_so = self.watch.as_ref().map_or(0, |watch| watch.bits(node));
         let id = self.new_id();
-        let server_state = Arc::new(ServerState { id, is_so, node, local, about });
+        let server_state = Arc::new(ServerState { id, is_so, node: node.clone(), local, about });
         self.servers.insert(key, server_state.clone());
         server_state
     }
@@ -213,7 +233,7 @@ impl StepCache {
         let kept = did.iter().filter(is_kept).filter(|_| concerns_checker).cloned().collect();
         did.clear();
         self.did = did;
-        let server_state = self.server_state(node);
+        let server_state = self.server_state(&node);
         let stepped = Arc::new(Stepped { server_state, sent, did: kept, id: self.new_id() });
         let envelopes = stepped.sent.len() * size_of::<DigestedEnvelope>();
         let events = stepped.did.len() * size_of::<raft::StepEvent>();
@@ -253,7 +273,7 @@ impl SearchState {
             let random = Pcg32::new(0, id.number() as u64);
             let (config, persistent) = (cache.settings.config_of(id), Persistent::default());
             let server = Server::start(id, members, config, persistent, random, 0);
-            cache.server_state(Node::Up(server))
+            cache.server_state(&Node::Up(server))
         };
         let mut fresh = Self {
             servers: members.iter().map(&mut start).collect(),
@@ -261,26 +281,53 @@ impl SearchState {
             history: cache.history(Safety::default()),
             used: Used::default(),
             now: 0,
+            table: cache.has_tables.then(|| Rc::new(ScheduleStage::unscripted(&cache.model))),
+            on_table: 0,
         };
-        if let Some(watch) = &cache.watch {
-            watch.look(&mut fresh, None);
+        fresh.follow_table(cache, &[]);
+        match (&cache.watch, &fresh.table) {
+            (Some(watch), Some(table)) => fresh.used.reached = watch.held_by(table.cluster()),
+            (Some(watch), None) => _ = watch.look(&mut fresh, None),
+            (None, _) => {}
         }
         fresh
     }
 
     /// What lies on this table, and what its checks have seen.
     pub(super) fn of_table(cluster: &Cluster, cache: &mut StepCache) -> Self {
-        let digested = |envelope: &Rc<Envelope>| {
-            let Envelope { from, to, message, .. } = &**envelope;
-            Arc::new(DigestedEnvelope::new(*from, *to, message.clone()))
+        let place = |node: &Node| {
+            // On the stage every write is finished at once.
+            let mut node = node.clone();
+            node.up_mut().into_iter().for_each(|server| server.set_written(Written::EVERYTHING));
+            cache.server_state(&node)
         };
+        let notes = cluster.network().envelopes();
         Self {
-            servers: cluster.nodes().iter().map(|it| cache.server_state(it.clone())).collect(),
-            envelopes: cluster.network().envelopes().iter().map(digested).collect(),
+            servers: cluster.nodes().iter().map(place).collect(),
+            envelopes: notes.iter().map(|note| DigestedEnvelope::of(note)).collect(),
             history: cache.history(cluster.safety().cloned().unwrap_or_default()),
             used: Used::default(),
             now: cluster.now(),
+            table: None,
+            on_table: 0,
         }
+    }
+
+    /// Takes in what has become of the whole table, whose notes have these uses for the goal.
+    pub(super) fn follow_table(&mut self, cache: &mut StepCache, uses: &[u64]) {
+        let Some(table) = &self.table else { return };
+        let cluster = table.cluster();
+        for (place, node) in self.servers.iter_mut().zip(cluster.nodes()) {
+            let mut digests = fingerprint::of_node(node, cache.minds);
+            let stalled = cluster.disk(node.id()).filter(|_| table.is_stalled(node.id()));
+            fingerprint::add_unfinished(&mut digests, node, stalled);
+            *place = cache.digested(node, digests);
+        }
+        if let Some(safety) = cluster.safety().filter(|_| !cache.only_logs_matter) {
+            self.history = cache.history(safety.clone());
+        }
+        self.envelopes.retain(|kept| cluster.network().envelopes().iter().any(|it| kept.is(it)));
+        self.on_table = hash_of(&(uses, cluster.clients().last_read()));
     }
 
     /// Lets a server take a step, and holds the properties against what it did, as the cluster
@@ -336,7 +383,7 @@ impl SearchState {
             self.history = cache.history(safety);
             self.doubt(cache, node.id());
         }
-        self.servers[slot] = cache.server_state(node);
+        self.servers[slot] = cache.server_state(&node);
     }
 
     /// As in the cluster, leaders believe a server that has lost its log.
@@ -347,7 +394,7 @@ impl SearchState {
                 server.doubt(id);
             }
             let slot = leader.id().slot();
-            self.servers[slot] = cache.server_state(leader);
+            self.servers[slot] = cache.server_state(&leader);
         }
     }
 }

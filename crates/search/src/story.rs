@@ -78,6 +78,7 @@ impl fmt::Display for Model {
             Some(_) => f.write_str("leases by equal clocks, ")?,
             None => {}
         }
+        self.extras.names().try_for_each(|name| write!(f, "{name}, "))?;
         f.write_str(match self.grain {
             Grain::Acts => "in acts, at most ",
             Grain::SingleEvents => "in single events, at most ",
@@ -96,6 +97,8 @@ impl fmt::Display for Model {
             (bounds.unanswered, "unanswered note", "unanswered notes"),
             (bounds.wipes, "emptied disk", "emptied disks"),
             (bounds.waits, "wait", "waits"),
+            (bounds.reads, "read", "reads"),
+            (bounds.stalls, "slow disk", "slow disks"),
         ]
         .into_iter()
         .filter(|&(bound, ..)| bound > 0)

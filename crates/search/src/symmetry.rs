@@ -17,7 +17,7 @@ impl SearchState {
         let mut order: [usize; MAX_SERVERS] = std::array::from_fn(|slot| slot);
         let order = &mut order[..count];
         order.sort_unstable_by_key(|&slot| colors[slot]);
-        let common = mix(self.history.local, hash_of(&(self.used, self.now)));
+        let common = mix(self.history.local, hash_of(&(self.used, self.now, self.on_table)));
         if orders(order, &colors) > MAX_ORDERS {
             return self.digest_in(order, common);
         }

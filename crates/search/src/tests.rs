@@ -9,10 +9,11 @@ use raft::{
     ServerId, ServerSet,
 };
 
-use super::act::{Came, SearchAct, possible};
+use super::act::{SearchAct, possible};
 use super::engine::{Outcome, Search, SearchProgress};
 use super::goal::SearchGoal;
 use super::model::{Bounds, DEFAULT_SERVERS, Grain, LeaseClocks, Model};
+use super::scene::Came;
 use super::state::{DigestedEnvelope, SearchState};
 use super::steps::StepCache;
 
@@ -191,6 +192,7 @@ fn renamed_act(
             SearchAct::Confirm { leader: name(leader), asked: renamed_set(asked, to) }
         }
         SearchAct::Wait(server) => SearchAct::Wait(name(server)),
+        _ => unreachable!("these models have no whole tables"),
     }
 }
 
@@ -209,6 +211,7 @@ fn models() -> impl Strategy<Value = Model> {
         unanswered: 1,
         wipes: 1,
         waits: 2,
+        ..Bounds::default()
     };
     let grain = prop_oneof![Just(Grain::Acts), Just(Grain::SingleEvents)];
     let rule = prop_oneof![
@@ -385,6 +388,8 @@ fn assert_found_as_soon(text: &str, crashes: u8) {
     let goal = SearchGoal::read(text, DEFAULT_SERVERS).expect("this can be searched");
     let mut model = Model::for_goal(&goal, BrokenRules::default(), DEFAULT_SERVERS);
     model.bounds.crashes = crashes;
+    // Each further term makes ten times as many states.
+    model.bounds.terms = if goal.course().len() == 1 { 3 } else { 4 };
     let search = || Search::until(goal.clone(), model).expect("the model is sound");
     let [some, all] = [search(), search().with_all_elections()].map(|mut search| {
         match search.advance(u64::MAX) {
@@ -393,6 +398,26 @@ fn assert_found_as_soon(text: &str, crashes: u8) {
         }
     });
     assert_eq!(some, all, "{text}");
+}
+
+/// Among five servers the fault of 2015 takes two million states to find. The way there is in the model.
+#[test]
+fn the_bounds_for_five_servers_have_room_for_two_changes_that_do_not_know_of_each_other() {
+    let model = Model::for_rules([BreakableRule::CommitBeforeChange].into_iter().collect(), 5);
+    let mut cache = StepCache::new(model, &SearchGoal::default());
+    let mut state = SearchState::start(&mut cache);
+    let way = "elect S1, asking S2 S3; members S1 S2 S3 S4; exchange S1->S2; exchange S1->S3; \
+               exchange S1->S2; members S1 S2 S3; elect S2, asking S1 S3 S4; members S1 S2 S4; \
+               elect S1, asking S3; exchange S2->S4";
+    let mut came = Came::On;
+    for words in way.split("; ") {
+        assert_eq!(came, Came::On, "before {words}");
+        let mut acts = Vec::new();
+        possible(&state, &cache, &mut acts);
+        let act = acts.into_iter().rfind(|act| act.in_words(&state) == words).expect(words);
+        came = act.carry_out(&mut state, &mut cache, None);
+    }
+    assert_eq!(came, Came::Reached);
 }
 
 /// A state counts once, not once for each renaming.

@@ -1,11 +1,17 @@
 //! Whether a state is one that is looked for.
 
-use cluster::{Cluster, Node, Safety, Settings, Violation};
-use raft::{MAX_SERVERS, ServerId, ServerSet, Term, Value};
+use std::rc::Rc;
+
+use cluster::{Cluster, Envelope, Node, Safety, Settings, Violation};
+use raft::{MAX_SERVERS, Micros, ServerId, ServerSet, Term, Value};
 use script::{Condition, Conditions, Fact};
 
+use super::arrange::{arrangement, counts, sleeper, time_to, wants_notes};
+use super::fingerprint::mix;
 use super::goal::SearchGoal;
+use super::happening::Happening;
 use super::model::Model;
+use super::stage::ScheduleStage;
 use super::state::SearchState;
 
 /// The conditions of a goal, ready to be held against states.
@@ -34,6 +40,8 @@ struct Watched {
     bits: [u32; MAX_SERVERS],
     /// What is said of all together.
     of_all: Conditions,
+    /// All of it, for a whole table.
+    whole: Conditions,
 }
 
 impl Watch {
@@ -61,7 +69,11 @@ impl Watch {
     }
 
     fn watched(&mut self, conditions: &Conditions) -> Watched {
-        let mut watched = Watched { bits: [0; MAX_SERVERS], of_all: Conditions(Vec::new()) };
+        let mut watched = Watched {
+            bits: [0; MAX_SERVERS],
+            of_all: Conditions(Vec::new()),
+            whole: conditions.clone(),
+        };
         for condition in &conditions.0 {
             match only_server(condition) {
                 Some(server) if self.of_one.len() < u32::BITS as usize => {
@@ -123,6 +135,57 @@ impl Watch {
     pub(super) fn values_in(&self, term: Term) -> impl Iterator<Item = u8> {
         let fits = move |said: &Option<Term>| said.is_none_or(|said| said == term);
         (0..).zip(&self.values).filter(move |(_, (_, said))| fits(said)).map(|(nth, _)| nth)
+    }
+}
+
+/// Where states have whole tables.
+impl Watch {
+    /// How much of the goal holds on this table, one after the other.
+    pub(super) fn held_by(&self, table: &Cluster) -> u16 {
+        self.course.iter().take_while(|next| next.whole.hold(table)).count() as u16
+    }
+
+    /// Counts what has come to hold or can be arranged, and arranges it; tells whether that is all. Notes that an
+    /// act may still need are lost only for the last step of the goal.
+    pub(super) fn look_at_table(
+        &self,
+        table: &mut Rc<ScheduleStage>,
+        reached: &mut u16,
+        is_within_act: bool,
+        told: &mut Vec<Happening>,
+    ) -> bool {
+        while let Some(Watched { whole, .. }) = self.course.get(usize::from(*reached)) {
+            let Some(mut happenings) = arrangement(whole, table.cluster()) else { return false };
+            let goes_on = is_within_act && usize::from(*reached) + 1 < self.course.len();
+            if goes_on && happenings.iter().any(|it| matches!(it, Happening::Drop(..))) {
+                return false;
+            }
+            let mut arranged = ScheduleStage::clone(table);
+            happenings.retain(|happening| arranged.perform(happening));
+            if !whole.hold(arranged.cluster()) {
+                return false;
+            }
+            // Who is awake can do all that a sleeper can.
+            let woken = whole.0.iter().filter_map(sleeper).map(Happening::Resume);
+            told.extend(happenings.into_iter().chain(woken.filter(|it| arranged.perform(it))));
+            *table = Rc::new(arranged);
+            *reached += 1;
+        }
+        true
+    }
+
+    /// How much time must pass before what is to hold next can; `None` if it is too late.
+    pub(super) fn time_to_next(&self, state: &SearchState) -> Option<Micros> {
+        time_to(&self.course.get(usize::from(state.used.reached))?.whole, state.now)
+    }
+
+    /// A number that notes have in common which are the same to the rest of the goal; `None` if that has
+    /// no use for this one.
+    pub(super) fn use_of(&self, note: &Envelope, reached: u16) -> Option<u64> {
+        let rest = self.course.iter().skip(reached.into()).flat_map(|next| &next.whole.0);
+        let counting = (0..).zip(rest).filter(|(_, condition)| counts(condition, note));
+        let is_wanted = counting.clone().any(|(_, condition)| wants_notes(condition));
+        is_wanted.then(|| counting.map(|(nth, _)| nth).fold(0, mix))
     }
 }
 

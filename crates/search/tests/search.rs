@@ -10,6 +10,7 @@ mod search {
     mod rules;
     mod shortest;
     mod sound;
+    mod whole_tables;
 
     use raft::{BreakableRule, BrokenRules};
     use search::{DEFAULT_SERVERS, FoundSchedule, Model, Outcome, Search, SearchGoal, servers_for};

@@ -2,7 +2,7 @@
 
 use cluster::{Cluster, Property};
 use script::{Runner, lines};
-use search::{FoundSchedule, Outcome, Search};
+use search::{FoundSchedule, Outcome, Search, written_out};
 
 /// The table after these lines, from a script or a schedule that goes on from another table.
 fn table(before: Option<&Cluster>, script: &str) -> Cluster {
@@ -23,7 +23,6 @@ fn outcome(table: &Cluster) -> Outcome {
     let mut last = None;
     for mut search in searches {
         let outcome = search.advance(u64::MAX).expect("there is an outcome").clone();
-        eprintln!("{:?}", search.progress());
         if matches!(outcome, Outcome::Found(_)) {
             return outcome;
         }
@@ -70,10 +69,49 @@ fn a_vote_that_is_refused_without_a_reason_does_no_harm() {
     assert!(!matches!(outcome(&after), Outcome::Found(_)));
 }
 
+/// The property that can fall, searched as the page does: from a starting state, with other chance.
+fn falls_after(script: &str) -> Property {
+    let after = table(None, script);
+    let (written, lines) = written_out(&after);
+    let (settings, start) = written.starting_state().expect("nothing has fallen");
+    let found = harm(&Cluster::starting_from(settings, &start).expect("it can begin"));
+    table(Some(&after), &(lines + &found.script)).violation().expect("it falls").property()
+}
+
+#[test]
+fn a_second_vote_that_waits_for_its_disk_does_harm_too() {
+    let script = "cluster 5\nset disk 5ms..10ms\nhold\ntimeout S1 S2\nwrite S1\nwrite S2\n\
+                  deliver S1->S3\ndeviate S3 granted\ndeliver S2->S3\n";
+    assert_eq!(falls_after(script), Property::ElectionSafety);
+}
+
+/// S1 has a lease by the word of S2; S3 stands without being forced to.
+const LEASED: &str = "cluster 3\nset lease on\nhold\ntimeout S1\nsettle\nrequest \"a\"\nsettle\nread\n\
+                      settle\ntimer S3 0ms\nrun 0ms\n";
+
+#[test]
+fn a_vote_while_a_lease_holds_can_give_a_read_from_the_past() {
+    let script = format!("{LEASED}deviate S2 granted\ndeliver S3->S2\n");
+    assert_eq!(falls_after(&script), Property::Linearizability);
+    let honest = outcome(&table(None, &format!("{LEASED}deliver S3->S2\ndrop all\n")));
+    assert!(matches!(honest, Outcome::Nothing(it) if it.unplayable == 0), "{honest:?}");
+}
+
+#[test]
+fn a_lease_is_waited_out_on_a_table_whose_notes_are_fast() {
+    let drifting = LEASED.replace("hold", "set clock S1 -30%\nhold") + "drop all\n";
+    assert_eq!(falls_after(&drifting), Property::Linearizability);
+}
+
+#[test]
+fn elections_are_held_on_a_table_with_pre_vote() {
+    let script = "cluster 3\nset pre-vote on\nhold\ntimeout S1\nsettle\nrequest \"a\"\n\
+                  deliver S1->S2\ndeliver S2->S1\ndrop all\nbreak up-to-date-check\n";
+    assert_eq!(falls_after(script), Property::LeaderCompleteness);
+}
+
 #[test]
 fn what_can_not_be_searched_is_not() {
-    let slow = table(None, "cluster 3\nset disk 5ms..10ms\nrun 1ms\n");
-    assert!(Search::from_table(&slow).is_none());
     let fallen = table(
         None,
         "cluster 3\nbreak vote-once\nhold\ntimeout S1 S2\ndeliver S1->S3\ndeliver S2->S3\ndeliver S3->*\n",

@@ -4,7 +4,7 @@ use raft::{BreakableRule, BrokenRules};
 use script::{Instruction, Runner, lines, parse};
 use search::{FoundSchedule, GoalPreset, Limit, Model, Outcome, Search, SearchGoal, play};
 
-fn search_for(text: &str, broken: BrokenRules, servers: usize) -> (SearchGoal, Model, Outcome) {
+pub fn search_for(text: &str, broken: BrokenRules, servers: usize) -> (SearchGoal, Model, Outcome) {
     let goal = SearchGoal::read(text, servers).unwrap_or_else(|wrong| panic!("{text}: {wrong}"));
     let model = Model::for_goal(&goal, broken, servers);
     let mut search = Search::until(goal.clone(), model).expect("the model is sound");
@@ -14,7 +14,7 @@ fn search_for(text: &str, broken: BrokenRules, servers: usize) -> (SearchGoal, M
 
 /// The schedule that there must be: the script plays, ends with what was looked for, and needs every
 /// event.
-fn found(text: &str, broken: BrokenRules, servers: usize) -> FoundSchedule {
+pub fn found(text: &str, broken: BrokenRules, servers: usize) -> FoundSchedule {
     let (goal, model, outcome) = search_for(text, broken, servers);
     let Outcome::Found(found) = &outcome else { panic!("{}", outcome.tell(&model, &goal)) };
     let last = parse(&found.script).expect("the script parses").lines.pop().expect("it has lines");
@@ -39,7 +39,7 @@ fn assert_plays(script: &str) {
     }
 }
 
-fn nothing_broken(text: &str, servers: usize) -> FoundSchedule {
+pub fn nothing_broken(text: &str, servers: usize) -> FoundSchedule {
     found(text, BrokenRules::default(), servers)
 }
 
@@ -130,10 +130,8 @@ fn a_search_for_a_condition_is_given_up_at_its_limit() {
 }
 
 #[test]
-fn what_no_search_can_see_is_said() {
+fn what_is_no_goal_is_said() {
     for (text, sentence) in [
-        ("time >= 200ms", "the search can't look for `time >= 200ms`: it keeps no track"),
-        ("leader and not S1 paused", "the search can't look for `not S1 paused`"),
         ("S4 leader", "there is no server S4"),
         ("S1 leads", "there is no condition of a server `leads`"),
         ("leader then", "expected a condition"),

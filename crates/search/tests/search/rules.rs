@@ -161,7 +161,9 @@ fn without_random_timeouts_nothing_falls_and_the_outcome_says_why() {
 #[test]
 fn every_rule_falls_with_four_servers_and_with_five() {
     let rules = BreakableRule::ALL.into_iter().filter(|&it| it != BreakableRule::RandomTimeouts);
-    for (rule, servers) in rules.flat_map(|rule| [(rule, 4), (rule, 5)]) {
+    // That one would take half a minute: `src/tests.rs` follows the way to it instead.
+    let is_quick = |case: &_| *case != (BreakableRule::CommitBeforeChange, 5);
+    for (rule, servers) in rules.flat_map(|rule| [(rule, 4), (rule, 5)]).filter(is_quick) {
         let model = model_with(rule, servers);
         assert_plays(&found(model), &model);
     }

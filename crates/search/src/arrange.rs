@@ -1,0 +1,146 @@
+//! What need not be searched for, as it can be had at any time: a note is lost or copied, a timer has so
+//! much left, a server sleeps. Once all else of a goal holds, that is arranged.
+
+use cluster::{Cluster, Envelope, NodeState};
+use raft::{Micros, ServerId};
+use script::{Condition, Conditions, Fact, Field, Number};
+
+use super::extras::fields_in;
+use super::happening::Happening;
+
+/// The most notes that are laid on the table for a goal.
+const MAX_ARRANGED_NOTES: usize = 100;
+
+/// What a condition asks of a number.
+#[derive(Clone, Copy)]
+struct Demand {
+    number: Number,
+    negated: bool,
+}
+
+impl Demand {
+    fn is_met_by(self, actual: u64) -> bool {
+        self.number.holds(actual) != self.negated
+    }
+
+    /// What this condition asks of the number of notes that it counts, if it counts any.
+    fn on_notes(&Condition { negated, ref fact }: &Condition) -> Option<Self> {
+        match *fact {
+            Fact::Notes(_, number) => Some(Self { number, negated }),
+            Fact::Note(..) => Some(Self { number: Number::exactly(0), negated: !negated }),
+            _ => None,
+        }
+    }
+}
+
+/// The least number from this one on that meets all demands.
+fn least(demands: &[Demand], from: u64) -> Option<u64> {
+    let edges = demands.iter().flat_map(|it| [it.number.value, it.number.value.saturating_add(1)]);
+    let fits = |&number: &u64| number >= from && demands.iter().all(|it| it.is_met_by(number));
+    edges.chain([from]).filter(fits).min()
+}
+
+fn demands(conditions: &Conditions, number_in: impl Fn(&Fact) -> Option<Number>) -> Vec<Demand> {
+    let demand =
+        |it: &Condition| Some(Demand { number: number_in(&it.fact)?, negated: it.negated });
+    conditions.0.iter().filter_map(demand).collect()
+}
+
+/// How much time must pass for these conditions; `None` if it is too late for them.
+pub(super) fn time_to(conditions: &Conditions, now: Micros) -> Option<Micros> {
+    let time = |fact: &Fact| if let Fact::Time(number) = fact { Some(*number) } else { None };
+    Some(least(&demands(conditions, time), now)? - now)
+}
+
+/// Whether this note is one of those that the condition counts.
+pub(super) fn counts(condition: &Condition, note: &Envelope) -> bool {
+    let (Fact::Note(filter, _) | Fact::Notes(filter, _)) = &condition.fact else {
+        return false;
+    };
+    filter.fits(note) && Field::are_said_by(fields_in(&condition.fact), &note.message)
+}
+
+/// Whether the condition can't hold without a note.
+pub(super) fn wants_notes(condition: &Condition) -> bool {
+    Demand::on_notes(condition).is_some_and(|demand| !demand.is_met_by(0))
+}
+
+/// What may make the conditions hold on this table; `None` if more is missing than can be arranged.
+pub(super) fn arrangement(conditions: &Conditions, table: &Cluster) -> Option<Vec<Happening>> {
+    let unmet = || conditions.0.iter().filter(|condition| !condition.holds(table));
+    let has_sleepers = conditions.0.iter().any(|condition| sleeper(condition).is_some());
+    let can_be_arranged = |condition: &Condition| match condition.fact {
+        Fact::Note(..) | Fact::Notes(..) | Fact::Timer(..) => true,
+        // These go by who is awake.
+        Fact::Leader(_) | Fact::Leaders(_) | Fact::Agreed | Fact::Members(_) => has_sleepers,
+        _ => sleeper(condition).is_some(),
+    };
+    if !unmet().all(can_be_arranged) {
+        return None;
+    }
+    let minds_notes = unmet().any(|condition| Demand::on_notes(condition).is_some());
+    let mut happenings = if minds_notes { notes(conditions, table)? } else { Vec::new() };
+    for condition in unmet() {
+        if let Fact::Timer(server, _) = condition.fact {
+            happenings.push(Happening::SetTimer(server, time_left(conditions, server)?));
+        }
+    }
+    happenings.extend(unmet().filter_map(sleeper).map(Happening::Pause));
+    Some(happenings)
+}
+
+/// Who makes the condition hold by falling asleep.
+pub(super) fn sleeper(condition: &Condition) -> Option<ServerId> {
+    match (condition.negated, &condition.fact) {
+        (false, Fact::State(server, NodeState::Paused))
+        | (true, Fact::State(server, NodeState::Up)) => Some(*server),
+        _ => None,
+    }
+}
+
+fn time_left(conditions: &Conditions, server: ServerId) -> Option<Micros> {
+    let left = |fact: &Fact| match *fact {
+        Fact::Timer(whose, number) if whose == server => Some(number),
+        _ => None,
+    };
+    least(&demands(conditions, left), 0)
+}
+
+/// The losses and copies after which there are as many notes of each kind as is asked for.
+fn notes(conditions: &Conditions, table: &Cluster) -> Option<Vec<Happening>> {
+    let mut happenings = Vec::new();
+    for (note, times) in table.network().envelopes().iter().zip(times_needed(conditions, table)?) {
+        let Envelope { from, to, ref message, .. } = **note;
+        happenings.extend((times == 0).then(|| Happening::Drop(from, to, message.clone())));
+        happenings.extend((1..times).map(|_| Happening::Duplicate(from, to, message.clone())));
+    }
+    Some(happenings)
+}
+
+/// How often each note is to lie there. They are picked one by one: that which helps most conditions and
+/// is too much for none, and rather one that is there than a copy.
+fn times_needed(conditions: &Conditions, table: &Cluster) -> Option<Vec<usize>> {
+    let notes = table.network().envelopes();
+    let mut times = vec![0; notes.len()];
+    let tally = |condition| Some((condition, Demand::on_notes(condition)?, 0));
+    let mut tallies: Vec<_> = conditions.0.iter().filter_map(tally).collect();
+    for _ in 0..=MAX_ARRANGED_NOTES {
+        if tallies.iter().all(|&(_, demand, count)| demand.is_met_by(count)) {
+            return Some(times);
+        }
+        let worth = |nth: usize| {
+            let mut helped = 0;
+            for &(_, demand, count) in tallies.iter().filter(|it| counts(it.0, &notes[nth])) {
+                least(&[demand], count + 1)?;
+                helped += usize::from(!demand.is_met_by(count));
+            }
+            (helped > 0).then_some((helped, times[nth] == 0, nth))
+        };
+        let (.., best) = (0..notes.len()).filter_map(worth).max()?;
+        times[best] += 1;
+        for (condition, _, count) in &mut tallies {
+            *count += u64::from(counts(condition, &notes[best]));
+        }
+    }
+    None
+}

@@ -1,0 +1,135 @@
+//! What a model has only where its goal speaks of it.
+
+use raft::{Config, Configuration, Entry, MessageKind, Payload, RoleKind};
+use script::{Fact, Field};
+
+/// A setting, or a kind of act, that most searches do without.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Extra {
+    PreVote,
+    NoOp,
+    BackUpByTerms,
+    Snapshots,
+    SmallChunks,
+    Transfers,
+    Learners,
+    FollowerReads,
+    Time,
+}
+
+const NAMES: [(Extra, &str); 9] = [
+    (Extra::PreVote, "pre-vote"),
+    (Extra::NoOp, "no-ops"),
+    (Extra::BackUpByTerms, "back-up by terms"),
+    (Extra::Snapshots, "snapshots"),
+    (Extra::SmallChunks, "chunks of one value"),
+    (Extra::Transfers, "transfers"),
+    (Extra::Learners, "learners"),
+    (Extra::FollowerReads, "reads at followers"),
+    (Extra::Time, "a clock"),
+];
+
+/// The settings and kinds of acts that a model has for the sake of its goal; by default none.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Extras(u16);
+
+impl Extras {
+    /// What it takes for these facts to be true at one time and false at another.
+    pub(super) fn for_facts<'a>(facts: impl Iterator<Item = &'a Fact>) -> Self {
+        Self(facts.flat_map(of_fact).fold(0, |bits, extra| bits | 1 << extra as u16))
+    }
+
+    pub(super) fn has(self, extra: Extra) -> bool {
+        self.0 & 1 << extra as u16 != 0
+    }
+
+    pub(super) fn names(self) -> impl Iterator<Item = &'static str> {
+        NAMES.into_iter().filter(move |&(extra, _)| self.has(extra)).map(|(_, name)| name)
+    }
+
+    /// How servers are set up for them.
+    pub(super) fn config(self) -> Config {
+        let usual = Config::default();
+        Config {
+            pre_vote: self.has(Extra::PreVote),
+            no_op: self.has(Extra::NoOp),
+            back_up_by_terms: self.has(Extra::BackUpByTerms),
+            snapshot_chunk: if self.has(Extra::SmallChunks) { 1 } else { usual.snapshot_chunk },
+            ..usual
+        }
+    }
+}
+
+fn of_fact(fact: &Fact) -> Vec<Extra> {
+    let mut extras = match fact {
+        Fact::Role(_, RoleKind::PreCandidate) => vec![Extra::PreVote],
+        Fact::Snapshot(..) => vec![Extra::Snapshots],
+        Fact::Time(_) => vec![Extra::Time],
+        // No read is answered before something is committed (§8).
+        Fact::Read(text) if text.is_empty() => vec![Extra::NoOp],
+        _ => Vec::new(),
+    };
+    let kind = kind_in(fact);
+    extras.extend(kind.and_then(of_kind));
+    extras.extend(fields_in(fact).iter().filter_map(|field| of_field(field, kind)));
+    extras.extend(entries_in(fact).any(|it| it.payload == Payload::NoOp).then_some(Extra::NoOp));
+    extras.extend(members_in(fact).any(|it| !it.learners().is_empty()).then_some(Extra::Learners));
+    extras
+}
+
+fn of_kind(kind: MessageKind) -> Option<Extra> {
+    match kind {
+        MessageKind::PreVote | MessageKind::PreVoteReply => Some(Extra::PreVote),
+        MessageKind::InstallSnapshot | MessageKind::InstallSnapshotReply => Some(Extra::Snapshots),
+        MessageKind::TimeoutNow => Some(Extra::Transfers),
+        _ => None,
+    }
+}
+
+fn of_field(field: &Field, kind: Option<MessageKind>) -> Option<Extra> {
+    match field {
+        Field::Conflict(_) | Field::End(_) => Some(Extra::BackUpByTerms),
+        Field::Offset(count) | Field::Received(count) if count.value > 0 => {
+            Some(Extra::SmallChunks)
+        }
+        Field::Follower => Some(Extra::FollowerReads),
+        Field::Commit(_) if kind == Some(MessageKind::ReadIndexReply) => Some(Extra::FollowerReads),
+        _ => None,
+    }
+}
+
+/// The kind of notes that a fact is about.
+pub(super) fn kind_in(fact: &Fact) -> Option<MessageKind> {
+    match fact {
+        Fact::Note(filter, _) | Fact::Notes(filter, _) => filter.kind,
+        _ => None,
+    }
+}
+
+/// What a fact wants a note to say.
+pub(super) fn fields_in(fact: &Fact) -> &[Field] {
+    if let Fact::Note(_, fields) = fact { fields } else { &[] }
+}
+
+/// The entries that a fact spells out, in a log or on a note.
+pub(super) fn entries_in(fact: &Fact) -> impl Iterator<Item = &Entry> {
+    let in_log = if let Fact::Log(_, entries) = fact { entries.as_slice() } else { &[] };
+    let on_note = fields_in(fact).iter().filter_map(|field| match field {
+        Field::Entries(entries) => Some(entries.iter()),
+        _ => None,
+    });
+    in_log.iter().chain(on_note.flatten())
+}
+
+/// The lists of members that a fact spells out, wherever.
+pub(super) fn members_in(fact: &Fact) -> impl Iterator<Item = Configuration> {
+    let own = match fact {
+        Fact::Members(members) | Fact::MembersOf(_, members) => Some(*members),
+        _ => None,
+    };
+    let on_note = fields_in(fact).iter().filter_map(|field| match field {
+        Field::Members(members) => Some(*members),
+        _ => None,
+    });
+    entries_in(fact).filter_map(|entry| entry.payload.members()).chain(on_note).chain(own)
+}

@@ -1,0 +1,612 @@
+//! What comes of an act.
+//!
+//! Mostly servers take steps that are remembered (`steps.rs`). Where a state has a whole table, the same
+//! happenings are played on that instead.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use cluster::{ClientAnswer, Envelope, Node, Violation, is_forced_election_heard};
+use raft::{
+    self, AppendEntries, AppendEntriesReply, Candidate, ClientId, ClientSession, Effect, Input,
+    Message, MessageKind, Micros, Progress, RequestVoteReply, Role, Server, ServerId, ServerSet,
+    Term, Timer, Value,
+};
+
+use super::act::{SearchAct, newest_leader};
+use super::happening::Happening;
+use super::model::{Grain, Model};
+use super::state::{DigestedEnvelope, SearchState};
+use super::steps::StepCache;
+
+/// What came of an act.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Came {
+    /// The schedule goes on.
+    On,
+    /// The act is not one that the search looks at, such as an election that is lost.
+    ToNothing,
+    /// What is looked for has happened.
+    Reached,
+    /// A property fell that nobody looks for. There the cluster stops.
+    Down,
+}
+
+/// The value of a request, by its place among the values: where the goal names none, by how many
+/// requests there were before.
+fn value(nth: u8, cache: &StepCache) -> Value {
+    if let Some(watch) = &cache.watch {
+        return watch.value(nth);
+    }
+    let letter = char::from(cache.first_letter + nth);
+    Value::new(letter.encode_utf8(&mut [0; 4])).expect("a letter is a fit value")
+}
+
+impl SearchAct {
+    /// Carries the act out, and adds what happened to `told`, if anybody wants to know.
+    pub(super) fn carry_out(
+        self,
+        state: &mut SearchState,
+        cache: &mut StepCache,
+        told: Option<&mut Vec<Happening>>,
+    ) -> Came {
+        cache.sent.clear();
+        let mut unheard = Vec::new();
+        let mut scene = Scene { state, cache, told: told.unwrap_or(&mut unheard) };
+        let came = scene.play(self).unwrap_or_else(|end| end);
+        if came == Came::On {
+            scene.keep_notes();
+            scene.clear_table();
+        }
+        came
+    }
+}
+
+/// An act that is being carried out.
+struct Scene<'a> {
+    state: &'a mut SearchState,
+    cache: &'a mut StepCache,
+    told: &'a mut Vec<Happening>,
+}
+
+impl Scene<'_> {
+    /// Looks at what an event has made of the table. An act ends early where what is looked for has
+    /// happened, or where the cluster stops.
+    fn look(&mut self, event: Result<(), Violation>) -> Result<(), Came> {
+        let fallen = event.err();
+        match &self.cache.watch {
+            None if fallen.is_none() => Ok(()),
+            None => Err(Came::Reached),
+            Some(watch) if watch.look(self.state, fallen) => Err(Came::Reached),
+            Some(_) => fallen.map_or(Ok(()), |_| Err(Came::Down)),
+        }
+    }
+
+    /// Makes this happen: on the whole table if there is one, and otherwise as is said.
+    fn happen(
+        &mut self,
+        happening: Happening,
+        without_table: impl FnOnce(&mut Self) -> Result<(), Came>,
+    ) -> Result<(), Came> {
+        if self.state.table.is_some() {
+            return self.on_table(happening);
+        }
+        self.told.push(happening);
+        without_table(self)
+    }
+
+    fn step(&mut self, server: ServerId, input: Input<'_>) -> Result<(), Came> {
+        let event = self.state.step(self.cache, server, input);
+        self.look(event)
+    }
+
+    fn play(&mut self, act: SearchAct) -> Result<Came, Came> {
+        match act {
+            SearchAct::Elect { candidate, times, asked } => {
+                return self.elect(candidate, times, asked);
+            }
+            SearchAct::Exchange { leader, follower } => return self.exchange(leader, follower),
+            SearchAct::Tell { leader, follower } => self.tell(leader, follower)?,
+            SearchAct::Request(leader, nth) => self.request(leader, nth)?,
+            SearchAct::Repeat(leader) => self.repeat(leader)?,
+            SearchAct::Crash(server) => self.crash(server)?,
+            SearchAct::Restart(server) => self.restart(server)?,
+            SearchAct::Wipe(server) => self.wipe(server)?,
+            SearchAct::Members(target) => return self.change_members(target),
+            SearchAct::Late(nth) => {
+                self.state.used.late += 1;
+                self.deliver_note(nth)?;
+            }
+            SearchAct::Deliver(nth) if self.cache.model.grain == Grain::SingleEvents => {
+                self.deliver_note(nth)?;
+            }
+            SearchAct::Deliver(nth) => self.deliver_with_answer(nth)?,
+            SearchAct::Duplicate(nth) => self.duplicate(nth)?,
+            SearchAct::Timeout(server) => self.time_out(server)?,
+            SearchAct::Heartbeat(leader) => {
+                self.state.used.heartbeats += 1;
+                self.beat(leader)?;
+            }
+            SearchAct::Read(server) if self.state.table.is_some() => {
+                self.read_among(server, self.state.servers())?;
+                return Ok(Came::ToNothing);
+            }
+            SearchAct::Read(server) => return self.read(server),
+            SearchAct::Confirm { leader, asked } => return self.confirm(leader, asked),
+            SearchAct::Wait(server) => self.wait_for(server)?,
+            SearchAct::Canvass { candidate, asked, answered } => {
+                self.canvass(candidate, asked, answered)?;
+            }
+            SearchAct::ReadAmong { server, asked } => self.read_among(server, asked)?,
+            SearchAct::Snapshot(server) => self.on_table(Happening::Snapshot(server))?,
+            SearchAct::Transfer(from, to) => self.on_table(Happening::Transfer(from, to))?,
+            SearchAct::Demote(server) => {
+                self.state.used.changes += 1;
+                self.on_table(Happening::Demote(server))?;
+            }
+            SearchAct::Stall(server) => {
+                self.state.used.stalls += 1;
+                self.on_table(Happening::Stall(server))?;
+            }
+            SearchAct::Write(server) => self.on_table(Happening::Write(server))?,
+            SearchAct::PassTime => self.wait(self.cache.time_to_goal(self.state).unwrap_or(0))?,
+            SearchAct::Arrange => self.look_at_table(false)?,
+        }
+        Ok(Came::On)
+    }
+
+    /// Whatever comes of a read, the table is as before: either it shows something old, or it need not
+    /// have been. So it is tried on copies.
+    fn read(&mut self, server: ServerId) -> Result<Came, Came> {
+        self.told.push(Happening::Read(server));
+        let known = self.state.history.safety.furthest_answer(0);
+        let number = u64::from(self.state.used.requests) + 1;
+        let mut nodes: Vec<Node> = self.state.servers.iter().map(|it| it.node.clone()).collect();
+        let mut did = Vec::new();
+        let now = self.state.now;
+        step_node(&mut nodes[server.slot()], (now, Input::ReadHere(number)), &mut did);
+        let mut notes = VecDeque::new();
+        loop {
+            for (from, event) in did.drain(..) {
+                match event.effect {
+                    Effect::ReadReady { .. }
+                    | Effect::ReadByLease { .. }
+                    | Effect::ReadFromApplied { .. } => {
+                        let index =
+                            nodes[server.slot()].up().map_or(0, |it| it.volatile().last_applied);
+                        let answer = ClientAnswer { server, at: 0, to_read: true, index };
+                        self.look(self.state.history.safety.check_read(answer, known))?;
+                        return Ok(Came::ToNothing);
+                    }
+                    Effect::Sent { to, message, .. } => notes.push_back((from, to, message)),
+                    _ => {}
+                }
+            }
+            let Some((from, to, message)) = notes.pop_front() else {
+                return Ok(Came::ToNothing);
+            };
+            if nodes[to.slot()].is_up() {
+                let input = Input::Receive { from, message: &message };
+                step_node(&mut nodes[to.slot()], (now, input), &mut did);
+                self.told.push(Happening::Deliver(from, to, message));
+            }
+        }
+    }
+
+    /// What the client is told is not looked at here, but in [`SearchAct::Read`].
+    fn confirm(&mut self, leader: ServerId, asked: ServerSet) -> Result<Came, Came> {
+        self.happen(Happening::Read(leader), |it| it.step(leader, Input::Read(0)))?;
+        for follower in asked.iter() {
+            for (from, to) in [(leader, follower), (follower, leader)] {
+                self.take_last(from, to).map_or(Ok(()), |note| self.deliver(&note))?;
+            }
+        }
+        let lease = self.state.up(leader).and_then(|it| it.lease_ends_at(self.state.now));
+        Ok(if lease.is_some() { Came::On } else { Came::ToNothing })
+    }
+
+    fn wait_for(&mut self, server: ServerId) -> Result<(), Came> {
+        let until = self.state.bound_until(server).ok_or(Came::ToNothing)?;
+        self.state.used.waits += 1;
+        self.wait(until - self.state.now)
+    }
+
+    fn wait(&mut self, span: Micros) -> Result<(), Came> {
+        self.happen(Happening::Wait(span), |it| {
+            it.state.now += span;
+            Ok(())
+        })
+    }
+
+    /// Dissertation §9.6: nobody promises a vote who has heard a leader lately. With leases it is an act of
+    /// its own to wait for that.
+    fn wait_for_silence(&mut self, asked: ServerSet) -> Result<(), Came> {
+        let silent_at = |id| {
+            let server = self.state.up(id)?;
+            Some(server.volatile().heard_leader_at? + server.config().election_timeout_min_us)
+        };
+        let span =
+            asked.iter().filter_map(silent_at).max().unwrap_or(0).saturating_sub(self.state.now);
+        if span > 0 && self.cache.model.leases.is_none() { self.wait(span) } else { Ok(()) }
+    }
+
+    /// These get the calls of this kind that have just been sent.
+    fn call(&mut self, kind: MessageKind, asked: ServerSet, answered: bool) -> Result<(), Came> {
+        let is_call =
+            |it: &&Arc<DigestedEnvelope>| asked.contains(it.to) && it.message.kind() == kind;
+        let calls: Vec<_> = self.cache.sent.iter().filter(is_call).cloned().collect();
+        for call in calls {
+            self.deliver(&call)?;
+            if answered && let Some(reply) = self.take_last(call.to, call.from) {
+                self.deliver(&reply)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn canvass(
+        &mut self,
+        candidate: ServerId,
+        asked: ServerSet,
+        answered: bool,
+    ) -> Result<(), Came> {
+        self.state.used.lost_elections += 1;
+        self.time_out(candidate)?;
+        let asks_first = self.cache.settings.raft.pre_vote;
+        let kind = if asks_first { MessageKind::PreVote } else { MessageKind::RequestVote };
+        self.call(kind, asked, answered)
+    }
+
+    /// Its timer runs out until it is so many terms further; a refused pre-vote may tell it of several.
+    fn stand(&mut self, candidate: ServerId, times: u8, asked: ServerSet) -> Result<(), Came> {
+        let term = |scene: &Self| scene.state.up(candidate).map_or(0, Server::current_term);
+        let stands_in = term(self) + Term::from(times);
+        let asks_first = self.cache.settings.raft.pre_vote;
+        if asks_first {
+            self.wait_for_silence(asked)?;
+        }
+        for _ in 0..times {
+            self.cache.sent.clear();
+            self.time_out(candidate)?;
+            if asks_first {
+                self.call(MessageKind::PreVote, asked, true)?;
+                if term(self) >= stands_in {
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn elect(&mut self, candidate: ServerId, times: u8, asked: ServerSet) -> Result<Came, Came> {
+        self.stand(candidate, times, asked)?;
+        self.call(MessageKind::RequestVote, asked, true)?;
+        if self.leads(candidate) {
+            return Ok(Came::On);
+        }
+        let used = &mut self.state.used.lost_elections;
+        if *used == self.cache.model.bounds.lost_elections {
+            return Ok(Came::ToNothing);
+        }
+        *used += 1;
+        Ok(Came::On)
+    }
+
+    fn tell(&mut self, leader: ServerId, follower: ServerId) -> Result<(), Came> {
+        self.state.used.unanswered += 1;
+        self.beat(leader)?;
+        self.take_last(leader, follower).map_or(Ok(()), |call| self.deliver(&call))
+    }
+
+    fn leads(&self, server: ServerId) -> bool {
+        self.state.up(server).is_some_and(Server::is_leader)
+    }
+
+    fn exchange(&mut self, leader: ServerId, follower: ServerId) -> Result<Came, Came> {
+        self.beat(leader)?;
+        // Whose disk is behind takes the entries, and does not answer yet.
+        let is_stalled = self.state.table.as_ref().is_some_and(|it| it.is_stalled(follower));
+        let mut came = if is_stalled { Came::On } else { Came::ToNothing };
+        // Every round moves nextIndex, so there is an end.
+        while let Some(call) = self.take_last(leader, follower) {
+            self.deliver(&call)?;
+            let Some(reply) = self.take_last(follower, leader) else {
+                break;
+            };
+            self.deliver(&reply)?;
+            came = Came::On;
+        }
+        Ok(came)
+    }
+
+    fn request(&mut self, leader: ServerId, nth: u8) -> Result<(), Came> {
+        self.state.used.requests += 1;
+        if self.cache.model.has_sessions() {
+            self.state.used.value = nth;
+        }
+        self.happen(Happening::Request(leader, value(nth, self.cache)), |it| it.ask(leader, nth))
+    }
+
+    fn repeat(&mut self, leader: ServerId) -> Result<(), Came> {
+        self.state.used.repeats += 1;
+        self.happen(Happening::Repeat(leader), |it| it.ask(leader, it.state.used.value))
+    }
+
+    /// The client that asked last, or asks now, asks this leader.
+    fn ask(&mut self, leader: ServerId, nth: u8) -> Result<(), Came> {
+        let client = ClientId(self.state.used.requests.into());
+        let session = ClientSession { client, serial: 1 };
+        let value = value(nth, self.cache);
+        let input = if self.cache.model.has_sessions() {
+            Input::Command(session, value)
+        } else {
+            Input::Request(value)
+        };
+        self.step(leader, input)
+    }
+
+    fn crash(&mut self, server: ServerId) -> Result<(), Came> {
+        // Where only logs matter, every crash is followed by an election: terms are bound enough.
+        self.state.used.crashes += u8::from(!self.cache.only_logs_matter);
+        self.happen(Happening::Crash(server), |it| it.change(server, Node::crashed))
+    }
+
+    fn restart(&mut self, server: ServerId) -> Result<(), Came> {
+        let (config, now) = (self.cache.settings.config_of(server), self.state.now);
+        let restarted = |node: Node| node.restarted(config, now);
+        self.happen(Happening::Restart(server), |it| it.change(server, restarted))
+    }
+
+    fn wipe(&mut self, server: ServerId) -> Result<(), Came> {
+        self.state.used.wipes += 1;
+        let (config, now) = (self.cache.settings.config_of(server), self.state.now);
+        let wiped = |node: Node| {
+            if node.is_up() { node.wiped().restarted(config, now) } else { node.wiped() }
+        };
+        self.happen(Happening::Wipe(server), |it| it.change(server, wiped))
+    }
+
+    fn change(&mut self, server: ServerId, change: impl FnOnce(Node) -> Node) -> Result<(), Came> {
+        let node = change(self.state.server_state(server).node.clone());
+        self.state.put(self.cache, node);
+        self.look(Ok(()))
+    }
+
+    fn change_members(&mut self, target: ServerSet) -> Result<Came, Came> {
+        let Some(leader) = newest_leader(self.state) else {
+            return Ok(Came::ToNothing);
+        };
+        let refusal = self.state.up(leader).and_then(|it| it.reason_to_refuse_change(target));
+        if refusal.is_some() {
+            return Ok(Came::ToNothing);
+        }
+        self.state.used.changes += 1;
+        self.happen(Happening::Members(target), |it| {
+            it.step(leader, Input::ChangeMembers(target))
+        })?;
+        Ok(Came::On)
+    }
+
+    fn deliver_note(&mut self, nth: u16) -> Result<(), Came> {
+        let envelope = self.state.envelopes.remove(usize::from(nth));
+        self.deliver(&envelope)
+    }
+
+    fn deliver_with_answer(&mut self, nth: u16) -> Result<(), Came> {
+        let DigestedEnvelope { from, to, .. } = *self.state.envelopes[usize::from(nth)];
+        self.deliver_note(nth)?;
+        self.take_last(to, from).map_or(Ok(()), |answer| self.deliver(&answer))
+    }
+
+    fn duplicate(&mut self, nth: u16) -> Result<(), Came> {
+        self.state.used.duplicates += 1;
+        let envelope = self.state.envelopes[usize::from(nth)].clone();
+        let copied = Happening::Duplicate(envelope.from, envelope.to, envelope.message.clone());
+        self.cache.sent.push(envelope);
+        self.happen(copied, |_| Ok(()))
+    }
+
+    fn time_out(&mut self, server: ServerId) -> Result<(), Came> {
+        if self.cache.has_old_notes && self.state.used.waits > 0 {
+            // As on the stage: they are overdue, and would arrive before any timer runs out.
+            self.state.envelopes.clear();
+        }
+        // As the cluster does it: nobody hears a server that was removed.
+        let nodes = self.state.servers.iter().map(|it| &it.node);
+        let Model { leases, broken, .. } = self.cache.model;
+        let forced = leases.is_none() && is_forced_election_heard(nodes, server, broken);
+        let input = if forced { Input::ForceElection } else { Input::Timer(Timer::Election) };
+        self.happen(Happening::Timeout(server), |it| it.step(server, input))
+    }
+
+    fn beat(&mut self, leader: ServerId) -> Result<(), Came> {
+        let due = Input::Timer(Timer::Heartbeat);
+        self.happen(Happening::Heartbeat(leader), |it| it.step(leader, due))
+    }
+
+    fn deliver(&mut self, envelope: &DigestedEnvelope) -> Result<(), Came> {
+        if self.state.table.is_some() {
+            return self.deliver_on_table(envelope);
+        }
+        self.told.push(Happening::Deliver(envelope.from, envelope.to, envelope.message.clone()));
+        let event = self.state.receive(self.cache, envelope);
+        self.look(event)
+    }
+
+    /// The newest note of this act on this link.
+    fn take_last(&mut self, from: ServerId, to: ServerId) -> Option<Arc<DigestedEnvelope>> {
+        let sent = &mut self.cache.sent;
+        let position =
+            sent.iter().rposition(|envelope| (envelope.from, envelope.to) == (from, to))?;
+        Some(sent.remove(position))
+    }
+
+    /// What was sent and has not been delivered lies on the table, or is lost.
+    fn keep_notes(&mut self) {
+        let Self { state, cache, .. } = self;
+        match cache.model.grain {
+            Grain::SingleEvents => state.envelopes.append(&mut cache.sent),
+            Grain::Acts if state.used.late < cache.model.bounds.late => {
+                for envelope in cache.sent.drain(..) {
+                    if !state.envelopes.iter().any(|other| other.equals(&envelope)) {
+                        state.envelopes.push(envelope);
+                    }
+                }
+                let servers = &state.servers;
+                state.envelopes.retain(|envelope| {
+                    let receiver = servers[envelope.to.slot()].node.persistent();
+                    // An old term's is refused; between acts nobody hears of that.
+                    carries_entries(envelope) && envelope.message.term() >= receiver.current_term
+                });
+            }
+            Grain::Acts if cache.has_old_notes => {}
+            Grain::Acts => state.envelopes.clear(),
+        }
+        // A crash that takes a server's term back makes old answers new again.
+        if !cache.model.forgets_terms() && state.table.is_none() {
+            let (servers, model) = (&state.servers, &cache.model);
+            state
+                .envelopes
+                .retain(|envelope| !is_inert(envelope, &servers[envelope.to.slot()].node, model));
+        }
+    }
+}
+
+/// Where the state has a whole table.
+impl Scene<'_> {
+    /// Makes this happen, and looks at what has come of it. What is refused ends the act.
+    fn on_table(&mut self, happening: Happening) -> Result<(), Came> {
+        if self.perform(happening) { self.look_at_table(true) } else { Err(Came::ToNothing) }
+    }
+
+    fn perform(&mut self, happening: Happening) -> bool {
+        let Some(table) = self.state.table.as_mut().map(Rc::make_mut) else { return false };
+        let is_done = table.perform(&happening);
+        self.cache.sent.extend(table.take_sent().map(|note| DigestedEnvelope::of(&note)));
+        self.state.now = table.cluster().now();
+        self.told.extend(is_done.then_some(happening));
+        is_done
+    }
+
+    fn look_at_table(&mut self, is_within_act: bool) -> Result<(), Came> {
+        let SearchState { table: Some(table), used, .. } = &mut *self.state else { return Ok(()) };
+        let has_fallen = table.violation().is_some();
+        let is_reached = self.cache.watch.as_ref().map_or(has_fallen, |watch| {
+            watch.look_at_table(table, &mut used.reached, is_within_act, self.told)
+        });
+        match (is_reached, has_fallen) {
+            (true, _) => Err(Came::Reached),
+            (false, true) => Err(Came::Down),
+            (false, false) => Ok(()),
+        }
+    }
+
+    fn notes(&self) -> &[Rc<Envelope>] {
+        self.state.table.as_ref().map_or(&[], |table| table.cluster().network().envelopes())
+    }
+
+    fn use_of(&self, note: &Envelope) -> Option<u64> {
+        self.cache.watch.as_ref()?.use_of(note, self.state.used.reached)
+    }
+
+    /// Of a note that the goal may need a copy stays.
+    fn deliver_on_table(&mut self, envelope: &DigestedEnvelope) -> Result<(), Came> {
+        let note = self.notes().iter().find(|note| envelope.is(note)).ok_or(Came::ToNothing)?;
+        let DigestedEnvelope { from, to, ref message, .. } = *envelope;
+        if self.use_of(note).is_some() {
+            self.perform(Happening::Duplicate(from, to, message.clone()));
+        }
+        self.on_table(Happening::Deliver(from, to, message.clone()))
+    }
+
+    fn read_among(&mut self, server: ServerId, asked: ServerSet) -> Result<(), Came> {
+        self.state.used.reads += 1;
+        self.on_table(Happening::Read(server))?;
+        let among = asked.with(server);
+        while let Some(nth) = self.cache.sent.iter().position(|note| among.contains(note.to)) {
+            let note = self.cache.sent.remove(nth);
+            self.deliver(&note)?;
+        }
+        Ok(())
+    }
+
+    /// Ends an act: notes are lost, but for those that may yet arrive, and one for each use that the goal
+    /// has for notes. Then the state takes in what has become of the table.
+    fn clear_table(&mut self) {
+        if self.state.table.is_none() {
+            return;
+        }
+        let (mut uses, mut lost) = (Vec::new(), Vec::new());
+        for note in self.notes() {
+            if let Some(new) = self.use_of(note).filter(|it| !uses.contains(it)) {
+                uses.push(new);
+            } else if !self.state.envelopes.iter().any(|kept| kept.is(note)) {
+                lost.push(Happening::Drop(note.from, note.to, note.message.clone()));
+            }
+        }
+        for loss in lost {
+            self.perform(loss);
+        }
+        uses.sort_unstable();
+        self.state.follow_table(self.cache, &uses);
+    }
+}
+
+/// Lets a server take a step, outside of the search's states.
+fn step_node(
+    node: &mut Node,
+    (now, input): (Micros, Input<'_>),
+    did: &mut Vec<(ServerId, raft::StepEvent)>,
+) {
+    let id = node.id();
+    let mut events = Vec::new();
+    if let Some(server) = node.up_mut() {
+        server.step(now, input, &mut events);
+    }
+    did.extend(events.into_iter().map(|event| (id, event)));
+}
+
+/// The notes that may come late between acts: those that can change a log.
+fn carries_entries(envelope: &DigestedEnvelope) -> bool {
+    matches!(&envelope.message, Message::AppendEntries(AppendEntries { entries, .. }) if !entries.is_empty())
+}
+
+/// Whether the note is an answer that can't change anything any more, now or later, so that it
+/// makes no difference whether it still lies there. A term never goes back, and who neither stands
+/// nor leads in a term never does so again in it.
+fn is_inert(envelope: &DigestedEnvelope, receiver: &Node, model: &Model) -> bool {
+    let ours = receiver.persistent().current_term;
+    let role = receiver.server().map(Server::role);
+    match envelope.message {
+        Message::RequestVoteReply(RequestVoteReply { term, granted }) => {
+            let lacks = |candidate: &Candidate| !candidate.votes.contains(envelope.from);
+            let counts = granted && role.and_then(Role::as_candidate).is_some_and(lacks);
+            term < ours || (term == ours && !counts)
+        }
+        Message::AppendEntriesReply(AppendEntriesReply { term, accepted, match_index, .. }) => {
+            let counts = match role {
+                // It may lead before the note arrives.
+                Some(Role::Candidate(_) | Role::PreCandidate(_)) => true,
+                Some(Role::Leader(leader)) => {
+                    let Progress { next_index, match_index: known, .. } =
+                        leader.progress[envelope.from.slot()];
+                    // A change of members may wait for any answer.
+                    let waits = model.bounds.changes > 0;
+                    // Once nextIndex has come down to matchIndex + 1, it stays there; and it is never
+                    // again behind a place from which it has gone back.
+                    let is_refused = || match_index + 1 == next_index;
+                    waits
+                        || if accepted {
+                            match_index > known
+                        } else {
+                            next_index > known + 1 && is_refused()
+                        }
+                }
+                Some(Role::Follower { .. }) | None => false,
+            };
+            term < ours || (term == ours && !counts)
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,159 @@
+//! Every kind of condition is a goal. Each schedule is played as a script up to its `expect`.
+
+use raft::{BreakableRule, BrokenRules, MessageKind};
+use search::{Bounds, Model, Outcome, Search, SearchGoal};
+
+use super::goals::{found, nothing_broken, search_for};
+use super::{outcome_of, sound_model};
+
+/// Each goal is reached by so many acts.
+fn assert_acts(goals: &[(&str, usize)]) {
+    for &(text, acts) in goals {
+        let found = nothing_broken(text, 3);
+        let counts = (found.acts.len(), found.progress.unplayable);
+        assert_eq!(counts, (acts, 0), "{:?}\n{}", found.acts, found.script);
+    }
+}
+
+/// The script language shows each kind of condition in its documentation.
+#[test]
+fn every_condition_that_the_language_shows_is_found() {
+    let shown = include_str!("../../../script/src/lib.rs").lines();
+    let shown: Vec<_> =
+        shown.filter_map(|it| it.strip_prefix("//! expect ")?.split('#').next()).collect();
+    assert!(shown.len() > 30);
+    // Several at once are no kind of their own.
+    for text in shown.into_iter().filter(|text| !text.contains(" and ")) {
+        let needs_fault = text.starts_with("violated");
+        found(text, needs_fault.then_some(BreakableRule::VoteOnce).into_iter().collect(), 3);
+    }
+}
+
+#[test]
+fn every_kind_of_note_is_found() {
+    for kind in MessageKind::ALL {
+        nothing_broken(&format!("note S3->S2 {}", kind.name()), 3);
+    }
+}
+
+#[test]
+fn notes_are_found_by_what_they_say() {
+    assert_acts(&[
+        ("note S1->S2 RequestVoteReply refused", 2),
+        ("note S1->S2 AppendEntries prev 1@1 entries x@1 commit 1", 4),
+        ("note S2->S1 AppendEntriesReply refused end 0", 5),
+        ("note S1->S2 InstallSnapshot offset 1 values \"x\"", 6),
+        ("note S2->S1 ReadIndex follower", 3),
+        ("note S1->S2 ReadIndexReply commit 1", 4),
+    ]);
+}
+
+#[test]
+fn notes_stay_and_are_lost_and_copied_as_the_goal_needs() {
+    assert_acts(&[
+        ("notes 0 and committed \"a\"", 3),
+        ("notes 2 and notes S1->S2 2", 1),
+        ("notes *->S1 RequestVoteReply 2 and S1 candidate and S2 voted S1 and S3 voted S1", 1),
+        ("note S1->S2 RequestVote and S2 voted S1", 1),
+        ("note S1->S3 AppendEntries term 1 and S1 follower and leader S2", 2),
+        ("notes >= 1 then notes 0 then not notes <= 6", 3),
+        ("notes 1 then leader S1 and S1 term 1", 2),
+    ]);
+    let plain = nothing_broken("leader S1 and notes 2", 3).script;
+    assert!(!plain.contains("duplicate"), "{plain}");
+}
+
+#[test]
+fn times_timers_and_pauses_are_found() {
+    assert_acts(&[
+        ("time 5s and leader S2", 2),
+        ("leader S1 and time 0ms then time 7200s and S1 leader", 2),
+        ("S1 timer 7ms and not S2 timer <= 1s and leader", 1),
+        ("S1 paused", 1),
+        ("broken session-dedup and violated exactly-once and time >= 1s", 5),
+        ("not S1 up and not S1 crashed", 1),
+        ("S1 leader and S1 paused and leaders 1 then leaders 2", 2),
+        ("S1 log a@1 b@3 and S2 log a@1 c@2 and S3 paused", 7),
+    ]);
+}
+
+#[test]
+fn the_model_gets_the_settings_and_acts_that_the_goal_needs() {
+    assert_acts(&[
+        ("S1 pre-candidate and S2 candidate and S3 candidate", 3),
+        ("committed \"a\" then leaders 2 and S3 pre-candidate", 5),
+        ("S1 snapshot 1 and S1 log x@1", 5),
+        ("S1 snapshot 1 and not S1 log empty", 5),
+        ("read \"\"", 3),
+        ("read \"a\" and S2 term 0", 4),
+        ("S1 log no-op@1 a@1", 2),
+        ("S3 log members:S1,S2,S3/S2,S3@1", 2),
+        ("members S1 S2 + S3", 3),
+        ("not S1 commit <= 1", 4),
+    ]);
+}
+
+#[test]
+fn a_slow_disk_is_behind_and_a_crash_loses_what_it_lacks() {
+    assert_acts(&[
+        ("S1 commit 1 and S1 written 0 and leader S1", 5),
+        ("S1 log a@1 and S1 written 0 then S1 crashed and S1 log empty", 4),
+    ]);
+}
+
+/// Figure 2: nothing is promised before it is written.
+#[test]
+fn slow_disks_and_crashes_break_no_property() {
+    let bounds = Bounds { terms: 2, requests: 1, crashes: 1, stalls: 1, ..Bounds::default() };
+    let outcome = outcome_of(Model { bounds, ..sound_model() });
+    assert!(matches!(outcome, Outcome::Nothing(it) if it.unplayable == 0), "{outcome:?}");
+    let broken = [BreakableRule::PersistLog].into_iter().collect();
+    assert!(super::found(Model { bounds, broken, ..sound_model() }).script.contains("\nwrite"));
+}
+
+/// Where nothing happens that needs one, a whole table makes no difference.
+#[test]
+fn whole_tables_have_the_same_states() {
+    let [without, with] = ["leaders 3", "leaders 3 and notes 0"].map(|text| {
+        let bounds = Bounds { terms: 2, requests: 1, crashes: 1, ..Bounds::default() };
+        let goal = SearchGoal::read(text, 3).expect("these are conditions");
+        let mut search =
+            Search::until(goal, Model { bounds, ..sound_model() }).expect("it is sound");
+        assert!(matches!(search.advance(u64::MAX), Some(Outcome::Nothing(_))));
+        search.progress().states
+    });
+    assert_eq!(without, with);
+}
+
+#[test]
+fn what_no_table_can_show_is_not_found() {
+    for text in ["time 1s then time 0ms", "time >= 90000s", "note S1->S1 AppendEntries"] {
+        let (.., outcome) = search_for(text, BrokenRules::default(), 2);
+        assert!(matches!(outcome, Outcome::Nothing(it) if it.unplayable == 0), "{text}");
+    }
+}
+
+/// Whatever is reached in the search is reached by its script, too.
+#[test]
+fn any_two_kinds_go_together() {
+    let kinds = [
+        "notes 3",
+        "note S2->S1 AppendEntriesReply",
+        "note S1->S2 TimeoutNow",
+        "time >= 300ms",
+        "time >= 20s",
+        "S2 timer 0ms",
+        "S3 paused",
+        "S2 pre-candidate",
+        "S1 snapshot 1",
+        "S3 written 0",
+        "read \"a\"",
+    ];
+    for (one, other) in kinds.into_iter().flat_map(|one| kinds.map(|other| (one, other))) {
+        for text in [format!("{one} and {other}"), format!("{one} then {other}")] {
+            let (goal, model, outcome) = search_for(&text, BrokenRules::default(), 3);
+            let is_played = matches!(&outcome, Outcome::Found(it) if it.progress.unplayable == 0);
+            assert!(is_played, "{}", outcome.tell(&model, &goal));
+        }
+    }
+}
