@@ -960,6 +960,9 @@ tell-catch-up =
         [one] First { $newcomers } gets the log from { $server }, without a vote: a vote that lags behind would only hold things up.
        *[other] First { $newcomers } get the log from { $server }, without a vote: votes that lag behind would only hold things up.
     }
+tell-crashed-with-wish = { $server } crashed. What was in its head is gone, and so is the wish to add { $newcomers }: ask the next leader again.
+tell-catch-up-lost = { $server } leads no more, and the wish to add { $newcomers } was only in its head: ask the next leader again.
+tell-newcomer-deposes = If the term of { $newcomer } keeps rising, it deposes the next leader too: empty { $newcomer }’s disk first.
 tell-catch-up-ended =
     { $count ->
         [one] { $server } takes the change back: { $newcomers } gets no vote.

@@ -814,6 +814,9 @@ tell-learners =
     }
 tell-joined = { $server } 来到桌边。它还不是成员。
 tell-catch-up = 先让 { $newcomers } 从 { $server } 拿到日志，暂时没有投票权：日志落后的投票者只会拖住大家。
+tell-crashed-with-wish = { $server } 崩溃了。内存里的东西都没了，添加 { $newcomers } 的请求也没了：请向下一任领导者再提一次。
+tell-catch-up-lost = { $server } 不再是领导者，而添加 { $newcomers } 的请求只在它的内存里：请向下一任领导者再提一次。
+tell-newcomer-deposes = 如果 { $newcomer } 的任期不断增长，下一任领导者也会下台：请先清空 { $newcomer } 的磁盘。
 tell-catch-up-ended = { $server } 撤回变更：{ $newcomers } 得不到投票权。
 tell-joint = { $server } 写入 C-old,new：从现在起，每个决定都要旧成员（{ $old }）和新成员（{ $new }）各有多数派同意。
 tell-one-server = { $server } 写入新成员（{ $old }），并立即按它行事。新旧只差一台服务器：任何旧多数派和任何新多数派总有一台共同的服务器。

@@ -5,7 +5,7 @@ use cluster::Envelope;
 use raft::{Configuration, EntryId, LearnerChange, Rule, ServerId, ServerSet, Term};
 use text::{Arg, Key, key};
 
-use super::act::{MembersNow, Reaction};
+use super::act::{Cause, MembersNow, Reaction};
 use super::explanation::Explanation;
 use super::teller::Teller;
 use super::words::servers;
@@ -41,6 +41,15 @@ pub(super) fn tell(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> 
     if deeds.stepped_down == Some(Rule::LeaveCluster) {
         lines.push(say(teller, act, Rule::LeaveCluster, key!("tell-leaves-cluster")).key());
     }
+    let lost = deeds.catch_up_ended.filter(|_| deeds.stepped_down.is_some());
+    lines.extend(lost.map(|newcomers| wish_lost(teller, act.server, newcomers)));
+    if let Cause::Envelope(note) = act.cause
+        && lost.is_some_and(|newcomers| newcomers.contains(note.from))
+    {
+        let args = [("newcomer", note.from.into())];
+        let text = teller.texts.with(key!("tell-newcomer-deposes"), &args);
+        lines.push(Explanation::by(Rule::CatchUp, text).key());
+    }
     lines.extend(deeds.snapshot.map(|last| snapshot(teller, act, last)));
     lines.extend(deeds.snapshot_sent().map(|(to, last)| snapshot_sent(teller, act, to, last)));
     lines.extend(deeds.told_to_campaign().map(|target| {
@@ -49,6 +58,21 @@ pub(super) fn tell(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> 
         Explanation::by(Rule::TransferLeadership, text).key()
     }));
     lines
+}
+
+/// A change that waits for new servers is in no log yet: it ends with the leadership.
+fn wish_lost(teller: &Teller<'_>, leader: ServerId, newcomers: ServerSet) -> Explanation {
+    let args = [("server", leader.into()), ("newcomers", servers(teller.texts, newcomers).into())];
+    Explanation::by(Rule::CatchUp, teller.texts.with(key!("tell-catch-up-lost"), &args)).key()
+}
+
+/// The crash of a leader with which such a change is lost; `None` for any other server.
+pub(super) fn crash_with_wish(teller: &Teller<'_>, server: ServerId) -> Option<Explanation> {
+    let catch_up = teller.node(server)?.server()?.role().as_leader()?.catch_up?;
+    let newcomers = servers(teller.texts, catch_up.learners).into();
+    let args = [("server", server.into()), ("newcomers", newcomers)];
+    let text = teller.texts.with(key!("tell-crashed-with-wish"), &args);
+    Some(Explanation::of(text).whose(server).key())
 }
 
 fn say(teller: &Teller<'_>, act: &Reaction<'_>, rule: Rule, key: Key) -> Explanation {

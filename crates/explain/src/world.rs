@@ -46,7 +46,8 @@ fn operator(teller: &Teller<'_>, event: &OperatorEvent) -> Option<Explanation> {
     };
     match event {
         OperatorEvent::Crashed(server) => Some(match teller.wiped(*server) {
-            None => of(key!("tell-crashed"), *server),
+            None => super::changes::crash_with_wish(teller, *server)
+                .unwrap_or_else(|| of(key!("tell-crashed"), *server)),
             Some(breach) => {
                 let args = [("server", (*server).into())];
                 let line = teller.though(Rule::Start, key!("deed-loses-vote"), &args, vec![breach]);

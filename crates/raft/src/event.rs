@@ -140,7 +140,7 @@ pub enum Effect {
         /// The new servers.
         learners: ServerSet,
     },
-    /// As leader it gave up a change of members before it began.
+    /// As leader it gave up a change of members before it began: that was taken back, or it leads no more.
     CatchUpEnded {
         /// The new servers.
         learners: ServerSet,

@@ -152,6 +152,14 @@ impl Server {
         self.begin_change_if_caught_up(step);
     }
 
+    /// A change that waits for new servers is in no log yet: it ends with the leadership.
+    #[cold]
+    pub(super) fn give_up_catch_up(&self, step: &mut Step<'_>) {
+        if let Some(CatchUp { learners, .. }) = self.role().as_leader().and_then(|it| it.catch_up) {
+            step.emit(Rule::CatchUp, Effect::CatchUpEnded { learners });
+        }
+    }
+
     /// §6: with votes that lag behind, nothing new could be committed for a while. The change
     /// begins once every new server has all that is committed; while the leader hands over it waits.
     pub(super) fn begin_change_if_caught_up(&mut self, step: &mut Step<'_>) {

@@ -280,10 +280,11 @@ impl Server {
         let running = self.volatile.role.election_timer();
         let stepped_down = !matches!(self.volatile.role, Role::Follower { .. });
         let election_timer = running.unwrap_or_else(|| self.draw_election_timer(step.now));
-        self.volatile.role = Role::Follower { leader, election_timer };
         if stepped_down {
             step.emit(rule, Effect::SteppedDown { term: self.persistent.current_term });
+            self.give_up_catch_up(step);
         }
+        self.volatile.role = Role::Follower { leader, election_timer };
         if running.is_none() {
             let timeout_us = election_timer.ends_at - election_timer.started_at;
             step.emit(rule, Effect::TimerStarted { timeout_us });

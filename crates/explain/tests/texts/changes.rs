@@ -1,6 +1,6 @@
 //! Members, snapshots, a leadership that is handed over, clients that ask again: what is told.
 
-use super::stories::{captions, story, where_s1_leads};
+use super::stories::{captions, explained, story, where_s1_leads};
 
 #[test]
 fn whoever_would_stand_asks_first() {
@@ -42,6 +42,24 @@ fn a_server_is_added() {
             "§6 C-old,new is committed: S1 writes C-new. The members are S1, S2, S3 and S4 from now on.",
         ],
     );
+}
+
+/// hashicorp/raft, pull request 526: who comes back with a high term deposes the leader that adds it.
+#[test]
+fn a_wish_to_add_that_is_lost_with_its_leader_is_told_with_a_way_out() {
+    let asked = "split S1 S2 | S3\ntimeout S3\nremove S3\nsettle\nheal\nadd S3";
+    let way_out = "flow\nrun 2s\nwipe S3\nadd S3\nuntil members S1 S2 S3";
+    for end in ["deliver S1->S3\ndeliver S3->S1!", "crash S1!\nrestart S1"] {
+        let script = where_s1_leads(&format!("{asked}\n{end}\n{way_out}"));
+        let told = explained(&script, |runner, events, texts| {
+            let lines = explain::tell_step_after(texts, runner.cluster(), events);
+            lines.into_iter().map(|line| line.text).collect()
+        });
+        let is_it = |line: &String| line.contains("the wish to add S3");
+        assert!(told.iter().any(is_it), "{told:?}");
+        let advises = told.iter().any(|line| line.ends_with("empty S3’s disk first."));
+        assert_eq!(advises, end.starts_with("deliver"), "{told:?}");
+    }
 }
 
 #[test]

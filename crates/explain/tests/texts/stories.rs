@@ -34,7 +34,7 @@ pub fn captions(script: &str, captions: &[&str]) {
 
 /// Tells the marked lines, given the cluster before each.
 #[track_caller]
-fn explained(
+pub fn explained(
     script: &str,
     tell: impl Fn(&Runner, &[cluster::Event], &Texts) -> Vec<String>,
 ) -> Vec<String> {
