@@ -9,7 +9,7 @@ use lesson::{
     Block, Catalog, Inline, Landmark, Lesson, Link, Mistake, Page, SheetPart, Target, read,
 };
 use raft::BreakableRule;
-use script::{Runner, Statement};
+use script::{Instruction, Runner, Statement};
 
 const LANGUAGES: [&str; 3] = ["en", "ru", "zh"];
 
@@ -86,6 +86,28 @@ fn a_page_is_three_sentences_and_shows_or_asks() {
             [long, tells, mute].into_iter().flatten()
         };
         lesson.pages.iter().enumerate().flat_map(page).collect()
+    }));
+}
+
+/// Each challenge has a table of its own, and a story has no time for it.
+#[test]
+fn a_page_that_clears_the_table_says_so() {
+    let phrases = [
+        ["clear the table", "a new cluster"].as_slice(),
+        &["со стола", "Очистим стол", "кластер новый"],
+        &["清空桌面", "新集群"],
+    ]
+    .concat();
+    let is_silent = |page: &Page| {
+        let text: String = page.body.iter().map(text_of).collect();
+        page.goal().is_none()
+            && page.lines.iter().any(|line| matches!(line.command, Instruction::Cluster(_)))
+            && !phrases.iter().any(|phrase| text.contains(phrase))
+    };
+    assert_none(&complaints(|lesson| {
+        let played = (1..).zip(&lesson.pages).filter(|(_, page)| !page.lines.is_empty());
+        let silent = played.skip(1).filter(|(_, page)| !lesson.is_story && is_silent(page));
+        silent.map(|(number, _)| format!("page {number}: clears the table in silence")).collect()
     }));
 }
 
