@@ -43,6 +43,8 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     let mistake = order.goal().err().map(|wrong| explain::sentence(&shared.texts, &wrong));
     let SearchHandle { report, start, cancel } = use_search(&order);
     let is_searching = matches!(report, Some(SearchReport::Searching(_)));
+    let is_missed = matches!(report, Some(SearchReport::Nothing(_) | SearchReport::GaveUp(..)));
+    let most_notes = order.goal().ok().and_then(|goal| goal.most_notes()).filter(|_| is_missed);
     let choice = |count: usize| {
         let (chosen, until) = (chosen.clone(), until.clone());
         let onclick = move |_| {
@@ -76,6 +78,9 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
             <div class="search-report" role="status">
                 if let Some(report) = &report {
                     <p>{ sentence(&shared, &order, report) }</p>
+                }
+                if let Some(most) = most_notes {
+                    <p>{ shared.texts.with(key!("search-most-notes"), &[("most", most.into())]) }</p>
                 }
             </div>
             if let Some(SearchReport::Found { script, .. }) = &report {
@@ -129,6 +134,7 @@ fn sentence(shared: &Shared, order: &SearchOrder, report: &SearchReport) -> Stri
             ("most", (model.max_bytes >> 20).into()),
             ("terms", u64::from(model.bounds.terms).into()),
             ("requests", u64::from(model.bounds.requests).into()),
+            ("crashes", u64::from(model.bounds.crashes).into()),
         ];
         texts.with(key, &[&args, more].concat())
     };

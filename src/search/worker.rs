@@ -3,6 +3,7 @@
 
 use gloo_events::EventListener;
 use js_sys::global;
+use search::Outcome;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
@@ -27,17 +28,18 @@ pub fn run() {
 }
 
 fn search(order: &SearchOrder) {
-    let mut report = SearchReport::Failed;
+    let mut outcomes: Vec<Outcome> = Vec::new();
     for mut search in order.searches().unwrap_or_default() {
         while search.advance(STATES_PER_REPORT).is_none() {
             tell(&SearchReport::Searching(search.progress().into()).to_js());
         }
-        report = search.outcome().map_or(SearchReport::Failed, SearchReport::from);
-        if matches!(report, SearchReport::Found { .. }) {
+        outcomes.extend(search.outcome().cloned());
+        if matches!(outcomes.last(), Some(Outcome::Found(_))) {
             break;
         }
     }
-    tell(&report.to_js());
+    let outcome = outcomes.into_iter().reduce(Outcome::together_with);
+    tell(&outcome.as_ref().map_or(SearchReport::Failed, SearchReport::from).to_js());
 }
 
 fn tell(message: &JsValue) {

@@ -1592,10 +1592,14 @@ search-from-start = Yes: it is so from the start.
 search-not-within = Not within { $states } states, { $depth } { $depth ->
     [one] act
    *[other] acts
-  }. That is all it tries with up to { $terms } terms and { $requests } { $requests ->
+  }. That is all it tries with up to { $terms } terms, { $requests } { $requests ->
     [one] request
    *[other] requests
+  } and { $crashes } { $crashes ->
+    [one] crash
+   *[other] crashes
   }.
+search-most-notes = The search lays out at most { $most } notes.
 search-not-yet = Not within { $states } states, and not with fewer than { $depth } acts. There is no room to look further.
 search-nothing = No property falls. All { $states } states were looked at, in schedules of up to { $depth } { $depth ->
     [one] act

@@ -9,7 +9,7 @@ use super::extras::fields_in;
 use super::happening::Happening;
 
 /// The most notes that are laid on the table for a goal.
-const MAX_ARRANGED_NOTES: usize = 100;
+pub(super) const MAX_ARRANGED_NOTES: usize = 100;
 
 /// What a condition asks of a number.
 #[derive(Clone, Copy)]
@@ -66,7 +66,11 @@ pub(super) fn wants_notes(condition: &Condition) -> bool {
 }
 
 /// What may make the conditions hold on this table; `None` if more is missing than can be arranged.
-pub(super) fn arrangement(conditions: &Conditions, table: &Cluster) -> Option<Vec<Happening>> {
+pub(super) fn arrangement(
+    conditions: &Conditions,
+    table: &Cluster,
+    is_wanted_later: impl Fn(&Envelope) -> bool,
+) -> Option<Vec<Happening>> {
     let unmet = || conditions.0.iter().filter(|condition| !condition.holds(table));
     let has_sleepers = conditions.0.iter().any(|condition| sleeper(condition).is_some());
     let can_be_arranged = |condition: &Condition| match condition.fact {
@@ -79,7 +83,8 @@ pub(super) fn arrangement(conditions: &Conditions, table: &Cluster) -> Option<Ve
         return None;
     }
     let minds_notes = unmet().any(|condition| Demand::on_notes(condition).is_some());
-    let mut happenings = if minds_notes { notes(conditions, table)? } else { Vec::new() };
+    let mut happenings =
+        if minds_notes { notes(conditions, table, is_wanted_later)? } else { Vec::new() };
     for condition in unmet() {
         if let Fact::Timer(server, _) = condition.fact {
             happenings.push(Happening::SetTimer(server, time_left(conditions, server)?));
@@ -107,9 +112,14 @@ fn time_left(conditions: &Conditions, server: ServerId) -> Option<Micros> {
 }
 
 /// The losses and copies after which there are as many notes of each kind as is asked for.
-fn notes(conditions: &Conditions, table: &Cluster) -> Option<Vec<Happening>> {
+fn notes(
+    conditions: &Conditions,
+    table: &Cluster,
+    is_wanted_later: impl Fn(&Envelope) -> bool,
+) -> Option<Vec<Happening>> {
     let mut happenings = Vec::new();
-    for (note, times) in table.network().envelopes().iter().zip(times_needed(conditions, table)?) {
+    let needed = times_needed(conditions, table, is_wanted_later)?;
+    for (note, times) in table.network().envelopes().iter().zip(needed) {
         let Envelope { from, to, ref message, .. } = **note;
         happenings.extend((times == 0).then(|| Happening::Drop(from, to, message.clone())));
         happenings.extend((1..times).map(|_| Happening::Duplicate(from, to, message.clone())));
@@ -118,14 +128,27 @@ fn notes(conditions: &Conditions, table: &Cluster) -> Option<Vec<Happening>> {
 }
 
 /// How often each note is to lie there. They are picked one by one: that which helps most conditions and
-/// is too much for none, and rather one that is there than a copy.
-fn times_needed(conditions: &Conditions, table: &Cluster) -> Option<Vec<usize>> {
+/// is too much for none, and rather one that is there than a copy. What is wanted later goes first, and
+/// stays unless it is in the way.
+fn times_needed(
+    conditions: &Conditions,
+    table: &Cluster,
+    is_wanted_later: impl Fn(&Envelope) -> bool,
+) -> Option<Vec<usize>> {
     let notes = table.network().envelopes();
     let mut times = vec![0; notes.len()];
     let tally = |condition| Some((condition, Demand::on_notes(condition)?, 0));
     let mut tallies: Vec<_> = conditions.0.iter().filter_map(tally).collect();
     for _ in 0..=MAX_ARRANGED_NOTES {
         if tallies.iter().all(|&(_, demand, count)| demand.is_met_by(count)) {
+            for (note, times) in notes.iter().zip(&mut times) {
+                let mut counting = tallies.iter().filter(|it| counts(it.0, note));
+                let has_room = counting.all(|&(_, demand, count)| demand.is_met_by(count + 1));
+                if *times == 0 && has_room && is_wanted_later(note) {
+                    *times = 1;
+                    count_in(&mut tallies, note);
+                }
+            }
             return Some(times);
         }
         let worth = |nth: usize| {
@@ -134,13 +157,17 @@ fn times_needed(conditions: &Conditions, table: &Cluster) -> Option<Vec<usize>> 
                 least(&[demand], count + 1)?;
                 helped += usize::from(!demand.is_met_by(count));
             }
-            (helped > 0).then_some((helped, times[nth] == 0, nth))
+            (helped > 0).then_some((helped, times[nth] == 0, is_wanted_later(&notes[nth]), nth))
         };
         let (.., best) = (0..notes.len()).filter_map(worth).max()?;
         times[best] += 1;
-        for (condition, _, count) in &mut tallies {
-            *count += u64::from(counts(condition, &notes[best]));
-        }
+        count_in(&mut tallies, &notes[best]);
     }
     None
+}
+
+fn count_in(tallies: &mut [(&Condition, Demand, u64)], note: &Envelope) {
+    for (condition, _, count) in tallies {
+        *count += u64::from(counts(condition, note));
+    }
 }

@@ -101,6 +101,19 @@ pub enum Outcome {
     GaveUp(Limit, SearchProgress),
 }
 
+impl Outcome {
+    /// What can be said after this search and the next one of the same table: what was found, or else no
+    /// more than the one knows that was given up soonest.
+    #[must_use]
+    pub fn together_with(self, next: Self) -> Self {
+        match (&self, &next) {
+            (Self::Found(_), _) | (Self::GaveUp(..), Self::Nothing(_)) => self,
+            (Self::GaveUp(_, one), Self::GaveUp(_, other)) if one.depth < other.depth => self,
+            _ => next,
+        }
+    }
+}
+
 /// A schedule that reaches the goal, as a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FoundSchedule {
@@ -108,8 +121,10 @@ pub struct FoundSchedule {
     pub script: String,
     /// The acts of the schedule as it was found, in words. There is none with fewer.
     pub acts: Vec<String>,
-    /// The events that are left of it. If any one of them is left out, the goal is not reached.
+    /// The events that are left of it.
     pub events: Vec<Happening>,
+    /// Whether the goal is known to be missed without any one of them. With hundreds not all are tried.
+    pub needs_every_event: bool,
     /// Which property falls, and how; none where something else was looked for.
     pub violation: Option<Violation>,
     /// How far the search was.
@@ -381,7 +396,7 @@ impl Search {
         } else {
             self.goal.clone()
         };
-        let events = shrink(&self.stage, &goal, schedule)?;
+        let (events, needs_every_event) = shrink(&self.stage, &goal, schedule)?;
         let (stage, events) = perform(&self.stage, &goal, &events);
         let violation = stage.violation();
         let script = stage.script(&model, &goal);
@@ -389,6 +404,7 @@ impl Search {
             script,
             acts: told,
             events,
+            needs_every_event,
             violation,
             progress: self.progress(),
         })

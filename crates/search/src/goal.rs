@@ -9,7 +9,7 @@ use raft::{
 };
 use script::{Comparison, Condition, Conditions, Fact, Field, Sentence, parse_course};
 
-use super::arrange::{sleeper, wants_notes};
+use super::arrange::{MAX_ARRANGED_NOTES, sleeper, wants_notes};
 use super::extras::{Extras, entries_in, fields_in, kind_in, members_in};
 use super::model::{Bounds, LeaseClocks, MAX_BOUND, Model};
 use super::preset::GoalPreset;
@@ -70,6 +70,23 @@ impl SearchGoal {
     /// Whether it takes a whole cluster to tell whether it holds, or to get there.
     pub(super) fn needs_table(&self) -> bool {
         self.conditions().any(|it| sleeper(it).is_some() || needs_table(&it.fact))
+    }
+
+    /// The most notes that a search lays out for it, if it asks for a number of them.
+    #[must_use]
+    pub fn most_notes(&self) -> Option<usize> {
+        let counts_notes = |it: &Condition| matches!(it.fact, Fact::Notes(..)) && wants_notes(it);
+        self.conditions().any(counts_notes).then_some(MAX_ARRANGED_NOTES)
+    }
+
+    /// How many requests it may take: one for each entry, and one to outgrow each log that must not be.
+    fn requests(&self) -> usize {
+        use Fact::{Applied, Committed, Log, LogText, Read, Terms};
+        let is_of_entries = |fact: &Fact| {
+            matches!(fact, Log(..) | LogText(..) | Terms(..) | Applied(..) | Committed(_) | Read(_))
+        };
+        self.entries().len()
+            + self.conditions().filter(|it| it.negated && is_of_entries(&it.fact)).count()
     }
 
     /// The servers that it names.
@@ -369,13 +386,35 @@ fn with_room_for_table(bounds: Bounds, goal: &SearchGoal) -> Bounds {
         .conditions()
         .any(|it| matches!(it.fact, Fact::Log(..) | Fact::LogText(..) | Fact::Terms(..)));
     bounds.max(Bounds {
-        requests: bound(goal.entries().len().max(minds_logs.into()) + compacted.max().unwrap_or(0)),
+        requests: bound(goal.requests().max(minds_logs.into()) + compacted.max().unwrap_or(0)),
         lost_elections: bound(notes(&[RequestVote, RequestVoteReply, PreVote, PreVoteReply])),
         unanswered: bound(notes(&[AppendEntriesReply, InstallSnapshotReply])),
         reads: bound(reads),
         stalls: bound(slow.len()),
         ..bounds
     })
+}
+
+/// Whether a crash can make this hold: it takes a server's role and what it knows to be committed.
+/// Who asks for more than a fresh server has (`not S1 commit 0`) doesn't mean one that is down.
+fn may_come_of_crash(Condition { negated, fact }: &Condition) -> bool {
+    match fact {
+        Fact::Applied(_, text) => !negated || !text.is_empty(),
+        Fact::Commit(_, number) | Fact::Match(_, _, number) | Fact::Leaders(number) if *negated => {
+            !number.holds(0)
+        }
+        Fact::Commit(_, number) => number.comparison != Comparison::AtLeast,
+        Fact::Leaders(number) => number.holds(0) || number.holds(1),
+        Fact::Role(_, role) => *negated != (*role == RoleKind::Follower),
+        Fact::Leader(_) | Fact::Agreed | Fact::State(..) => *negated,
+        _ => false,
+    }
+}
+
+/// One crash if any can help, and one for each `then` behind which it can.
+fn crashes_to_forget(goal: &SearchGoal) -> usize {
+    let later = goal.course.iter().skip(1).filter(|it| it.0.iter().any(may_come_of_crash));
+    later.count().max(goal.conditions().any(may_come_of_crash).into())
 }
 
 /// What it takes to get there, and a little more.
@@ -417,8 +456,8 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
     let returns = if goal.is_about_logs() { terms.into() } else { usize::from(newest > Some(1)) };
     Bounds {
         terms,
-        requests: bound(entries.len().max(1)),
-        crashes: bound(crashes.max(returns)),
+        requests: bound(goal.requests().max(1)),
+        crashes: bound(crashes.max(returns).max(crashes_to_forget(goal))),
         changes: bound(goal.course.iter().filter_map(changes_for).sum()),
         lost_elections: bound(stood.min(servers)),
         unanswered: bound(missed.count().min(2)),

@@ -100,7 +100,8 @@
 //!
 //! No schedule of the model with fewer acts (or events, in single events) gets there. Then all events
 //! are left out that aren't needed, until without any single one the goal is missed. There may be a
-//! schedule with fewer events still, made of more acts, or of other ones.
+//! schedule with fewer events still, made of more acts, or of other ones. With hundreds of events not
+//! all are tried: see [`FoundSchedule::needs_every_event`].
 //!
 //! # What is not searched twice
 //!

@@ -7,6 +7,9 @@ use super::happening::Happening;
 use super::model::Model;
 use super::stage::ScheduleStage;
 
+/// How many events are played to shrink one schedule, whose cost grows with the cube of its length.
+const MAX_TRIED_EVENTS: usize = 300_000;
+
 /// What came of playing a schedule.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedSchedule {
@@ -58,18 +61,46 @@ pub(super) fn perform(
     (stage, happened)
 }
 
-/// A part of the schedule that reaches the same goal, and no longer does if any one event is
-/// left out; `None` if the whole doesn't reach it. Longer parts are tried first, as in delta debugging.
+/// Tries shorter schedules, up to [`MAX_TRIED_EVENTS`].
+struct Trials<'a> {
+    start: &'a ScheduleStage,
+    goal: &'a SearchGoal,
+    events_left: usize,
+}
+
+impl Trials<'_> {
+    /// `None` once enough has been tried.
+    fn play(&mut self, schedule: &[Happening]) -> Option<PlayedSchedule> {
+        self.events_left = self.events_left.saturating_sub(schedule.len());
+        (self.events_left > 0).then(|| play_from(self.start, self.goal, schedule))
+    }
+}
+
+/// A part of the schedule that reaches the same goal, and whether it is known to need each of its
+/// events; `None` if the whole doesn't reach it.
 pub(super) fn shrink(
     start: &ScheduleStage,
     goal: &SearchGoal,
     schedule: Vec<Happening>,
-) -> Option<Vec<Happening>> {
+) -> Option<(Vec<Happening>, bool)> {
     let played = play_from(start, goal, &schedule);
     let mut schedule = played.is_reached.then_some(played.happened)?;
+    let mut trials = Trials { start, goal, events_left: MAX_TRIED_EVENTS };
+    loop {
+        schedule = without_needless(&mut trials, schedule);
+        let needs_every_event = trials.events_left > 0;
+        match without_copy(&mut trials, &schedule) {
+            Some(shorter) => schedule = shorter,
+            None => return Some((schedule, needs_every_event)),
+        }
+    }
+}
+
+/// Longer parts are tried first, as in delta debugging.
+fn without_needless(trials: &mut Trials<'_>, mut schedule: Vec<Happening>) -> Vec<Happening> {
     let mut part = schedule.len() / 2;
     while part > 0 {
-        let shorter = without_parts(start, goal, &schedule, part);
+        let shorter = without_parts(trials, &schedule, part);
         let has_shrunk = shorter.is_some();
         schedule = shorter.unwrap_or(schedule);
         // Single events are tried until none can go.
@@ -77,19 +108,12 @@ pub(super) fn shrink(
             part /= 2;
         }
     }
-    match without_copy(start, goal, &schedule) {
-        Some(shorter) => shrink(start, goal, shorter),
-        None => Some(schedule),
-    }
+    schedule
 }
 
 /// Leaves out a copy of a note together with a later delivery or loss: neither can go alone where notes
 /// are counted.
-fn without_copy(
-    start: &ScheduleStage,
-    goal: &SearchGoal,
-    schedule: &[Happening],
-) -> Option<Vec<Happening>> {
+fn without_copy(trials: &mut Trials<'_>, schedule: &[Happening]) -> Option<Vec<Happening>> {
     let copies = (0..schedule.len()).filter(|&at| matches!(schedule[at], Happening::Duplicate(..)));
     let takes = |&at: &usize| matches!(schedule[at], Happening::Deliver(..) | Happening::Drop(..));
     copies
@@ -97,13 +121,13 @@ fn without_copy(
         .map(|(copy, end)| {
             [&schedule[..copy], &schedule[copy + 1..end], &schedule[end + 1..]].concat()
         })
-        .find(|shorter| play_from(start, goal, shorter).is_reached)
+        .map_while(|shorter| trials.play(&shorter))
+        .find_map(|played| played.is_reached.then_some(played.happened))
 }
 
 /// Leaves out one part after the other, wherever the goal is reached all the same.
 fn without_parts(
-    start: &ScheduleStage,
-    goal: &SearchGoal,
+    trials: &mut Trials<'_>,
     schedule: &[Happening],
     part: usize,
 ) -> Option<Vec<Happening>> {
@@ -116,7 +140,7 @@ fn without_parts(
         }
         let end = (at + part).min(present.len());
         let candidate = [&present[..at], &present[end..]].concat();
-        let played = play_from(start, goal, &candidate);
+        let Some(played) = trials.play(&candidate) else { return shortest };
         if played.is_reached {
             shortest = Some(played.happened);
         } else {

@@ -6,7 +6,7 @@ use cluster::{Event, EventKind, ServerEvent};
 use raft::{Effect, Rule};
 use script::Instruction;
 
-use super::engine::{Limit, Outcome, SearchProgress};
+use super::engine::{FoundSchedule, Limit, Outcome, SearchProgress};
 use super::goal::SearchGoal;
 use super::model::{Grain, LeaseClocks, Model};
 use super::stage::{Line, ScheduleStage};
@@ -138,10 +138,11 @@ impl Outcome {
             Self::Found(found) => write!(
                 text,
                 "{}, after {} {steps}; no schedule of the model with fewer {steps} breaks a \
-                 property. {} events are left, none of which can be left out. Looked at: {}.",
+                 property. {} events are left, {}. Looked at: {}.",
                 found.violation.map_or_else(String::new, |violation| violation.to_string()),
                 found.acts.len(),
                 found.events.len(),
+                need_of_events(found),
                 found.progress
             ),
             Self::Nothing(progress) => {
@@ -164,25 +165,36 @@ impl Outcome {
     /// The same where conditions are looked for.
     fn tell_of(&self, model: &Model, goal: &SearchGoal) -> String {
         let steps = steps_of(model);
+        let notes = goal.most_notes().map(|most| format!(" At most {most} notes are laid out."));
+        let notes = notes.unwrap_or_default();
         match self {
             Self::Found(found) => format!(
                 "{goal}: after {} {steps}; no schedule of the model with fewer {steps} gets there. {} \
-                 events are left, none of which can be left out. Looked at: {}.",
+                 events are left, {}. Looked at: {}.",
                 found.acts.len(),
                 found.events.len(),
+                need_of_events(found),
                 found.progress
             ),
             Self::Nothing(progress) => format!(
-                "Not within {} states, {} {steps}, which are all schedules of the model: {goal}.",
+                "Not within {} states, {} {steps}, which are all schedules of the model: {goal}.{notes}",
                 progress.states, progress.depth
             ),
             Self::GaveUp(limit, progress) => format!(
                 "Not within {} states, {} {steps}: {goal}. Given up at {limit}; longer schedules may \
-                 get there.",
+                 get there.{notes}",
                 progress.states,
                 progress.depth.saturating_sub(1)
             ),
         }
+    }
+}
+
+fn need_of_events(found: &FoundSchedule) -> &'static str {
+    if found.needs_every_event {
+        "none of which can be left out"
+    } else {
+        "some of which may not be needed"
     }
 }
 

@@ -134,7 +134,8 @@ impl Watch {
     /// What clients may ask for in this term. Values that the goal can't tell apart are one.
     pub(super) fn values_in(&self, term: Term) -> impl Iterator<Item = u8> {
         let fits = move |said: &Option<Term>| said.is_none_or(|said| said == term);
-        (0..).zip(&self.values).filter(move |(_, (_, said))| fits(said)).map(|(nth, _)| nth)
+        let numbered = (0..=u8::MAX).zip(&self.values);
+        numbered.filter(move |(_, (_, said))| fits(said)).map(|(nth, _)| nth)
     }
 }
 
@@ -155,7 +156,10 @@ impl Watch {
         told: &mut Vec<Happening>,
     ) -> bool {
         while let Some(Watched { whole, .. }) = self.course.get(usize::from(*reached)) {
-            let Some(mut happenings) = arrangement(whole, table.cluster()) else { return false };
+            let is_wanted_later = |note: &Envelope| self.use_of(note, *reached + 1).is_some();
+            let Some(mut happenings) = arrangement(whole, table.cluster(), is_wanted_later) else {
+                return false;
+            };
             let goes_on = is_within_act && usize::from(*reached) + 1 < self.course.len();
             if goes_on && happenings.iter().any(|it| matches!(it, Happening::Drop(..))) {
                 return false;

@@ -3,7 +3,7 @@
 use cluster::{Cluster, Command};
 use lesson::Page;
 use raft::Value;
-use script::{Conditions, Runner};
+use script::{ActCounts, Runner};
 use search::{Model, Outcome, Search, SearchGoal};
 
 /// The pages of a lesson.
@@ -13,20 +13,39 @@ fn pages(slug: &str) -> Vec<Page> {
     lesson::read(slug, &text).expect("it is in order").pages
 }
 
-/// Whether so many steps are enough to get from this table to the goal, by trying them all.
-fn is_within(steps: u64, table: &Cluster, goal: &Conditions) -> bool {
-    if steps == 0 {
-        return goal.hold(table);
-    }
+/// What a reader can do with the servers and notes on this table.
+fn acts(table: &Cluster) -> impl Iterator<Item = Command> {
+    use Command::{
+        Crash, Deliver, Duplicate, Heartbeat, ReadHere, Request, Restart, Timeout, Wipe,
+    };
     let value = Value::new("x").expect("it is fit");
-    let by_hand = table.nodes().iter().flat_map(|node| match node.is_leader() {
-        true => [Command::Heartbeat(node.id()), Command::Request(Some(node.id()), value)],
-        false => [Command::Timeout(node.id()), Command::Wipe(node.id())],
+    let by_hand = table.nodes().iter().flat_map(move |node| {
+        let id = node.id();
+        let by_role = if node.is_leader() {
+            vec![Heartbeat(id), Request(Some(id), value)]
+        } else {
+            vec![Timeout(id)]
+        };
+        by_role.into_iter().chain([Crash(id), Restart(id), Wipe(id), ReadHere(id)])
     });
-    let notes = table.network().envelopes().iter().map(|note| Command::Deliver(note.id));
-    notes.chain(by_hand).any(|command| {
-        let mut next = table.clone();
-        next.apply(&command, &mut Vec::new()).is_ok() && is_within(steps - 1, &next, goal)
+    let notes = table.network().envelopes().iter();
+    notes.flat_map(|note| [Deliver(note.id), Duplicate(note.id)]).chain(by_hand)
+}
+
+/// Whether so many steps are enough to get from this table to the goal, by trying all that the page allows.
+fn is_within(steps: u64, table: &Cluster, page: &Page, done: ActCounts) -> bool {
+    if page.limits().is_some_and(|limits| limits.exceeded_by(&done).is_some()) {
+        return false;
+    }
+    if steps == 0 {
+        return page.goal().is_some_and(|(_, goal)| goal.hold(table));
+    }
+    acts(table).any(|command| {
+        let (mut next, mut done) = (table.clone(), done);
+        let is_done = next.apply(&command, &mut Vec::new()).is_ok();
+        done.count(&command);
+        done.count_arrivals(table, &next);
+        is_done && is_within(steps - 1, &next, page, done)
     })
 }
 
@@ -40,7 +59,8 @@ fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
     if cluster.nodes().iter().any(|node| node.persistent().current_term > 0) {
         // No `Search` for a goal begins with a table on which something has happened.
         let written = page.steps_to_goal()?;
-        let fewer = (0..written).find(|&steps| is_within(steps, cluster, goal));
+        let fewer =
+            (0..written).find(|&steps| is_within(steps, cluster, page, ActCounts::default()));
         return Some((written, fewer.unwrap_or(written)));
     }
     let (servers, broken) = (cluster.nodes().len(), cluster.settings().raft.broken);
@@ -60,4 +80,20 @@ fn no_search_knows_a_shorter_way_than_the_one_that_is_written() {
     let pars: Vec<_> = pages.filter_map(|page| par(&page, &mut runner)).collect();
     assert!(pars.len() >= 21, "{pars:?}");
     assert!(pars.iter().all(|(written, found)| written <= found), "{pars:?}");
+}
+
+#[test]
+fn crashes_restarts_copies_and_reads_are_tried_where_they_are_allowed() {
+    for (task, steps) in [
+        ("goal S1 crashed\ntimeout S2\ncrash S1", 1),
+        ("crash S1\nlimit wipe 0\ngoal S1 up\ntimeout S2\nrestart S1", 1),
+        ("heartbeat S1\ngoal notes 3\nheartbeat S1\ndrop S1->S2", 1),
+        ("goal note S1->S2 ReadIndex\ntimeout S2\nread S1", 1),
+        ("limit crash 0 wipe 0\ngoal not leader\ntimeout S2\ndeliver S2->S1", 2),
+    ] {
+        let start = "cluster 3\nhold\ntimeout S1\nsettle\nrequest \"a\"\nsettle";
+        let mut page = pages("challenges").remove(0);
+        page.lines = script::parse(&format!("{start}\n{task}")).expect("it parses").lines.into();
+        assert_eq!(par(&page, &mut Runner::new()), Some((2, steps)), "{task}");
+    }
 }

@@ -2,7 +2,7 @@
 
 use cluster::{Cluster, Property};
 use script::{Runner, lines};
-use search::{FoundSchedule, Outcome, Search, written_out};
+use search::{FoundSchedule, Limit, Outcome, Search, SearchProgress, written_out};
 
 /// The table after these lines, from a script or a schedule that goes on from another table.
 fn table(before: Option<&Cluster>, script: &str) -> Cluster {
@@ -17,16 +17,16 @@ fn table(before: Option<&Cluster>, script: &str) -> Cluster {
     runner.into_cluster()
 }
 
-/// The outcome of the last search that there is need for.
+/// The outcome of all searches that there is need for.
 fn outcome(table: &Cluster) -> Outcome {
     let searches = Search::from_table(table).expect("this table can be searched");
-    let mut last = None;
+    let mut last: Option<Outcome> = None;
     for mut search in searches {
         let outcome = search.advance(u64::MAX).expect("there is an outcome").clone();
         if matches!(outcome, Outcome::Found(_)) {
             return outcome;
         }
-        last = Some(outcome);
+        last = last.into_iter().chain([outcome]).reduce(Outcome::together_with);
     }
     last.expect("there are two searches")
 }
@@ -117,4 +117,21 @@ fn what_can_not_be_searched_is_not() {
         "cluster 3\nbreak vote-once\nhold\ntimeout S1 S2\ndeliver S1->S3\ndeliver S2->S3\ndeliver S3->*\n",
     );
     assert!(fallen.violation().is_some() && Search::from_table(&fallen).is_none());
+}
+
+#[test]
+fn several_searches_vouch_for_the_least_depth_at_which_one_gave_up() {
+    let at = |depth| SearchProgress {
+        states: 9,
+        generated: 9,
+        depth,
+        waiting: 0,
+        bytes: 0,
+        unplayable: 0,
+    };
+    let gave_up = |depth| Outcome::GaveUp(Limit::States(9), at(depth));
+    for other in [gave_up(7), Outcome::Nothing(at(2)), Outcome::Nothing(at(7))] {
+        assert_eq!(gave_up(4).together_with(other.clone()), gave_up(4));
+        assert_eq!(other.together_with(gave_up(4)), gave_up(4));
+    }
 }

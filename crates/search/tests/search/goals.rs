@@ -146,8 +146,10 @@ fn what_is_no_goal_is_said() {
 #[test]
 fn whatever_can_be_read_can_be_looked_for() {
     let long = format!("S1 terms{}", " 1".repeat(100));
+    let many_values = format!("committed \"{}\"", ('一'..).take(260).collect::<String>());
     for text in [
         long.as_str(),
+        many_values.as_str(),
         "S1 log a@18446744073709551615 b@0",
         "S1 match S1 1 and leaders >= 99",
         "not S1 log empty and S1 log empty",
@@ -164,4 +166,21 @@ fn whatever_can_be_read_can_be_looked_for() {
             assert_eq!(search.progress().unplayable, 0, "{text}");
         }
     }
+}
+
+#[test]
+fn a_server_crashes_where_it_is_to_forget() {
+    for text in [
+        "S1 commit 1 then S1 commit 0",
+        "S1 commit 1 then S1 applied \"\"",
+        "S1 term 1 and S1 leader then S1 term 1 and S1 follower",
+        "committed \"a\" and S1 commit 0 and S2 commit 0 and S3 commit 0",
+    ] {
+        assert!(nothing_broken(text, 3).script.contains("\ncrash "), "{text}");
+    }
+}
+
+#[test]
+fn a_log_outgrows_what_it_must_not_be() {
+    nothing_broken("not S1 log empty and not S1 terms 1 and S1 term 1", 3);
 }

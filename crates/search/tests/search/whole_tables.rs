@@ -157,3 +157,30 @@ fn any_two_kinds_go_together() {
         }
     }
 }
+
+#[test]
+fn notes_are_spared_for_what_is_to_hold_later() {
+    for first in ["notes S1->S2 RequestVote 2", "notes 1"] {
+        for to in ["S2", "S3"] {
+            nothing_broken(
+                &format!("{first} and S1 term 1 then note S1->{to} RequestVote term 1"),
+                3,
+            );
+        }
+    }
+}
+
+#[test]
+fn shrinking_a_long_schedule_is_given_up() {
+    let text = ["notes 100 then notes 1"; 5].join(" then ");
+    let (goal, model, outcome) = search_for(&text, BrokenRules::default(), 3);
+    let said = outcome.tell(&model, &goal);
+    assert!(said.contains("some of which may not be needed"), "{said}");
+}
+
+#[test]
+fn the_most_notes_that_are_laid_out_are_named() {
+    let (goal, model, outcome) = search_for("notes 200", BrokenRules::default(), 2);
+    let said = outcome.tell(&model, &goal);
+    assert!(said.ends_with("At most 100 notes are laid out."), "{said}");
+}
