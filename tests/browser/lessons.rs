@@ -184,7 +184,6 @@ fn a_stranger_s_lesson_is_opened_or_its_mistake_is_told_with_its_line() {
 /// Goes on through all lessons with PageDown, for a while; what was seen on the way. On a busy machine a
 /// press is drawn late: the next one waits until something came of it.
 const CLICK_THROUGH: &str = r#"
-const drawn = () => new Promise((go) => setTimeout(() => requestAnimationFrame(() => go()), 0));
 const place = () => {
   const it = document.querySelector("[data-lesson]");
   const steps = it.querySelector(".lesson-steps")?.getAttribute("aria-label");
@@ -195,7 +194,11 @@ const place = () => {
 const seen = [];
 let here = place();
 for (let presses = 0; presses < 100; presses++) {
-  if (seen.at(-1) !== here.page) seen.push(here.page);
+  if (seen.at(-1) !== here.page) {
+    seen.push(here.page);
+    await nextFrame();
+    here = place();
+  }
   const notice = document.querySelector(".notice").textContent.trim();
   if (notice) return { seen, trouble: `${here.page} ${here.steps}: ${notice}`, over: true };
   if (here.isLast) return { seen, trouble: "", over: true };
@@ -205,7 +208,7 @@ for (let presses = 0; presses < 100; presses++) {
   const before = JSON.stringify(here);
   while (JSON.stringify((here = place())) === before) {
     if (performance.now() > deadline) return { seen, trouble: `nothing comes of PageDown: ${before}`, over: true };
-    await drawn();
+    await new Promise((go) => setTimeout(go));
   }
 }
 return { seen, trouble: "", over: false };

@@ -5,8 +5,9 @@ mod install;
 mod pack;
 pub mod policy;
 mod single;
+mod stamp;
 
-use std::{fs, path::Path};
+use std::{env, fs, path::Path};
 
 use anyhow::{Context, Result};
 use lexopt::Arg;
@@ -42,13 +43,23 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
 }
 
 /// Builds the release into `dist/` with tools that are there, with all that a server needs and the
-/// page in one file.
+/// page in one file; unless it is there already.
 ///
 /// # Errors
 /// When the build fails.
 pub fn build(toolbox: &Toolbox) -> Result<()> {
+    let (dist, last) = (project::dist_dir(), project::target_dir().join("dist-stamp"));
+    let compiler = shell::cargo().arg("--version").output()?.stdout;
+    let flags = env::var_os("RUSTFLAGS").unwrap_or_default().into_encoded_bytes();
+    let sources = [compiler, flags, stamp::of(&project::root())?].concat();
+    let now = || stamp::of(&dist).map(|built| [sources.clone(), built].concat());
+    if matches!((fs::read(&last), now()), (Ok(last), Ok(now)) if last == now) {
+        say!("Nothing has changed since dist/ was built.");
+        return Ok(());
+    }
     build_page(toolbox)?;
-    complete(&project::dist_dir())
+    complete(&dist)?;
+    fs::write(&last, now()?).with_context(|| format!("cannot write {}", last.display()))
 }
 
 /// The files of which the built page consists.
