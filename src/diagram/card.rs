@@ -15,7 +15,7 @@ pub struct CardProps {
     /// The run.
     pub run: DrawnRun,
     /// What is pointed at.
-    pub told: Pointed,
+    pub pointed: Pointed,
     /// The upper edge of its row.
     pub top: f64,
     /// How high the row is.
@@ -32,13 +32,13 @@ pub struct CardProps {
 #[component]
 pub fn Card(props: &CardProps) -> Html {
     let shared = use_shared();
-    let place = props.told.row();
+    let place = props.pointed.row();
     let around = place.saturating_sub(REACH)..place + REACH + 1;
     let rows = props.book.0.borrow_mut().rows(&props.run.0, around);
     let Some(row) = rows.iter().find(|row| row.place() == place) else {
         return html! {};
     };
-    let arrow = match props.told {
+    let arrow = match props.pointed {
         Pointed::Row(_) => None,
         Pointed::Arrow(_, note) => {
             let crossing = arrows(&rows, place..place + 1, props.run.0.len());

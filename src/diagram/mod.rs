@@ -93,11 +93,11 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 <div class="diagram-content" style={height} role="presentation">
                     { strips(&runs, &window, selection.focus(), geometry, &book) }
                     { lines(&shared, &runs, &window, props.place) }
-                    if let Some(told) = selection.explained(runs.explained().0.len()) {
-                        <Card run={runs.explained().clone()} {told} top={window.y(told.row())}
+                    if let Some(pointed) = selection.explained(runs.explained().0.len()) {
+                        <Card run={runs.explained().clone()} {pointed} top={window.y(pointed.row())}
                             row={geometry.row}
                             right={geometry.width * (runs.shown.len() - 1) as f64}
-                            above={window.is_low(told.row())} {book} />
+                            above={window.is_low(pointed.row())} {book} />
                     }
                 </div>
                 if runs.here.0.is_empty() {
@@ -168,12 +168,12 @@ fn strips(
 ) -> Html {
     let pages = window.pages.range(window.extent, runs.len());
     let strip = |nth: usize, run: &DrawnRun, page: u64| {
-        let heard = nth == 0;
-        let within = focus.filter(|row| heard && row / PAGE_ROWS == page);
+        let is_navigable = nth == 0;
+        let within = focus.filter(|row| is_navigable && row / PAGE_ROWS == page);
         html! {
             <Strip key={format!("{nth}-{page}")} run={run.clone()} {page} {geometry}
                 left={geometry.width * nth as f64} top={window.y(page * PAGE_ROWS)}
-                focus={within} {heard} book={book.clone()} />
+                focus={within} {is_navigable} book={book.clone()} />
         }
     };
     let of_run = |(nth, run)| pages.clone().map(move |page| strip(nth, run, page));

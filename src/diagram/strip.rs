@@ -38,7 +38,7 @@ pub struct StripProps {
     /// The row that has the focus.
     pub focus: Option<u64>,
     /// Whether its rows can be gone through.
-    pub heard: bool,
+    pub is_navigable: bool,
     /// The rows.
     pub book: SharedBook,
 }
@@ -54,7 +54,8 @@ impl StripProps {
 
 impl PartialEq for StripProps {
     fn eq(&self, other: &Self) -> bool {
-        let place = |props: &Self| (props.left, props.top, props.focus, props.heard, props.page);
+        let place =
+            |props: &Self| (props.left, props.top, props.focus, props.is_navigable, props.page);
         self.run.key() == other.run.key()
             && self.range() == other.range()
             && self.geometry == other.geometry
@@ -74,25 +75,27 @@ pub fn Strip(props: &StripProps) -> Html {
     let shared = use_shared();
     let (range, seen) = props.range();
     let texts = shared.texts.clone();
-    let made = use_memo((props.run.key(), range, seen, props.geometry, props.heard, texts), {
-        let (shared, props) = (shared.clone(), props.clone());
-        move |(_, range, _, geometry, heard, texts)| {
-            let around = range.start.saturating_sub(REACH)..range.end + REACH;
-            let rows = props.book.0.borrow_mut().rows(&props.run.0, around);
-            let drawing = Drawing {
-                rows: &rows,
-                range: range.clone(),
-                len: props.run.0.len(),
-                geometry,
-                texts,
-            };
-            let within = rows.iter().filter(|row| *heard && range.contains(&row.place()));
-            let told: Vec<(u64, AttrValue)> =
-                within.map(|row| (row.place(), words(&shared, row).into())).collect();
-            (AttrValue::from(strip(&drawing)), told)
-        }
-    });
-    let (svg, told) = &*made;
+    let made =
+        use_memo((props.run.key(), range, seen, props.geometry, props.is_navigable, texts), {
+            let (shared, props) = (shared.clone(), props.clone());
+            move |(_, range, _, geometry, is_navigable, texts)| {
+                let around = range.start.saturating_sub(REACH)..range.end + REACH;
+                let rows = props.book.0.borrow_mut().rows(&props.run.0, around);
+                let drawing = Drawing {
+                    rows: &rows,
+                    range: range.clone(),
+                    len: props.run.0.len(),
+                    geometry,
+                    texts,
+                };
+                let within =
+                    rows.iter().filter(|row| *is_navigable && range.contains(&row.place()));
+                let labels: Vec<(u64, AttrValue)> =
+                    within.map(|row| (row.place(), words(&shared, row).into())).collect();
+                (AttrValue::from(strip(&drawing)), labels)
+            }
+        });
+    let (svg, labels) = &*made;
     let row = |(place, words): &(u64, AttrValue)| {
         let nth = (place - props.page * PAGE_ROWS) as f64;
         let height = props.geometry.row;
@@ -110,7 +113,7 @@ pub fn Strip(props: &StripProps) -> Html {
     );
     html! {
         <div class="diagram-strip" role="presentation" {style}>
-            <div role="presentation">{ for told.iter().map(row) }</div>
+            <div role="presentation">{ for labels.iter().map(row) }</div>
             { Html::from_html_unchecked(svg.clone()) }
         </div>
     }

@@ -65,7 +65,7 @@ fn asked(shared: &Shared, task: &Task) -> String {
             let parts = [
                 ("servers", copies.servers.into()),
                 ("stored", copies.stored.into()),
-                ("heard", copies.heard.into()),
+                ("heard", copies.confirmed.into()),
             ];
             let again = key!("exam-is-answered-again");
             let key = if copies.led_again { again } else { key!("exam-is-answered") };

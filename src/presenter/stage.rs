@@ -78,7 +78,7 @@ struct Desk {
     screen: RoomScreen,
     screen_setter: UseStateSetter<RoomScreen>,
     /// The text that was told last.
-    told: Option<String>,
+    last_sent: Option<String>,
     /// Runs out when nobody is heard any more.
     silence: Option<Timeout>,
     /// The presenter's window that was opened last.
@@ -108,7 +108,7 @@ pub fn use_stage(
                 audience_setter,
                 screen: RoomScreen::default(),
                 screen_setter,
-                told: None,
+                last_sent: None,
                 silence: None,
                 window: None,
                 latest: None,
@@ -274,9 +274,9 @@ fn hear(desk: &Rc<RefCell<Desk>>, stage: Option<&str>, order: &Order) {
         return;
     }
     match (stage, order) {
-        (None, _) => it.told = None,
+        (None, _) => it.last_sent = None,
         (_, Order::Hello) => {
-            it.told = None;
+            it.last_sent = None;
             let audience = it.audience.greeted();
             it.turn(audience);
         }
@@ -381,9 +381,9 @@ impl Desk {
         report.is_revealed = report.place.as_ref().is_some_and(|it| self.screen.reveals(it));
         if report.place.as_ref().is_some_and(|place| place.slug == FROM_A_FILE) {
             let text = packed_file();
-            if self.told != text {
+            if self.last_sent != text {
                 report.text.clone_from(&text);
-                self.told = text;
+                self.last_sent = text;
             }
         }
         channel.say(&PresenterMessage::Report(self.name.clone(), report.into()));

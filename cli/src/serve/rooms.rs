@@ -70,8 +70,8 @@ impl Rooms {
         let (sender, inputs) = mpsc::channel(MAX_WAITING);
         let host = restored(&mut store, &facts).await?;
         let are_shared = store.is_shared();
-        let told = host.counts();
-        let thread = HostThread { host, store, facts, queues: Queues::default(), told };
+        let logged = host.counts();
+        let thread = HostThread { host, store, facts, queues: Queues::default(), logged };
         let (builder, runtime) =
             (thread::Builder::new().name("rooms".to_owned()), Handle::current());
         builder
@@ -125,7 +125,7 @@ struct HostThread {
     facts: HostFacts,
     queues: Queues,
     /// How many rooms and pages there were when that was last told.
-    told: (usize, usize),
+    logged: (usize, usize),
 }
 
 impl HostThread {
@@ -214,9 +214,9 @@ impl HostThread {
     /// Says how much is going on, without names or codes.
     fn tell_of_rooms(&mut self) {
         let (rooms, pages) = self.host.counts();
-        if rooms != self.told.0 {
+        if rooms != self.logged.0 {
             complain(format_args!("rooms: {rooms}, pages in them: {pages}"));
-            self.told = (rooms, pages);
+            self.logged = (rooms, pages);
         }
     }
 }

@@ -36,8 +36,8 @@ enum ChosenTask {
 }
 use ChosenTask::{Asked, Impossible, Led};
 
-const fn copies(servers: usize, stored: usize, heard: usize, led_again: bool) -> ChosenTask {
-    Asked(Copies { servers, stored, heard, led_again })
+const fn copies(servers: usize, stored: usize, confirmed: usize, led_again: bool) -> ChosenTask {
+    Asked(Copies { servers, stored, confirmed, led_again })
 }
 
 const ALL: &[ChosenTask] = &[

@@ -13,7 +13,7 @@ pub struct Copies {
     /// How many besides S1 store the entry.
     pub stored: usize,
     /// How many of these S1 hears.
-    pub heard: usize,
+    pub confirmed: usize,
     /// Whether S1 crashes before the first copy, and is elected again.
     pub led_again: bool,
 }
@@ -35,7 +35,7 @@ impl Copies {
         let mut is_answered = false;
         for (nth, follower) in stored.iter().enumerate() {
             stage.store(*leader, *follower, 1)?;
-            if nth < self.heard {
+            if nth < self.confirmed {
                 is_answered |= stage.hear(*leader, *follower)?;
             }
         }

@@ -69,8 +69,8 @@ impl Chance {
         let servers = self.servers();
         // So many that it is close.
         let stored = servers / 2 + self.below(servers.div_ceil(2));
-        let (heard, led_again) = (self.below(stored + 1), self.below(4) == 0);
-        Task::about_copies(Copies { servers, stored, heard, led_again })
+        let (confirmed, led_again) = (self.below(stored + 1), self.below(4) == 0);
+        Task::about_copies(Copies { servers, stored, confirmed, led_again })
     }
 
     fn reigns(&mut self, servers: usize) -> Reigns {

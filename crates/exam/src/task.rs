@@ -124,7 +124,7 @@ impl Task {
     pub(super) fn about_copies(copies: Copies) -> Option<Self> {
         let mut stage = Stage::new(copies.servers).ok()?;
         let is_answered = copies.play(&mut stage).ok()?;
-        let why = Why::Known(copies.heard + 1);
+        let why = Why::Known(copies.confirmed + 1);
         Some(Self::answered(
             ExamQuestion::IsAnswered(copies),
             stage,

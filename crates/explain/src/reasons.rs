@@ -144,7 +144,7 @@ pub struct Reasons {
     /// What the run began with: a session that is brought back has the same numbers.
     start: Option<Rc<Cluster>>,
     /// By place.
-    told: BTreeMap<u64, Rc<[Explanation]>>,
+    explained: BTreeMap<u64, Rc<[Explanation]>>,
     heartbeats: BTreeMap<u64, u64>,
 }
 
@@ -162,7 +162,7 @@ impl Reasons {
             choice.add(place, Tense::Later, &lines);
         }
         for (moment, tense) in near(of) {
-            let lines = self.told.entry(moment.place).or_insert_with(|| tell(texts, &moment));
+            let lines = self.explained.entry(moment.place).or_insert_with(|| tell(texts, &moment));
             choice.add(moment.place, tense, lines);
         }
         for place in choice.marks_before(of, first_told(of)) {
@@ -186,13 +186,13 @@ impl Reasons {
             [moment] => tell(texts, moment),
             _ => Rc::default(),
         };
-        self.told.entry(place).or_insert_with(tell_again).clone()
+        self.explained.entry(place).or_insert_with(tell_again).clone()
     }
 
     /// What has gone out of sight would only take room.
     fn forget_unseen(&mut self, reasons: &[GivenReason], first_told: u64) {
         let shown: BTreeSet<u64> = reasons.iter().map(|reason| reason.place).collect();
-        self.told.retain(|&place, _| place >= first_told || shown.contains(&(place + 1)));
+        self.explained.retain(|&place, _| place >= first_told || shown.contains(&(place + 1)));
         self.heartbeats.retain(|&place, _| shown.contains(&place) || shown.contains(&(place + 1)));
     }
 

@@ -49,11 +49,11 @@ impl SearchAct {
         self,
         state: &mut SearchState,
         cache: &mut StepCache,
-        told: Option<&mut Vec<Happening>>,
+        happened: Option<&mut Vec<Happening>>,
     ) -> Came {
         cache.sent.clear();
-        let mut unheard = Vec::new();
-        let mut scene = Scene { state, cache, told: told.unwrap_or(&mut unheard) };
+        let mut ignored = Vec::new();
+        let mut scene = Scene { state, cache, happened: happened.unwrap_or(&mut ignored) };
         let came = scene.play(self).unwrap_or_else(|end| end);
         if came == Came::On {
             scene.keep_notes();
@@ -67,7 +67,7 @@ impl SearchAct {
 struct Scene<'a> {
     state: &'a mut SearchState,
     cache: &'a mut StepCache,
-    told: &'a mut Vec<Happening>,
+    happened: &'a mut Vec<Happening>,
 }
 
 impl Scene<'_> {
@@ -92,7 +92,7 @@ impl Scene<'_> {
         if self.state.table.is_some() {
             return self.on_table(happening);
         }
-        self.told.push(happening);
+        self.happened.push(happening);
         without_table(self)
     }
 
@@ -159,7 +159,7 @@ impl Scene<'_> {
     /// Whatever comes of a read, the table is as before: either it shows something old, or it need not
     /// have been. So it is tried on copies.
     fn read(&mut self, server: ServerId) -> Result<Came, Came> {
-        self.told.push(Happening::Read(server));
+        self.happened.push(Happening::Read(server));
         let known = self.state.history.safety.furthest_answer(0);
         let number = u64::from(self.state.used.requests) + 1;
         let mut nodes: Vec<Node> = self.state.servers.iter().map(|it| it.node.clone()).collect();
@@ -189,7 +189,7 @@ impl Scene<'_> {
             if nodes[to.slot()].is_up() {
                 let input = Input::Receive { from, message: &message };
                 step_node(&mut nodes[to.slot()], (now, input), &mut did);
-                self.told.push(Happening::Deliver(from, to, message));
+                self.happened.push(Happening::Deliver(from, to, message));
             }
         }
     }
@@ -429,7 +429,11 @@ impl Scene<'_> {
         if self.state.table.is_some() {
             return self.deliver_on_table(envelope);
         }
-        self.told.push(Happening::Deliver(envelope.from, envelope.to, envelope.message.clone()));
+        self.happened.push(Happening::Deliver(
+            envelope.from,
+            envelope.to,
+            envelope.message.clone(),
+        ));
         let event = self.state.receive(self.cache, envelope);
         self.look(event)
     }
@@ -485,7 +489,7 @@ impl Scene<'_> {
         let is_done = table.perform(&happening);
         self.cache.sent.extend(table.take_sent().map(|note| DigestedEnvelope::of(&note)));
         self.state.now = table.cluster().now();
-        self.told.extend(is_done.then_some(happening));
+        self.happened.extend(is_done.then_some(happening));
         is_done
     }
 
@@ -493,7 +497,7 @@ impl Scene<'_> {
         let SearchState { table: Some(table), used, .. } = &mut *self.state else { return Ok(()) };
         let has_fallen = table.violation().is_some();
         let is_reached = self.cache.watch.as_ref().map_or(has_fallen, |watch| {
-            watch.look_at_table(table, &mut used.reached, is_within_act, self.told)
+            watch.look_at_table(table, &mut used.reached, is_within_act, self.happened)
         });
         match (is_reached, has_fallen) {
             (true, _) => Err(Came::Reached),

@@ -153,7 +153,7 @@ impl Watch {
         table: &mut Rc<ScheduleStage>,
         reached: &mut u16,
         is_within_act: bool,
-        told: &mut Vec<Happening>,
+        happened: &mut Vec<Happening>,
     ) -> bool {
         while let Some(Watched { whole, .. }) = self.course.get(usize::from(*reached)) {
             let is_wanted_later = |note: &Envelope| self.use_of(note, *reached + 1).is_some();
@@ -171,7 +171,7 @@ impl Watch {
             }
             // Who is awake can do all that a sleeper can.
             let woken = whole.0.iter().filter_map(sleeper).map(Happening::Resume);
-            told.extend(happenings.into_iter().chain(woken.filter(|it| arranged.perform(it))));
+            happened.extend(happenings.into_iter().chain(woken.filter(|it| arranged.perform(it))));
             *table = Rc::new(arranged);
             *reached += 1;
         }

@@ -22,9 +22,9 @@ const MAX_SIDES: usize = 9;
 macro_rules! act_kinds {
     ($($kind:ident)*) => {
         #[derive(Clone, Copy)]
-        enum ActKind { $($kind),* }
+        enum ActCode { $($kind),* }
 
-        const KINDS: &[ActKind] = &[$(ActKind::$kind),*];
+        const KINDS: &[ActCode] = &[$(ActCode::$kind),*];
     };
 }
 
@@ -87,74 +87,74 @@ impl Trail {
     pub(super) fn write_command(&self, out: &mut ByteWriter, command: &Command) -> Option<()> {
         let mut of = |kind, server| out.byte(code(kind, server));
         match command {
-            Command::Heal => of(ActKind::Heal, None),
-            Command::SplitVote => of(ActKind::SplitVote, None),
-            Command::Hold => of(ActKind::Hold, None),
-            Command::Flow => of(ActKind::Flow, None),
-            Command::Timeout(server) => of(ActKind::Timeout, Some(*server)),
-            Command::Heartbeat(server) => of(ActKind::Heartbeat, Some(*server)),
-            Command::Crash(server) => of(ActKind::Crash, Some(*server)),
-            Command::Restart(server) => of(ActKind::Restart, Some(*server)),
-            Command::Pause(server) => of(ActKind::Pause, Some(*server)),
-            Command::Resume(server) => of(ActKind::Resume, Some(*server)),
-            Command::TakeSnapshot(server) => of(ActKind::TakeSnapshot, Some(*server)),
-            Command::Read(None) => of(ActKind::ReadLeader, None),
-            Command::Read(server) => of(ActKind::Read, *server),
+            Command::Heal => of(ActCode::Heal, None),
+            Command::SplitVote => of(ActCode::SplitVote, None),
+            Command::Hold => of(ActCode::Hold, None),
+            Command::Flow => of(ActCode::Flow, None),
+            Command::Timeout(server) => of(ActCode::Timeout, Some(*server)),
+            Command::Heartbeat(server) => of(ActCode::Heartbeat, Some(*server)),
+            Command::Crash(server) => of(ActCode::Crash, Some(*server)),
+            Command::Restart(server) => of(ActCode::Restart, Some(*server)),
+            Command::Pause(server) => of(ActCode::Pause, Some(*server)),
+            Command::Resume(server) => of(ActCode::Resume, Some(*server)),
+            Command::TakeSnapshot(server) => of(ActCode::TakeSnapshot, Some(*server)),
+            Command::Read(None) => of(ActCode::ReadLeader, None),
+            Command::Read(server) => of(ActCode::Read, *server),
             Command::SetTimer(server, in_us) => {
-                of(ActKind::SetTimer, Some(*server));
+                of(ActCode::SetTimer, Some(*server));
                 out.number(*in_us);
             }
             Command::Request(server, value) => {
-                let kind = if server.is_none() { ActKind::RequestLeader } else { ActKind::Request };
+                let kind = if server.is_none() { ActCode::RequestLeader } else { ActCode::Request };
                 of(kind, *server);
                 out.bytes(value.as_str().as_bytes());
             }
             Command::Cut(from, to) => {
-                of(ActKind::Cut, Some(*from));
+                of(ActCode::Cut, Some(*from));
                 out.byte(to.number() as u8);
             }
             Command::Transfer(from, to) => {
-                of(ActKind::Transfer, Some(*from));
+                of(ActCode::Transfer, Some(*from));
                 out.byte(to.number() as u8);
             }
             Command::ChangeMembers(target) => {
-                of(ActKind::ChangeMembers, None);
+                of(ActCode::ChangeMembers, None);
                 out.servers(*target);
             }
             Command::Split(sides) => {
-                of(ActKind::Split, None);
+                of(ActCode::Split, None);
                 out.number(sides.len() as u64);
                 sides.iter().for_each(|side| out.servers(*side));
             }
             Command::Deliver(note) => {
-                of(ActKind::Deliver, None);
+                of(ActCode::Deliver, None);
                 out.near(self.note, note.0);
             }
             Command::Drop(note) => {
-                of(ActKind::Drop, None);
+                of(ActCode::Drop, None);
                 out.near(self.note, note.0);
             }
             Command::Duplicate(note) => {
-                of(ActKind::Duplicate, None);
+                of(ActCode::Duplicate, None);
                 out.near(self.note, note.0);
             }
             Command::Set(settings) => {
-                of(ActKind::Set, None);
+                of(ActCode::Set, None);
                 write_changes(out, &self.settings, settings);
             }
             Command::Break(rule) => {
-                of(ActKind::Break, None);
+                of(ActCode::Break, None);
                 out.byte(number_of(*rule)?);
             }
             Command::Mend(rule) => {
-                of(ActKind::Mend, None);
+                of(ActCode::Mend, None);
                 out.byte(number_of(*rule)?);
             }
             // A run has no such acts.
             Command::Run(_) | Command::Step => return None,
             // What is rare has no code of its own.
             _ => {
-                of(ActKind::Line, None);
+                of(ActCode::Line, None);
                 let lines = words::to_lines(command, &self.settings)?;
                 out.bytes(lines.first()?.to_string().as_bytes());
             }
@@ -167,44 +167,44 @@ impl Trail {
         let kind = *KINDS.get(usize::from(code / SERVERS))?;
         let server = ServerId::new(usize::from(code % SERVERS) + 1)?;
         Some(match kind {
-            ActKind::Line => {
+            ActCode::Line => {
                 let line = bytes.text(MAX_LINE_BYTES)?;
                 words::from_lines([line].into_iter(), &self.settings).ok()?
             }
-            ActKind::Set => Command::Set(read_changes(bytes, self.settings)?),
-            ActKind::Hold => Command::Hold,
-            ActKind::Flow => Command::Flow,
-            ActKind::Timeout => Command::Timeout(server),
-            ActKind::SetTimer => Command::SetTimer(server, bytes.number()?),
-            ActKind::Heartbeat => Command::Heartbeat(server),
-            ActKind::RequestLeader => Command::Request(None, value(bytes)?),
-            ActKind::Request => Command::Request(Some(server), value(bytes)?),
-            ActKind::Deliver => Command::Deliver(EnvelopeId(bytes.near(self.note)?)),
-            ActKind::Drop => Command::Drop(EnvelopeId(bytes.near(self.note)?)),
-            ActKind::Duplicate => Command::Duplicate(EnvelopeId(bytes.near(self.note)?)),
-            ActKind::Crash => Command::Crash(server),
-            ActKind::Restart => Command::Restart(server),
-            ActKind::Pause => Command::Pause(server),
-            ActKind::Resume => Command::Resume(server),
-            ActKind::Split => {
+            ActCode::Set => Command::Set(read_changes(bytes, self.settings)?),
+            ActCode::Hold => Command::Hold,
+            ActCode::Flow => Command::Flow,
+            ActCode::Timeout => Command::Timeout(server),
+            ActCode::SetTimer => Command::SetTimer(server, bytes.number()?),
+            ActCode::Heartbeat => Command::Heartbeat(server),
+            ActCode::RequestLeader => Command::Request(None, value(bytes)?),
+            ActCode::Request => Command::Request(Some(server), value(bytes)?),
+            ActCode::Deliver => Command::Deliver(EnvelopeId(bytes.near(self.note)?)),
+            ActCode::Drop => Command::Drop(EnvelopeId(bytes.near(self.note)?)),
+            ActCode::Duplicate => Command::Duplicate(EnvelopeId(bytes.near(self.note)?)),
+            ActCode::Crash => Command::Crash(server),
+            ActCode::Restart => Command::Restart(server),
+            ActCode::Pause => Command::Pause(server),
+            ActCode::Resume => Command::Resume(server),
+            ActCode::Split => {
                 let sides = bytes.count(MAX_SIDES)?;
                 Command::Split((0..sides).map(|_| bytes.servers()).collect::<Option<_>>()?)
             }
-            ActKind::Cut => Command::Cut(server, named_server(bytes)?),
-            ActKind::Heal => Command::Heal,
-            ActKind::SplitVote => Command::SplitVote,
-            ActKind::ReadLeader => Command::Read(None),
-            ActKind::Read => Command::Read(Some(server)),
-            ActKind::ChangeMembers => Command::ChangeMembers(bytes.servers()?),
-            ActKind::TakeSnapshot => Command::TakeSnapshot(server),
-            ActKind::Transfer => Command::Transfer(server, named_server(bytes)?),
-            ActKind::Break => Command::Break(*RULES.get(usize::from(bytes.byte()?))?),
-            ActKind::Mend => Command::Mend(*RULES.get(usize::from(bytes.byte()?))?),
+            ActCode::Cut => Command::Cut(server, named_server(bytes)?),
+            ActCode::Heal => Command::Heal,
+            ActCode::SplitVote => Command::SplitVote,
+            ActCode::ReadLeader => Command::Read(None),
+            ActCode::Read => Command::Read(Some(server)),
+            ActCode::ChangeMembers => Command::ChangeMembers(bytes.servers()?),
+            ActCode::TakeSnapshot => Command::TakeSnapshot(server),
+            ActCode::Transfer => Command::Transfer(server, named_server(bytes)?),
+            ActCode::Break => Command::Break(*RULES.get(usize::from(bytes.byte()?))?),
+            ActCode::Mend => Command::Mend(*RULES.get(usize::from(bytes.byte()?))?),
         })
     }
 }
 
-fn code(kind: ActKind, server: Option<ServerId>) -> u8 {
+fn code(kind: ActCode, server: Option<ServerId>) -> u8 {
     kind as u8 * SERVERS + server.map_or(0, |server| server.slot() as u8)
 }
 

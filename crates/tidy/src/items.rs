@@ -18,6 +18,8 @@ pub struct Items {
     pub types: Vec<Item>,
     /// Functions and methods.
     pub functions: Vec<Function>,
+    /// The named fields of structs.
+    pub fields: Vec<Item>,
 }
 
 /// Something that has a name.
@@ -115,6 +117,10 @@ impl Finder<'_> {
 impl<'ast> Visit<'ast> for Finder<'_> {
     fn visit_item_struct(&mut self, item: &'ast syn::ItemStruct) {
         self.add_type(&item.ident);
+        for name in item.fields.iter().filter_map(|field| field.ident.as_ref()) {
+            let field = self.item(name);
+            self.items.fields.push(field);
+        }
     }
 
     fn visit_item_enum(&mut self, item: &'ast syn::ItemEnum) {

@@ -26,6 +26,7 @@ static PROJECT: LazyLock<Items> = LazyLock::new(|| {
         for folder in folders.iter().filter(|folder| folder.is_dir()) {
             let items = Items::read(folder).unwrap_or_else(|error| panic!("{error}"));
             all.types.extend(items.types);
+            all.fields.extend(items.fields);
             all.functions.extend(items.functions);
         }
     }
@@ -97,7 +98,8 @@ fn no_two_types_have_one_name() {
 #[test]
 fn names_say_something() {
     let functions = PROJECT.functions.iter().map(|function| &function.item);
-    let items = PROJECT.types.iter().chain(functions).filter(is_of_a_program);
+    let items =
+        PROJECT.types.iter().chain(&PROJECT.fields).chain(functions).filter(is_of_a_program);
     let empty: Vec<String> =
         items.filter(|item| EMPTY_NAMES.contains(&item.name.as_str())).map(place).collect();
     assert!(empty.is_empty(), "what are these?\n{}", empty.join("\n"));

@@ -86,9 +86,9 @@ pub struct Tracer {
     /// The `Timeout` or `Recv` that is going on: who acts, and what it received.
     open: Option<(TraceAction, ServerId, Option<TracedEnvelope>)>,
     /// How many records there have been.
-    told: u64,
+    recorded: u64,
     /// How many there had been before the command that is going on.
-    told_before: u64,
+    recorded_before: u64,
 }
 
 /// Why a run cannot be checked against `raft.tla`.
@@ -128,7 +128,7 @@ impl fmt::Display for Untraceable {
             Self::StartedOver => {
                 write!(f, "it is one run from its start, and here another cluster begins")
             }
-            Self::NoAction(told) => write!(f, "raft.tla has no action for \"{told}\""),
+            Self::NoAction(event) => write!(f, "raft.tla has no action for \"{event}\""),
         }
     }
 }
@@ -143,8 +143,8 @@ impl Tracer {
             servers: vec![Shadow::default(); servers],
             envelopes: BTreeMap::new(),
             open: None,
-            told: 0,
-            told_before: 0,
+            recorded: 0,
+            recorded_before: 0,
         }
     }
 
@@ -172,7 +172,7 @@ impl Tracer {
     /// Why the run cannot be checked.
     pub fn begin_command(&mut self, command: &Instruction) -> Result<(), Untraceable> {
         match command {
-            Instruction::Cluster(_) if self.told > 0 => return Err(Untraceable::StartedOver),
+            Instruction::Cluster(_) if self.recorded > 0 => return Err(Untraceable::StartedOver),
             Instruction::Cluster(servers) => *self = Self::new(*servers),
             // Before the first event nothing tells of a setting but the line itself.
             Instruction::Set(setting) => check_setting(*setting)?,
@@ -184,7 +184,7 @@ impl Tracer {
             }
             _ => {}
         }
-        self.told_before = self.told;
+        self.recorded_before = self.recorded;
         Ok(())
     }
 
@@ -193,7 +193,11 @@ impl Tracer {
     /// # Errors
     /// Why the run cannot be checked. What has been told is of no use then.
     pub fn end_command(&self, cluster: &Cluster) -> Result<(), Untraceable> {
-        if self.told > self.told_before { check_settings(cluster.settings()) } else { Ok(()) }
+        if self.recorded > self.recorded_before {
+            check_settings(cluster.settings())
+        } else {
+            Ok(())
+        }
     }
 
     /// Gives `tell` what one or several commands made happen.
@@ -348,7 +352,7 @@ impl Tracer {
     }
 
     fn tell(&mut self, record: Record, tell: &mut impl FnMut(Record)) {
-        self.told += 1;
+        self.recorded += 1;
         tell(record);
     }
 }
