@@ -24,7 +24,7 @@ pub fn Points(props: &PointsProps) -> Html {
     let selectors: Vec<_> =
         props.targets.iter().map(|target| selector(&shared.texts, target)).collect();
     let rule = "outline: 0.22rem solid var(--point); outline-offset: var(--point-room); \
-                border-radius: 0.3rem; animation: point 1.6s ease-in-out 3; opacity: 1;";
+                border-radius: 0.3rem; animation: point 1.6s ease-in-out 3; opacity: 1; z-index: 1;";
     // A sheet shows its buttons where a pointer is, and where the text points at one; they lie over its caption.
     let buttons = selectors.iter().filter_map(|selector| selector.rsplit_once(" [aria-label="));
     let shown: String = buttons
@@ -55,7 +55,7 @@ pub fn selector(texts: &Texts, target: &Target) -> String {
         // What is in the menu is behind the button that opens it.
         Target::Button(
             control @ (Control::Members | Control::Rules | Control::Settings | Control::Futures),
-        ) => format!("{}, .header-buttons [popovertarget]", with_key(key_of(*control))),
+        ) => format!("{}, .header-buttons > [popovertarget]", with_key(key_of(*control))),
         Target::Button(control) => with_key(key_of(*control)),
         Target::Lamp(property) => format!("[data-property=\"{}\"]", property.name()),
         Target::Place(place) => match place {
@@ -64,8 +64,8 @@ pub fn selector(texts: &Texts, target: &Target) -> String {
             Landmark::Lamps => ".lamps".to_owned(),
             Landmark::Clients => "[data-client]".to_owned(),
             Landmark::Notes => "[data-note]".to_owned(),
-            Landmark::Diagram => with_key("D"),
-            Landmark::Logs => with_key("L"),
+            Landmark::Diagram => format!("{}, .views > .button", with_key("D")),
+            Landmark::Logs => format!("{}, .views > .button", with_key("L")),
             Landmark::Roles => ".role-strip".to_owned(),
         },
     }

@@ -25,7 +25,7 @@ use crate::ui::button::Button;
 use crate::ui::choice::use_choice;
 use crate::ui::icon::Icon;
 
-/// How many pages are drawn at once: about as many as are in sight.
+/// How many pages are drawn at once after the first: about as many as are in sight.
 const PAGES_AT_ONCE: usize = 3;
 
 /// What the props begin with.
@@ -118,7 +118,7 @@ pub fn PrintView(props: &PrintViewProps) -> Html {
 /// all before anything is printed.
 #[hook]
 fn use_drawn_pages(pages: usize, all_at_once: bool) -> UseStateHandle<usize> {
-    let drawn = use_state(|| if all_at_once { usize::MAX } else { PAGES_AT_ONCE });
+    let drawn = use_state(|| if all_at_once { usize::MAX } else { 1 });
     {
         let next = drawn.clone();
         use_effect_with((*drawn, pages), move |&(count, pages)| {

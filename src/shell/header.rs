@@ -36,13 +36,13 @@ pub fn Header(props: &HeaderProps) -> Html {
     html! {
         <header class="header">
             <h1>{ shared.text(key!("app-title")) }</h1>
-            <Views view={props.view} />
             <div class="header-buttons">
                 <Button name={shared.text(key!("button-lessons"))} key_name="E"
                     pressed={props.panel == Some(Panel::Lessons)}
                     onclick={shared.acting(UiAction::TogglePanel(Panel::Lessons))} />
                 <Button name={shared.text(key!("button-new"))} key_name="W"
                     onclick={shared.acting(UiAction::TogglePanel(Panel::NewCluster))} />
+                <Views view={props.view} />
                 <Button name={shared.text(key!("button-room"))} key_name="J"
                     pressed={props.panel == Some(Panel::Room)}
                     onclick={shared.acting(UiAction::TogglePanel(Panel::Room))} />

@@ -178,7 +178,7 @@ fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, cover: Option<
         }
         Meaning::Language => {
             // The languages are in the menu.
-            press(".header:not(:has(:popover-open)) .header-buttons [popovertarget]");
+            press(".header:not(:has(#menu:popover-open)) .header-buttons > [popovertarget]");
             focus(".language select");
         }
         Meaning::Press(button) => {

@@ -42,6 +42,8 @@ pub fn NoticeLine(props: &NoticeProps) -> Html {
                 if matches!(notice, Notice::Leaderless { .. }) {
                     <Button name={shared.text(key!("second-leader-go"))}
                         onclick={shared.acting(ClusterAction::GoToSecondLeader)} />
+                    <Button name={shared.text(key!("second-leader-ask"))}
+                        onclick={shared.acting(ClusterAction::AskSecondLeader)} />
                 }
             </>
         }

@@ -6,6 +6,7 @@ use text::{Key, key};
 use yew::prelude::*;
 
 use crate::ui::button::Button;
+use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
 /// What is shown now.
@@ -15,7 +16,10 @@ pub struct ViewsProps {
     pub view: View,
 }
 
-/// A button a view.
+/// The id of the list of views.
+const VIEWS: &str = "views";
+
+/// A button that opens a button a view.
 #[component]
 pub fn Views(props: &ViewsProps) -> Html {
     let shared = use_shared();
@@ -23,7 +27,7 @@ pub fn Views(props: &ViewsProps) -> Html {
         let chosen = props.view == view;
         // Who chooses what is shown already goes on looking at it.
         let onclick = if chosen { Callback::noop() } else { shared.acting(UiAction::Look(view)) };
-        html! { <Button name={shared.text(key)} {key_name} pressed={chosen} {onclick} /> }
+        html! { <Button name={shared.text(key)} {key_name} pressed={chosen} popover={VIEWS} {onclick} /> }
     };
     let views = [
         (View::Table, key!("view-table"), None),
@@ -31,8 +35,12 @@ pub fn Views(props: &ViewsProps) -> Html {
         (View::Logs, key!("view-logs"), Some("L".into())),
     ];
     html! {
-        <div class="views" role="group" aria-label={shared.text(key!("views-label"))}>
-            { for views.into_iter().map(button) }
+        <div class="views">
+            <Button name={shared.text(key!("views-button"))} sign={Icon::Down} popover={VIEWS}
+                onclick={Callback::noop()} />
+            <div id={VIEWS} class="menu" popover="auto" role="group" aria-label={shared.text(key!("views-label"))}>
+                { for views.into_iter().map(button) }
+            </div>
         </div>
     }
 }

@@ -1,11 +1,10 @@
 //! What lies under sheets and notes: the felt, the walls of a split, cut links, and a candidate's
 //! votes at its edge, each in the direction of the voter.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use cluster::{Cluster, Envelope};
-use raft::{ServerId, Term};
+use raft::ServerId;
 use scene::{CutLink, Lane, Layout, Pieces, Pip, Point, Ring, Sheet};
 use text::key;
 use yew::prelude::*;
@@ -26,8 +25,8 @@ pub struct TableProps {
     pub pieces: Vec<Pieces>,
     /// The note that the latest step handed over.
     pub delivered: Option<Rc<Envelope>>,
-    /// Whether anybody could follow a note. Else its way would flicker, and all the table be painted for it.
-    pub readable: bool,
+    /// What carries each note under way; none where nobody could follow them.
+    pub routes: Vec<Lane>,
 }
 
 /// The table.
@@ -37,6 +36,9 @@ pub fn Table(props: &TableProps) -> Html {
     let Layout { space, center, ref places, .. } = *props.layout;
     let bottom = places.iter().map(|place| place.center.y).fold(center.y, f64::max);
     let radius = Point { x: space.width / 2.0 - space.rem, y: bottom - center.y + space.rem * 4.0 };
+    let routes = props.cluster.network().envelopes().iter().zip(&props.routes).enumerate();
+    // Many notes share a line.
+    let routes = routes.filter(|(nth, (_, lane))| !props.routes[..*nth].contains(lane));
     let rings = scene::rings(&props.cluster);
     let cuts = scene::cut_links(&props.cluster, &props.layout);
     html! {
@@ -49,7 +51,7 @@ pub fn Table(props: &TableProps) -> Html {
             { for walls(&props.cluster, &props.layout).into_iter().map(wall) }
             { for cuts.iter().map(|link| cut(&props.layout, link)) }
             { for props.delivered.iter().map(|note| route_of_latest(&props.layout, note)) }
-            if props.readable { { for routes(&props.cluster, &props.layout) } }
+            { for routes.map(|(_, (note, lane))| route(&props.layout, note, lane)) }
             { for props.sheets.iter().flat_map(|sheet| votes(&props.layout, sheet)) }
             { for props.pieces.iter().map(|pieces| broken(&props.layout, pieces)) }
         </svg>
@@ -158,22 +160,14 @@ fn wall((from, to): (Point, Point)) -> Html {
     }
 }
 
-/// What carries the notes under way: a line from each sender to its receiver.
-fn routes(cluster: &Cluster, layout: &Layout) -> Vec<Html> {
-    let notes = cluster.network().envelopes().iter();
-    let routes: BTreeSet<_> = notes
-        .map(|note| (note.from, note.to, note.message.kind().is_reply(), note.message.term()))
-        .collect();
-    let route = |(from, to, is_reply, term): (ServerId, ServerId, bool, Term)| {
-        let lane = layout.lane(from, to, (0.0, 0.0));
-        html! {
-            <g class={term_class(term)}>
-                <path class={classes!("route", is_reply.then_some("reply"))} d={lane.path()} />
-                { arrow_head("route-end", &lane, layout.note_rem() * 0.4) }
-            </g>
-        }
-    };
-    routes.into_iter().map(route).collect()
+/// What carries a note: a line from its sender to its receiver.
+fn route(layout: &Layout, note: &Envelope, lane: &Lane) -> Html {
+    html! {
+        <g class={term_class(note.message.term())}>
+            <path class={classes!("route", note.message.kind().is_reply().then_some("reply"))} d={lane.path()} />
+            { arrow_head("route-end", lane, layout.note_rem() * 0.4) }
+        </g>
+    }
 }
 
 /// The way on which the note came that made a server act.

@@ -50,7 +50,7 @@ pub fn Note(props: &NoteProps) -> Html {
     let width = format!("--note--card: {card:.1}em; --note--short: {narrow:.1}em");
     html! {
         <article class={classes!("note", verdict, kind.is_reply().then_some("reply"), copy,
-                term_class(message.term()), props.waits.then_some("waits"),
+                term_class(message.term()), props.waits.then_some("waits"), props.buttons.then_some("with-buttons"),
                 props.selected.then_some("selected"), (!props.readable).then_some("patch"))}
             style={width} tabindex="0" aria-label={label.clone()}
             data-note={id.0.to_string()} data-kind={kind.name()}

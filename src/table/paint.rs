@@ -38,10 +38,8 @@ pub struct FrameInput {
     pub layout: Rc<Layout>,
     /// How wide the notes are, in their order.
     pub widths: Vec<Widths>,
-    /// The note that is held out to be read.
-    pub selected: Option<EnvelopeId>,
-    /// Whether notes show the buttons that act on them.
-    pub buttons: bool,
+    /// How they are shown while none is being handed over.
+    pub showing: Showing,
     /// How far timers move at once: they all move in the same frame, and not in every one.
     pub timer_grid_us: Micros,
     /// Whether the clock runs. While it does, a timer that starts anew waits for the others.
@@ -198,11 +196,7 @@ impl Canvas {
         let Some(frame) = &self.input else {
             return;
         };
-        let showing = Showing {
-            handed: self.moment.handed,
-            selected: frame.selected,
-            buttons: frame.buttons,
-        };
+        let showing = Showing { handed: self.moment.handed, ..frame.showing };
         let placed = scene::place(&frame.cluster, now, &frame.layout, &frame.widths, showing);
         for placed in placed {
             if let Some(note) = self.notes.get_mut(&placed.id.0) {
@@ -253,7 +247,6 @@ impl NoteElement {
             set(&self.element, "data-size", next.1.name());
             write_style(&self.element, "transform", &next.0);
             write_style(&self.element, "opacity", &next.2);
-            write_style(&self.element, "--note--degrees", &format!("{:.0}deg", placed.degrees));
             return;
         };
         if before.0 != next.0 {

@@ -230,10 +230,10 @@ fn head(shared: &Shared, sheet: &scene::Sheet) -> Html {
                 { shared.text(key!("sheet-commit")) }{ " " }<b>{ commit }</b>
             </span>
             if let Some(tallies) = &sheet.votes {
-                <span>{ shared.text(key!("sheet-votes")) }{ " " }<b>{ votes(tallies) }</b></span>
+                <span><span class={classes!((tallies.len() > 1).then_some("sheet-of"))}>{ shared.text(key!("sheet-votes")) }</span>{ " " }<b>{ votes(tallies) }</b></span>
             }
             if sheet.timer.is_some() && sheet.votes.is_none() {
-                <span>{ shared.text(key!("sheet-timer")) }{ " " }<b class="sheet-left" data-unit={shared.text(key!("sheet-unit"))}></b></span>
+                <span><span class="sheet-of">{ shared.text(key!("sheet-timer")) }</span>{ " " }<b class="sheet-left" data-unit={shared.text(key!("sheet-unit"))}></b></span>
             }
         </>
     }
@@ -325,8 +325,7 @@ fn Ring(props: &PartProps) -> Html {
 fn LogRow(props: &PartProps) -> Html {
     let shared = use_shared();
     let sheet = &*props.sheet;
-    let empty =
-        places(sheet).saturating_sub(sheet.cells.len() + sheet.in_snapshot + sheet.torn.len());
+    let empty = sheet.free_places().saturating_sub(sheet.torn.len());
     let label: AttrValue = match (sheet.snapshot, sheet.cells.is_empty()) {
         (None, true) => shared.text(key!("sheet-log-empty")),
         (None, false) => {
@@ -345,6 +344,7 @@ fn LogRow(props: &PartProps) -> Html {
             format!("{label} · {unwritten}").into()
         }
     };
+    let hanging = (sheet.free_places() == 0).then_some("hanging");
     let has_long = sheet.cells.iter().any(is_long);
     html! {
         <div class="log">
@@ -357,7 +357,7 @@ fn LogRow(props: &PartProps) -> Html {
                     </span>
                 }
                 { for sheet.cells.iter().map(|cell| log_cell(sheet, cell)) }
-                { for sheet.torn.iter().map(|cell| cell_with(cell, classes!("torn"))) }
+                { for sheet.torn.iter().map(|cell| cell_with(cell, classes!("torn", hanging))) }
                 { for (0..empty).map(|_| html! { <span class="cell gap"></span> }) }
             </div>
             if has_long {
@@ -393,14 +393,9 @@ fn is_shifted(sheet: &scene::Sheet) -> bool {
     sheet.shown_from > 1
 }
 
-/// How many entries there is room for: what is hidden takes the place of one.
-fn places(sheet: &scene::Sheet) -> usize {
-    scene::CELLS - usize::from(is_shifted(sheet))
-}
-
 /// The snapshot, a small stack of sheets, in the place of the entries that it stands for.
 fn snapshot(shared: &Shared, sheet: &scene::Sheet, last: EntryId) -> Html {
-    let places = sheet.in_snapshot.min(places(sheet)) + usize::from(is_shifted(sheet));
+    let places = sheet.in_snapshot.min(sheet.places()) + usize::from(is_shifted(sheet));
     let hidden = last.index < sheet.shown_from && sheet.hidden > last.index;
     let more = if hidden { format!("+{}", sheet.hidden - last.index) } else { String::new() };
     let title = shared.texts.with(key!("sheet-snapshot"), &[("last", last.into())]);
@@ -462,7 +457,7 @@ fn marks(shared: &Shared, sheet: &scene::Sheet) -> Html {
         .with(key!("sheet-marks"), &[("next", next_index.into()), ("match", match_index.into())]);
     // Places are counted from the first cell that is shown; the one before it is 0.
     let place =
-        |index: u64| (index + 1).saturating_sub(sheet.shown_from).min(places(sheet) as u64 + 1);
+        |index: u64| (index + 1).saturating_sub(sheet.shown_from).min(sheet.places() as u64 + 1);
     let mark = |class: &'static str, sign: &'static str, index: u64| {
         html! {
             <span class={classes!("mark", class)}

@@ -10,7 +10,7 @@ use cluster::{
     ServerEvent,
 };
 use raft::{Micros, ServerId, ServerSet, Value};
-use scene::{ClientNews, Layout, Lettering, NoteView, PIECES_US, Pieces, Point};
+use scene::{ClientNews, Layout, Lettering, NoteView, PIECES_US, Pieces, Point, Showing};
 use state::AppState;
 use yew::prelude::*;
 
@@ -112,15 +112,21 @@ pub fn Stage(props: &StageProps) -> Html {
         |&(space, servers, large, lettering)| Layout::new(space, servers, large, lettering),
     );
     let notes = use_note_views(cluster, &shared);
-    use_frame_input(&props.painter, props.frame_input(&layout, &notes));
+    let frame = props.frame_input(&layout, &notes);
+    // Lines that nobody can follow would flicker, and all the table be painted for them.
+    let routes =
+        props.readable.then(|| scene::routes(cluster, &layout, &frame.widths, frame.showing));
+    use_frame_input(&props.painter, frame);
+    let is_slim = props.lettering == Lettering::Largest && !layout.narrow;
     let sheets: Vec<(Rc<scene::Sheet>, Option<&Moment>)> =
         cluster.nodes().iter().map(|node| props.sheet(node)).collect();
     html! {
-        <main class={classes!("stage", layout.narrow.then_some("narrow"), layout.compact.then_some("compact"))}
+        <main class={classes!("stage", layout.narrow.then_some("narrow"), layout.compact.then_some("compact"),
+                is_slim.then_some("slim"))}
             style={format!("font-size: {:.2}px", layout.space.rem)} ref={node}>
             <Table cluster={cluster.clone()} layout={layout.clone()}
                 sheets={sheets.iter().map(|(sheet, _)| sheet.clone()).collect::<Vec<_>>()}
-                pieces={props.pieces(&layout)} delivered={props.delivered()} readable={props.readable} />
+                pieces={props.pieces(&layout)} delivered={props.delivered()} routes={routes.unwrap_or_default()} />
             { props.draw_still(&layout) }
             <Legend cluster={cluster.clone()} layout={layout.clone()} />
             <Client news={props.client_news()} waiting={cluster.clients().waiting()}
@@ -135,9 +141,9 @@ pub fn Stage(props: &StageProps) -> Html {
 
 impl StageProps {
     /// Whether notes show the buttons that act on them: only where nothing moves away under the
-    /// pointer.
+    /// pointer. Before an audience they would take the room of the letters: a note that is taken up has them.
     fn shows_buttons(&self) -> bool {
-        !self.playing || !self.animate
+        (!self.playing || !self.animate) && !self.scrubbing && self.lettering == Lettering::Usual
     }
 
     /// The sign that the clock does not go.
@@ -154,8 +160,11 @@ impl StageProps {
             cluster: self.cluster.clone(),
             layout: layout.clone(),
             widths: notes.iter().map(|note| note.widths).collect(),
-            selected: self.selected_note,
-            buttons: self.shows_buttons(),
+            showing: Showing {
+                handed: None,
+                selected: self.selected_note,
+                buttons: self.shows_buttons(),
+            },
             timer_grid_us: timer_step / Micros::from(self.slowness),
             is_playing: self.playing,
         }
@@ -199,7 +208,7 @@ impl StageProps {
         let refused = || self.cluster.check(&Command::Deliver(view.note.id)).err();
         let no_deliver = waits.then(refused).flatten();
         let selected = self.selected_note == Some(view.note.id);
-        let buttons = (self.shows_buttons() || selected) && !self.scrubbing;
+        let buttons = self.shows_buttons() || (selected && !self.scrubbing);
         html! {
             <Note key={view.note.id.0} view={view.clone()} {selected} {waits}
                 {buttons} readable={buttons || self.readable}

@@ -43,7 +43,7 @@ pub(super) fn TraceTable(props: &TraceTableProps) -> Html {
         let has_seats = (1..=MAX_SERVERS).contains(&servers);
         let large = ServerId::new(actor + 1).filter(|_| has_seats)?;
         // What happened stands beside the table, and not on the sheets.
-        Some(Layout::new(space, servers, large, Lettering::Largest))
+        Some(Layout::new(space, servers, large, Lettering::Large))
     });
     let change = moment.change();
     let before = moment.before.log.as_deref();

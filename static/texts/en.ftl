@@ -368,6 +368,7 @@ rule-broken = broken
 
 ## All logs, aligned by index
 
+views-button = View
 views-label = What is shown
 view-table = Table
 view-diagram = Diagram
@@ -1750,6 +1751,7 @@ bookmark-none = No place has a name yet.
 notice-took-back = Taken back: { $what }.
 notice-new-future = { $begun } begins here; { $kept } is kept: F.
 notice-second-leader = { $servers } are a majority without a leader: when a timer runs out there, they elect one beside { $leader }.
+second-leader-ask = Go there and send it a request
 second-leader-go = Go to the second leader
 notice-did-again = Done again: { $what }.
 did-hold = holding the notes

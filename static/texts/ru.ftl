@@ -371,6 +371,7 @@ rule-broken = отключено
 
 ## All logs, aligned by index
 
+views-button = Вид
 views-label = Что показано
 view-table = Стол
 view-diagram = Диаграмма
@@ -1800,6 +1801,7 @@ bookmark-none = Пока ни у одного места нет названия
 notice-took-back = Отменено: { $what }.
 notice-new-future = Здесь начинается «{ $begun }», а «{ $kept }» сохранён: F.
 notice-second-leader = { $servers } — большинство без лидера: когда там истечёт таймер, они изберут второго лидера вдобавок к { $leader }.
+second-leader-ask = Перейти и послать ему запрос
 second-leader-go = Перейти ко второму лидеру
 notice-did-again = Сделано снова: { $what }.
 did-hold = задержка записок

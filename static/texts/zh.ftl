@@ -310,6 +310,7 @@ rule-broken = 已打破
 
 ## 按索引对齐的所有日志
 
+views-button = 视图
 views-label = 显示内容
 view-table = 桌面
 view-diagram = 时空图
@@ -1523,6 +1524,7 @@ bookmark-none = 还没有书签。
 notice-took-back = 已撤销：{ $what }。
 notice-new-future = “{ $begun }”从这里开始；“{ $kept }”仍保留：F。
 notice-second-leader = { $servers } 是多数派却没有领导者：那里有定时器到点，就会在 { $leader } 之外再选出一个。
+second-leader-ask = 前进并向它发送请求
 second-leader-go = 前进到第二个领导者
 notice-did-again = 已重做：{ $what }。
 did-hold = 扣住纸条

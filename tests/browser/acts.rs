@@ -85,16 +85,16 @@ fn another_future_and_back_take_at_most_six_acts() {
 
 #[test]
 fn a_leader_in_the_minority_loses_its_entry_in_five_acts() {
-    let hand = Hand::at("seed=42&speed=20");
-    let old = hand.page.wait_for_leader().name;
+    let hand = Hand::at("seed=42");
     hand.presses("n");
     hand.clicks("Leader in the minority");
+    let old = hand.page.state().leader().expect("the election is not waited for").name.clone();
     hand.clicks("Client request");
     let lost = log_of(&hand.page.state(), &old);
+    hand.clicks("Go there and send it a request");
     let new = hand.page.wait("a second leader", |state| {
         state.servers.iter().find(|it| it.leads() && it.name != old).map(|it| it.name.clone())
     });
-    hand.clicks("Client request");
     hand.presses("m");
     hand.page.wait_until("the entry of the old leader is gone", |state| {
         let log = log_of(state, &old);

@@ -11,7 +11,7 @@ fn open() -> Page {
     page.click("Client request");
     page.wait_until("it is committed", |state| state.servers.iter().any(|it| it.commit > 0));
     page.click("Pause");
-    page.click("Diagram");
+    page.show("Diagram");
     page
 }
 
@@ -97,7 +97,7 @@ fn enter_and_a_click_go_to_the_event() {
 #[test]
 fn it_follows_the_run_until_somebody_scrolls_away() {
     let page = Page::open_with(PROJECTOR, STILL, "seed=7&speed=2");
-    page.click("Diagram");
+    page.show("Diagram");
     page.wait_until("it is longer than the screen", |state| state.events > 60);
     let pressed = |page: &Page| page.button("Follow").property("ariaPressed") == "true";
     assert!(pressed(&page));
@@ -122,7 +122,7 @@ fn it_follows_the_run_until_somebody_scrolls_away() {
 #[test]
 fn whoever_scrolls_as_something_happens_is_not_taken_back() {
     let page = Page::open_with(PROJECTOR, STILL, "seed=7&speed=2");
-    page.click("Diagram");
+    page.show("Diagram");
     page.wait_until("it is longer than the screen", |state| state.events > 60);
     page.click("Pause");
     wait(&page, "document.querySelector('.diagram-scroll').scrollTop > 0");

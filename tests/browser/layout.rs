@@ -105,6 +105,32 @@ fn all_lettering_on_the_stage_can_be_read() {
     }
 }
 
+/// Nothing on the stage is smaller than so many pixels, roles and entries than so many, and nothing is cut off.
+fn has_lettering(page: &Page, least: f64, least_of_large: f64) {
+    page.state();
+    let all: Vec<Lettering> = page.script(include_str!("scripts/lettering.js"), &[]);
+    assert!(all.len() > 20 && all.iter().all(|it| it.size >= least), "{least}: {all:?}");
+    let large: Vec<f64> = page.script(
+        "return [...document.querySelectorAll('.sheet-role, .cell b')].map((it) => parseFloat(getComputedStyle(it).fontSize));",
+        &[],
+    );
+    assert!(large.len() > 5 && large.iter().all(|&size| size >= least_of_large), "{large:?}");
+    check(page, CUT_OFF, &format!("at {least} px"));
+}
+
+#[test]
+fn beside_a_lesson_too_lettering_grows_with_the_screen_and_for_an_audience() {
+    let page = Page::open_with(PROJECTOR, STILL, "lesson=old-term&page=3");
+    let presenter = page.button("Presenter");
+    page.resize(Screen { width: 3840, height: 2160, touch: false });
+    has_lettering(&page, 52.0, 64.0);
+    page.resize(PROJECTOR);
+    has_lettering(&page, 26.0, 32.0);
+    presenter.click();
+    page.button("Show controls");
+    has_lettering(&page, 39.0, 48.0);
+}
+
 /// Leads a cluster through long captions, high terms, long logs, crashes and splits, and looks at
 /// each step.
 fn eventful(screen: Screen, servers: u32) {

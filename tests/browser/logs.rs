@@ -35,7 +35,7 @@ fn two_leaders_hold_different_entries_at_one_index() {
     page.server(&old.name).button("Request").click();
     page.wait_until("two lead", |state| state.leaders().len() == 2);
     page.click("Client request");
-    page.click("Logs");
+    page.show("Logs");
     page.wait_until("the new one has committed", |state| {
         state.servers.iter().any(|server| server.commit == 1)
     });

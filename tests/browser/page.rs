@@ -559,6 +559,20 @@ impl Page {
         self.acted.set(true);
     }
 
+    /// Chooses what the middle of the page shows.
+    pub fn show(&self, view: &str) {
+        self.click("View");
+        self.click(view);
+    }
+
+    /// Whether this view is the one that is chosen.
+    pub fn shows(&self, view: &str) -> bool {
+        self.click("View");
+        let is_chosen = self.button(view).is_pressed();
+        self.click("View");
+        is_chosen
+    }
+
     /// Clicks the page's button of this name.
     pub fn click(&self, button: &str) {
         self.button(button).click();

@@ -77,25 +77,31 @@ fn leads(lang: &str, start: &str, end: &str, plan: &str) {
     assert_eq!(page.complaints(), [""; 0]);
 }
 
+const PLANS: [&str; 4] =
+    [ROLE_PLAY, "terms,game-1", "election-safety,log-matching,leader-completeness", "old-term"];
+
 #[test]
 fn two_keys_lead_through_plans_in_english() {
     let (start, end) = ("Start the plan", "This was the last lesson.");
-    leads("en", start, end, ROLE_PLAY);
-    leads("en", start, end, "terms,game-1");
+    for plan in PLANS {
+        leads("en", start, end, plan);
+    }
 }
 
 #[test]
 fn two_keys_lead_through_plans_in_russian() {
     let (start, end) = ("Начать по плану", "Это был последний урок.");
-    leads("ru", start, end, ROLE_PLAY);
-    leads("ru", start, end, "election-safety,log-matching,leader-completeness");
+    for plan in PLANS {
+        leads("ru", start, end, plan);
+    }
 }
 
 #[test]
 fn two_keys_lead_through_plans_in_chinese() {
     let (start, end) = ("开始课程安排", "这是最后一课。");
-    leads("zh", start, end, ROLE_PLAY);
-    leads("zh", start, end, "old-term");
+    for plan in PLANS {
+        leads("zh", start, end, plan);
+    }
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use lesson::{Lesson, read};
 
-use crate::page::Page;
+use crate::page::{PROJECTOR, Page, Screen};
 
 const TERMS: &str = include_str!("../../static/lessons/en/terms.md");
 
@@ -153,4 +153,26 @@ fn without_a_stage_the_presenter_says_so() {
     page.until("it says so", |page| {
         page.find("alert", "").text().starts_with("The stage is not there.")
     });
+}
+
+#[test]
+fn the_room_sees_the_broken_rule_the_alarm_the_lamps_and_the_reason() {
+    let (page, _) = stage("lesson=election-safety");
+    page.wish(&[("prefers-reduced-motion", "reduce")]);
+    page.click("Presenter");
+    page.button("Show controls");
+    page.until("a property has fallen", |page| {
+        page.press(&["PageDown"]);
+        page.state().properties.iter().any(|(_, holds)| !holds)
+    });
+    for screen in [PROJECTOR, Screen { width: 960, height: 540, touch: false }] {
+        page.resize(screen);
+        let seen: [String; 4] = page.script(
+            "return ['.banner-violation', '.banner-rules', '.lamps', '.room-reason']
+                 .map((it) => document.querySelector(it)).map((it) => it.checkVisibility() ? it.innerText : '');",
+            &[],
+        );
+        assert!(seen.iter().all(|text| !text.is_empty()), "{seen:?} at {screen:?}");
+        assert!(seen[0].contains("S1") && seen[0].contains("term"), "{seen:?}");
+    }
 }

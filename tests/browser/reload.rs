@@ -58,8 +58,8 @@ fn it_comes_back_as_it_was() {
         let logs = page.state();
         page.reload();
         assert_eq!(page.state(), logs);
-        assert!(page.button("Logs").is_pressed());
-        page.click("Table");
+        assert!(page.shows("Logs"));
+        page.show("Table");
         assert_eq!(page.state(), table);
         page.press(&["h", "Space"]);
         page.wait_until("it goes on", |state| state.playing && state.events > table.events);

@@ -25,11 +25,15 @@ fn a_typed_value_is_asked_for() {
     let page = Page::open("seed=42&speed=5");
     let term = page.wait_for_leader().term;
     let field = page.find("textbox", "Value of the next client request");
-    field.type_in("x=1");
+    field.type_in("x = 1");
     page.click("Client request");
     assert_eq!(field.property("value"), "", "the field is empty again");
     field.click();
     page.press(&["ж", "Enter"]);
+    assert!(!field.has_focus(), "Enter leaves the field");
+    field.click();
+    page.press(&["Escape"]);
+    assert!(!field.has_focus(), "so does Escape");
     let log = format!("x=1@{term} ж@{term}");
     page.wait_until("both are committed", |state| all_hold(state, &log));
     page.click("Client request");

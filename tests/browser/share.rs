@@ -107,7 +107,7 @@ fn a_link_leads_to_the_same_moment() {
     let (state, fragment) = share(&page);
     page.go_to(&fragment);
     assert_eq!(page.state(), state);
-    assert!(page.button("Table").is_pressed());
+    assert!(page.shows("Table"));
     page.press(&["Space"]);
     page.wait_until("it goes on", |now| now.playing && now.events > state.events);
 }
@@ -121,12 +121,12 @@ fn a_link_leads_to_the_same_view_and_mode() {
     assert_eq!((table.mode.as_str(), table.playing), ("hold", false));
     assert!(!table.notes.is_empty());
     for view in ["Logs", "Diagram", "Table"] {
-        page.click(view);
+        page.show(view);
         let (state, fragment) = share(&page);
         page.go_to(&fragment);
-        assert!(page.button(view).is_pressed(), "{view}");
+        assert!(page.shows(view), "{view}");
         assert_eq!(page.state(), state, "{view}");
-        page.click("Table");
+        page.show("Table");
         assert_eq!(page.state(), table, "{view}");
     }
 }

@@ -287,3 +287,14 @@ fn vector_clocks_are_a_diagram_and_a_long_reading_can_be_canceled() {
     page.until("it is said", |page| page.body().contains("Reading was canceled"));
     assert!(page.body().contains("MB in memory") && hooks(&page) == "trace -");
 }
+
+#[test]
+fn nothing_sticks_out_of_the_sheets_of_a_trace() {
+    let page = Page::open("trace=next-index-kept&lang=ru");
+    page.button("Вот эта строка");
+    let too_wide: Vec<bool> = page.script(
+        "return [...document.querySelectorAll('.trace-table .sheet')].map((it) => it.scrollWidth > it.clientWidth + 1);",
+        &[],
+    );
+    assert_eq!(too_wide, [false; 3]);
+}

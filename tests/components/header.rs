@@ -11,10 +11,13 @@ fn it_names_the_page_and_has_its_buttons() {
     let drawn = part(&fresh(3), html! { <Header /> });
     assert_eq!(drawn.words("header h1"), "Raft Workshop");
     let buttons: Vec<String> = drawn.all("button").into_iter().map(name).collect();
-    assert_eq!(buttons[..3], ["Table", "Diagram", "Logs"]);
-    let others = [
+    let all = [
         "Lessons",
         "New cluster",
+        "View",
+        "Table",
+        "Diagram",
+        "Logs",
         "Room",
         "Share",
         "Menu",
@@ -26,5 +29,5 @@ fn it_names_the_page_and_has_its_buttons() {
         "Keys",
         "Light or dark",
     ];
-    assert_eq!(buttons[3..], others);
+    assert_eq!(buttons, all);
 }

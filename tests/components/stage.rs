@@ -182,3 +182,14 @@ fn the_table_has_a_name_and_every_server_a_place() {
         assert_eq!(names, (1..=servers).map(|number| format!("S{number}")).collect::<Vec<_>>());
     }
 }
+
+#[test]
+fn who_just_acted_is_lit_and_so_is_the_way_of_the_note() {
+    let session = does(fresh(3), [ClockAction::ToggleHold]);
+    let session = does(session, [ClusterAction::Do(Command::Timeout(s(1)))]);
+    assert!(!draw(&session).has(".route.latest"));
+    let drawn = draw(&does(session, [ClockAction::Step]));
+    assert_eq!(drawn.one(".sheet.acted").attr("data-voted-for"), Some("S1"));
+    assert_eq!(drawn.one(".sheet.acted").attr("data-role"), Some("follower"));
+    assert!(drawn.has(".route.latest"));
+}

@@ -182,6 +182,11 @@ impl NoteWriter<'_> {
                 self.texts.get(key!("note-short-index-asked"))
             }
             (Message::ReadIndex(_), None) => self.texts.get(key!("note-short-read-index")),
+            (Message::AppendEntries(AppendEntries { commit: commit @ 1.., .. }), None)
+                if gist.is_empty() =>
+            {
+                format!("{HEARTBEAT} {commit}")
+            }
             (_, None) if gist.is_empty() => HEARTBEAT.to_owned(),
             // New members have a long name.
             (_, None) => match gist.split_once(' ') {

@@ -11,7 +11,7 @@ use super::spot::Edge;
 pub const CLIENT_US: Micros = 60_000;
 
 /// The size of what the rings' counts take, in multiples of the font size.
-const LEGEND_REM: (f64, f64) = (12.2, 3.4);
+const LEGEND_REM: (f64, f64) = (11.9, 2.9);
 
 /// The size of the sign of a clock that stands, in multiples of the font size.
 const STILL_REM: (f64, f64) = (1.1, 1.3);

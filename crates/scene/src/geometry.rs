@@ -11,7 +11,8 @@ pub struct Point {
 
 impl Point {
     pub(super) fn distance(self, other: Self) -> f64 {
-        (self.x - other.x).hypot(self.y - other.y)
+        // Not `hypot`: WebAssembly has an instruction for the root only.
+        ((self.x - other.x).powi(2) + (self.y - other.y).powi(2)).sqrt()
     }
 
     /// Where another point lies from here, as a vector of length 1.
@@ -48,15 +49,10 @@ impl Rect {
             && (self.center.y - other.center.y).abs() * 2.0 < self.height + other.height
     }
 
-    /// The point itself, or where it comes out of the rectangle on the shortest way, and a hair more.
-    pub(super) fn nearest_outside(&self, point: Point) -> Point {
-        let (x, y) = (point.x - self.center.x, point.y - self.center.y);
-        let (out_x, out_y) = (self.width / 2.0 + 0.1 - x.abs(), self.height / 2.0 + 0.1 - y.abs());
-        match () {
-            () if out_x <= 0.0 || out_y <= 0.0 => point,
-            () if out_x < out_y => point.moved(out_x * x.signum(), 0.0),
-            () => point.moved(0.0, out_y * y.signum()),
-        }
+    /// The point of it that is nearest to this one.
+    pub(super) fn nearest(&self, point: Point) -> Point {
+        let Point { x, y } = self.corner();
+        Point { x: point.x.max(x).min(x + self.width), y: point.y.max(y).min(y + self.height) }
     }
 
     /// The upper left corner.

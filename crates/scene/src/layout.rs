@@ -33,7 +33,9 @@ pub enum Lettering {
     /// For readers at their own screens, and for a room that sees the whole page.
     #[default]
     Usual,
-    /// For the last row, which reads below the stage what happened: sheets do without it.
+    /// For a trace: what happened is read beside the stage, and one note is on the table at most.
+    Large,
+    /// For the last row, which reads below the stage what happened: sheets do without it, and are slim.
     Largest,
 }
 
@@ -44,7 +46,9 @@ impl Lettering {
         match self {
             Self::Usual if servers <= MOST_WITH_CAPTION => 0.455,
             Self::Usual => 0.38,
-            Self::Largest => 0.65,
+            Self::Large => 0.65,
+            Self::Largest if servers <= MOST_WITH_CAPTION => 0.57,
+            Self::Largest => 0.45,
         }
     }
 
@@ -52,12 +56,20 @@ impl Lettering {
     fn most(self) -> f64 {
         match self {
             Self::Usual => 1.6,
-            Self::Largest => 2.4,
+            Self::Large | Self::Largest => 1.95,
         }
     }
 
     fn is_compact(self, servers: usize) -> bool {
-        self == Self::Largest || servers > MOST_WITH_CAPTION
+        self != Self::Usual || servers > MOST_WITH_CAPTION
+    }
+
+    fn sheet_rem(self, servers: usize) -> (f64, f64) {
+        match self {
+            Self::Largest => SLIM_REM,
+            _ if self.is_compact(servers) => COMPACT_REM,
+            _ => SHEET_REM,
+        }
     }
 }
 
@@ -72,6 +84,7 @@ const LEAST_LETTERING: f64 = 0.9;
 /// font size.
 const SHEET_REM: (f64, f64) = (15.4, 11.2);
 const COMPACT_REM: (f64, f64) = (15.4, 8.9);
+const SLIM_REM: (f64, f64) = (11.6, 8.3);
 const CHIP_REM: (f64, f64) = (5.6, 3.6);
 const MARGIN_REM: f64 = 0.5;
 
@@ -117,8 +130,7 @@ impl Layout {
     /// is room for one only.
     #[must_use]
     pub fn new(space: Space, servers: usize, large: ServerId, lettering: Lettering) -> Self {
-        let compact = lettering.is_compact(servers);
-        let (width, height) = sheet_rem(compact);
+        let (width, height) = lettering.sheet_rem(servers);
         let sheets = servers as f64 * width * height;
         let covering = (space.width * space.height * lettering.covered(servers) / sheets).sqrt();
         let (across, down) = SHEETS_ACROSS;
@@ -127,7 +139,7 @@ impl Layout {
         let spaces = SCALES.iter().map(|scale| Space { rem: largest.min(most) * scale, ..space });
         let spaces = spaces.filter(|space| space.rem >= least);
         let whole =
-            spaces.filter_map(|space| Self::wide(space, servers, compact)).map(Self::with_ways);
+            spaces.filter_map(|space| Self::wide(space, servers, lettering)).map(Self::with_ways);
         let mut best: Option<(usize, Self)> = None;
         for layout in whole {
             let in_sight = layout.ways_in_sight();
@@ -158,10 +170,10 @@ impl Layout {
     }
 
     /// All sheets whole, if they fit.
-    fn wide(space: Space, servers: usize, compact: bool) -> Option<Self> {
+    fn wide(space: Space, servers: usize, lettering: Lettering) -> Option<Self> {
         let center = middle(space.width, space.height);
         let table = Rect { center, width: space.width, height: space.height };
-        let size = size_in(space, sheet_rem(compact));
+        let size = size_in(space, lettering.sheet_rem(servers));
         let places = places_round(table, size, space.rem * MARGIN_REM, servers);
         let gap = space.rem * MARGIN_REM;
         let apart = |a: &Rect, b: &Rect| a == b || !a.grown(gap, gap).overlaps(b);
@@ -171,7 +183,7 @@ impl Layout {
         (fits && places.iter().all(free)).then(|| Self {
             space,
             narrow: false,
-            compact,
+            compact: lettering.is_compact(servers),
             center,
             sheets: places.clone(),
             places: places.clone(),
@@ -324,7 +336,7 @@ impl Layout {
         let (center, half) = if side.is_upright() {
             (place.center.y, place.height / 2.0)
         } else {
-            (place.center.x, place.width / 2.0 + self.note_size().0 * OVERHANG)
+            (place.center.x, self.reach_along(place, side))
         };
         let (from, to) = (center - half, center + half);
         let (head, height) = (&self.places[0], self.note_size().1);
@@ -336,6 +348,18 @@ impl Layout {
         } else {
             (from, to)
         }
+    }
+
+    /// How far from the middle of a lower or upper side notes leave: beyond its ends, unless a neighbor lies there.
+    fn reach_along(&self, place: &Rect, side: SheetSide) -> f64 {
+        let (width, height) = self.note_size();
+        let reach = place.width / 2.0 + width * OVERHANG;
+        let center = side.outside(place, place.center.x, (0.0, height + GAP_PX));
+        let doors = Rect { center, width: 2.0 * reach + width, height };
+        let neighbors = self.places.iter().filter(|other| !self.narrow && other.overlaps(&doors));
+        let free =
+            neighbors.map(|other| (other.center.x - center.x).abs() - other.width.midpoint(width));
+        free.fold(reach, f64::min).max(0.0)
     }
 
     /// The side of a server on which notes to and from a peer leave and arrive: where the other lies
@@ -431,6 +455,19 @@ impl Lane {
         first.toward(self.control.toward(self.end, eased), eased)
     }
 
+    /// The way between the same ends on which this note lies: itself, if it does.
+    pub(super) fn carrying(self, note: &Rect) -> Self {
+        let mut places = (0..=SAMPLES).map(|step| self.at(f64::from(step) / f64::from(SAMPLES)));
+        if places.any(|center| note.overlaps(&Rect { center, ..Rect::default() })) {
+            return self;
+        }
+        let (before, behind) = (self.start.distance(note.center), note.center.distance(self.end));
+        let share = before / (before + behind);
+        let weight = 2.0 * share * (1.0 - share);
+        let without_control = self.start.toward(self.end, share * share / (1.0 - weight));
+        Self { control: without_control.toward(note.center, 1.0 / weight), ..self }
+    }
+
     /// The way up to its middle, and the rest of it.
     pub(super) fn halves(&self) -> (Self, Self) {
         let Self { start, control, end } = *self;
@@ -461,10 +498,6 @@ impl Lane {
         let (a, b) = (self.at(0.45), self.at(0.55));
         (b.y - a.y).atan2(b.x - a.x).to_degrees()
     }
-}
-
-fn sheet_rem(compact: bool) -> (f64, f64) {
-    if compact { COMPACT_REM } else { SHEET_REM }
 }
 
 fn size_in(space: Space, (width, height): (f64, f64)) -> (f64, f64) {

@@ -27,7 +27,7 @@ pub use geometry::{Point, Rect, Space};
 pub use layout::{Lane, Layout, Lettering};
 pub use logs::{CellStatus, Column, ConflictFate, LogEntry, LogRow, LogWindow, Logs};
 pub use note_view::NoteView;
-pub use notes::{PIECES_US, Pieces, Placed, Showing, Size, Widths, place};
+pub use notes::{PIECES_US, Pieces, Placed, Showing, Size, Widths, place, routes};
 pub use rings::{Ring, RingKind, rings};
 pub use roles::{ROLES_WIDTH, RoleArrow, Roles, Transition, last_transition};
 pub use sheet::{CELLS, Cell, Changes, Membership, Pencil, Pip, Sheet};

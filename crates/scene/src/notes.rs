@@ -80,8 +80,6 @@ pub struct Placed {
     pub size: Size,
     /// From 0, gone, to 1.
     pub opacity: f64,
-    /// Which way it goes, in degrees clockwise from the right.
-    pub degrees: f64,
 }
 
 /// What decides where notes lie, besides the cluster and the time.
@@ -93,6 +91,13 @@ pub struct Showing {
     pub selected: Option<EnvelopeId>,
     /// Whether the notes show the buttons that act on them: when nothing moves by itself.
     pub buttons: bool,
+}
+
+impl Showing {
+    /// Whether notes lie where they can be read and reached, and not where their time has brought them.
+    fn lays_out(self, cluster: &Cluster) -> bool {
+        self.buttons || cluster.mode() == Mode::Hold
+    }
 }
 
 /// Places all notes. `widths` are those of the cluster's notes, in their order.
@@ -107,11 +112,26 @@ pub fn place(
     let notes: Vec<(&Envelope, Widths)> =
         cluster.network().envelopes().iter().map(Rc::as_ref).zip(widths.iter().copied()).collect();
     let placer = NotePlacer { cluster, now, layout, showing };
-    if showing.buttons || cluster.mode() == Mode::Hold {
-        placer.laid_out(&notes)
-    } else {
-        placer.in_flight(&notes)
+    if showing.lays_out(cluster) { placer.laid_out(&notes) } else { placer.in_flight(&notes) }
+}
+
+/// The line from sender to receiver that carries each note. Where one was laid aside to be read, its line goes there.
+#[must_use]
+pub fn routes(
+    cluster: &Cluster,
+    layout: &Layout,
+    widths: &[Widths],
+    showing: Showing,
+) -> Vec<Lane> {
+    let notes = cluster.network().envelopes().iter();
+    let lanes = notes.map(|note| layout.lane(note.from, note.to, (0.0, 0.0)));
+    if !showing.lays_out(cluster) {
+        return lanes.collect();
     }
+    let placer = NotePlacer { cluster, now: cluster.now(), layout, showing };
+    let placed = place(cluster, placer.now, layout, widths, showing);
+    let rects = placed.iter().zip(widths).map(|(placed, widths)| placer.rect(placed, *widths));
+    lanes.zip(rects).map(|(lane, rect)| lane.carrying(&rect)).collect()
 }
 
 /// What notes are placed by.
@@ -132,15 +152,19 @@ impl NotePlacer<'_> {
         placed
     }
 
-    /// A note as far on its way as its time has brought it: in the lane of the largest size in
-    /// which it has some way to go, so that it doesn't leap when less of it is shown.
-    pub(super) fn flying(&self, note: &Envelope, widths: Widths) -> Placed {
-        let lanes = [Size::Card, Size::Short]
+    /// The lane of the largest size in which a note has some way to go, so that it doesn't leap when less of it is
+    /// shown.
+    pub(super) fn flying_lane(&self, note: &Envelope, widths: Widths) -> Lane {
+        let [card, short] = [Size::Card, Size::Short]
             .map(|size| self.layout.lane(note.from, note.to, size.on(self.layout, widths, false)));
-        let lane = if self.layout.is_long(&lanes[0]) { &lanes[0] } else { &lanes[1] };
-        let at = lane.at(self.share(note));
+        if self.layout.is_long(&card) { card } else { short }
+    }
+
+    /// A note as far on its way as its time has brought it.
+    pub(super) fn flying(&self, note: &Envelope, widths: Widths) -> Placed {
+        let at = self.flying_lane(note, widths).at(self.share(note));
         let at = self.layout.space.nearest(at, Size::Short.on(self.layout, widths, false));
-        self.at(note, lane, at, Size::Card)
+        self.at(note, at, Size::Card)
     }
 
     /// Notes that touch another one, a sheet or the edge are short.
@@ -164,11 +188,15 @@ impl NotePlacer<'_> {
         }
     }
 
-    /// How far a note has come. Those that wait pile up at the door.
+    /// How far a note has come.
     pub(super) fn share(&self, note: &Envelope) -> f64 {
-        let share = share_of(note, self.now);
+        share_of(note, self.now).min(self.last_share(note))
+    }
+
+    /// How far a note gets: those that wait pile up at the door.
+    pub(super) fn last_share(&self, note: &Envelope) -> f64 {
         if !self.cluster.waits(note) {
-            return share;
+            return 1.0;
         }
         let before = self
             .cluster
@@ -180,7 +208,7 @@ impl NotePlacer<'_> {
             .filter(|other| self.cluster.waits(other))
             .count();
         let door = if self.cluster.is_held_back(note) { 0.55 } else { 0.97 };
-        share.min((door - 0.14 * before as f64).max(0.1))
+        (door - 0.14 * before as f64).max(0.1)
     }
 
     /// The note that is being handed over goes on from where it lay.
@@ -194,15 +222,11 @@ impl NotePlacer<'_> {
         }
     }
 
-    pub(super) fn lane(&self, note: &Envelope, widths: Widths, size: Size) -> Lane {
-        self.layout.lane(note.from, note.to, self.size(widths, size))
-    }
-
     /// A note that lies here. One that will be lost grows pale before it breaks.
-    pub(super) fn at(&self, note: &Envelope, lane: &Lane, at: Point, size: Size) -> Placed {
+    pub(super) fn at(&self, note: &Envelope, at: Point, size: Size) -> Placed {
         let doomed = note.fate == Fate::LostByChance && self.cluster.mode() == Mode::Flow;
         let opacity = if doomed { 1.0 - self.share(note).clamp(0.0, 0.5) } else { 1.0 };
-        Placed { id: note.id, at, size, opacity, degrees: lane.degrees() }
+        Placed { id: note.id, at, size, opacity }
     }
 
     pub(super) fn rect(&self, placed: &Placed, widths: Widths) -> Rect {
@@ -217,7 +241,7 @@ impl NotePlacer<'_> {
 }
 
 /// The share of its way that a note has behind it.
-fn share_of(note: &Envelope, now: Micros) -> f64 {
+pub(super) fn share_of(note: &Envelope, now: Micros) -> f64 {
     let way = note.arrives_at.saturating_sub(note.sent_at).max(1) as f64;
     (now.saturating_sub(note.sent_at) as f64 / way).min(1.0)
 }

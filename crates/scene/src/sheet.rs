@@ -197,10 +197,23 @@ impl Sheet {
             };
             let mut gone = cells(&before.persistent().log, sheet.shown_from, 0);
             gone.retain(|cell| !stays(cell));
-            gone.truncate(CELLS.saturating_sub(sheet.cells.len()));
+            // Where the row is full, one hangs below its end.
+            gone.truncate(sheet.free_places().max(1));
             sheet.torn = gone;
         }
         sheet
+    }
+
+    /// How many entries there is room for: what is hidden takes the place of one.
+    #[must_use]
+    pub fn places(&self) -> usize {
+        CELLS - usize::from(self.shown_from > 1)
+    }
+
+    /// How many of these places neither an entry nor the snapshot takes.
+    #[must_use]
+    pub fn free_places(&self) -> usize {
+        self.places().saturating_sub(self.cells.len() + self.in_snapshot)
     }
 
     /// The log as the page's hook gives it: `a@1 b@1`.

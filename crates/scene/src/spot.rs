@@ -27,12 +27,14 @@ pub(super) enum Edge {
 }
 
 impl StageArea {
-    /// Where the clients sit between these sheets: at the lower edge if there is room, in a corner,
-    /// or else, with less room, in the middle.
+    /// Where the clients sit between these sheets: in the upper corner, where no note passes, even if there is room for
+    /// one line only; or at the lower edge; or else in the middle.
     pub(super) fn client_spot(self, sheets: &[Rect]) -> Rect {
         let free = |spot: &Rect| !sheets.iter().any(|sheet| sheet.overlaps(spot));
-        let edges = [Edge::TopLeft, Edge::Bottom, Edge::BottomLeft, Edge::BottomRight];
-        self.free_spot(CLIENT_REM, &edges, free)
+        let lower = [Edge::Bottom, Edge::BottomLeft, Edge::BottomRight];
+        self.free_spot(CLIENT_REM, &[Edge::TopLeft], free)
+            .or_else(|| self.free_spot(SMALL_CLIENT_REM, &[Edge::TopLeft], free))
+            .or_else(|| self.free_spot(CLIENT_REM, &lower, free))
             .unwrap_or_else(|| self.spot_round(SMALL_CLIENT_REM, self.center))
     }
 

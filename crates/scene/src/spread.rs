@@ -2,9 +2,10 @@
 
 use cluster::{Envelope, Mode};
 
+use super::client::legend_spot;
 use super::geometry::{Point, Rect};
-use super::layout::Lane;
 use super::notes::{NotePlacer, Placed, Size, Widths};
+use super::rings::rings;
 
 /// A way to lay out all notes.
 #[derive(Clone, Copy)]
@@ -16,7 +17,7 @@ struct Spread {
     reach: Reach,
 }
 
-/// How far from its lane a note may lie.
+/// How far from where it belongs a note may lie.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Reach {
     Near,
@@ -40,35 +41,14 @@ const SPREADS: [Spread; 10] = [
     Spread { cards: 0, others: &[Size::Short], reach: Reach::Stacked },
 ];
 
-/// Up to this share of its way a note has just been sent.
-const NEW_SHARE: f64 = 0.15;
+/// How far along its lane a held note lies if there is room: at its receiver's door, with the point of its line in sight.
+const DOOR_SHARE: f64 = 0.85;
 
-/// Where in its lane a note may lie, the best places first: near the door of its receiver, those that were sent
-/// later behind.
-const SHARES: [f64; 9] = [0.8, 0.68, 0.55, 0.42, 0.3, 0.92, 0.2, 0.1, 0.0];
+/// How far from where it belongs a note is still near, in multiples of the font size.
+const NEAR_REM: f64 = 4.0;
 
-/// How far beside its lane a note may lie, to the right and down, in multiples of its size.
-const ASIDE: [(f64, f64); 12] = [
-    (0.0, 1.0),
-    (0.0, -1.0),
-    (1.0, 0.0),
-    (-1.0, 0.0),
-    (1.0, 1.0),
-    (-1.0, 1.0),
-    (1.0, -1.0),
-    (-1.0, -1.0),
-    (0.0, 2.0),
-    (0.0, -2.0),
-    (2.0, 0.0),
-    (-2.0, 0.0),
-];
-
-/// So many of these places are next to the lane.
-const NEXT_TO_LANE: usize = 4;
-
-/// How far apart the places all over the table are at which a note is tried if need be, as a share
-/// of its size.
-const GRID: f64 = 0.6;
+/// What stays free round a note that lies beside something, in CSS pixels.
+const GAP_PX: f64 = 3.0;
 
 impl NotePlacer<'_> {
     /// The notes where they can be read, as many of them large as leave room for all. If there is
@@ -86,8 +66,11 @@ impl NotePlacer<'_> {
         let is_selected = |nth: usize| self.showing.selected == Some(notes[nth].0.id);
         let mut order: Vec<usize> = (0..notes.len()).collect();
         order.sort_unstable_by_key(|&nth| (!is_selected(nth), nth));
-        let mut taken: Vec<Rect> = Vec::new();
+        let has_legend = !self.layout.narrow && !rings(self.cluster).is_empty();
+        let mut taken = Vec::from_iter(has_legend.then(|| legend_spot(self.layout)));
         let mut spots: Vec<Option<Placed>> = vec![None; notes.len()];
+        // Once a note has found no room, looking for it for one as wide would only take time.
+        let mut too_wide = f64::MAX;
         for (rank, nth) in order.into_iter().enumerate() {
             let (note, widths) = notes[nth];
             let (sizes, reach) = match () {
@@ -101,15 +84,20 @@ impl NotePlacer<'_> {
                 let may_stack = reach == Reach::Stacked;
                 may_stack.then(|| self.stacked(note, widths, sizes[sizes.len() - 1], &taken))
             };
-            let spot = self.find_spot(note, widths, &sizes, reach, &taken).or_else(stacked)?;
+            let free = (widths.short < too_wide)
+                .then(|| self.find_spot(note, widths, &sizes, reach, &taken))
+                .flatten();
+            if free.is_none() && !is_selected(nth) {
+                too_wide = too_wide.min(widths.short);
+            }
+            let spot = free.or_else(stacked)?;
             taken.push(self.rect(&spot, widths));
             spots[nth] = Some(spot);
         }
         Some(spots.into_iter().flatten().collect())
     }
 
-    /// The best free spot in the first of these sizes for which there is one, in its lane or
-    /// beside; further away only in the last of them.
+    /// The nearest free spot in the first of these sizes for which one is near; further away only in the last of them.
     fn find_spot(
         &self,
         note: &Envelope,
@@ -118,80 +106,64 @@ impl NotePlacer<'_> {
         reach: Reach,
         taken: &[Rect],
     ) -> Option<Placed> {
-        let flying = self.flying(note, widths);
         sizes.iter().find_map(|&size| {
-            let spot = |at: Point| Placed { at, size, ..flying };
-            let is_free = |at: &Point| self.is_free(&self.rect(&spot(*at), widths), taken);
-            let in_lane = self.in_lane(note, flying.at, &self.lane(note, widths, size));
-            // Rather smaller than far away.
-            let is_last = Some(&size) == sizes.last();
-            let aside = if is_last { ASIDE.as_slice() } else { &ASIDE[..NEXT_TO_LANE] };
-            let beside = beside(&in_lane, aside, self.size(widths, size));
-            let free = in_lane.iter().copied().chain(beside).find(is_free);
-            let anywhere = is_last && reach >= Reach::Anywhere;
-            let nearest = || self.nearest_free(in_lane[0], self.size(widths, size), is_free);
-            free.or_else(|| anywhere.then(nearest).flatten()).map(spot)
+            let own = self.own_spot(note, widths, size);
+            let anywhere = Some(&size) == sizes.last() && reach >= Reach::Anywhere;
+            let within = if anywhere { f64::MAX } else { NEAR_REM * self.layout.note_rem() };
+            Some(Placed { at: self.nearest_free(self.rect(&own, widths), within, taken)?, ..own })
         })
     }
 
-    fn is_free(&self, rect: &Rect, taken: &[Rect]) -> bool {
-        let overlaps = |other: &Rect| other.overlaps(rect);
-        self.layout.space.holds(rect)
-            && !self.layout.sheets.iter().chain([&self.layout.client]).chain(taken).any(overlaps)
-    }
-
-    /// Where a note may lie in its lane: first where its time has brought it, or, if it was just
-    /// sent, where it is well in sight.
-    fn in_lane(&self, note: &Envelope, flying: Point, lane: &Lane) -> [Point; SHARES.len() + 1] {
-        let is_new = self.cluster.mode() == Mode::Hold && self.share(note) <= NEW_SHARE;
-        let usual = if is_new { lane.at(SHARES[0]) } else { flying };
-        let mut points = [usual; SHARES.len() + 1];
-        points[1..].copy_from_slice(&SHARES.map(|share| lane.at(share)));
-        points
-    }
-
-    /// The nearest free point on a grid all over the table.
-    fn nearest_free(
-        &self,
-        from: Point,
-        (width, height): (f64, f64),
-        is_free: impl Fn(&Point) -> bool,
-    ) -> Option<Point> {
-        let space = self.layout.space;
-        let along = |length: f64, step: f64| {
-            let count = ((length - step) / (step * GRID)) as usize + 1;
-            (0..count).map(move |nth| step / 2.0 + nth as f64 * step * GRID)
+    /// Where a note belongs: where its time has brought it, or, if notes are held, at its receiver's door.
+    fn own_spot(&self, note: &Envelope, widths: Widths, size: Size) -> Placed {
+        let at = match self.cluster.mode() {
+            Mode::Hold => {
+                self.layout.lane(note.from, note.to, self.size(widths, size)).at(DOOR_SHARE)
+            }
+            Mode::Flow => self.flying(note, widths).at,
         };
-        let grid = along(space.width, width)
-            .flat_map(|x| along(space.height, height).map(move |y| Point { x, y }));
-        let nearest = grid.fold(None, |best: Option<(f64, Point)>, at| {
-            let distance = from.distance(at);
-            let is_nearer = best.is_none_or(|(nearest, _)| distance < nearest);
-            if is_nearer && is_free(&at) { Some((distance, at)) } else { best }
-        });
-        nearest.map(|(_, at)| at)
+        self.at(note, at, size)
+    }
+
+    /// The nearest point within so many pixels at which a note touches nothing. Both across and down that is where it
+    /// is, or right beside something.
+    fn nearest_free(&self, note: Rect, mut within: f64, taken: &[Rect]) -> Option<Point> {
+        let space = self.layout.space;
+        let others = self.layout.sheets.iter().chain([&self.layout.client]).chain(taken);
+        let own = space.nearest(note.center, (note.width, note.height));
+        let beside = |middle: f64, apart: f64| [middle - apart - GAP_PX, middle + apart + GAP_PX];
+        let across =
+            others.clone().flat_map(|it| beside(it.center.x, it.width.midpoint(note.width)));
+        let mut nearest = None;
+        for x in [own.x].into_iter().chain(across) {
+            if (x - note.center.x).abs() >= within {
+                continue;
+            }
+            let is_in_the_way =
+                |it: &&Rect| (it.center.x - x).abs() < it.width.midpoint(note.width);
+            let column: Vec<&Rect> = others.clone().filter(is_in_the_way).collect();
+            let down =
+                column.iter().flat_map(|it| beside(it.center.y, it.height.midpoint(note.height)));
+            for center in [own.y].into_iter().chain(down).map(|y| Point { x, y }) {
+                let (moved, distance) = (Rect { center, ..note }, center.distance(note.center));
+                if distance < within
+                    && space.holds(&moved)
+                    && !column.iter().any(|it| it.overlaps(&moved))
+                {
+                    (nearest, within) = (Some(center), distance);
+                }
+            }
+        }
+        nearest
     }
 
     /// Where there is no room at all: a stack, each a little beside the one before.
     fn stacked(&self, note: &Envelope, widths: Widths, size: Size, taken: &[Rect]) -> Placed {
-        let flying = self.flying(note, widths);
-        let [at, ..] = self.in_lane(note, flying.at, &self.lane(note, widths, size));
-        let mut spot = Placed { at, size, ..flying };
+        let mut spot = self.own_spot(note, widths, size);
         let below = taken.iter().filter(|other| other.overlaps(&self.rect(&spot, widths))).count();
         spot.at.y += self.layout.space.rem * 0.3 * below as f64;
         // Its buttons can be met, however large they make it.
         spot.at = self.layout.space.nearest(spot.at, self.size(widths, size));
         spot
     }
-}
-
-/// The places beside those in a lane, for a note of this size.
-fn beside(
-    in_lane: &[Point],
-    aside: &[(f64, f64)],
-    (width, height): (f64, f64),
-) -> impl Iterator<Item = Point> {
-    let moved =
-        move |&(x, y): &(f64, f64)| in_lane.iter().map(move |at| at.moved(x * width, y * height));
-    aside.iter().flat_map(moved)
 }

@@ -238,6 +238,8 @@ pub enum ClusterAction {
     ToggleLink(ServerId, ServerId, Ways),
     /// Go on to where servers that are cut off from the leader have one of their own.
     GoToSecondLeader,
+    /// The same, and a client asks that leader.
+    AskSecondLeader,
     /// Do what these lines of a script say, here and now.
     PlayLines(Rc<Script>),
 }

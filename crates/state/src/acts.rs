@@ -9,7 +9,7 @@ use script::{Played, Runner, Script};
 
 use super::line::{LineReplay, Then};
 use super::undo::UndoLabel;
-use super::{AppState, ClusterAction, Full, Notice, RECENT_MOMENTS};
+use super::{AppState, ClusterAction, Full, Notice, Preset, RECENT_MOMENTS};
 
 impl AppState {
     pub(super) fn cluster_action(&mut self, action: ClusterAction) -> Result<(), Notice> {
@@ -28,9 +28,10 @@ impl AppState {
             ClusterAction::ToggleRule(rule) => self.toggle_rule(rule),
             ClusterAction::MendAll => self.mend_all(),
             ClusterAction::SplitAsPrepared => self.split(self.prepared_sides()),
-            ClusterAction::SplitPreset(preset) => self.split(self.preset_sides(preset)),
+            ClusterAction::SplitPreset(preset) => self.split_preset(preset),
             ClusterAction::ToggleLink(from, to, ways) => self.toggle_link((from, to), ways),
             ClusterAction::GoToSecondLeader => self.go_to_second_leader(),
+            ClusterAction::AskSecondLeader => self.ask_second_leader(),
             ClusterAction::PlayLines(script) => self.play_lines_here(&script),
         }
     }
@@ -170,6 +171,20 @@ impl AppState {
         Ok(())
     }
 
+    /// Who asks for a leader in the minority before there is one does not wait for the election.
+    fn split_preset(&mut self, preset: Preset) -> Result<(), Notice> {
+        let can_split = self.cluster.check(&Command::Split(self.preset_sides(preset))).is_ok();
+        if preset == Preset::LeaderInMinority && can_split && !self.has_open_lesson() {
+            self.go_to_first_leader()?;
+        }
+        self.split(self.preset_sides(preset))
+    }
+
+    fn ask_second_leader(&mut self) -> Result<(), Notice> {
+        self.go_to_second_leader()?;
+        self.request(self.cluster.leader())
+    }
+
     fn crash_leader(&mut self) -> Result<(), Notice> {
         self.settle_animation();
         let leader = self.cluster.leader().ok_or(Notice::Refused(Refusal::NoLeader))?;
@@ -183,8 +198,10 @@ impl AppState {
     }
 
     fn request(&mut self, server: Option<ServerId>) -> Result<(), Notice> {
-        let typed = self.choices.typed_value.trim();
-        let text = if typed.is_empty() { self.next_letter() } else { typed.to_owned() };
+        // `x = 3` is `x=3`: a value has no spaces.
+        let typed =
+            self.choices.typed_value.split('=').map(str::trim).collect::<Vec<_>>().join("=");
+        let text = if typed.is_empty() { self.next_letter() } else { typed };
         let value = Value::new(&text).map_err(Notice::Value)?;
         self.intervene(&Command::Request(server, value))?;
         if self.choices.typed_value.trim().is_empty() {

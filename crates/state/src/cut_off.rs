@@ -66,6 +66,19 @@ impl AppState {
         self.settle_animation();
         let majority = self.leaderless_majority().ok_or(Notice::NoSuchMoment)?;
         let at = next_leader_at(majority, &self.cluster).ok_or(Notice::NoSuchMoment)?;
+        self.go_to_election(at)
+    }
+
+    /// The clock goes on to where somebody leads, if nobody does and somebody will.
+    pub(super) fn go_to_first_leader(&mut self) -> Result<(), Notice> {
+        self.settle_animation();
+        match next_leader_at(self.cluster.servers(), &self.cluster) {
+            Some(at) if self.cluster.leader().is_none() => self.go_to_election(at),
+            _ => Ok(()),
+        }
+    }
+
+    fn go_to_election(&mut self, at: Micros) -> Result<(), Notice> {
         let position = self.position();
         let mode = self.cluster.mode();
         self.cluster = in_mode(&self.cluster, Mode::Flow);

@@ -37,7 +37,11 @@ fn notes_move_steadily_and_never_leap() {
                     let spread = Spread::new(&texts, cluster, now, &layout, FLOWING);
                     for (before, placed) in before.iter().zip(&spread.placed) {
                         let moved = distance(before.at, placed.at);
-                        assert!(moved < most, "{}: {moved} px", placed.id);
+                        assert!(
+                            moved < most,
+                            "{} of {servers} servers in {space:?}: {moved} px",
+                            placed.id
+                        );
                     }
                     before = spread.placed;
                 }

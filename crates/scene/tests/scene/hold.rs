@@ -2,12 +2,14 @@
 
 use cluster::{Cluster, Command, Settings};
 use raft::MAX_SERVERS;
-use scene::{Layout, Showing, Size, Space};
+use scene::{Lane, Layout, Rect, Showing, Size, Space};
 use support::table::Table;
 use support::{request, s};
 use text::Texts;
 
-use super::tables::{LYING, PHONE, PROJECTOR, Spread, TABLET, WIDE, distance, layout, wander};
+use super::tables::{
+    LYING, PHONE, PROJECTOR, Spread, TABLET, WIDE, distance, layout, wander, widths,
+};
 
 /// For each state of random runs: how many notes there are, and how many of them touch something.
 fn crowded(space: Space, servers: usize, most: usize, mut look: impl FnMut(usize, usize)) {
@@ -93,7 +95,7 @@ fn beyond_that_no_two_lie_in_the_same_place() {
 #[test]
 fn where_there_is_room_every_note_can_be_read() {
     let texts = Texts::english();
-    for (servers, least) in [(3, Size::Card), (5, Size::Short)] {
+    for (servers, least) in [(3, Size::Card), (5, Size::Tag)] {
         let mut table = Table::held(servers);
         table.does(Command::Timeout(s(1)));
         let layout = layout(PROJECTOR, servers);
@@ -102,7 +104,12 @@ fn where_there_is_room_every_note_can_be_read() {
     }
 }
 
-/// A note lies nearer to the link it belongs to than to where it has no business.
+fn carries(lane: &Lane, note: &Rect) -> bool {
+    let mut points = (0..=200).map(|step| lane.at(f64::from(step) / 200.0));
+    points.any(|center| note.overlaps(&Rect { center, ..Rect::default() }))
+}
+
+/// No line has to bend for them.
 #[test]
 fn few_notes_lie_in_their_lanes() {
     let texts = Texts::english();
@@ -110,11 +117,8 @@ fn few_notes_lie_in_their_lanes() {
     table.does(Command::Timeout(s(1)));
     let layout = layout(PROJECTOR, 5);
     let spread = Spread::new(&texts, &table.cluster, table.cluster.now(), &layout, LYING);
-    for (placed, note) in spread.placed.iter().zip(table.envelopes()) {
-        let lane = layout.lane(note.from, note.to, (0.0, 0.0));
-        let nearest = (0..=100).map(|share| distance(lane.at(f64::from(share) / 100.0), placed.at));
-        let nearest = nearest.fold(f64::MAX, f64::min);
-        assert!(nearest < 4.5 * layout.space.rem, "{}: {nearest}", note.id);
+    for (rect, note) in spread.rects.iter().zip(table.envelopes()) {
+        assert!(carries(&layout.lane(note.from, note.to, (0.0, 0.0)), rect), "{}", note.id);
     }
 }
 
@@ -227,4 +231,41 @@ fn notes_that_wait_for_a_sleeper_lie_before_its_door_one_behind_the_other() {
     let door = layout.places[sleeper.slot()].center;
     let away: Vec<f64> = waiting.iter().map(|&nth| distance(spread.placed[nth].at, door)).collect();
     assert!(away.is_sorted_by(|a, b| a < b), "the oldest first: {away:?}");
+}
+
+#[test]
+fn a_held_note_lies_at_its_receiver_s_door_however_far_it_had_come() {
+    let layout = layout(PROJECTOR, 2);
+    let mut table = Table::of(2);
+    table.does(Command::Timeout(s(1)));
+    table.run(3_000);
+    table.does(Command::Hold);
+    let lying = Spread::new(&Texts::english(), &table.cluster, table.cluster.now(), &layout, LYING);
+    let [sender, receiver] =
+        [0, 1].map(|slot| distance(lying.placed[0].at, layout.places[slot].center));
+    assert!(receiver < sender);
+}
+
+#[test]
+fn every_note_lies_on_its_line_however_many_there_are() {
+    let (texts, layout) = (Texts::english(), layout(PROJECTOR, 5));
+    wander(Settings::default(), true, 60, |cluster| {
+        let rects = Spread::new(&texts, cluster, cluster.now(), &layout, LYING).rects;
+        let routes = scene::routes(cluster, &layout, &widths(&texts, cluster), LYING);
+        assert_eq!(routes.len(), rects.len());
+        assert!(routes.iter().zip(&rects).all(|(route, rect)| carries(route, rect)));
+    });
+}
+
+#[test]
+fn no_note_lies_on_the_counts_of_the_rings() {
+    let layout = layout(PROJECTOR, 4);
+    let mut table = Table::of(4);
+    table.elect();
+    table.does(Command::Hold);
+    table.does(Command::ChangeMembers(support::servers(&[1, 2, 3])));
+    table.does(request("a"));
+    assert!(!scene::rings(&table.cluster).is_empty());
+    let lying = Spread::new(&Texts::english(), &table.cluster, table.cluster.now(), &layout, LYING);
+    assert!(lying.rects.iter().all(|rect| !rect.overlaps(&scene::legend_spot(&layout))));
 }

@@ -49,17 +49,17 @@ fn overlapping(layout: &Layout, leader: usize, servers: usize) -> f64 {
 #[test]
 fn notes_under_way_hardly_ever_lie_on_each_other() {
     for space in [PROJECTOR, LAPTOP, SMALL] {
-        for (servers, most) in [(3, 0.05), (4, 0.05), (5, 0.05), (7, 0.25), (9, 0.25)] {
+        for servers in [3, 4, 5, 7, 9] {
             let layout = layout(space, servers);
             let shares = (1..=servers).map(|leader| overlapping(&layout, leader, servers));
             let share = shares.sum::<f64>() / servers as f64;
-            assert!(share <= most, "{servers} servers in {space:?}: {share:.3}");
+            assert!(share <= 0.05, "{servers} servers in {space:?}: {share:.3}");
         }
     }
     // Chips on a phone leave them a third of the room.
     let phone = layout(PHONE, 5);
     let share = (1..=5).map(|leader| overlapping(&phone, leader, 5)).sum::<f64>() / 5.0;
-    assert!(share <= 0.2, "on a phone: {share:.3}");
+    assert!(share <= 0.05, "on a phone: {share:.3}");
 }
 
 /// With five servers, in the last row of a room.
@@ -70,8 +70,9 @@ fn lettering_is_as_large_as_the_room_allows() {
     }
 }
 
-/// The stage beside a presenter's window, on a projector.
-const BESIDE_PRESENTER: Space = Space { width: 1920.0, height: 932.0, rem: 20.0, thumbs: false };
+/// The stage beside a presenter's window on a projector, without a lesson and with one.
+const BESIDE_PRESENTER: Space = Space { width: 1920.0, height: 927.0, rem: 20.0, thumbs: false };
+const BESIDE_LESSON: Space = Space { width: 1440.0, ..BESIDE_PRESENTER };
 
 #[test]
 fn beside_a_presenter_s_window_lettering_is_much_larger() {
@@ -83,9 +84,10 @@ fn beside_a_presenter_s_window_lettering_is_much_larger() {
             "{servers}"
         );
     }
-    let largest = Layout::new(BESIDE_PRESENTER, 5, s(1), Lettering::Largest);
-    assert!(largest.space.rem > 1.35 * layout(PROJECTOR, 5).space.rem, "{}", largest.space.rem);
-    let shares = (1..=5).map(|leader| overlapping(&largest, leader, 5));
-    let share = shares.sum::<f64>() / 5.0;
-    assert!(share < 0.12, "{share:.2} of the notes lie on others");
+    for space in [BESIDE_PRESENTER, BESIDE_LESSON] {
+        let largest = Layout::new(space, 5, s(1), Lettering::Largest);
+        assert!(largest.space.rem >= 39.0, "{}", largest.space.rem);
+        let share = (1..=5).map(|leader| overlapping(&largest, leader, 5)).sum::<f64>() / 5.0;
+        assert!(share <= 0.05, "{share:.2} of the notes lie on others");
+    }
 }

@@ -286,11 +286,15 @@ fn the_state_machine_shows_what_came_of_its_commands() {
 /// A follower's entry that conflicts with the leader's stays in sight until the next step.
 #[test]
 fn what_is_torn_off_stays_beside_the_log() {
-    let table =
-        Table::booted(&[sheet(3, None, &[1, 3]), sheet(2, None, &[1, 2]), sheet(1, None, &[1])]);
+    [2, 6, 60].into_iter().for_each(tears_off_the_last_of);
+}
+
+fn tears_off_the_last_of(length: u64) {
+    let log = |last| [vec![1; length as usize - 1], vec![last]].concat();
+    let mut table =
+        Table::booted(&[sheet(3, None, &log(3)), sheet(2, None, &log(2)), sheet(1, None, &[1])]);
     let before = std::rc::Rc::new(table.cluster.clone());
-    let mut table = table;
-    let message = append_entries(3, at(1, 1), &[3], 0);
+    let message = append_entries(3, at(length - 1, 1), &[3], 0);
     let events = table.events.len();
     table.forge(1, 2, message);
     table.settle();
@@ -298,6 +302,6 @@ fn what_is_torn_off_stays_beside_the_log() {
         cluster::history::Moment { place: 0, before, events: table.events[events..].into() };
     let sheet = Sheet::after(&table.cluster, table.node(2), Some(&moment));
     let torn: Vec<(u64, u64)> = sheet.torn.iter().map(|cell| (cell.index, cell.term)).collect();
-    assert_eq!((torn, sheet.cells.len()), (vec![(2, 2)], 2));
+    assert_eq!((torn, sheet.log.last_index()), (vec![(length, 2)], length));
     assert!(Sheet::after(&table.cluster, table.node(2), None).torn.is_empty());
 }

@@ -103,3 +103,30 @@ fn where_no_side_can_elect_nothing_is_told() {
     page.does(ClusterAction::SplitPreset(Preset::LeaderAlone));
     assert_eq!(page.0.notice, None);
 }
+
+#[test]
+fn from_a_fresh_page_a_leader_in_the_minority_loses_its_entry_within_twelve_seconds() {
+    for seed in 0..20 {
+        let mut page = Page::with(cluster::Settings { seed, ..Default::default() });
+        page.does(ClusterAction::SplitPreset(Preset::LeaderInMinority));
+        let old = page.cluster().leader().expect("the election is not waited for");
+        page.does(ClusterAction::Request(None));
+        let log = |page: &Page| page.cluster().nodes()[old.slot()].persistent().log.clone();
+        let lost = log(&page);
+        page.does(ClusterAction::AskSecondLeader);
+        page.does(ClusterAction::Do(Command::Heal));
+        // Each of the five acts takes a second.
+        page.waits(7_000_000 / u64::from(page.0.slowness()));
+        assert_eq!((lost.last_index(), log(&page).last_index()), (1, 1), "seed {seed}");
+        assert_ne!(log(&page), lost, "seed {seed}");
+    }
+}
+
+#[test]
+fn the_election_that_a_split_brings_on_is_taken_back_with_it() {
+    let mut page = Page::of(5);
+    let before = page.cluster().clone();
+    page.does(ClusterAction::SplitPreset(Preset::LeaderInMinority));
+    page.does(TravelAction::Undo);
+    assert_eq!(page.cluster(), &before);
+}
