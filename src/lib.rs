@@ -63,6 +63,17 @@ pub fn run(fetch: fn() -> Fetch) {
         let session = start::first_session(requested, first.missing);
         let embedded = ui::browser::is_embedded();
         let props = AppProps { session, embedded, texts, late: first.late, deferred };
-        yew::Renderer::<App>::with_props(props).render();
+        if let Some(root) = own_root() {
+            yew::Renderer::<App>::with_root_and_props(root, props).render();
+        }
     });
+}
+
+/// Where the page is drawn, in the place of what was there before the program came. Not the body itself: a trace is
+/// drawn there by another program, and Yew would take clicks on that one's elements for clicks on its own.
+fn own_root() -> Option<web_sys::Element> {
+    let document = web_sys::window()?.document()?;
+    let root = document.create_element("div").ok()?;
+    document.body()?.replace_children_with_node_1(&root);
+    Some(root)
 }

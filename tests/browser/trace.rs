@@ -298,3 +298,18 @@ fn nothing_sticks_out_of_the_sheets_of_a_trace() {
     );
     assert_eq!(too_wide, [false; 3]);
 }
+
+#[test]
+fn what_is_clicked_in_a_trace_does_nothing_to_the_page_below() {
+    let page = Page::open("seed=7&speed=5");
+    page.wait_for_leader();
+    page.click("Pause");
+    let before = page.state();
+    drop_file(&page, TRACE);
+    page.until("it is open", |page| line(page).contains("restart"));
+    for button in ["Back", "Step", "Logs", "Diagram", "Close"] {
+        page.find("dialog", "").inside().button(button).click();
+    }
+    page.until("it is closed", |page| page.whole().find_all("dialog", "").is_empty());
+    assert_eq!(page.state(), before);
+}
