@@ -173,6 +173,6 @@ fn the_room_sees_the_broken_rule_the_alarm_the_lamps_and_the_reason() {
             &[],
         );
         assert!(seen.iter().all(|text| !text.is_empty()), "{seen:?} at {screen:?}");
-        assert!(seen[0].contains("S1") && seen[0].contains("term"), "{seen:?}");
+        assert!(seen[0].contains("S2 and S3 were both elected in term 2"), "{seen:?}");
     }
 }

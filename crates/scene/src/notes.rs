@@ -67,7 +67,7 @@ const SHORT_REM: f64 = 1.7;
 pub(super) const BUTTONS_REM: (f64, f64) = (7.2, 2.1);
 
 /// The size of the buttons of a note for a thumb, in CSS pixels.
-const THUMBS_PX: (f64, f64) = (146.0, 46.0);
+const THUMBS_PX: (f64, f64) = (152.0, 46.0);
 
 /// A note as it lies on the stage.
 #[derive(Clone, Copy, PartialEq, Debug)]
