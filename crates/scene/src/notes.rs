@@ -152,12 +152,14 @@ impl NotePlacer<'_> {
         placed
     }
 
-    /// The lane of the largest size in which a note has some way to go, so that it doesn't leap when less of it is
-    /// shown.
+    /// The lane of the largest size in which a note has some way to go along its line, so that it doesn't leap when
+    /// less of it is shown.
     pub(super) fn flying_lane(&self, note: &Envelope, widths: Widths) -> Lane {
         let [card, short] = [Size::Card, Size::Short]
             .map(|size| self.layout.lane(note.from, note.to, size.on(self.layout, widths, false)));
-        if self.layout.is_long(&card) { card } else { short }
+        let aside = card.at(0.5).distance(short.at(0.5));
+        let is_on_line = aside < widths.short * self.layout.note_rem() / 2.0;
+        if is_on_line && self.layout.is_long(&card) { card } else { short }
     }
 
     /// A note as far on its way as its time has brought it.
