@@ -1581,14 +1581,14 @@ search-found = Found: “{ $property }” falls after { $events } { $events ->
   }. No schedule with fewer than { $depth } { $depth ->
     [one] act
    *[other] acts
-  } does it, of the { $states } states looked at.
+  } does it (states looked at: { $states }).
 search-reached = Yes, after { $events } { $events ->
     [one] event
    *[other] events
   }. No schedule with fewer than { $depth } { $depth ->
     [one] act
    *[other] acts
-  } gets there, of the { $states } states looked at.
+  } gets there (states looked at: { $states }).
 search-from-start = Yes: it is so from the start.
 search-not-within = Not within { $states } states, { $depth } { $depth ->
     [one] act
