@@ -32,7 +32,12 @@ pub fn run(arguments: &CompletionsArguments, mut program: clap::Command) -> Resu
     let mut script = Vec::new();
     let name = program.get_name().to_owned();
     clap_complete::generate(arguments.shell, &mut program, name, &mut script);
+    // For bash clap_complete 4.6 spells a name with a hyphen in two ways, and then finds no command's options.
+    let script =
+        String::from_utf8_lossy(&script).replace("raft__subcmd__workshop", "raft__workshop");
     let mut out = MaybeUnread(io::stdout());
-    out.write_all(&script).and_then(|()| out.flush()).context("the script cannot be written")?;
+    out.write_all(script.as_bytes())
+        .and_then(|()| out.flush())
+        .context("the script cannot be written")?;
     Ok(ExitCode::SUCCESS)
 }

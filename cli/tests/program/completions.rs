@@ -16,6 +16,17 @@ fn every_shell_gets_a_script_that_knows_commands_and_options() {
     assert_eq!(call(&["completions", "cmd"]).code, Some(2));
 }
 
+#[cfg(unix)]
+#[test]
+fn bash_completes_an_option_of_a_command() {
+    let script = call(&["completions", "bash"]).out
+        + "COMP_WORDS=(raft-workshop play --f) COMP_CWORD=2
+           _raft__workshop raft-workshop --f play
+           echo ${COMPREPLY[*]}";
+    let output = std::process::Command::new("bash").args(["-c", &script]).output();
+    assert_eq!(String::from_utf8_lossy(&output.expect("bash starts").stdout), "--format\n");
+}
+
 #[test]
 fn help_and_version_are_there() {
     for arguments in [&["--help"][..], &["-h"], &["help", "play"], &["search", "--help"]] {
