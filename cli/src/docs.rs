@@ -1,5 +1,6 @@
 //! What README.md, docs/ and `--help` show can be done: every block of code is tried, and every call is
-//! read as the program reads it.
+//! read as the program reads it. Blocks of calls are run in `cli/tests/program/docs.rs`, and the frame for
+//! slides is shown in `tests/browser/embed.rs`.
 
 use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser};
@@ -24,12 +25,10 @@ fn played(place: &str, script: &str, format: Format) -> String {
 /// A block of a new kind has to be added here.
 #[test]
 fn every_block_of_code_can_be_used_as_it_stands() {
-    let mut counts = [0; 5];
+    let mut counts = [0; 4];
     let mut log = String::new();
-    for CodeBlock { place, language, text } in blocks() {
-        let first = text.lines().next().unwrap_or_default();
-        let programs = ["raft-workshop", "cargo xtask", "cargo run -p lab --"];
-        let is_call = |line| programs.iter().any(|it| !calls_in(it, line).is_empty());
+    let blocks = blocks().into_iter().filter(|block| !block.has_calls() && !block.is_frame());
+    for CodeBlock { place, language, text } in blocks {
         let kind = match language.as_str() {
             "json" => {
                 check_json(&place, &text);
@@ -39,19 +38,13 @@ fn every_block_of_code_can_be_used_as_it_stands() {
                 check_recipe(&place, &language, &text);
                 1
             }
-            // The calls are tried below.
-            "" if is_call(first) => {
-                assert!(text.lines().all(is_call), "{place}: not only calls");
-                2
-            }
-            "" if first.starts_with("<iframe ") => continue,
             "log" => {
                 log = text;
                 continue;
             }
             "words" => {
                 check_words(&place, &text, &log);
-                4
+                2
             }
             // A lesson, or a script.
             "" | "raft" | "markdown" => {
@@ -98,17 +91,18 @@ fn check_words(place: &str, text: &str, log: &str) {
 /// What is wrong with a trace is told below it.
 fn check_trace(place: &str, reader: TraceReader, (name, trace): (&str, &str)) {
     let docs = include_str!("../../docs/trace-format.md");
-    let told = |line, breach| {
-        let told = in_words(&breach, &text::Texts::english());
-        let told = format!("\n> {name}:{line}: {told}\n");
-        assert!(docs.contains(&told), "{place}: not in the text:{told}");
+    let find_in_docs = |line, breach| {
+        let sentence = in_words(&breach, &text::Texts::english());
+        let quote = format!("\n> {name}:{line}: {sentence}\n");
+        assert!(docs.contains(&quote), "{place}: not in the text:{quote}");
     };
-    check_read_by(reader, &mut trace.as_bytes(), told)
+    check_read_by(reader, &mut trace.as_bytes(), find_in_docs)
         .unwrap_or_else(|it| panic!("{place}: {it:?}"));
 }
 
-/// There is no nginx and no Caddy here to read a recipe: quotes and braces are closed, a statement of
-/// nginx ends, and what the recipe names itself it also says.
+/// Debian's nginx and Caddy listen to the network once they are installed, so no test asks for them: try a
+/// changed recipe by hand. Here quotes and braces are closed, a statement of nginx ends, and what the recipe
+/// names itself it also says.
 fn check_recipe(place: &str, language: &str, text: &str) {
     let is_nginx = language == "nginx";
     let mut depth = 0_i32;
@@ -146,7 +140,7 @@ fn every_call_on_a_page_is_one_that_the_program_takes() {
     let own = calls_of("raft-workshop");
     assert!(own.len() > 8, "the calls were found");
     own.iter().for_each(|call| check_call(&call.place, &call.arguments));
-    // These two are handed on; those of `cargo xtask` itself are tried there, as are those of the lab.
+    // These two are handed on; those of `cargo xtask` itself are tried there.
     let handed_on = calls_of("cargo xtask").into_iter().filter(|call| {
         call.arguments.first().is_some_and(|name| ["play", "search"].contains(&name.as_str()))
     });

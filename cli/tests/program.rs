@@ -5,6 +5,8 @@ mod program {
 
     mod check;
     mod completions;
+    #[cfg(unix)]
+    mod docs;
     mod host;
     mod hosts;
     mod long;

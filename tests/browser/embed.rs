@@ -1,5 +1,10 @@
 //! The page as a part of another one, such as slides.
 
+use std::fs;
+
+use support::docs::{CodeBlock, blocks};
+use support::programs::Folder;
+
 use crate::page::{Element, Page};
 use crate::share::share;
 
@@ -126,6 +131,25 @@ fn a_link_that_can_not_be_opened_is_told_in_a_frame() {
     page.press(&["m"]);
     page.state();
     assert_eq!(said.text(), "The network is whole: there is nothing to heal.");
+}
+
+/// The block as it stands, but for the address and the run that it leaves out.
+#[test]
+fn the_frame_of_the_docs_shows_a_run_in_slides() {
+    let frames: Vec<CodeBlock> = blocks().into_iter().filter(CodeBlock::is_frame).collect();
+    let [frame] = &frames[..] else { panic!("the docs show {} frames", frames.len()) };
+    let page = Page::open("seed=42&speed=5");
+    page.wait_for_leader();
+    let (state, fragment) = share(&page);
+    let address: String = page.script("return location.origin + location.pathname;", &[]);
+    let html = frame.text.replace("https://…/", &address).replace("#r1.…", &fragment);
+    let folder = Folder::new("slides");
+    let slides = folder.0.join("slides.html");
+    fs::write(&slides, format!("<!doctype html>{html}")).expect("the folder can be written to");
+    page.open_frame_in(&slides);
+    let shown = page.state();
+    assert_eq!((&shown.servers, shown.events), (&state.servers, state.events));
+    assert_eq!(buttons(&page), ["Back", "Play", "Step"]);
 }
 
 #[test]

@@ -474,6 +474,15 @@ impl Page {
         opened.unwrap_or_else(|failure| panic!("the page does not open: {failure}"));
     }
 
+    /// Opens a file of HTML, and looks at its first frame from here on.
+    pub fn open_frame_in(&self, file: &Path) {
+        let address = format!("file://{}", file.display());
+        let opened = self.browser.post("url", &json!({ "url": address }));
+        opened.unwrap_or_else(|failure| panic!("{address} does not open: {failure}"));
+        let entered = self.browser.post("frame", &json!({ "id": 0 }));
+        entered.unwrap_or_else(|failure| panic!("{address} has no frame: {failure}"));
+    }
+
     /// All words that can be seen.
     pub fn body(&self) -> String {
         self.script("return document.body.innerText;", &[])

@@ -69,7 +69,11 @@ const STEPS: &[TestStep] = &[
         name: "native",
         about: "the tests that run on this machine",
         uses: None,
-        needs: &[&[Need::System(&tools::NATS)]],
+        needs: &[&[
+            Need::System(&tools::NATS),
+            Need::System(&tools::CURL),
+            Need::System(&tools::OPENSSL),
+        ]],
         run: native,
     },
     TestStep {

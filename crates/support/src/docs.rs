@@ -12,6 +12,24 @@ pub struct CodeBlock {
     pub text: String,
 }
 
+impl CodeBlock {
+    /// The name of its page, such as `lab.md`.
+    pub fn page(&self) -> &str {
+        self.place.split(':').next().unwrap_or_default()
+    }
+
+    /// Whether it is for a shell: its first line calls the program or Cargo.
+    pub fn has_calls(&self) -> bool {
+        let first = self.text.lines().next().unwrap_or_default();
+        ["raft-workshop", "cargo"].iter().any(|program| !calls_in(program, first).is_empty())
+    }
+
+    /// Whether it is HTML that shows the page in a frame.
+    pub fn is_frame(&self) -> bool {
+        self.text.starts_with("<iframe ")
+    }
+}
+
 /// A call of a program of this project, somewhere on a page.
 pub struct DocCall {
     /// `page:line`.

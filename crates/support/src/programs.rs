@@ -46,10 +46,15 @@ impl Drop for Running {
 /// Starts the host of rooms on this port, 0 for a free one, and waits for its address, such as `127.0.0.1:40123`.
 pub fn serve(program: &str, port: &str, arguments: &[String]) -> (Running, String) {
     let mut command = Command::new(program);
-    command.args(["serve", "--port", port]).args(arguments).stdout(Stdio::piped());
-    let mut program = command.spawn().expect("the program starts");
+    command.args(["serve", "--port", port]).args(arguments);
+    start_host(command)
+}
+
+/// Starts a command that becomes a host of rooms, and waits for its address.
+pub fn start_host(mut command: Command) -> (Running, String) {
+    let mut program = command.stdout(Stdio::piped()).spawn().expect("the program starts");
     let said = program.stdout.take().expect("it is piped");
-    let address = find_line(said, "http://");
+    let address = find_line(said, "://");
     (Running(program), address.split('/').next().unwrap_or_default().to_owned())
 }
 

@@ -1,6 +1,6 @@
 //! A small Raft that can be told to make a classic mistake, and writes a trace of what it does.
 //!
-//!     cargo run -p lab -- --mistake old-votes-count --seed 7 > run.jsonl
+//!     cargo run -p lab -- --mistake old-votes-count --seed 594 > run.jsonl
 //!     raft-workshop check run.jsonl
 //!
 //! | file | holds |

@@ -3,10 +3,9 @@
 use std::path::Path;
 
 use observed::{check, mistake_behind};
-use support::docs::calls_of;
 use support::golden;
 
-use super::{MISTAKES, Run, Settings, read_arguments, run};
+use super::{MISTAKES, Run, Settings, run};
 
 /// In which run each mistake shows, and the rule that it breaks.
 const SHOWN: [(&str, u64, &str); 13] = [
@@ -74,12 +73,7 @@ fn without_a_mistake_everything_is_right_and_soon_done() {
 }
 
 #[test]
-fn the_docs_name_every_mistake_and_calls_that_the_lab_takes() {
+fn the_docs_name_every_mistake() {
     let docs = include_str!("../../../docs/lab.md");
     assert!(MISTAKES.iter().all(|mistake| docs.contains(&format!("`{mistake}`"))));
-    let calls = calls_of("cargo run -p lab --");
-    assert!(!calls.is_empty());
-    for call in calls {
-        assert!(read_arguments(call.arguments.into_iter()).is_some(), "{}", call.place);
-    }
 }

@@ -140,6 +140,10 @@ pub static BROWSER: System = System {
 pub static NATS: System =
     System { what: "the NATS server", program: "nats-server", packages: &["nats-server"] };
 
+pub static CURL: System = System { what: "curl", program: "curl", packages: &["curl"] };
+
+pub static OPENSSL: System = System { what: "OpenSSL", program: "openssl", packages: &["openssl"] };
+
 pub static NODE: System =
     System { what: "Node.js with npm", program: "npm", packages: &["nodejs", "npm"] };
 
