@@ -89,12 +89,12 @@ fn what_is_said_is_heard_as_it_was_meant() {
             PresenterMessage::Ask(Some("stage 1".into()), order),
         ]
     });
-    let told = [
+    let from_stage = [
         said("a\"b", report()),
         said("a", StageReport::default()),
         PresenterMessage::Left("a".into()),
     ];
-    for message in asked.chain(told) {
+    for message in asked.chain(from_stage) {
         assert_eq!(PresenterMessage::from_text(&message.to_text()), Some(message));
     }
 }
@@ -282,10 +282,10 @@ fn the_next_lesson_follows_the_plan() {
 #[test]
 fn a_plan_tells_how_far_it_has_come() {
     let progress = |slug, page| curriculum("c,a,b").progress(slug, page);
-    let told = |lesson, minutes_left| Some(PlanProgress { lesson, count: 3, minutes_left });
-    assert_eq!(progress("c", 0), told(1, 6));
+    let at_lesson = |lesson, minutes_left| Some(PlanProgress { lesson, count: 3, minutes_left });
+    assert_eq!(progress("c", 0), at_lesson(1, 6));
     // Half of the pages are half of the minutes, rounded up.
-    assert_eq!(progress("c", 1), told(1, 5));
-    assert_eq!(progress("b", 1), told(3, 1));
+    assert_eq!(progress("c", 1), at_lesson(1, 5));
+    assert_eq!(progress("b", 1), at_lesson(3, 1));
     assert_eq!(curriculum("c,a").progress("b", 0), None);
 }

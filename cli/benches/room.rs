@@ -151,7 +151,7 @@ async fn measure(
     followers: usize,
 ) -> Outcome<Measured> {
     let (_, before_kb) = server.needs();
-    let (heard, mut hears) = mpsc::unbounded_channel();
+    let (arrivals, mut hears) = mpsc::unbounded_channel();
     let mut presenters = Vec::new();
     for room in 0..rooms {
         let mut presenter = server.connect(room).await?;
@@ -167,7 +167,7 @@ async fn measure(
                 ToHost::Enter { version: PROTOCOL, room, token, name, seen: 0, invitation: None };
             let hello = if is_host { serde_json::to_string(&enter)? } else { code.clone() };
             line.send(Message::text(hello)).await?;
-            tokio::spawn(follow(line, heard.clone()));
+            tokio::spawn(follow(line, arrivals.clone()));
         }
         let (sender, receiver) = presenter.split();
         tokio::spawn(receiver.for_each(|_| async {}));
@@ -230,9 +230,9 @@ async fn open(line: &mut Line, room: usize) -> Outcome<String> {
 }
 
 /// Tells of all that comes, and when.
-async fn follow(mut line: Line, heard: mpsc::UnboundedSender<(Message, Instant)>) {
+async fn follow(mut line: Line, arrivals: mpsc::UnboundedSender<(Message, Instant)>) {
     while let Some(Ok(message)) = line.next().await {
-        if message.is_text() && heard.send((message, Instant::now())).is_err() {
+        if message.is_text() && arrivals.send((message, Instant::now())).is_err() {
             break;
         }
     }

@@ -135,17 +135,17 @@ fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCode> {
     let (mut out, english) = (MaybeUnread(stdout()), Texts::english());
     let differences = runs[0].0.differences_from(&runs[1].0);
     for difference in differences.iter().take(arguments.most) {
-        let told = runs[0].0.tell_difference(&runs[1].0, difference, &english);
-        let told = sides(told, [&runs[0].1, &runs[1].1]);
+        let descriptions = runs[0].0.tell_difference(&runs[1].0, difference, &english);
+        let descriptions = sides(descriptions, [&runs[0].1, &runs[1].1]);
         match arguments.format {
             Format::Text => {
-                for (path, (line, says)) in paths.iter().zip(told) {
+                for (path, (line, says)) in paths.iter().zip(descriptions) {
                     let line = line.map(|line| format!(":{line}")).unwrap_or_default();
                     writeln!(out, "{}{line}: {says}", path.display())?;
                 }
             }
             Format::Json => {
-                let sides = told.map(|(line, says)| json!({ "line": line, "says": says }));
+                let sides = descriptions.map(|(line, says)| json!({ "line": line, "says": says }));
                 writeln!(out, "{}", json!({ "server": difference.server, "sides": sides }))?;
             }
         }
@@ -163,11 +163,11 @@ fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCode> {
 
 /// The numbers of two lines, and what they say. Where words don't show the difference, they are told as they are.
 fn sides(
-    told: [(Option<ObservedMoment>, String); 2],
+    descriptions: [(Option<ObservedMoment>, String); 2],
     traces: [&[u8]; 2],
 ) -> [(Option<usize>, String); 2] {
-    [0, 1].map(|nth| match &told[nth] {
-        (Some(moment), says) if *says == told[1 - nth].1 => {
+    [0, 1].map(|nth| match &descriptions[nth] {
+        (Some(moment), says) if *says == descriptions[1 - nth].1 => {
             let line = &traces[nth][moment.bytes.start as usize..moment.bytes.end as usize];
             (Some(moment.number), String::from_utf8_lossy(line).trim().to_owned())
         }

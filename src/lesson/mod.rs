@@ -197,8 +197,8 @@ fn status(texts: &Texts, reading: &Reading) -> Option<String> {
     }
     let (right, count) = reading.first_tries();
     let tries = [("right", right.into()), ("count", count.into())];
-    let is_told = count > 0 && reading.is_over() && !reading.is_showing();
-    is_told.then(|| texts.with(key!("lesson-first-tries"), &tries))
+    let shows_score = count > 0 && reading.is_over() && !reading.is_showing();
+    shows_score.then(|| texts.with(key!("lesson-first-tries"), &tries))
 }
 
 #[derive(Clone, PartialEq, Properties)]

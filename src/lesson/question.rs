@@ -35,23 +35,23 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
     let PageQuestionProps { choices, answer, is_for_a_room } = props;
     let is_settled = answer.is_settled(choices);
     let choice = |(nth, choice): (usize, &PageChoice)| {
-        let is_told = answer.tells(nth) || (answer.is_shown && choice.is_right);
+        let is_revealed = answer.tells(nth) || (answer.is_shown && choice.is_right);
         let (verdict, class) = match choice.is_right {
             true => (key!("lesson-choice-right"), "right"),
             false => (key!("lesson-choice-wrong"), "wrong"),
         };
         let is_marked = answer.marked == Some(nth);
         html! {
-            <li class={is_told.then_some(class)}>
+            <li class={is_revealed.then_some(class)}>
                 // What is disabled would lose the focus.
                 <button type="button" class="choice" aria-keyshortcuts={(nth + 1).to_string()}
-                    aria-disabled={(is_settled || is_told).then_some("true")}
+                    aria-disabled={(is_settled || is_revealed).then_some("true")}
                     aria-pressed={is_for_a_room.then(|| is_marked.to_string())}
                     onclick={shared.acting(LessonAction::Choose(nth))}>
                     <b aria-hidden="true">{ nth + 1 }</b>
                     <span>{ words::line(&choice.answer) }</span>
                 </button>
-                if is_told {
+                if is_revealed {
                     <ChoiceVerdict verdict={shared.text(verdict)} why={choice.why.clone()} />
                 }
             </li>

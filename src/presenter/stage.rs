@@ -38,7 +38,7 @@ const SILENCE_MS: u32 = 75_000;
 const LOOK_MS: u32 = 2 * HEARTBEAT_MS;
 
 /// How many of the notes on the table presenters are told of, the oldest first.
-const MAX_NOTES_TOLD: usize = 12;
+const MAX_NOTES_REPORTED: usize = 12;
 
 /// How the stage stands to its presenters.
 #[derive(Clone, PartialEq, Default)]
@@ -215,7 +215,7 @@ fn report(session: &AppState, shared: &Shared) -> StageReport {
         plan: session.curriculum().plan.to_text(),
         view: session.choices().view,
         alarm: session.cluster().violation().map(|fell| explain::violation(texts, fell)),
-        notes: notes.take(MAX_NOTES_TOLD).map(note).collect(),
+        notes: notes.take(MAX_NOTES_REPORTED).map(note).collect(),
         sheets: session.cluster().nodes().iter().map(sheet).collect(),
         ..StageReport::default()
     }
@@ -235,14 +235,14 @@ fn place(reading: &Reading) -> LessonPosition {
 /// Opens the channel, and closes it with the page.
 fn set_up(desk: &Rc<RefCell<Desk>>) -> [Option<EventListener>; 2] {
     {
-        let heard = desk.clone();
+        let listening_desk = desk.clone();
         let mut desk = desk.borrow_mut();
         desk.name = taken(NAME).unwrap_or_else(browser::random_name);
         let timers = taken(TIMERS).and_then(|text| Timers::from_text(&text));
         desk.timers = timers.unwrap_or_default();
         desk.channel = Channel::open(move |message| {
             if let PresenterMessage::Ask(stage, order) = message {
-                hear(&heard, stage.as_deref(), &order);
+                hear(&listening_desk, stage.as_deref(), &order);
             }
         });
         // Whoever was there before a reload goes on.

@@ -9,7 +9,9 @@ use std::rc::Rc;
 use cluster::Cluster;
 use gloo_events::EventListener;
 use gloo_timers::callback::{Interval, Timeout};
-use room::{Client, Heard, HostTrouble, ParticipantId, RoomAct, RoomRefusal, RoomSeat, RoomToken};
+use room::{
+    Client, HostTrouble, ParticipantId, Reception, RoomAct, RoomRefusal, RoomSeat, RoomToken,
+};
 use script::Sentence;
 use state::room::{Divergence, UnreadableRun};
 use state::{AppState, RunAction};
@@ -209,13 +211,13 @@ impl RoomState {
     #[must_use]
     pub fn alarm(&self) -> Option<Key> {
         let is_cut = self.is_cut() && self.is_presented();
-        let is_untold = || self.desk.0.borrow().presenting.is_untold();
+        let cannot_be_followed = || self.desk.0.borrow().presenting.cannot_be_followed();
         let is_late = || self.refusal() == Some(RoomRefusal::NotConducting);
         match is_cut {
             true => Some(key!("room-lost")),
             false if is_late() => Some(key!("room-not-conducting")),
             false if self.desk.0.borrow().presenting.differs() => Some(key!("room-differs")),
-            false => is_untold().then(|| key!("room-untold")),
+            false => cannot_be_followed().then(|| key!("room-untold")),
         }
     }
 
@@ -387,7 +389,7 @@ fn hear(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
     let RoomDesk { client: Some(client), line, presenting, .. } = &mut *it else {
         return;
     };
-    let heard = match event {
+    let reception = match event {
         LineEvent::Again => return line.call(&on_event),
         LineEvent::Open => {
             // What can't be said now is said on the next line.
@@ -397,7 +399,7 @@ fn hear(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
         LineEvent::Message(text) => match serde_json::from_str(&text) {
             Ok(message) => client.hear(message),
             // A host that speaks like this has another version.
-            Err(_) => Heard::Trouble(HostTrouble::Version),
+            Err(_) => Reception::Trouble(HostTrouble::Version),
         },
         LineEvent::Closed => {
             client.lose_line();
@@ -406,22 +408,22 @@ fn hear(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
                 return leave(desk, Some(RoomTrouble::NoHost));
             }
             line.try_later(&on_event);
-            Heard::News
+            Reception::News
         }
     };
-    match heard {
-        Heard::News if client.room().over => {
+    match reception {
+        Reception::News if client.room().over => {
             drop(it);
             let over = HostTrouble::Refused(RoomRefusal::Over);
             return leave(desk, Some(RoomTrouble::Host(over)));
         }
-        Heard::News => {
+        Reception::News => {
             if client.is_in() {
                 line.holds();
                 keep(Some((client, presenting.conducted())));
             }
         }
-        Heard::Refused(act, why) => {
+        Reception::Refused(act, why) => {
             it.refusal = Some(why);
             if matches!(act, RoomAct::Answer { .. }) {
                 it.following.take_answer_back();
@@ -435,11 +437,11 @@ fn hear(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
                 return it.send();
             }
         }
-        Heard::Gap => {
+        Reception::Gap => {
             client.lose_line();
             line.try_later(&on_event);
         }
-        Heard::Trouble(trouble) => {
+        Reception::Trouble(trouble) => {
             // Whose link to lead is of no use can still look on.
             let is_stranger = client.is_presenter() && !client.is_member();
             let code = client.code().to_owned();

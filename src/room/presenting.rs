@@ -136,7 +136,7 @@ impl Presenting {
         let now_ms = js_sys::Date::now() as u64;
         let mut acts = Vec::new();
         for table in &mut desk.presenting.tables {
-            let deed = match &mut table.hidden {
+            let step = match &mut table.hidden {
                 None => table.conductor.next(session, room, here, (shared.now(), now_ms)),
                 Some(hidden) => {
                     // Whoever looks on has to see one note after the other.
@@ -149,16 +149,16 @@ impl Presenting {
                 }
             };
             table.at_ms = now_ms;
-            let Some(deed) = deed else {
+            let Some(step) = step else {
                 continue;
             };
-            for action in deed.actions {
+            for action in step.actions {
                 match &mut table.hidden {
                     None => shared.act(action),
                     Some(hidden) => *hidden = hidden.clone().after(action),
                 }
             }
-            acts.extend(deed.act);
+            acts.extend(step.act);
         }
         for act in acts {
             desk.ask(act);
@@ -245,8 +245,8 @@ impl Presenting {
     }
 
     /// Whether the room can't be shown the run of a table.
-    pub(super) fn is_untold(&self) -> bool {
-        self.tables.iter().any(|it| it.is_unreadable || it.conductor.untold().is_some())
+    pub(super) fn cannot_be_followed(&self) -> bool {
+        self.tables.iter().any(|it| it.is_unreadable || it.conductor.unwritable().is_some())
     }
 
     /// Whether this page comes to other states than the one that conducts.

@@ -88,8 +88,8 @@ fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageCho
     let own = own_vote(client);
     let choice = |nth: u8| {
         let text = texts.get(usize::from(nth));
-        let told = text.filter(|_| room.revealed);
-        let class = told.map(|choice| if choice.is_right { "right" } else { "wrong" });
+        let revealed = text.filter(|_| room.revealed);
+        let class = revealed.map(|choice| if choice.is_right { "right" } else { "wrong" });
         let question = room.poll.as_ref().map(|poll| poll.question.clone());
         let vote = question.map(|question| RoomAct::Vote { question, chosen: [nth].into() });
         let state = state.clone();
@@ -103,7 +103,7 @@ fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageCho
                     <b aria-hidden="true">{ nth + 1 }</b>
                     <span>{ text.map(|choice| words::line(&choice.answer)) }</span>
                 </button>
-                if let Some(choice) = told { <p>{ words::line(&choice.why) }</p> }
+                if let Some(choice) = revealed { <p>{ words::line(&choice.why) }</p> }
             </li>
         }
     };

@@ -226,7 +226,7 @@ fn facts(shared: &Shared, turn: &Turn, server: &Server) -> Vec<(String, Html)> {
 }
 
 fn leader_contact(shared: &Shared, cluster: &Cluster, server: &Server) -> Option<(String, Html)> {
-    let (leader, at) = (server.known_leader()?, server.volatile().heard_leader_at?);
+    let (leader, at) = (server.known_leader()?, server.volatile().leader_contact_at?);
     let ms = cluster.now().saturating_sub(at) / 1_000;
     let text =
         shared.texts.with(key!("seat-heard-ago"), &[("leader", leader.into()), ("ms", ms.into())]);

@@ -96,7 +96,7 @@ struct Keeper {
     /// Whether `latest` is not kept yet.
     is_behind: bool,
     kept_at_ms: f64,
-    has_told: bool,
+    has_warned: bool,
 }
 
 impl Keeper {
@@ -168,7 +168,7 @@ pub fn use_keeper(session: &AppState, shared: &Shared, embedded: bool) {
                 || before.is_none_or(|before| somebody_acted(&before, session))
                 || now_ms() - keeper.kept_at_ms > EVERY_MS;
             if let Err(trouble) = if is_due { keeper.keep() } else { Ok(()) }
-                && !std::mem::replace(&mut keeper.has_told, true)
+                && !std::mem::replace(&mut keeper.has_warned, true)
             {
                 shared.act(UiAction::Tell(Notice::Kept(trouble)));
             }

@@ -113,15 +113,15 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
 
 /// What a server does here and there, with its sheet after it.
 fn compared(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) -> Html {
-    let told = runs[0].borrow().tell_difference(&runs[1].borrow(), difference, texts);
+    let descriptions = runs[0].borrow().tell_difference(&runs[1].borrow(), difference, texts);
     let state = |(moment, _): &(Option<ObservedMoment>, String)| {
         moment.as_ref().and_then(|moment| moment.state(&difference.server).cloned())
     };
-    let states = told.each_ref().map(state);
+    let states = descriptions.each_ref().map(state);
     let side = |nth: usize| {
-        let (moment, says) = &told[nth];
+        let (moment, says) = &descriptions[nth];
         // Where words don't show the difference, the lines do.
-        let raw = moment.as_ref().filter(|_| told[0].1 == told[1].1);
+        let raw = moment.as_ref().filter(|_| descriptions[0].1 == descriptions[1].1);
         let title = match (moment.as_ref().map(|moment| moment.number), nth) {
             (None, _) => String::new(),
             (Some(line), 0) => texts.with(key!("trace-line"), &[("line", line.into())]),

@@ -104,7 +104,7 @@ pub fn TraceDiagram(props: &TraceDiagramProps) -> Html {
                         { strips(props, &window, selection.focus(), geometry) }
                         <div class="trace-now" aria-hidden="true" style={format!("top: {:.0}px; height: {:.0}px",
                             window.y(moment.place as u64), geometry.row)}></div>
-                        { for selection.explained(course.len).and_then(|told| card(props, &window, told, &geometry)) }
+                        { for selection.explained(course.len).and_then(|pointed| card(props, &window, pointed, &geometry)) }
                     </div>
                 </div>
             </div>
@@ -196,8 +196,8 @@ fn TraceStrip(props: &TraceStripProps) -> Html {
         let drawing =
             TraceDrawing { moments: &moments, range: range.clone(), names, wrong, geometry, texts };
         let within = moments.iter().filter(|it| range.contains(&(it.place as u64)));
-        let told: Vec<AttrValue> = within.map(|it| in_words(texts, it).into()).collect();
-        (AttrValue::from(trace_strip(&drawing)), told)
+        let sentences: Vec<AttrValue> = within.map(|it| in_words(texts, it).into()).collect();
+        (AttrValue::from(trace_strip(&drawing)), sentences)
     });
     let height = props.geometry.row;
     let row = |(nth, words): (usize, &AttrValue)| {
@@ -233,17 +233,17 @@ fn in_words(texts: &Texts, moment: &ObservedMoment) -> String {
 fn card(
     props: &TraceDiagramProps,
     window: &ScrollWindow,
-    told: Pointed,
+    pointed: Pointed,
     geometry: &Geometry,
 ) -> Option<Html> {
-    let place = match told {
+    let place = match pointed {
         Pointed::Row(row) => row,
         Pointed::Arrow(_, note) => note.0,
     };
-    let (texts, run, row) = (&props.texts, props.run.borrow(), told.row());
+    let (texts, run, row) = (&props.texts, props.run.borrow(), pointed.row());
     let moment = run.at(place as usize)?;
-    let is_told = props.walk.breaches.contains(&moment.place);
-    let here = run.breaches().iter().filter(|(place, _)| is_told && *place == moment.place);
+    let shows_breaches = props.walk.breaches.contains(&moment.place);
+    let here = run.breaches().iter().filter(|(place, _)| shows_breaches && *place == moment.place);
     let wrong = |(_, breach): &(usize, TraceBreach)| {
         html! { <p class="trace-no">{ "✗ " }{ breach.sentence(texts) }</p> }
     };

@@ -89,8 +89,8 @@ impl PatternRow {
 /// The rows of a description; an empty one for who has none yet.
 fn rows_of(text: &str) -> Vec<PatternRow> {
     let lines = text.lines().map(str::trim);
-    let told = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let rows: Vec<PatternRow> = told.map(PatternRow::of).collect();
+    let pattern_lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let rows: Vec<PatternRow> = pattern_lines.map(PatternRow::of).collect();
     if rows.is_empty() { vec![PatternRow::of("")] } else { rows }
 }
 

@@ -64,7 +64,7 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     let (reading, oncancel) = use_reading(&props.run);
     let place = use_dialog_focus();
     let stage = use_state_eq(|| QuizStage::of(props.exercise.as_ref()));
-    let is_told = *stage == QuizStage::Over;
+    let is_revealed = *stage == QuizStage::Over;
     let dropping = use_dropping(&props.onopen);
     let run = props.run.borrow();
     let has_clocks = run.progress().summary.has_clocks;
@@ -73,7 +73,7 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     let turn = Callback::from(move |to| chosen.set(if to == view { View::Table } else { to }));
     let mut marked: Vec<usize> = run.breaches().iter().map(|(place, _)| *place).collect();
     marked.dedup();
-    marked.truncate(if is_told { MARKED } else { 0 });
+    marked.truncate(if is_revealed { MARKED } else { 0 });
     let first = marked.first().copied().filter(|_| props.exercise.is_none()).unwrap_or_default();
     let walk = use_walk(run.len(), first, marked);
     let at = walk.at;
@@ -83,7 +83,7 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     let here = run.breaches().iter().filter(|(place, _)| *place == at).map(|(_, breach)| breach);
     let names = Rc::new(run.names().to_vec());
     let moment = run.at(at).map(Rc::new);
-    let verdict = use_verdict(&run, is_told);
+    let verdict = use_verdict(&run, is_revealed);
     let is_raft = !has_clocks && !run.is_empty();
     let onplay = props.onplay.as_ref().filter(|_| is_raft);
     html! {
@@ -119,8 +119,8 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
                         is_read={reading != ReadingStage::UnderWay} walk={walk.clone()} />
                 }
                 if is_raft && view == View::Diagram { { signs(texts) } }
-                if is_told { { found(texts, &run, reading, &walk) } }
-                if is_told && is_raft { { lamps(texts, &run, at) }{ why(texts, &run, &walk) } }
+                if is_revealed { { found(texts, &run, reading, &walk) } }
+                if is_revealed && is_raft { { lamps(texts, &run, at) }{ why(texts, &run, &walk) } }
             </aside>
             { tape(texts, &walk) }
         </div>
@@ -157,9 +157,9 @@ fn views(texts: &Texts, shown: View, turn: &Callback<View>) -> Html {
 
 /// `ok`, or the number of the first wrong line, as soon as that is known and told. The page's root bears it, too.
 #[hook]
-fn use_verdict(run: &ObservedRun, is_told: bool) -> Option<String> {
+fn use_verdict(run: &ObservedRun, is_revealed: bool) -> Option<String> {
     let first = run.breaches().first().map(|(_, breach)| breach.line.to_string());
-    let verdict = first.or_else(|| is_whole(run).then(|| "ok".to_owned())).filter(|_| is_told);
+    let verdict = first.or_else(|| is_whole(run).then(|| "ok".to_owned())).filter(|_| is_revealed);
     use_effect_with(verdict.clone(), |verdict| {
         mark_page("data-run", Some("trace"));
         mark_page("data-verdict", verdict.as_deref());

@@ -73,7 +73,7 @@
     return opened;
   };
   const RealChannel = self_.BroadcastChannel;
-  const heard = new Set();
+  const seenIds = new Set();
   self_.BroadcastChannel = class extends EventTarget {
     #name; #channel; #listener;
     constructor(name) {
@@ -81,8 +81,8 @@
       this.#name = name;
       try { this.#channel = new RealChannel(name); } catch { /* then only by the other way */ }
       const hear = (said) => {
-        if (said?.channel !== name || heard.has(said.id)) return;
-        heard.add(said.id);
+        if (said?.channel !== name || seenIds.has(said.id)) return;
+        seenIds.add(said.id);
         this.dispatchEvent(new MessageEvent("message", { data: said.data }));
       };
       this.#listener = (event) => windows.includes(event.source) && hear(event.data);

@@ -7,10 +7,10 @@ use crate::share::share;
 fn what_can_not_be_had_is_told_once() {
     let page = Page::open("servers=12&speed=5000&theme=blue&seed=42");
     assert_eq!(page.state().servers.len(), 5);
-    let told = "The address asks for servers=12; possible is 1–9. \
+    let sentence = "The address asks for servers=12; possible is 1–9. \
                 The address asks for speed=5000; possible is 1–1000. \
                 The address asks for theme=blue; possible is light, dark.";
-    assert_eq!(page.status(), told);
+    assert_eq!(page.status(), sentence);
     page.reload();
     page.state();
     assert_eq!(page.status(), "");

@@ -49,11 +49,11 @@ fn it_shows_the_run_and_tells_each_event() {
     page.find("region", "Space-time diagram");
     page.find("listbox", "Events, one below the other");
     wait(&page, "document.querySelector('.strip [data-arrow] polygon')");
-    let told: Vec<String> = page.script(
+    let labels: Vec<String> = page.script(
         "return [...document.querySelectorAll('[role=option]')].map(it => it.ariaLabel)",
         &[],
     );
-    assert!(told.iter().any(|row| row.contains("commits it")), "{told:#?}");
+    assert!(labels.iter().any(|row| row.contains("commits it")), "{labels:#?}");
 
     // By keyboard: what has the focus is told beside it, and named for those who hear it.
     page.script::<()>("document.querySelector('[role=listbox]').focus()", &[]);

@@ -119,8 +119,8 @@ fn an_inspector_tells_what_a_step_changed() {
     assert!(changes.contains("candidate → leader"), "{changes}");
     let roles = page.find("region", "Roles").text();
     assert!(roles.contains("Last change, at") && roles.contains("candidate → leader"), "{roles}");
-    let heard = page.find("region", "Last received notes").text();
-    assert!(heard.contains("✓ vote granted"), "{heard}");
+    let received = page.find("region", "Last received notes").text();
+    assert!(received.contains("✓ vote granted"), "{received}");
 }
 
 #[test]

@@ -89,6 +89,6 @@ fn a_follower_sends_its_client_to_the_leader() {
     page.server(&follower).button("Request").click();
     let term = leader.term;
     page.wait_until("“a” is committed", |state| all_hold(state, &format!("a@{term}")));
-    let told = format!("{follower} does not lead: it sends the client on to {}.", leader.name);
-    assert!(page.feed().contains(&told), "{}", page.feed());
+    let sentence = format!("{follower} does not lead: it sends the client on to {}.", leader.name);
+    assert!(page.feed().contains(&sentence), "{}", page.feed());
 }

@@ -239,8 +239,8 @@ fn a_script_is_pasted_and_played() {
     field.type_in("cluster 3\nuntill leader");
     page.click("Play script");
     let panel = page.find("region", "Share this run").inside();
-    let told = panel.find("alert", "").text();
-    assert!(told.starts_with("Line 2 of the script: "), "{told}");
+    let alert = panel.find("alert", "").text();
+    assert!(alert.starts_with("Line 2 of the script: "), "{alert}");
     assert_eq!(page.state(), before);
 
     field.clear();
@@ -302,8 +302,8 @@ fn a_file_that_is_no_run_is_told() {
     ] {
         let path = write(name, text);
         page.file_field().type_in(&path.to_string_lossy());
-        let told = || page.status().starts_with(no_file) && page.status().contains(reason);
-        page.wait_until("it is told", |_| told());
+        let says_why = || page.status().starts_with(no_file) && page.status().contains(reason);
+        page.wait_until("it is told", |_| says_why());
         assert_eq!(page.state(), state);
         drop_file(&page, "{\"y\": 1}");
         page.wait_until("it is told", |_| page.status().starts_with(no_file));

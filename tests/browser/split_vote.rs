@@ -87,6 +87,6 @@ fn split(page: &Page, faster: usize) {
     let elected = seen.iter().find(|s| s.term == term && s.role == "leader");
     assert_eq!(elected, None, "somebody led term {term}");
     assert!(leader.term > term);
-    let told = format!("Term {term} ends without a leader");
-    assert!(page.feed().contains(&told), "{}", page.feed());
+    let sentence = format!("Term {term} ends without a leader");
+    assert!(page.feed().contains(&sentence), "{}", page.feed());
 }

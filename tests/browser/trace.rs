@@ -210,8 +210,8 @@ fn another_trace_is_compared_and_each_difference_led_to() {
         &[other.into()],
     );
     page.until("the first difference is shown", |page| line(page).contains("RequestVote"));
-    let told = "return [...document.querySelectorAll('.trace-comparison figure > p')].map((it) => it.innerText);";
-    let says: Vec<String> = page.script(told, &[]);
+    let script = "return [...document.querySelectorAll('.trace-comparison figure > p')].map((it) => it.innerText);";
+    let says: Vec<String> = page.script(script, &[]);
     let receives = "Server 2 receives RequestVote (term 1) from 1";
     assert_eq!(says, [format!("{receives}: voted 1"), format!("{receives}: voted nobody")]);
     access::check_now(&page, "with two traces");

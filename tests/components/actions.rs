@@ -181,16 +181,16 @@ fn what_was_not_done_is_told_in_a_status_line() {
 
 #[test]
 fn where_the_run_is_full_a_button_goes_on_from_here() {
-    let told = |notice: Notice| draw(&fresh(3).after(UiAction::Tell(notice)));
-    let acts = told(Notice::Full(Full::Acts));
+    let with_notice = |notice: Notice| draw(&fresh(3).after(UiAction::Tell(notice)));
+    let acts = with_notice(Notice::Full(Full::Acts));
     assert!(acts.words("[role=status]").contains("This run has 10000 acts"));
     assert!(acts.words("[role=status]").contains("It plays on"));
     assert_eq!(acts.reason("New cluster from here"), None);
-    let events = told(Notice::Full(Full::Events));
+    let events = with_notice(Notice::Full(Full::Events));
     assert!(events.words("[role=status]").contains("This run has 2000000 events"));
     assert_eq!(events.reason("New cluster from here"), None);
-    let time = told(Notice::Refused(Refusal::TimeTooLong));
+    let time = with_notice(Notice::Refused(Refusal::TimeTooLong));
     assert_eq!(time.reason("New cluster from here"), None);
-    let other = told(Notice::Refused(Refusal::NoLeader));
+    let other = with_notice(Notice::Refused(Refusal::NoLeader));
     assert!(!other.html().contains("New cluster from here"));
 }

@@ -47,9 +47,9 @@ fn one_that_would_change_nothing_says_why() {
 
 #[test]
 fn a_switch_says_whether_it_is_on() {
-    for (pressed, heard) in [(true, "true"), (false, "false")] {
+    for (pressed, attribute) in [(true, "true"), (false, "false")] {
         let drawn = draw(html! { <Button name="Hold notes" {pressed} onclick={nothing()} /> });
-        assert_eq!(drawn.button("Hold notes").attr("aria-pressed"), Some(heard));
+        assert_eq!(drawn.button("Hold notes").attr("aria-pressed"), Some(attribute));
     }
 }
 

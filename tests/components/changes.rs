@@ -84,8 +84,8 @@ fn members_are_chosen_one_by_one_and_refused_with_a_reason() {
     assert_eq!(page(&session).reason("Change members"), None);
     let session = does(session, [ClusterAction::ChangeMembers]);
     let drawn = page(&session);
-    let told = drawn.all_words("section.panel > p");
-    assert!(told[0].contains("both majorities"), "{told:?}");
+    let paragraphs = drawn.all_words("section.panel > p");
+    assert!(paragraphs[0].contains("both majorities"), "{paragraphs:?}");
     let reason = "One change at a time: the last one is not committed yet.";
     assert_eq!(drawn.reason("Add S4"), Some(reason));
 }

@@ -133,9 +133,9 @@ fn a_copy_is_told_from_the_original() {
 #[test]
 fn its_whole_content_is_heard() {
     let drawn = draw(&note(&asking(), 1, 3));
-    let heard = name(drawn.one("article"));
+    let label = name(drawn.one("article"));
     for word in ["S1", "S3", "term 1"] {
-        assert!(heard.contains(word), "{heard}");
+        assert!(label.contains(word), "{label}");
     }
     assert_eq!(drawn.attr("article", "tabindex"), Some("0"), "the keyboard gets there");
 }

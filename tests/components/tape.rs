@@ -29,22 +29,22 @@ fn eventful() -> AppState {
 fn it_is_a_slider_that_tells_time_term_leader_and_event() {
     let drawn = page(&fresh(5));
     assert_eq!(slider(&drawn, "aria-label"), "Time");
-    let told = slider(&drawn, "aria-valuetext");
-    assert!(told.ends_with("term 0, no leader, event 0 of 0"), "{told}");
+    let value_text = slider(&drawn, "aria-valuetext");
+    assert!(value_text.ends_with("term 0, no leader, event 0 of 0"), "{value_text}");
 
     let (session, leader) = with_leader(5);
     let events = session.place();
     let session = does(session, [TravelAction::Seek(events - 1)]);
     let drawn = page(&session);
     let now = session.cluster().now();
-    let told = slider(&drawn, "aria-valuetext");
+    let value_text = slider(&drawn, "aria-valuetext");
     let expected = format!(
         "{}.{:03} s, term 1, leader {leader}, event {} of {events}",
         now / 1_000_000,
         now / 1_000 % 1_000,
         events - 1,
     );
-    assert_eq!(told, expected);
+    assert_eq!(value_text, expected);
     assert_eq!(slider(&drawn, "aria-valuemin"), "0");
     assert_eq!(slider(&drawn, "aria-valuenow"), (now / 1_000).to_string());
     assert_eq!(slider(&drawn, "tabindex"), "0");

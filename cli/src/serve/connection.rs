@@ -74,17 +74,17 @@ static PAGES: AtomicU64 = AtomicU64::new(0);
 /// Carries messages both ways until one side has enough.
 async fn talk(mut socket: WebSocket, from: IpAddr, rooms: Rooms) {
     let page = PageId(PAGES.fetch_add(1, Ordering::Relaxed));
-    let mut told = rooms.come(page).await;
+    let mut outgoing = rooms.come(page).await;
     let mut pings = time::interval(PING);
-    let mut last_heard = Instant::now();
+    let mut last_received_at = Instant::now();
     loop {
         let sent = tokio::select! {
-            text = told.recv() => match text {
+            text = outgoing.recv() => match text {
                 Some(text) => send(&mut socket, Message::Text(shared(text))).await,
                 None => break,
             },
             message = socket.recv() => {
-                last_heard = Instant::now();
+                last_received_at = Instant::now();
                 match message {
                     Some(Ok(Message::Text(text))) => {
                         rooms.hear(page, from, ToHost::read(&text)).await;
@@ -98,7 +98,7 @@ async fn talk(mut socket: WebSocket, from: IpAddr, rooms: Rooms) {
                 true
             }
             _ = pings.tick() => {
-                last_heard.elapsed() < SILENCE && send(&mut socket, Message::Ping(Bytes::new())).await
+                last_received_at.elapsed() < SILENCE && send(&mut socket, Message::Ping(Bytes::new())).await
             }
         };
         if !sent {

@@ -52,7 +52,7 @@ pub struct Rooms {
 enum HostInput {
     /// A page is connected; what it is told goes here.
     Come(PageId, mpsc::Sender<Arc<str>>),
-    Heard {
+    Received {
         page: PageId,
         from: IpAddr,
         message: Result<ToHost, HostTrouble>,
@@ -91,7 +91,7 @@ impl Rooms {
 
     /// A page says something.
     pub async fn hear(&self, page: PageId, from: IpAddr, message: Result<ToHost, HostTrouble>) {
-        self.send(HostInput::Heard { page, from, message }).await;
+        self.send(HostInput::Received { page, from, message }).await;
     }
 
     /// A page is no longer connected.
@@ -173,7 +173,7 @@ impl HostThread {
     /// Whether a page wants into a room that this host does not know: another one may have opened it just now.
     fn seeks_unknown_room(&self, input: &HostInput) -> bool {
         match input {
-            HostInput::Heard { message: Ok(ToHost::Enter { room, .. }), .. } => {
+            HostInput::Received { message: Ok(ToHost::Enter { room, .. }), .. } => {
                 self.host.room(room).is_none()
             }
             _ => false,
@@ -183,7 +183,7 @@ impl HostThread {
     fn take(&mut self, input: &HostInput) {
         match input {
             HostInput::Come(page, queue) => drop(self.queues.0.insert(*page, queue.clone())),
-            HostInput::Heard { page, from, message } => {
+            HostInput::Received { page, from, message } => {
                 let (page, from, message) = (*page, *from, message.clone());
                 let chance = getrandom::u64().unwrap_or_default();
                 self.host.hear(PageMessage { now_ms: now_ms(), page, from, message, chance });

@@ -88,17 +88,17 @@ fn hold_up_nobody(host: &Host) {
         let acts = vec!["a".repeat(40_000)];
         let edit = Some(RunEdit { beginning: None, keep: 0, acts, moments: id });
         last = presenter.act(id, RoomAct::Show(ShownTable { edit, ..ShownTable::default() }));
-        quick.wait_for(|message| (last_told(message) == Some(last)).then_some(()));
+        quick.wait_for(|message| (last_entry_in(message) == Some(last)).then_some(()));
     }
     let mut messages = 0;
-    while last_told(&silent.hear().expect("nobody has hung up")) != Some(last) {
+    while last_entry_in(&silent.hear().expect("nobody has hung up")) != Some(last) {
         messages += 1;
     }
     assert!(messages < last, "{messages} messages for {last} entries");
 }
 
 /// The last entry that a page knows after this.
-fn last_told(message: &FromHost) -> Option<u64> {
+fn last_entry_in(message: &FromHost) -> Option<u64> {
     match message {
         FromHost::News(entries) => entries.last().map(|entry| entry.number),
         FromHost::Short(room) => Some(room.number),

@@ -131,8 +131,8 @@ impl Clients {
                 Effect::ReadReady { id, .. }
                 | Effect::ReadByLease { id, .. }
                 | Effect::ReadFromApplied { id, .. } => {
-                    let told = self.answer_read(server, id, witness);
-                    if let Some((answered, judgment)) = told {
+                    let reply = self.answer_read(server, id, witness);
+                    if let Some((answered, judgment)) = reply {
                         news.push(answered);
                         fallen = fallen.and(judgment);
                     }

@@ -10,7 +10,7 @@ use super::command::complete_sides;
 use super::event::{NetworkEvent, OperatorEvent};
 use super::{
     Cluster, EnvelopeId, Event, EventKind, Loss, MAX_ENVELOPES, MAX_INDEX, MAX_LOG_ENTRIES,
-    MAX_TERM, Next, Node, Origin, Refusal, Settings, SplitVote, is_forced_election_heard,
+    MAX_TERM, Next, Node, Origin, Refusal, Settings, SplitVote, is_forced_election_heeded,
 };
 
 impl Cluster {
@@ -77,8 +77,8 @@ impl Cluster {
     /// Who forces an election wants it held: it is heard even where a leader is (§6).
     fn force_election(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let broken = self.settings.raft.broken;
-        let is_heard = is_forced_election_heard(self.nodes.iter(), id, broken);
-        let input = if is_heard { Input::ForceElection } else { Input::Timer(Timer::Election) };
+        let is_heeded = is_forced_election_heeded(self.nodes.iter(), id, broken);
+        let input = if is_heeded { Input::ForceElection } else { Input::Timer(Timer::Election) };
         self.fire_as(id, Timer::Election, input, events);
     }
 

@@ -21,7 +21,7 @@ impl Cluster {
 
     /// The servers that will answer the next call otherwise than Raft.
     #[must_use]
-    pub fn told_to_deviate(&self) -> ServerSet {
+    pub fn about_to_deviate(&self) -> ServerSet {
         self.deviations.next.iter().map(|(server, _)| *server).collect()
     }
 

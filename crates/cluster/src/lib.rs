@@ -257,7 +257,7 @@ fn configuration_of<'a>(nodes: impl Iterator<Item = &'a Node> + Clone) -> Config
 /// server was removed. Where members were changed without joint consensus more than one list is in use:
 /// then it is enough if a majority of those whom the server takes for members take it for one.
 #[must_use]
-pub fn is_forced_election_heard<'a>(
+pub fn is_forced_election_heeded<'a>(
     mut nodes: impl Iterator<Item = &'a Node> + Clone,
     id: ServerId,
     broken: BrokenRules,

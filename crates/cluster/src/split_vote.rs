@@ -23,7 +23,7 @@ pub struct SplitVote {
     pub candidates: ServerSet,
     /// By voter: the candidate whose call for votes it hears first. Whoever has none hears nobody's
     /// while the term lasts.
-    pub first_heard: [Option<ServerId>; MAX_SERVERS],
+    pub first_caller: [Option<ServerId>; MAX_SERVERS],
 }
 
 impl SplitVote {
@@ -53,7 +53,7 @@ impl SplitVote {
         let term_of = |server: ServerId| nodes[server.slot()].persistent().current_term;
         let latest = voters.iter().map(term_of).max().unwrap_or(0);
         let candidates = choose_candidates(nodes, voters, latest, majority)?;
-        let mut split = Self { term: latest + 1, candidates, first_heard: Default::default() };
+        let mut split = Self { term: latest + 1, candidates, first_caller: Default::default() };
         split.share_out(nodes, voters, majority - 1);
         Ok(split)
     }
@@ -80,7 +80,7 @@ impl SplitVote {
             });
             if let Some(candidate) = best {
                 shares[candidate.slot()] += 1;
-                self.first_heard[voter.slot()] = Some(candidate);
+                self.first_caller[voter.slot()] = Some(candidate);
             }
         }
     }
@@ -94,7 +94,9 @@ impl SplitVote {
         let voter = nodes[envelope.to.slot()].persistent();
         let may_vote = voter.current_term < self.term
             || (voter.current_term == self.term && voter.voted_for.is_none());
-        term == self.term && may_vote && self.first_heard[envelope.to.slot()] != Some(envelope.from)
+        term == self.term
+            && may_vote
+            && self.first_caller[envelope.to.slot()] != Some(envelope.from)
     }
 }
 

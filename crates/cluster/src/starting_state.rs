@@ -306,7 +306,7 @@ impl StartingState {
             see(&mut envelope.arrives_at);
         }
         for volatile in self.nodes.iter_mut().filter_map(|node| node.head.volatile_mut()) {
-            volatile.heard_leader_at.iter_mut().for_each(&mut see);
+            volatile.leader_contact_at.iter_mut().for_each(&mut see);
             each_time_of_role(&mut volatile.role, &mut see);
         }
     }
@@ -353,8 +353,8 @@ impl StartingState {
         self.check_notes(seats)?;
         self.nodes.iter().try_for_each(check_size)?;
         self.split_vote.as_ref().map_or(Ok(()), |split| {
-            let heard = split.first_heard.iter().flatten().copied();
-            let named = split.candidates.union(heard.collect());
+            let callers = split.first_caller.iter().flatten().copied();
+            let named = split.candidates.union(callers.collect());
             ensure(named.difference(seats).is_empty() && split.term <= MAX_TERM, StartError::Walls)
         })
     }

@@ -24,7 +24,7 @@ pub(super) struct Reaction<'a> {
     pub(super) at: Micros,
     pub(super) server: ServerId,
     pub(super) cause: Cause<'a>,
-    pub(super) deeds: Consequences<'a>,
+    pub(super) effects: Consequences<'a>,
 }
 
 /// What set a server off.
@@ -154,7 +154,7 @@ pub(super) fn parts(events: &[Event]) -> Vec<StepPart<'_>> {
     let mut parts: Vec<StepPart<'_>> = Vec::new();
     for event in events {
         let belongs = match parts.last_mut() {
-            Some(StepPart::Act(act)) => act.deeds.take(act.server, &event.kind),
+            Some(StepPart::Act(act)) => act.effects.take(act.server, &event.kind),
             _ => false,
         };
         if !belongs {
@@ -170,7 +170,7 @@ fn start(event: &Event) -> StepPart<'_> {
             at: event.at,
             server,
             cause,
-            deeds: Consequences::default(),
+            effects: Consequences::default(),
         }))
     };
     match &event.kind {
@@ -346,7 +346,7 @@ impl<'a> Consequences<'a> {
     }
 
     /// Whom it told to stand at once.
-    pub(super) fn told_to_campaign(&self) -> Option<ServerId> {
+    pub(super) fn timeout_now_target(&self) -> Option<ServerId> {
         let tells = |note: &&&Envelope| matches!(note.message, Message::TimeoutNow(_));
         self.sent.iter().find(tells).map(|note| note.to)
     }

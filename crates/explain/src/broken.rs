@@ -25,19 +25,19 @@ pub(super) struct Breach {
 }
 
 impl Teller<'_> {
-    /// What was done, though these rules forbid it. `deed` is given `args`.
+    /// What was done, though these rules forbid it. `behavior` is given `args`.
     pub(super) fn though(
         &self,
         rule: Rule,
-        deed: Key,
+        behavior: Key,
         args: &[(&str, Arg)],
         breaches: Vec<Breach>,
     ) -> Explanation {
         let broken = breaches.iter().map(|breach| breach.rule).collect();
         let why = list(self.texts, breaches.into_iter().map(|breach| breach.why));
-        let deed = self.texts.with(deed, args);
+        let behavior = self.texts.with(behavior, args);
         let text =
-            self.texts.with(key!("tell-though"), &[("deed", deed.into()), ("why", why.into())]);
+            self.texts.with(key!("tell-though"), &[("deed", behavior.into()), ("why", why.into())]);
         Explanation { broken, ..Explanation::by(rule, text).key() }
     }
 
@@ -49,17 +49,17 @@ impl Teller<'_> {
     /// Whether an act could not have been if all rules held. What is told of it says so too, but takes
     /// all the sentences there are.
     pub(super) fn breaks_rule(&self, act: &Reaction<'_>) -> bool {
-        let deeds = &act.deeds;
+        let effects = &act.effects;
         let by_note = match act.cause {
-            Cause::Envelope(note) if deeds.refused.is_none() && deeds.ignored.is_none() => {
+            Cause::Envelope(note) if effects.refused.is_none() && effects.ignored.is_none() => {
                 self.breaks_rule_after(act, note)
             }
-            Cause::Timer(Timer::CheckQuorum) if deeds.stepped_down.is_none() => {
+            Cause::Timer(Timer::CheckQuorum) if effects.stepped_down.is_none() => {
                 self.breach_of_leadership(act).is_some()
             }
             _ => false,
         };
-        let taken = deeds.appended.iter().any(|(_, payload)| match payload {
+        let taken = effects.appended.iter().any(|(_, payload)| match payload {
             Payload::Command(session, _) => {
                 !matches!(act.cause, Cause::Envelope(_))
                     && self.taken_twice(act.server, *session).is_some()
@@ -70,33 +70,33 @@ impl Teller<'_> {
             || taken
             || self.keeps_role(act).is_some()
             || self.breach_of_election(act).is_some()
-            || deeds.held_back.is_some_and(|(id, _)| self.too_few_copies(act, id).is_some())
+            || effects.held_back.is_some_and(|(id, _)| self.too_few_copies(act, id).is_some())
             || self.applied_twice(act).is_some()
-            || deeds.latest_members().is_some_and(MembersNow::go_past_both)
+            || effects.latest_members().is_some_and(MembersNow::go_past_both)
             || self.early_change(act).is_some()
-            || (deeds.read_ready && self.breach_of_leadership(act).is_some())
+            || (effects.read_ready && self.breach_of_leadership(act).is_some())
             || self.unconfirmed_read(act).is_some()
             || self.early_read(act).is_some()
             || self.breaks_rule_by_commit(act)
     }
 
     fn breaks_rule_after(&self, act: &Reaction<'_>, note: &Envelope) -> bool {
-        let deeds = &act.deeds;
+        let effects = &act.effects;
         match &note.message {
             Message::RequestVote(_) | Message::PreVote(_) => {
                 !self.breaches_of_vote(act.server, note).is_empty()
             }
             Message::PreVoteReply(_) => {
-                deeds.stood_in.is_some() && self.breach_of_promises(act, note.from).is_some()
+                effects.stood_in.is_some() && self.breach_of_promises(act, note.from).is_some()
             }
             Message::AppendEntries(AppendEntries { prev, entries, .. }) => {
                 let needless =
                     |(first, _)| self.needless_removal(first, (*prev, entries)).is_some();
-                self.unchecked(act.server, *prev).is_some() || deeds.removed.is_some_and(needless)
+                self.unchecked(act.server, *prev).is_some() || effects.removed.is_some_and(needless)
             }
-            Message::AppendEntriesReply(_) => deeds.progress.is_some_and(|progress| {
+            Message::AppendEntriesReply(_) => effects.progress.is_some_and(|progress| {
                 progress.rule != Rule::BackUp
-                    && deeds.commit.is_none()
+                    && effects.commit.is_none()
                     && self.false_copy(act, note.from, progress.match_index).is_some()
             }),
             _ => false,
@@ -104,7 +104,7 @@ impl Teller<'_> {
     }
 
     fn breaks_rule_by_commit(&self, act: &Reaction<'_>) -> bool {
-        if act.deeds.commit.is_none() {
+        if act.effects.commit.is_none() {
             return false;
         }
         match act.cause {
@@ -183,8 +183,8 @@ impl Teller<'_> {
     /// A newer term that a leader or candidate has taken without stepping down.
     pub(super) fn keeps_role(&self, act: &Reaction<'_>) -> Option<Breach> {
         let role = self.node(act.server)?.server()?.role();
-        let stays = act.deeds.newer_term.is_some()
-            && act.deeds.stepped_down.is_none()
+        let stays = act.effects.newer_term.is_some()
+            && act.effects.stepped_down.is_none()
             && !matches!(role, Role::Follower { .. });
         stays.then(|| self.breach(BreakableRule::StepDownOnNewerTerm, key!("why-newer-term"), &[]))
     }
@@ -207,7 +207,7 @@ impl Teller<'_> {
 
     /// What speaks against the leadership that was just won.
     pub(super) fn breach_of_election(&self, act: &Reaction<'_>) -> Option<Breach> {
-        let (_, votes) = act.deeds.won?;
+        let (_, votes) = act.effects.won?;
         self.no_majority(act.server, votes, key!("why-no-majority"))
     }
 
@@ -228,11 +228,11 @@ impl Teller<'_> {
             confirmed.fold(ServerSet::from_iter([act.server, from]), ServerSet::union)
         };
         let answered = match act.cause {
-            Cause::Envelope(note) if act.deeds.read_taken.is_none() => of_read(note.from),
+            Cause::Envelope(note) if act.effects.read_taken.is_none() => of_read(note.from),
             Cause::Timer(_) => {
                 let timeout = self.before?.settings().raft.election_timeout_max_us;
                 let since = act.at.saturating_sub(timeout);
-                leader.quorum_watch?.heard_after(since).with(act.server)
+                leader.quorum_watch?.answered_after(since).with(act.server)
             }
             _ => ServerSet::from_iter([act.server]),
         };
@@ -245,12 +245,12 @@ impl Teller<'_> {
         let Some(node) = self.node(act.server) else { return Vec::new() };
         let persistent = node.persistent();
         let entry_at = |&index: &Index| {
-            let appended = act.deeds.appended.iter().find(|(id, _)| id.index == index);
+            let appended = act.effects.appended.iter().find(|(id, _)| id.index == index);
             let term = appended.map(|(id, _)| id.term).or_else(|| persistent.log.term_at(index));
             term.map(|term| EntryId { index, term })
         };
-        let counted: Vec<EntryId> = act.deeds.commit_steps.iter().filter_map(entry_at).collect();
-        let entered = act.deeds.stood_in.or(act.deeds.newer_term);
+        let counted: Vec<EntryId> = act.effects.commit_steps.iter().filter_map(entry_at).collect();
+        let entered = act.effects.stood_in.or(act.effects.newer_term);
         let ours = entered.unwrap_or(persistent.current_term);
         let of_older_term = counted.iter().find(|id| id.term != ours).map(|&id| {
             let args = [("id", id.into())];
@@ -264,7 +264,7 @@ impl Teller<'_> {
     pub(super) fn too_few_copies(&self, act: &Reaction<'_>, id: EntryId) -> Option<Breach> {
         let few = key!("why-few-copies");
         // Members count from the entry on that names them.
-        let named = act.deeds.appended.iter().filter(|(at, _)| at.index <= id.index);
+        let named = act.effects.appended.iter().filter(|(at, _)| at.index <= id.index);
         let members = match named.filter_map(|(_, payload)| payload.members()).next_back() {
             Some(members) => members,
             None => self.node(act.server)?.configuration(),
@@ -296,7 +296,7 @@ impl Teller<'_> {
         let servers = self.before.map(|before| before.servers()).unwrap_or_default();
         let mut acknowledged: ServerSet = servers.iter().filter(known).collect();
         acknowledged.insert(act.server);
-        if let (Cause::Envelope(note), Some(progress)) = (act.cause, act.deeds.progress)
+        if let (Cause::Envelope(note), Some(progress)) = (act.cause, act.effects.progress)
             && progress.match_index >= index
         {
             acknowledged.insert(note.from);
@@ -312,7 +312,7 @@ impl Teller<'_> {
     ) -> Option<Breach> {
         let rule = self.broken_check()?;
         let node = self.node(leader)?;
-        let differs = act.deeds.applied.iter().any(|(id, _)| !holds(node, *id));
+        let differs = act.effects.applied.iter().any(|(id, _)| !holds(node, *id));
         let args = [("leader", leader.into())];
         differs.then(|| self.breach(rule, key!("why-other-entry"), &args))
     }
@@ -367,7 +367,7 @@ impl Teller<'_> {
     /// The first of the entries applied just now whose command had been applied before.
     pub(super) fn applied_twice(&self, act: &Reaction<'_>) -> Option<(EntryId, Payload, Breach)> {
         let mut seen = Vec::new();
-        act.deeds.applied.iter().find_map(|&(id, payload)| {
+        act.effects.applied.iter().find_map(|&(id, payload)| {
             let Payload::Command(session, _) = payload else { return None };
             let args = [("session", session.to_string().into())];
             let here = seen
@@ -387,14 +387,14 @@ impl Teller<'_> {
             node.is_leader() && node.configuration().has_quorum(own, BrokenRules::default());
         let why =
             if node.is_leader() { key!("why-asked-nobody") } else { key!("why-asked-no-leader") };
-        (self.is_broken(rule) && act.deeds.read_ready && !is_alone)
+        (self.is_broken(rule) && act.effects.read_ready && !is_alone)
             .then(|| self.breach(rule, why, &[]))
     }
 
     /// A leader goes by a commit index that it has from before its term.
     pub(super) fn early_read(&self, act: &Reaction<'_>) -> Option<Breach> {
         let rule = BreakableRule::CommitBeforeRead;
-        let index = act.deeds.read_taken??;
+        let index = act.effects.read_taken??;
         let persistent = self.node(act.server)?.persistent();
         let is_older = persistent.log.term_at(index)? != persistent.current_term;
         (self.is_broken(rule) && is_older)
@@ -410,14 +410,14 @@ impl Teller<'_> {
     pub(super) fn early_change(&self, act: &Reaction<'_>) -> Option<Breach> {
         let rule = BreakableRule::CommitBeforeChange;
         let is_by_one = self.before?.settings().raft.single_server_changes;
-        let written = act.deeds.latest_members().map(|members| members.rule);
-        let begins = act.deeds.catch_up.is_some() || written == Some(Rule::ChangeOneServer);
+        let written = act.effects.latest_members().map(|members| members.rule);
+        let begins = act.effects.catch_up.is_some() || written == Some(Rule::ChangeOneServer);
         if !(self.is_broken(rule) && is_by_one && begins) {
             return None;
         }
         let node = self.node(act.server)?;
         let (commit_index, sheet) = (node.server()?.volatile().commit_index, node.persistent());
-        let committed = act.deeds.commit_before_change.unwrap_or(commit_index);
+        let committed = act.effects.commit_before_change.unwrap_or(commit_index);
         let args = [("term", sheet.current_term.into())];
         (sheet.log.term_at(committed) != Some(sheet.current_term))
             .then(|| self.breach(rule, key!("why-nothing-committed"), &args))

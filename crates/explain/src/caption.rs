@@ -76,8 +76,8 @@ impl Caption {
 
     /// What was done stays; the reason behind it would be false.
     fn against_rule(self, texts: &Texts) -> Self {
-        let deed = self.words.split(REASON).next().unwrap_or_default();
-        Self { words: format!("{deed}{REASON}{}", texts.get(key!("cap-rule-broken"))), ..self }
+        let behavior = self.words.split(REASON).next().unwrap_or_default();
+        Self { words: format!("{behavior}{REASON}{}", texts.get(key!("cap-rule-broken"))), ..self }
     }
 
     /// Where there is too little room, the section goes first.
@@ -120,11 +120,11 @@ fn of_act(texts: &Texts, act: &Reaction<'_>) -> Caption {
 
 /// What matters more than what an act was about: members, snapshots, a leadership that goes.
 fn change(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
-    let deeds = &act.deeds;
-    if deeds.stepped_down == Some(Rule::LeaveCluster) {
+    let effects = &act.effects;
+    if effects.stepped_down == Some(Rule::LeaveCluster) {
         return Some(Caption::by(Rule::LeaveCluster, texts.get(key!("cap-leaves-cluster"))));
     }
-    if let Some(members) = deeds.latest_members() {
+    if let Some(members) = effects.latest_members() {
         let key = match (members.rule, members.to.is_joint()) {
             (Rule::RollBackMembers, _) => key!("cap-members-back"),
             (_, true) => key!("cap-joint"),
@@ -137,20 +137,20 @@ fn change(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
         };
         return Some(Caption::by(rule, texts.with(key, &[count])));
     }
-    if let Some((last, _)) = deeds.installed {
+    if let Some((last, _)) = effects.installed {
         let words = texts.with(key!("cap-installs"), &[("last", last.into())]);
         return Some(Caption::by(Rule::InstallSnapshot, words));
     }
-    if let Some(last) = deeds.snapshot {
+    if let Some(last) = effects.snapshot {
         let words = texts.with(key!("cap-takes-snapshot"), &[("last", last.into())]);
         return Some(Caption::by(Rule::TakeSnapshot, words));
     }
-    if let Some(target) = deeds.told_to_campaign() {
+    if let Some(target) = effects.timeout_now_target() {
         let words = texts.with(key!("cap-hands-over"), &[("target", target.into())]);
         return Some(Caption::by(Rule::TransferLeadership, words));
     }
-    if !deeds.reads_answered.is_empty() {
-        let key = if deeds.lease_ends_at.is_some() {
+    if !effects.reads_answered.is_empty() {
+        let key = if effects.lease_ends_at.is_some() {
             key!("cap-read-by-lease")
         } else if super::client::is_answered_by_follower(act) {
             key!("cap-read-answered-here")
@@ -159,20 +159,20 @@ fn change(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
         };
         return Some(Caption::by(Rule::ReadIndex, texts.get(key)));
     }
-    let (id, _) = deeds.skipped.first()?;
+    let (id, _) = effects.skipped.first()?;
     let words = texts.with(key!("cap-skips"), &[("id", (*id).into())]);
     Some(Caption::by(Rule::Deduplicate, words))
 }
 
 fn of_read(texts: &Texts, act: &Reaction<'_>) -> Caption {
-    match (act.deeds.read_taken, act.deeds.sent_on) {
+    match (act.effects.read_taken, act.effects.sent_on) {
         (Some(Some(_)), _) => Caption::by(Rule::ReadIndex, texts.get(key!("cap-reads"))),
         (Some(None), _) => Caption::by(Rule::ReadIndex, texts.get(key!("cap-reads-later"))),
         (None, Some(leader)) => {
             let words = texts.with(key!("cap-sends-on"), &[("leader", leader.into())]);
             Caption::by(Rule::RedirectClient, words)
         }
-        (None, None) if let Some(leader) = act.deeds.index_asked => {
+        (None, None) if let Some(leader) = act.effects.index_asked => {
             let words = texts.with(key!("cap-asks-index"), &[("leader", leader.into())]);
             Caption::by(Rule::ReadIndex, words)
         }
@@ -183,24 +183,24 @@ fn of_read(texts: &Texts, act: &Reaction<'_>) -> Caption {
 /// A client that gets nothing from this server.
 fn no_leader_for_client(texts: &Texts, act: &Reaction<'_>) -> Caption {
     let key = match () {
-        () if act.deeds.knows_no_leader => key!("cap-knows-no-leader"),
+        () if act.effects.knows_no_leader => key!("cap-knows-no-leader"),
         () => key!("cap-client-in-vain"),
     };
     Caption::by(Rule::RedirectClient, texts.get(key))
 }
 
 fn of_timer(texts: &Texts, act: &Reaction<'_>, timer: Timer) -> Caption {
-    let asked = || [("servers", servers(texts, act.deeds.receivers()).into())];
+    let asked = || [("servers", servers(texts, act.effects.receivers()).into())];
     match timer {
-        Timer::Election if act.deeds.asked_first.is_some() && act.deeds.stood_in.is_none() => {
-            let term = ("term", act.deeds.asked_first.unwrap_or_default().into());
+        Timer::Election if act.effects.asked_first.is_some() && act.effects.stood_in.is_none() => {
+            let term = ("term", act.effects.asked_first.unwrap_or_default().into());
             Caption::by(Rule::PreVote, texts.with(key!("cap-asks-first"), &[term]))
         }
-        Timer::Election if act.deeds.stood_in.is_none() => {
+        Timer::Election if act.effects.stood_in.is_none() => {
             Caption::by(Rule::ElectionTimeout, texts.get(key!("cap-may-not-stand")))
         }
         Timer::CheckQuorum => {
-            let lost = act.deeds.stepped_down.is_some();
+            let lost = act.effects.stepped_down.is_some();
             let key = if lost { key!("cap-loses-quorum") } else { key!("cap-keeps-quorum") };
             Caption::by(Rule::CheckQuorum, texts.get(key))
         }
@@ -208,18 +208,18 @@ fn of_timer(texts: &Texts, act: &Reaction<'_>, timer: Timer) -> Caption {
             Caption::by(Rule::TransferLeadership, texts.get(key!("cap-transfer-ended")))
         }
         Timer::Election => won(texts, act).unwrap_or_else(|| {
-            let term = act.deeds.stood_in.unwrap_or_default();
+            let term = act.effects.stood_in.unwrap_or_default();
             let words = texts.with(key!("cap-stands"), &[("term", term.into())]);
             Caption::by(Rule::ElectionTimeout, words)
         }),
-        Timer::Heartbeat | Timer::Retry if act.deeds.is_silenced() => {
+        Timer::Heartbeat | Timer::Retry if act.effects.is_silenced() => {
             Caption::of(texts.get(key!("cap-table-full")))
         }
-        Timer::Heartbeat if act.deeds.sent.is_empty() => {
+        Timer::Heartbeat if act.effects.sent.is_empty() => {
             Caption::by(Rule::Heartbeat, texts.get(key!("cap-heartbeat-nobody")))
         }
         Timer::Heartbeat => Caption::by(Rule::Heartbeat, texts.get(key!("cap-heartbeat"))),
-        Timer::Retry if act.deeds.sent.is_empty() => {
+        Timer::Retry if act.effects.sent.is_empty() => {
             Caption::by(Rule::Retry, texts.get(key!("cap-retry-nobody")))
         }
         Timer::Retry => Caption::by(Rule::Retry, texts.with(key!("cap-retry"), &asked())),
@@ -227,11 +227,11 @@ fn of_timer(texts: &Texts, act: &Reaction<'_>, timer: Timer) -> Caption {
 }
 
 fn won(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
-    let (term, votes) = act.deeds.won?;
+    let (term, votes) = act.effects.won?;
     let args = [
         ("term", term.into()),
         ("votes", votes.len().into()),
-        ("members", act.deeds.members().into()),
+        ("members", act.effects.members().into()),
     ];
     Some(Caption::by(Rule::CountVotes, texts.with(key!("cap-leads"), &args)))
 }
@@ -241,17 +241,17 @@ fn of_request(texts: &Texts, act: &Reaction<'_>, value: Value) -> Caption {
         return committed;
     }
     let values = ("values", value.to_string().into());
-    if let Some((id, _)) = act.deeds.appended.first() {
+    if let Some((id, _)) = act.effects.appended.first() {
         let words = texts.with(key!("cap-takes"), &[values, ("index", id.index.into())]);
         return Caption::by(Rule::ClientRequest, words);
     }
-    if act.deeds.knows_answer {
+    if act.effects.knows_answer {
         return Caption::by(Rule::Deduplicate, texts.get(key!("cap-knows-answer")));
     }
-    if act.deeds.is_handing_over {
+    if act.effects.is_handing_over {
         return Caption::by(Rule::TransferLeadership, texts.get(key!("cap-is-handing-over")));
     }
-    let Some(leader) = act.deeds.sent_on else {
+    let Some(leader) = act.effects.sent_on else {
         return no_leader_for_client(texts, act);
     };
     let words = texts.with(key!("cap-sends-on"), &[("leader", leader.into())]);
@@ -259,10 +259,10 @@ fn of_request(texts: &Texts, act: &Reaction<'_>, value: Value) -> Caption {
 }
 
 fn of_note(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
-    let refusal = act.deeds.refused.map(|reason| (reason, true));
-    let ignored = act.deeds.ignored.map(|reason| (reason, false));
+    let refusal = act.effects.refused.map(|reason| (reason, true));
+    let ignored = act.effects.ignored.map(|reason| (reason, false));
     if let Some((reason, refused)) = refusal.or(ignored)
-        && (refused || act.deeds.newer_term.is_none())
+        && (refused || act.effects.newer_term.is_none())
     {
         let words = reason::caption(texts, act.server, note, reason);
         return Caption { words, section: reason::section(reason) };
@@ -281,12 +281,12 @@ fn of_note(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
         }
         Message::PreVoteReply(_) => promised(texts, act, note),
         Message::InstallSnapshot(_) => {
-            let key = if act.deeds.chunk.is_some() {
+            let key = if act.effects.chunk.is_some() {
                 key!("cap-stores-chunk")
             } else {
                 key!("cap-snapshot-known")
             };
-            let received = act.deeds.chunk.map_or(0, |(_, received)| received).into();
+            let received = act.effects.chunk.map_or(0, |(_, received)| received).into();
             let args = [("leader", note.from.into()), ("received", received)];
             Caption::by(Rule::InstallSnapshot, texts.with(key, &args))
         }
@@ -297,7 +297,7 @@ fn of_note(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
             })
         }
         Message::TimeoutNow(_) => {
-            let term = ("term", act.deeds.stood_in.unwrap_or_default().into());
+            let term = ("term", act.effects.stood_in.unwrap_or_default().into());
             let words = texts.with(key!("cap-stands-told"), &[("leader", note.from.into()), term]);
             Caption::by(Rule::TimeoutNow, words)
         }
@@ -323,11 +323,11 @@ fn promised(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
     if let Some(caption) = newer_term(texts, act) {
         return caption;
     }
-    if let Some(term) = act.deeds.stood_in {
+    if let Some(term) = act.effects.stood_in {
         let words = texts.with(key!("cap-stands-promised"), &[("term", term.into())]);
         return Caption::by(Rule::CountPreVotes, words);
     }
-    let words = match &act.deeds.counted {
+    let words = match &act.effects.counted {
         Some(count) => {
             counts(texts, &count.tallies, [key!("cap-counts-promise"), key!("cap-counts-joint")])
         }
@@ -344,7 +344,7 @@ fn counts(texts: &Texts, tallies: &Tallies, [one, two]: [Key; 2]) -> String {
 
 fn voted(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
     let key =
-        if act.deeds.voted_for.is_some() { key!("cap-votes") } else { key!("cap-votes-again") };
+        if act.effects.voted_for.is_some() { key!("cap-votes") } else { key!("cap-votes-again") };
     let words = texts.with(key, &[("candidate", note.from.into())]);
     Caption::by(Rule::GrantVote, words)
 }
@@ -353,7 +353,7 @@ fn counted(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
     if let Some(caption) = newer_term(texts, act).or_else(|| won(texts, act)) {
         return caption;
     }
-    let words = match &act.deeds.counted {
+    let words = match &act.effects.counted {
         Some(count) => {
             counts(texts, &count.tallies, [key!("cap-counts"), key!("cap-counts-joint")])
         }
@@ -363,21 +363,21 @@ fn counted(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
 }
 
 fn newer_term(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
-    let term = ("term", act.deeds.newer_term?.into());
-    let down = act.deeds.stepped_down.is_some();
+    let term = ("term", act.effects.newer_term?.into());
+    let down = act.effects.stepped_down.is_some();
     let key = if down { key!("cap-steps-down") } else { key!("cap-adopts") };
     Some(Caption::by(Rule::NewerTerm, texts.with(key, &[term])))
 }
 
 fn followed(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
-    let deeds = &act.deeds;
+    let effects = &act.effects;
     let leader = ("leader", note.from.into());
-    if let Some((first, _)) = deeds.removed {
+    if let Some((first, _)) = effects.removed {
         let words = texts.with(key!("cap-removes"), &[leader, ("first", first.into())]);
         return Caption::by(Rule::TruncateConflict, words);
     }
-    if !deeds.appended.is_empty() {
-        let values = deeds.appended.iter().map(|(_, payload)| payload);
+    if !effects.appended.is_empty() {
+        let values = effects.appended.iter().map(|(_, payload)| payload);
         let values = payloads(values, VALUES_IN_A_CAPTION).into();
         let words = texts.with(key!("cap-writes"), &[leader, ("values", values)]);
         return Caption::by(Rule::AppendEntries, words);
@@ -385,7 +385,7 @@ fn followed(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
     if let Some(committed) = committed(texts, act, Rule::FollowCommitIndex) {
         return committed;
     }
-    if deeds.found_leader.is_some() {
+    if effects.found_leader.is_some() {
         let words =
             texts.with(key!("cap-follows"), &[leader, ("term", note.message.term().into())]);
         return Caption::by(Rule::RecognizeLeader, words);
@@ -394,7 +394,7 @@ fn followed(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
 }
 
 fn committed(texts: &Texts, act: &Reaction<'_>, rule: Rule) -> Option<Caption> {
-    let (_, to) = act.deeds.commit?;
+    let (_, to) = act.effects.commit?;
     let key = if rule == Rule::FollowCommitIndex {
         key!("cap-learns-commit")
     } else {
@@ -409,12 +409,12 @@ fn replicated(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
     if let Some(caption) = special {
         return caption;
     }
-    if let Some((id, _)) = act.deeds.held_back {
+    if let Some((id, _)) = act.effects.held_back {
         let words = texts.with(key!("cap-holds-back"), &[("id", id.into())]);
         return Caption::by(Rule::CurrentTermOnly, words);
     }
     let follower = ("follower", note.from.into());
-    match act.deeds.progress {
+    match act.effects.progress {
         Some(progress) if progress.rule == Rule::BackUp => {
             let args = [follower, ("next", progress.next_index.into())];
             let refused = match note.message {

@@ -12,9 +12,9 @@ use super::words::servers;
 
 /// Whatever an act changed that is not what it was about.
 pub(super) fn tell(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> {
-    let deeds = &act.deeds;
+    let effects = &act.effects;
     let mut lines = Vec::new();
-    lines.extend(deeds.skipped.first().map(|(id, session)| {
+    lines.extend(effects.skipped.first().map(|(id, session)| {
         let args = [
             ("server", act.server.into()),
             ("id", (*id).into()),
@@ -30,18 +30,18 @@ pub(super) fn tell(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> 
         ];
         teller.though(Rule::Apply, key!("deed-applies-again"), &args, vec![breach])
     }));
-    if let Some(learners) = deeds.catch_up.filter(|_| deeds.members.is_empty())
+    if let Some(learners) = effects.catch_up.filter(|_| effects.members.is_empty())
         && let Some(breach) = teller.early_change(act)
     {
         let learners = servers(teller.texts, learners).into();
         let args = [("server", act.server.into()), ("newcomers", learners)];
         lines.push(teller.though(Rule::ChangeOneServer, key!("deed-lets-in"), &args, vec![breach]));
     }
-    lines.extend(deeds.latest_members().map(|members| members_now(teller, act, *members)));
-    if deeds.stepped_down == Some(Rule::LeaveCluster) {
+    lines.extend(effects.latest_members().map(|members| members_now(teller, act, *members)));
+    if effects.stepped_down == Some(Rule::LeaveCluster) {
         lines.push(say(teller, act, Rule::LeaveCluster, key!("tell-leaves-cluster")).key());
     }
-    let lost = deeds.catch_up_ended.filter(|_| deeds.stepped_down.is_some());
+    let lost = effects.catch_up_ended.filter(|_| effects.stepped_down.is_some());
     lines.extend(lost.map(|newcomers| wish_lost(teller, act.server, newcomers)));
     if let Cause::Envelope(note) = act.cause
         && lost.is_some_and(|newcomers| newcomers.contains(note.from))
@@ -50,9 +50,9 @@ pub(super) fn tell(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> 
         let text = teller.texts.with(key!("tell-newcomer-deposes"), &args);
         lines.push(Explanation::by(Rule::CatchUp, text).key());
     }
-    lines.extend(deeds.snapshot.map(|last| snapshot(teller, act, last)));
-    lines.extend(deeds.snapshot_sent().map(|(to, last)| snapshot_sent(teller, act, to, last)));
-    lines.extend(deeds.told_to_campaign().map(|target| {
+    lines.extend(effects.snapshot.map(|last| snapshot(teller, act, last)));
+    lines.extend(effects.snapshot_sent().map(|(to, last)| snapshot_sent(teller, act, to, last)));
+    lines.extend(effects.timeout_now_target().map(|target| {
         let args = [("server", act.server.into()), ("target", target.into())];
         let text = teller.texts.with(key!("tell-hands-over"), &args);
         Explanation::by(Rule::TransferLeadership, text).key()
@@ -164,19 +164,21 @@ pub(super) fn asked_for_members(
     let args = [
         ("server", act.server.into()),
         ("members", servers(teller.texts, target).into()),
-        ("joined", servers(teller.texts, act.deeds.joined).into()),
-        ("count", act.deeds.joined.len().into()),
+        ("joined", servers(teller.texts, act.effects.joined).into()),
+        ("count", act.effects.joined.len().into()),
     ];
     let text = teller.texts.with(key!("tell-asked-for-members"), &args);
     let mut lines = vec![Explanation::by(Rule::ChangeMembers, text).key()];
     lines.extend(commit_against_rules(teller, act));
     let learners = [
-        (act.deeds.catch_up, key!("tell-catch-up")),
-        (act.deeds.catch_up_ended, key!("tell-catch-up-ended")),
+        (act.effects.catch_up, key!("tell-catch-up")),
+        (act.effects.catch_up_ended, key!("tell-catch-up-ended")),
     ];
     for (servers_of, key) in learners {
         // Whoever lacks nothing has caught up at once.
-        let Some(learners) = servers_of.filter(|_| act.deeds.members.is_empty()) else { continue };
+        let Some(learners) = servers_of.filter(|_| act.effects.members.is_empty()) else {
+            continue;
+        };
         let args = [
             ("server", act.server.into()),
             ("newcomers", servers(teller.texts, learners).into()),
@@ -193,7 +195,7 @@ pub(super) fn asked_to_transfer(
     act: &Reaction<'_>,
     target: ServerId,
 ) -> Explanation {
-    let key = if act.deeds.told_to_campaign().is_some() {
+    let key = if act.effects.timeout_now_target().is_some() {
         key!("tell-transfer-now")
     } else {
         key!("tell-transfer")
@@ -204,7 +206,7 @@ pub(super) fn asked_to_transfer(
 
 /// Handing over has taken too long. What has waited for that goes on.
 pub(super) fn transfer_ended(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> {
-    let Some(target) = act.deeds.transfer_ended else { return Vec::new() };
+    let Some(target) = act.effects.transfer_ended else { return Vec::new() };
     let args = [("server", act.server.into()), ("target", target.into())];
     let text = teller.texts.with(key!("tell-transfer-ended"), &args);
     let ended = Explanation::by(Rule::TransferLeadership, text).key();
@@ -218,7 +220,7 @@ fn commit_against_rules(teller: &Teller<'_>, act: &Reaction<'_>) -> Option<Expla
 
 /// A leader looked whether a majority still answers.
 pub(super) fn quorum_checked(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
-    if act.deeds.stepped_down.is_some() {
+    if act.effects.stepped_down.is_some() {
         say(teller, act, Rule::CheckQuorum, key!("tell-loses-quorum")).key()
     } else if let Some(breach) = teller.breach_of_leadership(act) {
         let args = [("server", act.server.into())];
@@ -235,12 +237,12 @@ pub(super) fn install_snapshot(
     note: &Envelope,
     (term, last): (Term, EntryId),
 ) -> Vec<Explanation> {
-    let mut lines = super::replication::heard_leader(teller, act, note, term);
-    if let Some(reason) = act.deeds.refused.or(act.deeds.ignored) {
+    let mut lines = super::replication::leader_contact(teller, act, note, term);
+    if let Some(reason) = act.effects.refused.or(act.effects.ignored) {
         lines.push(super::reason::sentence(teller, act.server, note, reason).key());
         return lines;
     }
-    let (key, received) = match (act.deeds.installed, act.deeds.chunk) {
+    let (key, received) = match (act.effects.installed, act.effects.chunk) {
         (Some((_, true)), _) => (key!("tell-installs-and-keeps"), 0),
         (Some((_, false)), _) => (key!("tell-installs"), 0),
         (None, Some((_, received))) => (key!("tell-stores-chunk"), received),
@@ -253,7 +255,7 @@ pub(super) fn install_snapshot(
         ("received", received.into()),
     ];
     let line = Explanation::by(Rule::InstallSnapshot, teller.texts.with(key, &args));
-    lines.push(if act.deeds.installed.is_some() { line.key() } else { line });
+    lines.push(if act.effects.installed.is_some() { line.key() } else { line });
     lines
 }
 
@@ -264,7 +266,7 @@ pub(super) fn next_chunk(
     note: &Envelope,
     received: u64,
 ) -> Option<Explanation> {
-    let wanted = act.deeds.newer_term.is_none() && act.deeds.ignored.is_none();
+    let wanted = act.effects.newer_term.is_none() && act.effects.ignored.is_none();
     wanted.then(|| {
         let args = [
             ("server", act.server.into()),
@@ -283,12 +285,12 @@ pub(super) fn timeout_now(
 ) -> Vec<Explanation> {
     let mut lines = Vec::new();
     lines.extend(super::election::newer_term(teller, act, note));
-    if let Some(reason) = act.deeds.ignored {
+    if let Some(reason) = act.effects.ignored {
         lines.push(super::reason::sentence(teller, act.server, note, reason));
         return lines;
     }
-    let term = act.deeds.stood_in.unwrap_or_default();
-    if act.deeds.won.is_some() {
+    let term = act.effects.stood_in.unwrap_or_default();
+    if act.effects.won.is_some() {
         lines.extend(super::election::won_alone(teller, act, term));
         return lines;
     }

@@ -15,23 +15,23 @@ use super::teller::Teller;
 /// A client asked a server to take a value.
 pub(super) fn request(teller: &Teller<'_>, act: &Reaction<'_>, value: Value) -> Vec<Explanation> {
     let args = [("server", act.server.into()), ("values", value.to_string().into())];
-    if let Some((id, _)) = act.deeds.appended.first() {
-        let alone = act.deeds.members() == 1;
+    if let Some((id, _)) = act.effects.appended.first() {
+        let alone = act.effects.members() == 1;
         let key = if alone { key!("tell-takes-alone") } else { key!("tell-takes") };
         return taken(teller, act, *id, key, value);
     }
     let mut lines = Vec::new();
-    let (rule, key) = match act.deeds.sent_on {
+    let (rule, key) = match act.effects.sent_on {
         Some(_) => (Rule::RedirectClient, key!("tell-sends-on")),
-        None if act.deeds.is_handing_over => {
+        None if act.effects.is_handing_over => {
             (Rule::TransferLeadership, key!("tell-is-handing-over"))
         }
-        None if act.deeds.knows_no_leader => (Rule::RedirectClient, key!("tell-knows-no-leader")),
-        None if act.deeds.knows_answer => (Rule::Deduplicate, key!("tell-asks-known")),
+        None if act.effects.knows_no_leader => (Rule::RedirectClient, key!("tell-knows-no-leader")),
+        None if act.effects.knows_answer => (Rule::Deduplicate, key!("tell-asks-known")),
         None => (Rule::RedirectClient, key!("tell-asks-in-vain")),
     };
     let [server, values] = args;
-    let leader = act.deeds.sent_on.map_or_else(String::new, |leader| leader.to_string());
+    let leader = act.effects.sent_on.map_or_else(String::new, |leader| leader.to_string());
     let text = teller.texts.with(key, &[server, values, ("leader", leader.into())]);
     lines.push(Explanation::by(rule, text).key());
     lines.extend(silent(teller, act));
@@ -52,21 +52,21 @@ pub(super) fn request_again(
     ];
     let asks = teller.texts.with(key!("tell-asks-again"), &args);
     let mut lines = vec![Explanation::by(Rule::Deduplicate, asks).key()];
-    let deeds = &act.deeds;
-    if let Some((id, _)) = deeds.appended.first() {
+    let effects = &act.effects;
+    if let Some((id, _)) = effects.appended.first() {
         lines.extend(taken(teller, act, *id, key!("tell-takes-again"), value));
         return lines;
     }
-    let (rule, key) = match deeds.sent_on {
+    let (rule, key) = match effects.sent_on {
         Some(_) => (Rule::RedirectClient, key!("tell-client-sent-on")),
-        None if deeds.knows_answer => (Rule::Deduplicate, key!("tell-client-known")),
-        None if deeds.is_handing_over => {
+        None if effects.knows_answer => (Rule::Deduplicate, key!("tell-client-known")),
+        None if effects.is_handing_over => {
             (Rule::TransferLeadership, key!("tell-client-handing-over"))
         }
-        None if deeds.knows_no_leader => (Rule::RedirectClient, key!("tell-client-no-leader")),
+        None if effects.knows_no_leader => (Rule::RedirectClient, key!("tell-client-no-leader")),
         None => return lines,
     };
-    let leader = deeds.sent_on.map_or_else(String::new, |leader| leader.to_string());
+    let leader = effects.sent_on.map_or_else(String::new, |leader| leader.to_string());
     let args = [("server", act.server.into()), ("leader", leader.into())];
     lines.push(Explanation::by(rule, teller.texts.with(key, &args)));
     lines
@@ -84,7 +84,7 @@ fn taken(
         ("values", value.to_string().into()),
         ("index", id.index.into()),
     ];
-    let twice = match act.deeds.appended.first() {
+    let twice = match act.effects.appended.first() {
         Some((_, Payload::Command(session, _))) => teller.taken_twice(act.server, *session),
         _ => None,
     };
@@ -101,9 +101,9 @@ fn taken(
 
 /// Whom the client was sent on to and who gives no answer.
 fn silent(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> {
-    let deeds = &act.deeds;
-    let values = deeds.unanswered.iter().map(|(server, _)| *server);
-    let servers = values.chain(deeds.reads_unanswered.iter().copied());
+    let effects = &act.effects;
+    let values = effects.unanswered.iter().map(|(server, _)| *server);
+    let servers = values.chain(effects.reads_unanswered.iter().copied());
     let others = servers.filter(|&server| server != act.server);
     let sentence = |silent| teller.texts.with(key!("tell-silent"), &[("server", silent)]);
     others.map(|server| Explanation::of(sentence(server.into())).key()).collect()
@@ -111,28 +111,28 @@ fn silent(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> {
 
 /// A client asked a server what is there.
 pub(super) fn read(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> {
-    let deeds = &act.deeds;
+    let effects = &act.effects;
     let is_against_rule =
         teller.early_read(act).is_some() || teller.unconfirmed_read(act).is_some();
-    let (rule, key) = match (deeds.read_taken, deeds.sent_on) {
-        (Some(Some(_)), _) if is_against_rule || deeds.lease_ends_at.is_some() => {
+    let (rule, key) = match (effects.read_taken, effects.sent_on) {
+        (Some(Some(_)), _) if is_against_rule || effects.lease_ends_at.is_some() => {
             (Rule::ReadIndex, key!("tell-asked-to-read"))
         }
         (Some(Some(_)), _)
-            if !deeds.reads_answered.is_empty() && teller.breach_of_leadership(act).is_none() =>
+            if !effects.reads_answered.is_empty() && teller.breach_of_leadership(act).is_none() =>
         {
             (Rule::ReadIndex, key!("tell-reads-alone"))
         }
         (Some(Some(_)), _) => (Rule::ReadIndex, key!("tell-reads")),
         (Some(None), _) => (Rule::ReadIndex, key!("tell-reads-later")),
         (None, Some(_)) => (Rule::RedirectClient, key!("tell-read-sent-on")),
-        (None, None) if deeds.index_asked.is_some() => (Rule::ReadIndex, key!("tell-reads-here")),
-        (None, None) if deeds.knows_no_leader => {
+        (None, None) if effects.index_asked.is_some() => (Rule::ReadIndex, key!("tell-reads-here")),
+        (None, None) if effects.knows_no_leader => {
             (Rule::RedirectClient, key!("tell-read-no-leader"))
         }
         (None, None) => (Rule::RedirectClient, key!("tell-reads-in-vain")),
     };
-    let leader = deeds.sent_on.or(deeds.index_asked);
+    let leader = effects.sent_on.or(effects.index_asked);
     let leader = leader.map_or_else(String::new, |leader| leader.to_string());
     let args = [("server", act.server.into()), ("leader", leader.into())];
     let mut lines = vec![Explanation::by(rule, teller.texts.with(key, &args)).key()];
@@ -149,13 +149,13 @@ pub(super) fn reads(teller: &Teller<'_>, act: &Reaction<'_>, asked_now: bool) ->
     }
     let mut unconfirmed = teller.unconfirmed_read(act);
     let was_waiting = !asked_now && !is_about_follower_read(act);
-    if act.deeds.read_taken.is_some() && was_waiting && unconfirmed.is_none() {
+    if act.effects.read_taken.is_some() && was_waiting && unconfirmed.is_none() {
         let args = [("server", act.server.into())];
         let text = teller.texts.with(key!("tell-reads-at-last"), &args);
         lines.push(Explanation::by(Rule::ReadIndex, text));
     }
-    let answered = &act.deeds.reads_answered;
-    let believes = teller.breach_of_leadership(act).filter(|_| act.deeds.read_ready);
+    let answered = &act.effects.reads_answered;
+    let believes = teller.breach_of_leadership(act).filter(|_| act.effects.read_ready);
     // Whoever has given up is told nothing.
     let to_nobody = unconfirmed.take_if(|_| answered.is_empty());
     if let Some(breach) = believes.or(to_nobody) {
@@ -174,7 +174,7 @@ pub(super) fn reads(teller: &Teller<'_>, act: &Reaction<'_>, asked_now: bool) ->
             Some(breach) => {
                 teller.though(Rule::ReadIndex, key!("deed-answers-read"), &args, vec![breach])
             }
-            None if let Some(until) = act.deeds.lease_ends_at => {
+            None if let Some(until) = act.effects.lease_ends_at => {
                 let [server, holds, text, _] = args;
                 let until = ("until", (until / 1_000).into());
                 let text =
@@ -191,7 +191,7 @@ pub(super) fn reads(teller: &Teller<'_>, act: &Reaction<'_>, asked_now: bool) ->
             }
         });
     }
-    if act.deeds.reads_unanswered.contains(&act.server) && !asked_now {
+    if act.effects.reads_unanswered.contains(&act.server) && !asked_now {
         lines.push(read_unanswered(teller, act.server));
     }
     lines
@@ -241,11 +241,11 @@ fn index_asked(teller: &Teller<'_>, act: &Reaction<'_>, note: &Envelope) -> Vec<
     if super::election::is_all(&lines) {
         return lines;
     }
-    if let Some(reason) = act.deeds.refused.or(act.deeds.ignored) {
+    if let Some(reason) = act.effects.refused.or(act.effects.ignored) {
         lines.push(super::reason::sentence(teller, act.server, note, reason).key());
         return lines;
     }
-    let key = match act.deeds.read_taken {
+    let key = match act.effects.read_taken {
         Some(None) => key!("tell-index-asked-early"),
         _ => key!("tell-index-asked"),
     };
@@ -264,8 +264,8 @@ pub(super) fn read_index(
     if is_about_follower_read(act) {
         return index_asked(teller, act, note);
     }
-    let mut lines = replication::heard_leader(teller, act, note, term);
-    if let Some(reason) = act.deeds.refused.or(act.deeds.ignored) {
+    let mut lines = replication::leader_contact(teller, act, note, term);
+    if let Some(reason) = act.effects.refused.or(act.effects.ignored) {
         lines.push(super::reason::sentence(teller, act.server, note, reason).key());
         return lines;
     }
@@ -284,7 +284,7 @@ pub(super) fn read_index_reply(
     if super::election::is_all(&lines) {
         return lines;
     }
-    lines.push(match (act.deeds.ignored, &note.message) {
+    lines.push(match (act.effects.ignored, &note.message) {
         (Some(reason), _) => super::reason::sentence(teller, act.server, note, reason),
         (None, Message::ReadIndexReply(ReadIndexReply { commit: Some(index), .. })) => {
             let (server, leader) = (act.server.into(), note.from.into());

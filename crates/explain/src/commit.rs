@@ -15,8 +15,8 @@ fn commit_args(act: &Reaction<'_>, (from, to): (Index, Index)) -> [(&'static str
         ("first", (from + 1).into()),
         ("last", to.into()),
         ("count", (to - from).into()),
-        ("applied", act.deeds.applied.len().into()),
-        ("values", named(&act.deeds.applied).into()),
+        ("applied", act.effects.applied.len().into()),
+        ("values", named(&act.effects.applied).into()),
     ]
 }
 
@@ -26,10 +26,10 @@ pub(super) fn learned(
     act: &Reaction<'_>,
     leader: ServerId,
 ) -> Option<Explanation> {
-    let args = commit_args(act, act.deeds.commit?);
+    let args = commit_args(act, act.effects.commit?);
     if let Some(breach) = teller.other_than_leaders(act, leader) {
-        let deed = key!("deed-commits");
-        return Some(teller.though(Rule::FollowCommitIndex, deed, &args, vec![breach]));
+        let behavior = key!("deed-commits");
+        return Some(teller.though(Rule::FollowCommitIndex, behavior, &args, vec![breach]));
     }
     let text = teller.texts.with(key!("tell-learns-commit"), &args);
     Some(Explanation::by(Rule::FollowCommitIndex, text).key())
@@ -41,7 +41,7 @@ pub(super) fn committed(
     act: &Reaction<'_>,
     follower: Option<ServerId>,
 ) -> Option<Explanation> {
-    let (from, to) = act.deeds.commit?;
+    let (from, to) = act.effects.commit?;
     let breaches = teller.breaches_of_commit(act);
     if !breaches.is_empty() {
         let (rule, args) = (Rule::AdvanceCommitIndex, commit_args(act, (from, to)));
@@ -53,8 +53,8 @@ pub(super) fn committed(
         let text = teller.texts.with(key!("tell-commits-alone"), &args);
         return Some(Explanation::by(Rule::AdvanceCommitIndex, text).key());
     };
-    let term = act.deeds.applied.last().map_or(0, |(id, _)| id.term);
-    let older = act.deeds.applied.iter().any(|(id, _)| id.term < term);
+    let term = act.effects.applied.last().map_or(0, |(id, _)| id.term);
+    let older = act.effects.applied.iter().any(|(id, _)| id.term < term);
     let key = match older {
         true => key!("tell-commits-older"),
         false if teller.was_joint(act.server) => key!("tell-commits-joint"),

@@ -64,7 +64,7 @@ pub(super) fn written(
     what: Unwritten,
 ) -> Vec<Explanation> {
     let wrote = tell(teller.texts, act.server, DiskNews::Wrote(what));
-    let won = act.deeds.won.as_ref().map(|(term, _)| election::won_alone(teller, act, *term));
+    let won = act.effects.won.as_ref().map(|(term, _)| election::won_alone(teller, act, *term));
     let then = won.unwrap_or_else(|| commit::committed(teller, act, None).into_iter().collect());
     [wrote].into_iter().chain(then).collect()
 }

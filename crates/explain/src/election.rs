@@ -12,19 +12,19 @@ use super::words::{ms, servers, tallies};
 
 /// A server's election timer ran out.
 pub(super) fn timeout(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> {
-    if let Some(term) = act.deeds.asked_first {
+    if let Some(term) = act.effects.asked_first {
         let mut lines = vec![asked_first(teller, act, term)];
-        if act.deeds.won.is_some() {
+        if act.effects.won.is_some() {
             lines.extend(won_alone(teller, act, term));
         }
         return lines;
     }
-    let Some(term) = act.deeds.stood_in else {
+    let Some(term) = act.effects.stood_in else {
         let text = teller.texts.with(key!("tell-may-not-stand"), &[("server", act.server.into())]);
         return vec![Explanation::by(Rule::ElectionTimeout, text)];
     };
     let args = [("server", act.server.into()), ("term", term.into())];
-    if act.deeds.won.is_some() {
+    if act.effects.won.is_some() {
         return won_alone(teller, act, term);
     }
     let stood_before = teller.role_of(act.server) == Some(RoleKind::Candidate);
@@ -85,7 +85,7 @@ pub(super) fn pre_vote(
     note: &Envelope,
     term: Term,
 ) -> Explanation {
-    if let Some(reason) = act.deeds.refused {
+    if let Some(reason) = act.effects.refused {
         return reason::sentence(teller, act.server, note, reason).key();
     }
     let args =
@@ -112,20 +112,20 @@ pub(super) fn pre_vote_reply(
 }
 
 fn promise_counted(teller: &Teller<'_>, act: &Reaction<'_>, note: &Envelope) -> Explanation {
-    if let Some(reason) = act.deeds.ignored {
+    if let Some(reason) = act.effects.ignored {
         return reason::sentence(teller, act.server, note, reason);
     }
     let args = [("server", act.server.into()), ("voter", note.from.into())];
-    let Some(count) = &act.deeds.counted else {
+    let Some(count) = &act.effects.counted else {
         let text = teller.texts.with(key!("tell-promise-refused"), &args);
         return Explanation::by(Rule::CountPreVotes, text);
     };
     let [server, voter] = args;
-    if let Some(term) = act.deeds.stood_in {
+    if let Some(term) = act.effects.stood_in {
         let args = [server, voter, ("term", term.into())];
         if let Some(breach) = teller.breach_of_promises(act, note.from) {
-            let deed = key!("deed-stands-promised");
-            return teller.though(Rule::CountPreVotes, deed, &args, vec![breach]);
+            let behavior = key!("deed-stands-promised");
+            return teller.though(Rule::CountPreVotes, behavior, &args, vec![breach]);
         }
         let text = teller.texts.with(key!("tell-stands-promised"), &args);
         return Explanation::by(Rule::CountPreVotes, text).key();
@@ -139,7 +139,7 @@ fn promise_counted(teller: &Teller<'_>, act: &Reaction<'_>, note: &Envelope) -> 
 
 /// A candidate asks those again who haven't answered.
 pub(super) fn retry(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
-    let asked = act.deeds.receivers();
+    let asked = act.effects.receivers();
     let server = ("server", act.server.into());
     if asked.is_empty() {
         return Explanation::by(
@@ -150,7 +150,7 @@ pub(super) fn retry(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
     let silent = servers(teller.texts, asked).into();
     let args = [server, ("silent", silent), ("count", asked.len().into())];
     let is_pre_vote = |note: &&Envelope| matches!(note.message, Message::PreVote(_));
-    let promises = act.deeds.sent.iter().any(is_pre_vote);
+    let promises = act.effects.sent.iter().any(is_pre_vote);
     let key = if promises { key!("tell-retry-promises") } else { key!("tell-retry-votes") };
     Explanation::by(Rule::Retry, teller.texts.with(key, &args))
 }
@@ -163,13 +163,13 @@ pub(super) fn request_vote(
     term: Term,
 ) -> Vec<Explanation> {
     let mut lines = Vec::new();
-    let deeds = &act.deeds;
+    let effects = &act.effects;
     // A follower's new term is told with its vote.
     let stays = teller.keeps_role(act).is_some();
-    if deeds.stepped_down.is_some() || deeds.refused.is_some() || stays {
+    if effects.stepped_down.is_some() || effects.refused.is_some() || stays {
         lines.extend(newer_term(teller, act, note));
     }
-    if let Some(reason) = deeds.refused.or(deeds.ignored) {
+    if let Some(reason) = effects.refused.or(effects.ignored) {
         lines.push(reason::sentence(teller, act.server, note, reason).key());
         return lines;
     }
@@ -180,7 +180,7 @@ pub(super) fn request_vote(
         lines.push(teller.though(Rule::GrantVote, key!("deed-votes"), &args, breaches));
         return lines;
     }
-    let first = deeds.voted_for.is_some();
+    let first = effects.voted_for.is_some();
     let key = match first {
         true if teller.is_broken(BreakableRule::PersistVote) => key!("tell-votes-remembered"),
         true => key!("tell-votes"),
@@ -202,11 +202,11 @@ pub(super) fn request_vote_reply(
     if is_all(&lines) {
         return lines;
     }
-    if let Some(reason) = act.deeds.ignored {
+    if let Some(reason) = act.effects.ignored {
         lines.push(reason::sentence(teller, act.server, note, reason));
         return lines;
     }
-    match (&act.deeds.counted, act.deeds.won) {
+    match (&act.effects.counted, act.effects.won) {
         (Some(count), Some((term, _))) => lines.extend(won(teller, act, count, term)),
         (Some(count), None) => lines.push(counted(teller, act, count)),
         (None, _) => {
@@ -234,7 +234,7 @@ fn won(teller: &Teller<'_>, act: &Reaction<'_>, count: &Count, term: Term) -> Ve
     let names = [
         ("server", act.server.into()),
         ("voter", count.voter.into()),
-        ("members", act.deeds.members().into()),
+        ("members", act.effects.members().into()),
         ("term", term.into()),
     ];
     let args: Vec<_> = names.into_iter().chain(tallies(&count.tallies)).collect();
@@ -244,7 +244,7 @@ fn won(teller: &Teller<'_>, act: &Reaction<'_>, count: &Count, term: Term) -> Ve
         None => Explanation::by(Rule::CountVotes, teller.texts.with(key, &args)).key(),
     };
     let server = ("server", act.server.into());
-    let text = match act.deeds.appended.first() {
+    let text = match act.effects.appended.first() {
         None => teller.texts.with(key!("tell-announces"), &[server]),
         Some((id, _)) => teller.texts.with(key!("tell-opens"), &[server, ("id", (*id).into())]),
     };
@@ -263,7 +263,7 @@ pub(super) fn newer_term(
     act: &Reaction<'_>,
     note: &Envelope,
 ) -> Option<Explanation> {
-    let term = act.deeds.newer_term?;
+    let term = act.effects.newer_term?;
     let args = [
         ("server", act.server.into()),
         ("from", note.from.into()),
@@ -273,7 +273,7 @@ pub(super) fn newer_term(
     if let Some(breach) = teller.keeps_role(act) {
         return Some(teller.though(Rule::NewerTerm, key!("deed-keeps-role"), &args, vec![breach]));
     }
-    Some(if act.deeds.stepped_down.is_some() {
+    Some(if act.effects.stepped_down.is_some() {
         Explanation::by(Rule::NewerTerm, teller.texts.with(key!("tell-steps-down"), &args)).key()
     } else {
         Explanation::by(Rule::NewerTerm, teller.texts.with(key!("tell-adopts"), &args))

@@ -73,7 +73,7 @@ impl EvidenceSearch<'_> {
     }
 
     fn of_refusal(&self, rule: Rule) -> Option<Evidence> {
-        let reason = self.act.deeds.refused.or(self.act.deeds.ignored)?;
+        let reason = self.act.effects.refused.or(self.act.effects.ignored)?;
         (reason::rule(reason) == rule).then(|| self.of_reason(reason))?
     }
 
@@ -127,19 +127,19 @@ impl EvidenceSearch<'_> {
             Rule::TruncateConflict => self.removed(),
             Rule::AdvanceCommitIndex => self.committed(is_broken),
             Rule::CurrentTermOnly => {
-                let (id, _) = self.act.deeds.held_back?;
+                let (id, _) = self.act.effects.held_back?;
                 Some(self.not_committed(id))
             }
             Rule::FollowCommitIndex => self.learned_commit(),
             Rule::BackUp => {
-                let progress = self.act.deeds.progress?;
+                let progress = self.act.effects.progress?;
                 let follower = Target::Server(self.note()?.from, Some(SheetPart::Log));
                 let args = [("index", progress.next_index.into())];
                 let condition = self.say(key!("figure-back-up"), &args);
                 Some(Evidence { deciding: vec![self.here(SheetPart::Log), follower], condition })
             }
             Rule::ClientRequest => {
-                let (id, _) = self.act.deeds.appended.first()?;
+                let (id, _) = self.act.effects.appended.first()?;
                 let deciding = vec![self.here(SheetPart::Entry(id.index))];
                 Some(Evidence { deciding, condition: None })
             }
@@ -194,7 +194,7 @@ impl EvidenceSearch<'_> {
         let voters = earlier.with(self.act.server).iter().chain(self.note().map(|note| note.from));
         let deciding = voters.map(|it| Target::Server(it, Some(SheetPart::Vote))).collect();
         // During a change of members there are two counts, which the sentence tells.
-        let condition = match self.act.deeds.counted.as_ref().map(|count| &count.tallies[..]) {
+        let condition = match self.act.effects.counted.as_ref().map(|count| &count.tallies[..]) {
             Some([tally]) => {
                 let enough = tally.have >= tally.needed;
                 let key = if enough { key!("figure-votes") } else { key!("figure-votes-few") };
@@ -206,7 +206,7 @@ impl EvidenceSearch<'_> {
     }
 
     fn newer_term(&self) -> Option<Evidence> {
-        let theirs = self.act.deeds.newer_term?;
+        let theirs = self.act.effects.newer_term?;
         let ours = self.before()?.persistent().current_term;
         let args = [("theirs", theirs.into()), ("ours", ours.into())];
         let deciding = vec![self.here(SheetPart::Term), self.here(SheetPart::Role)];
@@ -218,7 +218,7 @@ impl EvidenceSearch<'_> {
         let Message::AppendEntries(AppendEntries { prev, .. }) = note.message else {
             return None;
         };
-        let written = self.act.deeds.appended.iter();
+        let written = self.act.effects.appended.iter();
         let written = written.map(|(id, _)| self.here(SheetPart::Entry(id.index)));
         let before = [note.from, self.act.server].map(|server| entry_of(server, prev.index));
         let args = [("index", prev.index.into()), ("theirs", prev.term.into())];
@@ -231,7 +231,7 @@ impl EvidenceSearch<'_> {
         let Message::AppendEntries(AppendEntries { prev, ref entries, .. }) = note.message else {
             return None;
         };
-        let (first, _) = self.act.deeds.removed?;
+        let (first, _) = self.act.effects.removed?;
         let theirs =
             (prev.index + 1..).zip(entries.iter()).find(|(index, _)| *index == first.index);
         let condition =
@@ -249,9 +249,9 @@ impl EvidenceSearch<'_> {
     }
 
     fn committed(&self, is_broken: bool) -> Option<Evidence> {
-        let (_, to) = self.act.deeds.commit?;
+        let (_, to) = self.act.effects.commit?;
         let log = &self.before()?.persistent().log;
-        let written = self.act.deeds.appended.iter().find(|(id, _)| id.index == to);
+        let written = self.act.effects.appended.iter().find(|(id, _)| id.index == to);
         let term = written.map(|(id, _)| id.term).or_else(|| log.term_at(to))?;
         if is_broken && term != self.before()?.persistent().current_term {
             return Some(self.though_broken(self.not_committed(EntryId { index: to, term })));
@@ -277,7 +277,7 @@ impl EvidenceSearch<'_> {
     }
 
     fn learned_commit(&self) -> Option<Evidence> {
-        let (from, to) = self.act.deeds.commit?;
+        let (from, to) = self.act.effects.commit?;
         let commit = match self.note()?.message {
             Message::AppendEntries(AppendEntries { commit, .. }) => commit,
             _ => return None,

@@ -92,7 +92,7 @@ pub fn note(texts: &Texts, note: &Envelope) -> NoteText {
             writer.refused(key!("note-rejected"), key!("label-rejected"))
         }
         Message::ReadIndexReply(ReadIndexReply { commit: Some(index), .. }) => {
-            writer.index_told(index)
+            writer.read_index_granted(index)
         }
         Message::ReadIndexReply(_) => {
             let keys =
@@ -316,7 +316,7 @@ impl NoteWriter<'_> {
         }
     }
 
-    fn index_told(&self, index: Index) -> NoteText {
+    fn read_index_granted(&self, index: Index) -> NoteText {
         let args = [("index", index.into())];
         NoteText {
             title: self.texts.get(key!("note-index-told")),

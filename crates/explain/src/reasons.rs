@@ -158,22 +158,22 @@ impl Reasons {
         }
         let mut choice = Choice::new(of);
         for place in marked_later(of) {
-            let lines = self.told_of(texts, of.branch, place);
+            let lines = self.explanations_at(texts, of.branch, place);
             choice.add(place, Tense::Later, &lines);
         }
         for (moment, tense) in near(of) {
             let lines = self.explained.entry(moment.place).or_insert_with(|| tell(texts, &moment));
             choice.add(moment.place, tense, lines);
         }
-        for place in choice.marks_before(of, first_told(of)) {
-            let lines = self.told_of(texts, of.branch, place);
+        for place in choice.marks_before(of, first_explained(of)) {
+            let lines = self.explanations_at(texts, of.branch, place);
             choice.add(place, Tense::Earlier, &lines);
         }
         let mut reasons = choice.reasons;
         if !of.readable {
             mark_latest(&mut reasons);
         }
-        self.forget_unseen(&reasons, first_told(of));
+        self.forget_unseen(&reasons, first_explained(of));
         if of.topic.is_some() {
             return reasons.into_iter().map(|it| ReasonLine::Said(Box::new(it))).collect();
         }
@@ -181,7 +181,7 @@ impl Reasons {
     }
 
     /// What is told of the moment at a place. It is carried out again, once.
-    fn told_of(&mut self, texts: &Texts, branch: &Branch, place: u64) -> Rc<[Explanation]> {
+    fn explanations_at(&mut self, texts: &Texts, branch: &Branch, place: u64) -> Rc<[Explanation]> {
         let tell_again = || match &branch.moments(place..place + 1)[..] {
             [moment] => tell(texts, moment),
             _ => Rc::default(),
@@ -190,9 +190,9 @@ impl Reasons {
     }
 
     /// What has gone out of sight would only take room.
-    fn forget_unseen(&mut self, reasons: &[GivenReason], first_told: u64) {
+    fn forget_unseen(&mut self, reasons: &[GivenReason], first_explained: u64) {
         let shown: BTreeSet<u64> = reasons.iter().map(|reason| reason.place).collect();
-        self.explained.retain(|&place, _| place >= first_told || shown.contains(&(place + 1)));
+        self.explained.retain(|&place, _| place >= first_explained || shown.contains(&(place + 1)));
         self.heartbeats.retain(|&place, _| shown.contains(&place) || shown.contains(&(place + 1)));
     }
 
@@ -277,7 +277,7 @@ fn marked_later(of: &ReasonsOf<'_>) -> Vec<u64> {
 }
 
 /// How many moments came before the first one that is told whole.
-fn first_told(of: &ReasonsOf<'_>) -> u64 {
+fn first_explained(of: &ReasonsOf<'_>) -> u64 {
     of.past.front().map_or(of.place, |moment| moment.place)
 }
 

@@ -18,13 +18,13 @@ use super::words::{both, entry_or_none, named, servers, values};
 /// A leader's heartbeat is due.
 pub(super) fn heartbeat(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
     let server = ("server", act.server.into());
-    let Some(note) = act.deeds.sent.first() else {
+    let Some(note) = act.effects.sent.first() else {
         let text = teller.texts.with(key!("tell-heartbeat-nobody"), &[server]);
         return Explanation::by(Rule::Heartbeat, text);
     };
     let term = ("term", note.message.term().into());
     let carries = |note: &&&Envelope| matches!(&note.message, Message::AppendEntries(AppendEntries { entries, .. }) if !entries.is_empty());
-    let lacking: ServerSet = act.deeds.sent.iter().filter(carries).map(|note| note.to).collect();
+    let lacking: ServerSet = act.effects.sent.iter().filter(carries).map(|note| note.to).collect();
     let text = if lacking.is_empty() {
         teller.texts.with(key!("tell-heartbeat"), &[server, term])
     } else {
@@ -36,7 +36,7 @@ pub(super) fn heartbeat(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation 
 
 /// A leader sends entries again that nobody acknowledged.
 pub(super) fn retry(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
-    let silent = act.deeds.receivers();
+    let silent = act.effects.receivers();
     let args = [
         ("server", act.server.into()),
         ("silent", servers(teller.texts, silent).into()),
@@ -52,25 +52,25 @@ pub(super) fn append_entries(
     note: &Envelope,
     (term, prev, entries): (Term, EntryId, &[Entry]),
 ) -> Vec<Explanation> {
-    let deeds = &act.deeds;
-    let mut lines = heard_leader(teller, act, note, term);
-    if let Some(reason) = deeds.refused.or(deeds.ignored) {
+    let effects = &act.effects;
+    let mut lines = leader_contact(teller, act, note, term);
+    if let Some(reason) = effects.refused.or(effects.ignored) {
         lines.push(reason::sentence(teller, act.server, note, reason).key());
         return lines;
     }
-    if let Some(removed) = deeds.removed {
+    if let Some(removed) = effects.removed {
         match teller.needless_removal(removed.0, (prev, entries)) {
             Some(breach) => {
                 let args = removal_args(act, note.from, removed);
-                let deed = key!("deed-removes");
-                lines.push(teller.though(Rule::TruncateConflict, deed, &args, vec![breach]));
-                if !deeds.appended.is_empty() {
+                let behavior = key!("deed-removes");
+                lines.push(teller.though(Rule::TruncateConflict, behavior, &args, vec![breach]));
+                if !effects.appended.is_empty() {
                     lines.push(written(teller, act, note.from, (prev, entries)));
                 }
             }
             None => lines.push(removed_entries(teller, act, note, removed)),
         }
-    } else if !deeds.appended.is_empty() {
+    } else if !effects.appended.is_empty() {
         lines.push(written(teller, act, note.from, (prev, entries)));
     } else if !entries.is_empty() {
         let args = [("server", act.server.into()), ("count", entries.len().into())];
@@ -79,8 +79,8 @@ pub(super) fn append_entries(
     }
     if let Some(breach) = teller.unchecked(act.server, prev) {
         let args = [("server", act.server.into()), ("leader", note.from.into())];
-        let deed = key!("deed-accepts");
-        lines.push(teller.though(Rule::ConsistencyCheck, deed, &args, vec![breach]));
+        let behavior = key!("deed-accepts");
+        lines.push(teller.though(Rule::ConsistencyCheck, behavior, &args, vec![breach]));
     }
     lines.extend(commit::learned(teller, act, note.from));
     if lines.is_empty() {
@@ -91,13 +91,13 @@ pub(super) fn append_entries(
 }
 
 /// What a note from a leader comes to, whatever it is about.
-pub(super) fn heard_leader(
+pub(super) fn leader_contact(
     teller: &Teller<'_>,
     act: &Reaction<'_>,
     note: &Envelope,
     term: Term,
 ) -> Vec<Explanation> {
-    match act.deeds.found_leader {
+    match act.effects.found_leader {
         Some(leader) => vec![found_leader(teller, act, leader, term)],
         // Whoever leads the newer term itself, as only a forged note can have it, has no leader.
         None => newer_term(teller, act, note).into_iter().collect(),
@@ -116,7 +116,7 @@ fn found_leader(
         ("term", term.into()),
         teller.role_arg(act.server),
     ];
-    match act.deeds.stepped_down {
+    match act.effects.stepped_down {
         Some(rule) => Explanation::by(rule, teller.texts.with(key!("tell-gives-way"), &args)).key(),
         None => {
             Explanation::by(Rule::RecognizeLeader, teller.texts.with(key!("tell-follows"), &args))
@@ -136,7 +136,7 @@ fn removal_args(
         ("first", first.into()),
         ("last", last.into()),
         ("count", (last.index + 1 - first.index).into()),
-        ("values", named(&act.deeds.appended).into()),
+        ("values", named(&act.effects.appended).into()),
     ]
 }
 
@@ -163,7 +163,7 @@ fn written(
     leader: ServerId,
     (prev, entries): (EntryId, &[Entry]),
 ) -> Explanation {
-    let appended = &act.deeds.appended;
+    let appended = &act.effects.appended;
     let index_of = |entry: Option<&(EntryId, Payload)>| entry.map_or(0, |(id, _)| id.index);
     let first = index_of(appended.first());
     let before = match teller.unchecked(act.server, prev) {
@@ -200,17 +200,17 @@ pub(super) fn append_entries_reply(
     if is_all(&lines) {
         return lines;
     }
-    if let Some(reason) = act.deeds.ignored {
+    if let Some(reason) = act.effects.ignored {
         lines.push(reason::sentence(teller, act.server, note, reason));
         return lines;
     }
-    match (commit::committed(teller, act, Some(note.from)), act.deeds.progress) {
+    match (commit::committed(teller, act, Some(note.from)), act.effects.progress) {
         (Some(line), _) => lines.push(line),
         (None, Some(progress)) => lines.push(progressed(teller, act, note, progress)),
         (None, None) if accepted => lines.push(nothing_new(teller, act, note.from)),
         (None, None) => {}
     }
-    if let Some((id, term)) = act.deeds.held_back {
+    if let Some((id, term)) = act.effects.held_back {
         let few = teller.too_few_copies(act, id);
         let held = if few.is_some() { "few" } else { "most" };
         let args = [
@@ -286,7 +286,7 @@ fn progressed(
     progress: Progressed,
 ) -> Explanation {
     let follower = note.from;
-    let sends_on = if act.deeds.sent.is_empty() { "no" } else { "yes" };
+    let sends_on = if act.effects.sent.is_empty() { "no" } else { "yes" };
     let args = [
         ("server", act.server.into()),
         ("follower", follower.into()),
@@ -322,7 +322,7 @@ fn nothing_new(teller: &Teller<'_>, act: &Reaction<'_>, follower: ServerId) -> E
 }
 
 pub(super) fn answered(teller: &Teller<'_>, act: &Reaction<'_>) -> Option<Explanation> {
-    let answered = &act.deeds.answered;
+    let answered = &act.effects.answered;
     if answered.is_empty() {
         return None;
     }

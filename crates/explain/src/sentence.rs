@@ -26,18 +26,18 @@ pub fn sentence(texts: &Texts, said: &Sentence) -> String {
 /// What is wrong with a file, and where in it.
 #[must_use]
 pub fn file_error(texts: &Texts, error: &FileError) -> String {
-    let told = sentence(texts, &error.sentence);
-    if error.place.is_empty() { told } else { format!("{}: {told}", error.place) }
+    let message = sentence(texts, &error.sentence);
+    if error.place.is_empty() { message } else { format!("{}: {message}", error.place) }
 }
 
 /// Without the full stop, and with a small letter in front unless that is a name, such as `S1`.
 fn behind_a_colon(sentence: &str) -> String {
-    let told = sentence.trim_end_matches(['.', '。']);
-    let mut letters = told.chars();
+    let clause = sentence.trim_end_matches(['.', '。']);
+    let mut letters = clause.chars();
     match (letters.next(), letters.next()) {
         (Some(first), Some(second)) if !second.is_ascii_digit() => {
-            [small(first)].into_iter().chain(told.chars().skip(1)).collect()
+            [small(first)].into_iter().chain(clause.chars().skip(1)).collect()
         }
-        _ => told.to_owned(),
+        _ => clause.to_owned(),
     }
 }

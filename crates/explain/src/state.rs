@@ -177,7 +177,7 @@ impl FactWriter<'_> {
             let args = [("last", incoming.last.into()), ("count", incoming.values.len().into())];
             self.add(key!("fact-incoming"), self.texts.with(key!("fact-values-of"), &args));
         }
-        if let Some(at) = volatile.heard_leader_at {
+        if let Some(at) = volatile.leader_contact_at {
             self.add_time(key!("fact-heard"), at);
         }
     }
@@ -235,8 +235,8 @@ impl FactWriter<'_> {
         }
         if let Some(watch) = leader.quorum_watch {
             let since = watch.looks_at.saturating_sub(server.config().election_timeout_max_us);
-            let heard = watch.heard_after(since).with(server.id());
-            self.add(key!("fact-quorum"), self.servers(heard));
+            let answered = watch.answered_after(since).with(server.id());
+            self.add(key!("fact-quorum"), self.servers(answered));
         }
         if !leader.reads.is_empty() {
             let reads: Vec<String> = leader.reads.iter().map(|read| self.read(read)).collect();

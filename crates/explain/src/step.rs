@@ -69,7 +69,7 @@ impl Teller<'_> {
         match timer {
             Timer::Election => election::timeout(self, act),
             // That the table was full is told anyway.
-            Timer::Heartbeat | Timer::Retry if act.deeds.is_silenced() => Vec::new(),
+            Timer::Heartbeat | Timer::Retry if act.effects.is_silenced() => Vec::new(),
             Timer::Heartbeat => vec![replication::heartbeat(self, act)],
             Timer::CheckQuorum => vec![changes::quorum_checked(self, act)],
             Timer::Transfer => changes::transfer_ended(self, act),
@@ -78,7 +78,7 @@ impl Teller<'_> {
                     let message = &note.message;
                     matches!(message, Message::AppendEntries(_) | Message::InstallSnapshot(_))
                 };
-                let is_leader = act.deeds.sent.first().is_some_and(is_leaders);
+                let is_leader = act.effects.sent.first().is_some_and(is_leaders);
                 let retry = if is_leader { replication::retry } else { election::retry };
                 vec![retry(self, act)]
             }
@@ -126,10 +126,10 @@ impl Teller<'_> {
 
     /// What else came of an act: clients that get no answer, notes doubled or without a place.
     fn tell_table(&self, act: &Reaction<'_>) -> Vec<Explanation> {
-        let deeds = &act.deeds;
+        let effects = &act.effects;
         let mut lines = Vec::new();
         let own = |server: &&(ServerId, raft::Value)| server.0 == act.server;
-        let ours = deeds.unanswered.iter().filter(own);
+        let ours = effects.unanswered.iter().filter(own);
         let unanswered: Vec<_> = ours.map(|(_, value)| *value).collect();
         if !unanswered.is_empty() {
             let args = [
@@ -139,13 +139,13 @@ impl Teller<'_> {
             ];
             lines.push(Explanation::of(self.texts.with(key!("tell-unanswered"), &args)).key());
         }
-        if !deeds.doubled.is_empty() {
-            let notes = words::list(self.texts, deeds.doubled.iter().map(ToString::to_string));
-            let args = [("notes", notes.into()), ("count", deeds.doubled.len().into())];
+        if !effects.doubled.is_empty() {
+            let notes = words::list(self.texts, effects.doubled.iter().map(ToString::to_string));
+            let args = [("notes", notes.into()), ("count", effects.doubled.len().into())];
             lines.push(Explanation::of(self.texts.with(key!("tell-doubled"), &args)));
         }
-        if deeds.unsent > 0 {
-            let args = [("server", act.server.into()), ("count", deeds.unsent.into())];
+        if effects.unsent > 0 {
+            let args = [("server", act.server.into()), ("count", effects.unsent.into())];
             lines.push(Explanation::of(self.texts.with(key!("tell-table-full"), &args)).key());
         }
         lines

@@ -154,7 +154,7 @@ fn restarted(teller: &Teller<'_>, server: ServerId) -> Explanation {
 
 fn set(teller: &Teller<'_>, settings: &Settings) -> Explanation {
     let before = teller.before.map(|before| *before.settings());
-    if let Some(sentence) = before.and_then(|before| switch_told(teller, &before, settings)) {
+    if let Some(sentence) = before.and_then(|before| switch_sentence(teller, &before, settings)) {
         return Explanation::of(sentence).key();
     }
     let args = [
@@ -170,7 +170,7 @@ fn set(teller: &Teller<'_>, settings: &Settings) -> Explanation {
 }
 
 /// The one switch that has changed, if only one has.
-fn switch_told(teller: &Teller<'_>, before: &Settings, now: &Settings) -> Option<String> {
+fn switch_sentence(teller: &Teller<'_>, before: &Settings, now: &Settings) -> Option<String> {
     let changed = |switch: &Switch| switch.with_value_of(before, now) == *now && before != now;
     let switch = Switch::ALL.into_iter().find(changed)?;
     let name = teller.texts.get(switch.keys().0);

@@ -36,9 +36,9 @@ impl OpenNumber {
     }
 
     /// Becomes what is told, if it can.
-    fn fit(&mut self, told: Option<u64>) -> bool {
-        let Some(told) = told else { return true };
-        self.can_be(told).then(|| *self = Self(told, told)).is_some()
+    fn fit(&mut self, reported: Option<u64>) -> bool {
+        let Some(reported) = reported else { return true };
+        self.can_be(reported).then(|| *self = Self(reported, reported)).is_some()
     }
 
     fn written(self) -> String {
@@ -74,29 +74,29 @@ impl PossibleState {
     pub(crate) const PARTS: [StatePart; 5] = [
         StatePart {
             name: "term",
-            fit: |state, told| state.term.fit(told.term),
+            fit: |state, reported| state.term.fit(reported.term),
             written: |state| state.term.written(),
         },
         StatePart {
             name: "role",
-            fit: |state, told| told.role.is_none_or(|role| role == state.role),
+            fit: |state, reported| reported.role.is_none_or(|role| role == state.role),
             written: |state| format!("{:?}", state.role).to_ascii_lowercase(),
         },
         StatePart {
             name: "votedFor",
-            fit: |state, told| {
-                told.voted_for.as_ref().is_none_or(|it| state.fit_vote(it.as_deref()))
+            fit: |state, reported| {
+                reported.voted_for.as_ref().is_none_or(|it| state.fit_vote(it.as_deref()))
             },
             written: |state| state.vote.clone().flatten().as_deref().unwrap_or("null").to_owned(),
         },
         StatePart {
             name: "log",
-            fit: |state, told| told.log.as_ref().is_none_or(|log| state.fit_log(log)),
+            fit: |state, reported| reported.log.as_ref().is_none_or(|log| state.fit_log(log)),
             written: |state| state.log.as_deref().map(written_log).unwrap_or_default(),
         },
         StatePart {
             name: "commit",
-            fit: |state, told| state.commit.fit(told.commit),
+            fit: |state, reported| state.commit.fit(reported.commit),
             written: |state| state.commit.written(),
         },
     ];
@@ -122,13 +122,14 @@ impl PossibleState {
         self.role == Leader && term.is_some_and(|term| self.term == OpenNumber(term, term))
     }
 
-    fn fit_vote(&mut self, told: Option<&str>) -> bool {
-        self.vote.get_or_insert_with(|| told.map(Rc::from)).as_deref() == told
+    fn fit_vote(&mut self, reported: Option<&str>) -> bool {
+        self.vote.get_or_insert_with(|| reported.map(Rc::from)).as_deref() == reported
     }
 
-    fn fit_log(&mut self, told: &Rc<ObservedLog>) -> bool {
-        let fits = |own: &ObservedLog| own.last_index() == told.last_index() && own.agrees(told);
-        self.log.as_deref().is_none_or(fits).then(|| self.log = Some(told.clone())).is_some()
+    fn fit_log(&mut self, reported: &Rc<ObservedLog>) -> bool {
+        let fits =
+            |own: &ObservedLog| own.last_index() == reported.last_index() && own.agrees(reported);
+        self.log.as_deref().is_none_or(fits).then(|| self.log = Some(reported.clone())).is_some()
     }
 
     /// Whether it can send this. A message may go out late, when the server is in another term.
@@ -184,15 +185,15 @@ impl PossibleState {
     }
 
     /// Leaders: entries of its own term come to the log, as many as the line tells, and more is committed (§5.3).
-    fn leads_on(&mut self, told: &ObservedState) {
-        let goes_on = |(own, told): (&Rc<ObservedLog>, &Rc<ObservedLog>)| {
-            let mut new = told.entries_from(own.last_index() + 1);
-            own.last_index() <= told.last_index()
-                && own.agrees(told)
+    fn leads_on(&mut self, reported: &ObservedState) {
+        let goes_on = |(own, reported): (&Rc<ObservedLog>, &Rc<ObservedLog>)| {
+            let mut new = reported.entries_from(own.last_index() + 1);
+            own.last_index() <= reported.last_index()
+                && own.agrees(reported)
                 && new.all(|(_, term)| self.term.can_be(term))
         };
-        if self.log.as_ref().zip(told.log.as_ref()).is_none_or(goes_on) {
-            self.log.clone_from(&told.log);
+        if self.log.as_ref().zip(reported.log.as_ref()).is_none_or(goes_on) {
+            self.log.clone_from(&reported.log);
         }
         self.commit = self.commit.or_more();
     }
@@ -254,7 +255,8 @@ impl Stepping<'_> {
             let state = &self.states[nth];
             // Terms only rise: one that is too high will not fit.
             let can_fit = |next: &PossibleState| {
-                self.line.state.term.is_none_or(|told| next.term.0 <= told) && !state.covers(next)
+                self.line.state.term.is_none_or(|reported| next.term.0 <= reported)
+                    && !state.covers(next)
             };
             let next = action(state).filter(can_fit);
             self.states.extend(next);
@@ -285,7 +287,7 @@ impl Stepping<'_> {
 
     /// What can have happened since the last line: all that Figure 2 allows, but for messages that change the log
     /// where those are told.
-    pub(crate) fn take_untold_steps(
+    pub(crate) fn take_unreported_steps(
         &mut self,
         received: Option<&ObservedMessage>,
         keeps_log: bool,

@@ -75,9 +75,9 @@ fn steps_down_in_its_term(step: &ObservedStep) -> Option<bool> {
 fn ignores_a_call(step: &ObservedStep) -> Option<bool> {
     let message = step.received().filter(|_| !step.common.options.has(TraceOption::Etcd))?;
     let ObservedRpc::RequestVote { last } = message.rpc else { return None };
-    let (told, own) = (message.term?, step.term()?);
-    let is_free = told == own && step.after.voted_for == Some(None);
-    Some(told > own || is_free && last? >= step.after.log.as_ref()?.last()?)
+    let (offered, own) = (message.term?, step.term()?);
+    let is_free = offered == own && step.after.voted_for == Some(None);
+    Some(offered > own || is_free && last? >= step.after.log.as_ref()?.last()?)
 }
 
 /// It stays a candidate though the term has a leader, or lacks entries that fit its log.

@@ -5,7 +5,7 @@ use std::{iter, mem};
 
 use serde::{Deserialize, Serialize};
 
-use crate::format::ToldLine;
+use crate::format::ParsedLine;
 use crate::moment::{ObservedMoment, ObservedServers};
 
 /// So many lines a block has at most: as many are unpacked to show one.
@@ -29,7 +29,7 @@ impl LineBlock {
         place < self.first + BLOCK_LINES
     }
 
-    pub(crate) fn push(&mut self, line: &ToldLine) {
+    pub(crate) fn push(&mut self, line: &ParsedLine) {
         // Writing to memory does not fail.
         self.packed = postcard::to_extend(line, mem::take(&mut self.packed)).unwrap_or_default();
     }
@@ -44,7 +44,7 @@ impl LineBlock {
         let (mut servers, mut rest): (ObservedServers, &[u8]) =
             postcard::take_from_bytes(&self.packed).unwrap_or_default();
         let lines = iter::from_fn(|| {
-            let (line, behind) = postcard::take_from_bytes::<ToldLine>(rest).ok()?;
+            let (line, behind) = postcard::take_from_bytes::<ParsedLine>(rest).ok()?;
             rest = behind;
             Some(line)
         });

@@ -6,7 +6,7 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use text::{Texts, key};
 
-use crate::format::{LineContent, MAX_NAMES, ToldLine};
+use crate::format::{LineContent, MAX_NAMES, ParsedLine};
 use crate::knowledge::{CommonKnowledge, KnownLine, KnownServer, LogChange, ObservedStep};
 use crate::observation::{Observation, ObservedEvent};
 use crate::options::TraceOptions;
@@ -112,7 +112,7 @@ impl TraceChecker {
     }
 
     /// Takes in a line, and says what Raft does not allow of it.
-    pub(crate) fn judge(&mut self, line: &ToldLine) -> Result<Vec<TraceBreach>, TraceMistake> {
+    pub(crate) fn judge(&mut self, line: &ParsedLine) -> Result<Vec<TraceBreach>, TraceMistake> {
         let (origin, content) = line;
         let many =
             || TraceReason::new(key!("trace-names-many")).with("most", MAX_NAMES).at(origin.number);

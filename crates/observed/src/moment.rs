@@ -7,7 +7,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::change::StateChange;
-use crate::format::ToldLine;
+use crate::format::ParsedLine;
 use crate::observation::{
     Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
 };
@@ -68,7 +68,7 @@ impl ObservedMoment {
     /// Has the servers take in a line.
     pub(crate) fn after(
         place: usize,
-        (origin, content): ToldLine,
+        (origin, content): ParsedLine,
         servers: &mut ObservedServers,
     ) -> Self {
         let mut observations = content.observations;

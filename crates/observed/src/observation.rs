@@ -244,26 +244,26 @@ impl ObservedState {
     }
 
     /// Takes over the parts that a later line tells.
-    pub(crate) fn learn(&mut self, told: &Self) {
-        fn keep<T: Clone>(known: &mut Option<T>, told: &Option<T>) {
-            if told.is_some() {
-                known.clone_from(told);
+    pub(crate) fn learn(&mut self, reported: &Self) {
+        fn keep<T: Clone>(known: &mut Option<T>, reported: &Option<T>) {
+            if reported.is_some() {
+                known.clone_from(reported);
             }
         }
-        if told.term.is_some() && told.term != self.term {
+        if reported.term.is_some() && reported.term != self.term {
             // What it was and whom it voted for belong to a term.
             (self.role, self.voted_for) = (None, None);
         }
-        keep(&mut self.term, &told.term);
-        keep(&mut self.role, &told.role);
-        keep(&mut self.voted_for, &told.voted_for);
-        keep(&mut self.log, &told.log);
-        keep(&mut self.commit, &told.commit);
-        keep(&mut self.applied, &told.applied);
-        self.new_timeout.clone_from(&told.new_timeout);
-        self.next_index.clone_from(&told.next_index);
-        if !told.members.is_empty() && told.members != self.members {
-            self.members.clone_from(&told.members);
+        keep(&mut self.term, &reported.term);
+        keep(&mut self.role, &reported.role);
+        keep(&mut self.voted_for, &reported.voted_for);
+        keep(&mut self.log, &reported.log);
+        keep(&mut self.commit, &reported.commit);
+        keep(&mut self.applied, &reported.applied);
+        self.new_timeout.clone_from(&reported.new_timeout);
+        self.next_index.clone_from(&reported.next_index);
+        if !reported.members.is_empty() && reported.members != self.members {
+            self.members.clone_from(&reported.members);
         }
     }
 }

@@ -49,7 +49,7 @@ impl PossibleStates {
     ) -> Result<(), TraceReason> {
         let mut stepping = Stepping { states: &mut self.states, line, is_complete };
         if !is_complete {
-            stepping.take_untold_steps(self.received.as_ref(), self.tells_entries);
+            stepping.take_unreported_steps(self.received.as_ref(), self.tells_entries);
         }
         stepping.take_step();
         if let ObservedEvent::Received(message) = &line.event {
@@ -80,25 +80,26 @@ impl PossibleStates {
     }
 
     /// Knows no more than this from now on.
-    pub(crate) fn begin_anew(&mut self, told: &ObservedState) {
+    pub(crate) fn begin_anew(&mut self, reported: &ObservedState) {
         self.states = PossibleState::any();
-        self.states.retain_mut(|state| PossibleState::PARTS.iter().all(|it| (it.fit)(state, told)));
+        self.states
+            .retain_mut(|state| PossibleState::PARTS.iter().all(|it| (it.fit)(state, reported)));
     }
 
     /// Keeps the states that fit what is told, part by part: the first part that none fits is the wrong one.
-    fn narrow(&mut self, told: &ObservedState) -> Result<(), TraceReason> {
+    fn narrow(&mut self, reported: &ObservedState) -> Result<(), TraceReason> {
         for part in &PossibleState::PARTS {
-            if !self.states.iter_mut().any(|state| (part.fit)(state, told)) {
+            if !self.states.iter_mut().any(|state| (part.fit)(state, reported)) {
                 let values = |states: &[PossibleState]| {
                     let values: BTreeSet<String> = states.iter().map(part.written).collect();
                     values.into_iter().take(NAMED_VALUES).collect::<Vec<_>>().join(" | ")
                 };
                 let reason = TraceReason::new(key!("trace-unexplained")).with("field", part.name);
                 let reason = reason.with("expected", values(&self.states));
-                self.begin_anew(told);
+                self.begin_anew(reported);
                 return Err(reason.with("told", values(&self.states)));
             }
-            self.states.retain_mut(|state| (part.fit)(state, told));
+            self.states.retain_mut(|state| (part.fit)(state, reported));
         }
         Ok(())
     }

@@ -10,7 +10,7 @@ use text::key;
 use crate::block::LineBlock;
 use crate::checker::{TraceBreach, TraceChecker, TraceSummary};
 use crate::compare::TraceDigests;
-use crate::format::{ToldLine, TraceLines, TraceReader};
+use crate::format::{ParsedLine, TraceLines, TraceReader};
 use crate::moment::ObservedServers;
 use crate::other_ends::MessagesUnderWay;
 use crate::reason::{TraceMistake, TraceReason};
@@ -139,7 +139,7 @@ impl<'a> TraceReading<'a> {
         Ok(true)
     }
 
-    fn keep(&mut self, place: usize, line: ToldLine, piece: &mut TracePiece) {
+    fn keep(&mut self, place: usize, line: ParsedLine, piece: &mut TracePiece) {
         let open = piece.blocks.pop_if(|block| block.has_room_for(place));
         let before = open.as_ref().map_or(0, LineBlock::memory);
         let mut block = open.unwrap_or_else(|| LineBlock::new(place, &self.servers));

@@ -193,20 +193,21 @@ fn term_never_falls(step: &ObservedStep) -> Option<TraceReason> {
 fn newer_term_is_taken(step: &ObservedStep) -> Option<TraceReason> {
     let message =
         step.received().filter(|it| !matches!(it.rpc, ObservedRpc::RequestVote { .. }))?;
-    let (told, after) = (message.term?, step.after.term?);
-    (after < told).then(|| {
-        TraceReason::new(key!("trace-term-ignored")).with("told", told).with("after", after)
+    let (received, after) = (message.term?, step.after.term?);
+    (after < received).then(|| {
+        TraceReason::new(key!("trace-term-ignored")).with("told", received).with("after", after)
     })
 }
 
 /// A newer term makes a follower of everybody.
 fn step_down_on_newer_term(step: &ObservedStep) -> Option<TraceReason> {
-    let (told, before) = (step.received()?.term?, step.before.last.term?);
+    let (received, before) = (step.received()?.term?, step.before.last.term?);
     let stays = step.after.role.is_some_and(|role| role != ObservedRole::Follower);
     // Whoever has voted for itself has come into this term on its own.
     let voted_for = step.after.voted_for.as_ref()?.as_deref();
-    let is_taken = told > before && step.term() == Some(told) && voted_for != Some(step.server);
-    (stays && is_taken).then(|| TraceReason::new(key!("trace-stays")).with("told", told))
+    let is_taken =
+        received > before && step.term() == Some(received) && voted_for != Some(step.server);
+    (stays && is_taken).then(|| TraceReason::new(key!("trace-stays")).with("told", received))
 }
 
 /// One vote a term, also across a crash (Figure 2: votedFor is persistent).
@@ -291,9 +292,9 @@ fn next_index(step: &ObservedStep) -> Option<TraceReason> {
     let has_no_op = log.last().is_none_or(|last| Some(last.term) == step.term());
     let behind = log.last_index() + 1;
     let right = behind - u64::from(has_no_op)..=behind;
-    let (other, told) = step.after.next_index.iter().find(|(_, next)| !right.contains(next))?;
+    let (other, reported) = step.after.next_index.iter().find(|(_, next)| !right.contains(next))?;
     let reason = TraceReason::new(key!("trace-next-index-kept")).with("other", other.as_str());
-    Some(reason.with("told", *told).with("expected", behind))
+    Some(reason.with("told", *reported).with("expected", behind))
 }
 
 /// The log after an AppendEntries is the one that Figure 2 leads to, or, where the server took no notice, the one

@@ -28,8 +28,8 @@ impl Server {
         };
         watch.answered_at[id.slot()] = step.now;
         let answered_at = |server: ServerId| watch.answered_at[server.slot()];
-        let heard_majority_at = configuration.reached_by_quorum(answered_at, config.broken);
-        watch.looks_at = heard_majority_at + config.election_timeout_max_us;
+        let majority_answered_at = configuration.reached_by_quorum(answered_at, config.broken);
+        watch.looks_at = majority_answered_at + config.election_timeout_max_us;
         if watch.looks_at <= step.now {
             self.become_follower(step, Rule::CheckQuorum, None);
         }
@@ -66,18 +66,18 @@ impl Server {
             }
         };
         let is_faithful =
-            || self.leader_heard_lately(now).is_some() || self.owes_lease_until(now).is_some();
+            || self.recent_leader(now).is_some() || self.owes_lease_until(now).is_some();
         disturbs && self.config.leader_stickiness && is_faithful()
     }
 
     /// The leader of the term, if it was heard within the shortest election timeout; itself if it
     /// leads.
-    pub(super) fn leader_heard_lately(&self, now: Micros) -> Option<ServerId> {
+    pub(super) fn recent_leader(&self, now: Micros) -> Option<ServerId> {
         if self.is_leader() {
             return Some(self.id);
         }
-        let heard_at = self.volatile.heard_leader_at?;
-        let is_recent = now < heard_at + self.config.election_timeout_min_us;
+        let contact_at = self.volatile.leader_contact_at?;
+        let is_recent = now < contact_at + self.config.election_timeout_min_us;
         self.volatile.role.known_leader().filter(|_| is_recent)
     }
 }

@@ -19,7 +19,7 @@ impl Server {
         if self.is_leader() || self.never_stands() {
             return;
         }
-        self.volatile.heard_leader_at = None;
+        self.volatile.leader_contact_at = None;
         if self.config.pre_vote {
             self.ask_for_pre_votes(step, forced);
         } else {

@@ -39,7 +39,7 @@ impl Server {
     /// which one: it may have gone on to another term since, or have crashed. `None` if that is over.
     #[must_use]
     pub fn owes_lease_until(&self, now: Micros) -> Option<Micros> {
-        let ends_at = self.volatile.heard_leader_at? + self.config.election_timeout_min_us;
+        let ends_at = self.volatile.leader_contact_at? + self.config.election_timeout_min_us;
         (self.config.lease && now < ends_at).then_some(ends_at)
     }
 }

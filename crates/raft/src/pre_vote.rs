@@ -52,7 +52,7 @@ impl Server {
         if term <= ours {
             return Some(Reason::StaleTerm { theirs: term, ours });
         }
-        if let Some(leader) = self.leader_heard_lately(step.now) {
+        if let Some(leader) = self.recent_leader(step.now) {
             return Some(Reason::LeaderAlive(leader));
         }
         self.reason_to_find_log_behind(last, self.persistent.log.last())

@@ -180,7 +180,7 @@ impl Server {
             self.become_follower(step, Rule::RecognizeLeader, Some(leader));
             step.emit(Rule::RecognizeLeader, Effect::FoundLeader { leader });
         }
-        self.volatile.heard_leader_at = Some(step.now);
+        self.volatile.leader_contact_at = Some(step.now);
         self.restart_election_timer(step, Rule::Heartbeat);
         if !self.volatile.reads.is_empty() {
             self.ask_again_for_index(step, leader);

@@ -132,7 +132,7 @@ impl Server {
                 commit_index: start,
                 last_applied: start,
                 state_machine,
-                heard_leader_at: may_have_confirmed.then_some(now),
+                leader_contact_at: may_have_confirmed.then_some(now),
                 incoming: None,
                 reads: Vec::new(),
                 role: Role::Follower {
@@ -479,7 +479,7 @@ impl Server {
     /// Takes new settings. A timer that is running goes on.
     pub fn reconfigure(&mut self, now: Micros, config: Config) {
         if config.lease && !self.config.lease && self.persistent.current_term > 0 {
-            self.volatile.heard_leader_at = Some(now);
+            self.volatile.leader_contact_at = Some(now);
         }
         self.config = config;
         if config.pipeline == 1 {

@@ -76,7 +76,7 @@ pub struct Volatile {
     pub state_machine: StateMachine,
     /// When the server last heard from a leader of its term; `None` after its election timeout
     /// (§6).
-    pub heard_leader_at: Option<Micros>,
+    pub leader_contact_at: Option<Micros>,
     /// The part of a leader's snapshot that has arrived (§7).
     pub incoming: Option<Incoming>,
     /// The reads that it answers itself as soon as it can (dissertation §6.4); only a follower has any.
@@ -267,7 +267,7 @@ pub struct Countdown {
 impl QuorumWatch {
     /// Who has answered after this time.
     #[must_use]
-    pub fn heard_after(&self, time: Micros) -> ServerSet {
+    pub fn answered_after(&self, time: Micros) -> ServerSet {
         let answered = |server: &ServerId| self.answered_at[server.slot()] > time;
         ServerSet::first(MAX_SERVERS).iter().filter(answered).collect()
     }

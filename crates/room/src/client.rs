@@ -57,7 +57,7 @@ pub struct Client {
 
 /// What has come of a message from the host.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Heard {
+pub enum Reception {
     /// The room, or who is there, has changed.
     News,
     /// This act has changed nothing, for this reason.
@@ -159,7 +159,7 @@ impl Client {
     }
 
     /// The host has said something.
-    pub fn hear(&mut self, message: FromHost) -> Heard {
+    pub fn hear(&mut self, message: FromHost) -> Reception {
         match message {
             FromHost::Welcome { room, you, last_id, number, address, kept_hours } => {
                 (self.expected, self.kept_hours) = (number, kept_hours);
@@ -170,36 +170,36 @@ impl Client {
                     self.last_id = last_id;
                 }
                 (self.is_member, self.is_in, self.is_sent) = (true, true, false);
-                Heard::News
+                Reception::News
             }
             FromHost::Short(room) => {
                 self.room = *room;
-                Heard::News
+                Reception::News
             }
             FromHost::News(entries) => {
                 let seen = self.room.number;
                 for entry in entries.iter().filter(|entry| entry.number > seen) {
                     if entry.number != self.room.number + 1 {
-                        return Heard::Gap;
+                        return Reception::Gap;
                     }
                     self.room.apply(entry);
                 }
-                Heard::News
+                Reception::News
             }
             FromHost::Accepted { id, .. } => {
                 self.settle(id);
-                Heard::News
+                Reception::News
             }
             FromHost::Refused { id, why } => match self.settle(id) {
-                Some(act) => Heard::Refused(act, why),
-                None => Heard::News,
+                Some(act) => Reception::Refused(act, why),
+                None => Reception::News,
             },
             FromHost::Here(here) => {
                 self.is_opener_here = here.contains(&None);
                 self.here = here.into_iter().flatten().collect();
-                Heard::News
+                Reception::News
             }
-            FromHost::Trouble(trouble) => Heard::Trouble(trouble),
+            FromHost::Trouble(trouble) => Reception::Trouble(trouble),
         }
     }
 

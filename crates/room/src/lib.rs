@@ -35,7 +35,7 @@ pub use act::{
     Answering, ParticipantId, Poll, RoomAct, RoomEntry, RoomQuestion, RoomSeat, SeatedTogether,
     ShownLesson, ShownTable,
 };
-pub use client::{Client, Heard};
+pub use client::{Client, Reception};
 pub use host::{HostFacts, PageId, PageMessage, PageQueues, RoomHost, ToKeep};
 pub use message::{FromHost, HostTrouble, PROTOCOL, ToHost};
 pub use refusal::RoomRefusal;

@@ -15,7 +15,7 @@ mod strangers;
 #[path = "host/votes.rs"]
 mod votes;
 
-use answers::{accepted, told, trouble};
+use answers::{accepted, received, trouble};
 use line::Hall;
 use room::{
     Client, FromHost, HostTrouble, PROTOCOL, ParticipantId, Poll, RoomAct, RoomQuestion,
@@ -36,20 +36,20 @@ fn a_room_is_opened_and_entered_and_everybody_hears_what_is_done() {
     let mut hall = Hall::default();
     let presenter = hall.open(1);
     let (anna, boris) = (hall.enter(2, "Anna"), hall.enter(3, "Борис"));
-    hall.told(&presenter);
+    hall.take_messages(&presenter);
     hall.say(&anna, ToHost::Do { id: 1, act: rename("Ann") });
     let news = |message: &FromHost| match message {
         FromHost::News(entries) => entries.iter().map(|entry| entry.number).max(),
         _ => None,
     };
-    assert_eq!(told(&mut hall, &presenter, news), 3);
+    assert_eq!(received(&mut hall, &presenter, news), 3);
     // Whoever did it has heard of it when it is accepted.
-    let to_anna = hall.told(&anna);
+    let to_anna = hall.take_messages(&anna);
     assert!(matches!(
         to_anna[..],
         [.., FromHost::News(_), FromHost::Accepted { id: 1, number: 3 }]
     ));
-    hall.told(&boris);
+    hall.take_messages(&boris);
     assert_eq!(hall.room().participants[&ParticipantId(1)].name, "Ann");
 }
 
@@ -59,13 +59,13 @@ fn an_act_that_is_sent_twice_counts_once_and_has_the_same_answer() {
     let presenter = hall.open(1);
     for _ in 0..2 {
         hall.say(&presenter, ToHost::Do { id: 1, act: ask(7) });
-        assert_eq!(told(&mut hall, &presenter, accepted), 1);
+        assert_eq!(received(&mut hall, &presenter, accepted), 1);
     }
     // The host dies, and still knows.
     hall.kill();
     let presenter = hall.open(1);
     hall.say(&presenter, ToHost::Do { id: 1, act: ask(7) });
-    assert_eq!(told(&mut hall, &presenter, accepted), 1);
+    assert_eq!(received(&mut hall, &presenter, accepted), 1);
     assert_eq!(hall.room().number, 1);
 }
 
@@ -75,7 +75,7 @@ fn who_comes_again_is_the_same_person_and_the_older_page_is_told() {
     hall.open(1);
     let phone = hall.enter(2, "Anna");
     let laptop = hall.enter(2, "Anna");
-    assert_eq!(told(&mut hall, &phone, trouble), HostTrouble::Elsewhere);
+    assert_eq!(received(&mut hall, &phone, trouble), HostTrouble::Elsewhere);
     assert!(hall.is_closed(&phone) && !hall.is_closed(&laptop));
     assert_eq!(hall.room().participants.len(), 1);
 }
@@ -86,9 +86,9 @@ fn who_is_sent_out_is_told_and_does_not_come_back() {
     let presenter = hall.open(1);
     let anna = hall.enter(2, "Anna");
     hall.say(&presenter, ToHost::Do { id: 1, act: RoomAct::Remove(ParticipantId(1)) });
-    assert_eq!(told(&mut hall, &anna, trouble), HostTrouble::Refused(RoomRefusal::SentOut));
+    assert_eq!(received(&mut hall, &anna, trouble), HostTrouble::Refused(RoomRefusal::SentOut));
     let again = hall.enter(2, "Anna");
-    assert_eq!(told(&mut hall, &again, trouble), HostTrouble::Refused(RoomRefusal::SentOut));
+    assert_eq!(received(&mut hall, &again, trouble), HostTrouble::Refused(RoomRefusal::SentOut));
 }
 
 #[test]
@@ -101,11 +101,11 @@ fn only_the_presenter_is_told_who_is_here() {
         _ => None,
     };
     hall.wait(1_000);
-    assert_eq!(told(&mut hall, &presenter, here), 2);
+    assert_eq!(received(&mut hall, &presenter, here), 2);
     hall.hang_up(&boris);
     hall.wait(1_000);
-    assert_eq!(told(&mut hall, &presenter, here), 1);
-    assert!(hall.told(&anna).iter().all(|message| here(message).is_none()));
+    assert_eq!(received(&mut hall, &presenter, here), 1);
+    assert!(hall.take_messages(&anna).iter().all(|message| here(message).is_none()));
 }
 
 #[test]
@@ -115,15 +115,15 @@ fn who_lags_behind_holds_up_nobody_and_gets_all_at_once() {
     let slow = hall.enter(2, "slow");
     for id in 1..=40 {
         hall.say(&presenter, ToHost::Do { id, act: ask(id) });
-        assert_eq!(told(&mut hall, &presenter, accepted), id + 1);
+        assert_eq!(received(&mut hall, &presenter, accepted), id + 1);
     }
-    hall.told(&slow);
+    hall.take_messages(&slow);
     hall.wait(1_000);
     let news = |message: &FromHost| match message {
         FromHost::News(entries) => Some(entries.len()),
         _ => None,
     };
-    assert!(told(&mut hall, &slow, news) > 10, "all that it has missed comes in one message");
+    assert!(received(&mut hall, &slow, news) > 10, "all that it has missed comes in one message");
     assert_eq!(hall.seen(&slow), 41);
 }
 
@@ -137,9 +137,9 @@ fn pages_at_other_hosts_count_as_pages_here() {
         _ => None,
     };
     hall.wait(1_000);
-    hall.told(&presenter);
+    hall.take_messages(&presenter);
     hall.wait(1_000);
-    assert_eq!(told(&mut hall, &presenter, here), [None, Some(ParticipantId(1))]);
+    assert_eq!(received(&mut hall, &presenter, here), [None, Some(ParticipantId(1))]);
     // The presenter goes, and the room waits for whoever is still there.
     hall.hang_up(&presenter);
     (0..48 * 60).for_each(|_| hall.wait(60_000));
@@ -147,7 +147,7 @@ fn pages_at_other_hosts_count_as_pages_here() {
     // Whoever comes to another host leaves the first one.
     let again = hall.enter(2, "Anna");
     hall.wait(1_000);
-    assert_eq!(told(&mut hall, &elsewhere, trouble), HostTrouble::Elsewhere);
+    assert_eq!(received(&mut hall, &elsewhere, trouble), HostTrouble::Elsewhere);
     assert!(!hall.is_closed(&again));
 }
 
@@ -156,7 +156,7 @@ fn a_room_ends_a_day_after_everybody_has_gone() {
     let mut hall = Hall::default();
     let presenter = hall.open(1);
     let mut client = Client::presenter(line::token(1));
-    hall.told(&presenter).into_iter().for_each(|message| drop(client.hear(message)));
+    hall.take_messages(&presenter).into_iter().for_each(|message| drop(client.hear(message)));
     assert_eq!(client.kept_hours(), 24, "pages know it beforehand");
     hall.say(&presenter, ToHost::Do { id: 1, act: RoomAct::Lock(true) });
     hall.wait(48 * 3_600_000);
@@ -181,7 +181,7 @@ fn what_is_wanted_before_the_host_answers_is_done() {
     client.ask(RoomAct::Lock(false));
     let page = hall.connect();
     hall.say(&page, client.greeting());
-    hall.told(&page).into_iter().for_each(|message| drop(client.hear(message)));
+    hall.take_messages(&page).into_iter().for_each(|message| drop(client.hear(message)));
     hall.say(&page, client.next_message().expect("it still wants that"));
     assert!(!hall.room().locked);
 }

@@ -385,9 +385,9 @@ impl Search {
         let mut acts = self.path_to(node);
         acts.extend(last);
         let mut state = self.start.clone();
-        let (mut schedule, mut told) = (Vec::new(), Vec::new());
+        let (mut schedule, mut descriptions) = (Vec::new(), Vec::new());
         for act in acts {
-            told.push(act.in_words(&state));
+            descriptions.push(act.in_words(&state));
             act.carry_out(&mut state, &mut self.cache, Some(&mut schedule));
         }
         let goal = if self.goal.is_any_fall() {
@@ -402,7 +402,7 @@ impl Search {
         let script = stage.script(&model, &goal);
         can_be_run(&script, &self.stage).then(|| FoundSchedule {
             script,
-            acts: told,
+            acts: descriptions,
             events,
             needs_every_event,
             violation,

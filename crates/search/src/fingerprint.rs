@@ -124,8 +124,8 @@ pub(super) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
         local = mix(local, volatile.last_applied);
         local = mix(local, hash_of(&volatile.state_machine));
         local = mix(local, add_role(&volatile.role, node.id(), minds.known_leaders, &mut about));
-        let heard = volatile.heard_leader_at.filter(|_| minds.hearing);
-        local = mix(local, heard.map_or(0, |at| at + 1));
+        let contact_at = volatile.leader_contact_at.filter(|_| minds.hearing);
+        local = mix(local, contact_at.map_or(0, |at| at + 1));
         if let Some(incoming) = &volatile.incoming {
             local = mix(local, hash_of(&(incoming.last, incoming.values.len())));
         }

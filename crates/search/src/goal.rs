@@ -207,9 +207,9 @@ impl SoughtEntry {
 }
 
 fn entries_of(fact: &Fact) -> Vec<SoughtEntry> {
-    let sought = |told: Vec<(Option<Term>, Option<Value>)>| {
+    let sought = |wanted: Vec<(Option<Term>, Option<Value>)>| {
         let entry = |(index, (term, value))| SoughtEntry { index, term, value };
-        (1..).zip(told).map(entry).collect()
+        (1..).zip(wanted).map(entry).collect()
     };
     match fact {
         Fact::Log(_, entries) => {
@@ -233,16 +233,16 @@ fn entries_of(fact: &Fact) -> Vec<SoughtEntry> {
                 Field::Offset(offset) => Some(offset.value),
                 _ => None,
             });
-            let mut told = any_entries(before.unwrap_or(0));
-            told.extend(entries_in(fact).map(|it| (Some(it.term), it.payload.value().copied())));
+            let mut wanted = any_entries(before.unwrap_or(0));
+            wanted.extend(entries_in(fact).map(|it| (Some(it.term), it.payload.value().copied())));
             for field in fields {
                 if let Field::Values(values) = field {
-                    told.extend(values.iter().map(|&value| (None, Some(value))));
+                    wanted.extend(values.iter().map(|&value| (None, Some(value))));
                 }
             }
             let last = fields.iter().map(|field| place_in(field).index).max().unwrap_or(0);
-            told.extend(any_entries(last.saturating_sub(told.len() as Index)));
-            sought(told)
+            wanted.extend(any_entries(last.saturating_sub(wanted.len() as Index)));
+            sought(wanted)
         }
         _ => Vec::new(),
     }

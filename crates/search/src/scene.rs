@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use cluster::{ClientAnswer, Envelope, Node, Violation, is_forced_election_heard};
+use cluster::{ClientAnswer, Envelope, Node, Violation, is_forced_election_heeded};
 use raft::{
     self, AppendEntries, AppendEntriesReply, Candidate, ClientId, ClientSession, Effect, Input,
     Message, MessageKind, Micros, Progress, RequestVoteReply, Role, Server, ServerId, ServerSet,
@@ -44,7 +44,7 @@ fn value(nth: u8, cache: &StepCache) -> Value {
 }
 
 impl SearchAct {
-    /// Carries the act out, and adds what happened to `told`, if anybody wants to know.
+    /// Carries the act out, and adds its events to `happened`, if anybody wants to know.
     pub(super) fn carry_out(
         self,
         state: &mut SearchState,
@@ -224,7 +224,7 @@ impl Scene<'_> {
     fn wait_for_silence(&mut self, asked: ServerSet) -> Result<(), Came> {
         let silent_at = |id| {
             let server = self.state.up(id)?;
-            Some(server.volatile().heard_leader_at? + server.config().election_timeout_min_us)
+            Some(server.volatile().leader_contact_at? + server.config().election_timeout_min_us)
         };
         let span =
             asked.iter().filter_map(silent_at).max().unwrap_or(0).saturating_sub(self.state.now);
@@ -415,7 +415,7 @@ impl Scene<'_> {
         // As the cluster does it: nobody hears a server that was removed.
         let nodes = self.state.servers.iter().map(|it| &it.node);
         let Model { leases, broken, .. } = self.cache.model;
-        let forced = leases.is_none() && is_forced_election_heard(nodes, server, broken);
+        let forced = leases.is_none() && is_forced_election_heeded(nodes, server, broken);
         let input = if forced { Input::ForceElection } else { Input::Timer(Timer::Election) };
         self.happen(Happening::Timeout(server), |it| it.step(server, input))
     }

@@ -362,18 +362,18 @@ impl ScheduleStage {
             return false;
         }
         let before = self.clone();
-        let mut told = Vec::new();
+        let mut events = Vec::new();
         let mut waited = 0;
         while self.cluster.now() + CLIENT_RETRY_US <= self.waited_until + MAX_WAIT_US {
             waited += CLIENT_RETRY_US;
             let until = self.cluster.now() + CLIENT_RETRY_US;
-            let from = told.len();
-            if self.cluster.apply(&Command::Run(until), &mut told).is_err() {
+            let from = events.len();
+            if self.cluster.apply(&Command::Run(until), &mut events).is_err() {
                 break;
             }
-            let who = told[from..].iter().find_map(who_appends);
+            let who = events[from..].iter().find_map(who_appends);
             if who == Some(leader) {
-                self.lines.push(Line { command: script::Instruction::Run(waited), events: told });
+                self.lines.push(Line { command: script::Instruction::Run(waited), events });
                 return true;
             }
             if who.is_some() {

@@ -26,11 +26,11 @@ impl ScheduleStage {
 }
 
 fn line(Line { command, events }: &Line) -> String {
-    let told: Vec<String> = events.iter().filter_map(tell).collect();
+    let remarks: Vec<String> = events.iter().filter_map(tell).collect();
     let command = command.to_string();
-    match told.is_empty() {
+    match remarks.is_empty() {
         true => command,
-        false => format!("{command:<COMMENT_AT$} # {}", told.join("; ")),
+        false => format!("{command:<COMMENT_AT$} # {}", remarks.join("; ")),
     }
 }
 

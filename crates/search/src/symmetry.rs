@@ -43,8 +43,8 @@ impl SearchState {
         for (one, server_state) in self.servers.iter().enumerate() {
             for (other, _) in self.servers.iter().enumerate().filter(|&(other, _)| other != one) {
                 let says = mix(colors[other], server_state.about[other]);
-                let is_told = mix(says, self.servers[other].about[one]);
-                refined[one] = refined[one].wrapping_add(mix(is_told, 1));
+                let both_ways = mix(says, self.servers[other].about[one]);
+                refined[one] = refined[one].wrapping_add(mix(both_ways, 1));
             }
         }
         for envelope in &self.envelopes {

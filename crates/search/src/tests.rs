@@ -120,7 +120,7 @@ fn account_of_node(node: &Node, model: &Model, to: &Renaming) -> String {
     let volatile = server.volatile();
     text += &format!(" {} {:?}", volatile.commit_index, volatile.state_machine);
     if model.bounds.changes > 0 || model.leases.is_some() {
-        text += &format!(" {:?}", volatile.heard_leader_at);
+        text += &format!(" {:?}", volatile.leader_contact_at);
     }
     text + &match &volatile.role {
         Role::Follower { leader, .. } if model.minds_known_leaders() => {
@@ -306,12 +306,12 @@ proptest! {
         other in vec(0..1_000_usize, 1..12),
     ) {
         let states: Vec<SearchState> = walk(model, &one).into_iter().chain(walk(model, &other)).collect();
-        let told: Vec<(u64, String)> = states
+        let accounts: Vec<(u64, String)> = states
             .iter()
             .map(|state| (state.fingerprint(), canonical_account(state, &model)))
             .collect();
-        for (nth, (fingerprint, account)) in told.iter().enumerate() {
-            for (other, other_account) in &told[..nth] {
+        for (nth, (fingerprint, account)) in accounts.iter().enumerate() {
+            for (other, other_account) in &accounts[..nth] {
                 prop_assert_eq!(fingerprint == other, account == other_account, "{}\n{}", account, other_account);
             }
         }

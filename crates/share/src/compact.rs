@@ -19,14 +19,14 @@ pub(super) enum Starts {
     /// It was made before there were such runs.
     Fresh,
     /// It says for each run how it begins.
-    Told,
+    Stated,
 }
 
 /// # Errors
 /// The number of the act, counted from 1, that there is no way to tell.
 pub(super) fn write_run(out: &mut ByteWriter, run: &Run, starts: Starts) -> Result<(), usize> {
     write_settings(out, &run.settings);
-    if starts == Starts::Told {
+    if starts == Starts::Stated {
         out.maybe(run.start.as_deref(), write_start);
     }
     out.number(run.moments);
@@ -42,7 +42,7 @@ pub(super) fn read_run(bytes: &mut ByteReader<'_>, starts: Starts) -> Option<Run
     let settings = read_settings(bytes)?;
     let start = match starts {
         Starts::Fresh => None,
-        Starts::Told => bytes.maybe(|bytes| read_start(bytes, &settings).map(Rc::new))?,
+        Starts::Stated => bytes.maybe(|bytes| read_start(bytes, &settings).map(Rc::new))?,
     };
     let moments = bytes.number_up_to(MAX_MOMENTS)?;
     let count = bytes.count(MAX_ACTS)?;

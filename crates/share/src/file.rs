@@ -187,11 +187,14 @@ fn act_fields(run: &Run) -> Result<Vec<String>, FileError> {
             || FileError::new(format!("acts[{nth}].do"), Sentence::of(key!("file-no-words")));
         let lines = words::to_lines(&act.command, &settings).ok_or_else(no_words)?;
         let lines: Vec<String> = lines.iter().map(|line| quoted(&line.to_string())).collect();
-        let told = match &lines[..] {
+        let command_json = match &lines[..] {
             [line] => line.clone(),
             lines => format!("[{}]", lines.join(", ")),
         };
-        fields.push(format!("{{\"after\": {}, \"at_us\": {}, \"do\": {told}}}", act.after, act.at));
+        fields.push(format!(
+            "{{\"after\": {}, \"at_us\": {}, \"do\": {command_json}}}",
+            act.after, act.at
+        ));
         settings = settings_after(settings, &act.command);
     }
     Ok(fields)
@@ -410,14 +413,14 @@ impl JsonNode<'_> {
     fn act(&self, settings: &Settings) -> Result<Act, FileError> {
         let after = self.needed("after")?.number(MAX_MOMENTS)?;
         let at = self.needed("at_us")?.number(MAX_TIME_US)?;
-        let told = self.needed("do")?;
-        let lines = match told.value {
-            Value::Array(_) => told.items(Setting::all_of(settings).len())?,
-            _ => vec![JsonNode { place: told.place.clone(), value: told.value }],
+        let command_json = self.needed("do")?;
+        let lines = match command_json.value {
+            Value::Array(_) => command_json.items(Setting::all_of(settings).len())?,
+            _ => vec![JsonNode { place: command_json.place.clone(), value: command_json.value }],
         };
         let lines = lines.iter().map(JsonNode::text).collect::<Result<Vec<_>, _>>()?;
         let command = words::from_lines(lines.into_iter(), settings);
-        Ok(Act { after, at, command: command.map_err(|sentence| told.error(sentence))? })
+        Ok(Act { after, at, command: command.map_err(|sentence| command_json.error(sentence))? })
     }
 
     fn shown(&self, moments: u64) -> Result<Shown, FileError> {

@@ -150,7 +150,7 @@ pub fn from_fragment(fragment: &str) -> Result<Saved, LinkError> {
 }
 
 fn starts(version: u64) -> Starts {
-    if version <= FRESH_ONLY { Starts::Fresh } else { Starts::Told }
+    if version <= FRESH_ONLY { Starts::Fresh } else { Starts::Stated }
 }
 
 fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<Saved> {

@@ -110,9 +110,9 @@ impl Copied {
         if let (Command::Boot(server, sheet), true) = (&act.command, self.anyway) {
             return self.say(&script::Instruction::BootAnyway(*server, sheet.clone()));
         }
-        let told = words::to_lines(&act.command, &settings);
-        let told = told.ok_or_else(|| self.error(Sentence::of(key!("error-no-words"))))?;
-        told.iter().try_for_each(|line| self.say(line))?;
+        let lines = words::to_lines(&act.command, &settings);
+        let lines = lines.ok_or_else(|| self.error(Sentence::of(key!("error-no-words"))))?;
+        lines.iter().try_for_each(|line| self.say(line))?;
         self.place += u64::from(act.is_moment());
         Ok(())
     }

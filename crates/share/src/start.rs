@@ -212,7 +212,7 @@ fn write_volatile(out: &mut ByteWriter, before: &mut DeltaBase, volatile: &Volat
         commit_index,
         last_applied,
         state_machine,
-        heard_leader_at,
+        leader_contact_at,
         incoming,
         reads: _,
         role,
@@ -220,7 +220,7 @@ fn write_volatile(out: &mut ByteWriter, before: &mut DeltaBase, volatile: &Volat
     out.number(*commit_index);
     out.number(*last_applied);
     write_machine(out, &mut before.machine, state_machine);
-    out.maybe(heard_leader_at.as_ref(), |out, at| out.number(*at));
+    out.maybe(leader_contact_at.as_ref(), |out, at| out.number(*at));
     out.maybe(incoming.as_ref(), |out, Incoming { last, values }| {
         write_id(out, *last);
         out.number(values.len() as u64);
@@ -247,7 +247,7 @@ fn write_volatile(out: &mut ByteWriter, before: &mut DeltaBase, volatile: &Volat
 fn read_volatile(bytes: &mut ByteReader<'_>, before: &mut DeltaBase) -> Option<Volatile> {
     let (commit_index, last_applied) = (bytes.number()?, bytes.number()?);
     let state_machine = read_machine(bytes, &mut before.machine)?;
-    let heard_leader_at = bytes.maybe(read_time)?;
+    let leader_contact_at = bytes.maybe(read_time)?;
     let incoming = bytes.maybe(|bytes| {
         let (last, count) = (read_id(bytes)?, bytes.count(MAX_ITEMS)?);
         let values = (0..count).map(|_| read_value(bytes)).collect::<Option<_>>()?;
@@ -269,7 +269,7 @@ fn read_volatile(bytes: &mut ByteReader<'_>, before: &mut DeltaBase) -> Option<V
         commit_index,
         last_applied,
         state_machine,
-        heard_leader_at,
+        leader_contact_at,
         incoming,
         reads: Vec::new(),
         role,
@@ -432,8 +432,8 @@ fn read_quorum_watch(bytes: &mut ByteReader<'_>) -> Option<Option<QuorumWatch>> 
     let watch = match bytes.byte()? {
         0 => return Some(None),
         1 => {
-            let (heard, looks_at) = (bytes.servers()?, read_time(bytes)?);
-            heard.iter().for_each(|server| answered_at[server.slot()] = looks_at);
+            let (answered, looks_at) = (bytes.servers()?, read_time(bytes)?);
+            answered.iter().for_each(|server| answered_at[server.slot()] = looks_at);
             QuorumWatch { answered_at, looks_at }
         }
         2 => {
@@ -503,21 +503,21 @@ fn read_envelope(bytes: &mut ByteReader<'_>, before: &mut DeltaBase) -> Option<E
 }
 
 fn write_split_vote(out: &mut ByteWriter, split: &SplitVote) {
-    let SplitVote { term, candidates, first_heard } = split;
+    let SplitVote { term, candidates, first_caller } = split;
     out.number(*term);
     out.servers(*candidates);
-    first_heard.iter().for_each(|heard| {
-        out.maybe(heard.as_ref(), |out, server| write_server(out, *server));
+    first_caller.iter().for_each(|caller| {
+        out.maybe(caller.as_ref(), |out, server| write_server(out, *server));
     });
 }
 
 fn read_split_vote(bytes: &mut ByteReader<'_>) -> Option<SplitVote> {
     let (term, candidates) = (bytes.number_up_to(MAX_TERM)?, bytes.servers()?);
-    let mut first_heard = [None; MAX_SERVERS];
-    for heard in &mut first_heard {
-        *heard = bytes.maybe(read_server)?;
+    let mut first_caller = [None; MAX_SERVERS];
+    for caller in &mut first_caller {
+        *caller = bytes.maybe(read_server)?;
     }
-    Some(SplitVote { term, candidates, first_heard })
+    Some(SplitVote { term, candidates, first_caller })
 }
 
 fn write_account(out: &mut ByteWriter, account: &SafetyAccount) {

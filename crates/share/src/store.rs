@@ -85,8 +85,8 @@ impl StoreText {
             let parts = [("most", MAX_STORE_BYTES.into()), ("others", others.into())];
             return Some(Sentence::with(key!("store-shown-left-out"), parts));
         }
-        let told = || Sentence::with(key!("store-left-out"), [("others", others.into())]);
-        (others > 0).then(told)
+        let left_out = || Sentence::with(key!("store-left-out"), [("others", others.into())]);
+        (others > 0).then(left_out)
     }
 }
 
@@ -219,7 +219,7 @@ impl Stored {
         let here = read_id(bytes)?;
         let shown = compact::read_shown(bytes, u64::MAX)?;
         let count = bytes.count(MAX_BRANCHES)?;
-        let starts = if version <= FRESH_ONLY { Starts::Fresh } else { Starts::Told };
+        let starts = if version <= FRESH_ONLY { Starts::Fresh } else { Starts::Stated };
         let branch =
             |_| StoredBranch::read(&mut ByteReader::new(bytes.bytes(MAX_STORE_BYTES)?), starts);
         let branches: Vec<StoredBranch> = (0..count).map(branch).collect::<Option<_>>()?;
@@ -250,7 +250,7 @@ impl StoredBranch {
             compact::write_place(&mut out, fork.place, fork.at);
         }
         let unsayable = |act| StoreError::Unsayable(self.id, act);
-        compact::write_run(&mut out, &self.run, Starts::Told).map_err(unsayable)?;
+        compact::write_run(&mut out, &self.run, Starts::Stated).map_err(unsayable)?;
         compact::write_bookmarks(&mut out, &self.bookmarks);
         Ok(out.into_bytes())
     }

@@ -15,8 +15,8 @@ pub(super) fn to_lines(command: &Command, before: &Settings) -> Option<Vec<scrip
         Command::Set(_) => Command::Set(settings_after(*before, command)),
         command => command.clone(),
     };
-    let heard = from_lines(printed.iter().map(String::as_str), before);
-    (heard.ok()? == meant).then_some(lines)
+    let read_back = from_lines(printed.iter().map(String::as_str), before);
+    (read_back.ok()? == meant).then_some(lines)
 }
 
 /// The command that these lines of a script stand for.

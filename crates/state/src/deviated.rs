@@ -39,8 +39,8 @@ impl AppState {
         (0..self.past.len()).rev().find_map(|nth| {
             let moment = &self.past[nth];
             let after = self.past.get(nth + 1).map_or(&self.cluster, |next| &next.before);
-            let (told, left) = (moment.before.told_to_deviate(), after.told_to_deviate());
-            let server = told.difference(left).iter().next()?;
+            let (pending, left) = (moment.before.about_to_deviate(), after.about_to_deviate());
+            let server = pending.difference(left).iter().next()?;
             let place = (self.history.branch().id(), moment.place + 1);
             Some(Deviated { server, place, after: after.clone() })
         })

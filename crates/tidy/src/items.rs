@@ -1,9 +1,10 @@
-//! What a file defines: its types and its functions.
+//! What a file defines: its types, its functions, and the names in it.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use proc_macro2::Span;
+use proc_macro2::{Delimiter, Group, Span, TokenStream, TokenTree};
 use syn::spanned::Spanned;
 use syn::visit::{self, Visit};
 use syn::{Attribute, Block, Ident};
@@ -18,8 +19,9 @@ pub struct Items {
     pub types: Vec<Item>,
     /// Functions and methods.
     pub functions: Vec<Function>,
-    /// The named fields of structs.
-    pub fields: Vec<Item>,
+    /// Every identifier, where it first stands in a file, in macros too. The names of tests are left
+    /// out: they are sentences.
+    pub identifiers: Vec<Item>,
 }
 
 /// Something that has a name.
@@ -63,10 +65,13 @@ impl Items {
     /// # Errors
     /// If it is not Rust.
     pub fn add(&mut self, file: &Path, code: &str) -> io::Result<()> {
-        let tree = syn::parse_file(code)
-            .map_err(|error| io::Error::other(format!("{}: {error}", file.display())))?;
+        let not_rust = |error| io::Error::other(format!("{}: {error}", file.display()));
+        let tokens: TokenStream = code.parse().map_err(syn::Error::from).map_err(not_rust)?;
+        let tree: syn::File = syn::parse2(tokens.clone()).map_err(not_rust)?;
         let lines = code.lines().map(str::trim_start).collect();
-        Finder { items: self, file, lines }.visit_file(&tree);
+        let mut finder = Finder { items: self, file, lines };
+        finder.visit_file(&tree);
+        finder.add_identifiers(tokens, &mut BTreeSet::new());
         Ok(())
     }
 }
@@ -81,6 +86,29 @@ impl Finder<'_> {
     fn item(&self, name: &Ident) -> Item {
         let line = name.span().start().line;
         Item { name: name.to_string(), file: self.file.to_owned(), line }
+    }
+
+    /// Goes by tokens, since the tree has nothing of what stands in `html!` or `proptest!`.
+    fn add_identifiers(&mut self, tokens: TokenStream, seen: &mut BTreeSet<String>) {
+        let mut is_test = false;
+        let mut tokens = tokens.into_iter();
+        while let Some(token) = tokens.next() {
+            match token {
+                TokenTree::Group(group) => {
+                    is_test |= is_test_attribute(&group);
+                    self.add_identifiers(group.stream(), seen);
+                }
+                TokenTree::Ident(word) if is_test && word == "fn" => {
+                    tokens.next();
+                    is_test = false;
+                }
+                TokenTree::Ident(name) if seen.insert(name.to_string()) => {
+                    let item = self.item(&name);
+                    self.items.identifiers.push(item);
+                }
+                _ => {}
+            }
+        }
     }
 
     fn add_type(&mut self, name: &Ident) {
@@ -114,13 +142,15 @@ impl Finder<'_> {
     }
 }
 
+/// Whether these are the brackets of `#[test]` or `#[tokio::test]`.
+fn is_test_attribute(group: &Group) -> bool {
+    group.delimiter() == Delimiter::Bracket
+        && matches!(group.stream().into_iter().last(), Some(TokenTree::Ident(it)) if it == "test")
+}
+
 impl<'ast> Visit<'ast> for Finder<'_> {
     fn visit_item_struct(&mut self, item: &'ast syn::ItemStruct) {
         self.add_type(&item.ident);
-        for name in item.fields.iter().filter_map(|field| field.ident.as_ref()) {
-            let field = self.item(name);
-            self.items.fields.push(field);
-        }
     }
 
     fn visit_item_enum(&mut self, item: &'ast syn::ItemEnum) {

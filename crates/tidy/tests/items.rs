@@ -10,7 +10,13 @@ use tidy::{Function, Item, Items};
 const MAX_LINES: usize = 70;
 
 /// Names that say nothing to who hasn't read the rest.
-const EMPTY_NAMES: [&str; 6] = ["What", "Deed", "Did", "Hands", "told", "heard"];
+const EMPTY_NAMES: [&str; 3] = ["What", "Did", "Hands"];
+
+/// Words that say nothing as a part of a name either, in small letters or capitals.
+const EMPTY_WORDS: [&str; 6] = ["told", "untold", "heard", "unheard", "deed", "deeds"];
+
+/// The one file that still has such a name.
+const NOT_YET_RENAMED: &str = "cli/src/docs.rs";
 
 fn items_of(code: &str) -> Items {
     let mut items = Items::default();
@@ -26,7 +32,7 @@ static PROJECT: LazyLock<Items> = LazyLock::new(|| {
         for folder in folders.iter().filter(|folder| folder.is_dir()) {
             let items = Items::read(folder).unwrap_or_else(|error| panic!("{error}"));
             all.types.extend(items.types);
-            all.fields.extend(items.fields);
+            all.identifiers.extend(items.identifiers);
             all.functions.extend(items.functions);
         }
     }
@@ -44,6 +50,23 @@ fn place(item: &Item) -> String {
 
 fn is_too_long(function: &&Function) -> bool {
     function.lines > MAX_LINES && !function.says_why_long
+}
+
+/// The words of a name in `snake_case`, `CamelCase` or capitals, in small letters.
+fn words(name: &str) -> Vec<String> {
+    let mut parted = String::new();
+    for letter in name.chars() {
+        if letter.is_uppercase() && parted.ends_with(char::is_lowercase) {
+            parted.push('_');
+        }
+        parted.push(letter);
+    }
+    parted.split(|letter: char| !letter.is_alphabetic()).map(str::to_lowercase).collect()
+}
+
+fn says_nothing(item: &&Item) -> bool {
+    EMPTY_NAMES.contains(&item.name.as_str())
+        || words(&item.name).iter().any(|word| EMPTY_WORDS.contains(&word.as_str()))
 }
 
 fn twice<'a>(types: impl IntoIterator<Item = &'a Item>) -> Vec<String> {
@@ -96,11 +119,31 @@ fn no_two_types_have_one_name() {
 }
 
 #[test]
+fn an_empty_word_is_found_in_every_name_but_that_of_a_test() {
+    let code = r#"
+        /// What is told.
+        enum ToldLine { Did { last_heard: u8 } }
+        const MAX_TOLD: &str = "heard";
+        #[test] #[ignore] fn it_is_told() { let (told, indeed) = html! { |heard2| 1 }; }
+        proptest! { #[test] fn it_is_heard(deeds in any()) {} }
+        #[cfg(test)] fn told_in(unheard: WhatIf) {}
+    "#;
+    let items = items_of(code);
+    let found: Vec<&str> =
+        items.identifiers.iter().filter(says_nothing).map(|it| it.name.as_str()).collect();
+    assert_eq!(
+        found.join(" "),
+        "ToldLine Did last_heard MAX_TOLD told heard2 deeds told_in unheard"
+    );
+}
+
+#[test]
 fn names_say_something() {
-    let functions = PROJECT.functions.iter().map(|function| &function.item);
-    let items =
-        PROJECT.types.iter().chain(&PROJECT.fields).chain(functions).filter(is_of_a_program);
-    let empty: Vec<String> =
-        items.filter(|item| EMPTY_NAMES.contains(&item.name.as_str())).map(place).collect();
-    assert!(empty.is_empty(), "what are these?\n{}", empty.join("\n"));
+    assert!(PROJECT.identifiers.len() > 10_000, "the names were found");
+    let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples");
+    let examples = Items::read(&examples).unwrap_or_else(|error| panic!("{error}"));
+    let empty = PROJECT.identifiers.iter().chain(&examples.identifiers).filter(says_nothing);
+    let empty = empty.filter(|item| !item.file.ends_with(NOT_YET_RENAMED));
+    let empty: Vec<String> = empty.map(place).collect();
+    assert!(empty.is_empty(), "name these after what they hold:\n{}", empty.join("\n"));
 }

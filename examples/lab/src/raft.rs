@@ -210,8 +210,9 @@ impl Raft {
         let timeout = ELECTION_TIMEOUT + self.world.random(ELECTION_TIMEOUT);
         state.election_at = self.world.now() + timeout;
         // Where the mistake is about something else, the timer would only lead its reader astray.
-        let is_told = ["", "any-message-restarts-timer", "lock-held"].contains(&self.mistake);
-        state.new_timeout = is_told.then_some(timeout);
+        let reports_timeout =
+            ["", "any-message-restarts-timer", "lock-held"].contains(&self.mistake);
+        state.new_timeout = reports_timeout.then_some(timeout);
     }
 
     /// Whoever hears of no leader for long enough stands itself (§5.2).

@@ -331,9 +331,9 @@ impl Branch {
     /// So many moments have been played.
     fn player_after(&self, place: u64) -> Player {
         let mut player = self.player_at(place);
-        let mut unheard = Vec::new();
-        while player.place < place && player.play(&self.acts, &mut unheard).is_ok() {
-            unheard.clear();
+        let mut discarded = Vec::new();
+        while player.place < place && player.play(&self.acts, &mut discarded).is_ok() {
+            discarded.clear();
         }
         player
     }
@@ -542,13 +542,13 @@ impl Branch {
             return 0;
         };
         let mut player = self.player_at(chapter.first);
-        let mut unheard = Vec::new();
+        let mut discarded = Vec::new();
         loop {
             let place = player.place;
-            if player.play(&self.acts, &mut unheard).is_err() || player.cluster.now() > time {
+            if player.play(&self.acts, &mut discarded).is_err() || player.cluster.now() > time {
                 return place;
             }
-            unheard.clear();
+            discarded.clear();
         }
     }
 

@@ -72,8 +72,8 @@ fn a_read_that_sees_less_than_one_before_it_makes_it_fall() {
     table.does(Command::Request(Some(s(2)), value("b")));
     table.deliver(2, 3);
     table.deliver(3, 2);
-    let told = reads(&mut table, 2);
-    assert_eq!(told.iter().find_map(answered), Some("ab"));
+    let events = reads(&mut table, 2);
+    assert_eq!(events.iter().find_map(answered), Some("ab"));
     assert_eq!(table.cluster.violation(), None);
     reads(&mut table, 1);
     let violation = table.cluster.violation().expect("S1 says less than S2 did");

@@ -14,7 +14,7 @@ struct Lab {
     cluster: Cluster,
     audit: Audit,
     /// What clients were told.
-    told: BTreeSet<Value>,
+    acknowledged: BTreeSet<Value>,
     asked: usize,
     random: u64,
 }
@@ -23,7 +23,7 @@ impl Lab {
     fn of(settings: Settings) -> Self {
         let cluster = Cluster::new(settings).expect("the settings are right");
         let (random, asked) = (settings.seed, 0);
-        Self { cluster, audit: Audit::default(), told: BTreeSet::new(), asked, random }
+        Self { cluster, audit: Audit::default(), acknowledged: BTreeSet::new(), asked, random }
     }
 
     /// So many servers on a network that loses and doubles notes and lets them overtake each other.
@@ -55,7 +55,7 @@ impl Lab {
         let mut events: Vec<Event> = Vec::new();
         let _ = self.cluster.apply(command, &mut events);
         self.audit.check(&self.cluster, &events);
-        self.told.extend(events.iter().filter_map(|event| match event.kind {
+        self.acknowledged.extend(events.iter().filter_map(|event| match event.kind {
             EventKind::Client(ClientEvent::Answered(_, value)) => Some(value),
             _ => None,
         }));
@@ -105,7 +105,7 @@ impl Lab {
         while self.cluster.now() < until {
             let value = self.ask(None);
             self.run(400_000);
-            if self.told.contains(&value) {
+            if self.acknowledged.contains(&value) {
                 return;
             }
         }
@@ -129,7 +129,7 @@ impl Lab {
         for server in self.cluster.members().iter() {
             let applied = self.cluster.node(server).and_then(Node::up).expect("all are up");
             let applied: BTreeSet<Value> = applied.applied().copied().collect();
-            assert!(applied.is_superset(&self.told), "{server} lacks what was promised");
+            assert!(applied.is_superset(&self.acknowledged), "{server} lacks what was promised");
         }
     }
 }
@@ -203,7 +203,7 @@ fn it_agrees_in_spite_of_a_lost_follower_and_not_without_a_majority() {
         lab.cut_off(&[1, 2, 3].map(|places| lab.behind(leader, places)));
         let lost = lab.ask(Some(leader));
         lab.run(2_000_000);
-        assert!(!lab.told.contains(&lost), "three of five are gone");
+        assert!(!lab.acknowledged.contains(&lost), "three of five are gone");
         lab.recovers();
     });
 }
@@ -251,7 +251,7 @@ fn logs_that_grew_far_apart_become_one() {
         lab.ask_often(40, Some(second));
         lab.run(1_500_000);
         lab.recovers();
-        assert!(lab.told.len() >= 41, "{}", lab.told.len());
+        assert!(lab.acknowledged.len() >= 41, "{}", lab.acknowledged.len());
     });
 }
 
@@ -358,7 +358,7 @@ fn clients_that_ask_again_are_served_once_on_an_unreliable_network() {
         ServerSet::first(5).iter().for_each(|it| lab.tries(&Command::Restart(it)));
         lab.run(15_000_000);
         assert_eq!(lab.cluster.clients().waiting(), 0, "everybody has been answered");
-        assert_eq!(lab.told.len(), lab.asked, "each command once");
+        assert_eq!(lab.acknowledged.len(), lab.asked, "each command once");
         assert!(lab.audit.seen.reads > 20, "{:?}", lab.audit.seen);
     });
 }

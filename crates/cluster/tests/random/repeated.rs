@@ -61,7 +61,11 @@ fn try_note(before: &Server, note: &Rc<Envelope>, now: Micros, tried: &mut Tried
     let watches = once.volatile().role.as_leader().is_some_and(|it| it.quorum_watch.is_some());
     if waits_anew || watches {
         assert_eq!(once.persistent(), twice.persistent(), "{note:?} changed {before:?}");
-        assert_eq!(unheard(&once), unheard(&twice), "{note:?} changed {before:?}");
+        assert_eq!(
+            without_contact_times(&once),
+            without_contact_times(&twice),
+            "{note:?} changed {before:?}"
+        );
     } else {
         assert_eq!(once, twice, "{note:?} changed {before:?}");
     }
@@ -76,9 +80,9 @@ fn try_note(before: &Server, note: &Rc<Envelope>, now: Micros, tried: &mut Tried
 }
 
 /// What the server has in memory, but for when it heard from others.
-fn unheard(server: &Server) -> Volatile {
+fn without_contact_times(server: &Server) -> Volatile {
     let mut volatile = server.volatile().clone();
-    volatile.heard_leader_at = None;
+    volatile.leader_contact_at = None;
     match &mut volatile.role {
         Role::Follower { election_timer, .. } => {
             *election_timer = Countdown { started_at: 0, ends_at: 0 };

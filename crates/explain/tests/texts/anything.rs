@@ -156,10 +156,10 @@ fn wish(nth: usize, cluster: &Cluster) -> Option<Command> {
 }
 
 /// Carries a schedule out and tells every step of it.
-fn tell_all(schedule: &Schedule, texts: &Texts, told: &mut ExplainedSoFar) {
+fn tell_all(schedule: &Schedule, texts: &Texts, so_far: &mut ExplainedSoFar) {
     let mut cluster = schedule.cluster();
     let mut events: Vec<Event> = Vec::new();
-    let mut told_events = 0;
+    let mut explained_events = 0;
     for (nth, act) in schedule.acts.iter().enumerate() {
         let mut before = cluster.clone();
         let mut steps: Vec<(Cluster, Cluster)> = Vec::new();
@@ -175,11 +175,11 @@ fn tell_all(schedule: &Schedule, texts: &Texts, told: &mut ExplainedSoFar) {
         }
         for (before, after) in &steps {
             let of_step = |event: &&Event| event.step <= after.steps();
-            let count = events[told_events..].iter().take_while(of_step).count();
-            let step = &events[told_events..told_events + count];
-            told_events += count;
+            let count = events[explained_events..].iter().take_while(of_step).count();
+            let step = &events[explained_events..explained_events + count];
+            explained_events += count;
             if !step.is_empty() {
-                told.tell(texts, before, after, step);
+                so_far.tell(texts, before, after, step);
             }
         }
     }
@@ -188,7 +188,7 @@ fn tell_all(schedule: &Schedule, texts: &Texts, told: &mut ExplainedSoFar) {
 #[test]
 fn whatever_happens_is_told_in_short_sentences() {
     let texts = Texts::english();
-    let mut told = ExplainedSoFar::default();
+    let mut so_far = ExplainedSoFar::default();
     let mut runner = TestRunner::new(cases(60));
     let strategy = schedules(60..160);
     for case in 0..runner.config().cases {
@@ -197,10 +197,10 @@ fn whatever_happens_is_told_in_short_sentences() {
             schedule.settings = with_everything(schedule.settings, case % 4 == 0);
         }
         schedule.settings.raft.single_server_changes = case % 10 == 1;
-        tell_all(&schedule, &texts, &mut told);
+        tell_all(&schedule, &texts, &mut so_far);
     }
-    assert!(told.steps > 10_000, "only {} steps were told", told.steps);
+    assert!(so_far.steps > 10_000, "only {} steps were told", so_far.steps);
     let silent: Vec<Rule> =
-        Rule::ALL.into_iter().filter(|rule| !told.rules.contains(rule)).collect();
+        Rule::ALL.into_iter().filter(|rule| !so_far.rules.contains(rule)).collect();
     assert!(silent.is_empty(), "these rules were never told: {silent:?}");
 }

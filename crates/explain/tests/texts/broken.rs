@@ -309,8 +309,8 @@ fn tell_breaches(schedule: &Schedule, rule: BreakableRule) -> usize {
             }
             breaches += 1;
             let lines = explain::tell_step_after(&texts, &before, &events);
-            let is_told = lines.iter().any(|line| line.broken.contains(rule));
-            assert!(is_told, "{rule:?}: {lines:#?}");
+            let is_named = lines.iter().any(|line| line.broken.contains(rule));
+            assert!(is_named, "{rule:?}: {lines:#?}");
             let of_server = lines.iter().filter(|line| !line.broken.is_empty());
             let servers: BTreeSet<ServerId> = of_server.filter_map(|line| line.server).collect();
             let captions = explain::caption(&texts, &before, &events).into_iter();

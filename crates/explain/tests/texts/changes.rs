@@ -51,14 +51,14 @@ fn a_wish_to_add_that_is_lost_with_its_leader_is_told_with_a_way_out() {
     let way_out = "flow\nrun 2s\nwipe S3\nadd S3\nuntil members S1 S2 S3";
     for end in ["deliver S1->S3\ndeliver S3->S1!", "crash S1!\nrestart S1"] {
         let script = where_s1_leads(&format!("{asked}\n{end}\n{way_out}"));
-        let told = explained(&script, |runner, events, texts| {
+        let sentences = explained(&script, |runner, events, texts| {
             let lines = explain::tell_step_after(texts, runner.cluster(), events);
             lines.into_iter().map(|line| line.text).collect()
         });
         let is_it = |line: &String| line.contains("the wish to add S3");
-        assert!(told.iter().any(is_it), "{told:?}");
-        let advises = told.iter().any(|line| line.ends_with("empty S3’s disk first."));
-        assert_eq!(advises, end.starts_with("deliver"), "{told:?}");
+        assert!(sentences.iter().any(is_it), "{sentences:?}");
+        let advises = sentences.iter().any(|line| line.ends_with("empty S3’s disk first."));
+        assert_eq!(advises, end.starts_with("deliver"), "{sentences:?}");
     }
 }
 

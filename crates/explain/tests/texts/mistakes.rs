@@ -37,11 +37,11 @@ refusal-no-such-server = Узла { $server } нет.
 refusal-is-crashed = { $server } упал.
 ";
     let texts = Texts::from_ftl("ru", source).expect("this is Fluent");
-    let told = |script: &str| explain::sentence(&texts, &mistake(script));
-    assert_eq!(told("flwo"), "`flwo` — не команда; может быть, `flow`?");
+    let message_of = |script: &str| explain::sentence(&texts, &mistake(script));
+    assert_eq!(message_of("flwo"), "`flwo` — не команда; может быть, `flow`?");
     // Behind a colon it begins small, but for a name.
-    assert_eq!(told("crash S9"), "узла S9 нет");
-    assert_eq!(told("crash S1\ncrash S1"), "S1 упал");
+    assert_eq!(message_of("crash S9"), "узла S9 нет");
+    assert_eq!(message_of("crash S1\ncrash S1"), "S1 упал");
     // What nobody has translated is told in English.
-    assert_eq!(told("expect leader"), "expected leader, but nobody leads");
+    assert_eq!(message_of("expect leader"), "expected leader, but nobody leads");
 }

@@ -40,7 +40,7 @@ pub fn explained(
 ) -> Vec<String> {
     let texts = Texts::english();
     let mut runner = Runner::new();
-    let mut told = Vec::new();
+    let mut explanations = Vec::new();
     for line in script.lines() {
         let (line, marked) = line.strip_suffix('!').map_or((line, false), |line| (line, true));
         let before = runner.clone();
@@ -52,10 +52,10 @@ pub fn explained(
             }
         }
         if marked {
-            told.extend(tell(&before, &events, &texts));
+            explanations.extend(tell(&before, &events, &texts));
         }
     }
-    told
+    explanations
 }
 
 /// A script that goes on where S1 of three servers leads term 1 and nothing is under way.

@@ -6,7 +6,7 @@ use std::mem;
 
 use text::key;
 
-use super::line::{LineOrigin, MAX_NAMES, ToldLine};
+use super::line::{LineOrigin, MAX_NAMES, ParsedLine};
 use crate::observation::{Observation, ObservedEvent, ObservedState};
 use crate::reason::TraceReason;
 
@@ -109,7 +109,7 @@ impl ClockedEvents {
     }
 
     /// The next event, when all have been taken in.
-    pub(super) fn next_line(&mut self) -> Option<ToldLine> {
+    pub(super) fn next_line(&mut self) -> Option<ParsedLine> {
         self.end_execution();
         let (ClockedEvent { origin, host, words, .. }, senders) = self.ordered.pop_front()?;
         let senders = senders.into_iter().map(|(host, place)| (self.hosts[host].clone(), place));

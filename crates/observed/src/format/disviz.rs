@@ -6,7 +6,7 @@ use text::key;
 
 use super::clocks::{ClockedEvents, clock_in};
 use super::json::{object, plain};
-use super::line::{LineContent, LineOrigin, ToldLine, TraceFormat};
+use super::line::{LineContent, LineOrigin, ParsedLine, TraceFormat};
 use crate::reason::TraceReason;
 
 #[derive(Default)]
@@ -32,7 +32,7 @@ impl TraceFormat for DisVizFormat {
         Ok(LineContent::default())
     }
 
-    fn held_back(&mut self) -> Option<ToldLine> {
+    fn held_back(&mut self) -> Option<ParsedLine> {
         self.0.next_line()
     }
 }

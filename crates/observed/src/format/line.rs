@@ -62,7 +62,7 @@ impl From<Vec<Observation>> for LineContent {
 }
 
 /// A line that has been read.
-pub(crate) type ToldLine = (LineOrigin, LineContent);
+pub(crate) type ParsedLine = (LineOrigin, LineContent);
 
 /// A format of traces, while it reads one.
 pub(super) trait TraceFormat {
@@ -70,7 +70,7 @@ pub(super) trait TraceFormat {
     fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason>;
 
     /// At the end of the file: the next of the lines that had to wait for it.
-    fn held_back(&mut self) -> Option<ToldLine> {
+    fn held_back(&mut self) -> Option<ParsedLine> {
         None
     }
 }

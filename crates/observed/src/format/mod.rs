@@ -24,7 +24,7 @@ pub use self::guess::guess_at;
 use self::json::has_fields;
 pub use self::line::MAX_NAMES;
 use self::line::TraceFormat;
-pub(crate) use self::line::{LineContent, LineOrigin, ToldLine};
+pub(crate) use self::line::{LineContent, LineOrigin, ParsedLine};
 use self::shiviz::ShiVizFormat;
 pub use self::shiviz::is_parser;
 pub use self::words::{MAX_DESCRIPTION_BYTES, RecognizedFields, TraceDescription, pattern_for};
@@ -131,7 +131,7 @@ impl TraceLines<'_> {
     }
 
     /// The next line, which may tell nothing; `None` at the end.
-    pub(crate) fn next_line(&mut self) -> Result<Option<ToldLine>, TraceMistake> {
+    pub(crate) fn next_line(&mut self) -> Result<Option<ParsedLine>, TraceMistake> {
         let number = self.origin.number + 1;
         self.line.clear();
         if let Some(source) = &mut self.source {

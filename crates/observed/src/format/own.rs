@@ -283,8 +283,8 @@ impl OwnLine {
 
     /// With which nextIndex a new leader begins for each of the others.
     fn first_next_index(&self) -> Vec<(String, u64)> {
-        let told = self.next_index.as_ref().filter(|_| self.event == "leader");
-        let all = match told {
+        let reported = self.next_index.as_ref().filter(|_| self.event == "leader");
+        let all = match reported {
             Some(Value::Object(all)) => {
                 all.iter().map(|(name, next)| (name.clone(), next)).collect()
             }

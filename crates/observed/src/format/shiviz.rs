@@ -8,7 +8,7 @@ use text::key;
 
 use super::clocks::{ClockedEvents, VectorClock, clock_in};
 use super::expression::of_javascript;
-use super::line::{LineContent, LineOrigin, ToldLine, TraceFormat};
+use super::line::{LineContent, LineOrigin, ParsedLine, TraceFormat};
 use crate::reason::{TraceMistake, TraceReason};
 
 /// The groups of a parser expression.
@@ -112,7 +112,7 @@ impl TraceFormat for ShiVizFormat {
         Ok(LineContent::default())
     }
 
-    fn held_back(&mut self) -> Option<ToldLine> {
+    fn held_back(&mut self) -> Option<ParsedLine> {
         self.events.next_line()
     }
 }

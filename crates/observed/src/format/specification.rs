@@ -60,18 +60,18 @@ fn guard(holds: bool, condition: &str) -> Result<(), TraceReason> {
 /// Refuses a field that is not as expected.
 fn expect<T: PartialEq>(
     field: &str,
-    [told, expected]: [T; 2],
+    [reported, expected]: [T; 2],
     written: fn(T) -> String,
 ) -> Result<(), TraceReason> {
-    if told == expected {
+    if reported == expected {
         return Ok(());
     }
     let reason = TraceReason::new(key!("trace-tla-differs")).with("field", field);
-    Err(reason.with("told", written(told)).with("expected", written(expected)))
+    Err(reason.with("told", written(reported)).with("expected", written(expected)))
 }
 
-fn expect_number(field: &str, told: u64, expected: u64) -> Result<(), TraceReason> {
-    expect(field, [told, expected], |number| number.to_string())
+fn expect_number(field: &str, reported: u64, expected: u64) -> Result<(), TraceReason> {
+    expect(field, [reported, expected], |number| number.to_string())
 }
 
 impl Specification {
@@ -97,7 +97,7 @@ impl Specification {
             (TlaAction::Recv, Some(message)) => server.receive(message),
             _ => server.act(action, &step.server, count),
         };
-        carried.and(acted).and(server.become_as_told(&step.state))
+        carried.and(acted).and(server.adopt_reported(&step.state))
     }
 
     /// Puts a message into the bag, or takes it out.
@@ -221,9 +221,9 @@ impl SpecifiedServer {
     }
 
     /// Takes over the state of a line, if it has one, and refuses it unless that changes nothing.
-    fn become_as_told(&mut self, told: &ObservedState) -> Result<(), TraceReason> {
+    fn adopt_reported(&mut self, reported: &ObservedState) -> Result<(), TraceReason> {
         let (Some(term), Some(role), Some(vote), Some(log), Some(commit)) =
-            (told.term, told.role, &told.voted_for, &told.log, told.commit)
+            (reported.term, reported.role, &reported.voted_for, &reported.log, reported.commit)
         else {
             return Ok(());
         };

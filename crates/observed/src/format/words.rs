@@ -121,22 +121,22 @@ impl TraceDescription {
             return Err(reason.with("most", MAX_DESCRIPTION_BYTES).at(1));
         }
         let numbered = text.lines().map(str::trim).enumerate();
-        let told = numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
-        let told: Vec<(usize, &str)> = told.collect();
-        if let Some((nth, _)) = told.get(MAX_PATTERNS) {
+        let patterns = numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
+        let patterns: Vec<(usize, &str)> = patterns.collect();
+        if let Some((nth, _)) = patterns.get(MAX_PATTERNS) {
             let reason = TraceReason::new(key!("trace-patterns-many"));
             return Err(reason.with("most", MAX_PATTERNS).at(nth + 1));
         }
-        if let Some((nth, line)) = told.iter().find(|(_, line)| shiviz::is_parser(line)) {
+        if let Some((nth, line)) = patterns.iter().find(|(_, line)| shiviz::is_parser(line)) {
             let parser = shiviz::parser(line.trim_start_matches("shiviz ").trim_start());
             let parser = parser.map_err(|why| why.at(nth + 1))?;
             return Ok(Self { lines: Vec::new(), parser: Some(parser) });
         }
-        let most_bytes = MAX_PATTERN_BYTES / told.len().max(1);
+        let most_bytes = MAX_PATTERN_BYTES / patterns.len().max(1);
         let line = |(nth, line): &(usize, &str)| {
             DescribedLine::of(line, most_bytes).map_err(|why| why.at(nth + 1))
         };
-        Ok(Self { lines: told.iter().map(line).collect::<Result<_, _>>()?, parser: None })
+        Ok(Self { lines: patterns.iter().map(line).collect::<Result<_, _>>()?, parser: None })
     }
 
     /// Whether it is a parser expression of ShiViz, whose events need not be single lines.

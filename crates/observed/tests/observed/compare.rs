@@ -42,8 +42,8 @@ fn after_a_difference_the_traces_meet_again() {
 fn a_difference_is_told_in_words() {
     let (one, other) = (run(&["1 1", "1 2"]), run(&["1 1", "1 3"]));
     let difference = &one.differences_from(&other)[0];
-    let told = one.tell_difference(&other, difference, &Texts::english());
-    let told = told.map(|(moment, says)| (moment.map(|moment| moment.number), says));
+    let sides = one.tell_difference(&other, difference, &Texts::english());
+    let sides = sides.map(|(moment, says)| (moment.map(|moment| moment.number), says));
     let says = |line, commit| (Some(line), format!("Server 1 commits up to entry {commit}"));
-    assert_eq!(told, [says(2, 2), says(2, 3)]);
+    assert_eq!(sides, [says(2, 2), says(2, 3)]);
 }

@@ -11,7 +11,7 @@ pub fn mistake(trace: &str) -> String {
 
 #[test]
 fn what_is_wrong_with_a_line_is_told_with_its_number() {
-    for (trace, told) in [
+    for (trace, expected) in [
         (
             "\n\n{nonsense\n{\"server\":1,\"event\":\"state\"}",
             "3: this is no JSON from column 2 on",
@@ -29,7 +29,7 @@ fn what_is_wrong_with_a_line_is_told_with_its_number() {
             "1: missing field `to`",
         ),
     ] {
-        assert_eq!(mistake(trace), told);
+        assert_eq!(mistake(trace), expected);
     }
 }
 
@@ -123,14 +123,15 @@ fn a_log_in_words_is_read_as_it_is_described() {
     let log = "S1 stands in T1\nnothing\nS1: S2 refuses T1\nS1 leads T1, log [1 1]\nS2 log [] T1\n";
     let reader = TraceReader::described(TraceDescription::of(description).expect("it is right"));
     let mut found = Vec::new();
-    let told = |line, breach: observed::TraceBreach| found.push((line, breach.rule.name));
-    let lines = check_read_by(reader, &mut log.as_bytes(), told).expect("it can be read").lines;
+    let on_breach = |line, breach: observed::TraceBreach| found.push((line, breach.rule.name));
+    let lines =
+        check_read_by(reader, &mut log.as_bytes(), on_breach).expect("it can be read").lines;
     assert_eq!((lines, found), (4, vec![(4, "majority-elects")]));
 }
 
 #[test]
 fn what_is_wrong_with_a_description_is_told_with_its_line() {
-    for (description, told) in [
+    for (description, expected) in [
         ("\nleader", (2, "an event is followed by a pattern")),
         ("leader leads", (1, "a group called `server` is missing")),
         ("leader (?<server>", (1, "a bracket lacks")),
@@ -141,7 +142,10 @@ fn what_is_wrong_with_a_description_is_told_with_its_line() {
         ("state term=x (?<server>S1)", (1, "`term` is a number, and not “x”")),
     ] {
         let why = super::described::refused(description);
-        assert!(why.starts_with(&format!("{}: {}", told.0, told.1)), "{description}: {why}");
+        assert!(
+            why.starts_with(&format!("{}: {}", expected.0, expected.1)),
+            "{description}: {why}"
+        );
     }
     let words = TraceDescription::of("state (?<server>S1) (?<term>.*)").expect("it is right");
     let read = check_read_by(TraceReader::described(words), &mut "S1 x".as_bytes(), |_, _| ());

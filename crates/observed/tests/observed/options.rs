@@ -86,8 +86,8 @@ fn a_step_needs_its_option_and_the_reader_overrules_the_header() {
 
 #[test]
 fn an_unknown_option_is_told_with_those_that_there_are() {
-    let told = super::formats::mistake(r#"{"server":1,"event":"state","options":["noop"]}"#);
-    assert!(told.starts_with("1: `noop` is no option; there are pre-vote, no-op,"), "{told}");
+    let message = super::formats::mistake(r#"{"server":1,"event":"state","options":["noop"]}"#);
+    assert!(message.starts_with("1: `noop` is no option; there are pre-vote, no-op,"), "{message}");
 }
 
 #[test]

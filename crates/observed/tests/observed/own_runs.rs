@@ -80,10 +80,10 @@ fn observations(cluster: &Cluster, events: &[Event]) -> Vec<Observation> {
     });
     let others = cluster.nodes().iter().map(|node| (node.id(), ObservedEvent::Other));
     let up = |server| cluster.node(server).filter(|node| node.is_up());
-    let told = acted.chain(others).filter_map(|(server, event)| {
+    let lines = acted.chain(others).filter_map(|(server, event)| {
         Some(Observation { server: server.to_string(), event, state: state(up(server)?) })
     });
-    told.collect()
+    lines.collect()
 }
 
 fn state(node: &Node) -> ObservedState {

@@ -140,6 +140,6 @@ fn a_server_is_down_from_its_crash_to_its_next_line_and_a_line_has_its_time() {
            {"server":1,"event":"restart"}"#,
     );
     let moments = run.between(0..3);
-    let told: Vec<_> = moments.iter().map(|it| (it.is_crashed("1"), it.time.as_deref())).collect();
-    assert_eq!(told, [(true, Some("12:00:01")), (true, Some("7.5")), (false, None)]);
+    let shown: Vec<_> = moments.iter().map(|it| (it.is_crashed("1"), it.time.as_deref())).collect();
+    assert_eq!(shown, [(true, Some("12:00:01")), (true, Some("7.5")), (false, None)]);
 }

@@ -15,7 +15,7 @@ const TRACE: &str = r#"{"server":"S2","event":"state","term":3,"votedFor":"S3","
 "#;
 
 /// A line of the trace: the sentence, whether it is as asked for, and what has changed.
-fn told(place: usize) -> (String, Option<bool>, String) {
+fn description_at(place: usize) -> (String, Option<bool>, String) {
     let run = ObservedRun::of(TRACE);
     let texts = Texts::english();
     let moment = run.at(place).expect("there is such a line");
@@ -39,7 +39,11 @@ fn a_line_tells_what_happened_what_came_of_it_and_what_has_changed() {
         (6, "Server S1 receives a vote (term 4) from S2", None, ""),
         (7, "Server S2 receives RequestVote (term 4) from S1", None, ""),
     ] {
-        assert_eq!(told(place), (sentence.to_owned(), consent, changes.to_owned()), "{place}");
+        assert_eq!(
+            description_at(place),
+            (sentence.to_owned(), consent, changes.to_owned()),
+            "{place}"
+        );
     }
 }
 

@@ -68,8 +68,8 @@ fn one_refusal_a_term_brings_the_logs_together() {
         table.settle();
         assert_eq!(table.log(1), table.log(2));
         let (by_terms, by_entries) = refusals_until_logs_meet(&leader, &follower, 11);
-        let told = if back_up_by_terms { by_terms } else { by_entries };
-        (told, table.cluster.steps())
+        let predicted = if back_up_by_terms { by_terms } else { by_entries };
+        (predicted, table.cluster.steps())
     });
     assert_eq!(refusals.map(|(refusals, _)| refusals), [2, 7]);
     // A refusal is a note there and one back.

@@ -122,8 +122,8 @@ fn who_needs_what_was_discarded_gets_the_snapshot() {
     let mut leader = leader(8);
     assert_eq!(leader.hear_refusal(3, 4), [(3, append_entries(4, at(4, 2), &[3], 4))]);
     assert_eq!(leader.hear_refusal(3, 4), [(3, part(0, 4))]);
-    let told = leader.receive(3, installed(4, at(4, 2), 4, true));
-    assert_eq!(told, [(3, append_entries(4, at(4, 2), &[3], 4))], "and what follows it");
+    let sent = leader.receive(3, installed(4, at(4, 2), 4, true));
+    assert_eq!(sent, [(3, append_entries(4, at(4, 2), &[3], 4))], "and what follows it");
     assert_eq!(leader.progress(3), (5, 4));
 }
 

@@ -10,7 +10,7 @@ fn ask(term: u64, id: u64) -> Message {
     Message::ReadIndex(ReadIndex { term, round: id, follower: true })
 }
 
-fn told(term: u64, id: u64, commit: u64) -> Message {
+fn index_reply(term: u64, id: u64, commit: u64) -> Message {
     Message::ReadIndexReply(ReadIndexReply { term, round: id, commit: Some(commit) })
 }
 
@@ -34,11 +34,11 @@ fn follower() -> Lone {
 fn a_follower_answers_once_it_has_applied_what_was_committed() {
     let mut follower = follower();
     assert_eq!(follower.step(Input::ReadHere(7)), [(2, ask(2, 7))]);
-    follower.receive(2, told(2, 7, 2));
+    follower.receive(2, index_reply(2, 7, 2));
     assert_eq!(answered(&follower), [], "it has applied one entry");
     follower.receive(2, append_entries(2, at(2, 2), &[], 2));
     assert_eq!(answered(&follower), [7]);
-    follower.receive(2, told(2, 7, 2));
+    follower.receive(2, index_reply(2, 7, 2));
     assert_eq!(answered(&follower), [], "once");
 }
 
@@ -55,7 +55,7 @@ fn a_leader_tells_a_follower_only_once_it_is_sure_that_it_leads() {
     assert_eq!(leader.receive(4, ask(2, 7)), [], "a question that comes twice is one");
     let confirm = Message::ReadIndexReply(ReadIndexReply { term: 2, round: 1, commit: None });
     assert_eq!(leader.receive(2, confirm.clone()), []);
-    assert_eq!(leader.receive(3, confirm), [(4, told(2, 7, 2))]);
+    assert_eq!(leader.receive(3, confirm), [(4, index_reply(2, 7, 2))]);
 }
 
 /// A server that led before it crashed takes no follower that asks it for a leader. §6.4
@@ -118,9 +118,9 @@ fn who_loses_its_leader_gives_its_reads_up() {
     table.elect_by_hand(1);
     table.does(Command::ReadHere(s(3)));
     table.clear();
-    let told = table.does(Command::Timeout(s(3)));
+    let events = table.does(Command::Timeout(s(3)));
     let unanswered = ClientEvent::Read(1, s(3), ReadNews::Unanswered);
-    assert!(told.contains(&EventKind::Client(unanswered)), "{told:?}");
+    assert!(events.contains(&EventKind::Client(unanswered)), "{events:?}");
     assert_eq!(table.cluster.clients().waiting(), 0);
 }
 

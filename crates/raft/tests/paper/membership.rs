@@ -412,8 +412,8 @@ fn a_forced_election_is_heard_even_while_there_is_a_leader() {
     assert_eq!(by_hand.step(raft::Input::ForceElection), calls);
     assert_eq!(by_hand.run_out(Timer::Retry), calls);
     assert_eq!(by_hand.run_out(Timer::Election)[0], (2, request_vote(3, at(0, 0))), "by itself");
-    let mut told = Lone::with(3, sheet(1, None, &[]));
-    assert_eq!(told.receive(2, TimeoutNow { term: 1 }.into()), calls);
+    let mut successor = Lone::with(3, sheet(1, None, &[]));
+    assert_eq!(successor.receive(2, TimeoutNow { term: 1 }.into()), calls);
 }
 
 /// The members can be exchanged one and all; clients are served all the while. §6

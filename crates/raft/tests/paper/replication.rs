@@ -179,11 +179,11 @@ fn a_follower_refuses_entries_that_do_not_join_its_log() {
     ] {
         let mut server = Lone::with(3, sheet(3, None, &ours));
         let answer = server.receive(2, append_entries(3, prev, &[], 0));
-        let told = server.did.iter().find_map(|event| match event.effect {
+        let given = server.did.iter().find_map(|event| match event.effect {
             Effect::Refused { reason, .. } => Some(reason),
             _ => None,
         });
-        assert_eq!(told, reason, "entries behind {prev}");
+        assert_eq!(given, reason, "entries behind {prev}");
         let expected =
             if reason.is_none() { accepted(3, prev.index) } else { refused_at(3, prev.index) };
         assert_eq!(answer, [(2, expected)]);
@@ -319,12 +319,12 @@ fn a_late_refusal_changes_nothing() {
     assert_eq!(server.hear_refusal(2, 2), []);
     assert_eq!(server.progress(2), (3, 2));
     assert!(server.fired(Rule::LateReply));
-    let told = server.did.iter().any(|event| {
+    let says_why = server.did.iter().any(|event| {
         let reason = Reason::AlreadyMatched(2);
         event.effect
             == Effect::Ignored { from: s(2), kind: MessageKind::AppendEntriesReply, reason }
     });
-    assert!(told, "and says why: {:?}", server.did);
+    assert!(says_why, "and says why: {:?}", server.did);
 }
 
 /// A refusal that arrives twice, and several of one place, are one step back. Figure 2, §5.5

@@ -163,8 +163,8 @@ fn requests_go_out_in_parallel() {
     let asked: Vec<usize> = receivers(server.run_out(Timer::Election));
     assert_eq!(asked, to_all);
     let mut server = Lone::leader(9, 1, &[]);
-    let told: Vec<usize> = receivers(server.request("x"));
-    assert_eq!(told, to_all);
+    let addressed: Vec<usize> = receivers(server.request("x"));
+    assert_eq!(addressed, to_all);
 }
 
 /// Requests can be repeated without harm: a follower ignores entries that it has already, and

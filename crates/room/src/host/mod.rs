@@ -175,8 +175,8 @@ impl RoomHost {
     }
 
     /// Hears what a page says.
-    pub fn hear(&mut self, heard: PageMessage) {
-        let PageMessage { now_ms, page, from, message, chance } = heard;
+    pub fn hear(&mut self, received: PageMessage) {
+        let PageMessage { now_ms, page, from, message, chance } = received;
         let is_in = self.places.contains_key(&page);
         let done = match message {
             Ok(ToHost::Do { id, act }) if is_in => {

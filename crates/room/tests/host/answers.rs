@@ -5,9 +5,9 @@ use room::{FromHost, HostTrouble, RoomAct, RoomRefusal, ToHost};
 use crate::line::{Hall, Seated};
 
 /// The first thing that a page is told that this picks.
-pub fn told<T>(hall: &mut Hall, seated: &Seated, pick: impl Fn(&FromHost) -> Option<T>) -> T {
-    let told = hall.told(seated);
-    told.iter().find_map(pick).unwrap_or_else(|| panic!("it is not among {told:?}"))
+pub fn received<T>(hall: &mut Hall, seated: &Seated, pick: impl Fn(&FromHost) -> Option<T>) -> T {
+    let messages = hall.take_messages(seated);
+    messages.iter().find_map(pick).unwrap_or_else(|| panic!("it is not among {messages:?}"))
 }
 
 pub fn trouble(message: &FromHost) -> Option<HostTrouble> {
@@ -20,9 +20,9 @@ pub fn accepted(message: &FromHost) -> Option<u64> {
 
 /// Does an act, and gives its number in the log, or why there is none.
 pub fn act(hall: &mut Hall, page: &Seated, id: u64, act: RoomAct) -> Result<u64, RoomRefusal> {
-    hall.told(page);
+    hall.take_messages(page);
     hall.say(page, ToHost::Do { id, act });
-    told(hall, page, |message| match message {
+    received(hall, page, |message| match message {
         FromHost::Accepted { number, .. } => Some(Ok(*number)),
         FromHost::Refused { why, .. } => Some(Err(*why)),
         _ => None,

@@ -10,7 +10,7 @@ use room::{
     ShownTable, ToHost,
 };
 
-use crate::answers::{act, told, trouble};
+use crate::answers::{act, received, trouble};
 use crate::line::{Hall, token};
 
 fn rename(name: &str) -> RoomAct {
@@ -33,13 +33,13 @@ fn rooms_cannot_be_found_by_trying() {
         let tried = hall.enter_room("222222", n.into(), "");
         // Whoever knows a room gets no more tries by it.
         hall.enter(1_000 + u128::from(n), "");
-        assert_eq!(told(&mut hall, &tried, trouble), HostTrouble::NoRoom);
+        assert_eq!(received(&mut hall, &tried, trouble), HostTrouble::NoRoom);
     }
     let tried = hall.enter_room("222222", 0, "");
-    assert_eq!(told(&mut hall, &tried, trouble), HostTrouble::TooManyTries);
+    assert_eq!(received(&mut hall, &tried, trouble), HostTrouble::TooManyTries);
     hall.wait(TRY_COST_MS);
     let tried = hall.enter_room("222222", 0, "");
-    assert_eq!(told(&mut hall, &tried, trouble), HostTrouble::NoRoom);
+    assert_eq!(received(&mut hall, &tried, trouble), HostTrouble::NoRoom);
 }
 
 /// A hundred people behind one address who come too early can come once the room is open.
@@ -50,7 +50,7 @@ fn whoever_knows_a_room_can_try_again() {
     act(&mut hall, &presenter, 1, RoomAct::Lock(true)).expect("a presenter can");
     for n in 0..=MAX_TRIES_AT_ONCE {
         let early = hall.enter(10 + u128::from(n), "");
-        assert_eq!(told(&mut hall, &early, trouble), HostTrouble::Refused(RoomRefusal::Locked));
+        assert_eq!(received(&mut hall, &early, trouble), HostTrouble::Refused(RoomRefusal::Locked));
     }
     act(&mut hall, &presenter, 2, RoomAct::Lock(false)).expect("a presenter can");
     hall.enter(5, "Anna");
@@ -65,7 +65,7 @@ fn there_are_only_so_many_rooms() {
         hall.wait(10 * TRY_COST_MS);
     }
     let one_more = hall.open(MAX_ROOMS as u128);
-    assert_eq!(told(&mut hall, &one_more, trouble), HostTrouble::TooManyRooms);
+    assert_eq!(received(&mut hall, &one_more, trouble), HostTrouble::TooManyRooms);
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn a_room_takes_only_so_many_people_until_one_goes() {
         hall.hang_up(&page);
     }
     let one_more = hall.enter(2, "");
-    assert_eq!(told(&mut hall, &one_more, trouble), HostTrouble::Refused(RoomRefusal::Full));
+    assert_eq!(received(&mut hall, &one_more, trouble), HostTrouble::Refused(RoomRefusal::Full));
     assert_eq!(hall.room().participants.len(), MAX_PARTICIPANTS);
     act(&mut hall, &presenter, 1, RoomAct::Remove(ParticipantId(1))).expect("somebody goes");
     hall.enter(2, "");
@@ -96,7 +96,7 @@ fn a_presenter_has_only_so_many_pages() {
     let id = MAX_LEADING_PAGES as u64 + 1;
     act(&mut hall, &presenter, id, RoomAct::Invite(Some(token(2)))).expect("it can");
     let one_more = hall.enter_to_lead(3, 2);
-    assert_eq!(told(&mut hall, &one_more, trouble), HostTrouble::Refused(RoomRefusal::Full));
+    assert_eq!(received(&mut hall, &one_more, trouble), HostTrouble::Refused(RoomRefusal::Full));
 }
 
 #[test]
@@ -187,7 +187,7 @@ fn a_name_is_short_and_has_no_letters_that_nobody_sees() {
     for (token, name) in ["a\u{202E}b", "a\nb", &"a".repeat(MAX_NAME_CHARS + 1)].iter().enumerate()
     {
         let page = hall.enter(9 + token as u128, name);
-        assert_eq!(told(&mut hall, &page, trouble), HostTrouble::Refused(RoomRefusal::Name));
+        assert_eq!(received(&mut hall, &page, trouble), HostTrouble::Refused(RoomRefusal::Name));
     }
     assert_eq!(hall.room().number, 0);
     let anna = hall.enter(2, &"я".repeat(MAX_NAME_CHARS));

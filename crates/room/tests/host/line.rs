@@ -53,7 +53,7 @@ enum HostEvent {
 struct Running {
     host: RoomHost,
     /// What it has heard and not kept yet, and the host before that, if there are other ones.
-    heard: Vec<HostEvent>,
+    unsaved: Vec<HostEvent>,
     before: Option<RoomHost>,
     /// How much it knows of what all hosts have kept.
     read: usize,
@@ -61,10 +61,10 @@ struct Running {
 
 impl Running {
     fn hear(&mut self, event: HostEvent) {
-        if self.heard.is_empty() && self.before.is_some() {
+        if self.unsaved.is_empty() && self.before.is_some() {
             self.before = Some(self.host.clone());
         }
-        self.heard.push(event.clone());
+        self.unsaved.push(event.clone());
         match event {
             HostEvent::Said(message) => self.host.hear(*message),
             HostEvent::Gone(now_ms, page) => self.host.forget(now_ms, page),
@@ -147,7 +147,7 @@ impl Hall {
         Running {
             before: has_others.then(|| host.clone()),
             host,
-            heard: Vec::new(),
+            unsaved: Vec::new(),
             read: self.log.len(),
         }
     }
@@ -235,10 +235,10 @@ impl Hall {
         if !unkept.is_empty() && it.read < self.log.len() {
             it.host = it.before.clone().expect("somebody else has kept something");
             it.read(self.now_ms, &self.log);
-            mem::take(&mut it.heard).into_iter().for_each(|event| it.hear(event));
+            mem::take(&mut it.unsaved).into_iter().for_each(|event| it.hear(event));
             unkept = it.host.take_unkept();
         }
-        it.heard.clear();
+        it.unsaved.clear();
         if !unkept.is_empty() {
             it.read = self.log.len() + unkept.len();
         }
@@ -307,7 +307,7 @@ impl Hall {
     }
 
     /// All that a page takes.
-    pub fn told(&mut self, page: &Seated) -> Vec<FromHost> {
+    pub fn take_messages(&mut self, page: &Seated) -> Vec<FromHost> {
         std::iter::from_fn(|| self.next(page.0)).collect()
     }
 

@@ -2,7 +2,7 @@
 
 use room::{Client, FromHost, HostTrouble, ParticipantId, Room, RoomAct, RoomRefusal, ToHost};
 
-use crate::answers::{act, told, trouble};
+use crate::answers::{act, received, trouble};
 use crate::ask;
 use crate::line::{Hall, Seated, token};
 
@@ -37,11 +37,11 @@ fn the_link_lets_one_page_in_and_only_until_it_is_taken_back() {
     let (mut hall, laptop, tablet) = laptop_and_tablet(1);
     let refused = HostTrouble::Refused(RoomRefusal::NotInvited);
     let stranger = hall.enter_to_lead(3, SECRET);
-    assert_eq!(told(&mut hall, &stranger, trouble), refused, "somebody else has used it");
+    assert_eq!(received(&mut hall, &stranger, trouble), refused, "somebody else has used it");
     act(&mut hall, &laptop, 2, RoomAct::Invite(Some(token(101)))).expect("it can");
     act(&mut hall, &laptop, 3, RoomAct::Invite(None)).expect("it can");
     let stranger = hall.enter_to_lead(3, 101);
-    assert_eq!(told(&mut hall, &stranger, trouble), refused, "it was taken back");
+    assert_eq!(received(&mut hall, &stranger, trouble), refused, "it was taken back");
     // Whoever has come in comes back, also when the host has died.
     hall.kill();
     let tablet_again = hall.enter(2, "");
@@ -64,9 +64,9 @@ fn nobody_is_told_the_secret() {
     let mut hall = Hall::default();
     let laptop = hall.open(1);
     let guest = hall.enter(3, "Anna");
-    hall.told(&guest);
+    hall.take_messages(&guest);
     hall.say(&laptop, ToHost::Do { id: 1, act: RoomAct::Invite(Some(token(SECRET))) });
-    let entries = told(&mut hall, &guest, |message| match message {
+    let entries = received(&mut hall, &guest, |message| match message {
         FromHost::News(entries) => Some(entries.clone()),
         _ => None,
     });
@@ -88,7 +88,7 @@ fn a_page_of_the_presenter_that_is_sent_out_conducts_no_more() {
     let (mut hall, laptop, tablet) = laptop_and_tablet(1);
     act(&mut hall, &tablet, 1, RoomAct::Conduct).expect("it can");
     act(&mut hall, &laptop, 2, RoomAct::Remove(ParticipantId(1))).expect("it can");
-    assert_eq!(told(&mut hall, &tablet, trouble), HostTrouble::Refused(RoomRefusal::SentOut));
+    assert_eq!(received(&mut hall, &tablet, trouble), HostTrouble::Refused(RoomRefusal::SentOut));
     assert_eq!(act(&mut hall, &laptop, 3, ask(1)), Ok(5));
 }
 

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use proptest::prelude::*;
-use room::{Client, FromHost, Heard, PageId, RoomAct, RoomRefusal, ToHost};
+use room::{Client, FromHost, PageId, Reception, RoomAct, RoomRefusal, ToHost};
 use support::cases::cases;
 
 use crate::answers::act;
@@ -89,12 +89,12 @@ impl Page {
             self.acknowledged.push((number, act));
         }
         match self.client.hear(message) {
-            Heard::News => {}
-            Heard::Refused(act, RoomRefusal::NotConducting) => {
+            Reception::News => {}
+            Reception::Refused(act, RoomRefusal::NotConducting) => {
                 assert_eq!(self.wanted.pop_front().as_ref(), Some(&act));
                 self.refused.push(act);
             }
-            heard => panic!("{heard:?}"),
+            other => panic!("{other:?}"),
         }
         self.send();
     }

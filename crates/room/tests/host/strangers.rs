@@ -75,11 +75,11 @@ fn spoiled() -> impl Strategy<Value = String> {
 
 /// A page says this, and is told that.
 fn say(hall: &mut Hall, page: &Seated, text: &str) -> Vec<FromHost> {
-    hall.told(page);
+    hall.take_messages(page);
     hall.hear(page.0, ToHost::read(text));
     hall.keep();
     hall.tell();
-    hall.told(page)
+    hall.take_messages(page)
 }
 
 proptest! {
@@ -94,14 +94,14 @@ proptest! {
         hall.enter(2, "Anna");
         let before = (hall.room(), hall.rooms());
         let stranger = hall.connect();
-        let told = say(&mut hall, &stranger, &text);
+        let replies = say(&mut hall, &stranger, &text);
         let trouble = match ToHost::read(&text) {
             Err(trouble) => trouble,
             // Whoever is in no room can do nothing there.
             Ok(ToHost::Do { .. }) => HostTrouble::Unreadable,
             Ok(_) => return Ok(()),
         };
-        prop_assert_eq!(told, [FromHost::Trouble(trouble)]);
+        prop_assert_eq!(replies, [FromHost::Trouble(trouble)]);
         prop_assert!(hall.is_closed(&stranger));
         prop_assert_eq!((hall.room(), hall.rooms()), before);
     }
@@ -117,10 +117,10 @@ proptest! {
         for (id, (leads, act, slips)) in (1..).zip(said) {
             let text = spoil(&ToHost::Do { id, act }, &slips);
             let before = hall.room();
-            let told = say(&mut hall, if leads { &presenter } else { &anna }, &text);
+            let replies = say(&mut hall, if leads { &presenter } else { &anna }, &text);
             let is_accepted = |it: &FromHost| matches!(it, FromHost::Accepted { .. });
-            prop_assert!(told.iter().any(is_accepted) || hall.room() == before, "{text}: {told:?}");
-            hall.told(&follower).into_iter().for_each(|message| drop(client.hear(message)));
+            prop_assert!(replies.iter().any(is_accepted) || hall.room() == before, "{text}: {replies:?}");
+            hall.take_messages(&follower).into_iter().for_each(|message| drop(client.hear(message)));
             // Whoever has said something that can't be read comes again.
             if hall.is_closed(&presenter) {
                 presenter = hall.enter(1, "");

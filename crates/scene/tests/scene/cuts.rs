@@ -37,7 +37,7 @@ fn a_link_that_is_cut_both_ways_is_one() {
         table.does(Command::Cut(s(from), s(to)));
     }
     let cuts = cut_links(&table.cluster, &layout);
-    let told: Vec<_> =
+    let drawn: Vec<_> =
         cuts.iter().map(|it| (it.from, it.to, it.both_ways, it.bars.len())).collect();
-    assert_eq!(told, [(s(1), s(3), false, 1), (s(2), s(4), true, 2)]);
+    assert_eq!(drawn, [(s(1), s(3), false, 1), (s(2), s(4), true, 2)]);
 }

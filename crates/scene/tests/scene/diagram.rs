@@ -36,9 +36,9 @@ impl RecordedRun {
     }
 
     fn held(servers: usize) -> Self {
-        let mut told = Self::of(servers);
-        told.mode(&Command::Hold);
-        told
+        let mut run = Self::of(servers);
+        run.mode(&Command::Hold);
+        run
     }
 
     /// Whether the clock runs is no moment of its own.
@@ -159,20 +159,20 @@ fn upright(shapes: &[Shape], wanted: Ink) -> Vec<(Point, Point)> {
 
 #[test]
 fn an_arrow_goes_from_the_row_of_sending_to_the_row_of_receipt() {
-    let mut told = RecordedRun::held(3);
-    let stands = told.does(Command::Timeout(s(1)));
-    let (to_2, to_3) = (told.note(1, 2), told.note(1, 3));
-    let received = told.does(Command::Deliver(to_2));
+    let mut run = RecordedRun::held(3);
+    let stands = run.does(Command::Timeout(s(1)));
+    let (to_2, to_3) = (run.note(1, 2), run.note(1, 3));
+    let received = run.does(Command::Deliver(to_2));
     assert_eq!((stands, received), (0, 1));
-    let arrow = told.arrow(to_2);
+    let arrow = run.arrow(to_2);
     assert_eq!((arrow.start, arrow.end), (Some(stands), End::Received(received)));
     assert_eq!((arrow.note.from, arrow.note.to), (s(1), s(2)));
-    assert_eq!(told.arrow(to_3).end, End::UnderWay);
+    assert_eq!(run.arrow(to_3).end, End::UnderWay);
     // The answer begins where the question ends.
-    assert_eq!(told.arrow(told.note(2, 1)).start, Some(received));
+    assert_eq!(run.arrow(run.note(2, 1)).start, Some(received));
 
     let geometry = geometry(3);
-    let shapes = told.all_shapes();
+    let shapes = run.all_shapes();
     let parts = shapes.iter().find_map(|shape| match shape {
         Shape::Note(note, parts) if *note == to_2 => Some(parts),
         _ => None,
@@ -192,15 +192,15 @@ fn an_arrow_goes_from_the_row_of_sending_to_the_row_of_receipt() {
 
 #[test]
 fn a_lost_note_ends_in_a_cross_with_the_reason() {
-    let mut told = RecordedRun::held(3);
-    told.does(Command::Timeout(s(1)));
-    let (to_2, to_3) = (told.note(1, 2), told.note(1, 3));
-    let dropped = told.does(Command::Drop(to_2));
-    told.does(Command::Crash(s(3)));
-    let lost = told.does(Command::Deliver(to_3));
-    assert_eq!(told.arrow(to_2).end, End::Lost(dropped, Loss::Dropped));
-    assert_eq!(told.arrow(to_3).end, End::Lost(lost, Loss::ReceiverCrashed));
-    let shapes = told.all_shapes();
+    let mut run = RecordedRun::held(3);
+    run.does(Command::Timeout(s(1)));
+    let (to_2, to_3) = (run.note(1, 2), run.note(1, 3));
+    let dropped = run.does(Command::Drop(to_2));
+    run.does(Command::Crash(s(3)));
+    let lost = run.does(Command::Deliver(to_3));
+    assert_eq!(run.arrow(to_2).end, End::Lost(dropped, Loss::Dropped));
+    assert_eq!(run.arrow(to_3).end, End::Lost(lost, Loss::ReceiverCrashed));
+    let shapes = run.all_shapes();
     for note in [to_2, to_3] {
         let cross = shapes.iter().any(|shape| match shape {
             Shape::Note(id, parts) if *id == note => {
@@ -220,51 +220,51 @@ fn a_lost_note_ends_in_a_cross_with_the_reason() {
 
 #[test]
 fn a_copy_begins_where_it_was_made() {
-    let mut told = RecordedRun::held(3);
-    told.does(Command::Timeout(s(1)));
-    let original = told.note(1, 2);
-    let copied = told.does(Command::Duplicate(original));
-    let copy = told.cluster.network().envelopes().last().expect("it lies there").id;
-    let first = told.does(Command::Deliver(copy));
-    let second = told.does(Command::Deliver(original));
-    let (copy, original) = (told.arrow(copy), told.arrow(original));
+    let mut run = RecordedRun::held(3);
+    run.does(Command::Timeout(s(1)));
+    let original = run.note(1, 2);
+    let copied = run.does(Command::Duplicate(original));
+    let copy = run.cluster.network().envelopes().last().expect("it lies there").id;
+    let first = run.does(Command::Deliver(copy));
+    let second = run.does(Command::Deliver(original));
+    let (copy, original) = (run.arrow(copy), run.arrow(original));
     assert_eq!((copy.start, copy.end), (Some(copied), End::Received(first)));
     assert_eq!((original.start, original.end), (Some(0), End::Received(second)));
 }
 
 #[test]
 fn a_forged_note_is_called_so() {
-    let mut told = RecordedRun::held(3);
-    told.does(Command::Timeout(s(1)));
-    let forged = told.does(Command::Forge(s(2), s(1), granted(1)));
-    let note = told.note(2, 1);
-    let received = told.does(Command::Deliver(note));
-    assert_eq!(told.arrow(note).start, Some(forged));
-    assert_eq!(told.arrow(note).end, End::Received(received));
-    let words = words(&told.all_shapes());
+    let mut run = RecordedRun::held(3);
+    run.does(Command::Timeout(s(1)));
+    let forged = run.does(Command::Forge(s(2), s(1), granted(1)));
+    let note = run.note(2, 1);
+    let received = run.does(Command::Deliver(note));
+    assert_eq!(run.arrow(note).start, Some(forged));
+    assert_eq!(run.arrow(note).end, End::Received(received));
+    let words = words(&run.all_shapes());
     assert!(words.contains(&"forged: ✓ vote granted".to_owned()), "{words:?}");
 }
 
 #[test]
 fn signs_tell_what_servers_did() {
-    let mut told = RecordedRun::held(3);
-    let stands = told.does(Command::Timeout(s(1)));
+    let mut run = RecordedRun::held(3);
+    let stands = run.does(Command::Timeout(s(1)));
     assert_eq!(
-        told.signs(stands),
+        run.signs(stands),
         [(s(1), Sign::TimedOut), (s(1), Sign::Stands(1)), (s(1), Sign::Votes(s(1)))]
     );
-    let votes = told.does(Command::Deliver(told.note(1, 2)));
-    assert_eq!(told.signs(votes), [(s(2), Sign::Votes(s(1)))]);
-    let leads = told.does(Command::Deliver(told.note(2, 1)));
-    assert_eq!(told.signs(leads), [(s(1), Sign::Leads(1))]);
-    told.does(request("x"));
-    told.does(Command::Drop(told.note(1, 2)));
-    told.does(Command::Deliver(told.note(1, 2)));
-    let commits = told.does(Command::Deliver(told.note(2, 1)));
-    assert_eq!(told.signs(commits), [(s(1), Sign::Commits(1))]);
-    let crashes = told.does(Command::Crash(s(1)));
-    assert_eq!(told.signs(crashes), [(s(1), Sign::Crashes)]);
-    let words = words(&told.all_shapes());
+    let votes = run.does(Command::Deliver(run.note(1, 2)));
+    assert_eq!(run.signs(votes), [(s(2), Sign::Votes(s(1)))]);
+    let leads = run.does(Command::Deliver(run.note(2, 1)));
+    assert_eq!(run.signs(leads), [(s(1), Sign::Leads(1))]);
+    run.does(request("x"));
+    run.does(Command::Drop(run.note(1, 2)));
+    run.does(Command::Deliver(run.note(1, 2)));
+    let commits = run.does(Command::Deliver(run.note(2, 1)));
+    assert_eq!(run.signs(commits), [(s(1), Sign::Commits(1))]);
+    let crashes = run.does(Command::Crash(s(1)));
+    assert_eq!(run.signs(crashes), [(s(1), Sign::Crashes)]);
+    let words = words(&run.all_shapes());
     for said in ["leads term 1", "commit 1", "AppendEntries x", "✓ “x” is done", "asks “x”"]
     {
         assert!(words.iter().any(|word| word.starts_with(said)), "{said}: {words:?}");
@@ -273,15 +273,15 @@ fn signs_tell_what_servers_did() {
 
 #[test]
 fn a_lane_shows_the_role_by_its_width_and_pattern_too() {
-    let mut told = RecordedRun::held(3);
-    told.does(Command::Timeout(s(1)));
-    told.does(Command::Deliver(told.note(1, 2)));
-    told.does(Command::Deliver(told.note(2, 1)));
-    told.does(Command::Pause(s(1)));
-    told.does(Command::Crash(s(1)));
-    told.does(Command::Pause(s(3)));
+    let mut run = RecordedRun::held(3);
+    run.does(Command::Timeout(s(1)));
+    run.does(Command::Deliver(run.note(1, 2)));
+    run.does(Command::Deliver(run.note(2, 1)));
+    run.does(Command::Pause(s(1)));
+    run.does(Command::Crash(s(1)));
+    run.does(Command::Pause(s(3)));
     let x = geometry(3).lane(s(1));
-    let looks: Vec<(f64, bool)> = told
+    let looks: Vec<(f64, bool)> = run
         .all_shapes()
         .iter()
         .filter_map(|shape| match shape {
@@ -299,14 +299,14 @@ fn a_lane_shows_the_role_by_its_width_and_pattern_too() {
 
 #[test]
 fn a_split_is_a_wall_between_neighbors_on_different_sides_while_it_lasts() {
-    let mut told = RecordedRun::held(5);
-    told.does(Command::Timeout(s(1)));
-    let split = told.does(Command::Split(vec![servers(&[1, 2])]));
-    told.does(Command::Timeout(s(4)));
-    let healed = told.does(Command::Heal);
-    told.does(Command::Timeout(s(1)));
+    let mut run = RecordedRun::held(5);
+    run.does(Command::Timeout(s(1)));
+    let split = run.does(Command::Split(vec![servers(&[1, 2])]));
+    run.does(Command::Timeout(s(4)));
+    let healed = run.does(Command::Heal);
+    run.does(Command::Timeout(s(1)));
     let geometry = geometry(5);
-    let shapes = told.all_shapes();
+    let shapes = run.all_shapes();
     let walls = upright(&shapes, Ink::No);
     let x = geometry.lane(s(2)).midpoint(geometry.lane(s(3)));
     let y = |row: u64| (row as f64 + 0.5) * geometry.row;
@@ -329,36 +329,36 @@ fn long_run() -> RecordedRun {
         duplication_percent: 10,
         ..Settings::default()
     };
-    let mut told = RecordedRun::with(settings);
-    told.steps(150);
-    told.does(Command::Split(vec![servers(&[1, 2])]));
-    told.steps(120);
-    told.does(Command::Heal);
-    told.does(Command::Pause(s(3)));
-    told.steps(300);
-    told.does(Command::Resume(s(3)));
-    told.does(Command::Crash(s(2)));
-    told.steps(60);
-    told.does(Command::Restart(s(2)));
-    told.steps(60);
-    told
+    let mut run = RecordedRun::with(settings);
+    run.steps(150);
+    run.does(Command::Split(vec![servers(&[1, 2])]));
+    run.steps(120);
+    run.does(Command::Heal);
+    run.does(Command::Pause(s(3)));
+    run.steps(300);
+    run.does(Command::Resume(s(3)));
+    run.does(Command::Crash(s(2)));
+    run.steps(60);
+    run.does(Command::Restart(s(2)));
+    run.steps(60);
+    run
 }
 
 #[test]
 fn a_part_of_a_run_looks_as_it_does_in_the_whole() {
-    let told = long_run();
-    let len = told.branch().len();
+    let run = long_run();
+    let len = run.branch().len();
     assert!(len > 4 * BLOCK_ROWS, "{len}");
-    let whole = told.all_arrows();
+    let whole = run.all_arrows();
     let row = geometry(5).row;
     let height = |shape: &Shape| match shape {
         Shape::Words { at, .. } => at.y,
         _ => f64::NAN,
     };
-    let all_words = told.all_shapes();
+    let all_words = run.all_shapes();
     for first in (0..len).step_by(32) {
         let range = first..(first + 32).min(len);
-        let part = told.arrows(range.clone());
+        let part = run.arrows(range.clone());
         assert!(part.iter().all(|arrow| whole.contains(arrow)), "rows {range:?}");
         let ends_here = |arrow: &&Arrow| match arrow.end {
             End::Received(end) | End::Lost(end, _) => range.contains(&end),
@@ -378,7 +378,7 @@ fn a_part_of_a_run_looks_as_it_does_in_the_whole() {
             .filter(within)
             .flat_map(|shape| words(std::slice::from_ref(shape)))
             .collect();
-        let mut found = words(&told.shapes(range.clone()));
+        let mut found = words(&run.shapes(range.clone()));
         let mut wanted = wanted;
         found.sort();
         wanted.sort();
@@ -388,24 +388,24 @@ fn a_part_of_a_run_looks_as_it_does_in_the_whole() {
 
 #[test]
 fn of_an_arrow_that_is_too_long_only_the_ends_are_drawn() {
-    let mut told = long_run();
-    let far = told.all_arrows().into_iter().filter(|arrow| arrow.end == End::Far).count();
-    let late = told.all_arrows().into_iter().filter(|arrow| arrow.start.is_none()).count();
+    let mut run = long_run();
+    let far = run.all_arrows().into_iter().filter(|arrow| arrow.end == End::Far).count();
+    let late = run.all_arrows().into_iter().filter(|arrow| arrow.start.is_none()).count();
     assert!(far > 0, "notes waited at the door of S3");
     assert!(late > 0, "and came in when it woke up");
     // What never comes is under way, but not for ever.
-    told.does(Command::Pause(s(4)));
-    told.steps(40);
-    let mut arrows = told.all_arrows().into_iter();
+    run.does(Command::Pause(s(4)));
+    run.steps(40);
+    let mut arrows = run.all_arrows().into_iter();
     assert!(arrows.any(|arrow| arrow.end == End::UnderWay && arrow.note.to == s(4)));
 }
 
 #[test]
 fn the_rows_of_a_run_that_grows_or_goes_another_way_are_never_stale() {
     let mut book = Book::default();
-    let mut told = long_run();
-    let mut check = |told: &RecordedRun| {
-        let branch = told.branch();
+    let mut run = long_run();
+    let mut check = |run: &RecordedRun| {
+        let branch = run.branch();
         let end = branch.len();
         let rows = book.rows(branch, 0..end + 50);
         let moments = branch.moments(0..end);
@@ -415,29 +415,29 @@ fn the_rows_of_a_run_that_grows_or_goes_another_way_are_never_stale() {
         }
         assert_eq!(rows.last().map(|row| &row.after), Some(branch.tip()));
     };
-    check(&told);
-    told.does(request("x"));
-    check(&told);
-    told.steps(200);
-    check(&told);
+    check(&run);
+    run.does(request("x"));
+    check(&run);
+    run.steps(200);
+    check(&run);
     for place in [500, 40, 30] {
-        told.go_to(place);
-        told.does(Command::Crash(s(1)));
-        told.steps(20);
-        check(&told);
+        run.go_to(place);
+        run.does(Command::Crash(s(1)));
+        run.steps(20);
+        check(&run);
     }
-    assert_eq!(told.history.branches().len(), 4);
+    assert_eq!(run.history.branches().len(), 4);
 }
 
 #[test]
 fn two_branches_part_where_one_left_the_other() {
-    let mut told = long_run();
-    let first = told.branch().id();
-    told.go_to(200);
-    told.does(Command::Crash(s(5)));
-    told.steps(100);
-    let all: Vec<Rc<Branch>> = told.history.branches().into_iter().cloned().collect();
-    let (old, new) = (told.history.get(first).expect("it stays"), told.branch());
+    let mut run = long_run();
+    let first = run.branch().id();
+    run.go_to(200);
+    run.does(Command::Crash(s(5)));
+    run.steps(100);
+    let all: Vec<Rc<Branch>> = run.history.branches().into_iter().cloned().collect();
+    let (old, new) = (run.history.get(first).expect("it stays"), run.branch());
     assert_eq!(shared_rows(&all, old, new), 200);
     assert_eq!(first_difference(old, new, 200), Difference::At(200));
     assert_eq!(first_difference(old, new, 0), Difference::At(200), "without knowing, too");
@@ -445,13 +445,13 @@ fn two_branches_part_where_one_left_the_other() {
     let id = new.id();
 
     // A branch of the branch shares with the first what its parent did.
-    told.go_to(250);
-    told.does(Command::Crash(s(4)));
-    told.steps(3);
-    let all: Vec<Rc<Branch>> = told.history.branches().into_iter().cloned().collect();
-    let (old, third) = (told.history.get(first).expect("it stays"), told.branch());
+    run.go_to(250);
+    run.does(Command::Crash(s(4)));
+    run.steps(3);
+    let all: Vec<Rc<Branch>> = run.history.branches().into_iter().cloned().collect();
+    let (old, third) = (run.history.get(first).expect("it stays"), run.branch());
     assert_eq!(shared_rows(&all, old, third), 200);
-    assert_eq!(shared_rows(&all, third, told.history.get(id).expect("it stays")), 250);
+    assert_eq!(shared_rows(&all, third, run.history.get(id).expect("it stays")), 250);
 }
 
 #[test]
@@ -468,13 +468,13 @@ fn runs_of_different_clusters_differ_where_the_first_thing_does() {
 }
 
 /// A picture of all rows, read as XML is.
-fn read(told: &RecordedRun, heading: &Heading) -> String {
-    let (rows, texts) = (told.rows(0..told.branch().len()), Texts::english());
+fn read(run: &RecordedRun, heading: &Heading) -> String {
+    let (rows, texts) = (run.rows(0..run.branch().len()), Texts::english());
     let drawing = Drawing {
         rows: &rows,
-        range: 0..told.branch().len(),
-        len: told.branch().len(),
-        geometry: &geometry(told.servers()),
+        range: 0..run.branch().len(),
+        len: run.branch().len(),
+        geometry: &geometry(run.servers()),
         texts: &texts,
     };
     picture(&drawing, &LIGHT, heading)
@@ -508,13 +508,13 @@ fn a_picture_is_xml_that_needs_nothing_else() {
 
 #[test]
 fn what_somebody_typed_stays_text() {
-    let mut told = RecordedRun::held(3);
-    told.does(Command::Timeout(s(1)));
-    told.does(Command::Deliver(told.note(1, 2)));
-    told.does(Command::Deliver(told.note(2, 1)));
-    told.does(Command::Request(None, value("<b>&'")));
+    let mut run = RecordedRun::held(3);
+    run.does(Command::Timeout(s(1)));
+    run.does(Command::Deliver(run.note(1, 2)));
+    run.does(Command::Deliver(run.note(2, 1)));
+    run.does(Command::Request(None, value("<b>&'")));
     let nasty = "</title><script>alert(1)</script>\u{0}\u{b}\u{ffff}&amp;";
-    let svg = read(&told, &heading(nasty));
+    let svg = read(&run, &heading(nasty));
     let xml = roxmltree::Document::parse(&svg).expect("it is XML");
     let script = xml.descendants().find(|node| ["script", "b"].contains(&node.tag_name().name()));
     assert_eq!(script, None);
@@ -522,11 +522,11 @@ fn what_somebody_typed_stays_text() {
     assert!(texts.contains(&"</title><script>alert(1)</script>&amp;"), "{texts:?}");
     assert!(texts.contains(&"asks “<b>&'”"), "{texts:?}");
     // On the page as in the picture.
-    let (rows, english) = (told.rows(0..told.branch().len()), Texts::english());
+    let (rows, english) = (run.rows(0..run.branch().len()), Texts::english());
     let drawing = Drawing {
         rows: &rows,
-        range: 0..told.branch().len(),
-        len: told.branch().len(),
+        range: 0..run.branch().len(),
+        len: run.branch().len(),
         geometry: &geometry(3),
         texts: &english,
     };
@@ -585,19 +585,19 @@ fn a_run_of_any_length_can_be_scrolled_through() {
 
 #[test]
 fn a_property_that_fell_is_said_in_the_diagram() {
-    let mut told = RecordedRun::held(3);
+    let mut run = RecordedRun::held(3);
     for server in [1, 2] {
-        told.does(Command::Timeout(s(server)));
+        run.does(Command::Timeout(s(server)));
     }
     for server in [1, 2] {
-        told.does(Command::Forge(s(3), s(server), granted(1)));
-        let forged = told.cluster.network().envelopes().last().expect("it lies there").id;
-        told.does(Command::Deliver(forged));
+        run.does(Command::Forge(s(3), s(server), granted(1)));
+        let forged = run.cluster.network().envelopes().last().expect("it lies there").id;
+        run.does(Command::Deliver(forged));
     }
-    let last = told.branch().len() - 1;
+    let last = run.branch().len() - 1;
     let fell =
         |row: &Row| row.moment.events.iter().any(|it| matches!(it.kind, EventKind::Violated(_)));
-    assert!(fell(told.rows(last..last + 1).last().expect("there is a row")));
-    let words = words(&told.all_shapes());
+    assert!(fell(run.rows(last..last + 1).last().expect("there is a row")));
+    let words = words(&run.all_shapes());
     assert!(words.iter().any(|said| said.contains("both elected in term 1")), "{words:?}");
 }

@@ -53,7 +53,7 @@ fn note() -> impl Strategy<Value = EnvelopeId> {
 }
 
 /// What a person can do on the page. Times are those that pass.
-fn deed() -> impl Strategy<Value = Command> {
+fn any_command() -> impl Strategy<Value = Command> {
     let forged = |term, granted| Message::RequestVoteReply(RequestVoteReply { term, granted });
     prop_oneof![
         Just(Command::Hold),
@@ -102,20 +102,20 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, cases: 300, ..Default::default() })]
 
     #[test]
-    fn the_copy_makes_the_same_run(settings in settings(), deeds in vec(deed(), 1..60)) {
+    fn the_copy_makes_the_same_run(settings in settings(), commands in vec(any_command(), 1..60)) {
         let mut cluster = Cluster::new(settings).expect("the settings are sound");
         let mut happened: Vec<Event> = Vec::new();
         let mut script = copy::preamble(&settings);
         // What is set before the first event would make the timers of the copy be drawn anew.
         let first = Command::Run(1);
-        for deed in std::iter::once(first).chain(deeds) {
-            let deed = match deed {
+        for command in std::iter::once(first).chain(commands) {
+            let command = match command {
                 Command::Run(time) => Command::Run(cluster.now() + time),
-                deed => deed,
+                command => command,
             };
             let before = cluster.clone();
-            if cluster.apply(&deed, &mut happened).is_ok() {
-                script.extend(copy::lines(&deed, &before));
+            if cluster.apply(&command, &mut happened).is_ok() {
+                script.extend(copy::lines(&command, &before));
             }
         }
         let text: String = script.iter().map(|command| format!("{command}\n")).collect();

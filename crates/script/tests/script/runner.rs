@@ -71,16 +71,16 @@ fn settings_can_change_later() {
 fn what_is_set_once_a_run_has_begun_is_an_event_and_draws_no_timers_anew() {
     let script = "run 0ms\nset election-timeout 1s..2s\nbreak random-timeouts\n";
     let (runner, events) = play(script).expect("the script is right");
-    let told: Vec<&EventKind> = events.iter().map(|event| &event.kind).collect();
+    let kinds: Vec<&EventKind> = events.iter().map(|event| &event.kind).collect();
     assert!(
         matches!(
-            told[..],
+            kinds[..],
             [
                 EventKind::Operator(OperatorEvent::Set(_)),
                 EventKind::Operator(OperatorEvent::Broken(_))
             ]
         ),
-        "{told:?}"
+        "{kinds:?}"
     );
     assert_eq!(runner.cluster().next(), cluster_after("").next());
     assert_eq!(

@@ -12,13 +12,13 @@ fn line(text: &str) -> Statement {
 /// All that a line gives out, and in how many slices, the largest of them so large.
 fn in_slices(runner: &mut Runner, text: &str) -> (Vec<Event>, usize, usize) {
     let (mut all, mut slices, mut largest) = (Vec::new(), 0, 0);
-    let heard = runner.run_line_to(&line(text), &mut |_, events| {
+    let outcome = runner.run_line_to(&line(text), &mut |_, events| {
         all.extend_from_slice(events);
         slices += 1;
         largest = largest.max(events.len());
         ControlFlow::Continue(())
     });
-    assert_eq!(heard, Ok(ControlFlow::Continue(())));
+    assert_eq!(outcome, Ok(ControlFlow::Continue(())));
     (all, slices, largest)
 }
 
@@ -40,11 +40,11 @@ fn in_slices_the_same_happens() {
 fn the_cluster_is_as_the_events_left_it() {
     let mut runner = Runner::new();
     let mut times = Vec::new();
-    let heard = runner.run_line_to(&line("run 20s"), &mut |cluster, events| {
+    let outcome = runner.run_line_to(&line("run 20s"), &mut |cluster, events| {
         times.push((cluster.now(), events.last().map(|event| event.at)));
         ControlFlow::Continue(())
     });
-    assert!(heard.is_ok() && times.len() > 3, "{times:?}");
+    assert!(outcome.is_ok() && times.len() > 3, "{times:?}");
     let (_last, slices) = times.split_last().expect("there are slices");
     assert!(slices.iter().all(|(now, at)| Some(*now) == *at), "{times:?}");
 }
@@ -53,11 +53,11 @@ fn the_cluster_is_as_the_events_left_it() {
 fn nothing_more_happens_once_nobody_listens() {
     let mut runner = Runner::new();
     let mut slices = 0;
-    let heard = runner.run_line_to(&line("run 3600s"), &mut |_, _| {
+    let outcome = runner.run_line_to(&line("run 3600s"), &mut |_, _| {
         slices += 1;
         if slices < 3 { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     });
-    assert_eq!((heard, slices), (Ok(ControlFlow::Break(())), 3));
+    assert_eq!((outcome, slices), (Ok(ControlFlow::Break(())), 3));
     assert!(runner.cluster().now() < 60_000_000);
 }
 

@@ -10,10 +10,10 @@ fn a_line_has_its_time_in_front_and_says_what_happened_to_whom_by_which_rule() {
         let line = line.expect("the script can be read");
         runner.run_line(&line, &mut events).expect("the script can be carried out");
     }
-    let told = transcript::text(&events);
-    assert_eq!(told, TOLD);
+    let printed = transcript::text(&events);
+    assert_eq!(printed, TRANSCRIPT);
     let by_line: String = events.iter().map(|event| transcript::line(event) + "\n").collect();
-    assert_eq!(by_line, told);
+    assert_eq!(by_line, printed);
 }
 
 const SCRIPT: &str = "\
@@ -29,7 +29,7 @@ run 1s
 crash S1
 ";
 
-const TOLD: &str = "\
+const TRANSCRIPT: &str = "\
 \x20    0.000ms  S2 starts from a sheet [Start §5.2]
     12.345ms  S1's election timer runs out
     12.345ms  S1 goes from term 0 to term 1 [ElectionTimeout §5.2]

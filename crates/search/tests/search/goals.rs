@@ -113,9 +113,9 @@ fn what_can_not_be_is_not_found_within_so_many_states_and_acts() {
         let Outcome::Nothing(progress) = &outcome else {
             panic!("{}", outcome.tell(&model, &goal))
         };
-        let told = outcome.tell(&model, &goal);
+        let report = outcome.tell(&model, &goal);
         let start = format!("Not within {} states, {} acts", progress.states, progress.depth);
-        assert!(told.starts_with(&start) && told.ends_with(&format!("{goal}.")), "{told}");
+        assert!(report.starts_with(&start) && report.ends_with(&format!("{goal}.")), "{report}");
     }
 }
 

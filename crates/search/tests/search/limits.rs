@@ -12,9 +12,9 @@ fn a_search_ends_at_its_number_of_states_and_says_so() {
     };
     assert_eq!(limit, Limit::States(500));
     assert!((501..600).contains(&progress.states), "{progress}");
-    let told = outcome_of(model).tell(&model, &SearchGoal::default());
-    assert!(told.starts_with("Given up at the limit of 500 states"), "{told}");
-    assert!(told.contains("No property falls on any schedule of up to"), "{told}");
+    let report = outcome_of(model).tell(&model, &SearchGoal::default());
+    assert!(report.starts_with("Given up at the limit of 500 states"), "{report}");
+    assert!(report.contains("No property falls on any schedule of up to"), "{report}");
 }
 
 #[test]
@@ -26,8 +26,8 @@ fn a_search_ends_at_its_memory_limit_and_names_it() {
     };
     assert_eq!(*limit, Limit::Bytes(1 << 20));
     assert!(progress.bytes > 1 << 20 && progress.bytes < 2 << 20, "{progress}");
-    let told = outcome.tell(&model, &SearchGoal::default());
-    assert!(told.starts_with("Given up at the memory limit of 1 MB"), "{told}");
+    let report = outcome.tell(&model, &SearchGoal::default());
+    assert!(report.starts_with("Given up at the memory limit of 1 MB"), "{report}");
 }
 
 #[test]

@@ -151,10 +151,10 @@ fn without_random_timeouts_nothing_falls_and_the_outcome_says_why() {
         "{}",
         outcome.tell(&model, &SearchGoal::default())
     );
-    let told = outcome.tell(&model, &SearchGoal::default());
+    let report = outcome.tell(&model, &SearchGoal::default());
     assert!(
-        told.contains("This rule is for liveness") && told.contains("No property falls"),
-        "{told}"
+        report.contains("This rule is for liveness") && report.contains("No property falls"),
+        "{report}"
     );
 }
 

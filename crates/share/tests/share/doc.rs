@@ -147,7 +147,7 @@ fn the_limits_are_as_described() {
         (MAX_LINK_MOMENTS, "events"),
     ];
     for (limit, of_what) in limits {
-        let told = format!("{} {of_what}", with_commas(limit));
-        assert!(PAGE.contains(&told), "{told}");
+        let phrase = format!("{} {of_what}", with_commas(limit));
+        assert!(PAGE.contains(&phrase), "{phrase}");
     }
 }

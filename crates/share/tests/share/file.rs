@@ -43,7 +43,7 @@ fn opened(file: &Value) -> Result<Saved, String> {
 }
 
 /// What is said when something at a place is another.
-fn told_with(pointer: &str, value: Value) -> String {
+fn error_with(pointer: &str, value: Value) -> String {
     let mut file = small();
     let (parent, name) = pointer.rsplit_once('/').expect("a pointer has a slash");
     match file.pointer_mut(parent).expect("there is such a part") {
@@ -139,8 +139,8 @@ fn what_is_wrong_is_told_with_its_place() {
         ("/name", json!("x".repeat(201)), "name: a name has at most 200 bytes"),
     ];
     for (pointer, value, expected) in cases {
-        let told = told_with(pointer, value);
-        assert!(told.starts_with(expected), "{pointer}: {told}");
+        let message = error_with(pointer, value);
+        assert!(message.starts_with(expected), "{pointer}: {message}");
     }
 }
 
@@ -148,9 +148,9 @@ fn what_is_wrong_is_told_with_its_place() {
 fn what_never_happens_is_told_with_its_event() {
     let mut file = small();
     file["acts"] = json!([{"after": 0, "at_us": 10, "do": "crash S1"}]);
-    let told = opened(&file).expect_err("nothing happens after the crash");
+    let message = opened(&file).expect_err("nothing happens after the crash");
     assert_eq!(
-        told,
+        message,
         "events: event 2: nothing can happen: no note is under way and no timer is running"
     );
 }
@@ -158,12 +158,12 @@ fn what_never_happens_is_told_with_its_event() {
 #[test]
 fn what_is_no_json_is_told_so() {
     for text in ["", "{", "{\"format\": }", "\u{feff}[", &"[".repeat(100_000)] {
-        let told = from_json(text.as_bytes()).expect_err("that is no JSON").to_string();
-        assert!(told.starts_with("this is not JSON: "), "{told}");
+        let message = from_json(text.as_bytes()).expect_err("that is no JSON").to_string();
+        assert!(message.starts_with("this is not JSON: "), "{message}");
     }
     assert!(from_json(b"\xff{}").is_err());
-    let told = from_json(&vec![b' '; MAX_FILE_BYTES + 1]).expect_err("that is too long");
-    assert_eq!(told.to_string(), "a file has at most 4194304 bytes");
+    let error = from_json(&vec![b' '; MAX_FILE_BYTES + 1]).expect_err("that is too long");
+    assert_eq!(error.to_string(), "a file has at most 4194304 bytes");
 }
 
 #[test]
@@ -187,13 +187,13 @@ fn a_long_name_loses_its_end() {
 #[test]
 fn a_picture_and_an_empty_file_are_told_in_one_sentence() {
     let png = String::from_utf8_lossy(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").into_owned();
-    let told = |text: &str| reason_to_refuse(text).map(|sentence| sentence.to_string());
+    let refusal_of = |text: &str| reason_to_refuse(text).map(|sentence| sentence.to_string());
     let no_text = "this is no text in UTF-8: a script, a lesson or a saved run can be opened";
-    assert_eq!(told(&png).as_deref(), Some(no_text));
+    assert_eq!(refusal_of(&png).as_deref(), Some(no_text));
     let empty = "the file is empty: a script, a lesson or a saved run can be opened";
-    assert_eq!(told("").as_deref(), Some(empty));
-    assert_eq!(told(" \r\n\t").as_deref(), Some(empty));
+    assert_eq!(refusal_of("").as_deref(), Some(empty));
+    assert_eq!(refusal_of(" \r\n\t").as_deref(), Some(empty));
     for text in ["cluster 3\n", "{", "---\ntitle: A\n", "# 日本語\n"] {
-        assert_eq!(told(text), None, "{text}");
+        assert_eq!(refusal_of(text), None, "{text}");
     }
 }

@@ -13,15 +13,15 @@ proptest! {
     #[test]
     fn what_is_written_line_by_line_comes_back(run in runs(0..80)) {
         let beginning = write_beginning(&run).expect("it begins shortly");
-        let mut heard = read_beginning(&beginning).expect("it was just written");
+        let mut read_back = read_beginning(&beginning).expect("it was just written");
         let mut writer = ActLines::behind(run.settings, &[]);
-        let mut reader = ActLines::behind(heard.settings, &[]);
+        let mut reader = ActLines::behind(read_back.settings, &[]);
         for act in &run.acts {
             let line = writer.write(act).expect("there are words for it");
             prop_assert!(!line.contains('\n'), "{}", line);
-            heard.acts.push(reader.read(&line).expect("it was just written"));
+            read_back.acts.push(reader.read(&line).expect("it was just written"));
         }
-        prop_assert_eq!(Run { moments: run.moments, ..heard }, run);
+        prop_assert_eq!(Run { moments: run.moments, ..read_back }, run);
     }
 
     #[test]

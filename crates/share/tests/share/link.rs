@@ -239,8 +239,8 @@ fn what_is_no_link_to_a_run_is_told_so() {
 #[test]
 fn a_link_from_the_future_is_told_so() {
     assert_eq!(from_fragment("#r3.anything"), Err(LinkError::FromTheFuture(3)));
-    let told = LinkError::FromTheFuture(3).to_string();
-    assert!(told.contains("later version"), "{told}");
+    let message = LinkError::FromTheFuture(3).to_string();
+    assert!(message.contains("later version"), "{message}");
 }
 
 #[test]

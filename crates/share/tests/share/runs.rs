@@ -95,19 +95,19 @@ enum RunStep {
 }
 
 /// Random runs, with everything in them that can be done.
-pub fn runs(deeds: std::ops::Range<usize>) -> impl Strategy<Value = Run> {
-    recorded(deeds, Vec::new())
+pub fn runs(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Run> {
+    recorded(lengths, Vec::new())
 }
 
 /// Random runs that go on from another one, those after which no property has fallen.
-pub fn runs_going_on(deeds: std::ops::Range<usize>) -> impl Strategy<Value = Run> {
-    let runs = recorded(deeds, vec![RunStep::GoOn]);
+pub fn runs_going_on(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Run> {
+    let runs = recorded(lengths, vec![RunStep::GoOn]);
     runs.prop_filter("a property has fallen", |run| run.start.is_some())
 }
 
 /// Random runs, with these among what is done.
-fn recorded(deeds: std::ops::Range<usize>, with: Vec<RunStep>) -> impl Strategy<Value = Run> {
-    let acts = schedule::schedules(deeds);
+fn recorded(lengths: std::ops::Range<usize>, with: Vec<RunStep>) -> impl Strategy<Value = Run> {
+    let acts = schedule::schedules(lengths);
     let others = vec((any::<proptest::sample::Index>(), other()), 0..12);
     let places = vec(any::<proptest::sample::Index>(), with.len());
     let broken = vec(rule(), 0..2).prop_map(|rules| rules.into_iter().collect());
@@ -115,18 +115,18 @@ fn recorded(deeds: std::ops::Range<usize>, with: Vec<RunStep>) -> impl Strategy<
         move |(schedule, others, broken, sheet, first, places)| {
             let raft = Config { broken, ..schedule.settings.raft };
             let mut recorder = Recorder::new(Settings { raft, ..schedule.settings });
-            let mut deeds: Vec<RunStep> = schedule.acts.into_iter().map(RunStep::Act).collect();
-            for (at, deed) in others.into_iter().chain(places.into_iter().zip(with.clone())) {
-                deeds.insert(at.index(deeds.len() + 1), deed);
+            let mut steps: Vec<RunStep> = schedule.acts.into_iter().map(RunStep::Act).collect();
+            for (at, step) in others.into_iter().chain(places.into_iter().zip(with.clone())) {
+                steps.insert(at.index(steps.len() + 1), step);
             }
             if let Some(sheet) = sheet {
-                deeds.insert(0, RunStep::Command(Command::Boot(s(1), sheet)));
+                steps.insert(0, RunStep::Command(Command::Boot(s(1), sheet)));
             }
             // Sometimes what is done comes after a while, as on the page.
             if first == 0 {
                 recorder.runs(10_000);
             }
-            deeds.iter().for_each(|deed| deed.carry_out(&mut recorder));
+            steps.iter().for_each(|step| step.carry_out(&mut recorder));
             recorder.run()
         },
     )
@@ -288,11 +288,11 @@ fn sheet() -> impl Strategy<Value = Persistent> {
 }
 
 /// Random runs with what belongs to them.
-pub fn saved(deeds: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
+pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
     let name = || option::of("[a-zäöü \"<>&\\\\]{1,20}");
     let bookmarks = vec((any::<proptest::sample::Index>(), 0..9_000_000_u64, name()), 0..4);
     let shown = (any::<proptest::sample::Index>(), 0..9_000_000_u64, any::<bool>());
-    (runs(deeds), shown, select(View::ALL.to_vec()), bookmarks, name()).prop_map(
+    (runs(lengths), shown, select(View::ALL.to_vec()), bookmarks, name()).prop_map(
         |(run, (place, at, hold), view, bookmarks, name)| {
             let place_in = |index: proptest::sample::Index| index.index(run.moments as usize + 1);
             let mode = if hold { Mode::Hold } else { Mode::Flow };

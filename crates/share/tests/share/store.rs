@@ -177,8 +177,8 @@ fn short_futures_are_kept_where_the_run_that_is_looked_at_has_no_room() {
     let again = Stored::from_text(&kept.text).expect("what is kept can be read");
     assert_eq!((again.here, again.shown.place), (BranchId(1), 1), "where it left the first one");
     assert_eq!(again.branches, branches[..2]);
-    let told = kept.trouble(BranchId(3)).expect("it is told").to_string();
-    assert!(told.starts_with("the run that is shown is too long to be kept"), "{told}");
+    let message = kept.trouble(BranchId(3)).expect("it is told").to_string();
+    assert!(message.starts_with("the run that is shown is too long to be kept"), "{message}");
 
     let orphan = plain(3, None, large(900));
     let branches = vec![branches[0].clone(), branches[1].clone(), orphan];

@@ -61,13 +61,13 @@ impl AppState {
     /// Where there is room for one whole sheet only, it is the one to act on, or the one of which the
     /// page shows a part.
     pub(crate) fn select_mentioned_server(&mut self) {
-        let told = self.reading().and_then(|reading| {
+        let mentioned = self.reading().and_then(|reading| {
             let to_do = reading.asked().map(Target::of_command).unwrap_or_default();
-            let told = to_do.into_iter().chain(reading.lesson.pages[reading.at.page].targets());
+            let targets = to_do.into_iter().chain(reading.lesson.pages[reading.at.page].targets());
             let seats = self.cluster.nodes().len();
-            told.filter_map(|target| target.on_sheet_of()).find(|server| server.slot() < seats)
+            targets.filter_map(|target| target.on_sheet_of()).find(|server| server.slot() < seats)
         });
-        self.selected_server = told.unwrap_or(self.selected_server);
+        self.selected_server = mentioned.unwrap_or(self.selected_server);
     }
 
     /// Whether a lesson could not go on after this note: somebody in a room hands it over before its time.

@@ -9,7 +9,7 @@ use raft::{Micros, ServerSet};
 use room::{ParticipantId, Room, RoomAct, RoomSeat, RoomTable, SeatedTogether, ShownTable, Wish};
 
 use super::follow::seats_at;
-use super::write::{RunWriter, UntoldRun};
+use super::write::{RunWriter, UnwritableRun};
 use crate::{
     Action, AppState, Asked, ClockAction, ClusterAction, LessonAction, RunAction, SeatAction,
 };
@@ -43,9 +43,9 @@ pub struct Conductor {
     /// When notes were handed over last.
     tried: Option<HandMoment>,
     /// Why the room can't be shown the run.
-    untold: Option<UntoldRun>,
+    unwritable: Option<UnwritableRun>,
     /// When the room was told last, in milliseconds.
-    told_at: u64,
+    sent_at: u64,
     /// The place of the question that is open, and since when it is.
     asked: Option<(u64, u64)>,
     /// The seats whose people are all away, and since when, in milliseconds.
@@ -70,8 +70,8 @@ impl Conductor {
 
     /// Why the room can't be shown the run: it stays where it is.
     #[must_use]
-    pub fn untold(&self) -> Option<UntoldRun> {
-        self.untold
+    pub fn unwritable(&self) -> Option<UnwritableRun> {
+        self.unwritable
     }
 
     /// What has to be done next for the table, which is at the virtual time `now`; `None` if nothing has.
@@ -220,13 +220,13 @@ impl Conductor {
         now: Micros,
         now_ms: u64,
     ) -> Option<TableStep> {
-        if session.is_playing() && now_ms.saturating_sub(self.told_at) < MIN_PAUSE_MS {
+        if session.is_playing() && now_ms.saturating_sub(self.sent_at) < MIN_PAUSE_MS {
             return None;
         }
-        let told = self.writer.tell(session, now, (self.table, table), self.dealt_with);
-        self.untold = told.as_ref().err().copied();
-        let shown = told.ok()??;
-        self.told_at = now_ms;
+        let written = self.writer.tell(session, now, (self.table, table), self.dealt_with);
+        self.unwritable = written.as_ref().err().copied();
+        let shown = written.ok()??;
+        self.sent_at = now_ms;
         Some(TableStep { actions: Vec::new(), act: Some(RoomAct::Show(shown)) })
     }
 }

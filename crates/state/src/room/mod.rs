@@ -11,4 +11,4 @@ mod write;
 pub use self::conduct::{Conductor, TableStep};
 pub use self::follow::{Divergence, RunFollower, UnreadableRun};
 pub use self::race::ahead;
-pub use self::write::{RunWriter, UntoldRun, checksum};
+pub use self::write::{RunWriter, UnwritableRun, checksum};

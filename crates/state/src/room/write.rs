@@ -27,7 +27,7 @@ pub struct RunWriter {
 
 /// Why a room can't be shown a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum UntoldRun {
+pub enum UnwritableRun {
     /// Its beginning is too long.
     Beginning,
     /// There are no words for this act, counted from 0.
@@ -52,7 +52,7 @@ impl RunWriter {
         now: Micros,
         (number, known): (u8, &RoomTable),
         dealt_with: u64,
-    ) -> Result<Option<ShownTable>, UntoldRun> {
+    ) -> Result<Option<ShownTable>, UnwritableRun> {
         let branch = session.history().branch();
         self.write_down(branch)?;
         let edit = self.edit_of(&known.run, branch.len());
@@ -82,10 +82,10 @@ impl RunWriter {
     }
 
     /// Brings the text up to date: what is as before is not written again.
-    fn write_down(&mut self, branch: &Branch) -> Result<(), UntoldRun> {
+    fn write_down(&mut self, branch: &Branch) -> Result<(), UnwritableRun> {
         let unplayed = branch.unplayed();
         if self.beginning.as_ref().is_none_or(|(run, _)| *run != unplayed) {
-            let text = write_beginning(&unplayed).map_err(|_| UntoldRun::Beginning)?;
+            let text = write_beginning(&unplayed).map_err(|_| UnwritableRun::Beginning)?;
             (self.acts, self.lines) = (Vec::new(), Vec::new());
             self.beginning = Some((unplayed, text));
         }
@@ -95,7 +95,7 @@ impl RunWriter {
         self.lines.truncate(same);
         let mut words = ActLines::behind(branch.unplayed().settings, &self.acts);
         for (nth, act) in acts.iter().enumerate().skip(same) {
-            self.lines.push(words.write(act).ok_or(UntoldRun::Act(nth))?);
+            self.lines.push(words.write(act).ok_or(UnwritableRun::Act(nth))?);
             self.acts.push(act.clone());
         }
         Ok(())

@@ -8,10 +8,10 @@ fn read(address: &str) -> (AddressOptions, Vec<String>) {
         let words = address.split('&').filter_map(|word| word.split_once('='));
         words.into_iter().find(|(it, _)| *it == name).map(|(_, value)| value.to_owned())
     });
-    (options, mistakes.iter().map(told).collect())
+    (options, mistakes.iter().map(in_words).collect())
 }
 
-fn told(mistake: &AddressMistake) -> String {
+fn in_words(mistake: &AddressMistake) -> String {
     format!("{}: {}", mistake.asked, mistake.possible)
 }
 
@@ -59,6 +59,6 @@ fn a_page_is_one_of_the_lesson() {
     assert_eq!(page_in_address("8", 8), Ok(7));
     for value in ["999", "9", "0", "-1", "three", ""] {
         let mistake = page_in_address(value, 8).expect_err(value);
-        assert_eq!(told(&mistake), format!("page={value}: 1–8"));
+        assert_eq!(in_words(&mistake), format!("page={value}: 1–8"));
     }
 }

@@ -172,8 +172,8 @@ fn whatever_else_is_done_counts_or_can_be_taken_back() {
                     let is_right = is_back && free.forward() == Some(Forward::Return);
                     (!is_right).then(|| "it can't be taken back".to_owned())
                 };
-                let told = |why| format!("{} {}: {acts:?}: {why}", lesson.slug, page + 1);
-                troubles.extend(trouble.map(told));
+                let with_place = |why| format!("{} {}: {acts:?}: {why}", lesson.slug, page + 1);
+                troubles.extend(trouble.map(with_place));
             }
         }
     }

@@ -61,8 +61,8 @@ impl Together {
         let unknown = RoomTable::default();
         let known = self.room.tables.first().unwrap_or(&unknown);
         let page = &self.presenter.0;
-        let told = self.writer.tell(page, page.cluster().now(), (0, known), 0);
-        told.expect("there are words for it")
+        let written = self.writer.tell(page, page.cluster().now(), (0, known), 0);
+        written.expect("there are words for it")
     }
 
     fn follow(&mut self) {
@@ -220,13 +220,13 @@ impl Conducted {
     /// Until nothing is to be done.
     fn goes_on(&mut self) {
         let now = self.page.cluster().now();
-        while let Some(deed) =
+        while let Some(step) =
             self.conductor.next(&self.page.0, &self.room, &self.here, (now, self.now_ms))
         {
-            for action in deed.actions {
+            for action in step.actions {
                 self.page.tries(action);
             }
-            if let Some(act) = deed.act {
+            if let Some(act) = step.act {
                 assert_eq!(self.room.check(None, &act), Ok(()), "{act:?}");
                 let number = self.room.number + 1;
                 self.room.apply(&RoomEntry { number, at_ms: 0, by: None, act });

@@ -20,7 +20,7 @@ fn fresh() -> AppState {
     AppState::new(Settings::default()).expect("the settings are in order")
 }
 
-fn told(lang: &str) -> AppState {
+fn story_opened(lang: &str) -> AppState {
     fresh().after(LessonAction::Open(story(lang), 0))
 }
 
@@ -61,7 +61,7 @@ fn goes_on_alone(mut session: AppState) -> (AppState, u64) {
 #[test]
 fn it_takes_about_a_minute_and_leaves_a_cluster_that_runs() {
     for lang in ["en", "ru", "zh"] {
-        let (session, before) = goes_on_alone(told(lang));
+        let (session, before) = goes_on_alone(story_opened(lang));
         let asked = session.reading().and_then(|reading| reading.asked()).expect("it asks");
         assert_eq!(asked.to_string(), "crash S4");
         let (session, behind) = goes_on_alone(session.after(ClusterAction::CrashLeader));
@@ -101,7 +101,7 @@ fn whoever_acts_plays_on_at_the_table_as_it_is() {
         Action::Clock(ClockAction::ToggleHold),
         Action::Run(RunAction::NewCluster(Settings::default())),
     ] {
-        let mut session = told("en");
+        let mut session = story_opened("en");
         while session.reading().is_some_and(|reading| reading.page() < 3) {
             session = session.after(LessonAction::Forward);
         }
@@ -118,12 +118,12 @@ fn whoever_acts_plays_on_at_the_table_as_it_is() {
 #[test]
 fn it_pauses_and_who_wants_no_motion_turns_the_pages() {
     for pause in [Action::Lesson(LessonAction::PauseStory), Action::Clock(ClockAction::PlayPause)] {
-        let paused = told("en").after(pause.clone());
+        let paused = story_opened("en").after(pause.clone());
         assert_eq!((paused.telling(), paused.story_goes_on_in()), (Some(false), None));
         assert!(paused.clone().after(LessonAction::TellOn) == paused);
         assert!(paused.after(pause).story_goes_on_in().is_some());
     }
-    let mut running = told("en");
+    let mut running = story_opened("en");
     while !running.is_playing() {
         running = goes_on(running).0;
     }
@@ -138,7 +138,7 @@ fn it_pauses_and_who_wants_no_motion_turns_the_pages() {
 
 #[test]
 fn under_the_list_of_lessons_it_waits() {
-    let covered = told("en").after(UiAction::TogglePanel(Panel::Lessons));
+    let covered = story_opened("en").after(UiAction::TogglePanel(Panel::Lessons));
     assert_eq!(covered.story_goes_on_in(), None);
     assert!(covered.after(UiAction::Close).story_goes_on_in().is_some());
 }

@@ -45,8 +45,8 @@ impl TwoPages {
         let unknown = RoomTable::default();
         loop {
             let known = self.room.tables.first().unwrap_or(&unknown);
-            let told = self.writer.tell(page, page.cluster().now(), (0, known), 0);
-            let Some(shown) = told.expect("there are words for it") else {
+            let written = self.writer.tell(page, page.cluster().now(), (0, known), 0);
+            let Some(shown) = written.expect("there are words for it") else {
                 break;
             };
             let (number, act) = (self.room.number + 1, RoomAct::Show(shown));

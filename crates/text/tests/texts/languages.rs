@@ -19,8 +19,8 @@ button-play = { \"\\u0041\" }{ \"{\" } { 7 }
 refusal-is-crashed = { button-play }: { button-play }, { $server }
 ";
     let texts = Texts::from_ftl("en", source).expect("this is Fluent");
-    let told = texts.with(key!("refusal-is-crashed"), &[("server", "S1".into())]);
-    assert_eq!(told, "A{ 7: A{ 7, S1");
+    let sentence = texts.with(key!("refusal-is-crashed"), &[("server", "S1".into())]);
+    assert_eq!(sentence, "A{ 7: A{ 7, S1");
 }
 
 #[test]
