@@ -153,12 +153,12 @@ impl Cluster {
         if !self.nodes[server.slot()].is_up() || is_full {
             return Response::Silence;
         }
-        let did = self.take_step(server, input);
-        let response = did.iter().find_map(response).unwrap_or(Response::Silence);
+        self.take_step(server, input);
+        let response = self.step_events.iter().find_map(response).unwrap_or(Response::Silence);
         if let (Response::Taken(entry), Some(open)) = (&response, self.clients.request(id)) {
             open.taken.push((server, *entry));
         }
-        self.tell(server, did, events);
+        self.finish_step(server, events);
         response
     }
 }

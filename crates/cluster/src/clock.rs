@@ -97,52 +97,47 @@ impl Cluster {
         input: Input<'_>,
         events: &mut Vec<Event>,
     ) {
-        self.log(events, EventKind::Server(ServerEvent::TimedOut(server, timer)));
+        self.log_with(events, || EventKind::Server(ServerEvent::TimedOut(server, timer)));
         self.act(server, input, events);
     }
 
     /// Lets a server take a step, with all that comes of it.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn act(&mut self, server: ServerId, input: Input<'_>, events: &mut Vec<Event>) {
-        let did = self.take_step(server, input);
+        self.take_step(server, input);
         // Nothing comes of the answer to a heartbeat.
-        if did.is_empty() && self.disks.is_none() && self.violation.is_none() {
-            self.spare_list = did;
-        } else {
-            self.tell(server, did, events);
+        if !self.step_events.is_empty() || self.disks.is_some() || self.violation.is_some() {
+            self.finish_step(server, events);
         }
     }
 
-    /// Lets a server take a step and holds the properties against what it did.
+    /// Lets a server take a step and holds the properties against what it did, which stays in `step_events`
+    /// for [`Self::finish_step`].
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(super) fn take_step(&mut self, server: ServerId, input: Input<'_>) -> Vec<raft::StepEvent> {
-        let mut did = std::mem::take(&mut self.spare_list);
+    pub(super) fn take_step(&mut self, server: ServerId, input: Input<'_>) {
         let Some(actor) = self.nodes[server.slot()].up_mut() else {
-            return did;
+            return;
         };
-        actor.step(self.now, input, &mut did);
+        actor.step(self.now, input, &mut self.step_events);
         if let Some(safety) = &mut self.safety
-            && Safety::is_moved_by(actor, &did)
-            && let Err(violation) = safety.observe(actor, &did)
+            && Safety::is_moved_by(actor, &self.step_events)
+            && let Err(violation) = safety.observe(actor, &self.step_events)
         {
             self.violation.get_or_insert(violation);
         }
-        did
     }
 
     /// Tells what a server did, and puts its messages on the table.
-    pub(super) fn tell(
-        &mut self,
-        server: ServerId,
-        mut did: Vec<raft::StepEvent>,
-        events: &mut Vec<Event>,
-    ) {
+    pub(super) fn finish_step(&mut self, server: ServerId, events: &mut Vec<Event>) {
+        let mut step_events = std::mem::take(&mut self.step_events);
         let has_clients = self.clients.waiting() > 0;
-        let answers = if has_clients { self.answers_to_clients(server, &did) } else { Vec::new() };
+        let answers =
+            if has_clients { self.answers_to_clients(server, &step_events) } else { Vec::new() };
         let has_disks = self.disks.is_some();
         if has_disks {
             self.write_at_once(server);
         }
-        for event in did.drain(..) {
+        for event in step_events.drain(..) {
             let Effect::Sent { to, message, reason } = event.effect else {
                 self.log_with(events, || EventKind::Server(ServerEvent::Acted(server, event)));
                 continue;
@@ -154,7 +149,7 @@ impl Cluster {
                 self.send((server, to), content, Origin::Sent(event.rule), events);
             }
         }
-        self.spare_list = did;
+        self.step_events = step_events;
         for answer in answers {
             self.log(events, answer);
         }
@@ -167,12 +162,16 @@ impl Cluster {
     }
 
     /// The answers that clients get from this, held against what other clients were told.
-    fn answers_to_clients(&mut self, server: ServerId, did: &[raft::StepEvent]) -> Vec<EventKind> {
+    fn answers_to_clients(
+        &mut self,
+        server: ServerId,
+        step_events: &[raft::StepEvent],
+    ) -> Vec<EventKind> {
         let Some(server) = self.nodes[server.slot()].server() else {
             return Vec::new();
         };
         let witness = Witness { now: self.now, safety: self.safety.as_ref() };
-        let (answers, judgment) = self.clients.follow(server, did, witness);
+        let (answers, judgment) = self.clients.follow(server, step_events, witness);
         if let Err(violation) = judgment {
             self.violation.get_or_insert(violation);
         }

@@ -105,9 +105,8 @@ pub struct Cluster {
     deviations: deviation::Deviations,
     safety: Option<Safety>,
     violation: Option<Violation>,
-    /// Always empty: the room in which a server's step is told, so that it isn't asked for anew
-    /// each time.
-    spare_list: Vec<raft::StepEvent>,
+    /// What a server did in the step that is under way. Empty between steps, and kept for its room.
+    step_events: Vec<raft::StepEvent>,
 }
 
 impl Cluster {
@@ -136,7 +135,7 @@ impl Cluster {
             deviations: deviation::Deviations::default(),
             safety: Some(Safety::default()),
             violation: None,
-            spare_list: Vec::new(),
+            step_events: Vec::new(),
         };
         cluster.set_up_disks();
         Ok(cluster)
@@ -172,7 +171,7 @@ impl Cluster {
             deviations: deviation::Deviations::default(),
             safety: Some(safety),
             violation,
-            spare_list: Vec::new(),
+            step_events: Vec::new(),
         }
     }
 
@@ -468,37 +467,39 @@ impl Cluster {
     /// writes and those before timers, the oldest note and the first server before the others.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn next_in_time(&self) -> Option<(Micros, Next)> {
-        // Mostly nobody sleeps and nothing is held back: then no note needs to be asked.
-        let mut some_wait = self.split_vote.is_some();
         let (mut earliest, mut next) = (Micros::MAX, None);
-        for node in &self.nodes {
-            match node {
-                Node::Up(server) => {
-                    if let Some((at, timer)) = server.next_timer().filter(|&(at, _)| at < earliest)
-                    {
-                        (earliest, next) = (at, Some(Next::Timer(server.id(), timer)));
-                    }
-                }
-                Node::Paused(_) => some_wait = true,
-                Node::Crashed { .. } => {}
+        let mut consider = |at, candidate| {
+            if at < earliest {
+                (earliest, next) = (at, Some(candidate));
+            }
+        };
+        if let Some((at, envelope)) = self.soonest_envelope() {
+            consider(at, Next::Envelope(envelope.id));
+        }
+        if let Some((at, server)) = self.next_write() {
+            consider(at, Next::Write(server));
+        }
+        for server in self.nodes.iter().filter_map(Node::up) {
+            if let Some((at, timer)) = server.next_timer() {
+                consider(at, Next::Timer(server.id(), timer));
             }
         }
-        if let Some((at, server)) = self.next_write().filter(|&(at, _)| at <= earliest) {
-            (earliest, next) = (at, Some(Next::Write(server)));
-        }
-        let envelopes = self.network.envelopes().iter();
-        let soonest = if some_wait {
-            envelopes.filter(|it| !self.waits(it)).min_by_key(|it| it.ends_at())
-        } else {
-            envelopes.min_by_key(|it| it.ends_at())
-        };
-        if let Some(envelope) = soonest.filter(|envelope| envelope.ends_at() <= earliest) {
-            (earliest, next) = (envelope.ends_at(), Some(Next::Envelope(envelope.id)));
-        }
-        if let Some((at, request)) = self.clients.next_retry().filter(|&(at, _)| at < earliest) {
-            (earliest, next) = (at, Some(Next::Client(request)));
+        if let Some((at, request)) = self.clients.next_retry() {
+            consider(at, Next::Client(request));
         }
         // What a paused server missed is due as soon as it is back.
         next.map(|next| (earliest.max(self.now), next))
+    }
+
+    /// The note that arrives or breaks first, and when.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn soonest_envelope(&self) -> Option<(Micros, &Envelope)> {
+        let ends = self.network.envelopes().iter().map(|it| (it.ends_at(), &**it));
+        let (at, soonest) = ends.clone().min_by_key(|&(at, _)| at)?;
+        // Mostly nobody sleeps and nothing is held back: then no note needs to be asked.
+        if self.split_vote.is_none() && !self.nodes[soonest.to.slot()].is_paused() {
+            return Some((at, soonest));
+        }
+        ends.filter(|(_, it)| !self.waits(it)).min_by_key(|&(at, _)| at)
     }
 }

@@ -251,9 +251,7 @@ impl Network {
 
     /// Takes a note off the table.
     pub(super) fn take(&mut self, id: EnvelopeId) -> Option<Rc<Envelope>> {
-        // Mostly it is one of the oldest.
-        let place = self.envelopes.iter().position(|envelope| envelope.id == id)?;
-        Some(self.envelopes.remove(place))
+        self.place(id).map(|place| self.envelopes.remove(place))
     }
 
     /// Whether something happens that does so in `percent` of a hundred cases.

@@ -183,7 +183,7 @@ impl Cluster {
             deliveries: _,
             disks: _,
             violation: _,
-            spare_list: _,
+            step_events: _,
         } = self;
         let mut state = StartingState {
             now: *now,
@@ -240,7 +240,7 @@ impl Cluster {
             deviations: Deviations { past: state.deviators, ..Deviations::default() },
             safety: Some(safety),
             violation: None,
-            spare_list: Vec::new(),
+            step_events: Vec::new(),
         };
         cluster.set_up_disks();
         Ok(cluster)

@@ -200,12 +200,17 @@ impl Server {
                 retry.into_iter().chain([election]).min()
             }
             Role::Leader(leader) => {
-                let heartbeat = (leader.heartbeat_at, Timer::Heartbeat);
-                let retry = leader.progress.iter().filter_map(|progress| progress.retry_at).min();
-                let watch = leader.quorum_watch.map(|watch| (watch.looks_at, Timer::CheckQuorum));
-                let transfer = leader.transfer.map(|transfer| (transfer.ends_at, Timer::Transfer));
-                let rare = watch.into_iter().chain(transfer).chain([heartbeat]);
-                retry.map(|at| (at, Timer::Retry)).into_iter().chain(rare).min()
+                let mut next = (leader.heartbeat_at, Timer::Heartbeat);
+                for at in leader.progress.iter().filter_map(|progress| progress.retry_at) {
+                    next = next.min((at, Timer::Retry));
+                }
+                if let Some(watch) = leader.quorum_watch {
+                    next = next.min((watch.looks_at, Timer::CheckQuorum));
+                }
+                if let Some(transfer) = leader.transfer {
+                    next = next.min((transfer.ends_at, Timer::Transfer));
+                }
+                Some(next)
             }
         }
     }

@@ -85,7 +85,7 @@ pub(super) fn highest_term(cluster: &Cluster) -> Term {
 
 fn new_term(event: &Event, after: &Cluster) -> Option<Term> {
     match &event.kind {
-        EventKind::Server(ServerEvent::Acted(_, did)) => match did.effect {
+        EventKind::Server(ServerEvent::Acted(_, acted)) => match acted.effect {
             Effect::TermAdvanced { to, .. } => Some(to),
             Effect::BecameCandidate { term } => Some(term),
             _ => None,
@@ -99,10 +99,10 @@ fn new_term(event: &Event, after: &Cluster) -> Option<Term> {
 
 fn mark_kind(event: &Event) -> Option<MarkKind> {
     Some(match &event.kind {
-        EventKind::Server(ServerEvent::Acted(server, did)) => match did.effect {
+        EventKind::Server(ServerEvent::Acted(server, acted)) => match acted.effect {
             Effect::BecameCandidate { term } => MarkKind::Stood(*server, term),
             Effect::BecameLeader { term, .. } => MarkKind::Elected(*server, term),
-            Effect::CommitAdvanced { to, .. } if did.rule == Rule::AdvanceCommitIndex => {
+            Effect::CommitAdvanced { to, .. } if acted.rule == Rule::AdvanceCommitIndex => {
                 MarkKind::Committed(*server, to)
             }
             Effect::Refused { .. } => MarkKind::Refused(*server),
