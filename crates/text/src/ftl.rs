@@ -1,6 +1,7 @@
 //! Reads a file of texts, which is written in Fluent.
 
 use std::fmt;
+use std::sync::LazyLock;
 
 use fluent_syntax::ast;
 use fluent_syntax::parser::{ParserError, parse_runtime};
@@ -84,7 +85,9 @@ impl Texts {
     /// If `static/texts/en.ftl` was broken when the program was compiled; a test reads it.
     #[must_use]
     pub fn english() -> Self {
-        Self::from_ftl("en", ENGLISH).expect("the English texts are in order")
+        static TABLES: LazyLock<[String; 2]> =
+            LazyLock::new(|| tables("en", ENGLISH).expect("the English texts are in order"));
+        Self::from_tables(TABLES.clone())
     }
 
     /// The texts of a language, from the content of its file; English answers for what is missing
@@ -93,10 +96,13 @@ impl Texts {
     /// # Errors
     /// Why the file can't be used.
     pub fn from_ftl(lang: &str, source: &str) -> Result<Self, TextError> {
-        let [first, later] = tables(lang, source)?;
+        tables(lang, source).map(Self::from_tables)
+    }
+
+    fn from_tables([first, later]: [String; 2]) -> Self {
         let texts = Self::from_table(first).expect("what is written as a table is one");
         texts.complete(later).expect("so is the other one");
-        Ok(texts)
+        texts
     }
 }
 

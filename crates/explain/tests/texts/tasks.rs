@@ -33,6 +33,7 @@ fn notes_and_switches_are_called_what_the_page_calls_them() {
 
 #[test]
 fn no_lesson_asks_in_the_words_of_a_script() {
+    let texts = Texts::english();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/lessons/en");
     for file in fs::read_dir(folder).expect("the lessons can be listed") {
         let path = file.expect("the folder can be read").path();
@@ -40,7 +41,7 @@ fn no_lesson_asks_in_the_words_of_a_script() {
         let lesson = lesson::read("lesson", &text).expect("it can be read");
         for line in lesson.pages.iter().flat_map(|page| page.lines.iter()) {
             if let Instruction::You(act) = &line.command {
-                let (sentence, script) = (task::sentence(&Texts::english(), act), act.to_string());
+                let (sentence, script) = (task::sentence(&texts, act), act.to_string());
                 // A single word, like `read`, is one of the language as well.
                 let is_script = script.contains(' ') && sentence.contains(&script);
                 assert!(!is_script, "{}: {sentence}", path.display());

@@ -15,15 +15,18 @@ fn bundle(lang: &str, source: &str) -> FluentBundle<FluentResource> {
     bundle
 }
 
-fn by_fluent(bundle: &FluentBundle<FluentResource>, key: Key, args: &[(&str, Arg)]) -> String {
+fn for_fluent<'a>(args: &[(&'a str, Arg)]) -> FluentArgs<'a> {
     let value = |arg: &Arg| match arg {
         Arg::Number(number) => FluentValue::from(*number),
         Arg::Words(words) => FluentValue::from(words.clone()),
     };
-    let args: FluentArgs<'_> = args.iter().map(|(name, arg)| (*name, value(arg))).collect();
+    args.iter().map(|(name, arg)| (*name, value(arg))).collect()
+}
+
+fn by_fluent(bundle: &FluentBundle<FluentResource>, key: Key, args: &FluentArgs<'_>) -> String {
     let pattern = bundle.get_message(key.name()).and_then(|message| message.value());
     let pattern = pattern.unwrap_or_else(|| panic!("Fluent has no text {key:?}"));
-    bundle.format_pattern(pattern, Some(&args), &mut Vec::new()).into_owned()
+    bundle.format_pattern(pattern, Some(args), &mut Vec::new()).into_owned()
 }
 
 /// The files of all languages.
@@ -60,8 +63,9 @@ fn assert_filled_in_as_fluent_does(language: (&str, &str)) {
         let filling = |nth: usize| fillings[(shift + nth * 7) % fillings.len()].clone();
         let args: Vec<(&str, Arg)> =
             names.iter().enumerate().map(|(nth, name)| (*name, filling(nth))).collect();
+        let same = for_fluent(&args);
         for key in Key::all() {
-            assert_eq!(texts.with(key, &args), by_fluent(&fluent, key, &args), "{key:?} {args:?}");
+            assert_eq!(texts.with(key, &args), by_fluent(&fluent, key, &same), "{key:?} {args:?}");
         }
     }
 }
@@ -100,7 +104,11 @@ refusal-too-many-notes =
         let fluent = bundle(lang, source);
         for number in (0..=1_250).chain([10_000, 10_011, 1_000_000, 1_000_001, 1_000_022]) {
             let args = [("most", Arg::Number(number))];
-            assert_eq!(texts.with(key, &args), by_fluent(&fluent, key, &args), "{lang} {number}");
+            assert_eq!(
+                texts.with(key, &args),
+                by_fluent(&fluent, key, &for_fluent(&args)),
+                "{lang} {number}"
+            );
         }
     }
 }
@@ -109,7 +117,11 @@ refusal-too-many-notes =
 fn what_is_lacking_shows_as_fluent_shows_it() {
     for (texts, fluent) in LANGUAGES.map(texts_and_fluent) {
         for key in Key::all() {
-            assert_eq!(texts.get(key), by_fluent(&fluent, key, &[]), "{texts:?} {key:?}");
+            assert_eq!(
+                texts.get(key),
+                by_fluent(&fluent, key, &FluentArgs::new()),
+                "{texts:?} {key:?}"
+            );
         }
     }
 }

@@ -1,5 +1,7 @@
 //! Tables of texts: what was made of them, and what strangers make of them.
 
+use std::sync::LazyLock;
+
 use std::fs;
 use std::path::Path;
 
@@ -9,8 +11,9 @@ use text::{Arg, ENGLISH, Key, TableError, TextError, Texts, comes_later, key, ta
 const RUSSIAN: &str = include_str!("../../../../static/texts/ru.ftl");
 
 fn english() -> String {
-    let [first, _] = tables("en", ENGLISH).expect("the English texts are in order");
-    first
+    static TABLES: LazyLock<[String; 2]> =
+        LazyLock::new(|| tables("en", ENGLISH).expect("the English texts are in order"));
+    TABLES[0].clone()
 }
 
 fn error(table: impl Into<String>) -> TableError {
