@@ -138,10 +138,16 @@ impl Drawn {
     /// `UPDATE_GOLDENS=1` the file is written anew; look at what changed before you keep it.
     #[track_caller]
     pub fn is_like(&self, name: &str) {
+        self.part_is_like("html > *", name);
+    }
+
+    /// The same for these elements only.
+    #[track_caller]
+    pub fn part_is_like(&self, selector: &str, name: &str) {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/components").join(name);
         let path = path.with_extension("txt");
         let mut drawn = String::new();
-        for child in self.tree.root_element().child_elements() {
+        for child in self.all(selector) {
             write_element(&mut drawn, child, 0);
         }
         support::golden::hold(&path, &drawn).unwrap_or_else(|difference| panic!("{difference}"));

@@ -35,7 +35,10 @@ fn split() -> Table {
 #[test]
 fn logs_that_conflict() {
     let drawn = draw(&split());
-    drawn.is_like("logs");
+    drawn.part_is_like(".logs > :not(.logs-scroll), caption, thead", "logs");
+    drawn.part_is_like("[data-server=S1]", "logs-old-leader");
+    drawn.part_is_like("[data-server=S3]", "logs-new-leader");
+    drawn.part_is_like("[data-server=S4]", "logs-follower");
     assert_eq!(words(drawn.one("th.conflict")), "1 conflict≠ conflict");
     assert_eq!(drawn.reason("≠ Conflict at 1"), None);
 }
