@@ -57,11 +57,11 @@ fn server(event: &ServerEvent) -> (&'static str, Value) {
             ("timed-out", json!({ "server": id(*server), "timer": timed(*timer) }))
         }
         ServerEvent::Disk(server, news) => disk(*server, *news),
-        ServerEvent::Acted(server, did) => {
-            let (name, mut fields) = effect(&did.effect);
+        ServerEvent::Acted(server, acted) => {
+            let (name, mut fields) = effect(&acted.effect);
             fields["server"] = id(*server);
-            fields["rule"] = did.rule.name().into();
-            fields["section"] = did.rule.section().into();
+            fields["rule"] = acted.rule.name().into();
+            fields["section"] = acted.rule.section().into();
             (name, fields)
         }
     }

@@ -80,8 +80,8 @@ pub(crate) fn said(texts: &Texts, notice: &Notice) -> String {
         Notice::NoWindow(address) => {
             texts.with(key!("presenter-blocked"), &[("address", address.clone().into())])
         }
-        Notice::TookBack(did) => took(key!("notice-took-back"), did),
-        Notice::DidAgain(did) => took(key!("notice-did-again"), did),
+        Notice::TookBack(label) => took(key!("notice-took-back"), label),
+        Notice::DidAgain(label) => took(key!("notice-did-again"), label),
         Notice::NewFuture { begun, kept } => {
             let name = |branch: &Branch| explain::branch_name(texts, branch).into();
             texts.with(key!("notice-new-future"), &[("begun", name(begun)), ("kept", name(kept))])

@@ -197,8 +197,8 @@ impl Stage {
 /// Who has voted for the candidate, if that is what happened.
 fn voter(event: &Event, candidate: ServerId) -> Option<ServerId> {
     match &event.kind {
-        EventKind::Server(ServerEvent::Acted(voter, did)) => {
-            (did.effect == Effect::Voted { candidate }).then_some(*voter)
+        EventKind::Server(ServerEvent::Acted(voter, acted)) => {
+            (acted.effect == Effect::Voted { candidate }).then_some(*voter)
         }
         _ => None,
     }

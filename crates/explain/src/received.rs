@@ -75,7 +75,7 @@ pub fn received(
 
 fn outcome(events: &[Event], server: ServerId) -> NoteOutcome {
     let mut outcomes = events.iter().rev().filter_map(|event| match &event.kind {
-        EventKind::Server(ServerEvent::Acted(id, did)) if *id == server => match did.effect {
+        EventKind::Server(ServerEvent::Acted(id, acted)) if *id == server => match acted.effect {
             Effect::Refused { .. } => Some(NoteOutcome::Refused),
             Effect::Ignored { .. } => Some(NoteOutcome::Ignored),
             _ => None,

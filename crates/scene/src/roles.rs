@@ -192,8 +192,8 @@ fn in_step(before: &Cluster, events: &[Event], server: ServerId) -> Option<Trans
     let mut last = None;
     for event in events {
         let changed = match &event.kind {
-            EventKind::Server(ServerEvent::Acted(id, did)) if *id == server => {
-                role_after(&did.effect).map(|role| (role, did.rule))
+            EventKind::Server(ServerEvent::Acted(id, acted)) if *id == server => {
+                role_after(&acted.effect).map(|role| (role, acted.rule))
             }
             EventKind::Operator(OperatorEvent::Crashed(id)) if *id == server => {
                 role = None;

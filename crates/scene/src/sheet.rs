@@ -373,8 +373,8 @@ impl Changes {
         let mut changes = Self::default();
         for event in events {
             match &event.kind {
-                EventKind::Server(ServerEvent::Acted(server, did)) if *server == id => {
-                    changes.add(&did.effect)
+                EventKind::Server(ServerEvent::Acted(server, acted)) if *server == id => {
+                    changes.add(&acted.effect)
                 }
                 EventKind::Operator(OperatorEvent::Restarted(server))
                 | EventKind::Operator(OperatorEvent::Crashed(server))

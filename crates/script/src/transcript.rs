@@ -74,7 +74,7 @@ fn server(event: &ServerEvent) -> String {
         ServerEvent::TimedOut(server, timer) => {
             format!("{server}'s {}", timer_text(*timer))
         }
-        ServerEvent::Acted(server, event) => format!("{server} {}", did(event)),
+        ServerEvent::Acted(server, event) => format!("{server} {}", describe_step(event)),
         ServerEvent::Disk(server, news) => format!("{server} {}", disk_news(news)),
     }
 }
@@ -243,7 +243,7 @@ fn by(rule: Rule) -> String {
     format!("[{} {}]", rule.name(), rule.section())
 }
 
-fn did(event: &raft::StepEvent) -> String {
+fn describe_step(event: &raft::StepEvent) -> String {
     format!("{} {}", effect(&event.effect), by(event.rule))
 }
 

@@ -163,12 +163,12 @@ impl Scene<'_> {
         let known = self.state.history.safety.furthest_answer(0);
         let number = u64::from(self.state.used.requests) + 1;
         let mut nodes: Vec<Node> = self.state.servers.iter().map(|it| it.node.clone()).collect();
-        let mut did = Vec::new();
+        let mut step_events = Vec::new();
         let now = self.state.now;
-        step_node(&mut nodes[server.slot()], (now, Input::ReadHere(number)), &mut did);
+        step_node(&mut nodes[server.slot()], (now, Input::ReadHere(number)), &mut step_events);
         let mut notes = VecDeque::new();
         loop {
-            for (from, event) in did.drain(..) {
+            for (from, event) in step_events.drain(..) {
                 match event.effect {
                     Effect::ReadReady { .. }
                     | Effect::ReadByLease { .. }
@@ -188,7 +188,7 @@ impl Scene<'_> {
             };
             if nodes[to.slot()].is_up() {
                 let input = Input::Receive { from, message: &message };
-                step_node(&mut nodes[to.slot()], (now, input), &mut did);
+                step_node(&mut nodes[to.slot()], (now, input), &mut step_events);
                 self.happened.push(Happening::Deliver(from, to, message));
             }
         }
@@ -561,14 +561,14 @@ impl Scene<'_> {
 fn step_node(
     node: &mut Node,
     (now, input): (Micros, Input<'_>),
-    did: &mut Vec<(ServerId, raft::StepEvent)>,
+    step_events: &mut Vec<(ServerId, raft::StepEvent)>,
 ) {
     let id = node.id();
     let mut events = Vec::new();
     if let Some(server) = node.up_mut() {
         server.step(now, input, &mut events);
     }
-    did.extend(events.into_iter().map(|event| (id, event)));
+    step_events.extend(events.into_iter().map(|event| (id, event)));
 }
 
 /// The notes that may come late between acts: those that can change a log.

@@ -388,8 +388,8 @@ impl ScheduleStage {
 /// Who made an entry of a client's command.
 fn who_appends(event: &Event) -> Option<ServerId> {
     match &event.kind {
-        EventKind::Server(ServerEvent::Acted(server, did))
-            if matches!(did.effect, Effect::Appended { .. }) =>
+        EventKind::Server(ServerEvent::Acted(server, acted))
+            if matches!(acted.effect, Effect::Appended { .. }) =>
         {
             Some(*server)
         }

@@ -31,7 +31,7 @@ struct Stepped {
     server_state: Arc<ServerState>,
     sent: Box<[Arc<DigestedEnvelope>]>,
     /// What the server did; nothing if it doesn't concern the checker.
-    did: Box<[raft::StepEvent]>,
+    step_events: Box<[raft::StepEvent]>,
     id: u32,
 }
 
@@ -63,7 +63,7 @@ pub(super) struct StepCache {
     pub(super) sought_logs: SoughtLogs,
     /// What has been sent in the act that is being carried out.
     pub(super) sent: Vec<Arc<DigestedEnvelope>>,
-    did: Vec<raft::StepEvent>,
+    step_events: Vec<raft::StepEvent>,
     /// By what the fingerprint has of them: places that nothing tells apart are one.
     servers: Memory<u64, Arc<ServerState>>,
     /// By the fingerprint of what the checker has seen.
@@ -100,7 +100,7 @@ impl StepCache {
             only_logs_matter: goal.is_about_logs() && model.is_plain(),
             sought_logs: SoughtLogs::new(goal),
             sent: Vec::new(),
-            did: Vec::new(),
+            step_events: Vec::new(),
             servers: Memory::default(),
             histories: Memory::default(),
             steps: Memory::default(),
@@ -218,9 +218,9 @@ impl StepCache {
         }
         let mut node = from.node.clone();
         let server = node.up_mut()?;
-        let mut did = std::mem::take(&mut self.did);
-        server.step(now, input, &mut did);
-        let concerns_checker = !self.only_logs_matter && Safety::is_moved_by(server, &did);
+        let mut step_events = std::mem::take(&mut self.step_events);
+        server.step(now, input, &mut step_events);
+        let concerns_checker = !self.only_logs_matter && Safety::is_moved_by(server, &step_events);
         let id = server.id();
         let envelope = |event: &raft::StepEvent| {
             let Effect::Sent { to, message, .. } = &event.effect else {
@@ -228,15 +228,17 @@ impl StepCache {
             };
             Some(Arc::new(DigestedEnvelope::new(id, *to, message.clone())))
         };
-        let sent: Box<[Arc<DigestedEnvelope>]> = did.iter().filter_map(envelope).collect();
+        let sent: Box<[Arc<DigestedEnvelope>]> = step_events.iter().filter_map(envelope).collect();
         let is_kept = |event: &&raft::StepEvent| !matches!(event.effect, Effect::Sent { .. });
-        let kept = did.iter().filter(is_kept).filter(|_| concerns_checker).cloned().collect();
-        did.clear();
-        self.did = did;
+        let kept =
+            step_events.iter().filter(is_kept).filter(|_| concerns_checker).cloned().collect();
+        step_events.clear();
+        self.step_events = step_events;
         let server_state = self.server_state(&node);
-        let stepped = Arc::new(Stepped { server_state, sent, did: kept, id: self.new_id() });
+        let stepped =
+            Arc::new(Stepped { server_state, sent, step_events: kept, id: self.new_id() });
         let envelopes = stepped.sent.len() * size_of::<DigestedEnvelope>();
-        let events = stepped.did.len() * size_of::<raft::StepEvent>();
+        let events = stepped.step_events.len() * size_of::<raft::StepEvent>();
         self.remember(size_of::<Stepped>() + envelopes + events + MAP_ENTRY_BYTES);
         self.steps.insert(key, stepped.clone());
         Some(stepped)
@@ -250,7 +252,8 @@ impl StepCache {
         }
         let mut safety = history.safety.clone();
         let server = stepped.server_state.node.up();
-        let violation = server.and_then(|server| safety.observe(server, &stepped.did).err());
+        let violation =
+            server.and_then(|server| safety.observe(server, &stepped.step_events).err());
         let seen = (self.history(safety), violation);
         self.remember(size_of::<Seen>() + MAP_ENTRY_BYTES);
         self.views.insert(key, seen.clone());
@@ -353,7 +356,7 @@ impl SearchState {
         };
         cache.sent.extend(stepped.sent.iter().cloned());
         self.servers[id.slot()] = stepped.server_state.clone();
-        if stepped.did.is_empty() {
+        if stepped.step_events.is_empty() {
             return Ok(());
         }
         let (history, violation) = cache.look(&self.history, &stepped);

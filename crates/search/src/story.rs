@@ -36,15 +36,15 @@ fn line(Line { command, events }: &Line) -> String {
 
 /// What a reader of the script wants to know, in a few words.
 fn tell(event: &Event) -> Option<String> {
-    let (server, did) = match &event.kind {
-        EventKind::Server(ServerEvent::Acted(server, did)) => (server, did),
+    let (server, acted) = match &event.kind {
+        EventKind::Server(ServerEvent::Acted(server, acted)) => (server, acted),
         EventKind::Violated(violation) => return Some(violation.to_string()),
         _ => return None,
     };
-    let text = match &did.effect {
+    let text = match &acted.effect {
         Effect::BecameCandidate { term } => format!("{server} stands in term {term}"),
         // Whoever stands has gone on to its term and votes for itself.
-        _ if did.rule == Rule::ElectionTimeout => return None,
+        _ if acted.rule == Rule::ElectionTimeout => return None,
         Effect::Voted { candidate } => format!("{server} votes for {candidate}"),
         Effect::BecameLeader { term, .. } => format!("{server} leads term {term}"),
         Effect::TermAdvanced { to, .. } => format!("{server} goes to term {to}"),

@@ -66,10 +66,10 @@ fn outcome(before: &Cluster, command: &Command) -> Option<(Vec<Effect>, Vec<impl
 
 /// The decision in an event.
 fn effect(event: &Event) -> Option<Effect> {
-    let EventKind::Server(ServerEvent::Acted(_, did)) = &event.kind else {
+    let EventKind::Server(ServerEvent::Acted(_, acted)) = &event.kind else {
         return None;
     };
-    match did.effect {
+    match acted.effect {
         // Who follows is told of a leader once; what a leader does not commit changes nothing.
         Effect::TimerStarted { .. }
         | Effect::Sent { .. }

@@ -13,7 +13,7 @@ use super::{granted, s, terms, value};
 pub struct Lone {
     pub server: Server,
     pub now: Micros,
-    pub did: Vec<StepEvent>,
+    pub step_events: Vec<StepEvent>,
     members: ServerSet,
     config: Config,
 }
@@ -39,7 +39,7 @@ impl Lone {
         let members = ServerSet::first(count);
         let random = Pcg32::new(seed, 1);
         let server = Server::start(s(1), members, config, sheet, random, 0);
-        Self { server, now: 0, did: Vec::new(), members, config }
+        Self { server, now: 0, step_events: Vec::new(), members, config }
     }
 
     /// `S1` of so many servers as the leader of `term`, just elected, with a log of these terms.
@@ -95,8 +95,8 @@ impl Lone {
 
     /// Takes a step and tells what the server sent.
     pub fn step(&mut self, input: Input<'_>) -> Vec<(usize, Message)> {
-        self.did.clear();
-        self.server.step(self.now, input, &mut self.did);
+        self.step_events.clear();
+        self.server.step(self.now, input, &mut self.step_events);
         self.sent()
     }
 
@@ -152,7 +152,7 @@ impl Lone {
 
     /// What the server sent in its last step, and to whom.
     pub fn sent(&self) -> Vec<(usize, Message)> {
-        let sent = self.did.iter().filter_map(|event| match &event.effect {
+        let sent = self.step_events.iter().filter_map(|event| match &event.effect {
             Effect::Sent { to, message, .. } => Some((to.number(), message.clone())),
             _ => None,
         });
@@ -161,12 +161,12 @@ impl Lone {
 
     /// Whether a rule fired in the last step.
     pub fn fired(&self, rule: Rule) -> bool {
-        self.did.iter().any(|event| event.rule == rule)
+        self.step_events.iter().any(|event| event.rule == rule)
     }
 
     /// The values that the server applied in its last step.
     pub fn just_applied(&self) -> Vec<Index> {
-        let applied = self.did.iter().filter_map(|event| match event.effect {
+        let applied = self.step_events.iter().filter_map(|event| match event.effect {
             Effect::Applied { id, .. } => Some(id.index),
             _ => None,
         });

@@ -10,13 +10,10 @@ use tidy::{Function, Item, Items};
 const MAX_LINES: usize = 70;
 
 /// Names that say nothing to who hasn't read the rest.
-const EMPTY_NAMES: [&str; 3] = ["What", "Did", "Hands"];
+const EMPTY_NAMES: [&str; 4] = ["What", "Did", "did", "Hands"];
 
 /// Words that say nothing as a part of a name either, in small letters or capitals.
 const EMPTY_WORDS: [&str; 6] = ["told", "untold", "heard", "unheard", "deed", "deeds"];
-
-/// The one file that still has such a name.
-const NOT_YET_RENAMED: &str = "cli/src/docs.rs";
 
 fn items_of(code: &str) -> Items {
     let mut items = Items::default();
@@ -143,7 +140,6 @@ fn names_say_something() {
     let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples");
     let examples = Items::read(&examples).unwrap_or_else(|error| panic!("{error}"));
     let empty = PROJECT.identifiers.iter().chain(&examples.identifiers).filter(says_nothing);
-    let empty = empty.filter(|item| !item.file.ends_with(NOT_YET_RENAMED));
     let empty: Vec<String> = empty.map(place).collect();
     assert!(empty.is_empty(), "name these after what they hold:\n{}", empty.join("\n"));
 }

@@ -227,8 +227,8 @@ impl Tracer {
             self.close(tell);
         }
         match &event.kind {
-            EventKind::Server(ServerEvent::Acted(server, did)) => {
-                self.follow_effect(*server, &did.effect, tell).ok_or_else(no_action)?;
+            EventKind::Server(ServerEvent::Acted(server, acted)) => {
+                self.follow_effect(*server, &acted.effect, tell).ok_or_else(no_action)?;
             }
             EventKind::Network(NetworkEvent::Sent(envelope))
                 if matches!(envelope.origin, Origin::Sent(_)) =>

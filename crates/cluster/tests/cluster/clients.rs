@@ -201,6 +201,6 @@ fn every_request_is_answered_once_or_not_at_all() {
             assert_eq!(ends(&format!("{round}.{nth}")), 1);
         }
     }
-    let did = |kind: &EventKind| matches!(kind, EventKind::Server(ServerEvent::Acted(_, event)) if matches!(event.effect, Effect::Redirected { .. }));
-    assert!(!table.events.iter().any(|event| did(&event.kind)), "all went to the leader");
+    let turns_away = |kind: &EventKind| matches!(kind, EventKind::Server(ServerEvent::Acted(_, event)) if matches!(event.effect, Effect::Redirected { .. }));
+    assert!(!table.events.iter().any(|event| turns_away(&event.kind)), "all went to the leader");
 }

@@ -226,7 +226,7 @@ fn what_a_server_did_comes_after_what_made_it_do_so() {
         before = Some(event);
     }
     let sent_in_did = table.events.iter().any(|event| {
-        matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, did)) if matches!(did.effect, Effect::Sent { .. }))
+        matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, acted)) if matches!(acted.effect, Effect::Sent { .. }))
     });
     assert!(!sent_in_did, "what is sent is a note");
 }

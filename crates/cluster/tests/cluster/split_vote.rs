@@ -131,8 +131,8 @@ fn split_the_vote(table: &mut Table) -> Term {
     });
     assert!(table.cluster.is_leaderless(term));
     let elected = table.events[before..].iter().any(|event| {
-        matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, did))
-            if matches!(did.effect, Effect::BecameLeader { term: in_term, .. } if in_term == term))
+        matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, acted))
+            if matches!(acted.effect, Effect::BecameLeader { term: in_term, .. } if in_term == term))
     });
     assert!(!elected, "nobody was elected in term {term}");
     assert_eq!(table.cluster.split_vote(), None);

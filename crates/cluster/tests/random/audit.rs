@@ -123,8 +123,8 @@ impl Audit {
 
     fn note_appended(&mut self, events: &[Event]) {
         for event in events {
-            if let EventKind::Server(ServerEvent::Acted(server, did)) = &event.kind
-                && let Effect::Appended { id, payload } = did.effect
+            if let EventKind::Server(ServerEvent::Acted(server, acted)) = &event.kind
+                && let Effect::Appended { id, payload } = acted.effect
             {
                 let log = &mut self.logs[server.slot()];
                 log.truncate(id.index as usize - 1);
@@ -136,9 +136,9 @@ impl Audit {
     /// A leader whose write fails is gone before anybody can look at what it has committed.
     fn note_last_commits(&mut self, cluster: &Cluster, events: &[Event]) {
         for event in events {
-            if let EventKind::Server(ServerEvent::Acted(server, did)) = &event.kind
-                && let Effect::CommitAdvanced { to, .. } = did.effect
-                && did.rule == Rule::AdvanceCommitIndex
+            if let EventKind::Server(ServerEvent::Acted(server, acted)) = &event.kind
+                && let Effect::CommitAdvanced { to, .. } = acted.effect
+                && acted.rule == Rule::AdvanceCommitIndex
                 && cluster.node(*server).is_some_and(Node::is_crashed)
             {
                 let log = &self.logs[server.slot()];
@@ -384,9 +384,9 @@ impl Audit {
     fn count(&mut self, events: &[Event]) {
         for event in events {
             match &event.kind {
-                EventKind::Server(ServerEvent::Acted(_, did)) => match did.effect {
+                EventKind::Server(ServerEvent::Acted(_, acted)) => match acted.effect {
                     Effect::MembersChanged { to, .. } if !to.is_joint() => self.seen.changes += 1,
-                    Effect::SteppedDown { .. } if did.rule == raft::Rule::LeaveCluster => {
+                    Effect::SteppedDown { .. } if acted.rule == raft::Rule::LeaveCluster => {
                         self.seen.removed_leaders += 1;
                     }
                     Effect::SnapshotTaken { .. } => self.seen.snapshots += 1,

@@ -29,8 +29,8 @@ fn played(schedule: &Schedule, clocks: ClockDrifts) -> (Option<Property>, usize)
 
 fn is_by_lease(event: &cluster::Event) -> bool {
     match &event.kind {
-        cluster::EventKind::Server(cluster::ServerEvent::Acted(_, did)) => {
-            matches!(did.effect, raft::Effect::ReadByLease { .. })
+        cluster::EventKind::Server(cluster::ServerEvent::Acted(_, acted)) => {
+            matches!(acted.effect, raft::Effect::ReadByLease { .. })
         }
         _ => false,
     }

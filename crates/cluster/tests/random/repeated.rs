@@ -42,9 +42,13 @@ fn try_note(before: &Server, note: &Rc<Envelope>, now: Micros, tried: &mut Tried
         return;
     }
     let deliver = |server: &Server, now: Micros| {
-        let (mut server, mut did) = (server.clone(), Vec::new());
-        server.step(now, Input::Receive { from: note.from, message: &note.message }, &mut did);
-        (server, did)
+        let (mut server, mut step_events) = (server.clone(), Vec::new());
+        server.step(
+            now,
+            Input::Receive { from: note.from, message: &note.message },
+            &mut step_events,
+        );
+        (server, step_events)
     };
     let (once, first) = deliver(before, now);
     let has_changed = once != *before;
@@ -55,8 +59,8 @@ fn try_note(before: &Server, note: &Rc<Envelope>, now: Micros, tried: &mut Tried
     // Heartbeats look alike, and so do their answers: a copy of one can't be told from the next one. It
     // is a sign that who sent it is alive: a follower waits anew (§5.2), and a leader that checks its
     // quorum knows when it heard it.
-    let waits_anew = second.iter().any(|did| {
-        did.rule == Rule::Heartbeat && matches!(did.effect, Effect::TimerStarted { .. })
+    let waits_anew = second.iter().any(|event| {
+        event.rule == Rule::Heartbeat && matches!(event.effect, Effect::TimerStarted { .. })
     });
     let watches = once.volatile().role.as_leader().is_some_and(|it| it.quorum_watch.is_some());
     if waits_anew || watches {
@@ -94,8 +98,8 @@ fn without_contact_times(server: &Server) -> Volatile {
 }
 
 /// What was sent to whom.
-fn sent(did: &[StepEvent]) -> Vec<(ServerId, Message)> {
-    let sent = did.iter().filter_map(|did| match &did.effect {
+fn sent(step_events: &[StepEvent]) -> Vec<(ServerId, Message)> {
+    let sent = step_events.iter().filter_map(|event| match &event.effect {
         Effect::Sent { to, message, .. } => Some((*to, as_answer(message))),
         _ => None,
     });

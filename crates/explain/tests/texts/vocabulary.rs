@@ -357,11 +357,11 @@ fn every_reason_is_told_whether_a_note_was_refused_or_ignored() {
             (request_vote(2, at(3, 2)), Effect::Refused { from, kind, reason }),
             (refused(2), Effect::Ignored { from, kind, reason }),
         ] {
-            let did = raft::StepEvent { rule: Rule::LateReply, effect };
+            let acted = raft::StepEvent { rule: Rule::LateReply, effect };
             let delivered = EventKind::Network(NetworkEvent::Delivered(note(message, None).into()));
             assert_sentence(&explained(vec![
                 delivered,
-                EventKind::Server(ServerEvent::Acted(s(1), did)),
+                EventKind::Server(ServerEvent::Acted(s(1), acted)),
             ]));
         }
         let text = explain::note(&texts, &note(refused(3), Some(reason)));

@@ -210,17 +210,17 @@ impl Examiner<'_> {
 
     /// What the entry carries that it made for a client: with its number, if the client has one.
     fn appended(&self) -> Option<Payload> {
-        self.did().find_map(|did| match did.effect {
+        self.step_events().find_map(|acted| match acted.effect {
             Effect::Appended { payload, .. } => Some(payload),
             _ => None,
         })
     }
 
     /// What the server did.
-    fn did(&self) -> impl Iterator<Item = &raft::StepEvent> {
+    fn step_events(&self) -> impl Iterator<Item = &raft::StepEvent> {
         self.events.iter().filter_map(|event| match &event.kind {
-            EventKind::Server(ServerEvent::Acted(server, did)) if *server == self.own() => {
-                Some(did)
+            EventKind::Server(ServerEvent::Acted(server, acted)) if *server == self.own() => {
+                Some(acted)
             }
             _ => None,
         })
@@ -237,7 +237,8 @@ impl Examiner<'_> {
     }
 
     fn response(&self) -> SeatResponse {
-        let refused = self.did().any(|did| matches!(did.effect, Effect::Refused { .. }));
+        let refused =
+            self.step_events().any(|acted| matches!(acted.effect, Effect::Refused { .. }));
         let answers = self.sent().any(|note| note.message.kind().is_reply());
         match (refused, answers) {
             (true, _) => SeatResponse::No,
@@ -269,18 +270,18 @@ impl Examiner<'_> {
     }
 
     fn service(&self) -> Option<Service> {
-        let is_ready = |did: &raft::StepEvent| {
+        let is_ready = |acted: &raft::StepEvent| {
             matches!(
-                did.effect,
+                acted.effect,
                 Effect::ReadReady { .. }
                     | Effect::ReadByLease { .. }
                     | Effect::ReadFromApplied { .. }
             )
         };
-        if self.did().any(is_ready) {
+        if self.step_events().any(is_ready) {
             return Some(Service::AtOnce);
         }
-        self.did().find_map(|did| match did.effect {
+        self.step_events().find_map(|acted| match acted.effect {
             Effect::Appended { .. } | Effect::ReadTaken { .. } | Effect::IndexAsked { .. } => {
                 Some(Service::Take)
             }
@@ -300,27 +301,28 @@ impl Examiner<'_> {
                 Origin::CopyOf(_) | Origin::Forged => None,
             })
         };
-        let refuses = |did: &&raft::StepEvent| {
+        let refuses = |acted: &&raft::StepEvent| {
             matches!(
-                did.effect,
+                acted.effect,
                 Effect::Refused { .. }
                     | Effect::Ignored { .. }
                     | Effect::Redirected { .. }
                     | Effect::ReadRedirected { .. }
             )
         };
-        let decides = |did: &&raft::StepEvent| decides(topic, &did.effect);
-        let did = self.did().find(decides).or_else(|| self.did().find(refuses));
+        let decides = |acted: &&raft::StepEvent| decides(topic, &acted.effect);
+        let acted = self.step_events().find(decides).or_else(|| self.step_events().find(refuses));
         let by_topic = || match topic {
             Topic::Commit if self.before.is_leader() => Some(Rule::AdvanceCommitIndex),
             Topic::Commit => Some(Rule::FollowCommitIndex),
             Topic::Match(_) | Topic::Next(_) => Some(Rule::CountReplica),
             _ => None,
         };
-        did.map(|did| did.rule)
+        acted
+            .map(|acted| acted.rule)
             .or_else(by_topic)
             .or_else(sent)
-            .or_else(|| self.did().next().map(|did| did.rule))
+            .or_else(|| self.step_events().next().map(|acted| acted.rule))
     }
 }
 

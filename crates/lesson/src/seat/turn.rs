@@ -148,8 +148,8 @@ impl Turn {
             _ => false,
         };
         let changes = |event: &Event| match &event.kind {
-            EventKind::Server(ServerEvent::Acted(_, did)) => {
-                !matches!(did.effect, Effect::TimerStarted { .. })
+            EventKind::Server(ServerEvent::Acted(_, acted)) => {
+                !matches!(acted.effect, Effect::TimerStarted { .. })
             }
             EventKind::Network(NetworkEvent::Delivered(_) | NetworkEvent::Sent(_)) => false,
             _ => true,

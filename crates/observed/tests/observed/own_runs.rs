@@ -61,7 +61,7 @@ fn observations(cluster: &Cluster, events: &[Event]) -> Vec<Observation> {
         EventKind::Operator(OperatorEvent::Restarted(server)) => {
             Some((*server, ObservedEvent::Restarted))
         }
-        EventKind::Server(ServerEvent::Acted(server, did)) => match &did.effect {
+        EventKind::Server(ServerEvent::Acted(server, acted)) => match &acted.effect {
             Effect::Applied { id, payload: Payload::Command(session, _) } => {
                 Some((*server, ObservedEvent::Applied(session.to_string(), id.index)))
             }

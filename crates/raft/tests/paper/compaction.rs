@@ -37,7 +37,7 @@ fn applied(server: &Lone) -> Vec<raft::Value> {
 }
 
 fn took_over(server: &Lone) -> Option<bool> {
-    server.did.iter().find_map(|event| match event.effect {
+    server.step_events.iter().find_map(|event| match event.effect {
         Effect::SnapshotInstalled { kept_log, .. } => Some(kept_log),
         _ => None,
     })
@@ -149,7 +149,7 @@ fn a_snapshot_comes_in_chunks_in_order() {
 fn chunks_may_be_doubled_late_and_out_of_order() {
     let mut follower = follower(4, &[]);
     assert_eq!(follower.receive(1, part(2, 4)), [(1, installed(4, at(4, 2), 0, false))]);
-    assert!(follower.did.iter().any(|event| matches!(
+    assert!(follower.step_events.iter().any(|event| matches!(
         event.effect,
         Effect::Refused { reason: Reason::ChunkMissing { received: 0 }, .. }
     )));

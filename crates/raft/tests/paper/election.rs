@@ -212,7 +212,7 @@ fn a_candidate_follows_the_leader_of_its_term() {
         assert_eq!(server.receive(3, append_entries(term, prev, &[], 0)), [(3, answer)]);
         assert_eq!((server.role(), server.term()), ("follower", term));
         let found = Effect::FoundLeader { leader: s(3) };
-        assert!(server.did.iter().any(|event| event.effect == found));
+        assert!(server.step_events.iter().any(|event| event.effect == found));
     }
 }
 

@@ -15,7 +15,7 @@ fn index_reply(term: u64, id: u64, commit: u64) -> Message {
 }
 
 fn answered(server: &Lone) -> Vec<u64> {
-    let answers = server.did.iter().filter_map(|event| match event.effect {
+    let answers = server.step_events.iter().filter_map(|event| match event.effect {
         Effect::ReadFromApplied { id, .. } => Some(id),
         _ => None,
     });
@@ -73,7 +73,7 @@ fn a_follower_that_knows_no_leader_says_so() {
     let says_so = |event: &raft::StepEvent| {
         matches!(event.effect, Effect::ReadRedirected { id: 7, leader: None })
     };
-    assert!(alone.did.iter().any(says_so));
+    assert!(alone.step_events.iter().any(says_so));
 }
 
 /// A question or an answer that is lost is made up for when the leader is heard. §5.5
@@ -111,7 +111,7 @@ fn who_loses_its_leader_gives_its_reads_up() {
     let mut follower = follower();
     follower.step(Input::ReadHere(7));
     follower.run_out(Timer::Election);
-    assert!(follower.did.iter().any(|event| event.effect == Effect::ReadGivenUp { id: 7 }));
+    assert!(follower.step_events.iter().any(|event| event.effect == Effect::ReadGivenUp { id: 7 }));
     assert!(follower.server.volatile().reads.is_empty());
 
     let mut table = Table::held(3);

@@ -35,7 +35,7 @@ fn a_leader_that_was_confirmed_does_not_ask_until_its_lease_ends() {
     leader.now = 549_999;
     assert!(!asks(&mut leader, 2));
     let until: Vec<Micros> = leader
-        .did
+        .step_events
         .iter()
         .filter_map(|event| match event.effect {
             Effect::ReadByLease { id: 2, until, .. } => Some(until),
@@ -67,7 +67,7 @@ fn who_starts_again_votes_for_nobody_for_an_election_timeout() {
     let ignores = |event: &raft::StepEvent| {
         matches!(event.effect, Effect::Ignored { reason: Reason::LeaseMayHold, .. })
     };
-    assert!(restarted.did.iter().any(ignores));
+    assert!(restarted.step_events.iter().any(ignores));
     restarted.now = 150_000;
     assert_eq!(restarted.receive(3, request_vote(2, at(1, 1))).len(), 1);
 }

@@ -98,7 +98,7 @@ fn votes_are_counted_in_both_configurations() {
     let mut candidate = Lone::with(3, sheet_with(joint(&[1, 2, 3], &[1, 4, 5, 6])));
     candidate.run_out(Timer::Election);
     candidate.receive(4, granted(2));
-    let tallies = candidate.did.iter().find_map(|event| match &event.effect {
+    let tallies = candidate.step_events.iter().find_map(|event| match &event.effect {
         Effect::VoteCounted { tallies, .. } => Some(tallies.to_vec()),
         _ => None,
     });
@@ -195,7 +195,7 @@ fn a_server_without_a_vote_does_not_stand() {
     server.receive(2, raft::Message::TimeoutNow(TimeoutNow { term: 1 }));
     assert!(
         server
-            .did
+            .step_events
             .iter()
             .any(|event| matches!(event.effect, Effect::Ignored { reason: Reason::NotAVoter, .. }))
     );
@@ -218,7 +218,9 @@ fn a_new_server_is_caught_up_from_the_first_entry_on() {
 fn a_change_that_waits_can_be_taken_back() {
     let mut leader = changing(&[1, 2, 3, 4]);
     assert_eq!(leader.change(&[1, 2, 3]), []);
-    assert!(leader.did.iter().any(|event| matches!(event.effect, Effect::CatchUpEnded { .. })));
+    assert!(
+        leader.step_events.iter().any(|event| matches!(event.effect, Effect::CatchUpEnded { .. }))
+    );
     leader.match_all(4);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3]));
     assert_eq!(leader.server.receivers(), servers(&[2, 3]));

@@ -112,7 +112,7 @@ fn answers_may_overtake_each_other() {
         assert_eq!(leader.progress(2), (4, 3));
     }
     leader.receive(2, refused_at(1, 1));
-    let ignored = leader.did.iter().any(|event| {
+    let ignored = leader.step_events.iter().any(|event| {
         matches!(event.effect, raft::Effect::Ignored { reason: Reason::AlreadyMatched(3), .. })
     });
     assert!(ignored);

@@ -94,7 +94,7 @@ fn no_promise_while_there_is_a_leader() {
     server.now += 149_999;
     assert_eq!(server.receive(3, pre_vote(2, at(0, 0))), [(3, not_promised(1))]);
     let alive = Reason::LeaderAlive(s(2));
-    assert!(server.did.iter().any(|event| matches!(
+    assert!(server.step_events.iter().any(|event| matches!(
         event.effect,
         Effect::Refused { reason, .. } if reason == alive
     )));

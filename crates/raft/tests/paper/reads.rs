@@ -16,7 +16,7 @@ fn confirm(term: Term, round: u64) -> Message {
 
 /// The reads that were answered in the last step, and as of which index.
 fn answered(server: &Lone) -> Vec<(u64, u64)> {
-    let ready = server.did.iter().filter_map(|event| match event.effect {
+    let ready = server.step_events.iter().filter_map(|event| match event.effect {
         Effect::ReadReady { id, index } => Some((id, index)),
         _ => None,
     });
@@ -186,7 +186,7 @@ fn who_does_not_lead_takes_no_read() {
     assert!(follower.fired(Rule::RedirectClient));
     follower.receive(2, append_entries(2, at(1, 1), &[], 0));
     follower.step(Input::Read(2));
-    assert!(follower.did.iter().any(|event| matches!(
+    assert!(follower.step_events.iter().any(|event| matches!(
         event.effect,
         Effect::ReadRedirected { id: 2, leader: Some(leader) } if leader == s(2)
     )));

@@ -179,7 +179,7 @@ fn a_follower_refuses_entries_that_do_not_join_its_log() {
     ] {
         let mut server = Lone::with(3, sheet(3, None, &ours));
         let answer = server.receive(2, append_entries(3, prev, &[], 0));
-        let given = server.did.iter().find_map(|event| match event.effect {
+        let given = server.step_events.iter().find_map(|event| match event.effect {
             Effect::Refused { reason, .. } => Some(reason),
             _ => None,
         });
@@ -319,12 +319,12 @@ fn a_late_refusal_changes_nothing() {
     assert_eq!(server.hear_refusal(2, 2), []);
     assert_eq!(server.progress(2), (3, 2));
     assert!(server.fired(Rule::LateReply));
-    let says_why = server.did.iter().any(|event| {
+    let says_why = server.step_events.iter().any(|event| {
         let reason = Reason::AlreadyMatched(2);
         event.effect
             == Effect::Ignored { from: s(2), kind: MessageKind::AppendEntriesReply, reason }
     });
-    assert!(says_why, "and says why: {:?}", server.did);
+    assert!(says_why, "and says why: {:?}", server.step_events);
 }
 
 /// A refusal that arrives twice, and several of one place, are one step back. Figure 2, §5.5
@@ -479,7 +479,7 @@ fn only_a_leader_takes_commands() {
     let redirect = |server: &mut Lone| {
         assert_eq!(server.request("x"), []);
         assert!(server.log().is_empty());
-        server.did.iter().find_map(|event| match event.effect {
+        server.step_events.iter().find_map(|event| match event.effect {
             Effect::Redirected { leader, .. } => Some(leader),
             _ => None,
         })

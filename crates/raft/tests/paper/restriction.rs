@@ -80,7 +80,7 @@ fn only_entries_of_the_current_term_are_committed_by_counting() {
         server.request("x");
         server.receive(2, accepted(3, acknowledged));
         assert_eq!(server.commit(), committed, "with {acknowledged} acknowledged");
-        let held_back = server.did.iter().any(|event| {
+        let held_back = server.step_events.iter().any(|event| {
             matches!(event.effect, Effect::CommitHeldBack { term: 3, .. })
                 && event.rule == Rule::CurrentTermOnly
         });

@@ -40,7 +40,7 @@ fn a_command_is_applied_once_however_often_it_is_in_the_log() {
     leader.step(Input::Command(session(2, 1), value("a")));
     leader.match_all(2);
     assert_eq!(leader.just_applied(), [1, 3], "another client's is another command");
-    assert!(leader.did.iter().any(|event| matches!(
+    assert!(leader.step_events.iter().any(|event| matches!(
         event.effect,
         Effect::SkippedDuplicate { id, .. } if id.index == 2
     )));

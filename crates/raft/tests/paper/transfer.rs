@@ -84,7 +84,7 @@ fn the_leader_takes_no_requests_while_it_hands_over() {
     assert_eq!(leader.request("a"), []);
     assert!(
         leader
-            .did
+            .step_events
             .iter()
             .any(|event| matches!(event.effect, Effect::Redirected { leader: None, .. }))
     );
@@ -99,7 +99,9 @@ fn a_transfer_that_takes_too_long_is_given_up() {
     hand_over(&mut leader, 2);
     leader.run_out(Timer::Transfer);
     assert_eq!(leader.now, began_at + 300_000);
-    assert!(leader.did.iter().any(|event| matches!(event.effect, Effect::TransferEnded { .. })));
+    assert!(
+        leader.step_events.iter().any(|event| matches!(event.effect, Effect::TransferEnded { .. }))
+    );
     assert_eq!(leader.match_all(2), [], "it is not told any more");
     leader.request("a");
     assert_eq!(leader.log(), [1, 2]);
@@ -131,7 +133,7 @@ fn an_old_note_to_stand_is_ignored() {
     let ignored = |event: &raft::StepEvent| {
         matches!(event.effect, Effect::Ignored { reason: Reason::LeadsItself, .. })
     };
-    assert!(leader.did.iter().any(ignored));
+    assert!(leader.step_events.iter().any(ignored));
 }
 
 /// What can't be handed over, and why. diss. §3.10

@@ -58,7 +58,7 @@ fn sign(event: &Event) -> Option<(ServerId, Sign)> {
         EventKind::Operator(OperatorEvent::Paused(server)) => (*server, Sign::Sleeps),
         EventKind::Operator(OperatorEvent::Resumed(server)) => (*server, Sign::Wakes),
         EventKind::Operator(OperatorEvent::Joined(server)) => (*server, Sign::Joins),
-        EventKind::Server(ServerEvent::Acted(server, did)) => (*server, sign_of(&did.effect)?),
+        EventKind::Server(ServerEvent::Acted(server, acted)) => (*server, sign_of(&acted.effect)?),
         _ => return None,
     })
 }

@@ -52,7 +52,7 @@ fn somebody_stands_for_election_within_five_seconds_on_the_wall() {
     for seed in 0..200 {
         let mut page = Page::with(Settings { seed, ..Settings::default() });
         page.waits(FIVE_SECONDS_AT_1_100_US);
-        let stood = |what: &EventKind| matches!(what, EventKind::Server(ServerEvent::Acted(_, did)) if matches!(did.effect, Effect::BecameCandidate { .. }));
+        let stood = |what: &EventKind| matches!(what, EventKind::Server(ServerEvent::Acted(_, acted)) if matches!(acted.effect, Effect::BecameCandidate { .. }));
         let mut events = page.0.past().iter().flat_map(|moment| moment.events.iter());
         assert!(events.any(|event| stood(&event.kind)), "seed {seed}");
     }
