@@ -81,14 +81,14 @@ impl Browser {
     /// # Panics
     /// If it does not start.
     pub fn start() -> Self {
-        Self::start_program("")
+        Self::start_program("", &[])
     }
 
-    /// The same with this program; if it is empty, the driver looks for Chromium.
+    /// The same with this program and more flags; if it is empty, the driver looks for Chromium.
     ///
     /// # Panics
     /// If it does not start.
-    pub fn start_program(program: &str) -> Self {
+    pub fn start_program(program: &str, more_flags: &[&str]) -> Self {
         let config = ureq::Agent::config_builder()
             .http_status_as_error(false)
             .timeout_global(Some(COMMAND_DEADLINE))
@@ -96,7 +96,8 @@ impl Browser {
         let driver = setting("RAFT_WORKSHOP_WEBDRIVER");
         let mut browser = Self { agent: config.into(), session: driver.clone() };
         let flags = setting("RAFT_WORKSHOP_CHROMIUM_FLAGS");
-        let flags: Vec<&str> = flags.split_whitespace().chain([TELLS_ROLES]).collect();
+        let mut flags: Vec<&str> = flags.split_whitespace().chain([TELLS_ROLES]).collect();
+        flags.extend(more_flags);
         let answer = browser.post(
             "session",
             &json!({ "capabilities": { "alwaysMatch": {

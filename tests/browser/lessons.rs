@@ -204,6 +204,8 @@ for (let presses = 0; presses < 100; presses++) {
   if (here.isLast) return { seen, trouble: "", over: true };
   const key = { key: "PageDown", bubbles: true, cancelable: true };
   document.body.dispatchEvent(new KeyboardEvent("keydown", key));
+  // Yew mostly draws at once, and then the browser need not lay out each step.
+  await null;
   const deadline = performance.now() + 30_000;
   const before = JSON.stringify(here);
   while (JSON.stringify((here = place())) === before) {
@@ -226,6 +228,10 @@ fn click_through(lang: &str) {
     let first = &catalog.lessons()[0].slug;
     let page = Page::open_with(LAPTOP, STILL, &format!("lang={lang}&lesson={first}"));
     wait_for(&page, first, 1);
+    // Nothing here looks at the layout: that it raises no alarm is seen in one language.
+    if lang != "en" {
+        page.look_away();
+    }
     let mut seen: Vec<String> = Vec::new();
     let mut is_over = false;
     while !is_over {

@@ -34,6 +34,17 @@ pub struct Screen {
     pub touch: bool,
 }
 
+impl Screen {
+    /// What [`SET_METRICS`] takes.
+    fn metrics(self) -> Value {
+        let Self { width, height, touch } = self;
+        json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": touch })
+    }
+}
+
+/// Makes a tab believe in another screen.
+const SET_METRICS: &str = "Emulation.setDeviceMetricsOverride";
+
 /// A workshop's projector.
 pub const PROJECTOR: Screen = Screen { width: 1920, height: 1080, touch: false };
 /// A small laptop.
@@ -151,6 +162,7 @@ impl Server {
 /// console, no request that failed or went elsewhere.
 pub struct Page {
     browser: Tab,
+    screen: Cell<Screen>,
     /// Whether something has been done that may not be drawn yet.
     acted: Cell<bool>,
 }
@@ -197,9 +209,14 @@ impl Page {
         Self::open_in(Tab::open_at(address), screen, &[("prefers-reduced-motion", "reduce")], query)
     }
 
-    fn open_in(browser: Tab, screen: Screen, features: &[(&str, &str)], query: &str) -> Self {
-        let page = Self { browser, acted: Cell::new(false) };
+    fn empty(browser: Tab, screen: Screen) -> Self {
+        let page = Self { browser, screen: Cell::new(screen), acted: Cell::new(false) };
         page.resize(screen);
+        page
+    }
+
+    fn open_in(browser: Tab, screen: Screen, features: &[(&str, &str)], query: &str) -> Self {
+        let page = Self::empty(browser, screen);
         page.wish(features);
         page.run_first(include_str!("scripts/watch.js"));
         page.run_first(include_str!("scripts/calm.js"));
@@ -211,8 +228,7 @@ impl Page {
 
     /// Opens the page in a browser that keeps it some seconds later, so that it opens without a network.
     pub fn open_to_keep(query: &str) -> Self {
-        let page = Self { browser: Tab::alone(), acted: Cell::new(false) };
-        page.resize(PROJECTOR);
+        let page = Self::empty(Tab::alone(), PROJECTOR);
         page.go_to(&format!("?{query}"));
         page
     }
@@ -220,8 +236,7 @@ impl Page {
     /// Opens the page in a browser that was prepared, and waits for nothing: the program may never
     /// come. What the browser complains about then, [`complaints`](Self::complaints) tells.
     pub fn open_prepared(screen: Screen, prepare: impl FnOnce(&Self), rest: &str) -> Self {
-        let page = Self { browser: Tab::open(), acted: Cell::new(false) };
-        page.resize(screen);
+        let page = Self::empty(Tab::open(), screen);
         prepare(&page);
         page.open_beside(rest);
         page
@@ -229,8 +244,7 @@ impl Page {
 
     /// Opens the page in one file, with this behind its address.
     pub fn open_file(screen: Screen, rest: &str) -> Self {
-        let page = Self { browser: Tab::alone(), acted: Cell::new(false) };
-        page.resize(screen);
+        let page = Self::empty(Tab::alone(), screen);
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("dist/raft-workshop.html");
         let address = format!("file://{}{rest}", file.display());
         let opened = page.browser.post("url", &json!({ "url": address }));
@@ -307,13 +321,20 @@ impl Page {
         );
     }
 
-    /// Gives the window another size.
-    pub fn resize(&self, Screen { width, height, touch }: Screen) {
-        self.browser.devtools(
-            "Emulation.setDeviceMetricsOverride",
-            json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": touch }),
-        );
+    /// Gives the window another size. All of it is laid out and can be hit, but only one pixel is shown: no test
+    /// reads pixels, and without a graphics card they take a third of the time.
+    pub fn resize(&self, screen @ Screen { touch, .. }: Screen) {
+        self.screen.set(screen);
+        let mut metrics = screen.metrics();
+        metrics["viewport"] = json!({ "x": 0, "y": 0, "width": 1, "height": 1, "scale": 1 });
+        self.browser.devtools(SET_METRICS, metrics);
         self.browser.devtools("Emulation.setTouchEmulationEnabled", json!({ "enabled": touch }));
+    }
+
+    /// Until it is loaded again the page goes on as it is, but the browser lays nothing out, which is most of the
+    /// work: for long ways on which only the hooks are read.
+    pub fn look_away(&self) {
+        self.script::<()>("document.body.style.contentVisibility = 'hidden';", &[]);
     }
 
     /// From now on the system says that its user has these wishes.
@@ -503,6 +524,19 @@ impl Page {
     /// Presses keys, one after the other, whatever has the focus.
     pub fn press(&self, keys: &[&str]) {
         self.stroke(keys, keys.iter().flat_map(|key| [("keyDown", *key), ("keyUp", *key)]));
+    }
+
+    /// Has the page get a key so many times, with no frame in between: the driver waits for one after each.
+    pub fn repeat(&self, key: &str, times: usize) {
+        self.script::<()>(
+            "const [key, times] = arguments;
+             for (let nth = 0; nth < times; nth++) {
+               document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+               await null;
+             }",
+            &[key.into(), times.into()],
+        );
+        self.acted.set(true);
     }
 
     /// Presses a key while others are held.
@@ -700,7 +734,9 @@ impl Page {
         let (_, tab) = self.browser.url().split_once("//").unwrap_or_default();
         let tab = tab.split('.').next().unwrap_or_default();
         let path = format!("{}/{name}-{tab}.png", env!("CARGO_TARGET_TMPDIR"));
-        let picture = self.browser.get("screenshot").ok();
+        let show_all = json!({ "cmd": SET_METRICS, "params": self.screen.get().metrics() });
+        let shown = self.browser.post("goog/cdp/execute", &show_all);
+        let picture = shown.and_then(|_| self.browser.get("screenshot")).ok();
         let picture = picture.and_then(|picture| BASE64_STANDARD.decode(picture.as_str()?).ok());
         match picture.map(|picture| std::fs::write(&path, picture)) {
             Some(Ok(())) => eprintln!("what the page looked like is in {path}"),

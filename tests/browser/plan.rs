@@ -64,14 +64,14 @@ fn leads(lang: &str, start: &str, end: &str, plan: &str) {
     let presses = presses(catalog, plan);
     let page = Page::open_with(LAPTOP, STILL, &format!("lang={lang}&plan={plan}"));
     page.until("the plan can be started", |page| has(page, "button", start));
-    page.press(&vec!["PageDown"; presses - 1]);
+    page.repeat("PageDown", presses - 1);
     page.until("the last page is read", |page| place(page) == last);
     page.press(&["PageDown"]);
     page.until("the plan has come to its end", |page| page.body().contains(end));
     // More presses do no harm.
     page.press(&["PageDown", "PageDown"]);
     assert!(page.body().contains(end));
-    page.press(&vec!["PageUp"; presses]);
+    page.repeat("PageUp", presses);
     page.until("the plan can be started again", |page| has(page, "button", start));
     assert_eq!(place(&page), Some((slugs[0].to_owned(), "1".to_owned())));
     assert_eq!(page.complaints(), [""; 0]);

@@ -1,7 +1,7 @@
 //! Tabs to test in. Starting a browser takes longer than most tests, so the tests share some.
 
 use std::env;
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::Write;
 use std::ops::Deref;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -144,9 +144,28 @@ impl Drop for Tab {
 }
 
 /// Chromium's headless shell where there is one: the same engine, but no windows and toolbars that take a third of the
-/// time.
+/// time. In one process, a tab starts no other one and finds fonts loaded and programs compiled.
 fn start_lightest() -> Browser {
-    Browser::start_program(&env::var("RAFT_WORKSHOP_HEADLESS_SHELL").unwrap_or_default())
+    let Ok(shell) = env::var("RAFT_WORKSHOP_HEADLESS_SHELL") else { return Browser::start() };
+    let browser = Browser::start_program(&shell, &["--single-process"]);
+    keep_programs_compiled(&browser);
+    browser
+}
+
+/// Tabs share the machine code of equal WebAssembly for as long as one of them holds it.
+fn keep_programs_compiled(browser: &Browser) {
+    let files = fs::read_dir(setting("RAFT_WORKSHOP_DIST")).expect("the page is built");
+    let names = files.filter_map(|file| file.ok()?.file_name().into_string().ok());
+    let programs: Vec<String> = names.filter(|name| name.ends_with(".wasm")).collect();
+    // Any file of the site that is only shown.
+    let address = format!("{}offline.js", setting("RAFT_WORKSHOP_URL"));
+    let opened = browser.post("url", &json!({ "url": address }));
+    opened.unwrap_or_else(|failure| panic!("{address} does not open: {failure}"));
+    browser.script::<()>(
+        "const compile = (name) => WebAssembly.compileStreaming(fetch(name));
+         window.programs = await Promise.all(arguments[0].map(compile));",
+        &[json!(programs)],
+    );
 }
 
 /// A browser, and the window that keeps it open.

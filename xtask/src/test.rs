@@ -370,7 +370,7 @@ fn browser(session: &mut Session) -> Result<()> {
     command.env("RAFT_WORKSHOP_AXE", tools::AXE.package_dir()?.join("axe.min.js"));
     // Half of its time a test waits for frames and for timers that run out.
     let cores = thread::available_parallelism().map_or(1, usize::from);
-    command.env("RUST_TEST_THREADS", (cores * 3 / 2).to_string());
+    command.env("RUST_TEST_THREADS", (cores * 2).to_string());
     let times = project::target_dir().join("browser-times");
     // There is none the first time.
     let _ = fs::remove_file(&times);

@@ -1,9 +1,15 @@
 // Runs before the page: what moves is moved fifteen times a second, and whenever a test waits for a frame.
 // Sixty times would take half of the machine, for nobody.
 const frame = window.requestAnimationFrame.bind(window);
-let moves = [];
-const move = (at) => moves.splice(0).forEach((it) => it(at));
-const goOn = () => setTimeout(() => frame((at) => (move(at), goOn())), 50);
-window.requestAnimationFrame = (it) => moves.push(it);
+const moves = [];
+let pause;
+const move = (at) => {
+  pause = clearTimeout(pause);
+  moves.splice(0).forEach((it) => it(at));
+};
+window.requestAnimationFrame = (it) => {
+  pause ??= setTimeout(() => frame(move), 50);
+  return moves.push(it);
+};
 window.nextFrame = (go) => frame((at) => (move(at), go(at)));
-goOn();
+window.wantsFrame = () => moves.length > 0;

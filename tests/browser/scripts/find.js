@@ -3,10 +3,15 @@
 const [scope, selector, role, name] = arguments;
 const namesakes = (element) => [element, ...(element.labels ?? []), ...(element.ariaLabelledByElements ?? [])];
 // Before each answer about a name or a role the browser goes through the whole page: only those are
-// asked about that bear the name's first word somewhere.
-const [word] = name.split(" ");
-const mayBeCalledSo = (element) =>
-  namesakes(element).some((it) => [it.textContent, it.ariaLabel, it.title].some((text) => text?.includes(word)));
+// asked about that bear all words of the name somewhere, and a plain button is known to be one.
+const words = name.match(/[\p{L}\p{N}]+/gu) ?? [];
+const mayBeCalledSo = (element) => {
+  const texts = namesakes(element).flatMap((it) => [it.textContent, it.ariaLabel, it.title]).join();
+  return words.every((word) => texts.includes(word));
+};
+const isPlainButton = (element) =>
+  element.matches("button:not([role])") && !element.closest("[inert], [aria-hidden=true]");
+const roleOf = (element) => (isPlainButton(element) ? "button" : element.computedRole || element.localName);
 return [...(scope ?? document).querySelectorAll(selector)].filter((element) =>
   element.checkVisibility() && mayBeCalledSo(element) && (!name || element.computedName === name)
-    && (element.computedRole || element.localName) === role);
+    && roleOf(element) === role);

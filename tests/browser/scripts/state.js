@@ -33,8 +33,8 @@ for (;;) {
   if (!app?.dataset.timeUs || app.dataset.deferred === "coming") return null;
   const state = read(app);
   const news = JSON.stringify({ ...state, time_us: 0 });
-  if (!waits || window.told !== news || performance.now() > end) {
-    window.told = news;
+  if (!waits || window.reported !== news || performance.now() > end) {
+    window.reported = news;
     return state;
   }
 }
