@@ -1,7 +1,7 @@
 //! What moves: once a frame the clock goes on, and notes and timers are put where they belong.
 //!
 //! Only when an event is due does the page draw anything anew; in between, nothing but positions
-//! change, and they are written to the elements directly.
+//! change, and they are written to the elements directly. While nothing moves, no frame is asked for.
 
 use std::cell::{Cell, RefCell};
 use std::collections::HashMap;
@@ -44,6 +44,9 @@ pub struct FrameInput {
     pub timer_grid_us: Micros,
     /// Whether the clock runs. While it does, a timer that starts anew waits for the others.
     pub is_playing: bool,
+    /// Whether a hand races over the tape. Timers wait until it slows down: they would only flicker, and have
+    /// every sheet painted in every frame.
+    pub hand_races: bool,
 }
 
 /// How time becomes a place on the tape.
@@ -85,6 +88,8 @@ struct Canvas {
     /// What was painted last; nothing if there is something new to paint from.
     painted: Option<(Micros, Option<(EnvelopeId, f64)>)>,
     moment: Instant,
+    /// None before the page is drawn, and once it is gone.
+    frames: Option<Frames>,
 }
 
 /// The time that is shown, and the note that is being handed over.
@@ -113,37 +118,55 @@ impl Painter {
     fn set_frame_input(&self, input: FrameInput) {
         let mut canvas = self.0.borrow_mut();
         canvas.input = Some(input);
-        canvas.painted = None;
+        canvas.invalidate();
     }
 
     /// The stage is gone: only the time is told from now on.
     fn clear(&self) {
         let mut canvas = self.0.borrow_mut();
         canvas.input = None;
-        canvas.painted = None;
+        canvas.invalidate();
     }
 
     /// The cursor stands on this tape from now on.
     fn set_tape(&self, tape: TapeScale) {
         let mut canvas = self.0.borrow_mut();
         canvas.tape = Some(tape);
-        canvas.painted = None;
+        canvas.invalidate();
     }
 
     /// Takes over the elements of a stage that has just been drawn, and puts them in place before
     /// the browser shows them.
-    fn collect(&self) {
-        self.0.borrow_mut().collect();
+    /// `resting_at` is the time if nothing moves: the last frame's is of no use after a leap back.
+    fn collect(&self, resting_at: Option<Micros>) {
+        let mut canvas = self.0.borrow_mut();
+        if let Some(time) = resting_at {
+            canvas.moment = Instant { time: time as f64, handed: None };
+        }
+        canvas.collect();
     }
 
-    fn paint(&self, moment: Instant) {
+    fn paint(&self, moment: Instant, moves_on: bool) {
         let mut canvas = self.0.borrow_mut();
         canvas.moment = moment;
         canvas.paint();
+        canvas.frames.iter().filter(|_| moves_on).for_each(Frames::request);
+    }
+
+    fn set_frames(&self, frames: Option<Frames>) {
+        let mut canvas = self.0.borrow_mut();
+        canvas.frames = frames;
+        canvas.invalidate();
     }
 }
 
 impl Canvas {
+    /// What was painted holds no more: the next frame paints anew, if nobody does before.
+    fn invalidate(&mut self) {
+        self.painted = None;
+        self.frames.iter().for_each(Frames::request);
+    }
+
     fn collect(&mut self) {
         let document = web_sys::window().and_then(|window| window.document());
         let root = document.and_then(|document| document.query_selector(".app").ok().flatten());
@@ -177,7 +200,7 @@ impl Canvas {
             .collect();
         self.cursor = all(&root, ".tape-cursor").pop();
         self.root = Some(root);
-        self.painted = None;
+        self.invalidate();
         self.paint();
     }
 
@@ -205,7 +228,8 @@ impl Canvas {
             }
         }
         let timer_now = now - now % frame.timer_grid_us.max(1);
-        let is_their_turn = !frame.is_playing || self.timers_at != Some(timer_now);
+        let is_their_turn =
+            if frame.is_playing { self.timers_at != Some(timer_now) } else { !frame.hand_races };
         self.timers_at = Some(timer_now);
         let moving = |timer: &&mut TimerElement| is_their_turn || timer.written.is_none();
         for timer in self.timers.iter_mut().filter(moving) {
@@ -314,7 +338,8 @@ pub fn use_painter(
     let latest = use_latest(session);
     {
         let painter = painter.clone();
-        use_effect(move || painter.collect());
+        let resting_at = (!moves(session)).then(|| session.cluster().now());
+        use_effect(move || painter.collect(resting_at));
     }
     {
         let (painter, clock, shared) = (painter.clone(), clock.clone(), shared.clone());
@@ -326,11 +351,12 @@ pub fn use_painter(
                 animation: None,
                 last: None,
             };
-            let frames = Frames::start(move |at| {
+            let frames = Frames::new(move |at| {
                 let session = latest.borrow().clone();
                 frame_clock.frame(&session, at);
             });
-            move || frames.stop()
+            painter.set_frames(Some(frames));
+            move || painter.set_frames(None)
         });
     }
     (*painter).clone()
@@ -355,6 +381,11 @@ pub fn use_tape_scale(painter: &Painter, tape: TapeScale) {
     use_effect_with(tape, move |tape| painter.set_tape(tape.clone()));
 }
 
+/// Whether the next frame differs from this one, though nobody does anything.
+fn moves(session: &AppState) -> bool {
+    session.is_playing() || session.animation().is_some()
+}
+
 /// What turns wall time into virtual time.
 struct FrameClock {
     clock: Rc<Cell<f64>>,
@@ -362,14 +393,14 @@ struct FrameClock {
     painter: Painter,
     /// The animation that is under way, and when it began.
     animation: Option<(u64, f64)>,
-    /// When the last frame was.
+    /// When the last frame was, if something moved in it.
     last: Option<f64>,
 }
 
 impl FrameClock {
     fn frame(&mut self, session: &AppState, at: f64) {
         let gap = self.last.map_or(0.0, |last| (at - last).clamp(0.0, MAX_GAP_MS));
-        self.last = Some(at);
+        self.last = moves(session).then_some(at);
         let now = session.cluster().now() as f64;
         let moment = match session.animation() {
             Some(animation) => self.animation(session, animation, at),
@@ -383,7 +414,7 @@ impl FrameClock {
                 Instant { time: now, handed: None }
             }
         };
-        self.painter.paint(moment);
+        self.painter.paint(moment, moves(session));
     }
 
     /// The clock goes on; what is due happens.
@@ -430,41 +461,37 @@ impl FrameClock {
     }
 }
 
-/// Calls a function once a frame until it is stopped.
+/// Calls a function in the next frame whenever that is asked for, until it is dropped.
 struct Frames {
-    stopped: Rc<Cell<bool>>,
+    paint: Closure<dyn FnMut(f64)>,
+    /// The browser's number for the frame that is to come.
+    requested: Rc<Cell<Option<i32>>>,
 }
-
-type Frame = Closure<dyn FnMut(f64)>;
 
 impl Frames {
-    fn start(mut paint: impl FnMut(f64) + 'static) -> Self {
-        let stopped = Rc::new(Cell::new(false));
-        let again: Rc<RefCell<Option<Frame>>> = Rc::default();
-        let next = again.clone();
-        let stop = stopped.clone();
-        *again.borrow_mut() = Some(Closure::new(move |at: f64| {
-            if stop.get() {
-                // Nobody asks for another frame: the closure is free to go.
-                next.borrow_mut().take();
-                return;
-            }
+    fn new(mut paint: impl FnMut(f64) + 'static) -> Self {
+        let requested = Rc::new(Cell::new(None));
+        let pending = requested.clone();
+        let paint = Closure::new(move |at: f64| {
+            pending.set(None);
             paint(at);
-            request(&next);
-        }));
-        request(&again);
-        Self { stopped }
+        });
+        Self { paint, requested }
     }
 
-    fn stop(self) {
-        self.stopped.set(true);
+    fn request(&self) {
+        if let (None, Some(window)) = (self.requested.get(), web_sys::window()) {
+            let paint = self.paint.as_ref().unchecked_ref();
+            self.requested.set(window.request_animation_frame(paint).ok());
+        }
     }
 }
 
-fn request(frame: &Rc<RefCell<Option<Frame>>>) {
-    let frame = frame.borrow();
-    if let (Some(window), Some(frame)) = (web_sys::window(), frame.as_ref()) {
-        // It fails only in a window that is gone.
-        let _ = window.request_animation_frame(frame.as_ref().unchecked_ref());
+impl Drop for Frames {
+    fn drop(&mut self) {
+        if let (Some(frame), Some(window)) = (self.requested.get(), web_sys::window()) {
+            // It fails only in a window that is gone.
+            let _ = window.cancel_animation_frame(frame);
+        }
     }
 }

@@ -167,6 +167,7 @@ impl StageProps {
             },
             timer_grid_us: timer_step / Micros::from(self.slowness),
             is_playing: self.playing,
+            hand_races: self.scrubbing && !self.readable,
         }
     }
 

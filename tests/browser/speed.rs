@@ -64,3 +64,33 @@ fn real_time_keeps_up() {
         });
     }
 }
+
+#[test]
+fn while_the_clock_stands_no_frame_is_asked_for() {
+    let wants_frame = |page: &Page| page.script::<bool>("return wantsFrame();", &[]);
+    let page = Page::open("seed=42");
+    assert!(wants_frame(&page));
+    page.click("Pause");
+    page.until("the page rests", |page| !wants_frame(page));
+    let paused = page.state();
+    page.click("Play");
+    page.wait_until("the clock goes on", |state| state.time_us > paused.time_us);
+}
+
+#[test]
+fn after_a_leap_back_nothing_is_painted_at_the_time_that_was_left() {
+    let page = Page::open("seed=42&speed=5");
+    page.wait_for_leader();
+    page.click("Pause");
+    page.find("slider", "").focus();
+    page.script::<()>(
+        "const app = document.querySelector('.app');
+         window.times = [];
+         new MutationObserver(() => times.push(+app.dataset.timeUs)).observe(app, { attributeFilter: ['data-time-us'] });",
+        &[],
+    );
+    page.press(&["Home"]);
+    page.wait_until("it is at the start", |state| state.time_us == 0);
+    let times: Vec<u64> = page.script("return times;", &[]);
+    assert_eq!(times.iter().max(), Some(&0));
+}

@@ -86,6 +86,26 @@ fn what_is_to_be_read_is_there_when_the_hand_rests() {
 }
 
 #[test]
+fn timers_are_right_when_a_hand_that_raced_rests() {
+    let page = Page::open("seed=42&speed=5");
+    let timers = |page: &Page| -> Vec<String> {
+        page.script(
+            "return [...document.querySelectorAll('.sheet-left')].map((it) => it.textContent);",
+            &[],
+        )
+    };
+    eventful(&page);
+    // Away from the end, a button more makes the tape shorter.
+    touch(&page, 0.01);
+    touch(&page, 0.01);
+    let at_the_start = timers(&page);
+    touch(&page, 0.4);
+    assert_ne!(timers(&page), at_the_start);
+    page.drag(on_strip(&page, 0.4), on_strip(&page, 0.01));
+    page.until("the timers are those of the start", |page| timers(page) == at_the_start);
+}
+
+#[test]
 fn a_mark_leads_right_behind_what_it_stands_for() {
     let page = Page::open("seed=42&speed=5");
     let end = eventful(&page);
