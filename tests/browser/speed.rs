@@ -86,7 +86,8 @@ fn after_a_leap_back_nothing_is_painted_at_the_time_that_was_left() {
     page.script::<()>(
         "const app = document.querySelector('.app');
          window.times = [];
-         new MutationObserver(() => times.push(+app.dataset.timeUs)).observe(app, { attributeFilter: ['data-time-us'] });",
+         const record = () => app.dataset.events === '0' && times.push(+app.dataset.timeUs);
+         new MutationObserver(record).observe(app, { attributeFilter: ['data-time-us'] });",
         &[],
     );
     page.press(&["Home"]);

@@ -11,5 +11,6 @@ window.requestAnimationFrame = (it) => {
   pause ??= setTimeout(() => frame(move), 50);
   return moves.push(it);
 };
+window.cancelAnimationFrame = (nth) => delete moves[nth - 1];
 window.nextFrame = (go) => frame((at) => (move(at), go(at)));
 window.wantsFrame = () => moves.length > 0;

@@ -13,5 +13,5 @@ const isPlainButton = (element) =>
   element.matches("button:not([role])") && !element.closest("[inert], [aria-hidden=true]");
 const roleOf = (element) => (isPlainButton(element) ? "button" : element.computedRole || element.localName);
 return [...(scope ?? document).querySelectorAll(selector)].filter((element) =>
-  element.checkVisibility() && mayBeCalledSo(element) && (!name || element.computedName === name)
-    && roleOf(element) === role);
+  element.checkVisibility({ visibilityProperty: true }) && mayBeCalledSo(element)
+    && (!name || element.computedName === name) && roleOf(element) === role);
