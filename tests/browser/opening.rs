@@ -147,9 +147,15 @@ fn what_the_server_does_not_have_is_named() {
 
 #[test]
 fn a_browser_without_web_assembly_is_told_so() {
-    let prepare = |page: &Page| page.run_first("delete window.WebAssembly;");
+    let prepare = |page: &Page| {
+        page.run_first("delete window.WebAssembly;
+             window.fetched = [];
+             window.fetch = new Proxy(fetch, { apply: (it, _, how) => (fetched.push(`${how[0]}`), it(...how)) });")
+    };
     let page = Page::open_prepared(PHONE, prepare, "");
     assert!(said(&page).contains("This browser can’t run the page."));
+    let fetched: Vec<String> = page.script("return fetched;", &[]);
+    assert!(!fetched.iter().any(|it| it.ends_with(".wasm")), "the program is tried: {fetched:?}");
 }
 
 /// What doesn't parse there is newer than the browser: nobody has to report that.
