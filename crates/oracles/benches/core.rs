@@ -16,10 +16,10 @@ use cluster::{ClientEvent, Cluster, Command, Event, EventKind, NetworkEvent, Set
 use raft::{Config, Value};
 
 /// How often each figure is taken; the median counts.
-const RUNS: usize = 5;
+const RUNS: usize = 25;
 
 /// How long one run takes at least, in seconds of CPU time.
-const RUN_S: f64 = 0.4;
+const RUN_S: f64 = 0.1;
 
 /// After so many requests a new cluster begins: logs have a limit, and people's are short.
 const REQUESTS_PER_CLUSTER: usize = 2_000;
@@ -59,22 +59,23 @@ const KINDS: [Kind; 3] = [
 
 fn main() {
     // Cargo hands over options such as `--bench`; there is nothing to choose.
-    // What is compared is measured within seconds.
+    let subjects = || OURS.iter().chain(&PEERS);
     for (nth, (kind, unit, figure)) in KINDS.into_iter().enumerate() {
-        for (name, works) in OURS.iter().chain(&PEERS) {
-            let done = median_rates(works[nth]);
+        // They take turns: a shared machine changes its speed from second to second.
+        let round = || subjects().map(|(_, works)| rates(works[nth])).collect::<Vec<_>>();
+        let rounds: Vec<Vec<Done>> = (0..RUNS).map(|_| round()).collect();
+        for (subject, (name, _)) in subjects().enumerate() {
+            let done = median_rates(&rounds, subject);
             host::say(&format!("{name} {kind} {unit}: {:.0}", figure(&done)));
             host::say(&format!("{name} {kind} messages/s: {:.0}", done.messages));
         }
     }
 }
 
-/// What is done per second of CPU time.
-fn median_rates(work: Work) -> Done {
-    rates(work);
-    let runs: Vec<Done> = (0..RUNS).map(|_| rates(work)).collect();
+/// What a subject does per second of CPU time.
+fn median_rates(rounds: &[Vec<Done>], subject: usize) -> Done {
     let median = |figure: fn(&Done) -> f64| {
-        let mut figures: Vec<f64> = runs.iter().map(figure).collect();
+        let mut figures: Vec<f64> = rounds.iter().map(|round| figure(&round[subject])).collect();
         figures.sort_by(f64::total_cmp);
         figures[RUNS / 2]
     };
