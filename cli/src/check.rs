@@ -1,7 +1,7 @@
 //! `raft-workshop check`: holds the trace of another implementation against the rules of Raft.
 
-use std::fs::{self, File};
-use std::io::{self, BufRead, BufReader, Read, Write};
+use std::fs;
+use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -13,7 +13,7 @@ use observed::{
 use serde_json::{Value, json};
 use text::Texts;
 
-use crate::input::{is_stdin, unreadable};
+use crate::input::{open, unreadable};
 use crate::output::{Format, MaybeUnread, complain, stdout};
 
 /// Find the first step in the log of your own Raft that the paper does not allow
@@ -104,14 +104,6 @@ pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
 
 fn options_in(names: &str) -> Result<TraceOptions, String> {
     TraceOptions::of(names).map_err(|reason| reason.sentence(&Texts::english()))
-}
-
-fn open(path: &Path) -> Result<Box<dyn BufRead>> {
-    Ok(if is_stdin(path) {
-        Box::new(io::stdin().lock())
-    } else {
-        Box::new(BufReader::new(File::open(path).map_err(|error| unreadable(path, error))?))
-    })
 }
 
 /// Tells where two traces differ: what a server does in one, and what in the other.

@@ -1,7 +1,7 @@
 //! What is played: a script, a lesson or a saved run, from a file or from standard input.
 
 use std::fs::File;
-use std::io::{self, ErrorKind, Read};
+use std::io::{self, BufRead, BufReader, ErrorKind, Read};
 use std::path::Path;
 
 use anyhow::{Result, anyhow, bail};
@@ -16,13 +16,8 @@ const STDIN: &str = "-";
 /// When there is no such file, it can't be read, or nothing that is in it can be played: a picture,
 /// say, or nothing at all.
 pub fn read(path: &Path) -> Result<String> {
-    let source: Box<dyn Read> = if is_stdin(path) {
-        Box::new(io::stdin())
-    } else {
-        Box::new(File::open(path).map_err(|error| unreadable(path, error))?)
-    };
     let mut bytes = Vec::new();
-    source
+    open(path)?
         .take(MAX_FILE_BYTES as u64 + 1)
         .read_to_end(&mut bytes)
         .map_err(|error| unreadable(path, error))?;
@@ -34,6 +29,20 @@ pub fn read(path: &Path) -> Result<String> {
         Some(reason) => bail!("{}: {reason}", path.display()),
         None => Ok(text),
     }
+}
+
+/// Opens a file, or standard input for `-`.
+///
+/// # Errors
+/// When there is no such file, or it can't be read.
+pub fn open(path: &Path) -> Result<Box<dyn BufRead>> {
+    if is_stdin(path) {
+        return Ok(Box::new(io::stdin().lock()));
+    }
+    let mut file = BufReader::new(File::open(path).map_err(|error| unreadable(path, error))?);
+    // A folder can be opened like a file; only reading tells them apart.
+    file.fill_buf().map_err(|error| unreadable(path, error))?;
+    Ok(Box::new(file))
 }
 
 /// Whether the name stands for standard input.

@@ -1,5 +1,6 @@
 //! Where pages knock: TCP, with or without TLS.
 
+use std::fs;
 use std::io;
 use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
@@ -19,6 +20,8 @@ use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tokio_rustls::server::TlsStream;
+
+use crate::input::unreadable;
 
 /// How long a browser may take to agree on keys.
 const PATIENCE: Duration = Duration::from_secs(10);
@@ -51,9 +54,13 @@ impl Door {
     /// # Errors
     /// When the certificate or the key can't be read, or they do not belong together.
     pub fn secure(listener: TcpListener, certificate: &Path, key: &Path) -> Result<Self> {
-        let chain = CertificateDer::pem_file_iter(certificate).and_then(Iterator::collect);
-        let chain = chain.with_context(|| unreadable(certificate, "certificate"))?;
-        let key = PrivateKeyDer::from_pem_file(key).with_context(|| unreadable(key, "key"))?;
+        let read = |path| fs::read(path).map_err(|error| unreadable(path, error));
+        let chain: Result<Vec<_>, _> =
+            CertificateDer::pem_slice_iter(&read(certificate)?).collect();
+        let chain = chain.ok().filter(|chain| !chain.is_empty());
+        let chain = chain.with_context(|| no_pem(certificate, "certificate"))?;
+        let key =
+            PrivateKeyDer::from_pem_slice(&read(key)?).ok().with_context(|| no_pem(key, "key"))?;
         #[expect(deprecated, reason = "the provider that is recommended takes minutes to build")]
         let provider = ring::default_provider();
         let config = ServerConfig::builder_with_provider(Arc::new(provider));
@@ -69,7 +76,7 @@ impl Door {
     }
 }
 
-fn unreadable(path: &Path, name: &str) -> String {
+fn no_pem(path: &Path, name: &str) -> String {
     format!("there is no {name} in PEM form in {}", path.display())
 }
 

@@ -99,6 +99,9 @@ const PAGE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 const MAX_CONNECTIONS: u64 = 1 << 16;
 
 fn read(folder: &Path) -> Result<Site> {
+    if !folder.is_dir() {
+        return Err(anyhow!("there is no folder {}", folder.display()));
+    }
     let site = Site::read(folder).with_context(|| format!("{} can't be read", folder.display()))?;
     if site.has_page() {
         return Ok(site);

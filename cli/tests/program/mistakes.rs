@@ -47,10 +47,19 @@ fn a_wrong_call_is_told_in_a_line() {
 #[test]
 fn what_can_not_be_read_is_told_in_a_line() {
     let folder = folder().into_os_string().into_string().expect("its name is text");
-    for command in ["play", "trace"] {
+    for command in ["play", "trace", "check"] {
         refused(&[command, "missing.raft"], 2, "error: there is no file missing.raft");
         refused(&[command, &folder], 2, &format!("error: {folder} is a folder, not a file"));
     }
+}
+
+#[test]
+fn what_a_host_misses_is_told_in_a_line() {
+    refused(&["serve", "--dir", "missing"], 2, "error: there is no folder missing");
+    let secure = |file| ["serve", "--port", "0", "--cert", file, "--key", file];
+    refused(&secure("missing.pem"), 2, "error: there is no file missing.pem");
+    let words = file("words.pem", b"hello");
+    refused(&secure(&words), 2, &format!("error: there is no certificate in PEM form in {words}"));
 }
 
 #[cfg(target_os = "linux")]
