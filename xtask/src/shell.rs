@@ -25,7 +25,16 @@ pub fn cargo() -> Command {
 
 /// Cargo itself, started where we are called.
 pub fn cargo_here() -> Command {
-    Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
+    let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    // `cargo run` tells us of our own package. Build scripts watch these variables: handed on, they would
+    // have everything above `ring` built anew whenever somebody calls cargo directly in between.
+    for (name, _) in env::vars_os() {
+        if ["CARGO_PKG_", "CARGO_MANIFEST_"].iter().any(|it| name.to_string_lossy().starts_with(it))
+        {
+            command.env_remove(name);
+        }
+    }
+    command
 }
 
 /// Runs a command to its end, its output going where ours goes.
@@ -128,6 +137,14 @@ fn line(command: &Command) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn cargo_is_told_nothing_of_our_own_package() {
+        let command = cargo();
+        for name in ["CARGO_PKG_NAME", "CARGO_MANIFEST_DIR"] {
+            assert!(command.get_envs().any(|it| it == (name.as_ref(), None)), "{name}");
+        }
+    }
 
     #[test]
     fn a_program_that_is_not_there_is_named() {
