@@ -5,7 +5,9 @@ use support::programs::Nats;
 
 use crate::host::RoomsHost;
 use crate::page::{LAPTOP, PHONE, Page};
-use crate::room::{agree, come_in, forgive_the_cut, is_asked, open_room, shown, wait_for_people};
+use crate::room::{
+    agree, come_in, forgive_the_cut, is_asked, open_room, shown, wait_for_people, wait_for_seats,
+};
 
 const GAMES: [&str; 5] = ["game-1", "game-2", "game-3", "game-4", "game-5"];
 
@@ -70,6 +72,7 @@ fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost)) {
     presenter.until("it has its room", |page| {
         page.body().contains("Start the plan") && shown(page).0 == "presenter"
     });
+    wait_for_seats(&presenter);
     presenter.click("Start the plan");
 
     let (mut games, mut answers) = (Vec::new(), 0);

@@ -78,6 +78,13 @@ pub fn wait_for_people(presenter: &Page, people: usize) {
     presenter.until("they are there", |page| page.body().contains(&words));
 }
 
+/// Until the presenter has learned from the host who sits where, nobody is asked.
+pub fn wait_for_seats(presenter: &Page) {
+    presenter.until("the seats are taken", |page| {
+        page.script("return !!document.querySelector('[data-seat=taken]');", &[])
+    });
+}
+
 /// All pages show the same moment of the same run.
 pub fn agree(pages: &[&Page]) {
     let now = |page: &Page| {
@@ -133,6 +140,7 @@ fn phones_are_the_servers_whoever_dies_and_returns() {
     }
     presenter.click("To the table");
     let all: Vec<&Page> = phones.iter().chain([&presenter]).collect();
+    wait_for_seats(&presenter);
     presenter.click("Step");
     for round in 0..6 {
         presenter.until("somebody is asked", |_| phones.iter().any(is_asked));
@@ -240,8 +248,9 @@ fn whoever_closes_the_tab_and_opens_the_link_again_is_the_same_person() {
     // What a tab keeps is gone with it.
     phone.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
     phone.reload();
-    phone.until("it is in the room", |page| !shown(page).0.is_empty());
-    assert!(phone.body().contains("Ann"));
+    phone.until("it is in the room", |page| {
+        !shown(page).0.is_empty() && page.body().contains("Ann")
+    });
     wait_for_people(&presenter, 1);
 }
 
@@ -298,11 +307,13 @@ fn a_phone_that_is_too_early_does_not_lead_a_game_off_its_way() {
     let is_s1 = |phone: &&Page| phone.body().contains("You are S1");
     presenter.until("somebody is S1", |_| phones.iter().any(|phone| is_s1(&phone)));
     let leader = phones.iter().find(is_s1).expect("one is");
+    wait_for_seats(&presenter);
     presenter.until("the leader has written its notes", |page| {
         page.press(&["PageDown"]);
         // Whoever leads on before the phones have heard goes past the leader's turn.
         agree(&[page, leader]);
-        if is_asked(leader) {
+        if page.script("return !!document.querySelector('.sheet.asked[data-server=S1]');", &[]) {
+            leader.until("it is asked", is_asked);
             let before = shown(page).1;
             answer(leader);
             page.until("the answer has come", |page| shown(page).1 > before);
