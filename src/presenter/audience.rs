@@ -15,10 +15,11 @@ use crate::lesson::{lesson_page, role_strip};
 use crate::panels::panel;
 use crate::seat::seat_panel;
 use crate::shell::banner::Banner;
-use crate::shell::lamps::Lamps;
+use crate::shell::lamps::lamps;
 use crate::table::paint::Painter;
 use crate::tape::tape;
 use crate::ui::button::Button;
+use crate::ui::latest::use_followed;
 use crate::ui::shared::use_shared;
 
 /// What the room sees.
@@ -38,6 +39,7 @@ pub fn AudienceView(props: &AudienceProps) -> Html {
     let presenter = use_context::<Option<PresenterState>>().flatten().unwrap_or_default();
     let AudienceProps { session, painter } = props;
     let cluster = session.cluster();
+    let past = use_followed(!session.is_scrubbing, || session.past().clone());
     html! {
         <>
             <div class="above">
@@ -50,8 +52,8 @@ pub fn AudienceView(props: &AudienceProps) -> Html {
                 { panel(session) }
             </aside>
             <div class="room-line">
-                <Reason past={session.past().clone()} />
-                <Lamps cluster={cluster.clone()} />
+                <Reason {past} />
+                { lamps(cluster) }
                 <Button class="presented-out" name={shared.text(key!("presenter-controls"))}
                     onclick={presenter.show_controls} />
             </div>

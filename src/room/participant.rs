@@ -17,7 +17,7 @@ use super::exam::AskedExam;
 use super::question::SharedPage;
 use super::words::{kept, name_of, refusal, trouble};
 use crate::seat::seat_panel;
-use crate::shell::lamps::Lamps;
+use crate::shell::lamps::lamps;
 use crate::shell::languages::Languages;
 use crate::shell::views::Views;
 use crate::shell::why::Why;
@@ -67,7 +67,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
                 }
                 { free_seats(&shared, &room, cluster) }
                 <SharedPage />
-                <Lamps cluster={cluster.clone()} />
+                { lamps(cluster) }
                 <Why branch={session.history().branch().clone()} place={session.place()}
                     past={session.past().clone()} readable={session.is_readable()} still={None::<AttrValue>} />
             </aside>

@@ -23,7 +23,7 @@ use crate::shell::banner::Banner;
 use crate::shell::dropping;
 use crate::shell::header::Header;
 use crate::shell::keys;
-use crate::shell::lamps::Lamps;
+use crate::shell::lamps::lamps;
 use crate::shell::language;
 use crate::shell::script_bar::ScriptBarProps;
 use crate::shell::why::WhyProps;
@@ -82,7 +82,7 @@ pub fn App(props: &AppProps) -> Html {
     let (players, alarm) = (Rc::new(room.players(&shared)), room.alarm());
     let dropping = dropping::use_dropping(&open_file);
     let painter = paint::use_painter(&session, &shared, &clock);
-    let read = use_followed(&*session, !session.is_scrubbing);
+    let read = use_followed(!session.is_scrubbing, || AppState::clone(&session));
     let lettering = if presenter.is_bare { Lettering::Largest } else { Lettering::Usual };
     let is_whole = !props.embedded && !presenter.is_bare && !is_guest;
     html! {
@@ -184,10 +184,9 @@ fn above(session: &AppState, onlanguage: Callback<Language>) -> Html {
     }
 }
 
-/// Beside and below the stage of a page that has all its parts. The column that says why tells of `read`: nobody
-/// reads while a hand goes through time.
+/// Beside and below the stage of a page that has all its parts. The column that says why and the buttons go by
+/// `read`: nobody reads or presses while a hand goes through time.
 fn whole(session: &AppState, read: &AppState, shared: &Shared, painter: &Painter) -> Html {
-    let cluster = session.cluster();
     let still = match (read.is_playing(), read.is_holding()) {
         (true, _) => None,
         (false, true) => Some(shared.text(key!("still-hold"))),
@@ -198,7 +197,7 @@ fn whole(session: &AppState, read: &AppState, shared: &Shared, painter: &Painter
             <aside class="side">
                 if session.offers_story { { part(Part::StoryOffer) } }
                 { part(Part::Lesson(session.clone())) }
-                <Lamps cluster={cluster.clone()} />
+                { lamps(session.cluster()) }
                 { part(Part::SeatBar(session.clone())) }
                 { part(Part::SeatPanel(session.clone())) }
                 { part(Part::Panel(session.clone())) }
@@ -214,7 +213,7 @@ fn whole(session: &AppState, read: &AppState, shared: &Shared, painter: &Painter
                 { part(Part::ScriptBar(Box::new(ScriptBarProps { program: program.clone() }))) }
             }
             { part(Part::Tape(session.clone(), painter.clone())) }
-            { actions(session) }
+            { actions(read) }
         </>
     }
 }

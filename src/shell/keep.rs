@@ -164,7 +164,10 @@ pub fn use_keeper(session: &AppState, shared: &Shared, embedded: bool) {
             }
             let before = keeper.latest.replace(session.clone());
             keeper.is_behind = !embedded;
-            let is_due = !session.is_playing() && !session.is_scrubbing
+            if session.is_scrubbing {
+                return;
+            }
+            let is_due = !session.is_playing()
                 || before.is_none_or(|before| somebody_acted(&before, session))
                 || now_ms() - keeper.kept_at_ms > EVERY_MS;
             if let Err(trouble) = if is_due { keeper.keep() } else { Ok(()) }

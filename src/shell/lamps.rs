@@ -1,7 +1,5 @@
 //! The properties that always hold, each with a lamp.
 
-use std::rc::Rc;
-
 use cluster::{Cluster, Property};
 use text::key;
 use yew::prelude::*;
@@ -10,18 +8,26 @@ use crate::ui::shared::use_shared;
 
 /// What the lamps tell of.
 #[derive(Clone, PartialEq, Properties)]
-pub struct LampsProps {
-    /// The cluster.
-    pub cluster: Rc<Cluster>,
+struct LampsProps {
+    violated: Option<Property>,
+    /// Whether clients ask again.
+    tries_again: bool,
+}
+
+/// The lamps of this cluster.
+pub fn lamps(cluster: &Cluster) -> Html {
+    html! {
+        <Lamps violated={cluster.violation().map(|violation| violation.property())}
+            tries_again={cluster.settings().client_retry_us.is_some()} />
+    }
 }
 
 /// A lamp a property; one for clients that ask again, and so could have something done twice, only
 /// where there are such.
 #[component]
-pub fn Lamps(props: &LampsProps) -> Html {
+fn Lamps(props: &LampsProps) -> Html {
     let shared = use_shared();
-    let violated = props.cluster.violation().map(|violation| violation.property());
-    let tries_again = props.cluster.settings().client_retry_us.is_some();
+    let LampsProps { violated, tries_again } = *props;
     let lamp = |property: Property| {
         let (name, sentence) = explain::property(&shared.texts, property);
         let holds = violated != Some(property);

@@ -108,7 +108,8 @@ pub fn Sheet(props: &SheetProps) -> Html {
             { second_line(&shared, props) }
             <div class="sheet-head" title={shared.text(key!("sheet-head"))}>{ head(&shared, sheet) }</div>
             <p class="sheet-caption">{ &props.caption }</p>
-            { actions(&shared, props) }
+            <SheetButtons id={sheet.id} state={sheet.state} leads={sheet.role == RoleKind::Leader} taken={props.taken}
+                no_timeout={props.no_timeout.clone()} no_request={props.no_request.clone()} />
         </section>
     }
 }
@@ -232,7 +233,7 @@ fn head(shared: &Shared, sheet: &scene::Sheet) -> Html {
             if let Some(tallies) = &sheet.votes {
                 <span><span class={classes!((tallies.len() > 1).then_some("sheet-of"))}>{ shared.text(key!("sheet-votes")) }</span>{ " " }<b>{ votes(tallies) }</b></span>
             }
-            if sheet.timer.is_some() && sheet.votes.is_none() {
+            if sheet.has_timer && sheet.votes.is_none() {
                 <span><span class="sheet-of">{ shared.text(key!("sheet-timer")) }</span>{ " " }<b class="sheet-left" data-unit={shared.text(key!("sheet-unit"))}></b></span>
             }
         </>
@@ -245,9 +246,22 @@ fn votes(tallies: &Tallies) -> String {
     tallies.iter().map(part).collect::<Vec<_>>().join(" · ")
 }
 
+/// The little of a sheet that its buttons depend on: they are half of its elements.
+#[derive(Clone, PartialEq, Properties)]
+struct SheetButtonsProps {
+    id: ServerId,
+    state: NodeState,
+    leads: bool,
+    taken: bool,
+    no_timeout: Option<AttrValue>,
+    no_request: Option<AttrValue>,
+}
+
 /// What can be done to a server.
-fn actions(shared: &Shared, props: &SheetProps) -> Html {
-    let id = props.sheet.id;
+#[component]
+fn SheetButtons(props: &SheetButtonsProps) -> Html {
+    let shared = use_shared();
+    let id = props.id;
     let button = |key: Key, sign: Icon, action: Action, reason: Option<AttrValue>| {
         html! {
             <Button class="icon-button" compact=true {sign} {reason} name={shared.text(key)}
@@ -257,31 +271,31 @@ fn actions(shared: &Shared, props: &SheetProps) -> Html {
     let act = |command: Command| Action::Cluster(ClusterAction::Do(command));
     html! {
         <div class="sheet-actions">
-            if props.sheet.state == NodeState::Crashed {
+            if props.state == NodeState::Crashed {
                 { button(key!("server-restart"), Icon::Restart, act(Command::Restart(id)), None) }
             } else {
                 { button(key!("server-crash"), Icon::Crash, act(Command::Crash(id)), None) }
             }
-            if props.sheet.state == NodeState::Paused {
+            if props.state == NodeState::Paused {
                 { button(key!("server-resume"), Icon::Play, act(Command::Resume(id)), None) }
             } else {
                 { button(key!("server-pause"), Icon::Pause, act(Command::Pause(id)),
-                    (props.sheet.state == NodeState::Crashed).then(|| is_crashed(shared, id))) }
+                    (props.state == NodeState::Crashed).then(|| is_crashed(&shared, id))) }
             }
             { button(key!("server-timeout"), Icon::Timeout, act(Command::Timeout(id)), props.no_timeout.clone()) }
-            if props.sheet.state == NodeState::Up && props.sheet.role == RoleKind::Leader {
+            if props.state == NodeState::Up && props.leads {
                 { button(key!("server-heartbeat"), Icon::Heartbeat, act(Command::Heartbeat(id)), None) }
             }
             { button(key!("server-request"), Icon::Request, Action::Cluster(ClusterAction::Request(Some(id))), props.no_request.clone()) }
-            { seat_button(shared, props) }
+            { seat_button(&shared, props) }
             { button(key!("server-more"), Icon::More, Action::Ui(UiAction::TogglePanel(Panel::Server(id))), None) }
         </div>
     }
 }
 
 /// Takes the seat, or leaves it.
-fn seat_button(shared: &Shared, props: &SheetProps) -> Html {
-    let id = props.sheet.id;
+fn seat_button(shared: &Shared, props: &SheetButtonsProps) -> Html {
+    let id = props.id;
     let action = if props.taken {
         Action::Seat(SeatAction::Leave(id))
     } else {
@@ -310,7 +324,7 @@ fn Ring(props: &PartProps) -> Html {
         <span class="ring">
             <svg viewBox="0 0 44 44" aria-hidden="true">
                 <circle class="ring-track" cx="22" cy="22" r="19" />
-                if props.sheet.timer.is_some() {
+                if props.sheet.has_timer {
                     <circle class="ring-left" cx="22" cy="22" r="19" pathLength="100"
                         stroke-dasharray="100 100" transform="rotate(-90 22 22)" />
                 }

@@ -111,7 +111,7 @@ pub fn Stage(props: &StageProps) -> Html {
         (space, cluster.nodes().len(), props.selected_server, props.lettering),
         |&(space, servers, large, lettering)| Layout::new(space, servers, large, lettering),
     );
-    let notes = use_note_views(cluster, &shared);
+    let notes = use_note_views(props.envelopes(), &shared);
     let frame = props.frame_input(&layout, &notes);
     // Lines that nobody can follow would flicker, and all the table be painted for them.
     let routes =
@@ -140,6 +140,15 @@ pub fn Stage(props: &StageProps) -> Html {
 }
 
 impl StageProps {
+    fn hand_races(&self) -> bool {
+        self.scrubbing && !self.readable
+    }
+
+    /// What is drawn as notes. Under a hand that races each would flash up for one frame.
+    fn envelopes(&self) -> &[Rc<Envelope>] {
+        if self.hand_races() { &[] } else { self.cluster.network().envelopes() }
+    }
+
     /// Whether notes show the buttons that act on them: only where nothing moves away under the
     /// pointer. Before an audience they would take the room of the letters: a note that is taken up has them.
     fn shows_buttons(&self) -> bool {
@@ -167,7 +176,7 @@ impl StageProps {
             },
             timer_grid_us: timer_step / Micros::from(self.slowness),
             is_playing: self.playing,
-            hand_races: self.scrubbing && !self.readable,
+            hand_races: self.hand_races(),
         }
     }
 
@@ -284,14 +293,13 @@ impl StageProps {
 
 /// The notes with their words, each made once in a language.
 #[hook]
-fn use_note_views(cluster: &Cluster, shared: &Shared) -> Vec<Rc<NoteView>> {
+fn use_note_views(notes: &[Rc<Envelope>], shared: &Shared) -> Vec<Rc<NoteView>> {
     let known =
         use_memo(
             shared.texts.clone(),
             |_| RefCell::new(HashMap::<EnvelopeId, Rc<NoteView>>::new()),
         );
     let mut known = known.borrow_mut();
-    let notes = cluster.network().envelopes();
     let views: Vec<Rc<NoteView>> = notes
         .iter()
         .map(|note| match known.get(&note.id) {

@@ -233,10 +233,10 @@ impl Grip {
         let grip = self.clone();
         let go = Closure::once_into_js(move || {
             if let Some(goal) = grip.wanted.take() {
-                grip.shared.act(goal);
                 if grip.scrubs() {
                     grip.rest_soon();
                 }
+                grip.shared.act(goal);
             }
         });
         if let Some(window) = web_sys::window() {

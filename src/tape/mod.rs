@@ -30,6 +30,7 @@ use crate::table::paint::{Painter, TapeScale, use_tape_scale};
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
+use crate::ui::latest::use_followed;
 use crate::ui::shared::{Shared, use_shared};
 
 /// How far the keys for a second go.
@@ -64,6 +65,8 @@ pub struct TapeProps {
     pub cluster: Rc<Cluster>,
     /// Whether the clock runs.
     pub playing: bool,
+    /// Whether a hand goes through time: the buttons wait until it rests.
+    pub scrubbing: bool,
     /// Whether events are counted, if nobody chooses: where the clock stands, all that is done would
     /// lie at one place.
     pub by_events: bool,
@@ -83,6 +86,7 @@ impl PartialEq for TapeProps {
             && Rc::ptr_eq(&self.cluster, &other.cluster)
             && self.place == other.place
             && self.playing == other.playing
+            && self.scrubbing == other.scrubbing
             && self.server == other.server
             && self.bookmarks_open == other.bookmarks_open
     }
@@ -113,7 +117,7 @@ pub fn tape(session: &AppState, painter: &Painter) -> Html {
             history={session.history().clone()}
             by_events={session.is_holding() || session.has_open_lesson()}
             cluster={session.cluster().clone()} playing={session.is_playing()}
-            server={session.selected_server}
+            scrubbing={session.is_scrubbing} server={session.selected_server}
             bookmarks_open={session.panel == Some(Panel::Bookmarks)}
             painter={painter.clone()} />
     }
@@ -147,6 +151,26 @@ pub fn Tape(props: &TapeProps) -> Html {
     let is_live = props.is_live();
     let written = if is_live { width } else { window.x(props.end(unit), width) };
     let switch = Callback::from(move |_: MouseEvent| chosen.set(Some(!by_events)));
+    let buttons = use_followed(!props.scrubbing, || {
+        html! { <>
+            <span class="tape-more">
+                <Button class={classes!("main", is_live.then_some("tape-at-end"))}
+                    name={shared.text(key!("tape-live"))}
+                    onclick={shared.acting(TravelAction::Seek(props.branch.len()))} />
+                <Button name={shared.text(key!("tape-more"))} sign={Icon::More} compact=true
+                    pressed={*opened} onclick={toggle} />
+            </span>
+            <div class="tape-actions">
+                <Jumps branch={props.branch.clone()} place={props.place} server={props.server} />
+                <Button class="tape-bookmark" name={shared.text(key!("bookmark-button"))}
+                    sign={Icon::Flag} key_name="B" pressed={props.bookmarks_open}
+                    onclick={shared.acting(UiAction::TogglePanel(Panel::Bookmarks))} />
+                { zoom.buttons(&shared) }
+                <Button class="tape-unit" name={shared.text(key!("tape-by-events"))} pressed={by_events}
+                    onclick={switch} />
+            </div>
+        </> }
+    });
     html! {
         <section class={classes!("tape", opened.then_some("opened"))}
             aria-label={shared.text(key!("tape-title"))}>
@@ -168,23 +192,7 @@ pub fn Tape(props: &TapeProps) -> Html {
                 </div>
                 <Marks {shapes} {strip} past={(!is_live).then_some(props.place)} />
             </div>
-            <span class="tape-more">
-                if !is_live {
-                    <Button class="main" name={shared.text(key!("tape-live"))}
-                        onclick={shared.acting(TravelAction::Seek(props.branch.len()))} />
-                }
-                <Button name={shared.text(key!("tape-more"))} sign={Icon::More} compact=true
-                    pressed={*opened} onclick={toggle} />
-            </span>
-            <div class="tape-actions">
-                <Jumps branch={props.branch.clone()} place={props.place} server={props.server} />
-                <Button class="tape-bookmark" name={shared.text(key!("bookmark-button"))}
-                    sign={Icon::Flag} key_name="B" pressed={props.bookmarks_open}
-                    onclick={shared.acting(UiAction::TogglePanel(Panel::Bookmarks))} />
-                { zoom.buttons(&shared) }
-                <Button class="tape-unit" name={shared.text(key!("tape-by-events"))} pressed={by_events}
-                    onclick={switch} />
-            </div>
+            { buttons }
         </section>
     }
 }

@@ -5,14 +5,19 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-/// The value, or, while it must not be followed, as it was before.
+/// What `make` makes, or, while it must not be followed, what it made before.
 #[hook]
-pub fn use_followed<T: Clone + 'static>(value: &T, is_followed: bool) -> T {
-    let followed = use_mut_ref(|| value.clone());
+pub fn use_followed<T, F>(is_followed: bool, make: F) -> T
+where
+    T: Clone + 'static,
+    F: FnOnce() -> T,
+{
+    let followed = use_mut_ref(|| None);
+    let mut followed = followed.borrow_mut();
     if is_followed {
-        followed.replace(value.clone());
+        *followed = None;
     }
-    followed.borrow().clone()
+    followed.get_or_insert_with(make).clone()
 }
 
 /// The value as it was rendered last, for frames and for events of the window: they outlive the

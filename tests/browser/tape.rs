@@ -76,6 +76,16 @@ fn a_hand_goes_through_time() {
 }
 
 #[test]
+fn the_strip_keeps_its_length_under_the_hand() {
+    let page = Page::open("seed=42&speed=5");
+    page.wait_for_leader();
+    let right_end = on_strip(&page, 1.0);
+    touch(&page, 0.01);
+    page.find("button", "Live");
+    assert_eq!(on_strip(&page, 1.0), right_end);
+}
+
+#[test]
 fn what_is_to_be_read_is_there_when_the_hand_rests() {
     let page = Page::open("seed=42&speed=5");
     eventful(&page);
@@ -95,8 +105,6 @@ fn timers_are_right_when_a_hand_that_raced_rests() {
         )
     };
     eventful(&page);
-    // Away from the end, a button more makes the tape shorter.
-    touch(&page, 0.01);
     touch(&page, 0.01);
     let at_the_start = timers(&page);
     touch(&page, 0.4);

@@ -1,16 +1,15 @@
 //! The properties are always in sight.
 
 use cluster::Property;
-use raft_workshop::shell::lamps::Lamps;
+use raft_workshop::shell::lamps;
 use state::switches::Switch;
 use state::{AppState, ClusterAction};
-use yew::prelude::*;
 
 use super::draw::{self, Drawn, name, words};
 use super::sessions::{does, fresh, violated};
 
 fn draw(session: &AppState) -> Drawn {
-    draw::part(session, html! { <Lamps cluster={session.cluster().clone()} /> })
+    draw::part(session, lamps::lamps(session.cluster()))
 }
 
 #[test]

@@ -83,11 +83,19 @@ fn what_comes_later_is_dimmed() {
 
 #[test]
 fn live_is_the_present() {
-    let leads_there =
-        |session: &AppState| page(session).all_words("button").contains(&"Live".to_owned());
+    let leads_there = |session: &AppState| {
+        page(session).all_words("button:not(.tape-at-end)").contains(&"Live".to_owned())
+    };
     let session = eventful();
     assert!(!leads_there(&session));
     assert!(leads_there(&does(session, [TravelAction::Seek(0)])));
+}
+
+#[test]
+fn notes_wait_until_a_racing_hand_rests() {
+    let racing = does(does(eventful(), [UiAction::Scrub(true)]), [TravelAction::Seek(1)]);
+    assert!(!page(&racing).has("[data-note]"));
+    assert!(page(&does(racing, [UiAction::Scrub(false)])).has("[data-note]"));
 }
 
 #[test]

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use cluster::history::Moment;
 use cluster::{Cluster, Event, EventKind, Node, NodeState, OperatorEvent, ServerEvent, Violation};
 use raft::{
-    Countdown, Effect, EntryId, Index, Log, Message, Payload, PreVoteReply, RequestVoteReply, Role,
-    RoleKind, Server, ServerId, ServerSet, Tallies, Term, Value,
+    Effect, EntryId, Index, Log, Message, Payload, PreVoteReply, RequestVoteReply, Role, RoleKind,
+    Server, ServerId, ServerSet, Tallies, Term, Value,
 };
 
 /// How many entries of the log a sheet shows; one less if earlier ones are hidden.
@@ -52,8 +52,8 @@ pub struct Sheet {
     pub commit: Option<Index>,
     /// What the state machine holds, as much as there is room for; empty after a crash.
     pub applied: String,
-    /// The election timer.
-    pub timer: Option<Countdown>,
+    /// Whether its election timer runs. How far, the page paints: else each heartbeat would make it another sheet.
+    pub has_timer: bool,
     /// A candidate's or leader's votes: how many it has and needs, of one majority or of two.
     pub votes: Option<Tallies>,
     /// By peer: how a candidate stands with it.
@@ -169,9 +169,8 @@ impl Sheet {
                 applied(values.skip(skipped).map(Value::as_str))
             }),
             // Non-voters have no election timer.
-            timer: server
-                .filter(|server| server.may_campaign())
-                .and_then(|server| server.role().election_timer()),
+            has_timer: server
+                .is_some_and(|it| it.may_campaign() && it.role().election_timer().is_some()),
             votes: server.and_then(|server| votes(server, cluster)),
             pips: server.map_or_else(Vec::new, |server| pips(cluster, server)),
             marks: marks(cluster, node.id()),

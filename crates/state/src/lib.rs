@@ -147,7 +147,7 @@ pub struct AppState {
     pub selected_note: Option<EnvelopeId>,
     /// Whether a hand goes through time: what is read beside the table waits until it rests.
     pub is_scrubbing: bool,
-    /// Over how many moments the latest seek went.
+    /// Over how many moments the latest seek went; under a hand, at least half of what it was before.
     leap: u64,
     /// The panel that is open beside the table.
     pub panel: Option<Panel>,
@@ -252,8 +252,11 @@ impl AppState {
     #[must_use]
     pub fn is_readable(&self) -> bool {
         let clock_races = self.is_playing() && self.slowness < READABLE_SLOWNESS;
-        let hand_races = self.is_scrubbing && self.leap > READABLE_LEAP;
-        !clock_races && !hand_races
+        !clock_races && !self.hand_races()
+    }
+
+    fn hand_races(&self) -> bool {
+        self.is_scrubbing && self.leap > READABLE_LEAP
     }
 
     /// This state with time shown this many times slower, within the limits of [`SPEEDS`].

@@ -55,6 +55,7 @@ impl AppState {
     #[must_use]
     pub fn on_page_of(mut self, page: &Self) -> Self {
         self.panel = page.panel;
+        self.scrub(page.is_scrubbing);
         self.choices_mut().view = page.choices.view;
         self.curriculum.clone_from(&page.curriculum);
         (self.act_reader, self.is_presented) = (page.act_reader, page.is_presented);

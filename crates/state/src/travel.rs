@@ -11,6 +11,9 @@ use super::clock::{at_time, in_mode};
 use super::undo::{PageBefore, UndoLabel};
 use super::{AppState, Notice, RECENT_MOMENTS, TravelAction};
 
+/// How many more moments are at hand after each move of a slow hand.
+const MOMENTS_PER_MOVE: usize = 24;
+
 /// The goal of a jump.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Goal {
@@ -121,8 +124,10 @@ impl AppState {
         self.selected_note = None;
         let branch = self.history.branch();
         let place = place.min(branch.len());
-        (self.leap, self.place) = (self.place.abs_diff(place), place);
-        let first = self.place.saturating_sub(RECENT_MOMENTS as u64);
+        // A hand is unsteady: one short move among long ones must not make the notes flash up.
+        let momentum = if self.is_scrubbing { self.leap / 2 } else { 0 };
+        (self.leap, self.place) = (self.place.abs_diff(place).max(momentum), place);
+        let first = self.place.saturating_sub(self.moments_wanted() as u64);
         let at_hand_from = self.past.front().map_or(u64::MAX, |moment| moment.place);
         let at_hand = |place: u64| {
             let nth = place.checked_sub(at_hand_from)?;
@@ -132,6 +137,26 @@ impl AppState {
         self.past = Rc::new(past.into());
         self.cluster = cluster;
         Ok(())
+    }
+
+    /// How many moments a seek brings to hand. Each costs a copy of the cluster: a hand that races gets
+    /// the latest only, and the others little by little as it slows down.
+    fn moments_wanted(&self) -> usize {
+        if self.hand_races() {
+            1
+        } else if self.is_scrubbing {
+            (self.past.len() + MOMENTS_PER_MOVE).min(RECENT_MOMENTS)
+        } else {
+            RECENT_MOMENTS
+        }
+    }
+
+    /// A hand goes through time, or rests: then all the latest moments are at hand again.
+    pub(super) fn scrub(&mut self, scrubs: bool) {
+        if self.is_scrubbing && !scrubs {
+            self.past = self.moments_before(self.place);
+        }
+        self.is_scrubbing = scrubs;
     }
 
     fn seek_time(&mut self, time: Micros) -> Result<(), Notice> {

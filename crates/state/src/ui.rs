@@ -27,7 +27,7 @@ impl AppState {
             UiAction::Type(value) => self.choices_mut().typed_value = value,
             UiAction::ToggleMember(server) => self.toggle_member(server),
             UiAction::NextSide(server) => self.next_side(server.slot()),
-            UiAction::Scrub(scrubs) => self.is_scrubbing = scrubs,
+            UiAction::Scrub(scrubs) => self.scrub(scrubs),
         }
         Ok(())
     }

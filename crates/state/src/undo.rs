@@ -411,6 +411,7 @@ impl AppState {
             curriculum: self.curriculum.clone(),
             act_reader: self.act_reader,
             is_presented: self.is_presented,
+            is_scrubbing: self.is_scrubbing,
             ..Self::clone(other)
         };
         let mut left = std::mem::replace(self, other);

@@ -35,7 +35,7 @@ fn a_fresh_sheet_is_empty() {
     assert_eq!((sheet.term, sheet.voted_for, sheet.commit), (0, None, Some(0)));
     assert_eq!((sheet.cells.len(), sheet.hidden, sheet.log_text().as_str()), (0, 0, ""));
     assert_eq!((sheet.votes, sheet.marks, sheet.side), (None, None, None));
-    assert!(sheet.pips.is_empty() && sheet.timer.is_some());
+    assert!(sheet.pips.is_empty() && sheet.has_timer);
     assert_eq!(sheet.changed, Changes::default());
 }
 
@@ -99,7 +99,10 @@ fn a_crash_wipes_the_head_and_leaves_the_paper() {
     table.crash(&[1]);
     let sheet = still(&table, 1);
     assert_eq!((sheet.state, sheet.role), (NodeState::Crashed, RoleKind::Follower));
-    assert_eq!((sheet.commit, sheet.timer, sheet.votes, sheet.marks), (None, None, None, None));
+    assert_eq!(
+        (sheet.commit, sheet.has_timer, sheet.votes, sheet.marks),
+        (None, false, None, None)
+    );
     assert!(sheet.pips.is_empty());
     assert_eq!(
         (sheet.term, sheet.voted_for, &sheet.log),

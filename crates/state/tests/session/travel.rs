@@ -7,7 +7,7 @@ use cluster::{Command, Mode};
 use raft::BreakableRule;
 use state::{
     Action, BranchAction, ClockAction, ClusterAction, Goal, MAX_NAME_CHARS, Notice, RECENT_MOMENTS,
-    RunAction, TravelAction,
+    RunAction, TravelAction, UiAction,
 };
 use support::s;
 
@@ -217,6 +217,37 @@ fn moments_that_stay_at_hand_are_not_made_anew() {
             assert!(of_before(moment.place).is_some_and(|known| Rc::ptr_eq(known, moment)));
         }
     }
+}
+
+#[test]
+fn what_a_racing_hand_left_out_is_at_hand_when_it_rests_or_slows_down() {
+    let (mut page, _) = Page::with_leader(5);
+    page.until(|page| page.0.place() >= 1_000);
+    page.does(TravelAction::Seek(600));
+    let all = page.0.past().clone();
+    let race_to = |page: &mut Page, place: u64| {
+        page.does(UiAction::Scrub(true));
+        for place in [place + 100, place + 1, place] {
+            page.does(TravelAction::Seek(place));
+            assert!(!page.0.is_readable(), "one short move is no slowing down");
+            assert_eq!(page.0.past().len(), 1);
+        }
+    };
+    race_to(&mut page, 600);
+    page.does(UiAction::Scrub(false));
+    assert!(page.0.is_readable() && *page.0.past() == all);
+    race_to(&mut page, 620);
+    for place in (600..620).rev() {
+        page.does(TravelAction::Seek(place));
+    }
+    assert!(page.0.is_readable() && *page.0.past() == all);
+}
+
+#[test]
+fn a_hand_belongs_to_the_page_and_not_to_a_table_that_was_laid_aside() {
+    let mut aside = Page::of(3);
+    aside.does(UiAction::Scrub(true));
+    assert!(!aside.0.on_page_of(&Page::of(3).0).is_scrubbing);
 }
 
 /// S3 has voted for S1 and refuses S2.
