@@ -218,9 +218,11 @@ impl Page {
     fn open_in(browser: Tab, screen: Screen, features: &[(&str, &str)], query: &str) -> Self {
         let page = Self::empty(browser, screen);
         page.wish(features);
-        page.run_first(include_str!("scripts/watch.js"));
-        page.run_first(include_str!("scripts/calm.js"));
-        page.run_first(KEEP_NOTHING);
+        let (watch, calm) = (include_str!("scripts/watch.js"), include_str!("scripts/calm.js"));
+        page.run_first(&[watch, calm, KEEP_NOTHING].concat());
+        // To unpack takes longer than to fetch from this machine.
+        let unpacked = json!({ "headers": { "Accept-Encoding": "identity" } });
+        page.browser.devtools("Network.setExtraHTTPHeaders", unpacked);
         page.open_beside(&format!("?{query}"));
         page.state();
         page
@@ -384,14 +386,10 @@ impl Page {
 
     /// What the browser answers once all that was done is drawn.
     fn look(&self, question: &str) -> Result<Value, Failure> {
-        self.wait_for_drawing();
-        self.browser.get(question)
-    }
-
-    fn wait_for_drawing(&self) {
-        if self.acted.take() {
-            let _: Value = self.script("await drawn();", &[]);
+        if self.acted.get() {
+            self.script::<()>("", &[]);
         }
+        self.browser.get(question)
     }
 
     /// Nothing changes before: whoever asked again at once would only take time from the page.
@@ -402,10 +400,11 @@ impl Page {
     /// Runs the body of a function on the page, with these arguments, once all that was done is
     /// drawn.
     pub fn script<T: DeserializeOwned>(&self, script: &str, arguments: &[Value]) -> T {
-        self.wait_for_drawing();
         let frames = include_str!("scripts/frames.js");
-        let script =
-            format!("{frames}\nreturn (async function () {{ {script} }}).apply(null, arguments);");
+        let wait = if self.acted.take() { "await drawn();" } else { "" };
+        let script = format!(
+            "{frames}\n{wait} return (async function () {{ {script} }}).apply(null, arguments);"
+        );
         self.browser.script(&script, arguments)
     }
 
@@ -777,8 +776,7 @@ impl<'a> Part<'a> {
         let script = "return [...arguments[0].children].find((child) => child.checkVisibility());";
         let words: Value = self.page.script(script, &[self.element().id.to_json()]);
         let id = ElementId::from_json(&words).unwrap_or_else(|| panic!("{} is empty", self.name));
-        let words = Element { page: self.page, id, name: self.name.clone() };
-        words.do_it("click", &json!({}));
+        Element { page: self.page, id, name: self.name.clone() }.click();
     }
 
     /// The button of this name.
@@ -832,8 +830,10 @@ impl<'a> Element<'a> {
     /// # Panics
     /// If it is disabled, hidden, or lies under something else.
     pub fn click(&self) {
-        assert!(self.is_enabled(), "{} is disabled", self.name);
-        self.do_it("click", &json!({}));
+        let aimed: Result<(f64, f64), String> =
+            self.page.script(include_str!("scripts/aim.js"), &[self.id.to_json()]);
+        let (x, y) = aimed.unwrap_or_else(|why| panic!("{} {why}", self.name));
+        self.page.touch_at(x, y);
     }
 
     /// Chooses this option of a list. Letters that are typed would be taken with those typed just before.

@@ -147,7 +147,7 @@ impl Drop for Tab {
 /// time. In one process, a tab starts no other one and finds fonts loaded and programs compiled.
 fn start_lightest() -> Browser {
     let Ok(shell) = env::var("RAFT_WORKSHOP_HEADLESS_SHELL") else { return Browser::start() };
-    let browser = Browser::start_program(&shell, &["--single-process"]);
+    let browser = Browser::start_program(&shell, &["--single-process", "--remote-debugging-pipe"]);
     keep_programs_compiled(&browser);
     browser
 }

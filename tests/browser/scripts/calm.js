@@ -1,4 +1,4 @@
-// Runs before the page: what moves is moved fifteen times a second, and whenever a test waits for a frame.
+// Runs before the page: what moves is moved five times a second, and whenever a test waits for a frame.
 // Sixty times would take half of the machine, for nobody.
 const frame = window.requestAnimationFrame.bind(window);
 const moves = [];
@@ -8,7 +8,7 @@ const move = (at) => {
   moves.splice(0).forEach((it) => it(at));
 };
 window.requestAnimationFrame = (it) => {
-  pause ??= setTimeout(() => frame(move), 50);
+  pause ??= setTimeout(() => frame(move), 200);
   return moves.push(it);
 };
 window.cancelAnimationFrame = (nth) => delete moves[nth - 1];

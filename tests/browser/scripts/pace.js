@@ -3,11 +3,10 @@
 // rare, and time waits for them.
 const LONGEST_GAP_MS = 100;
 const now = () => Number(document.querySelector("[data-time-us]").dataset.timeUs) / 1000;
-const frame = () => new Promise(requestAnimationFrame);
-const [first, start] = [await frame(), now()];
+const [first, start] = [await nextFrame(), now()];
 let [last, wall] = [first, 0];
 while (wall < 500) {
-  const at = await frame();
+  const at = await nextFrame();
   wall += Math.min(at - last, LONGEST_GAP_MS);
   last = at;
 }

@@ -2,6 +2,8 @@
 // of it is on its way. Whoever waits is told of what is new, or after half a second: to ask from outside
 // takes more time than the page has for a frame.
 const [waits] = arguments;
+// The clock goes on as fast with fewer frames, up to a tenth of a second between them.
+const LOOK_AGAIN_MS = 70;
 const all = (name) => [...document.querySelectorAll(`[data-${name}]`)].map((e) => e.dataset);
 const read = (app) => ({
   mode: app.dataset.mode,
@@ -37,4 +39,5 @@ for (;;) {
     window.reported = news;
     return state;
   }
+  await new Promise((go) => setTimeout(go, LOOK_AGAIN_MS));
 }
