@@ -41,6 +41,19 @@ fn loaded(page: &Page) -> Vec<String> {
     page.script("return performance.getEntriesByType('resource').map((it) => it.name)", &[])
 }
 
+/// Else all that is measured in Chinese would be measured on empty boxes, which are narrower.
+#[test]
+fn chinese_is_laid_out_in_its_own_characters() {
+    let page = Page::open("lang=zh&seed=42");
+    let width: f64 = page.script(
+        "const pen = document.createElement('canvas').getContext('2d');
+         pen.font = `100px ${getComputedStyle(document.body).fontFamily}`;
+         return pen.measureText('领导者').width;",
+        &[],
+    );
+    assert_eq!(width.round(), 300.0, "this machine needs a font for Chinese");
+}
+
 #[test]
 fn the_address_says_in_which_language_it_speaks() {
     for lang in ["en", "ru", "zh"] {

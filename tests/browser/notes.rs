@@ -183,7 +183,9 @@ fn a_note_on_its_way_does_not_flicker() {
          })).observe(document.querySelector('.notes'), { subtree: true, attributeFilter: ['data-size'], attributeOldValue: true });",
         &[],
     );
-    page.wait_until("many notes have passed", |state| state.events > 100);
+    // In every frame: whoever only waits gets few of them.
+    let look_on = "while (document.querySelector('.app').dataset.events <= 100) await nextFrame();";
+    page.script::<()>(look_on, &[]);
     let most: (usize, u32) = page.script("return [sizes.size, Math.max(...sizes.values())];", &[]);
     assert!(most.0 > 0 && most.1 <= 2, "of {} notes one changed its size {} times", most.0, most.1);
 }

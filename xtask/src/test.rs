@@ -94,7 +94,14 @@ const STEPS: &[TestStep] = &[
         name: "browser",
         about: "the tests that drive the released page in a browser",
         uses: Some(DIST),
-        needs: &[BROWSER, &[Need::Tool(&tools::AXE), Need::System(&tools::NATS)]],
+        needs: &[
+            BROWSER,
+            &[
+                Need::Tool(&tools::AXE),
+                Need::System(&tools::NATS),
+                Need::Font(&tools::CHINESE_FONT),
+            ],
+        ],
         run: browser,
     },
 ];
@@ -333,7 +340,9 @@ fn native(session: &mut Session) -> Result<()> {
 fn wasm(session: &mut Session) -> Result<()> {
     let target = ["--package", PACKAGE, "--package", WASM_TESTED, "--target", tools::WASM_TARGET];
     let tests = ["--no-fail-fast", "--lib", "--test", WASM_TESTS];
-    let mut command = session.cargo(&[&["test"], &target[..], &tests[..]].concat());
+    // These tests run for seconds; to optimize all crates once more for them takes a minute.
+    let test = ["test", "--config", "profile.test.opt-level=0"];
+    let mut command = session.cargo(&[&test[..], &target[..], &tests[..]].concat());
     command
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner")
         .env("CHROMEDRIVER", driver::PROGRAM)

@@ -11,8 +11,9 @@ const aim = () => {
   if (!top) return { Err: "is out of the window" };
   return element.contains(top) ? { Ok: point } : { Err: `lies under ${top.cloneNode().outerHTML}` };
 };
-if (aim().Err) {
-  element.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
+// What has just been drawn may still move to its place.
+for (let tries = 0; tries < 3 && aim().Err; tries++) {
+  element.scrollIntoView({ block: "nearest", inline: "nearest", behavior: "instant" });
   await drawn();
 }
 return aim();

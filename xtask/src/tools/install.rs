@@ -13,7 +13,7 @@ use std::{
 
 use anyhow::{Context, Result, bail};
 
-use super::{Component, NODE, System, Tool, ToolSource};
+use super::{Component, Font, NODE, System, Tool, ToolSource};
 use crate::shell;
 
 /// What to do when something that comes from the network does not come.
@@ -71,7 +71,6 @@ pub fn system(system: &System) -> Result<()> {
     if shell::find(system.program).is_some() {
         return Ok(());
     }
-    let packages = system.packages.join(" ");
     if !is_debian() {
         bail!(
             "{system} is missing; install it with your system's package manager, \
@@ -79,17 +78,35 @@ pub fn system(system: &System) -> Result<()> {
             system.program
         );
     }
+    debian_packages(system.what, system.packages)
+}
+
+/// Makes sure that Debian has this font, or another one for its language. Other systems are left as they
+/// are: a test in the browser tells if they have none.
+///
+/// # Errors
+/// When it is missing and we may not install packages.
+pub fn font(font: &Font) -> Result<()> {
+    let found = shell::output(Command::new("fc-list").arg(format!(":lang={}", font.language)));
+    if !is_debian() || found.is_some_and(|fonts| !fonts.is_empty()) {
+        return Ok(());
+    }
+    debian_packages(&format!("a font for {}", font.language), &["fontconfig", font.package])
+}
+
+fn debian_packages(what: &str, packages: &[&str]) -> Result<()> {
+    let names = packages.join(" ");
     if !shell::is_root() {
         bail!(
-            "{system} is missing; install it with \
-             `sudo apt-get update && sudo apt-get install {packages}`"
+            "{what} is missing; install it with \
+             `sudo apt-get update && sudo apt-get install {names}`"
         );
     }
-    say!("Installing {packages} with apt-get (1 or 2 minutes, once).");
+    say!("Installing {names} with apt-get (1 or 2 minutes, once).");
     let install = ["install", "--quiet", "--yes", "--no-install-recommends"];
     apt_get(&["update", "--quiet"])
-        .and_then(|()| apt_get(&[&install, system.packages].concat()))
-        .with_context(|| format!("{system} could not be installed; {NETWORK_REMEDY}"))
+        .and_then(|()| apt_get(&[&install, packages].concat()))
+        .with_context(|| format!("{what} could not be installed; {NETWORK_REMEDY}"))
 }
 
 fn apt_get(arguments: &[&str]) -> Result<()> {

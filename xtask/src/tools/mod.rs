@@ -28,6 +28,8 @@ pub enum Need {
     Tool(&'static Tool),
     /// Programs of the operating system.
     System(&'static System),
+    /// A font that Debian has only when it is asked for.
+    Font(&'static Font),
 }
 
 /// A companion of the compiler.
@@ -77,6 +79,14 @@ pub struct System {
     program: &'static str,
     /// The Debian packages that bring it and what it needs.
     packages: &'static [&'static str],
+}
+
+/// A font of the operating system.
+pub struct Font {
+    /// The language that it has letters for, as fontconfig calls it.
+    language: &'static str,
+    /// The Debian package that brings it.
+    package: &'static str,
 }
 
 /// The platform the page is compiled for.
@@ -136,6 +146,9 @@ pub static BROWSER: System = System {
     program: "chromedriver",
     packages: &["chromium", "chromium-driver", "chromium-headless-shell", "fonts-dejavu"],
 };
+
+/// Without it Chinese is laid out as empty boxes, little more than half as wide as its characters.
+pub static CHINESE_FONT: Font = Font { language: "zh-cn", package: "fonts-wqy-microhei" };
 
 pub static NATS: System =
     System { what: "the NATS server", program: "nats-server", packages: &["nats-server"] };
