@@ -9,7 +9,7 @@
 //! [`lesson`], a [`seat`], an [`exam`], the [`diagram`], the [`logs`], the [`presenter`]'s window, the
 //! [`room`], the [`props`] of the paper game; [`shell`] is what lies round them, [`ui`] what all are made of.
 //!
-//! The first picture needs the table, the tape, and what lies round them. All else is [`deferred`]: it
+//! The first picture needs the table and what lies round it. All else is [`deferred`]: it
 //! comes in a file of its own as soon as that is drawn.
 //!
 //! The page is not the only program: the presenter's window, the search in its worker, the reader

@@ -3,15 +3,15 @@
 use std::rc::Rc;
 
 use lesson::{Catalog, Curriculum, Lesson, Page, Plan};
+use presenter::follow::Follower;
+use presenter::message::{LessonPosition, Order, SheetReport, StageReport};
+use presenter::timer::clock_face;
 use share::View;
 use text::{Key, Texts, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::follow::Follower;
-use super::message::{LessonPosition, Order, SheetReport, StageReport};
 use super::picture::LivePicture;
-use super::timer::clock_face;
 use crate::lesson::minutes::{progress_words, sum};
 use crate::lesson::words::blocks;
 use crate::ui::browser;

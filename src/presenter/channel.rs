@@ -1,10 +1,9 @@
 //! The way between the windows of this page in one browser.
 
 use gloo_events::EventListener;
+use presenter::message::PresenterMessage;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{BroadcastChannel, MessageEvent};
-
-use super::message::PresenterMessage;
 
 /// What the channel is called in the browser.
 const NAME: &str = "raft-workshop-presenter";

@@ -7,11 +7,8 @@ mod audience;
 mod board;
 mod button;
 mod channel;
-pub mod follow;
-pub mod message;
 mod picture;
 mod stage;
-pub mod timer;
 
 use std::rc::Rc;
 
@@ -19,6 +16,8 @@ use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Interval;
 use js_sys::Date;
 use lesson::{Catalog, Lesson};
+use presenter::follow::{Follower, HEARTBEAT_MS};
+use presenter::message::{Order, PresenterMessage};
 use share::View;
 use text::Texts;
 use text::{Language, key};
@@ -31,8 +30,6 @@ pub use self::audience::{AudienceProps, AudienceView};
 pub use self::board::{Board, BoardProps};
 pub use self::button::PresenterButton;
 use self::channel::Channel;
-use self::follow::{Follower, HEARTBEAT_MS};
-use self::message::{Order, PresenterMessage};
 pub use self::stage::{PresenterState, use_stage};
 use crate::lesson::Library;
 use crate::lesson::library::{self, FROM_A_FILE};
@@ -69,30 +66,35 @@ pub struct PresenterProps {
 }
 
 /// What changes what the window knows of the stage.
-pub enum FollowerAction {
+enum FollowerAction {
     /// A heartbeat is on its way.
     Beat,
     /// Something was said.
     Said(PresenterMessage),
 }
 
-impl Reducible for Follower {
+/// What the window knows of the stage, as Yew changes it.
+#[derive(PartialEq)]
+struct FollowerStore(Follower);
+
+impl Reducible for FollowerStore {
     type Action = FollowerAction;
 
     fn reduce(self: Rc<Self>, action: FollowerAction) -> Rc<Self> {
-        let follower = Self::clone(&self);
-        Rc::new(match action {
+        let follower = self.0.clone();
+        Rc::new(Self(match action {
             FollowerAction::Beat => follower.asking(),
             FollowerAction::Said(message) => follower.hearing(&message),
-        })
+        }))
     }
 }
 
 /// The presenter's window.
 #[component]
 pub fn Presenter(props: &PresenterProps) -> Html {
-    let follower = use_reducer_eq(|| Follower::of(props.stage.clone()));
-    let order = use_orders(&follower);
+    let store = use_reducer_eq(|| FollowerStore(Follower::of(props.stage.clone())));
+    let follower = &store.0;
+    let order = use_orders(&store);
     use_keys(&order);
     let lang = follower.report().map(|report| report.lang.clone());
     let texts = use_texts(&props.texts, lang.as_deref());
@@ -109,7 +111,7 @@ pub fn Presenter(props: &PresenterProps) -> Html {
     html! {
         <ContextProvider<Library> context={Library { catalog: lessons.clone(), open, ..Library::default() }}>
             <style>{ STYLE }</style>
-            <Board {texts} follower={(*follower).clone()} lesson={(*lesson).clone()}
+            <Board {texts} follower={follower.clone()} lesson={(*lesson).clone()}
                 catalog={lessons} lacks_lessons={catalog == Some(Err(()))}
                 now_ms={now} time_of_day={time_of_day(now)} onorder={order} />
         </ContextProvider<Library>>
@@ -125,7 +127,8 @@ fn lesson_of(slug: &str, text: Option<&str>, catalog: Option<&Catalog>) -> Optio
 
 /// Hears the stage, lets it know that this window is there, and says to it what is ordered.
 #[hook]
-fn use_orders(follower: &UseReducerHandle<Follower>) -> Callback<Order> {
+fn use_orders(store: &UseReducerHandle<FollowerStore>) -> Callback<Order> {
+    let follower = &store.0;
     let channel = use_mut_ref(|| None::<Channel>);
     let stage = use_latest(&follower.stage().cloned());
     let order = {
@@ -137,7 +140,7 @@ fn use_orders(follower: &UseReducerHandle<Follower>) -> Callback<Order> {
         })
     };
     {
-        let (order, dispatcher) = (order.clone(), follower.dispatcher());
+        let (order, dispatcher) = (order.clone(), store.dispatcher());
         use_effect_with((), move |()| {
             let hearing = dispatcher.clone();
             *channel.borrow_mut() =

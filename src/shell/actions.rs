@@ -172,13 +172,13 @@ fn WorldButtons(props: &WorldProps) -> Html {
                 onclick={shared.acting(ClusterAction::CrashLeader)} />
             <Button name={shared.text(key!("button-split"))} key_name="N" pressed={props.split_open}
                 onclick={shared.acting(UiAction::TogglePanel(Panel::Split))} />
-            <Button name={shared.text(key!("button-heal"))} key_name="M"
+            <Button name={shared.button_for(&Command::Heal)} key_name="M"
                 reason={unless(Command::Heal)}
                 onclick={shared.acting(ClusterAction::Do(Command::Heal))} />
-            <Button name={shared.text(key!("button-split-vote"))} key_name="V"
+            <Button name={shared.button_for(&Command::SplitVote)} key_name="V"
                 reason={unless(Command::SplitVote)}
                 onclick={shared.acting(ClusterAction::Do(Command::SplitVote))} />
-            <Button name={shared.text(key!("button-read"))} key_name="Q"
+            <Button name={shared.button_for(&Command::Read(None))} key_name="Q"
                 reason={unless(Command::Read(None))} onclick={shared.acting(ClusterAction::Read(None))} />
             <span class="request">
                 <RequestValue value={props.typed_value.clone()}

@@ -7,7 +7,6 @@ use explain::NoteText;
 use raft::Message;
 use scene::{NoteView, Widths};
 use state::{ClusterAction, UiAction};
-use text::key;
 use yew::prelude::*;
 
 use crate::ui::button::Button;
@@ -65,12 +64,12 @@ pub fn Note(props: &NoteProps) -> Html {
             }
             if props.buttons {
                 <span class="note-actions" onclick={|event: MouseEvent| event.stop_propagation()}>
-                    <Button class="icon-button" compact=true sign={Icon::Deliver} name={shared.text(key!("note-deliver"))}
+                    <Button class="icon-button" compact=true sign={Icon::Deliver} name={shared.button_for(&Command::Deliver(id))}
                         reason={props.no_deliver.clone()}
                         onclick={shared.acting(ClusterAction::Deliver(id))} />
-                    <Button class="icon-button" compact=true sign={Icon::Cross} name={shared.text(key!("note-drop"))}
+                    <Button class="icon-button" compact=true sign={Icon::Cross} name={shared.button_for(&Command::Drop(id))}
                         onclick={shared.acting(ClusterAction::Do(Command::Drop(id)))} />
-                    <Button class="icon-button" compact=true sign={Icon::Copy} name={shared.text(key!("note-duplicate"))}
+                    <Button class="icon-button" compact=true sign={Icon::Copy} name={shared.button_for(&Command::Duplicate(id))}
                         onclick={shared.acting(ClusterAction::Do(Command::Duplicate(id)))} />
                 </span>
             }

@@ -6,7 +6,7 @@ use cluster::{Command, NodeState, Refusal};
 use raft::{Configuration, EntryId, RoleKind, ServerId, Tallies, Tally};
 use scene::{Cell, Membership, Point, Rect};
 use state::{Action, ClusterAction, Panel, SeatAction, UiAction};
-use text::{Key, key};
+use text::key;
 use yew::prelude::*;
 
 use crate::ui::button::Button;
@@ -262,33 +262,40 @@ struct SheetButtonsProps {
 fn SheetButtons(props: &SheetButtonsProps) -> Html {
     let shared = use_shared();
     let id = props.id;
-    let button = |key: Key, sign: Icon, action: Action, reason: Option<AttrValue>| {
+    let button = |name: AttrValue, sign: Icon, action: Action, reason: Option<AttrValue>| {
         html! {
-            <Button class="icon-button" compact=true {sign} {reason} name={shared.text(key)}
+            <Button class="icon-button" compact=true {sign} {reason} {name}
                 onclick={shared.acting(action)} />
         }
     };
-    let act = |command: Command| Action::Cluster(ClusterAction::Do(command));
+    let act = |command: Command, sign, reason| {
+        button(
+            shared.button_for(&command),
+            sign,
+            Action::Cluster(ClusterAction::Do(command)),
+            reason,
+        )
+    };
     html! {
         <div class="sheet-actions">
             if props.state == NodeState::Crashed {
-                { button(key!("server-restart"), Icon::Restart, act(Command::Restart(id)), None) }
+                { act(Command::Restart(id), Icon::Restart, None) }
             } else {
-                { button(key!("server-crash"), Icon::Crash, act(Command::Crash(id)), None) }
+                { act(Command::Crash(id), Icon::Crash, None) }
             }
             if props.state == NodeState::Paused {
-                { button(key!("server-resume"), Icon::Play, act(Command::Resume(id)), None) }
+                { act(Command::Resume(id), Icon::Play, None) }
             } else {
-                { button(key!("server-pause"), Icon::Pause, act(Command::Pause(id)),
+                { act(Command::Pause(id), Icon::Pause,
                     (props.state == NodeState::Crashed).then(|| is_crashed(&shared, id))) }
             }
-            { button(key!("server-timeout"), Icon::Timeout, act(Command::Timeout(id)), props.no_timeout.clone()) }
+            { act(Command::Timeout(id), Icon::Timeout, props.no_timeout.clone()) }
             if props.state == NodeState::Up && props.leads {
-                { button(key!("server-heartbeat"), Icon::Heartbeat, act(Command::Heartbeat(id)), None) }
+                { act(Command::Heartbeat(id), Icon::Heartbeat, None) }
             }
-            { button(key!("server-request"), Icon::Request, Action::Cluster(ClusterAction::Request(Some(id))), props.no_request.clone()) }
+            { button(shared.text(key!("server-request")), Icon::Request, Action::Cluster(ClusterAction::Request(Some(id))), props.no_request.clone()) }
             { seat_button(&shared, props) }
-            { button(key!("server-more"), Icon::More, Action::Ui(UiAction::TogglePanel(Panel::Server(id))), None) }
+            { button(shared.text(key!("server-more")), Icon::More, Action::Ui(UiAction::TogglePanel(Panel::Server(id))), None) }
         </div>
     }
 }

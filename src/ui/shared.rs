@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::ops::Deref;
 use std::rc::Rc;
 
+use cluster::Command;
 use raft::Micros;
 use state::{Action, AppState, ClockAction, UiAction};
 use text::{Key, Texts};
@@ -105,6 +106,13 @@ impl Shared {
     #[must_use]
     pub fn text(&self, key: Key) -> AttrValue {
         self.texts.get(key).into()
+    }
+
+    /// The words on the button for a command; none if it has no button.
+    #[must_use]
+    pub fn button_for(&self, command: &Command) -> AttrValue {
+        let words = script::commands::button_words(command);
+        words.map(|words| explain::sentence(&self.texts, &words)).unwrap_or_default().into()
     }
 }
 

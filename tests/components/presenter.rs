@@ -3,11 +3,9 @@
 use std::rc::Rc;
 
 use lesson::{Catalog, Lesson, read};
-use raft_workshop::presenter::follow::Follower;
-use raft_workshop::presenter::message::{
-    LessonPosition, Order, PresenterMessage, SheetReport, StageReport,
-};
-use raft_workshop::presenter::timer::LessonTimer;
+use presenter::follow::Follower;
+use presenter::message::{LessonPosition, Order, PresenterMessage, SheetReport, StageReport};
+use presenter::timer::LessonTimer;
 use raft_workshop::presenter::{AudienceView, Board};
 use raft_workshop::table::paint::Painter;
 use text::Texts;

@@ -160,12 +160,12 @@ impl Clients {
             return None;
         };
         self.close(id);
-        self.note_write(server, session, Some(entry.index), witness);
+        self.record_write(server, session, Some(entry.index), witness);
         Some(EventKind::Client(ClientEvent::Answered(server, value)))
     }
 
     /// A client was told that its write is done, which stands where it was applied first.
-    pub(super) fn note_write(
+    pub(super) fn record_write(
         &mut self,
         server: ServerId,
         session: Option<ClientSession>,
@@ -174,11 +174,11 @@ impl Clients {
     ) {
         let first = session.and_then(|session| safety?.place_of(session));
         if let Some(index) = first.or(entry) {
-            self.note_answer(ClientAnswer { server, at: now, to_read: false, index });
+            self.record_answer(ClientAnswer { server, at: now, to_read: false, index });
         }
     }
 
-    fn note_answer(&mut self, answer: ClientAnswer) {
+    fn record_answer(&mut self, answer: ClientAnswer) {
         if self.furthest.is_none_or(|furthest| furthest.index < answer.index) {
             self.furthest = Some(answer);
         }
@@ -197,7 +197,7 @@ impl Clients {
         self.last_read = Some(holds.clone());
         let (server, index) = (server.id(), server.volatile().last_applied);
         let answer = ClientAnswer { server, at: now, to_read: true, index };
-        self.note_answer(answer);
+        self.record_answer(answer);
         let judgment = safety.map_or(Ok(()), |safety| safety.check_read(answer, known));
         let news = if judgment.is_ok() { ReadNews::Answered } else { ReadNews::Stale };
         Some((EventKind::Client(ClientEvent::Read(read, server, news(holds))), judgment))

@@ -114,7 +114,7 @@ impl Cluster {
                     self.clients.close(id);
                     if let Ask::Write(session, _) = open.ask {
                         let witness = Witness { now: self.now, safety: self.safety.as_ref() };
-                        self.clients.note_write(server, session, None, witness);
+                        self.clients.record_write(server, session, None, witness);
                     }
                     return self
                         .log(events, EventKind::Client(ClientEvent::Answered(server, value)));

@@ -136,7 +136,7 @@ pub enum Refusal {
     /// There is no such server.
     NoSuchServer(ServerId),
     /// There is no such note on the table.
-    NoSuchNote(EnvelopeId),
+    NoSuchEnvelope(EnvelopeId),
     /// A property has been violated, and the run has stopped there.
     Stopped(Property),
     /// What a server starts from can only be given before the first event.
@@ -229,7 +229,7 @@ impl fmt::Display for Refusal {
         match self {
             Self::Settings(error) => error.fmt(f),
             Self::NoSuchServer(server) => write!(f, "there is no server {server}"),
-            Self::NoSuchNote(envelope) => write!(f, "there is no note {envelope} on the table"),
+            Self::NoSuchEnvelope(envelope) => write!(f, "there is no note {envelope} on the table"),
             Self::Stopped(property) => {
                 write!(f, "the run has stopped: {} is violated", property.name())
             }

@@ -117,7 +117,7 @@ impl Cluster {
         events: &mut Vec<Event>,
     ) -> Result<(), Refusal> {
         self.refuse_if_stopped()?;
-        let envelope = self.network.envelope(id).ok_or(Refusal::NoSuchNote(id))?;
+        let envelope = self.network.envelope(id).ok_or(Refusal::NoSuchEnvelope(id))?;
         if self.waits(envelope) {
             let paused = self.nodes[envelope.to.slot()].is_paused();
             let refusal = if paused {
@@ -134,12 +134,12 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn drop_note(
+    pub(super) fn drop_envelope(
         &mut self,
         id: EnvelopeId,
         events: &mut Vec<Event>,
     ) -> Result<(), Refusal> {
-        let envelope = self.network.take(id).ok_or(Refusal::NoSuchNote(id))?;
+        let envelope = self.network.take(id).ok_or(Refusal::NoSuchEnvelope(id))?;
         self.log_step(events, EventKind::Network(NetworkEvent::Lost(envelope, Loss::Dropped)));
         Ok(())
     }
@@ -149,7 +149,7 @@ impl Cluster {
         id: EnvelopeId,
         events: &mut Vec<Event>,
     ) -> Result<(), Refusal> {
-        self.network.envelope(id).ok_or(Refusal::NoSuchNote(id))?;
+        self.network.envelope(id).ok_or(Refusal::NoSuchEnvelope(id))?;
         if self.network.envelopes().len() >= MAX_ENVELOPES {
             return Err(Refusal::TooManyEnvelopes);
         }
@@ -189,7 +189,7 @@ impl Cluster {
     /// Only what is written is left of the server.
     pub(super) fn stop(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let before = self.nodes[id.slot()].persistent().clone();
-        self.change_seat(id, Node::crashed);
+        self.change_node(id, Node::crashed);
         self.log(events, EventKind::Operator(OperatorEvent::Crashed(id)));
         self.lose_unwritten(id, &before, events);
         for unanswered in self.clients.forget(id) {
@@ -208,7 +208,7 @@ impl Cluster {
 
     pub(super) fn start_again(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let (config, now) = (self.settings.config_of(id), self.now);
-        self.change_seat(id, |node| node.restarted(config, now));
+        self.change_node(id, |node| node.restarted(config, now));
         self.start_with_disk(id);
         self.log(events, EventKind::Operator(OperatorEvent::Restarted(id)));
     }
@@ -219,7 +219,7 @@ impl Cluster {
             Node::Paused(_) => return Err(Refusal::IsPaused(id)),
             Node::Up(_) => {}
         }
-        self.change_seat(id, Node::paused);
+        self.change_node(id, Node::paused);
         self.log_step(events, EventKind::Operator(OperatorEvent::Paused(id)));
         Ok(())
     }
@@ -228,7 +228,7 @@ impl Cluster {
         if !self.existing(id)?.is_paused() {
             return Err(Refusal::IsNotPaused(id));
         }
-        self.change_seat(id, Node::resumed);
+        self.change_node(id, Node::resumed);
         self.log_step(events, EventKind::Operator(OperatorEvent::Resumed(id)));
         Ok(())
     }
@@ -344,7 +344,7 @@ impl Cluster {
         }
     }
 
-    pub(super) fn change_seat(&mut self, id: ServerId, change: impl FnOnce(Node) -> Node) {
+    pub(super) fn change_node(&mut self, id: ServerId, change: impl FnOnce(Node) -> Node) {
         let node = &mut self.nodes[id.slot()];
         *node = change(node.clone());
     }

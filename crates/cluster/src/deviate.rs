@@ -40,17 +40,19 @@ impl Cluster {
     }
 
     /// Whether the receiver answers this note otherwise than Raft; then it has.
-    pub(super) fn deviates(&mut self, note: &Rc<Envelope>, events: &mut Vec<Event>) -> bool {
-        if self.deviations.next.is_empty() || note.message.kind().is_reply() {
+    pub(super) fn deviates(&mut self, envelope: &Rc<Envelope>, events: &mut Vec<Event>) -> bool {
+        if self.deviations.next.is_empty() || envelope.message.kind().is_reply() {
             return false;
         }
-        match self.deviations.take(note.to) {
+        match self.deviations.take(envelope.to) {
             None => return false,
-            Some(Deviation::Yes) => self.say_yes(note, events),
+            Some(Deviation::Yes) => self.say_yes(envelope, events),
             Some(Deviation::No) => {
-                let term = self.nodes[note.to.slot()].persistent().current_term;
-                if let Some(reply) = refusal_of(&note.message, term.max(note.message.term())) {
-                    self.send((note.to, note.from), (reply, None), Origin::Forged, events);
+                let term = self.nodes[envelope.to.slot()].persistent().current_term;
+                if let Some(reply) =
+                    refusal_of(&envelope.message, term.max(envelope.message.term()))
+                {
+                    self.send((envelope.to, envelope.from), (reply, None), Origin::Forged, events);
                 }
             }
             Some(Deviation::Silence) => {}
@@ -59,8 +61,8 @@ impl Cluster {
     }
 
     /// The server takes a step in which no rule speaks against a yes.
-    fn say_yes(&mut self, note: &Envelope, events: &mut Vec<Event>) {
-        let (now, config) = (self.now, self.settings.config_of(note.to));
+    fn say_yes(&mut self, envelope: &Envelope, events: &mut Vec<Event>) {
+        let (now, config) = (self.now, self.settings.config_of(envelope.to));
         let reasons = [
             BreakableRule::VoteOnce,
             BreakableRule::UpToDateCheck,
@@ -69,13 +71,13 @@ impl Cluster {
         let broken = config.broken.iter().chain(reasons).collect();
         let lenient = Config { broken, leader_stickiness: false, ..config };
         let reconfigure = |cluster: &mut Self, config| {
-            if let Some(server) = cluster.nodes[note.to.slot()].up_mut() {
+            if let Some(server) = cluster.nodes[envelope.to.slot()].up_mut() {
                 server.reconfigure(now, config);
             }
         };
         reconfigure(self, lenient);
-        let input = Input::Receive { from: note.from, message: &note.message };
-        self.act(note.to, input, events);
+        let input = Input::Receive { from: envelope.from, message: &envelope.message };
+        self.act(envelope.to, input, events);
         reconfigure(self, config);
     }
 }

@@ -63,26 +63,28 @@ pub enum Unwritten {
 
 impl Unwritten {
     /// `None` if the disk has everything.
-    pub(super) fn between(sheet: &Persistent, disk: &Persistent) -> Option<Self> {
-        if sheet == disk {
+    pub(super) fn between(persistent: &Persistent, disk: &Persistent) -> Option<Self> {
+        if persistent == disk {
             return None;
         }
-        let first = common_index(&sheet.log, &disk.log).max(sheet.log.start().index) + 1;
-        let last = sheet.log.last_index();
-        let vote = sheet.voted_for.filter(|_| {
-            (sheet.current_term, sheet.voted_for) != (disk.current_term, disk.voted_for)
+        let first = common_index(&persistent.log, &disk.log).max(persistent.log.start().index) + 1;
+        let last = persistent.log.last_index();
+        let vote = persistent.voted_for.filter(|_| {
+            (persistent.current_term, persistent.voted_for) != (disk.current_term, disk.voted_for)
         });
         Some(match vote {
             _ if first <= last => Self::Entries(first, last),
             Some(candidate) => Self::Vote(candidate),
-            None if sheet.current_term != disk.current_term => Self::Term(sheet.current_term),
+            None if persistent.current_term != disk.current_term => {
+                Self::Term(persistent.current_term)
+            }
             None => Self::Removal,
         })
     }
 }
 
-pub(super) fn written_of(sheet: &Persistent) -> Written {
-    Written { term: sheet.current_term, index: sheet.log.last_index() }
+pub(super) fn written_of(persistent: &Persistent) -> Written {
+    Written { term: persistent.current_term, index: persistent.log.last_index() }
 }
 
 /// Up to where two logs of one server are the same: equal terms at an index make them so (§5.3).
@@ -95,13 +97,14 @@ pub(super) fn common_index(one: &Log, other: &Log) -> Index {
 
 /// Figure 2: whether this sheet has what a message promises of another one: the term that it names,
 /// the vote that it gives or claims, the entries that it says are there.
-pub(super) fn has_promised(sheet: &Persistent, own: &Persistent, message: &Message) -> bool {
+pub(super) fn has_promised(persistent: &Persistent, own: &Persistent, message: &Message) -> bool {
     let has_entry = |index| {
-        let term = sheet.log.term_at(index);
-        index <= sheet.log.start().index || (term.is_some() && term == own.log.term_at(index))
+        let term = persistent.log.term_at(index);
+        index <= persistent.log.start().index || (term.is_some() && term == own.log.term_at(index))
     };
-    let has_vote = || sheet.voted_for == own.voted_for || sheet.current_term > message.term();
-    let has_term = !message.has_real_term() || sheet.current_term >= message.term();
+    let has_vote =
+        || persistent.voted_for == own.voted_for || persistent.current_term > message.term();
+    let has_term = !message.has_real_term() || persistent.current_term >= message.term();
     has_term
         && match *message {
             Message::RequestVote(_)

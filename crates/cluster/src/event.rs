@@ -55,7 +55,7 @@ pub enum ServerEvent {
 pub enum DiskNews {
     /// The server begins to write.
     Writes {
-        /// What.
+        /// The part of the persistent state that it is about.
         what: Unwritten,
         /// Whether an answer, or a call for votes, waits for it.
         answers: bool,

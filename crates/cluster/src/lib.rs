@@ -118,8 +118,8 @@ impl Cluster {
         settings.validate()?;
         let members = ServerSet::first(settings.servers);
         let start = |id: ServerId| {
-            let (sheet, random) = (Persistent::default(), random(&settings, id.number()));
-            Node::Up(Server::start(id, members, settings.config_of(id), sheet, random, 0))
+            let (persistent, random) = (Persistent::default(), random(&settings, id.number()));
+            Node::Up(Server::start(id, members, settings.config_of(id), persistent, random, 0))
         };
         let mut cluster = Self {
             settings,
@@ -187,13 +187,13 @@ impl Cluster {
             Command::Set(settings) => self.set(*settings, events)?,
             Command::Run(until) => self.run(*until, events)?,
             Command::Step => self.step(events)?,
-            Command::Boot(server, sheet) => self.boot(*server, sheet.clone(), events)?,
+            Command::Boot(server, persistent) => self.boot(*server, persistent.clone(), events)?,
             Command::Timeout(server) => self.time_out(*server, events)?,
             Command::SetTimer(server, in_us) => self.set_timer(*server, *in_us, events)?,
             Command::Heartbeat(server) => self.beat(*server, events)?,
             Command::Request(server, value) => self.request(*server, *value, events)?,
             Command::Deliver(envelope) => self.deliver(*envelope, events)?,
-            Command::Drop(envelope) => self.drop_note(*envelope, events)?,
+            Command::Drop(envelope) => self.drop_envelope(*envelope, events)?,
             Command::Duplicate(envelope) => self.duplicate(*envelope, events)?,
             Command::Forge(from, to, message) => self.forge(*from, *to, message, events)?,
             Command::Crash(server) => self.crash(*server, events)?,
@@ -447,8 +447,8 @@ impl Cluster {
         let held_out = match self.mode {
             Mode::Flow => None,
             Mode::Hold => {
-                let note = self.oldest_envelope().map(|envelope| Next::Envelope(envelope.id));
-                let next = note.or_else(|| self.next_write().map(|(_, id)| Next::Write(id)));
+                let envelope = self.oldest_envelope().map(|envelope| Next::Envelope(envelope.id));
+                let next = envelope.or_else(|| self.next_write().map(|(_, id)| Next::Write(id)));
                 next.map(|next| (self.now, next))
             }
         };

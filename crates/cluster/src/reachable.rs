@@ -35,37 +35,39 @@ impl Cluster {
     /// Where members have changed, or rules are broken, nothing is said.
     #[must_use]
     pub fn reason_unreachable(&self) -> Option<Unreachable> {
-        let sheets: Vec<&Persistent> = self.nodes().iter().map(Node::persistent).collect();
+        let states: Vec<&Persistent> = self.nodes().iter().map(Node::persistent).collect();
         let names_members =
             |log: &Log| log.entries().any(|entry| entry.payload.members().is_some());
-        let is_beyond = |sheet: &&Persistent| sheet.snapshot.is_some() || names_members(&sheet.log);
-        if sheets.iter().any(is_beyond) || !self.settings().raft.broken.is_empty() {
+        let is_beyond = |persistent: &&Persistent| {
+            persistent.snapshot.is_some() || names_members(&persistent.log)
+        };
+        if states.iter().any(is_beyond) || !self.settings().raft.broken.is_empty() {
             return None;
         }
-        let entries = sheets.iter().flat_map(|sheet| sheet.log.entries());
+        let entries = states.iter().flat_map(|persistent| persistent.log.entries());
         let newest = entries.map(|entry| entry.term).max().unwrap_or(0);
-        let sheets = Sheets { sheets, members: self.servers(), newest };
-        let terms = sheets.terms_with_entries();
-        let by_term = terms.into_iter().find_map(|term| sheets.reason_against_term(term));
-        by_term.or_else(|| sheets.vote_for_nobody())
+        let states = PersistentStates { states, members: self.servers(), newest };
+        let terms = states.terms_with_entries();
+        let by_term = terms.into_iter().find_map(|term| states.reason_against_term(term));
+        by_term.or_else(|| states.vote_for_nobody())
     }
 }
 
 /// The sheets of all servers, by [`ServerId::slot`].
-struct Sheets<'a> {
-    sheets: Vec<&'a Persistent>,
+struct PersistentStates<'a> {
+    states: Vec<&'a Persistent>,
     members: ServerSet,
     /// The term of the newest entry.
     newest: Term,
 }
 
-impl Sheets<'_> {
+impl PersistentStates<'_> {
     fn of(&self, server: ServerId) -> &Persistent {
-        self.sheets[server.slot()]
+        self.states[server.slot()]
     }
 
     fn terms_with_entries(&self) -> Vec<Term> {
-        let logs = self.sheets.iter().flat_map(|sheet| sheet.log.entries());
+        let logs = self.states.iter().flat_map(|persistent| persistent.log.entries());
         let mut terms: Vec<Term> = logs.map(|entry| entry.term).collect();
         terms.sort_unstable();
         terms.dedup();
@@ -78,7 +80,7 @@ impl Sheets<'_> {
 
     /// Why this term can't have had the leader that made its entries.
     fn reason_against_term(&self, term: Term) -> Option<Unreachable> {
-        let bases = self.sheets.iter().filter_map(|sheet| place_before(&sheet.log, term));
+        let bases = self.states.iter().filter_map(|persistent| place_before(&persistent.log, term));
         let mut bases: Vec<EntryId> = bases.collect();
         bases.sort_unstable();
         bases.dedup();
@@ -117,7 +119,7 @@ impl Sheets<'_> {
     /// Figure 3: a leader removes nothing from its log, and nobody else does in its term.
     fn may_have_made_entries(&self, leader: ServerId, term: Term) -> bool {
         let last_of = |log: &Log| last_of_term(log, term);
-        let last = self.sheets.iter().filter_map(|sheet| last_of(&sheet.log)).max();
+        let last = self.states.iter().filter_map(|persistent| last_of(&persistent.log)).max();
         last_of(&self.of(leader).log) == last || self.may_have_followed_later(leader, term)
     }
 
@@ -140,12 +142,12 @@ impl Sheets<'_> {
         let later = term + 1..=latest_of(server);
         let known = self.terms_with_entries().into_iter().filter(|term| later.contains(term));
         let last = self.of(server).log.last();
-        let had_these = |sheet: &&Persistent| {
-            let made_later = sheet.log.entries().any(|entry| later.contains(&entry.term));
-            made_later && sheet.log.term_at(last.index) == Some(last.term)
+        let had_these = |persistent: &&Persistent| {
+            let made_later = persistent.log.entries().any(|entry| later.contains(&entry.term));
+            made_later && persistent.log.term_at(last.index) == Some(last.term)
         };
         (known.count() as Term) < latest_of(server) - term
-            || (last.index > 0 && self.sheets.iter().any(had_these))
+            || (last.index > 0 && self.states.iter().any(had_these))
     }
 
     /// §5.2: who gets a vote has stood in that term, and voted for itself.

@@ -80,7 +80,7 @@ impl Property {
 pub struct ClientAnswer {
     /// Who told it.
     pub server: ServerId,
-    /// When.
+    /// The virtual time at which it was given.
     pub at: Micros,
     /// Whether it answers a read.
     pub to_read: bool,

@@ -61,14 +61,14 @@ enum EntrySource<'a> {
     /// In a log.
     Log(&'a Node),
     /// On a note that a leader wrote.
-    Note(&'a [Entry]),
+    Envelope(&'a [Entry]),
 }
 
 /// The entries that a leader has sent, and the place before them. A forged note says nothing of any log.
-fn sent_entries(note: &Envelope) -> Option<(EntryId, EntrySource<'_>)> {
-    match (&note.message, note.origin) {
+fn sent_entries(envelope: &Envelope) -> Option<(EntryId, EntrySource<'_>)> {
+    match (&envelope.message, envelope.origin) {
         (Message::AppendEntries(call), Origin::Sent(_)) => {
-            Some((call.prev, EntrySource::Note(&call.entries)))
+            Some((call.prev, EntrySource::Envelope(&call.entries)))
         }
         _ => None,
     }
@@ -133,11 +133,11 @@ impl Safety {
     /// If the account fits no log, or a property does not hold.
     pub(super) fn resumed(
         nodes: &[Node],
-        notes: &[Envelope],
+        envelopes: &[Envelope],
         account: &SafetyAccount,
     ) -> Result<Self, AccountError> {
         let mut safety = Self::default();
-        safety.take_logs(nodes, notes).map_err(AccountError::Violation)?;
+        safety.take_logs(nodes, envelopes).map_err(AccountError::Violation)?;
         safety.take_elections(nodes, account)?;
         safety.take_commits(account).ok_or(AccountError::Account)?;
         let applied = safety.prefix(account.applied).ok_or(AccountError::Account)?;
@@ -154,15 +154,15 @@ impl Safety {
 
     /// The logs, and what their snapshots stand for: what another log holds in its place, or a note
     /// that is under way, or else what nobody can tell any more.
-    fn take_logs(&mut self, nodes: &[Node], notes: &[Envelope]) -> Result<(), Violation> {
+    fn take_logs(&mut self, nodes: &[Node], envelopes: &[Envelope]) -> Result<(), Violation> {
         let logs = nodes.iter().map(|node| (node.persistent().log.start(), EntrySource::Log(node)));
         let mut sources: Vec<(EntryId, EntrySource<'_>)> =
-            logs.chain(notes.iter().filter_map(sent_entries)).collect();
+            logs.chain(envelopes.iter().filter_map(sent_entries)).collect();
         // Who begins earlier knows what others have forgotten.
         sources.sort_by_key(|(start, _)| start.index);
-        let mut on_notes: Vec<Chain> = Vec::new();
+        let mut in_flight: Vec<Chain> = Vec::new();
         for (start, source) in sources {
-            let known = self.chain_up_to(start, &on_notes);
+            let known = self.chain_up_to(start, &in_flight);
             match source {
                 EntrySource::Log(node) => {
                     self.chains[node.id().slot()] = known.unwrap_or_else(|| stand_in(start));
@@ -171,7 +171,7 @@ impl Safety {
                         self.follow_log(node.id(), at, entry.payload)
                     })?;
                 }
-                EntrySource::Note(entries) => on_notes.extend(known.map(|mut chain| {
+                EntrySource::Envelope(entries) => in_flight.extend(known.map(|mut chain| {
                     for &entry in entries {
                         let at = chain.len();
                         let link = next_link(&mut chain, at, entry);
@@ -185,12 +185,12 @@ impl Safety {
     }
 
     /// The entries that are known to stand before and at this place.
-    fn chain_up_to(&self, last: EntryId, on_notes: &[Chain]) -> Option<Chain> {
+    fn chain_up_to(&self, last: EntryId, in_flight: &[Chain]) -> Option<Chain> {
         let Some(at) = (last.index as usize).checked_sub(1) else {
             return Some(Chain::default());
         };
         let holds = |chain: &&Chain| chain.get(at).is_some_and(|link| link.term == last.term);
-        let mut chain = self.chains.iter().chain(on_notes).find(holds)?.clone();
+        let mut chain = self.chains.iter().chain(in_flight).find(holds)?.clone();
         chain.truncate(at + 1);
         Some(chain)
     }
@@ -200,8 +200,8 @@ impl Safety {
         nodes: &[Node],
         account: &SafetyAccount,
     ) -> Result<(), AccountError> {
-        let seats: ServerSet = nodes.iter().map(Node::id).collect();
-        let is_known = |(_, leader): &(Term, ServerId)| seats.contains(*leader);
+        let servers: ServerSet = nodes.iter().map(Node::id).collect();
+        let is_known = |(_, leader): &(Term, ServerId)| servers.contains(*leader);
         let is_in_order = account.elected.is_sorted_by(|one, other| one.0 < other.0);
         if account.elected.len() > MAX_ELECTED
             || !is_in_order

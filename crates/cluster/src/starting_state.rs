@@ -127,7 +127,7 @@ pub enum StartError {
     /// A side or a cut is none.
     Walls,
     /// A note can't be on this table.
-    Note(EnvelopeId),
+    Envelope(EnvelopeId),
     /// There are too many notes or clients, or one of their numbers is too high.
     TooMany,
     /// No step leaves this server like that.
@@ -147,7 +147,7 @@ impl fmt::Display for StartError {
             Self::Servers => write!(f, "the settings have another number of servers"),
             Self::Time => write!(f, "a time is out of range"),
             Self::Walls => write!(f, "the walls of the network make no sense"),
-            Self::Note(envelope) => write!(f, "note {envelope} can't be on this table"),
+            Self::Envelope(envelope) => write!(f, "note {envelope} can't be on this table"),
             Self::TooMany => write!(f, "there are too many notes or clients"),
             Self::Unsound(server, why) => write!(f, "{server} can't be like this: {why}"),
             Self::TooHigh => {
@@ -211,8 +211,8 @@ impl Cluster {
     pub fn starting_from(settings: Settings, state: &StartingState) -> Result<Self, StartError> {
         settings.validate().map_err(StartError::Settings)?;
         state.check(&settings)?;
-        let seats = ServerSet::first(settings.servers);
-        let nodes = seats.iter().zip(&state.nodes);
+        let servers = ServerSet::first(settings.servers);
+        let nodes = servers.iter().zip(&state.nodes);
         let nodes = nodes.map(|(id, node)| node.resumed(id, &settings));
         let nodes = nodes.collect::<Result<Vec<Node>, StartError>>()?;
         let safety = Safety::resumed(&nodes, &state.envelopes, &state.account).map_err(
@@ -223,7 +223,7 @@ impl Cluster {
         )?;
         let StartingState { requests, ref serials, .. } = *state;
         let envelopes = state.envelopes.iter().cloned().map(Rc::new).collect();
-        let notes = (envelopes, state.next_envelope);
+        let in_flight = (envelopes, state.next_envelope);
         let walls = (state.sides.clone(), state.cuts);
         let furthest = safety.furthest_answer(state.now);
         let mut cluster = Self {
@@ -233,7 +233,7 @@ impl Cluster {
             steps: 0,
             deliveries: 0,
             nodes,
-            network: Network::resumed(random(&settings, 0), notes, walls),
+            network: Network::resumed(random(&settings, 0), in_flight, walls),
             clients: Clients { requests, serials: serials.clone(), furthest, ..Clients::default() },
             split_vote: state.split_vote.clone(),
             disks: None,
@@ -270,16 +270,16 @@ impl StartingNode {
     }
 
     fn resumed(&self, id: ServerId, settings: &Settings) -> Result<Node, StartError> {
-        let (seats, random) = (ServerSet::first(settings.servers), random(settings, id.number()));
+        let (servers, random) = (ServerSet::first(settings.servers), random(settings, id.number()));
         let unsound = |why| StartError::Unsound(id, why);
         let (first_members, persistent) = (self.first_members, self.persistent.clone());
         let Some(volatile) = self.head.volatile() else {
-            persistent.check(first_members, seats).map_err(unsound)?;
+            persistent.check(first_members, servers).map_err(unsound)?;
             return Ok(Node::Crashed { id, first_members, persistent, random });
         };
         let state = (persistent, volatile.clone());
         let server =
-            Server::resume((id, seats), first_members, settings.config_of(id), state, random);
+            Server::resume((id, servers), first_members, settings.config_of(id), state, random);
         let server = server.map_err(unsound)?;
         let is_paused = matches!(self.head, Head::Paused(_));
         Ok(if is_paused { Node::Paused(server) } else { Node::Up(server) })
@@ -341,21 +341,24 @@ fn each_time_of_role(role: &mut Role, see: &mut impl FnMut(&mut Micros)) {
 /// Checks of what a stranger says.
 impl StartingState {
     fn check(&self, settings: &Settings) -> Result<(), StartError> {
-        let seats = ServerSet::first(settings.servers);
+        let servers = ServerSet::first(settings.servers);
         ensure(self.nodes.len() == settings.servers, StartError::Servers)?;
         self.check_times()?;
-        self.check_walls(seats)?;
-        ensure(self.deviators.difference(seats).is_empty(), StartError::Servers)?;
+        self.check_walls(servers)?;
+        ensure(self.deviators.difference(servers).is_empty(), StartError::Servers)?;
         ensure(self.serials.len() <= MAX_CLIENTS + 1, StartError::TooMany)?;
         let serials = self.serials.iter().map(|&serial| u64::from(serial));
         let mut counted = serials.chain([self.requests, self.next_envelope]);
         ensure(counted.all(|count| count <= MAX_COUNTED), StartError::TooMany)?;
-        self.check_notes(seats)?;
+        self.check_envelopes(servers)?;
         self.nodes.iter().try_for_each(check_size)?;
         self.split_vote.as_ref().map_or(Ok(()), |split| {
             let callers = split.first_caller.iter().flatten().copied();
             let named = split.candidates.union(callers.collect());
-            ensure(named.difference(seats).is_empty() && split.term <= MAX_TERM, StartError::Walls)
+            ensure(
+                named.difference(servers).is_empty() && split.term <= MAX_TERM,
+                StartError::Walls,
+            )
         })
     }
 
@@ -366,30 +369,30 @@ impl StartingState {
         ensure(latest <= MAX_SET_US, StartError::Time)
     }
 
-    fn check_walls(&self, seats: ServerSet) -> Result<(), StartError> {
+    fn check_walls(&self, servers: ServerSet) -> Result<(), StartError> {
         let mut walled = ServerSet::default();
         for side in &self.sides {
             let is_side = !side.is_empty()
-                && side.difference(seats).is_empty()
+                && side.difference(servers).is_empty()
                 && side.intersection(walled).is_empty();
             ensure(is_side && self.sides.len() > 1, StartError::Walls)?;
             walled = walled.union(*side);
         }
         for (slot, cut) in self.cuts.iter().enumerate() {
-            let from = ServerId::new(slot + 1).filter(|from| seats.contains(*from));
-            let others = from.map_or(ServerSet::default(), |from| seats.without(from));
+            let from = ServerId::new(slot + 1).filter(|from| servers.contains(*from));
+            let others = from.map_or(ServerSet::default(), |from| servers.without(from));
             ensure(cut.difference(others).is_empty(), StartError::Walls)?;
         }
         Ok(())
     }
 
-    fn check_notes(&self, seats: ServerSet) -> Result<(), StartError> {
+    fn check_envelopes(&self, servers: ServerSet) -> Result<(), StartError> {
         ensure(self.envelopes.len() <= MAX_ENVELOPES, StartError::TooMany)?;
         ensure(self.next_envelope > 0, StartError::TooMany)?;
         let mut before = EnvelopeId(0);
         for envelope in &self.envelopes {
             let is_in_order = before < envelope.id && envelope.id.0 < self.next_envelope;
-            let is_between = seats.contains(envelope.from) && seats.contains(envelope.to);
+            let is_between = servers.contains(envelope.from) && servers.contains(envelope.to);
             let copied = match envelope.origin {
                 Origin::CopyOf(original) => original < envelope.id,
                 Origin::Sent(_) | Origin::Forged => true,
@@ -399,8 +402,8 @@ impl StartingState {
                 && copied
                 && envelope.sent_at <= envelope.arrives_at
                 && envelope.sent_at <= self.now
-                && check_forgery(&envelope.message, seats).is_ok();
-            ensure(is_sound, StartError::Note(envelope.id))?;
+                && check_forgery(&envelope.message, servers).is_ok();
+            ensure(is_sound, StartError::Envelope(envelope.id))?;
             before = envelope.id;
             let size = match &envelope.message {
                 Message::AppendEntries(call) => call.entries.len(),

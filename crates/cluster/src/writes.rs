@@ -135,7 +135,8 @@ impl Cluster {
             return self.send((from, to), content, Origin::Sent(rule), events);
         };
         let write = disk.write.as_ref();
-        let is_being_written = write.is_some_and(|(sheet, _)| has_promised(sheet, own, &content.0));
+        let is_being_written =
+            write.is_some_and(|(persistent, _)| has_promised(persistent, own, &content.0));
         // Who asks again while it writes need not be told twice.
         if !disk.waiting.iter().any(|it| it.to == to && it.content.0 == content.0) {
             disk.waiting.push(PromisedMessage { to, content, rule, is_being_written });
@@ -171,9 +172,9 @@ impl Cluster {
         let is_slow = self.is_slow(id);
         let Some(disks) = &mut self.disks else { return };
         let disk = &mut disks.disks[id.slot()];
-        let Some((sheet, _)) = disk.write.take() else { return };
-        let what = Unwritten::between(&sheet, &disk.written).unwrap_or(Unwritten::Removal);
-        disk.written = sheet;
+        let Some((persistent, _)) = disk.write.take() else { return };
+        let what = Unwritten::between(&persistent, &disk.written).unwrap_or(Unwritten::Removal);
+        disk.written = persistent;
         let has_all = !is_slow || disk.written == *self.nodes[id.slot()].persistent();
         let written = if is_slow { written_of(&disk.written) } else { Written::EVERYTHING };
         let (out, waiting) = std::mem::take(&mut disk.waiting)
@@ -200,7 +201,8 @@ impl Cluster {
         if let Some(disks) = &mut self.disks {
             let disk = std::mem::take(&mut disks.disks[id.slot()]);
             // Who sleeps has not heard that its disk is done.
-            let done = disk.write.filter(|(_, done_at)| *done_at <= now).map(|(sheet, _)| sheet);
+            let done =
+                disk.write.filter(|(_, done_at)| *done_at <= now).map(|(persistent, _)| persistent);
             let written = done.unwrap_or(disk.written);
             *persistent = written.after_crash(self.settings.raft.broken);
             disks.disks[id.slot()].written = persistent.clone();
@@ -293,7 +295,7 @@ impl Cluster {
         if !was_crashed {
             self.stop(id, events);
         }
-        self.change_seat(id, Node::wiped);
+        self.change_node(id, Node::wiped);
         self.start_with_disk(id);
         self.follow_loss(id, events);
         self.log(events, EventKind::Operator(OperatorEvent::Wiped(id)));

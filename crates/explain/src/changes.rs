@@ -132,7 +132,7 @@ fn snapshot_sent(
 }
 
 /// How a change is told to texts that choose by it.
-pub(super) fn learner_change(change: LearnerChange) -> (&'static str, Arg) {
+fn learner_change(change: LearnerChange) -> (&'static str, Arg) {
     let name = match change {
         LearnerChange::Add => "add",
         LearnerChange::Remove => "remove",

@@ -24,7 +24,7 @@ pub fn refusal(texts: &Texts, refusal: &Refusal) -> String {
         Refusal::NoSuchServer(server) => {
             texts.with(key!("refusal-no-such-server"), &[("server", server.into())])
         }
-        Refusal::NoSuchNote(note) => {
+        Refusal::NoSuchEnvelope(note) => {
             texts.with(key!("refusal-no-such-note"), &[("note", text::Arg::of(note))])
         }
         Refusal::Stopped(fallen) => {

@@ -4,7 +4,7 @@ use script::Sentence;
 use share::file::FileError;
 use text::{Arg, Texts, small};
 
-use super::{refusal, value_error, violation};
+use super::{refusal, rule_name, value_error, violation};
 
 /// A sentence without its full stop, to stand behind a colon.
 #[must_use]
@@ -20,6 +20,7 @@ pub fn sentence(texts: &Texts, said: &Sentence) -> String {
         Sentence::Refusal(why) => behind_a_colon(&refusal(texts, why)),
         Sentence::Violation(what) => behind_a_colon(&violation(texts, what)),
         Sentence::Value(why) => behind_a_colon(&value_error(texts, *why)),
+        Sentence::Rule(rule) => rule_name(texts, *rule),
     }
 }
 

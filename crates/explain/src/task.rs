@@ -2,19 +2,17 @@
 
 use cluster::{Command, Settings};
 use raft::ServerId;
+use script::commands::{self, ButtonPlace};
 use script::{ActCounts, ActKind, ActLimits, Honesty, Instruction, NoteAct, Selector, Setting};
 use state::switches::{Switch, Unit};
-use text::{Arg, Key, Texts, key};
-
-use super::rule_name;
+use text::{Key, Texts, key};
 
 /// What is to be done.
 #[must_use]
 pub fn sentence(texts: &Texts, command: &Instruction) -> String {
     match command {
-        Instruction::Apply { commands: acts, .. } => {
-            of_acts(texts, acts).unwrap_or_else(|| other(texts, command))
-        }
+        Instruction::Apply { commands: acts, .. } => commands::task_words(acts)
+            .map_or_else(|| other(texts, command), |it| super::sentence(texts, &it)),
         Instruction::Notes(act, selector) => {
             let key = match act {
                 NoteAct::Deliver => key!("task-deliver"),
@@ -88,59 +86,6 @@ fn other(texts: &Texts, command: &Instruction) -> String {
     texts.with(key!("task-other"), &[("command", command.to_string().into())])
 }
 
-/// One thing, or the same to several servers.
-fn of_acts(texts: &Texts, acts: &[Command]) -> Option<String> {
-    let many = |key| to_servers(texts, key, acts.iter().filter_map(Command::server));
-    let rule = |key, rule| texts.with(key, &[("rule", rule_name(texts, rule).into())]);
-    let way = |key, from: &ServerId, to: &ServerId| {
-        texts.with(key, &[("from", (*from).into()), ("to", (*to).into())])
-    };
-    let value = |value: &raft::Value| ("value", Arg::from(value.to_string()));
-    Some(match acts.first()? {
-        Command::Timeout(_) => many(key!("task-timeout")),
-        Command::Heartbeat(_) => many(key!("task-heartbeat")),
-        Command::Crash(_) => many(key!("task-crash")),
-        Command::Restart(_) => many(key!("task-restart")),
-        Command::Pause(_) => many(key!("task-pause")),
-        Command::Resume(_) => many(key!("task-resume")),
-        Command::TakeSnapshot(_) => many(key!("task-snapshot")),
-        Command::Deviate(..) => many(key!("task-deviate")),
-        Command::Wipe(_) => many(key!("task-wipe")),
-        Command::FailWrite(_) => many(key!("task-fail-write")),
-        Command::FinishWrite(_) => many(key!("task-write")),
-        Command::Request(None, asked) => texts.with(key!("task-request"), &[value(asked)]),
-        Command::Request(Some(server), asked) => {
-            texts.with(key!("task-request-of"), &[value(asked), ("server", (*server).into())])
-        }
-        Command::Read(None) => texts.get(key!("task-read")),
-        Command::Read(Some(server)) => {
-            texts.with(key!("task-read-of"), &[("server", (*server).into())])
-        }
-        Command::ReadHere(server) => {
-            texts.with(key!("task-read-here"), &[("server", (*server).into())])
-        }
-        Command::Split(groups) => {
-            let groups: Vec<_> = groups.iter().map(ToString::to_string).collect();
-            texts.with(key!("task-split"), &[("groups", groups.join(" | ").into())])
-        }
-        Command::Cut(from, to) => way(key!("task-cut"), from, to),
-        Command::Heal => texts.get(key!("task-heal")),
-        Command::HealLink(from, to) => way(key!("task-heal-link"), from, to),
-        Command::SplitVote => texts.get(key!("task-split-vote")),
-        Command::ChangeMembers(members) => to_servers(texts, key!("task-members"), members.iter()),
-        Command::ChangeLearner(change, server) => {
-            let args = [("server", (*server).into()), super::changes::learner_change(*change)];
-            texts.with(key!("task-learner"), &args)
-        }
-        Command::Transfer(from, to) => way(key!("task-transfer"), from, to),
-        Command::Break(broken) => rule(key!("task-break"), *broken),
-        Command::Mend(mended) => rule(key!("task-mend"), *mended),
-        Command::Hold => texts.get(key!("task-hold")),
-        Command::Flow => texts.get(key!("task-flow")),
-        _ => return None,
-    })
-}
-
 fn to_servers(texts: &Texts, key: Key, servers: impl Iterator<Item = ServerId>) -> String {
     let names: Vec<String> = servers.map(|server| server.to_string()).collect();
     let count = names.len().into();
@@ -165,27 +110,15 @@ pub fn hint(texts: &Texts, command: &Instruction) -> String {
 
 /// Where its button is.
 fn way_to(act: &Command) -> Key {
-    match act {
-        Command::Timeout(_)
-        | Command::Heartbeat(_)
-        | Command::Restart(_)
-        | Command::Pause(_)
-        | Command::Resume(_)
-        | Command::Crash(_)
-        | Command::Request(Some(_), _) => key!("hint-sheet"),
-        Command::TakeSnapshot(_)
-        | Command::Transfer(..)
-        | Command::Read(Some(_))
-        | Command::ReadHere(_)
-        | Command::Wipe(_)
-        | Command::Deviate(..)
-        | Command::FailWrite(_)
-        | Command::FinishWrite(_) => key!("hint-more"),
-        Command::Split(_) => key!("hint-split"),
-        Command::Cut(..) | Command::HealLink(..) => key!("hint-cut"),
-        Command::ChangeMembers(_) | Command::ChangeLearner(..) => key!("hint-members"),
-        Command::Break(_) | Command::Mend(_) => key!("hint-rules"),
-        _ => key!("hint-button"),
+    match commands::button(act).map(|(place, _)| place) {
+        Some(ButtonPlace::Sheet(_)) => key!("hint-sheet"),
+        Some(ButtonPlace::More(_)) => key!("hint-more"),
+        Some(ButtonPlace::Note) => key!("hint-note"),
+        Some(ButtonPlace::Split) => key!("hint-split"),
+        Some(ButtonPlace::Links) => key!("hint-cut"),
+        Some(ButtonPlace::Members) => key!("hint-members"),
+        Some(ButtonPlace::Rules) => key!("hint-rules"),
+        Some(ButtonPlace::Bar) | None => key!("hint-button"),
     }
 }
 

@@ -4,7 +4,9 @@ use std::fmt;
 
 use cluster::{Command, Property};
 use raft::{Index, MessageKind, ServerId};
+use script::commands::{self, ButtonPlace};
 use script::{Instruction, Selector, Setting};
+use text::{Key, key};
 
 /// Something on the page that stands out while the text points at it, written as a link to `#…`.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -119,6 +121,18 @@ const PARTS: [(&str, SheetPart); 14] = [
     ("more", SheetPart::More),
 ];
 
+/// The buttons that carry out a command or open its panel, by the words on them.
+const COMMAND_BUTTONS: [(Key, Control); 8] = [
+    (key!("button-hold"), Control::Hold),
+    (key!("button-split"), Control::Split),
+    (key!("button-heal"), Control::Heal),
+    (key!("button-split-vote"), Control::SplitVote),
+    (key!("button-request"), Control::Request),
+    (key!("button-read"), Control::Read),
+    (key!("button-members"), Control::Members),
+    (key!("button-rules"), Control::Rules),
+];
+
 const PLACES: [(&str, Landmark); 8] = [
     ("tape", Landmark::Tape),
     ("why", Landmark::Why),
@@ -190,36 +204,18 @@ impl Target {
 
     /// Its button: on the sheet of a server, or for the whole table.
     fn of_act(act: &Command) -> Option<Self> {
-        let part = |server: &ServerId, part| Some(Self::Server(*server, Some(part)));
-        match act {
-            Command::Timeout(server) => part(server, SheetPart::Timeout),
-            Command::Heartbeat(server) => part(server, SheetPart::Heartbeat),
-            Command::Crash(server) => part(server, SheetPart::Crash),
-            Command::Restart(server) => part(server, SheetPart::Restart),
-            Command::Pause(server) => part(server, SheetPart::Pause),
-            Command::Resume(server) => part(server, SheetPart::Resume),
-            Command::Request(Some(server), _) => part(server, SheetPart::Request),
-            Command::TakeSnapshot(server)
-            | Command::Read(Some(server))
-            | Command::ReadHere(server)
-            | Command::Transfer(server, _)
-            | Command::Wipe(server)
-            | Command::Deviate(server, _)
-            | Command::FailWrite(server)
-            | Command::FinishWrite(server) => part(server, SheetPart::More),
-            Command::Request(None, _) => Some(Self::Button(Control::Request)),
-            Command::Read(None) => Some(Self::Button(Control::Read)),
-            Command::Split(_) | Command::Cut(..) | Command::HealLink(..) => {
-                Some(Self::Button(Control::Split))
+        match commands::button(act)? {
+            // Links call a button on a sheet as scripts call its command.
+            (ButtonPlace::Sheet(server), _) => {
+                let (_, part) = PARTS.iter().find(|(name, _)| *name == commands::name(act))?;
+                Some(Self::Server(server, Some(*part)))
             }
-            Command::Heal => Some(Self::Button(Control::Heal)),
-            Command::SplitVote => Some(Self::Button(Control::SplitVote)),
-            Command::ChangeMembers(_) | Command::ChangeLearner(..) => {
-                Some(Self::Button(Control::Members))
+            (ButtonPlace::More(server), _) => Some(Self::Server(server, Some(SheetPart::More))),
+            (ButtonPlace::Note, _) => Some(Self::Place(Landmark::Notes)),
+            (_, words) => {
+                let (_, control) = COMMAND_BUTTONS.iter().find(|(key, _)| *key == words)?;
+                Some(Self::Button(*control))
             }
-            Command::Break(_) | Command::Mend(_) => Some(Self::Button(Control::Rules)),
-            Command::Hold | Command::Flow => Some(Self::Button(Control::Hold)),
-            _ => None,
         }
     }
 

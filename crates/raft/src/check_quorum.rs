@@ -36,7 +36,7 @@ impl Server {
     }
 
     /// A leader heard from a follower in its term.
-    pub(super) fn note_answer(&mut self, step: &Step<'_>, follower: ServerId) {
+    pub(super) fn record_answer(&mut self, step: &Step<'_>, follower: ServerId) {
         if let Some(leader) = self.volatile.role.as_leader_mut()
             && let Some(watch) = &mut leader.quorum_watch
         {

@@ -206,7 +206,7 @@ impl Server {
         if let Some(reason) = self.reason_to_ignore_answer(follower, term) {
             return self.ignore(step, follower, kind, reason);
         }
-        self.note_answer(step, follower);
+        self.record_answer(step, follower);
         if done {
             return self.count_success(step, follower, last.index);
         }

@@ -250,7 +250,7 @@ pub enum Effect {
         from: ServerId,
         /// The kind of message.
         kind: MessageKind,
-        /// Why.
+        /// The condition that was not met.
         reason: Reason,
     },
     /// It did not take a client's command.

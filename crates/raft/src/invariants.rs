@@ -73,18 +73,18 @@ impl std::error::Error for Unsound {}
 
 impl Server {
     /// A server as it stood: what it has written down and what is in its head. The generator draws
-    /// its election timeouts from now on. `seats` are all servers that there are.
+    /// its election timeouts from now on. `servers` are all servers that there are.
     ///
     /// # Errors
     /// If no step leaves a server like this, or it knows of one that is not there.
     pub fn resume(
-        (id, seats): (ServerId, ServerSet),
+        (id, servers): (ServerId, ServerSet),
         first_members: ServerSet,
         config: Config,
         (persistent, volatile): (Persistent, Volatile),
         random: Pcg32,
     ) -> Result<Self, Unsound> {
-        persistent.check(first_members, seats)?;
+        persistent.check(first_members, servers)?;
         let mut server = Self {
             id,
             first_members,
@@ -100,7 +100,7 @@ impl Server {
         server.find_configuration();
         server.next_timer = server.find_next_timer();
         server.check_invariants()?;
-        server.volatile.check_servers(seats)?;
+        server.volatile.check_servers(servers)?;
         Ok(server)
     }
 
@@ -155,13 +155,13 @@ impl Persistent {
     ///
     /// # Errors
     /// The first contradiction in it.
-    pub fn check(&self, first_members: ServerSet, seats: ServerSet) -> Result<(), Unsound> {
+    pub fn check(&self, first_members: ServerSet, servers: ServerSet) -> Result<(), Unsound> {
         self.check_snapshot()?;
         let by_log = self.log.entries().filter_map(|entry| entry.payload.members());
         let by_snapshot = self.snapshot.as_ref().map(|snapshot| snapshot.configuration);
         let named = by_log.chain(by_snapshot).map(|members| members.everyone());
         let named = named.fold(first_members, ServerSet::union);
-        check_known(self.voted_for.into_iter().collect::<ServerSet>().union(named), seats)
+        check_known(self.voted_for.into_iter().collect::<ServerSet>().union(named), servers)
     }
 }
 
@@ -175,7 +175,7 @@ impl Persistent {
 }
 
 impl Volatile {
-    fn check_servers(&self, seats: ServerSet) -> Result<(), Unsound> {
+    fn check_servers(&self, servers: ServerSet) -> Result<(), Unsound> {
         let named = match &self.role {
             Role::Follower { leader, .. } => leader.iter().copied().collect(),
             Role::PreCandidate(candidate) | Role::Candidate(candidate) => {
@@ -189,12 +189,12 @@ impl Volatile {
                 sets.fold(leader.votes, ServerSet::union)
             }
         };
-        check_known(named, seats)
+        check_known(named, servers)
     }
 }
 
-fn check_known(named: ServerSet, seats: ServerSet) -> Result<(), Unsound> {
-    named.difference(seats).iter().next().map_or(Ok(()), |it| Err(Unsound::Stranger(it)))
+fn check_known(named: ServerSet, servers: ServerSet) -> Result<(), Unsound> {
+    named.difference(servers).iter().next().map_or(Ok(()), |it| Err(Unsound::Stranger(it)))
 }
 
 fn ensure(holds: bool, otherwise: Unsound) -> Result<(), Unsound> {

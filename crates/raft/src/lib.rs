@@ -70,7 +70,7 @@
 //! | §3.10 of the dissertation | meanwhile the end of the log stands still | `append_as_leader`, `hands_over_to` |
 //! | §3.10 of the dissertation | who is told to stands at once | `handle_timeout_now` |
 //! | §4.2.1 of the dissertation | members without a vote that stay | `handle_change_learner`, `receivers` |
-//! | §6.2 of the dissertation | a leader without a majority steps down | `check_quorum`, `note_answer` |
+//! | §6.2 of the dissertation | a leader without a majority steps down | `check_quorum`, `record_answer` |
 //! | §10.2.2 of the dissertation | entries are sent ahead of the answers | `send_ahead`, `fall_back_if_sent_ahead` |
 //! | §9.6 of the dissertation | ask before you stand | `ask_for_pre_votes`, `handle_pre_vote`, `handle_pre_vote_reply`, `campaign_if_pre_vote_won` |
 //!

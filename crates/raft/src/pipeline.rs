@@ -24,7 +24,7 @@ impl Leader {
 
     /// A follower holds everything up to here: that much is no longer under way; the rest has until
     /// `retry_at`. Whether there is any.
-    pub(super) fn note_arrival(
+    pub(super) fn record_arrival(
         &mut self,
         follower: ServerId,
         up_to: Index,

@@ -142,7 +142,7 @@ impl Server {
         if let Some(reason) = self.reason_to_ignore_answer(follower, term) {
             return self.ignore(step, follower, kind, reason);
         }
-        self.note_answer(step, follower);
+        self.record_answer(step, follower);
         let Some(leader) = self.volatile.role.as_leader_mut() else {
             return;
         };

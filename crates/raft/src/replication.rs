@@ -280,7 +280,7 @@ impl Server {
         if let Some(reason) = self.reason_to_ignore_answer(follower, term) {
             return self.ignore(step, follower, MessageKind::AppendEntriesReply, reason);
         }
-        self.note_answer(step, follower);
+        self.record_answer(step, follower);
         if accepted {
             self.count_success(step, follower, match_index);
         } else if !self.fall_back_if_sent_ahead(step, follower, match_index) {
@@ -316,7 +316,7 @@ impl Server {
             return false;
         };
         let retry_at = step.now + self.config.retry_us;
-        let is_waiting = leader.note_arrival(follower, match_index, retry_at);
+        let is_waiting = leader.record_arrival(follower, match_index, retry_at);
         let progress = &mut leader.progress[follower.slot()];
         let before = *progress;
         // Only a reply that nobody wrote names a place behind the leader's log.

@@ -240,7 +240,7 @@ pub enum RoomQuestion {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Poll {
-    /// What.
+    /// The question that is put to the room.
     pub question: RoomQuestion,
     /// How much there is to choose from.
     pub choices: u8,

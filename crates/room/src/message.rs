@@ -44,7 +44,7 @@ pub enum ToHost {
     Do {
         /// Counts up from 1 for each token. Sent twice, an act counts once.
         id: u64,
-        /// What.
+        /// What is asked for.
         act: RoomAct,
     },
 }
@@ -119,7 +119,7 @@ pub enum FromHost {
     Refused {
         /// Its id.
         id: u64,
-        /// Why.
+        /// The rule or limit that stood against it.
         why: RoomRefusal,
     },
     /// Who is in the room and has a page open just now, each once; `None` for the page that opened the room.

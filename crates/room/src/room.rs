@@ -93,7 +93,7 @@ pub struct RoomTable {
 pub struct Wish {
     /// The entry.
     pub number: u64,
-    /// Who.
+    /// The participant whose act it is.
     pub by: ParticipantId,
     /// For which server.
     pub seat: RoomSeat,

@@ -11,8 +11,8 @@ use raft::{
 };
 use text::key;
 
-use super::command::{ClockRates, Honesty, Selector, Setting};
 use super::condition::{Condition, Conditions, Fact};
+use super::instruction::{ClockRates, Honesty, Selector, Setting};
 use super::notation::{Comparison, Field, NoteFilter, Number};
 use super::sentence::Sentence;
 use super::words::{AN_ENTRY, AND, Words, too_large, unknown};

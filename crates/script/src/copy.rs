@@ -3,7 +3,7 @@
 use cluster::{Cluster, Command, EnvelopeId, Settings};
 use raft::Micros;
 
-use super::command::{Instruction, NoteAct, Selector, Setting};
+use super::instruction::{Instruction, NoteAct, Selector, Setting};
 
 /// The lines that make a cluster with these settings: its size, its seed, and what differs from
 /// the settings of a fresh [`Runner`](super::Runner).

@@ -174,9 +174,10 @@
 //! ```
 
 mod arguments;
-mod command;
+pub mod commands;
 mod condition;
 pub mod copy;
+mod instruction;
 mod limit;
 mod limits;
 mod notation;
@@ -190,8 +191,8 @@ pub mod transcript;
 mod verbs;
 mod words;
 
-pub use command::{ClockRates, Honesty, Instruction, NoteAct, Selector, Setting};
 pub use condition::{Condition, Conditions, Fact};
+pub use instruction::{ClockRates, Honesty, Instruction, NoteAct, Selector, Setting};
 pub use limit::{ActCounts, ActKind, ActLimits};
 pub use limits::{
     MAX_EVENTS_PER_SCRIPT, MAX_LINE_BYTES, MAX_LINES, MAX_RUN_US, MAX_SCRIPT_BYTES,

@@ -3,8 +3,8 @@
 use text::key;
 
 use super::arguments::conditions;
-use super::command::{Instruction, NoteAct};
 use super::condition::Conditions;
+use super::instruction::{Instruction, NoteAct};
 use super::limits::{MAX_LINE_BYTES, MAX_LINES, MAX_SCRIPT_BYTES};
 use super::sentence::Sentence;
 use super::statement::{Error, Script, Statement};

@@ -4,8 +4,8 @@ use std::fmt;
 
 use raft::{Entry, Persistent, ServerSet};
 
-use super::command::{ClockRates, Honesty, Selector, Setting};
 use super::condition::{Condition, Conditions, Fact};
+use super::instruction::{ClockRates, Honesty, Selector, Setting};
 use super::notation::{NoteFilter, Number, Span};
 
 impl fmt::Display for Setting {

@@ -12,8 +12,8 @@ use raft::{
 };
 use text::key;
 
-use super::command::{Instruction, NoteAct, Selector, Setting};
 use super::condition::{Conditions, no_server};
+use super::instruction::{Instruction, NoteAct, Selector, Setting};
 use super::limits::{MAX_EVENTS_PER_SCRIPT, MAX_RUN_US, MAX_STEPS_PER_LINE, MAX_UNTIL_US};
 use super::notation::NoteFilter;
 use super::sentence::{Sentence, SentencePart};

@@ -9,7 +9,7 @@ use std::{fmt, sync::OnceLock};
 
 use cluster::history::RunError;
 use cluster::{MAX_INDEX, MAX_TERM, Refusal, SettingsError, StartError, Unreachable, Violation};
-use raft::ValueError;
+use raft::{BreakableRule, ValueError};
 #[cfg(feature = "english")]
 use text::Texts;
 use text::{Arg, Key, key};
@@ -25,6 +25,8 @@ pub enum Sentence {
     Violation(Violation),
     /// Why a text can't be a client's value.
     Value(ValueError),
+    /// The name of a rule that can be broken.
+    Rule(BreakableRule),
 }
 
 /// Something that fills a gap in a text: the same in every language, or a sentence to be told in the
@@ -76,6 +78,7 @@ impl fmt::Display for Sentence {
             Self::Refusal(refusal) => refusal.fmt(f),
             Self::Violation(violation) => violation.fmt(f),
             Self::Value(error) => error.fmt(f),
+            Self::Rule(rule) => f.write_str(rule.name()),
         }
     }
 }
@@ -154,7 +157,7 @@ fn start_sentence(error: StartError) -> Sentence {
         StartError::Servers => Sentence::of(key!("start-servers")),
         StartError::Time => Sentence::of(key!("start-time")),
         StartError::Walls => Sentence::of(key!("start-walls")),
-        StartError::Note(note) => Sentence::with(key!("start-note"), [("note", note.0.into())]),
+        StartError::Envelope(note) => Sentence::with(key!("start-note"), [("note", note.0.into())]),
         StartError::TooMany => Sentence::of(key!("start-too-many")),
         StartError::Unsound(server, _) => {
             Sentence::with(key!("start-unsound"), [("server", server.into())])

@@ -4,7 +4,7 @@ use std::fmt;
 
 use cluster::Event;
 
-use super::command::Instruction;
+use super::instruction::Instruction;
 use super::run::Runner;
 use super::sentence::Sentence;
 

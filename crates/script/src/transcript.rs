@@ -10,7 +10,7 @@ use cluster::{
 };
 use raft::{Effect, EntryId, Message, Micros, Reason, Rule, ServerId, Tallies, Timer};
 
-use super::command::Setting;
+use super::instruction::Setting;
 use super::notation::{MessageText, Span};
 use super::print::Groups;
 

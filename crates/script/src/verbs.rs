@@ -1,80 +1,33 @@
-//! The commands of the language: how each is read and how it is written.
+//! The instructions of the language: how each is read and how it is written.
 //!
 //! A new one is a line in [`VERBS`] and an arm of what prints it. What it prints is read as the
-//! same again.
+//! same again. Those that carry out a command of the cluster are declared in [`commands`].
 
 use std::fmt;
 
-use cluster::{Command, Deviation, USUAL_TROUBLE};
-use raft::{LearnerChange, ServerId, ServerSet};
+use cluster::{Command, USUAL_TROUBLE};
+use raft::ServerSet;
 use text::key;
 
-use super::arguments::{
-    conditions, count, forgery, groups, link, named_server, rule, selector, set, setting, sheet,
-    unless_off, value,
-};
-use super::command::{Instruction, NoteAct};
+use super::arguments::{conditions, count, set, setting, sheet, unless_off};
+use super::commands::{self, COMMANDS, Read};
+use super::instruction::Instruction;
 use super::limit::ActLimits;
-use super::notation::{MessageText, Span};
-use super::print::{Groups, SheetText};
+use super::notation::Span;
+use super::print::SheetText;
 use super::sentence::Sentence;
 use super::words::Words;
 
-/// Behind the server that is to answer a read itself.
-const FOLLOWER: &str = "follower";
-
-/// How what stands behind the first word is read.
-type Read = fn(&mut Words<'_>) -> Result<Instruction, Sentence>;
-
-const VERBS: [(&str, Read); 47] = [
+/// The name of each instruction that is no command of the cluster, and how it is read.
+const VERBS: &[(&str, Read)] = &[
     ("cluster", |words| count(words).map(Instruction::Cluster)),
     ("seed", |words| words.whole_number().map(Instruction::Seed)),
     ("set", |words| setting(words).map(Instruction::Set)),
-    ("flow", |_| apply(Command::Flow)),
-    ("hold", |_| apply(Command::Hold)),
     ("run", |words| words.time().map(Instruction::Run)),
     ("step", step),
     ("until", |words| conditions(words).map(Instruction::Until)),
-    ("boot", |words| apply(Command::Boot(words.server()?, sheet(words)?))),
     ("boot!", |words| Ok(Instruction::BootAnyway(words.server()?, sheet(words)?))),
-    ("timeout", |words| each(words, Command::Timeout)),
-    ("timer", |words| apply(Command::SetTimer(words.server()?, words.time()?))),
-    ("heartbeat", |words| apply(Command::Heartbeat(words.server()?))),
-    ("request", |words| apply(Command::Request(named_server(words)?, value(words)?))),
-    (NoteAct::Deliver.word(), |words| notes(words, NoteAct::Deliver)),
-    (NoteAct::Drop.word(), |words| notes(words, NoteAct::Drop)),
-    (NoteAct::Duplicate.word(), |words| notes(words, NoteAct::Duplicate)),
-    ("forge", |words| {
-        let (from, to) = link(words)?;
-        apply(Command::Forge(from, to, forgery(words)?))
-    }),
     ("settle", |_| Ok(Instruction::Settle)),
-    ("crash", |words| each(words, Command::Crash)),
-    ("restart", |words| each(words, Command::Restart)),
-    ("pause", |words| each(words, Command::Pause)),
-    ("resume", |words| each(words, Command::Resume)),
-    ("split", |words| apply(Command::Split(groups(words)?))),
-    ("cut", |words| link(words).and_then(|(from, to)| apply(Command::Cut(from, to)))),
-    ("heal", heal),
-    ("split-vote", split_vote),
-    ("read", read),
-    ("add", |words| members(words, LearnerChange::Add, Instruction::Add)),
-    ("remove", |words| members(words, LearnerChange::Remove, Instruction::Remove)),
-    ("promote", |words| learner(words, LearnerChange::Promote)),
-    ("demote", |words| learner(words, LearnerChange::Demote)),
-    ("members", |words| apply(Command::ChangeMembers(set(words)?))),
-    ("snapshot", |words| each(words, Command::TakeSnapshot)),
-    ("transfer", |words| apply(Command::Transfer(words.server()?, words.server()?))),
-    ("break", |words| apply(Command::Break(rule(words)?))),
-    ("mend", |words| apply(Command::Mend(rule(words)?))),
-    ("deviate", |words| {
-        let server = words.server()?;
-        let how = words.one_of(key!("error-what-deviation"), &DEVIATIONS)?;
-        apply(Command::Deviate(server, how))
-    }),
-    ("wipe", |words| each(words, Command::Wipe)),
-    ("fail-write", |words| each(words, Command::FailWrite)),
-    ("write", |words| each(words, Command::FinishWrite)),
     ("trouble", |words| {
         let percent = |words: &mut Words<'_>| {
             if words.eat_word("on") { Ok(USUAL_TROUBLE) } else { words.percent() }
@@ -88,67 +41,15 @@ const VERBS: [(&str, Read); 47] = [
     ("you", you),
 ];
 
-/// How a server can answer against the rules; the first word for each is the one that is written.
-const DEVIATIONS: [(&str, Deviation); 4] = [
-    ("granted", Deviation::Yes),
-    ("accepted", Deviation::Yes),
-    ("refused", Deviation::No),
-    ("silent", Deviation::Silence),
-];
-
 pub(super) fn command(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    words.one_of(key!("error-what-command"), &VERBS)?(words)
-}
-
-/// `read`, `read S2`, or `read S2 follower`: then S2 answers itself.
-fn read(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    let server = named_server(words)?;
-    match server.filter(|_| words.eat_word(FOLLOWER)) {
-        Some(server) => apply(Command::ReadHere(server)),
-        None => apply(Command::Read(server)),
-    }
-}
-
-fn apply(command: Command) -> Result<Instruction, Sentence> {
-    Ok(Instruction::apply(command))
-}
-
-/// Carries out a command for all servers that are named.
-fn each(words: &mut Words<'_>, command: fn(ServerId) -> Command) -> Result<Instruction, Sentence> {
-    Ok(Instruction::apply_to_each(&words.servers()?, command))
-}
-
-/// Several members, or one server without a vote.
-fn members(
-    words: &mut Words<'_>,
-    change: LearnerChange,
-    of: fn(ServerSet) -> Instruction,
-) -> Result<Instruction, Sentence> {
-    if words.eat_word("learner") { learner(words, change) } else { set(words).map(of) }
-}
-
-fn learner(words: &mut Words<'_>, change: LearnerChange) -> Result<Instruction, Sentence> {
-    apply(Command::ChangeLearner(change, words.server()?))
-}
-
-fn notes(words: &mut Words<'_>, act: NoteAct) -> Result<Instruction, Sentence> {
-    Ok(Instruction::Notes(act, selector(words)?))
+    let mut verbs = [COMMANDS, VERBS].concat();
+    // A mistake is told with the known names, each once.
+    verbs.dedup_by_key(|(name, _)| *name);
+    words.one_of(key!("error-what-command"), &verbs)?(words)
 }
 
 fn step(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
     Ok(Instruction::Step(if words.is_done() { 1 } else { words.whole_number()? }))
-}
-
-/// The whole network, or one direction.
-fn heal(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    if words.is_done() {
-        return apply(Command::Heal);
-    }
-    link(words).and_then(|(from, to)| apply(Command::HealLink(from, to)))
-}
-
-fn split_vote(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    if words.eat_word("begin") { apply(Command::SplitVote) } else { Ok(Instruction::SplitVote) }
 }
 
 fn ask(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
@@ -166,6 +67,30 @@ fn you(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
         return Ok(Instruction::You(Box::new(act)));
     }
     Err(Sentence::with(key!("error-no-act"), [("act", act.to_string().into())]))
+}
+
+impl Instruction {
+    /// Whether a person can do this on the page, so that a reader can be asked to.
+    #[must_use]
+    pub fn has_a_button(&self) -> bool {
+        match self {
+            Self::Set(_) | Self::Step(_) | Self::Notes(..) | Self::Add(_) | Self::Remove(_) => true,
+            Self::Apply { commands } => commands.iter().all(|it| commands::button(it).is_some()),
+            Self::Cluster(_)
+            | Self::Seed(_)
+            | Self::BootAnyway(..)
+            | Self::Run(_)
+            | Self::Until(_)
+            | Self::Settle
+            | Self::Trouble(_)
+            | Self::SplitVote
+            | Self::Expect(_)
+            | Self::Goal(_)
+            | Self::Limit(_)
+            | Self::Ask(_)
+            | Self::You(_) => false,
+        }
+    }
 }
 
 impl fmt::Display for Instruction {
@@ -199,53 +124,6 @@ impl fmt::Display for Instruction {
 /// One command, or the same one for several servers.
 fn write_commands(f: &mut fmt::Formatter<'_>, commands: &[Command]) -> fmt::Result {
     let (first, others) = commands.split_first().expect("an instruction has a command");
-    write_command(f, first)?;
+    commands::write(f, first)?;
     others.iter().filter_map(Command::server).try_for_each(|server| write!(f, " {server}"))
-}
-
-fn write_command(f: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
-    match command {
-        Command::Flow => write!(f, "flow"),
-        Command::Hold => write!(f, "hold"),
-        Command::Boot(server, sheet) => write!(f, "boot {server}{}", SheetText(sheet)),
-        Command::Timeout(server) => write!(f, "timeout {server}"),
-        Command::SetTimer(server, time) => write!(f, "timer {server} {}", Span(*time)),
-        Command::Heartbeat(server) => write!(f, "heartbeat {server}"),
-        Command::Request(None, value) => write!(f, "request \"{value}\""),
-        Command::Request(Some(server), value) => write!(f, "request {server} \"{value}\""),
-        Command::Forge(from, to, message) => {
-            write!(f, "forge {from}->{to} {}", MessageText(message))
-        }
-        Command::Crash(server) => write!(f, "crash {server}"),
-        Command::Restart(server) => write!(f, "restart {server}"),
-        Command::Pause(server) => write!(f, "pause {server}"),
-        Command::Resume(server) => write!(f, "resume {server}"),
-        Command::Split(groups) => write!(f, "split {}", Groups(groups)),
-        Command::Cut(from, to) => write!(f, "cut {from}->{to}"),
-        Command::Heal => write!(f, "heal"),
-        Command::HealLink(from, to) => write!(f, "heal {from}->{to}"),
-        Command::SplitVote => write!(f, "split-vote begin"),
-        Command::Read(None) => write!(f, "read"),
-        Command::Read(Some(server)) => write!(f, "read {server}"),
-        Command::ReadHere(server) => write!(f, "read {server} {FOLLOWER}"),
-        Command::ChangeMembers(servers) => write!(f, "members {servers}"),
-        Command::ChangeLearner(change, server) => write!(f, "{} {server}", change.name()),
-        Command::TakeSnapshot(server) => write!(f, "snapshot {server}"),
-        Command::Transfer(from, to) => write!(f, "transfer {from} {to}"),
-        Command::Break(rule) => write!(f, "break {}", rule.name()),
-        Command::Mend(rule) => write!(f, "mend {}", rule.name()),
-        Command::Deviate(server, how) => {
-            let word = DEVIATIONS.iter().find(|(_, it)| it == how).map_or("", |(word, _)| word);
-            write!(f, "deviate {server} {word}")
-        }
-        Command::Wipe(server) => write!(f, "wipe {server}"),
-        Command::FailWrite(server) => write!(f, "fail-write {server}"),
-        Command::FinishWrite(server) => write!(f, "write {server}"),
-        Command::Deliver(note) => write!(f, "deliver {note}"),
-        Command::Drop(note) => write!(f, "drop {note}"),
-        Command::Duplicate(note) => write!(f, "duplicate {note}"),
-        Command::Set(_) | Command::Run(_) | Command::Step => {
-            unreachable!("`Instruction::apply` takes none of them")
-        }
-    }
 }

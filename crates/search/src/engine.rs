@@ -12,7 +12,7 @@ use super::act::{SearchAct, possible};
 use super::goal::SearchGoal;
 use super::happening::Happening;
 use super::model::{LeaseClocks, Model, ModelError};
-use super::scene::Came;
+use super::scene::ActResult;
 use super::shrink::{perform, play_from, shrink};
 use super::stage::ScheduleStage;
 use super::state::SearchState;
@@ -302,14 +302,14 @@ impl Search {
             }
             let mut state = SearchState::clone(&now);
             match act.carry_out(&mut state, &mut self.cache, None) {
-                Came::ToNothing | Came::Down => continue,
-                Came::Reached => {
+                ActResult::Skipped | ActResult::Stopped => continue,
+                ActResult::Reached => {
                     self.generated += 1;
                     self.end =
                         self.found(next.node, Some(act)).map(|it| Outcome::Found(Box::new(it)));
                     self.unplayable += u64::from(self.end.is_none());
                 }
-                Came::On => {
+                ActResult::Continues => {
                     self.generated += 1;
                     if self.seen.insert(state.fingerprint()) && self.cache.is_within_reach(&state) {
                         has_children = true;

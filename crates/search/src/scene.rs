@@ -22,15 +22,15 @@ use super::steps::StepCache;
 
 /// What came of an act.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Came {
+pub(super) enum ActResult {
     /// The schedule goes on.
-    On,
+    Continues,
     /// The act is not one that the search looks at, such as an election that is lost.
-    ToNothing,
+    Skipped,
     /// What is looked for has happened.
     Reached,
     /// A property fell that nobody looks for. There the cluster stops.
-    Down,
+    Stopped,
 }
 
 /// The value of a request, by its place among the values: where the goal names none, by how many
@@ -50,12 +50,12 @@ impl SearchAct {
         state: &mut SearchState,
         cache: &mut StepCache,
         happened: Option<&mut Vec<Happening>>,
-    ) -> Came {
+    ) -> ActResult {
         cache.sent.clear();
         let mut ignored = Vec::new();
         let mut scene = Scene { state, cache, happened: happened.unwrap_or(&mut ignored) };
         let came = scene.play(self).unwrap_or_else(|end| end);
-        if came == Came::On {
+        if came == ActResult::Continues {
             scene.keep_notes();
             scene.clear_table();
         }
@@ -73,13 +73,13 @@ struct Scene<'a> {
 impl Scene<'_> {
     /// Looks at what an event has made of the table. An act ends early where what is looked for has
     /// happened, or where the cluster stops.
-    fn look(&mut self, event: Result<(), Violation>) -> Result<(), Came> {
+    fn look(&mut self, event: Result<(), Violation>) -> Result<(), ActResult> {
         let fallen = event.err();
         match &self.cache.watch {
             None if fallen.is_none() => Ok(()),
-            None => Err(Came::Reached),
-            Some(watch) if watch.look(self.state, fallen) => Err(Came::Reached),
-            Some(_) => fallen.map_or(Ok(()), |_| Err(Came::Down)),
+            None => Err(ActResult::Reached),
+            Some(watch) if watch.look(self.state, fallen) => Err(ActResult::Reached),
+            Some(_) => fallen.map_or(Ok(()), |_| Err(ActResult::Stopped)),
         }
     }
 
@@ -87,8 +87,8 @@ impl Scene<'_> {
     fn happen(
         &mut self,
         happening: Happening,
-        without_table: impl FnOnce(&mut Self) -> Result<(), Came>,
-    ) -> Result<(), Came> {
+        without_table: impl FnOnce(&mut Self) -> Result<(), ActResult>,
+    ) -> Result<(), ActResult> {
         if self.state.table.is_some() {
             return self.on_table(happening);
         }
@@ -96,12 +96,12 @@ impl Scene<'_> {
         without_table(self)
     }
 
-    fn step(&mut self, server: ServerId, input: Input<'_>) -> Result<(), Came> {
+    fn step(&mut self, server: ServerId, input: Input<'_>) -> Result<(), ActResult> {
         let event = self.state.step(self.cache, server, input);
         self.look(event)
     }
 
-    fn play(&mut self, act: SearchAct) -> Result<Came, Came> {
+    fn play(&mut self, act: SearchAct) -> Result<ActResult, ActResult> {
         match act {
             SearchAct::Elect { candidate, times, asked } => {
                 return self.elect(candidate, times, asked);
@@ -130,7 +130,7 @@ impl Scene<'_> {
             }
             SearchAct::Read(server) if self.state.table.is_some() => {
                 self.read_among(server, self.state.servers())?;
-                return Ok(Came::ToNothing);
+                return Ok(ActResult::Skipped);
             }
             SearchAct::Read(server) => return self.read(server),
             SearchAct::Confirm { leader, asked } => return self.confirm(leader, asked),
@@ -153,12 +153,12 @@ impl Scene<'_> {
             SearchAct::PassTime => self.wait(self.cache.time_to_goal(self.state).unwrap_or(0))?,
             SearchAct::Arrange => self.look_at_table(false)?,
         }
-        Ok(Came::On)
+        Ok(ActResult::Continues)
     }
 
     /// Whatever comes of a read, the table is as before: either it shows something old, or it need not
     /// have been. So it is tried on copies.
-    fn read(&mut self, server: ServerId) -> Result<Came, Came> {
+    fn read(&mut self, server: ServerId) -> Result<ActResult, ActResult> {
         self.happened.push(Happening::Read(server));
         let known = self.state.history.safety.furthest_answer(0);
         let number = u64::from(self.state.used.requests) + 1;
@@ -177,14 +177,14 @@ impl Scene<'_> {
                             nodes[server.slot()].up().map_or(0, |it| it.volatile().last_applied);
                         let answer = ClientAnswer { server, at: 0, to_read: true, index };
                         self.look(self.state.history.safety.check_read(answer, known))?;
-                        return Ok(Came::ToNothing);
+                        return Ok(ActResult::Skipped);
                     }
                     Effect::Sent { to, message, .. } => notes.push_back((from, to, message)),
                     _ => {}
                 }
             }
             let Some((from, to, message)) = notes.pop_front() else {
-                return Ok(Came::ToNothing);
+                return Ok(ActResult::Skipped);
             };
             if nodes[to.slot()].is_up() {
                 let input = Input::Receive { from, message: &message };
@@ -195,7 +195,7 @@ impl Scene<'_> {
     }
 
     /// What the client is told is not looked at here, but in [`SearchAct::Read`].
-    fn confirm(&mut self, leader: ServerId, asked: ServerSet) -> Result<Came, Came> {
+    fn confirm(&mut self, leader: ServerId, asked: ServerSet) -> Result<ActResult, ActResult> {
         self.happen(Happening::Read(leader), |it| it.step(leader, Input::Read(0)))?;
         for follower in asked.iter() {
             for (from, to) in [(leader, follower), (follower, leader)] {
@@ -203,16 +203,16 @@ impl Scene<'_> {
             }
         }
         let lease = self.state.up(leader).and_then(|it| it.lease_ends_at(self.state.now));
-        Ok(if lease.is_some() { Came::On } else { Came::ToNothing })
+        Ok(if lease.is_some() { ActResult::Continues } else { ActResult::Skipped })
     }
 
-    fn wait_for(&mut self, server: ServerId) -> Result<(), Came> {
-        let until = self.state.bound_until(server).ok_or(Came::ToNothing)?;
+    fn wait_for(&mut self, server: ServerId) -> Result<(), ActResult> {
+        let until = self.state.bound_until(server).ok_or(ActResult::Skipped)?;
         self.state.used.waits += 1;
         self.wait(until - self.state.now)
     }
 
-    fn wait(&mut self, span: Micros) -> Result<(), Came> {
+    fn wait(&mut self, span: Micros) -> Result<(), ActResult> {
         self.happen(Happening::Wait(span), |it| {
             it.state.now += span;
             Ok(())
@@ -221,7 +221,7 @@ impl Scene<'_> {
 
     /// Dissertation §9.6: nobody promises a vote who has heard a leader lately. With leases it is an act of
     /// its own to wait for that.
-    fn wait_for_silence(&mut self, asked: ServerSet) -> Result<(), Came> {
+    fn wait_for_silence(&mut self, asked: ServerSet) -> Result<(), ActResult> {
         let silent_at = |id| {
             let server = self.state.up(id)?;
             Some(server.volatile().leader_contact_at? + server.config().election_timeout_min_us)
@@ -232,7 +232,12 @@ impl Scene<'_> {
     }
 
     /// These get the calls of this kind that have just been sent.
-    fn call(&mut self, kind: MessageKind, asked: ServerSet, answered: bool) -> Result<(), Came> {
+    fn call(
+        &mut self,
+        kind: MessageKind,
+        asked: ServerSet,
+        answered: bool,
+    ) -> Result<(), ActResult> {
         let is_call =
             |it: &&Arc<DigestedEnvelope>| asked.contains(it.to) && it.message.kind() == kind;
         let calls: Vec<_> = self.cache.sent.iter().filter(is_call).cloned().collect();
@@ -250,7 +255,7 @@ impl Scene<'_> {
         candidate: ServerId,
         asked: ServerSet,
         answered: bool,
-    ) -> Result<(), Came> {
+    ) -> Result<(), ActResult> {
         self.state.used.lost_elections += 1;
         self.time_out(candidate)?;
         let asks_first = self.cache.settings.raft.pre_vote;
@@ -259,7 +264,7 @@ impl Scene<'_> {
     }
 
     /// Its timer runs out until it is so many terms further; a refused pre-vote may tell it of several.
-    fn stand(&mut self, candidate: ServerId, times: u8, asked: ServerSet) -> Result<(), Came> {
+    fn stand(&mut self, candidate: ServerId, times: u8, asked: ServerSet) -> Result<(), ActResult> {
         let term = |scene: &Self| scene.state.up(candidate).map_or(0, Server::current_term);
         let stands_in = term(self) + Term::from(times);
         let asks_first = self.cache.settings.raft.pre_vote;
@@ -279,21 +284,26 @@ impl Scene<'_> {
         Ok(())
     }
 
-    fn elect(&mut self, candidate: ServerId, times: u8, asked: ServerSet) -> Result<Came, Came> {
+    fn elect(
+        &mut self,
+        candidate: ServerId,
+        times: u8,
+        asked: ServerSet,
+    ) -> Result<ActResult, ActResult> {
         self.stand(candidate, times, asked)?;
         self.call(MessageKind::RequestVote, asked, true)?;
         if self.leads(candidate) {
-            return Ok(Came::On);
+            return Ok(ActResult::Continues);
         }
         let used = &mut self.state.used.lost_elections;
         if *used == self.cache.model.bounds.lost_elections {
-            return Ok(Came::ToNothing);
+            return Ok(ActResult::Skipped);
         }
         *used += 1;
-        Ok(Came::On)
+        Ok(ActResult::Continues)
     }
 
-    fn tell(&mut self, leader: ServerId, follower: ServerId) -> Result<(), Came> {
+    fn tell(&mut self, leader: ServerId, follower: ServerId) -> Result<(), ActResult> {
         self.state.used.unanswered += 1;
         self.beat(leader)?;
         self.take_last(leader, follower).map_or(Ok(()), |call| self.deliver(&call))
@@ -303,11 +313,11 @@ impl Scene<'_> {
         self.state.up(server).is_some_and(Server::is_leader)
     }
 
-    fn exchange(&mut self, leader: ServerId, follower: ServerId) -> Result<Came, Came> {
+    fn exchange(&mut self, leader: ServerId, follower: ServerId) -> Result<ActResult, ActResult> {
         self.beat(leader)?;
         // Whose disk is behind takes the entries, and does not answer yet.
         let is_stalled = self.state.table.as_ref().is_some_and(|it| it.is_stalled(follower));
-        let mut came = if is_stalled { Came::On } else { Came::ToNothing };
+        let mut came = if is_stalled { ActResult::Continues } else { ActResult::Skipped };
         // Every round moves nextIndex, so there is an end.
         while let Some(call) = self.take_last(leader, follower) {
             self.deliver(&call)?;
@@ -315,12 +325,12 @@ impl Scene<'_> {
                 break;
             };
             self.deliver(&reply)?;
-            came = Came::On;
+            came = ActResult::Continues;
         }
         Ok(came)
     }
 
-    fn request(&mut self, leader: ServerId, nth: u8) -> Result<(), Came> {
+    fn request(&mut self, leader: ServerId, nth: u8) -> Result<(), ActResult> {
         self.state.used.requests += 1;
         if self.cache.model.has_sessions() {
             self.state.used.value = nth;
@@ -328,13 +338,13 @@ impl Scene<'_> {
         self.happen(Happening::Request(leader, value(nth, self.cache)), |it| it.ask(leader, nth))
     }
 
-    fn repeat(&mut self, leader: ServerId) -> Result<(), Came> {
+    fn repeat(&mut self, leader: ServerId) -> Result<(), ActResult> {
         self.state.used.repeats += 1;
         self.happen(Happening::Repeat(leader), |it| it.ask(leader, it.state.used.value))
     }
 
     /// The client that asked last, or asks now, asks this leader.
-    fn ask(&mut self, leader: ServerId, nth: u8) -> Result<(), Came> {
+    fn ask(&mut self, leader: ServerId, nth: u8) -> Result<(), ActResult> {
         let client = ClientId(self.state.used.requests.into());
         let session = ClientSession { client, serial: 1 };
         let value = value(nth, self.cache);
@@ -346,19 +356,19 @@ impl Scene<'_> {
         self.step(leader, input)
     }
 
-    fn crash(&mut self, server: ServerId) -> Result<(), Came> {
+    fn crash(&mut self, server: ServerId) -> Result<(), ActResult> {
         // Where only logs matter, every crash is followed by an election: terms are bound enough.
         self.state.used.crashes += u8::from(!self.cache.only_logs_matter);
         self.happen(Happening::Crash(server), |it| it.change(server, Node::crashed))
     }
 
-    fn restart(&mut self, server: ServerId) -> Result<(), Came> {
+    fn restart(&mut self, server: ServerId) -> Result<(), ActResult> {
         let (config, now) = (self.cache.settings.config_of(server), self.state.now);
         let restarted = |node: Node| node.restarted(config, now);
         self.happen(Happening::Restart(server), |it| it.change(server, restarted))
     }
 
-    fn wipe(&mut self, server: ServerId) -> Result<(), Came> {
+    fn wipe(&mut self, server: ServerId) -> Result<(), ActResult> {
         self.state.used.wipes += 1;
         let (config, now) = (self.cache.settings.config_of(server), self.state.now);
         let wiped = |node: Node| {
@@ -367,39 +377,43 @@ impl Scene<'_> {
         self.happen(Happening::Wipe(server), |it| it.change(server, wiped))
     }
 
-    fn change(&mut self, server: ServerId, change: impl FnOnce(Node) -> Node) -> Result<(), Came> {
+    fn change(
+        &mut self,
+        server: ServerId,
+        change: impl FnOnce(Node) -> Node,
+    ) -> Result<(), ActResult> {
         let node = change(self.state.server_state(server).node.clone());
         self.state.put(self.cache, node);
         self.look(Ok(()))
     }
 
-    fn change_members(&mut self, target: ServerSet) -> Result<Came, Came> {
+    fn change_members(&mut self, target: ServerSet) -> Result<ActResult, ActResult> {
         let Some(leader) = newest_leader(self.state) else {
-            return Ok(Came::ToNothing);
+            return Ok(ActResult::Skipped);
         };
         let refusal = self.state.up(leader).and_then(|it| it.reason_to_refuse_change(target));
         if refusal.is_some() {
-            return Ok(Came::ToNothing);
+            return Ok(ActResult::Skipped);
         }
         self.state.used.changes += 1;
         self.happen(Happening::Members(target), |it| {
             it.step(leader, Input::ChangeMembers(target))
         })?;
-        Ok(Came::On)
+        Ok(ActResult::Continues)
     }
 
-    fn deliver_note(&mut self, nth: u16) -> Result<(), Came> {
+    fn deliver_note(&mut self, nth: u16) -> Result<(), ActResult> {
         let envelope = self.state.envelopes.remove(usize::from(nth));
         self.deliver(&envelope)
     }
 
-    fn deliver_with_answer(&mut self, nth: u16) -> Result<(), Came> {
+    fn deliver_with_answer(&mut self, nth: u16) -> Result<(), ActResult> {
         let DigestedEnvelope { from, to, .. } = *self.state.envelopes[usize::from(nth)];
         self.deliver_note(nth)?;
         self.take_last(to, from).map_or(Ok(()), |answer| self.deliver(&answer))
     }
 
-    fn duplicate(&mut self, nth: u16) -> Result<(), Came> {
+    fn duplicate(&mut self, nth: u16) -> Result<(), ActResult> {
         self.state.used.duplicates += 1;
         let envelope = self.state.envelopes[usize::from(nth)].clone();
         let copied = Happening::Duplicate(envelope.from, envelope.to, envelope.message.clone());
@@ -407,7 +421,7 @@ impl Scene<'_> {
         self.happen(copied, |_| Ok(()))
     }
 
-    fn time_out(&mut self, server: ServerId) -> Result<(), Came> {
+    fn time_out(&mut self, server: ServerId) -> Result<(), ActResult> {
         if self.cache.has_old_notes && self.state.used.waits > 0 {
             // As on the stage: they are overdue, and would arrive before any timer runs out.
             self.state.envelopes.clear();
@@ -420,12 +434,12 @@ impl Scene<'_> {
         self.happen(Happening::Timeout(server), |it| it.step(server, input))
     }
 
-    fn beat(&mut self, leader: ServerId) -> Result<(), Came> {
+    fn beat(&mut self, leader: ServerId) -> Result<(), ActResult> {
         let due = Input::Timer(Timer::Heartbeat);
         self.happen(Happening::Heartbeat(leader), |it| it.step(leader, due))
     }
 
-    fn deliver(&mut self, envelope: &DigestedEnvelope) -> Result<(), Came> {
+    fn deliver(&mut self, envelope: &DigestedEnvelope) -> Result<(), ActResult> {
         if self.state.table.is_some() {
             return self.deliver_on_table(envelope);
         }
@@ -480,8 +494,8 @@ impl Scene<'_> {
 /// Where the state has a whole table.
 impl Scene<'_> {
     /// Makes this happen, and looks at what has come of it. What is refused ends the act.
-    fn on_table(&mut self, happening: Happening) -> Result<(), Came> {
-        if self.perform(happening) { self.look_at_table(true) } else { Err(Came::ToNothing) }
+    fn on_table(&mut self, happening: Happening) -> Result<(), ActResult> {
+        if self.perform(happening) { self.look_at_table(true) } else { Err(ActResult::Skipped) }
     }
 
     fn perform(&mut self, happening: Happening) -> bool {
@@ -493,15 +507,15 @@ impl Scene<'_> {
         is_done
     }
 
-    fn look_at_table(&mut self, is_within_act: bool) -> Result<(), Came> {
+    fn look_at_table(&mut self, is_within_act: bool) -> Result<(), ActResult> {
         let SearchState { table: Some(table), used, .. } = &mut *self.state else { return Ok(()) };
         let has_fallen = table.violation().is_some();
         let is_reached = self.cache.watch.as_ref().map_or(has_fallen, |watch| {
             watch.look_at_table(table, &mut used.reached, is_within_act, self.happened)
         });
         match (is_reached, has_fallen) {
-            (true, _) => Err(Came::Reached),
-            (false, true) => Err(Came::Down),
+            (true, _) => Err(ActResult::Reached),
+            (false, true) => Err(ActResult::Stopped),
             (false, false) => Ok(()),
         }
     }
@@ -515,8 +529,8 @@ impl Scene<'_> {
     }
 
     /// Of a note that the goal may need a copy stays.
-    fn deliver_on_table(&mut self, envelope: &DigestedEnvelope) -> Result<(), Came> {
-        let note = self.notes().iter().find(|note| envelope.is(note)).ok_or(Came::ToNothing)?;
+    fn deliver_on_table(&mut self, envelope: &DigestedEnvelope) -> Result<(), ActResult> {
+        let note = self.notes().iter().find(|note| envelope.is(note)).ok_or(ActResult::Skipped)?;
         let DigestedEnvelope { from, to, ref message, .. } = *envelope;
         if self.use_of(note).is_some() {
             self.perform(Happening::Duplicate(from, to, message.clone()));
@@ -524,7 +538,7 @@ impl Scene<'_> {
         self.on_table(Happening::Deliver(from, to, message.clone()))
     }
 
-    fn read_among(&mut self, server: ServerId, asked: ServerSet) -> Result<(), Came> {
+    fn read_among(&mut self, server: ServerId, asked: ServerSet) -> Result<(), ActResult> {
         self.state.used.reads += 1;
         self.on_table(Happening::Read(server))?;
         let among = asked.with(server);

@@ -13,7 +13,7 @@ use super::act::{SearchAct, possible};
 use super::engine::{Outcome, Search, SearchProgress};
 use super::goal::SearchGoal;
 use super::model::{Bounds, DEFAULT_SERVERS, Grain, LeaseClocks, Model};
-use super::scene::Came;
+use super::scene::ActResult;
 use super::state::{DigestedEnvelope, SearchState};
 use super::steps::StepCache;
 
@@ -255,9 +255,9 @@ fn go_on(
         let act = acts[(choice + nth) % acts.len()];
         let mut next = now.clone();
         match act.carry_out(&mut next, cache, None) {
-            Came::On => return Some((act, next)),
-            Came::Down | Came::Reached => return None,
-            Came::ToNothing => {}
+            ActResult::Continues => return Some((act, next)),
+            ActResult::Stopped | ActResult::Reached => return None,
+            ActResult::Skipped => {}
         }
     }
     None
@@ -293,7 +293,7 @@ proptest! {
             // Who is asked for other members, of leaders of one term, does depend on names; there
             // is but one such leader unless a rule is broken.
             let same = renamed_act(act, &state, &other, to);
-            prop_assert_eq!(same.carry_out(&mut other, &mut cache, None), Came::On);
+            prop_assert_eq!(same.carry_out(&mut other, &mut cache, None), ActResult::Continues);
             state = next;
             prop_assert_eq!(state.fingerprint(), other.fingerprint(), "{:?}", act);
         }
@@ -409,15 +409,15 @@ fn the_bounds_for_five_servers_have_room_for_two_changes_that_do_not_know_of_eac
     let way = "elect S1, asking S2 S3; members S1 S2 S3 S4; exchange S1->S2; exchange S1->S3; \
                exchange S1->S2; members S1 S2 S3; elect S2, asking S1 S3 S4; members S1 S2 S4; \
                elect S1, asking S3; exchange S2->S4";
-    let mut came = Came::On;
+    let mut came = ActResult::Continues;
     for words in way.split("; ") {
-        assert_eq!(came, Came::On, "before {words}");
+        assert_eq!(came, ActResult::Continues, "before {words}");
         let mut acts = Vec::new();
         possible(&state, &cache, &mut acts);
         let act = acts.into_iter().rfind(|act| act.in_words(&state) == words).expect(words);
         came = act.carry_out(&mut state, &mut cache, None);
     }
-    assert_eq!(came, Came::Reached);
+    assert_eq!(came, ActResult::Reached);
 }
 
 /// A state counts once, not once for each renaming.

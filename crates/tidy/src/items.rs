@@ -27,7 +27,7 @@ pub struct Items {
 /// Something that has a name.
 #[derive(Debug)]
 pub struct Item {
-    /// Its name.
+    /// The identifier, as the code spells it.
     pub name: String,
     /// The file that it stands in.
     pub file: PathBuf,

@@ -15,6 +15,9 @@ const EMPTY_NAMES: [&str; 4] = ["What", "Did", "did", "Hands"];
 /// Words that say nothing as a part of a name either, in small letters or capitals.
 const EMPTY_WORDS: [&str; 6] = ["told", "untold", "heard", "unheard", "deed", "deeds"];
 
+/// The page's words for what is drawn.
+const DRAWN_WORDS: [&str; 6] = ["note", "notes", "sheet", "sheets", "seat", "seats"];
+
 fn items_of(code: &str) -> Items {
     let mut items = Items::default();
     items.add(Path::new("code.rs"), code).expect("it is Rust");
@@ -142,4 +145,15 @@ fn names_say_something() {
     let empty = PROJECT.identifiers.iter().chain(&examples.identifiers).filter(says_nothing);
     let empty: Vec<String> = empty.map(place).collect();
     assert!(empty.is_empty(), "name these after what they hold:\n{}", empty.join("\n"));
+}
+
+#[test]
+fn the_algorithm_and_the_cluster_are_named_in_the_words_of_the_field() {
+    let is_drawn = |item: &&Item| words(&item.name).iter().any(|it| DRAWN_WORDS.contains(&&**it));
+    for folder in ["../raft/src", "../cluster/src"] {
+        let items = Items::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder));
+        let items = items.unwrap_or_else(|error| panic!("{error}"));
+        let drawn: Vec<String> = items.identifiers.iter().filter(is_drawn).map(place).collect();
+        assert!(drawn.is_empty(), "see the words in ARCHITECTURE.md:\n{}", drawn.join("\n"));
+    }
 }

@@ -23,13 +23,14 @@ pub(super) struct DiskProps {
 pub(super) fn DiskButtons(props: &DiskProps) -> Html {
     let shared = use_shared();
     let DiskProps { ref cluster, server: id } = *props;
-    let button = |key, command: Command, pressed: Option<bool>| {
+    let button = |name: AttrValue, command: Command, pressed: Option<bool>| {
         let reason = reason(&shared, cluster, &command);
         html! {
-            <Button name={shared.texts.get(key)} {reason} {pressed}
+            <Button {name} {reason} {pressed}
                 onclick={shared.acting(ClusterAction::Do(command))} />
         }
     };
+    let act = |command| button(shared.button_for(&command), command, None);
     let settings = *cluster.settings();
     let lies = settings.disk_lies.contains(id);
     let own = ServerSet::from_iter([id]);
@@ -38,11 +39,11 @@ pub(super) fn DiskButtons(props: &DiskProps) -> Html {
     html! {
         <div class="panel-row">
             if cluster.writing().any(|server| server == id) {
-                { button(key!("server-write"), Command::FinishWrite(id), None) }
+                { act(Command::FinishWrite(id)) }
             }
-            { button(key!("server-wipe"), Command::Wipe(id), None) }
-            { button(key!("server-fail-write"), Command::FailWrite(id), None) }
-            { button(key!("server-disk-lies"), Command::Set(Settings { disk_lies, ..settings }), Some(lies)) }
+            { act(Command::Wipe(id)) }
+            { act(Command::FailWrite(id)) }
+            { button(shared.text(key!("server-disk-lies")), Command::Set(Settings { disk_lies, ..settings }), Some(lies)) }
         </div>
     }
 }

@@ -47,11 +47,15 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
     let Some(node) = cluster.node(id) else {
         return html! {};
     };
-    let button = |name: String, command: Command, action: Action| {
+    let button = |name: AttrValue, command: Command, action: Action| {
         let reason = reason(&shared, cluster, &command);
         html! { <Button {name} {reason} onclick={shared.acting(action)} /> }
     };
-    let snapshot = Command::TakeSnapshot(id);
+    let act = |name, command: Command| {
+        button(name, command.clone(), Action::Cluster(ClusterAction::Do(command)))
+    };
+    let (snapshot, read, read_here) =
+        (Command::TakeSnapshot(id), Command::Read(Some(id)), Command::ReadHere(id));
     let members = cluster.members();
     let (key, others) = if members.contains(id) {
         (key!("server-remove"), members.without(id))
@@ -72,12 +76,10 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
             </div>
             <p class="panel-reason">{ shared.texts.with(key!("seat-help"), &[("server", id.into())]) }</p>
             <div class="panel-row">
-                { button(shared.texts.get(key!("server-snapshot")), snapshot.clone(), Action::Cluster(ClusterAction::Do(snapshot))) }
-                { button(shared.texts.get(key!("server-read")), Command::Read(Some(id)),
-                    Action::Cluster(ClusterAction::Read(Some(id)))) }
-                { button(shared.texts.get(key!("server-read-itself")), Command::ReadHere(id),
-                    Action::Cluster(ClusterAction::Do(Command::ReadHere(id)))) }
-                { button(shared.texts.get(key), change.clone(), Action::Cluster(ClusterAction::Do(change))) }
+                { act(shared.button_for(&snapshot), snapshot) }
+                { button(shared.button_for(&read), read, Action::Cluster(ClusterAction::Read(Some(id)))) }
+                { act(shared.button_for(&read_here), read_here) }
+                { act(shared.text(key), change) }
             </div>
             <div class="panel-row">{ transfers(&shared, cluster, node) }</div>
             <DiskButtons cluster={cluster.clone()} server={id} />

@@ -39,7 +39,7 @@ pub struct Bookmark {
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
-    /// Its name.
+    /// The name that a person gave it.
     pub name: Rc<str>,
 }
 

@@ -38,7 +38,7 @@ fn a_note_that_is_not_there() {
     table.does(Command::Drop(gone));
     for id in [gone, EnvelopeId(0), EnvelopeId(u64::MAX)] {
         for command in [Command::Deliver(id), Command::Drop(id), Command::Duplicate(id)] {
-            table.refuses(command, Refusal::NoSuchNote(id));
+            table.refuses(command, Refusal::NoSuchEnvelope(id));
         }
     }
 }
@@ -251,7 +251,7 @@ fn every_refusal_is_a_sentence() {
         Refusal::Settings(SettingsError::Servers),
         Refusal::Settings(SettingsError::Raft(ConfigError::RetryRange)),
         Refusal::NoSuchServer(s(7)),
-        Refusal::NoSuchNote(EnvelopeId(12)),
+        Refusal::NoSuchEnvelope(EnvelopeId(12)),
         Refusal::AlreadyRunning,
         Refusal::IsCrashed(s(1)),
         Refusal::TooManyEnvelopes,

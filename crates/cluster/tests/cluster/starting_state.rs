@@ -156,13 +156,13 @@ fn times_walls_and_numbers_are_within_bounds() {
 #[test]
 fn notes_are_between_servers_that_are_there_and_in_order() {
     let first = state().1.envelopes[0].id;
-    refuses(StartError::Note(first), |state| state.envelopes[0].to = s(4));
-    refuses(StartError::Note(first), |state| state.envelopes[0].sent_at = state.now + 1);
-    refuses(StartError::Note(first), |state| {
+    refuses(StartError::Envelope(first), |state| state.envelopes[0].to = s(4));
+    refuses(StartError::Envelope(first), |state| state.envelopes[0].sent_at = state.now + 1);
+    refuses(StartError::Envelope(first), |state| {
         state.envelopes[0].origin = cluster::Origin::CopyOf(EnvelopeId(1_000));
     });
-    refuses(StartError::Note(first), |state| state.next_envelope = first.0);
-    refuses(StartError::Note(first), |state| {
+    refuses(StartError::Envelope(first), |state| state.next_envelope = first.0);
+    refuses(StartError::Envelope(first), |state| {
         let copy = state.envelopes[0].clone();
         state.envelopes.insert(0, copy);
     });

@@ -49,3 +49,16 @@ fn no_lesson_asks_in_the_words_of_a_script() {
         }
     }
 }
+
+#[test]
+fn a_task_names_the_servers_that_it_is_about() {
+    for (act, sentence) in [
+        ("deviate S3 granted", "Let S3 answer against the rules."),
+        ("crash S1 S3", "Crash S1, S3."),
+        ("members S1 S2", "Change the members to S1, S2."),
+        ("promote S4", "Promote S4."),
+        ("add learner S6", "Add S6 as a learner."),
+    ] {
+        assert_eq!(asked(act), sentence, "{act}");
+    }
+}

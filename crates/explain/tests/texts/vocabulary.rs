@@ -40,7 +40,7 @@ fn refusals() -> Vec<Refusal> {
     let number = |refusal: &Refusal| match refusal {
         Refusal::Settings(_) => 0,
         Refusal::NoSuchServer(_) => 1,
-        Refusal::NoSuchNote(_) => 2,
+        Refusal::NoSuchEnvelope(_) => 2,
         Refusal::Stopped(_) => 3,
         Refusal::AlreadyRunning => 4,
         Refusal::IsCrashed(_) => 5,
@@ -100,7 +100,7 @@ fn refusals() -> Vec<Refusal> {
     let all = vec![
         Refusal::Settings(SettingsError::Servers),
         Refusal::NoSuchServer(s(9)),
-        Refusal::NoSuchNote(EnvelopeId(12)),
+        Refusal::NoSuchEnvelope(EnvelopeId(12)),
         Refusal::Stopped(Property::LogMatching),
         Refusal::AlreadyRunning,
         Refusal::IsCrashed(s(1)),

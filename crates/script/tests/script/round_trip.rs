@@ -1,8 +1,8 @@
-//! Whatever can be asked for prints as a line that parses to the same.
+//! Whatever can be asked for prints as a line that parses to the same, and has words without holes.
 
 use std::sync::Arc;
 
-use cluster::{Command, EnvelopeId, NodeState, Property};
+use cluster::{Command, Deviation, EnvelopeId, NodeState, Property};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -13,6 +13,7 @@ use raft::{
     Persistent, PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply,
     RoleKind, ServerId, ServerSet, StateMachine, TimeoutNow, Value,
 };
+use script::commands::{button_words, task_words, undo_words};
 use script::{
     Comparison, Condition, Conditions, Fact, Field, Instruction, NoteAct, NoteFilter, Number,
     Selector, Setting, parse_line,
@@ -263,6 +264,8 @@ fn act() -> impl Strategy<Value = Command> {
         group().prop_map(Command::ChangeMembers),
         (learner_change(), server()).prop_map(|(change, of)| Command::ChangeLearner(change, of)),
         (server(), server()).prop_map(|(from, to)| Command::Transfer(from, to)),
+        (server(), select(vec![Deviation::Yes, Deviation::No, Deviation::Silence]))
+            .prop_map(|(server, how)| Command::Deviate(server, how)),
         rule().prop_map(Command::Break),
         rule().prop_map(Command::Mend),
     ]
@@ -270,13 +273,16 @@ fn act() -> impl Strategy<Value = Command> {
 
 /// What can be done to several servers in one line.
 fn to_each() -> impl Strategy<Value = Instruction> {
-    let acts: [fn(ServerId) -> Command; 6] = [
+    let acts: [fn(ServerId) -> Command; 9] = [
         Command::Timeout,
         Command::Crash,
         Command::Restart,
         Command::Pause,
         Command::Resume,
         Command::TakeSnapshot,
+        Command::Wipe,
+        Command::FailWrite,
+        Command::FinishWrite,
     ];
     (select(acts.to_vec()), servers())
         .prop_map(|(act, servers)| Instruction::apply_to_each(&servers, act))
@@ -320,5 +326,20 @@ proptest! {
     fn what_is_printed_parses_to_the_same(command in command()) {
         let line = command.to_string();
         prop_assert_eq!(parse_line(&line), Ok(Some(command)), "{}", line);
+    }
+
+    #[test]
+    fn every_gap_in_the_words_for_a_command_is_filled(
+        line in prop_oneof![act().prop_map(Instruction::apply), to_each()],
+    ) {
+        let Instruction::Apply { commands, .. } = &line else { panic!("{line} is a command") };
+        let (button, task) = (button_words(&commands[0]), task_words(commands));
+        prop_assert_eq!(button.is_some(), task.is_some(), "{}", line);
+        for words in [Some(undo_words(&commands[0])), button, task].into_iter().flatten() {
+            let words = words.to_string();
+            // A client's value may be anything.
+            let has_hole = words.contains("{$") && !line.to_string().contains("{$");
+            prop_assert!(!has_hole, "{}: {}", line, words);
+        }
     }
 }

@@ -71,7 +71,10 @@ fn any_note_can_be_handed_over_dropped_or_copied() {
     let left = page.notes();
     assert_eq!(&left[..2], &[notes[1], notes[3]]);
     assert_eq!(left.len(), 4, "an answer and a copy");
-    page.refuses(ClusterAction::Deliver(notes[0]), Notice::Refused(Refusal::NoSuchNote(notes[0])));
+    page.refuses(
+        ClusterAction::Deliver(notes[0]),
+        Notice::Refused(Refusal::NoSuchEnvelope(notes[0])),
+    );
 }
 
 #[test]

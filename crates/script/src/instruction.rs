@@ -115,30 +115,6 @@ impl Instruction {
             _ => !self.sets_the_stage(),
         }
     }
-
-    /// Whether a person can do this on the page, so that a reader can be asked to.
-    #[must_use]
-    pub fn has_a_button(&self) -> bool {
-        match self {
-            Self::Set(_) | Self::Step(_) | Self::Notes(..) | Self::Add(_) | Self::Remove(_) => true,
-            Self::Apply { commands } => !commands.iter().any(|act| {
-                matches!(act, Command::Boot(..) | Command::Forge(..) | Command::SetTimer(..))
-            }),
-            Self::Cluster(_)
-            | Self::Seed(_)
-            | Self::BootAnyway(..)
-            | Self::Run(_)
-            | Self::Until(_)
-            | Self::Settle
-            | Self::Trouble(_)
-            | Self::SplitVote
-            | Self::Expect(_)
-            | Self::Goal(_)
-            | Self::Limit(_)
-            | Self::Ask(_)
-            | Self::You(_) => false,
-        }
-    }
 }
 
 /// What is done to notes on the table.

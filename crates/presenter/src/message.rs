@@ -187,7 +187,7 @@ pub struct StageReport {
     pub slowness: u32,
     /// Why the last thing asked for was not done, as a sentence.
     pub notice: Option<String>,
-    /// The plan that is followed, as the text of a [`Plan`](lesson::Plan).
+    /// The plan that is followed, as the text of a `lesson::Plan`.
     pub plan: String,
     /// The time that the lesson has taken.
     pub timer: LessonTimer,

@@ -1,0 +1,80 @@
+//! The lesson plan: its text, its order, and how far it has come.
+
+use std::rc::Rc;
+
+use lesson::{Catalog, Curriculum, Lesson, MAX_PLAN, Plan, PlanProgress, minutes, read};
+
+fn lesson(slug: &str, order: u32) -> Lesson {
+    let text = format!(
+        "---\ntitle: {slug}\nsummary: S\nminutes: {order}\norder: {order}\n---\n\nOne.\n\n---\n\nTwo.\n"
+    );
+    read(slug, &text).expect("it is in order")
+}
+
+fn curriculum(plan: &str) -> Curriculum {
+    Curriculum { plan: Plan::read(plan, &catalog()).0, catalog: catalog().into() }
+}
+
+fn catalog() -> Catalog {
+    Catalog::new([lesson("a", 1), lesson("b", 2), lesson("c", 3)])
+}
+
+#[test]
+fn a_plan_comes_back_from_its_text() {
+    let (plan, left_out) = Plan::read(" c , a,,c", &catalog());
+    assert_eq!(plan.to_text(), "c,a");
+    assert!(left_out.unknown.is_empty() && left_out.too_many == 0);
+    assert_eq!(minutes(&plan.lessons(&catalog())), 4);
+    assert!(Plan::read("", &catalog()).0.is_empty());
+}
+
+#[test]
+fn what_a_plan_cannot_have_is_told() {
+    let (plan, left_out) = Plan::read("a,nonsense,<b>,b", &catalog());
+    assert_eq!(plan.to_text(), "a,b");
+    assert_eq!(left_out.unknown, ["nonsense", "<b>"]);
+    let many: Vec<_> = (0..MAX_PLAN + 5).map(|nth| format!("x{nth}")).collect();
+    let (plan, left_out) = Plan::read(&many.join(","), &catalog());
+    assert!(plan.is_empty());
+    assert_eq!((left_out.unknown.len(), left_out.too_many), (MAX_PLAN, 5));
+}
+
+#[test]
+fn lessons_are_put_in_order() {
+    let plan = Plan::default().toggled("a").toggled("b").toggled("c");
+    assert_eq!(plan.clone().moved("c", true).to_text(), "a,c,b");
+    assert_eq!(plan.clone().moved("a", false).to_text(), "b,a,c");
+    for (slug, earlier) in [("a", true), ("c", false), ("x", true)] {
+        assert_eq!(plan.clone().moved(slug, earlier), plan);
+    }
+    assert_eq!(plan.toggled("b").to_text(), "a,c");
+    let full = (0..MAX_PLAN).fold(Plan::default(), |plan, nth| plan.toggled(&nth.to_string()));
+    assert!(full.is_full());
+    assert_eq!(full.clone().toggled("a"), full);
+}
+
+#[test]
+fn the_next_lesson_follows_the_plan() {
+    let around = |plan: &str, slug| {
+        let curriculum = curriculum(plan);
+        let slug_of = |lesson: Option<&Rc<Lesson>>| lesson.map(|lesson| lesson.slug.clone());
+        (slug_of(curriculum.before(slug)), slug_of(curriculum.after(slug)))
+    };
+    let some = |slug: &str| Some(slug.to_owned());
+    assert_eq!(around("", "b"), (some("a"), some("c")));
+    assert_eq!(around("c,a", "c"), (None, some("a")));
+    assert_eq!(around("c,a", "a"), (some("c"), None));
+    // A lesson beside the plan goes on as if there were none.
+    assert_eq!(around("c,a", "b"), (some("a"), some("c")));
+}
+
+#[test]
+fn a_plan_tells_how_far_it_has_come() {
+    let progress = |slug, page| curriculum("c,a,b").progress(slug, page);
+    let at_lesson = |lesson, minutes_left| Some(PlanProgress { lesson, count: 3, minutes_left });
+    assert_eq!(progress("c", 0), at_lesson(1, 6));
+    // Half of the pages are half of the minutes, rounded up.
+    assert_eq!(progress("c", 1), at_lesson(1, 5));
+    assert_eq!(progress("b", 1), at_lesson(3, 1));
+    assert_eq!(curriculum("c,a").progress("b", 0), None);
+}

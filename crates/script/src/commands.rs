@@ -1,0 +1,459 @@
+//! The one declaration of every [`Command`]: its name, how its arguments are read and printed, its
+//! button, and the words for it.
+//!
+//! Scripts, lessons, links, files, undo and the buttons that carry out one command take it from
+//! here. What it does is the cluster's matter.
+
+use std::fmt;
+
+use cluster::{Command, Deviation};
+use raft::{LearnerChange, ServerId, ServerSet};
+use text::{Key, key};
+
+use self::ButtonPlace::{More, Sheet};
+use super::arguments::{forgery, groups, link, named_server, rule, selector, set, sheet, value};
+use super::instruction::{Instruction, NoteAct};
+use super::notation::{MessageText, Span};
+use super::print::{Groups, SheetText};
+use super::sentence::{Sentence, SentencePart};
+use super::words::Words;
+
+/// How what stands behind the first word of a line is read.
+pub(super) type Read = fn(&mut Words<'_>) -> Result<Instruction, Sentence>;
+
+/// Where on the page the button for a command is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ButtonPlace {
+    /// On the sheet of this server.
+    Sheet(ServerId),
+    /// In the panel with all that this server holds.
+    More(ServerId),
+    /// On the note that it is about.
+    Note,
+    /// In the bar below the table.
+    Bar,
+    /// In the panel that splits the network.
+    Split,
+    /// In the grid of links of that panel.
+    Links,
+    /// In the panel of the members.
+    Members,
+    /// In the panel of the rules that can be broken.
+    Rules,
+}
+
+/// A gap in a text, and what fills it: `server`, or `server = to`.
+macro_rules! part {
+    ($gap:ident) => {
+        part!($gap = $gap)
+    };
+    ($gap:ident = $value:expr) => {
+        (stringify!($gap), SentencePart::from($value))
+    };
+}
+
+/// Makes of the declarations a function for each of their lines, so that a program carries only
+/// those that it asks for.
+///
+/// - `name`, `read`: the first word of its line in a script, and how the rest is read. Commands
+///   that share a name stand side by side and are read alike.
+/// - `print`: the rest of the line, as `write!` takes it. It is read as the same command again.
+/// - `button`: where that is, and the words on it, or on the one that opens its panel.
+/// - `undo`, `task`: the texts for taking it back and for asking a reader to do it.
+/// - `with`: what fills their gaps.
+///
+/// A command that nobody can do on the page ends after `print`. A new command needs no code in
+/// links: they hold its line.
+macro_rules! commands {
+    ($($command:pat => {
+        name: $name:expr, read: $read:expr, print: ($($print:expr),+),
+        $(
+            button: $place:expr, $words:expr,
+            undo: $undo:expr, $(task: $task:expr,)?
+            $(with: ($($gap:ident $(= $value:expr)?),+),)?
+        )?
+    })*) => {
+        /// The name of each command, and how it is read.
+        pub(super) const COMMANDS: &[(&str, Read)] = &[$(($name, $read)),*];
+
+        /// The first word of its line in a script.
+        #[must_use]
+        #[expect(unused_variables, reason = "not every line names all arguments")]
+        pub fn name(command: &Command) -> &'static str {
+            match *command {
+                $($command => $name,)*
+                Command::Set(_) => "set",
+                Command::Run(_) => "run",
+                Command::Step => "step",
+            }
+        }
+
+        /// Writes its line.
+        pub(super) fn write(f: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
+            f.write_str(name(command))?;
+            match *command {
+                $($command => write!(f, $($print),+),)*
+                // An `Instruction` of their own writes these.
+                Command::Set(_) | Command::Run(_) | Command::Step => Ok(()),
+            }
+        }
+
+        /// Where its button is, and the words on it; `None` if it has none of its own.
+        #[must_use]
+        #[expect(unused_variables, reason = "not every line names all arguments")]
+        pub fn button(command: &Command) -> Option<(ButtonPlace, Key)> {
+            match *command {
+                $($($command => Some(($place, $words)),)?)*
+                _ => None,
+            }
+        }
+
+        #[expect(unused_variables, reason = "not every line names all arguments")]
+        fn undo_key(command: &Command) -> Key {
+            match *command {
+                $($($command => $undo,)?)*
+                Command::Set(_) => key!("did-settings"),
+                _ => key!("did-something"),
+            }
+        }
+
+        #[expect(unused_variables, reason = "not every line names all arguments")]
+        fn task_key(command: &Command) -> Option<Key> {
+            match *command {
+                $($($($command => Some($task),)?)?)*
+                _ => None,
+            }
+        }
+
+        #[expect(unused_variables, reason = "not every line names all arguments")]
+        fn parts(command: &Command) -> Vec<(&'static str, SentencePart)> {
+            match *command {
+                $($($($command => vec![$(part!($gap $(= $value)?)),+],)?)?)*
+                _ => Vec::new(),
+            }
+        }
+    };
+}
+
+commands! {
+    Command::Flow => {
+        name: "flow", read: |_| apply(Command::Flow), print: (""),
+        button: ButtonPlace::Bar, key!("button-hold"),
+        undo: key!("did-flow"), task: key!("task-flow"),
+    }
+    Command::Hold => {
+        name: "hold", read: |_| apply(Command::Hold), print: (""),
+        button: ButtonPlace::Bar, key!("button-hold"),
+        undo: key!("did-hold"), task: key!("task-hold"),
+    }
+    Command::Boot(server, ref sheet) => {
+        name: "boot", read: boot, print: (" {server}{}", SheetText(sheet)),
+    }
+    Command::Timeout(server) => {
+        name: "timeout", read: |words| each(words, Command::Timeout), print: (" {server}"),
+        button: Sheet(server), key!("server-timeout"),
+        undo: key!("did-timeout"), task: key!("task-timeout"), with: (server),
+    }
+    Command::SetTimer(server, time) => {
+        name: "timer",
+        read: |words| apply(Command::SetTimer(words.server()?, words.time()?)),
+        print: (" {server} {}", Span(time)),
+    }
+    Command::Heartbeat(server) => {
+        name: "heartbeat",
+        read: |words| apply(Command::Heartbeat(words.server()?)),
+        print: (" {server}"),
+        button: Sheet(server), key!("server-heartbeat"),
+        undo: key!("did-heartbeat"), task: key!("task-heartbeat"), with: (server),
+    }
+    Command::Request(None, value) => {
+        name: "request", read: request, print: (" \"{value}\""),
+        button: ButtonPlace::Bar, key!("button-request"),
+        undo: key!("did-request"), task: key!("task-request"), with: (value = value.as_str()),
+    }
+    Command::Request(Some(server), value) => {
+        name: "request", read: request, print: (" {server} \"{value}\""),
+        button: Sheet(server), key!("server-request"),
+        undo: key!("did-request"), task: key!("task-request-of"),
+        with: (server, value = value.as_str()),
+    }
+    Command::Deliver(envelope) => {
+        name: NoteAct::Deliver.word(),
+        read: |words| notes(words, NoteAct::Deliver),
+        print: (" {envelope}"),
+        button: ButtonPlace::Note, key!("note-deliver"),
+        undo: key!("did-deliver"),
+    }
+    Command::Drop(envelope) => {
+        name: NoteAct::Drop.word(),
+        read: |words| notes(words, NoteAct::Drop),
+        print: (" {envelope}"),
+        button: ButtonPlace::Note, key!("note-drop"),
+        undo: key!("did-drop"),
+    }
+    Command::Duplicate(envelope) => {
+        name: NoteAct::Duplicate.word(),
+        read: |words| notes(words, NoteAct::Duplicate),
+        print: (" {envelope}"),
+        button: ButtonPlace::Note, key!("note-duplicate"),
+        undo: key!("did-duplicate"),
+    }
+    Command::Forge(from, to, ref message) => {
+        name: "forge", read: forge, print: (" {from}->{to} {}", MessageText(message)),
+    }
+    Command::Crash(server) => {
+        name: "crash", read: |words| each(words, Command::Crash), print: (" {server}"),
+        button: Sheet(server), key!("server-crash"),
+        undo: key!("did-crash"), task: key!("task-crash"), with: (server),
+    }
+    Command::Restart(server) => {
+        name: "restart", read: |words| each(words, Command::Restart), print: (" {server}"),
+        button: Sheet(server), key!("server-restart"),
+        undo: key!("did-restart"), task: key!("task-restart"), with: (server),
+    }
+    Command::Pause(server) => {
+        name: "pause", read: |words| each(words, Command::Pause), print: (" {server}"),
+        button: Sheet(server), key!("server-pause"),
+        undo: key!("did-pause"), task: key!("task-pause"), with: (server),
+    }
+    Command::Resume(server) => {
+        name: "resume", read: |words| each(words, Command::Resume), print: (" {server}"),
+        button: Sheet(server), key!("server-resume"),
+        undo: key!("did-resume"), task: key!("task-resume"), with: (server),
+    }
+    Command::Split(ref sides) => {
+        name: "split",
+        read: |words| apply(Command::Split(groups(words)?)),
+        print: (" {}", Groups(sides)),
+        button: ButtonPlace::Split, key!("button-split"),
+        undo: key!("did-split"), task: key!("task-split"),
+        with: (groups = Groups(sides).to_string()),
+    }
+    Command::Cut(from, to) => {
+        name: "cut", read: |words| on_link(words, Command::Cut), print: (" {from}->{to}"),
+        button: ButtonPlace::Links, key!("button-split"),
+        undo: key!("did-cut"), task: key!("task-cut"), with: (from, to),
+    }
+    Command::Heal => {
+        name: "heal", read: heal, print: (""),
+        button: ButtonPlace::Bar, key!("button-heal"),
+        undo: key!("did-heal"), task: key!("task-heal"),
+    }
+    Command::HealLink(from, to) => {
+        name: "heal", read: heal, print: (" {from}->{to}"),
+        button: ButtonPlace::Links, key!("button-split"),
+        undo: key!("did-heal-link"), task: key!("task-heal-link"), with: (from, to),
+    }
+    Command::SplitVote => {
+        name: "split-vote", read: split_vote, print: (" begin"),
+        button: ButtonPlace::Bar, key!("button-split-vote"),
+        undo: key!("did-split-vote"), task: key!("task-split-vote"),
+    }
+    Command::Read(None) => {
+        name: "read", read: read, print: (""),
+        button: ButtonPlace::Bar, key!("button-read"),
+        undo: key!("did-read"), task: key!("task-read"),
+    }
+    Command::Read(Some(server)) => {
+        name: "read", read: read, print: (" {server}"),
+        button: More(server), key!("server-read"),
+        undo: key!("did-read"), task: key!("task-read-of"), with: (server),
+    }
+    Command::ReadHere(server) => {
+        name: "read", read: read, print: (" {server} follower"),
+        button: More(server), key!("server-read-itself"),
+        undo: key!("did-read"), task: key!("task-read-here"), with: (server),
+    }
+    Command::ChangeLearner(LearnerChange::Add, server) => {
+        name: "add",
+        read: |words| members(words, LearnerChange::Add, Instruction::Add),
+        print: (" learner {server}"),
+        button: ButtonPlace::Members, key!("button-members"),
+        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "add"),
+    }
+    Command::ChangeLearner(LearnerChange::Remove, server) => {
+        name: "remove",
+        read: |words| members(words, LearnerChange::Remove, Instruction::Remove),
+        print: (" learner {server}"),
+        button: ButtonPlace::Members, key!("button-members"),
+        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "remove"),
+    }
+    Command::ChangeLearner(LearnerChange::Promote, server) => {
+        name: "promote", read: |words| learner(words, LearnerChange::Promote), print: (" {server}"),
+        button: ButtonPlace::Members, key!("button-members"),
+        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "promote"),
+    }
+    Command::ChangeLearner(LearnerChange::Demote, server) => {
+        name: "demote", read: |words| learner(words, LearnerChange::Demote), print: (" {server}"),
+        button: ButtonPlace::Members, key!("button-members"),
+        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "demote"),
+    }
+    Command::ChangeMembers(servers) => {
+        name: "members",
+        read: |words| apply(Command::ChangeMembers(set(words)?)),
+        print: (" {servers}"),
+        button: ButtonPlace::Members, key!("button-members"),
+        undo: key!("did-members"), task: key!("task-members"),
+        with: (servers = listed(servers.iter())),
+    }
+    Command::TakeSnapshot(server) => {
+        name: "snapshot", read: |words| each(words, Command::TakeSnapshot), print: (" {server}"),
+        button: More(server), key!("server-snapshot"),
+        undo: key!("did-snapshot"), task: key!("task-snapshot"), with: (server),
+    }
+    Command::Transfer(from, to) => {
+        name: "transfer",
+        read: |words| apply(Command::Transfer(words.server()?, words.server()?)),
+        print: (" {from} {to}"),
+        button: More(from), key!("server-transfer"),
+        undo: key!("did-transfer"), task: key!("task-transfer"), with: (from, to, server = to),
+    }
+    Command::Break(broken) => {
+        name: "break",
+        read: |words| apply(Command::Break(rule(words)?)),
+        print: (" {}", broken.name()),
+        button: ButtonPlace::Rules, key!("button-rules"),
+        undo: key!("did-break"), task: key!("task-break"), with: (rule = Sentence::Rule(broken)),
+    }
+    Command::Mend(mended) => {
+        name: "mend",
+        read: |words| apply(Command::Mend(rule(words)?)),
+        print: (" {}", mended.name()),
+        button: ButtonPlace::Rules, key!("button-rules"),
+        undo: key!("did-mend"), task: key!("task-mend"), with: (rule = Sentence::Rule(mended)),
+    }
+    Command::Deviate(server, how) => {
+        name: "deviate", read: deviate, print: (" {server} {}", word_for(how)),
+        button: More(server), key!("server-more"),
+        undo: key!("did-deviate"), task: key!("task-deviate"), with: (server),
+    }
+    Command::Wipe(server) => {
+        name: "wipe", read: |words| each(words, Command::Wipe), print: (" {server}"),
+        button: More(server), key!("server-wipe"),
+        undo: key!("did-wipe"), task: key!("task-wipe"), with: (server),
+    }
+    Command::FailWrite(server) => {
+        name: "fail-write", read: |words| each(words, Command::FailWrite), print: (" {server}"),
+        button: More(server), key!("server-fail-write"),
+        undo: key!("did-fail-write"), task: key!("task-fail-write"), with: (server),
+    }
+    Command::FinishWrite(server) => {
+        name: "write", read: |words| each(words, Command::FinishWrite), print: (" {server}"),
+        button: More(server), key!("server-write"),
+        undo: key!("did-write"), task: key!("task-write"), with: (server),
+    }
+}
+
+/// What it is called where it is taken back. It can stand behind a colon.
+#[must_use]
+pub fn undo_words(command: &Command) -> Sentence {
+    Sentence::Text(undo_key(command), parts(command))
+}
+
+/// How a reader is asked to do one command, or the same one to several servers; `None` where there
+/// are no words for it but its line.
+#[must_use]
+pub fn task_words(commands: &[Command]) -> Option<Sentence> {
+    let first = commands.first()?;
+    let mut parts = parts(first);
+    if first.server().is_some() {
+        let servers = listed(commands.iter().filter_map(Command::server));
+        parts.extend([part!(servers), part!(count = commands.len())]);
+    }
+    Some(Sentence::Text(task_key(first)?, parts))
+}
+
+/// The words on its button; `None` if it has none of its own.
+#[must_use]
+pub fn button_words(command: &Command) -> Option<Sentence> {
+    button(command).map(|(_, words)| Sentence::Text(words, parts(command)))
+}
+
+fn listed(servers: impl Iterator<Item = ServerId>) -> String {
+    servers.map(|server| server.to_string()).collect::<Vec<_>>().join(", ")
+}
+
+/// How a server can answer against the rules; the first word for each is the one that is written.
+const DEVIATIONS: [(&str, Deviation); 4] = [
+    ("granted", Deviation::Yes),
+    ("accepted", Deviation::Yes),
+    ("refused", Deviation::No),
+    ("silent", Deviation::Silence),
+];
+
+fn word_for(how: Deviation) -> &'static str {
+    DEVIATIONS.iter().find(|(_, it)| *it == how).map_or("", |(word, _)| word)
+}
+
+fn deviate(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
+    let server = words.server()?;
+    apply(Command::Deviate(server, words.one_of(key!("error-what-deviation"), &DEVIATIONS)?))
+}
+
+fn boot(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
+    apply(Command::Boot(words.server()?, sheet(words)?))
+}
+
+fn request(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
+    apply(Command::Request(named_server(words)?, value(words)?))
+}
+
+fn forge(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
+    let (from, to) = link(words)?;
+    apply(Command::Forge(from, to, forgery(words)?))
+}
+
+/// `read`, `read S2`, or `read S2 follower`: then S2 answers itself.
+fn read(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
+    let server = named_server(words)?;
+    match server.filter(|_| words.eat_word("follower")) {
+        Some(server) => apply(Command::ReadHere(server)),
+        None => apply(Command::Read(server)),
+    }
+}
+
+fn apply(command: Command) -> Result<Instruction, Sentence> {
+    Ok(Instruction::apply(command))
+}
+
+/// Carries out a command for all servers that are named.
+fn each(words: &mut Words<'_>, command: fn(ServerId) -> Command) -> Result<Instruction, Sentence> {
+    Ok(Instruction::apply_to_each(&words.servers()?, command))
+}
+
+/// Several members, or one server without a vote.
+fn members(
+    words: &mut Words<'_>,
+    change: LearnerChange,
+    of: fn(ServerSet) -> Instruction,
+) -> Result<Instruction, Sentence> {
+    if words.eat_word("learner") { learner(words, change) } else { set(words).map(of) }
+}
+
+fn learner(words: &mut Words<'_>, change: LearnerChange) -> Result<Instruction, Sentence> {
+    apply(Command::ChangeLearner(change, words.server()?))
+}
+
+fn notes(words: &mut Words<'_>, act: NoteAct) -> Result<Instruction, Sentence> {
+    Ok(Instruction::Notes(act, selector(words)?))
+}
+
+/// Carries out a command for the direction that is named.
+fn on_link(
+    words: &mut Words<'_>,
+    command: fn(ServerId, ServerId) -> Command,
+) -> Result<Instruction, Sentence> {
+    link(words).and_then(|(from, to)| apply(command(from, to)))
+}
+
+/// The whole network, or one direction.
+fn heal(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
+    if words.is_done() {
+        return apply(Command::Heal);
+    }
+    on_link(words, Command::HealLink)
+}
+
+fn split_vote(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
+    if words.eat_word("begin") { apply(Command::SplitVote) } else { Ok(Instruction::SplitVote) }
+}
