@@ -59,13 +59,15 @@ fn guess(phone: &Page, events: u64) {
     });
 }
 
-fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost)) {
+/// `prepare` gets the page of each participant once all are in the room.
+fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost), prepare: fn(&Page)) {
     let (presenter, code) = open_room(host, "seed=7");
     let phones = seat_five(host, &presenter, &code);
     let followers = [invited(host, &code), invited(host, &code)];
     followers[0].throttle_the_network();
     let followers = followers.map(|page| come_in(page, ""));
     let all: Vec<&Page> = [&presenter].into_iter().chain(&phones).chain(&followers).collect();
+    phones.iter().chain(&followers).for_each(prepare);
     presenter.wish(&[("prefers-reduced-motion", "reduce")]);
     presenter.resize(LAPTOP);
     presenter.go_to(&format!("?lang=en&plan={}", GAMES.join(",")));
@@ -122,12 +124,13 @@ fn each_answer_counts_once(presenter: &Page, answers: u32) {
 
 #[test]
 fn at_a_host_that_is_killed_and_returns() {
-    play_all_games(&mut RoomsHost::start(), RoomsHost::die_and_return);
+    play_all_games(&mut RoomsHost::start(), RoomsHost::die_and_return, |_| ());
 }
 
 #[test]
 fn at_two_hosts_of_which_one_is_killed() {
     let nats = Nats::start("games");
     let [mut host, _other] = RoomsHost::pair(&nats);
-    play_all_games(&mut host, RoomsHost::die);
+    // What a phone lays out is the same as at one host.
+    play_all_games(&mut host, RoomsHost::die, Page::look_away);
 }
