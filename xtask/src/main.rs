@@ -9,6 +9,7 @@ macro_rules! say {
 }
 
 mod bench;
+mod beside;
 mod budget;
 mod dist;
 mod driver;

@@ -2,11 +2,10 @@
 
 use std::{
     collections::BTreeMap,
-    env,
     ffi::OsString,
-    fs::{self, File},
-    path::{Path, PathBuf},
-    process::{Child, Command},
+    fs,
+    path::Path,
+    process::Command,
     thread,
     time::{Duration, Instant},
 };
@@ -14,6 +13,7 @@ use std::{
 use anyhow::{Context, Result, anyhow, bail};
 
 use crate::{
+    beside::Beside,
     budget, dist,
     driver::{self, Driver},
     project,
@@ -66,7 +66,7 @@ const STEPS: &[TestStep] = &[
         run: docs,
     },
     TestStep {
-        name: "native",
+        name: NATIVE,
         about: "the tests that run on this machine",
         uses: None,
         needs: &[&[
@@ -110,6 +110,9 @@ const LINTER: &[Need] = &[Need::Component(&tools::CLIPPY)];
 const WASM: &[Need] = &[Need::Target(tools::WASM_TARGET)];
 const BROWSER: &[Need] = &[Need::System(&tools::BROWSER)];
 
+/// The first step beside which the page is built and tried.
+const NATIVE: &str = "native";
+
 /// The step that builds the page.
 const DIST: &str = "dist";
 
@@ -146,7 +149,8 @@ pub fn step_names() -> Vec<&'static str> {
     STEPS.iter().map(|step| step.name).collect()
 }
 
-/// Runs the steps that the arguments name, or all of them, and stops at the first that fails.
+/// Runs the steps that the arguments name, or all of them, and stops at the first that fails; what
+/// has begun beside it comes to its end.
 ///
 /// # Errors
 /// When an argument names no step, something needed cannot be had, or a step fails.
@@ -155,16 +159,21 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let steps = select(&names)?;
     let needs: Vec<Need> = steps.iter().flat_map(|s| s.needs).copied().flatten().copied().collect();
     let toolbox = Toolbox::with(&needs)?;
-    let builds_release = steps.iter().any(|step| step.name == DIST);
-    let tally = TestTally::default();
-    let mut session = Session { toolbox, runner_arguments, builds_release, release: None, tally };
-    let mut times = Vec::new();
-    let result = steps.iter().try_for_each(|step| {
-        times.push((step.name, session.run(step)?));
-        Ok(())
-    });
-    summarize(&times, session.tally);
+    let mut session =
+        Session { toolbox, runner_arguments, tally: TestTally::default(), times: Vec::new() };
+    let result = session.run_all(&steps);
+    summarize(&session.times, session.tally);
     result
+}
+
+/// The steps that come first, those that come then, and those that run beside the latter: builds and
+/// native tests leave a core idle a fourth of the time, which the page's steps can use.
+fn lanes<'a>(steps: &'a [&'static TestStep]) -> [&'a [&'static TestStep]; 3] {
+    let place = |name| steps.iter().position(|step| step.name == name);
+    match (place(NATIVE), place(DIST)) {
+        (Some(native), Some(dist)) => [&steps[..native], &steps[native..dist], &steps[dist..]],
+        _ => [steps, &[], &[]],
+    }
 }
 
 /// What the arguments ask for.
@@ -219,52 +228,39 @@ fn summarize(times: &[(&str, Duration)], tally: TestTally) {
 struct Session {
     toolbox: Toolbox,
     runner_arguments: Vec<OsString>,
-    /// Whether the release is to be built.
-    builds_release: bool,
-    /// The release, if it is being built beside other steps.
-    release: Option<Beside>,
     tally: TestTally,
-}
-
-/// A command of ours that runs beside other steps. What it prints is kept until its turn comes.
-struct Beside {
-    process: Child,
-    printed: PathBuf,
-    start: Instant,
-}
-
-impl Beside {
-    fn start(command: &str) -> Result<Self> {
-        let printed = project::target_dir().join(command).with_extension("log");
-        let file = File::create(&printed);
-        let file = file.with_context(|| format!("cannot write {}", printed.display()))?;
-        let mut program = Command::new(env::current_exe().context("where is this program?")?);
-        program.arg(command).stdout(file.try_clone()?).stderr(file);
-        let process = program.spawn().with_context(|| format!("cannot start `{command}`"))?;
-        Ok(Self { process, printed, start: Instant::now() })
-    }
-
-    fn finish(mut self) -> Result<()> {
-        let status = self.process.wait()?;
-        say!("{}", fs::read_to_string(&self.printed)?.trim_end());
-        say!("It was started {:.1} s ago, beside other steps.", self.start.elapsed().as_secs_f64());
-        if !status.success() {
-            bail!("it ended with {status}");
-        }
-        Ok(())
-    }
-}
-
-impl Drop for Beside {
-    fn drop(&mut self) {
-        // Where a step fails, nothing goes on behind the back of whoever starts the next.
-        let _ = self.process.wait();
-    }
+    /// How long each step took that has passed.
+    times: Vec<(&'static str, Duration)>,
 }
 
 impl Session {
-    /// Runs one step and tells how long it took.
-    fn run(&mut self, step: &TestStep) -> Result<Duration> {
+    fn run_all(&mut self, steps: &[&'static TestStep]) -> Result<()> {
+        let [first, then, beside] = lanes(steps);
+        first.iter().try_for_each(|step| self.run(step))?;
+        if beside.is_empty() {
+            return Ok(());
+        }
+        let names = beside.iter().map(|step| step.name);
+        let words = ["test"].into_iter().chain(names).chain(["--"]).map(OsString::from);
+        let others =
+            Beside::start(&words.chain(self.runner_arguments.clone()).collect::<Vec<_>>())?;
+        let result = then.iter().try_for_each(|step| self.run(step));
+        if let Err(error) = &result {
+            say!("error: {error:#}\nThe steps that have begun beside it go on; Ctrl+C ends them.");
+        }
+        let start = Instant::now();
+        let result_beside = others.finish(|line| {
+            say!("{line}");
+            self.tally += TestTally::from_line(line).unwrap_or_default();
+        });
+        if result_beside.is_ok() {
+            self.times.push(("the rest", start.elapsed()));
+        }
+        result.and(result_beside.context("a step of the page failed, as told above"))
+    }
+
+    /// Runs one step and keeps how long it took.
+    fn run(&mut self, step: &TestStep) -> Result<()> {
         say!("\n=== {}: {}", step.name, step.about);
         let start = Instant::now();
         (step.run)(self).map_err(|error| {
@@ -273,7 +269,8 @@ impl Session {
         })?;
         let time = start.elapsed();
         say!("=== {}: ok in {:.1} s", step.name, time.as_secs_f64());
-        Ok(time)
+        self.times.push((step.name, time));
+        Ok(())
     }
 
     /// A call of cargo that finds the tools.
@@ -329,10 +326,6 @@ fn docs(session: &mut Session) -> Result<()> {
 }
 
 fn native(session: &mut Session) -> Result<()> {
-    // The last part of a release takes one core only, and so do the last of these tests.
-    if session.builds_release {
-        session.release = Some(Beside::start(DIST)?);
-    }
     let mut command = session.cargo(&["test", "--workspace", "--no-fail-fast"]);
     session.count_tests(&mut command)
 }
@@ -352,12 +345,9 @@ fn wasm(session: &mut Session) -> Result<()> {
     session.count_tests(&mut command)
 }
 
-/// Builds the page, if it is not built beside the native tests already, and weighs it.
+/// Builds the page and weighs it.
 fn release(session: &mut Session) -> Result<()> {
-    match session.release.take() {
-        Some(release) => release.finish()?,
-        None => dist::build(&session.toolbox)?,
-    }
+    dist::build(&session.toolbox)?;
     budget::check(&project::dist_dir(), &dist::parts(&project::dist_dir())?)
 }
 
@@ -429,6 +419,17 @@ mod tests {
             let used = step.uses.map(|name| selected(&[name]).expect("what is used exists"));
             assert!(used.is_none_or(|names| names.len() == 1), "uses are one deep");
         }
+    }
+
+    #[test]
+    fn the_page_is_built_and_tried_beside_the_native_tests() {
+        let in_lanes = |names: &[&str]| {
+            let names: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
+            let steps = select(&names).expect("all exist");
+            lanes(&steps).map(|lane| lane.iter().map(|it| it.name).collect::<Vec<_>>().join(" "))
+        };
+        assert_eq!(in_lanes(&[]), ["fmt clippy clippy-wasm docs", "native wasm", "dist browser"]);
+        assert_eq!(in_lanes(&["browser"]), ["dist browser", "", ""]);
     }
 
     #[test]

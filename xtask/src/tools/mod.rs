@@ -147,7 +147,7 @@ pub static BROWSER: System = System {
     packages: &["chromium", "chromium-driver", "chromium-headless-shell", "fonts-dejavu"],
 };
 
-/// Without it Chinese is laid out as empty boxes, little more than half as wide as its characters.
+/// Without it Chinese is laid out as empty boxes, about a third as wide as its characters.
 pub static CHINESE_FONT: Font = Font { language: "zh-cn", package: "fonts-wqy-microhei" };
 
 pub static NATS: System =
