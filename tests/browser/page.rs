@@ -225,6 +225,12 @@ impl Page {
         page.browser.devtools("Network.setExtraHTTPHeaders", unpacked);
         page.open_beside(&format!("?{query}"));
         page.state();
+        // Lessons are a file of their own: until it is there, a fresh cluster stands in.
+        if query.contains("lesson=") && !query.contains("embed") {
+            page.until("the lesson of the address is open", |page| {
+                page.script("return !!document.querySelector('[data-lesson]');", &[])
+            });
+        }
         page
     }
 
