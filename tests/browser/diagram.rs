@@ -9,7 +9,8 @@ fn open() -> Page {
     let page = Page::open_with(PROJECTOR, STILL, "seed=7&speed=5");
     page.wait_for_leader();
     page.click("Client request");
-    page.wait_until("it is committed", |state| state.servers.iter().any(|it| it.commit > 0));
+    // Followers learn it later than the leader: the commit then lies behind the cursor, not under it.
+    page.wait_until("it is committed", |state| state.servers.iter().all(|it| it.commit > 0));
     page.click("Pause");
     page.show("Diagram");
     page
