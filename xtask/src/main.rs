@@ -58,7 +58,7 @@ const COMMANDS: &[XtaskCommand] = &[
     XtaskCommand {
         name: "test",
         arguments: "[STEP]... [-- ARGUMENTS]",
-        about: "run every check and test in order, or the steps named; ARGUMENTS go to the runners",
+        about: "run every check and test, or the steps named; ARGUMENTS go to the runners",
         run: test::run,
     },
     XtaskCommand {

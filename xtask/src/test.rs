@@ -1,4 +1,4 @@
-//! `cargo xtask test`: every check and every test, in order, as continuous integration runs them.
+//! `cargo xtask test`: every check and every test, as continuous integration runs them.
 
 use std::{
     collections::BTreeMap,
