@@ -1,6 +1,6 @@
-//! The course of time: notes arrive or break, timers run out, servers act.
+//! The course of time: messages arrive or break, timers run out, servers act.
 //!
-//! What every note passes through is inlined, as copying it from call to call costs more than the work; but not
+//! What every message passes through is inlined, as copying it from call to call costs more than the work; but not
 //! for the page, where bytes count.
 
 use std::rc::Rc;
@@ -61,7 +61,7 @@ impl Cluster {
         }
     }
 
-    /// Leads a note to its receiver, or to its end.
+    /// Leads a message to its receiver, or to its end.
     fn arrive(&mut self, envelope: EnvelopeId, events: &mut Vec<Event>) {
         let Some(envelope) = self.network.take(envelope) else {
             return;
@@ -127,7 +127,7 @@ impl Cluster {
         }
     }
 
-    /// Tells what a server did, and puts its messages on the table.
+    /// Tells what a server did, and sends its messages.
     pub(super) fn finish_step(&mut self, server: ServerId, events: &mut Vec<Event>) {
         let mut step_events = std::mem::take(&mut self.step_events);
         let has_clients = self.clients.waiting() > 0;
@@ -217,7 +217,7 @@ impl Cluster {
         events.push(Event { at: self.now, step: self.steps, kind });
     }
 
-    /// The same for what happens to every note: the event is made where it will lie, and not copied there.
+    /// The same for what happens to every message: the event is made where it will lie, and not copied there.
     #[inline]
     fn log_with(&self, events: &mut Vec<Event>, kind: impl FnOnce() -> EventKind) {
         events.extend(std::iter::once_with(|| Event {

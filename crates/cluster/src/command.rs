@@ -22,10 +22,10 @@ pub const MAX_EVENTS_PER_RUN: usize = 1_000_000;
 /// The furthest that the virtual clock goes: one day.
 pub const MAX_TIME_US: Micros = 86_400_000_000;
 
-/// The highest term that can be written down by a server or stand on a forged note.
+/// The highest term that can be written down by a server or stand in a forged message.
 pub const MAX_TERM: Term = 1_000_000;
 
-/// The highest index that can be written on a forged note for the place before its entries, or the
+/// The highest index that can be written in a forged message for the place before its entries, or the
 /// end of its snapshot: the checks keep account of every entry up to there.
 pub const MAX_INDEX: Index = 100_000;
 
@@ -36,13 +36,13 @@ pub enum Command {
     Set(Settings),
     /// Start a server as if it had written this down, before anything has happened.
     Boot(ServerId, Persistent),
-    /// The clock stands from now on: a step hands over the oldest note.
+    /// The clock stands from now on: a step hands over the oldest message.
     Hold,
     /// The clock runs from now on: a step is what comes next in time.
     Flow,
     /// Let the clock run to this time, in either mode.
     Run(Micros),
-    /// Exactly one event: a note arrives or breaks, or a timer runs out.
+    /// Exactly one event: a message arrives or breaks, or a timer runs out.
     Step,
     /// A server's election timer runs out now.
     Timeout(ServerId),
@@ -52,13 +52,13 @@ pub enum Command {
     Heartbeat(ServerId),
     /// A client asks this server, or the leader if none is named.
     Request(Option<ServerId>, Value),
-    /// Hand this note over now.
+    /// Hand this message over now.
     Deliver(EnvelopeId),
-    /// Lose this note.
+    /// Lose this message.
     Drop(EnvelopeId),
-    /// Copy this note.
+    /// Copy this message.
     Duplicate(EnvelopeId),
-    /// Put a note on the table that nobody wrote.
+    /// Send a message that nobody wrote.
     Forge(ServerId, ServerId, Message),
     /// A server loses what is in its head.
     Crash(ServerId),
@@ -83,7 +83,7 @@ pub enum Command {
     /// A client asks this server what the state machine holds, and it is to answer itself, whether it
     /// leads or not (dissertation §6.4).
     ReadHere(ServerId),
-    /// Ask the leader for these members (§6). A server that is not there yet comes to the table,
+    /// Ask the leader for these members (§6). A server that is not there yet joins the cluster,
     /// if it has the next number.
     ChangeMembers(ServerSet),
     /// Ask the leader to add, remove, promote or demote this server, which may be the next new one
@@ -135,7 +135,7 @@ pub enum Refusal {
     Settings(SettingsError),
     /// There is no such server.
     NoSuchServer(ServerId),
-    /// There is no such note on the table.
+    /// There is no such message in flight.
     NoSuchEnvelope(EnvelopeId),
     /// A property has been violated, and the run has stopped there.
     Stopped(Property),
@@ -155,11 +155,11 @@ pub enum Refusal {
     IsNotLeader(ServerId),
     /// No server that is up leads.
     NoLeader,
-    /// The note waits at the door of a paused server.
+    /// The message waits for a paused server.
     ReceiverPaused(EnvelopeId, ServerId),
-    /// The note is held back so that the vote splits.
+    /// The message is held back so that the vote splits.
     HeldBack(EnvelopeId),
-    /// [`MAX_ENVELOPES`] are on the table.
+    /// [`MAX_ENVELOPES`] are in flight.
     TooManyEnvelopes,
     /// The log has [`MAX_LOG_ENTRIES`] entries.
     LogFull(ServerId),
@@ -177,7 +177,7 @@ pub enum Refusal {
     TimeTooLong,
     /// [`MAX_EVENTS_PER_RUN`] events have happened in one run.
     TooManyEvents,
-    /// No note is under way and no timer is running.
+    /// No message is under way and no timer is running.
     NothingCanHappen,
     /// The network is whole: there is nothing to heal.
     NothingToHeal,

@@ -306,7 +306,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Once the term is over, the notes that were held back may go.
+    /// Once the term is over, the messages that were held back may go.
     pub(super) fn end_split_vote(&mut self, events: &mut Vec<Event>) {
         let Some(term) = self.split_vote.as_ref().map(|split| split.term) else {
             return;
@@ -366,7 +366,7 @@ fn check_persistent(persistent: &Persistent, servers: ServerSet) -> Result<(), R
     check_entries(entries, servers)
 }
 
-/// Forged notes may lie about anything, as long as nothing overflows and everybody exists.
+/// Forged messages may lie about anything, as long as nothing overflows and everybody exists.
 pub(super) fn check_forgery(message: &Message, servers: ServerSet) -> Result<(), Refusal> {
     let mut terms = vec![message.term()];
     match message {
@@ -397,7 +397,7 @@ fn check_index(index: Index) -> Result<(), Refusal> {
     if index > MAX_INDEX { Err(Refusal::IndexTooHigh) } else { Ok(()) }
 }
 
-/// Who is made a member gets notes, and must be there to take them.
+/// Who is made a member gets messages, and must be there to take them.
 fn check_entries<'a>(
     entries: impl Iterator<Item = &'a Entry>,
     servers: ServerSet,

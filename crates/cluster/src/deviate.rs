@@ -1,7 +1,7 @@
 //! Servers that are made to answer otherwise than Raft: what a reader at a seat would do, carried out.
 //!
 //! One that says yes acts as if nothing had spoken against it. One that says no, or nothing, leaves its
-//! sheet as it is.
+//! state as it is.
 
 use std::rc::Rc;
 
@@ -39,7 +39,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Whether the receiver answers this note otherwise than Raft; then it has.
+    /// Whether the receiver answers this message otherwise than Raft; then it has.
     pub(super) fn deviates(&mut self, envelope: &Rc<Envelope>, events: &mut Vec<Event>) -> bool {
         if self.deviations.next.is_empty() || envelope.message.kind().is_reply() {
             return false;

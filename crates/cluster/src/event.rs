@@ -1,4 +1,4 @@
-//! Everything that happens on the table.
+//! Everything that happens in the cluster.
 
 use std::rc::Rc;
 
@@ -71,15 +71,15 @@ pub enum DiskNews {
 /// News of a message under way.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NetworkEvent {
-    /// A note reached its receiver.
+    /// A message reached its receiver.
     Delivered(Rc<Envelope>),
-    /// A note was lost.
+    /// A message was lost.
     Lost(Rc<Envelope>, Loss),
-    /// A note was put on the table.
+    /// A message was sent.
     Sent(Rc<Envelope>),
-    /// A server's message found no place on the table, see [`MAX_ENVELOPES`](super::MAX_ENVELOPES).
+    /// A server's message found no room in the network, see [`MAX_ENVELOPES`](super::MAX_ENVELOPES).
     TableFull(ServerId),
-    /// A note was copied.
+    /// A message was copied.
     Duplicated(EnvelopeId, EnvelopeId),
 }
 
@@ -130,7 +130,7 @@ pub enum OperatorEvent {
     Healed,
     /// One direction is not cut any more.
     LinkHealed(ServerId, ServerId),
-    /// A server was put to the table that is no member yet.
+    /// A server was started that is no member yet.
     Joined(ServerId),
     /// Somebody asked a leader for other members (§6).
     MembersAsked(ServerId, ServerSet),
@@ -171,7 +171,7 @@ pub enum ReadNews {
     Unanswered,
 }
 
-/// Why a note was lost.
+/// Why a message was lost.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Loss {
     /// The network lost it.

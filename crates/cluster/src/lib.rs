@@ -6,8 +6,8 @@
 //! are the whole run: carried out again they give the same events, bit for bit. A clone of a
 //! cluster is a complete snapshot.
 //!
-//! In *flow* a [`Command::Step`] is what comes next in time: a note that arrives or breaks, or a
-//! timer that runs out. In *hold* the clock stands and it is the oldest note; only when no note
+//! In *flow* a [`Command::Step`] is what comes next in time: a message that arrives or breaks, or a
+//! timer that runs out. In *hold* the clock stands and it is the oldest message; only when no message
 //! can be handed over, and no server writes, does the clock move on to the next timer.
 
 mod changes;
@@ -68,17 +68,17 @@ pub use trouble::{USUAL_TROUBLE, next_trouble_at};
 /// Whether the clock runs.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Mode {
-    /// The clock runs; notes arrive by themselves.
+    /// The clock runs; messages arrive by themselves.
     #[default]
     Flow,
-    /// The clock stands; notes lie on the table until somebody hands them over.
+    /// The clock stands; messages stay in flight until somebody hands them over.
     Hold,
 }
 
-/// The next thing that happens on the table.
+/// The next thing that happens in the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Next {
-    /// A note arrives or breaks.
+    /// A message arrives or breaks.
     Envelope(EnvelopeId),
     /// A server's timer runs out.
     Timer(ServerId, Timer),
@@ -88,7 +88,7 @@ pub enum Next {
     Write(ServerId),
 }
 
-/// Servers round a table, with the notes between them.
+/// Servers, with the messages between them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cluster {
     settings: Settings,
@@ -149,7 +149,7 @@ impl Cluster {
     }
 
     /// A cluster to look at, put together of what a search has in its hands: these servers, and what the
-    /// checks have seen of them. There is nothing on its table, and its clock shows 0.
+    /// checks have seen of them. No message is in flight, and its clock shows 0.
     #[must_use]
     pub fn picture(
         settings: Settings,
@@ -304,13 +304,13 @@ impl Cluster {
         self.steps
     }
 
-    /// How many notes have reached their receivers.
+    /// How many messages have reached their receivers.
     #[must_use]
     pub fn deliveries(&self) -> u64 {
         self.deliveries
     }
 
-    /// A number that tells this state from others: of what is on the sheets, and which notes are under
+    /// A number that tells this state from others: of the servers' states, and which messages are under
     /// way. Pages that show the same moment of the same run have the same one.
     #[must_use]
     pub fn checksum(&self) -> u64 {
@@ -328,7 +328,7 @@ impl Cluster {
         hasher.finish()
     }
 
-    /// All servers at the table, members or not.
+    /// All servers, members or not.
     #[must_use]
     pub fn servers(&self) -> ServerSet {
         ServerSet::first(self.nodes.len())
@@ -347,7 +347,7 @@ impl Cluster {
         self.configuration().voters()
     }
 
-    /// The places at the table, `S1`'s first.
+    /// The nodes, `S1`'s first.
     #[must_use]
     pub fn nodes(&self) -> &[Node] {
         &self.nodes
@@ -359,7 +359,7 @@ impl Cluster {
         self.nodes.get(server.slot())
     }
 
-    /// The notes and the walls.
+    /// The messages and the walls.
     #[must_use]
     pub fn network(&self) -> &Network {
         &self.network
@@ -423,19 +423,19 @@ impl Cluster {
             || self.nodes.iter().any(leads)
     }
 
-    /// Whether a note can't arrive yet: its receiver sleeps, or it is held back. One that will be
+    /// Whether a message can't arrive yet: its receiver sleeps, or it is held back. One that will be
     /// lost waits for nobody.
     #[must_use]
     pub fn waits(&self, envelope: &Envelope) -> bool {
         envelope.fate == Fate::Arrives && !self.is_expected(envelope)
     }
 
-    /// Whether there is somebody to take the note.
+    /// Whether there is somebody to take the message.
     fn is_expected(&self, envelope: &Envelope) -> bool {
         !self.nodes[envelope.to.slot()].is_paused() && !self.is_held_back(envelope)
     }
 
-    /// Whether a note is held back for a split vote.
+    /// Whether a message is held back for a split vote.
     #[must_use]
     pub fn is_held_back(&self, envelope: &Envelope) -> bool {
         self.split_vote.as_ref().is_some_and(|split| split.holds_back(envelope, &self.nodes))
@@ -463,8 +463,8 @@ impl Cluster {
         self.network.envelopes().iter().find(|envelope| !self.waits(envelope))
     }
 
-    /// The next thing when the clock runs. Of what is due at the same time, notes go before
-    /// writes and those before timers, the oldest note and the first server before the others.
+    /// The next thing when the clock runs. Of what is due at the same time, messages go before
+    /// writes and those before timers, the oldest message and the first server before the others.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn next_in_time(&self) -> Option<(Micros, Next)> {
         let (mut earliest, mut next) = (Micros::MAX, None);
@@ -491,12 +491,12 @@ impl Cluster {
         next.map(|next| (earliest.max(self.now), next))
     }
 
-    /// The note that arrives or breaks first, and when.
+    /// The message that arrives or breaks first, and when.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn soonest_envelope(&self) -> Option<(Micros, &Envelope)> {
         let ends = self.network.envelopes().iter().map(|it| (it.ends_at(), &**it));
         let (at, soonest) = ends.clone().min_by_key(|&(at, _)| at)?;
-        // Mostly nobody sleeps and nothing is held back: then no note needs to be asked.
+        // Mostly nobody sleeps and nothing is held back: then no message needs to be asked.
         if self.split_vote.is_none() && !self.nodes[soonest.to.slot()].is_paused() {
             return Some((at, soonest));
         }

@@ -1,4 +1,4 @@
-//! Notes between the servers: under way, late, lost, doubled, stopped at a wall.
+//! Messages between the servers: under way, late, lost, doubled, stopped at a wall.
 
 use std::fmt;
 use std::rc::Rc;
@@ -9,10 +9,10 @@ use rand_pcg::rand_core::Rng;
 
 use super::settings::Settings;
 
-/// The most notes that can be on the table at once.
+/// The most messages that can be in flight at once.
 pub const MAX_ENVELOPES: usize = 1_000;
 
-/// The number of a note; a later note has a higher one. Printed `#12`.
+/// The number of a message; a later message has a higher one. Printed `#12`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct EnvelopeId(pub u64);
 
@@ -45,14 +45,14 @@ pub struct Envelope {
     pub fate: Fate,
 }
 
-/// How a note came about.
+/// How a message came about.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Origin {
     /// A server sent it, by this rule.
     Sent(Rule),
-    /// The network, or somebody, copied another note.
+    /// The network, or somebody, copied another message.
     CopyOf(EnvelopeId),
-    /// Nobody sent it; a script put it on the table.
+    /// Nobody sent it; a script forged it.
     Forged,
 }
 
@@ -84,7 +84,7 @@ impl Envelope {
     }
 }
 
-/// The notes on the table and the walls between the servers.
+/// The messages in flight and the walls between the servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Network {
     /// In the order of their numbers.
@@ -93,7 +93,7 @@ pub struct Network {
     random: Pcg32,
     /// The sides of a split, none if there is no split.
     sides: Vec<ServerSet>,
-    /// By sender: to whom its notes are cut off, besides the split.
+    /// By sender: to whom its messages are cut off, besides the split.
     cuts: [ServerSet; MAX_SERVERS],
 }
 
@@ -117,23 +117,23 @@ impl Network {
         Self { envelopes, next_id, random, sides, cuts }
     }
 
-    /// The number of the next note.
+    /// The number of the next message.
     pub(super) fn next_id(&self) -> u64 {
         self.next_id
     }
 
-    /// By sender: to whom its notes are cut off, besides the split.
+    /// By sender: to whom its messages are cut off, besides the split.
     pub(super) fn cuts(&self) -> [ServerSet; MAX_SERVERS] {
         self.cuts
     }
 
-    /// The notes on the table, the oldest first.
+    /// The messages in flight, the oldest first.
     #[must_use]
     pub fn envelopes(&self) -> &[Rc<Envelope>] {
         &self.envelopes
     }
 
-    /// The note with this number, if it is on the table.
+    /// The message with this number, if it is in flight.
     #[must_use]
     pub fn envelope(&self, id: EnvelopeId) -> Option<&Rc<Envelope>> {
         self.place(id).map(|place| &self.envelopes[place])
@@ -149,7 +149,7 @@ impl Network {
         &self.sides
     }
 
-    /// Whether notes can't get from one to the other.
+    /// Whether messages can't get from one to the other.
     #[must_use]
     pub fn is_cut(&self, from: ServerId, to: ServerId) -> bool {
         let split = self.sides.iter().any(|side| side.contains(from) != side.contains(to));
@@ -162,7 +162,7 @@ impl Network {
         self.cuts[from.slot()].contains(to)
     }
 
-    /// Whether every note gets through to where it should.
+    /// Whether every message gets through to where it should.
     #[must_use]
     pub fn is_whole(&self) -> bool {
         self.sides.is_empty() && self.cuts.iter().all(|cut| cut.is_empty())
@@ -189,7 +189,7 @@ impl Network {
         self.decide_fates(now);
     }
 
-    /// A wall stops the notes that haven't passed the middle of the table yet.
+    /// A wall stops the messages that haven't passed the middle of their way yet.
     fn decide_fates(&mut self, now: Micros) {
         let mut envelopes = std::mem::take(&mut self.envelopes);
         for envelope in envelopes.iter_mut().filter(|envelope| envelope.fate != Fate::LostByChance)
@@ -203,7 +203,7 @@ impl Network {
         self.envelopes = envelopes;
     }
 
-    /// Puts a new note on the table; `None` if there are [`MAX_ENVELOPES`] already.
+    /// Puts a new message in flight; `None` if there are [`MAX_ENVELOPES`] already.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn put(
         &mut self,
@@ -241,7 +241,7 @@ impl Network {
         self.envelopes.last()
     }
 
-    /// A note that is handed over by hand isn't lost by chance; a wall stops it all the same.
+    /// A message that is handed over by hand isn't lost by chance; a wall stops it all the same.
     pub(super) fn spare(&mut self, id: EnvelopeId) {
         let envelope = self.place(id).map(|place| &mut self.envelopes[place]);
         if let Some(envelope) = envelope.filter(|envelope| envelope.fate == Fate::LostByChance) {
@@ -249,7 +249,7 @@ impl Network {
         }
     }
 
-    /// Takes a note off the table.
+    /// Takes a message out of the network.
     pub(super) fn take(&mut self, id: EnvelopeId) -> Option<Rc<Envelope>> {
         self.place(id).map(|place| self.envelopes.remove(place))
     }

@@ -1,19 +1,19 @@
-//! Whether a table of sheets can come about: what Raft's claims say of terms, votes and logs that
+//! Whether a cluster's state can come about: what Raft's claims say of terms, votes and logs that
 //! servers have written down (Figure 3, §5.2, §5.4.1).
 //!
 //! Who made the entries of a term led it, and was elected. From the entries one can tell what its
 //! log was when it stood: all that stands before the first of them. So for each term there must be
 //! somebody who can have stood with that log, and a majority that can have voted for it.
 //!
-//! A table that is told to be impossible is: what isn't known counts as possible. A vote that is left
+//! A state that is told to be impossible is: what isn't known counts as possible. A vote that is left
 //! out may have gone to anybody; and a server whose term lies behind the newest entry counts as one
-//! that has heard of it, for whoever writes a table down thinks of the logs.
+//! that has heard of it, for whoever writes a state down thinks of the logs.
 
 use raft::{Configuration, EntryId, Log, Persistent, ServerId, ServerSet, Term, is_up_to_date};
 
 use super::{Cluster, Node};
 
-/// Which of Raft's claims a table of sheets breaks.
+/// Which of Raft's claims a cluster's state breaks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unreachable {
     /// Entries of this term begin at two places: two servers led it (Election Safety, Figure 3).
@@ -29,7 +29,7 @@ pub enum Unreachable {
 }
 
 impl Cluster {
-    /// Which of Raft's claims the sheets break, so that no run leads to them; `None` if that can't
+    /// Which of Raft's claims the states break, so that no run leads to them; `None` if that can't
     /// be said. Logs that don't match are not looked for: that property falls at once.
     ///
     /// Where members have changed, or rules are broken, nothing is said.
@@ -53,7 +53,7 @@ impl Cluster {
     }
 }
 
-/// The sheets of all servers, by [`ServerId::slot`].
+/// The states of all servers, by [`ServerId::slot`].
 struct PersistentStates<'a> {
     states: Vec<&'a Persistent>,
     members: ServerSet,

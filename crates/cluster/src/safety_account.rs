@@ -60,11 +60,11 @@ pub(super) enum AccountError {
 enum EntrySource<'a> {
     /// In a log.
     Log(&'a Node),
-    /// On a note that a leader wrote.
+    /// In a message that a leader wrote.
     Envelope(&'a [Entry]),
 }
 
-/// The entries that a leader has sent, and the place before them. A forged note says nothing of any log.
+/// The entries that a leader has sent, and the place before them. A forged message says nothing of any log.
 fn sent_entries(envelope: &Envelope) -> Option<(EntryId, EntrySource<'_>)> {
     match (&envelope.message, envelope.origin) {
         (Message::AppendEntries(call), Origin::Sent(_)) => {
@@ -152,7 +152,7 @@ impl Safety {
         Ok(safety)
     }
 
-    /// The logs, and what their snapshots stand for: what another log holds in its place, or a note
+    /// The logs, and what their snapshots stand for: what another log holds in its place, or a message
     /// that is under way, or else what nobody can tell any more.
     fn take_logs(&mut self, nodes: &[Node], envelopes: &[Envelope]) -> Result<(), Violation> {
         let logs = nodes.iter().map(|node| (node.persistent().log.start(), EntrySource::Log(node)));

@@ -19,13 +19,13 @@ pub struct Settings {
     pub seed: u64,
     /// The timing of the servers.
     pub raft: Config,
-    /// The shortest time that a note is under way.
+    /// The shortest time that a message is under way.
     pub latency_min_us: Micros,
-    /// The longest time that a note is under way; each one's is drawn between the two.
+    /// The longest time that a message is under way; each one's is drawn between the two.
     pub latency_max_us: Micros,
-    /// How many of a hundred notes are lost.
+    /// How many of a hundred messages are lost.
     pub loss_percent: u8,
-    /// How many of a hundred notes arrive twice.
+    /// How many of a hundred messages arrive twice.
     pub duplication_percent: u8,
     /// How long a client waits for an answer before it asks another server (§8); `None` if
     /// clients give up. Clients that try again have sessions.

@@ -1,8 +1,8 @@
-//! A split vote on demand, by nothing but timers that run out together and notes that are late.
+//! A split vote on demand, by nothing but timers that run out together and messages that are late.
 //!
 //! Some servers' election timers run out at the same moment, so that they stand in the same term.
 //! Each other server hears one candidate's call for votes first, and the candidates get equally
-//! many; notes to servers whose vote would make a majority are held back until the term is over.
+//! many; messages to servers whose vote would make a majority are held back until the term is over.
 //! The servers know nothing of it: they follow the algorithm.
 
 use raft::{MAX_SERVERS, Message, RequestVote, Server, ServerId, ServerSet, Term, is_up_to_date};
@@ -85,7 +85,7 @@ impl SplitVote {
         }
     }
 
-    /// Whether this note has to wait: a call for votes in this term, to somebody who still has
+    /// Whether this message has to wait: a call for votes in this term, to somebody who still has
     /// its vote and is to hear another candidate first, or none.
     pub(super) fn holds_back(&self, envelope: &Envelope, nodes: &[Node]) -> bool {
         let Message::RequestVote(RequestVote { term, .. }) = envelope.message else {

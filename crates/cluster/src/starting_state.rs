@@ -35,7 +35,7 @@ pub const MAX_START_US: Micros = MAX_TIMER_US + 1;
 /// The latest time that anything in a starting state is set to.
 const MAX_SET_US: Micros = MAX_START_US + MAX_TIMER_US;
 
-/// The highest number of a note, a request or a client's command.
+/// The highest number of a message, a request or a client's command.
 pub const MAX_COUNTED: u64 = 1 << 31;
 
 /// The bound of the seeds that are given: six digits, as those of the page.
@@ -44,7 +44,7 @@ const SEEDS: u64 = 1_000_000;
 /// From which stream a new seed is drawn: no server's, and not the network's.
 const SEED_STREAM: usize = MAX_SERVERS + 1;
 
-/// A place at the table, without chance.
+/// A node, without chance.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StartingNode {
     /// The members that its cluster began with.
@@ -93,15 +93,15 @@ pub struct StartingState {
     pub now: Micros,
     /// Whether the clock runs.
     pub mode: Mode,
-    /// The places at the table, as many as the settings have servers.
+    /// The nodes, as many as the settings have servers.
     pub nodes: Vec<StartingNode>,
-    /// The notes on the table, in the order of their numbers.
+    /// The messages in flight, in the order of their numbers.
     pub envelopes: Vec<Envelope>,
-    /// The number of the next note.
+    /// The number of the next message.
     pub next_envelope: u64,
     /// The sides of a split; none if there is no split.
     pub sides: Vec<ServerSet>,
-    /// By sender: to whom its notes are cut off, besides the split.
+    /// By sender: to whom its messages are cut off, besides the split.
     pub cuts: [ServerSet; MAX_SERVERS],
     /// How many requests there have been.
     pub requests: u64,
@@ -122,13 +122,13 @@ pub enum StartError {
     Settings(SettingsError),
     /// There are more or fewer servers than the settings say.
     Servers,
-    /// A time is not within what a timer can take, or a note arrives before it is sent.
+    /// A time is not within what a timer can take, or a message arrives before it is sent.
     Time,
     /// A side or a cut is none.
     Walls,
-    /// A note can't be on this table.
+    /// A message can't be in flight in this cluster.
     Envelope(EnvelopeId),
-    /// There are too many notes or clients, or one of their numbers is too high.
+    /// There are too many messages or clients, or one of their numbers is too high.
     TooMany,
     /// No step leaves this server like that.
     Unsound(ServerId, Unsound),

@@ -536,7 +536,7 @@ pub enum Reason {
     AlreadyMatched(Index),
     /// A refusal from before the leader went back behind this place.
     AlreadyBackedUp(Index),
-    /// The receiver leads this term itself; only a note that nobody wrote can say otherwise, or
+    /// The receiver leads this term itself; only a message that nobody wrote can say otherwise, or
     /// can come from itself.
     LeadsItself,
     /// The receiver has heard from a leader within the shortest election timeout (§6), or leads.

@@ -42,7 +42,7 @@ impl Server {
     }
 
     /// §5.5: a question without an answer is asked again when the leader is heard. The answer takes two
-    /// rounds of notes: that to the leader, and the leader's own. Where no time has passed at all, somebody
+    /// rounds of messages: that to the leader, and the leader's own. Where no time has passed at all, somebody
     /// has stopped the clock, and the leader's word is all that tells of it.
     pub(super) fn ask_again_for_index(&mut self, step: &mut Step<'_>, leader: ServerId) {
         let now = step.now;

@@ -1,7 +1,7 @@
 //! The remote procedure calls and their replies: the two of the basic algorithm (Figure 2),
 //! InstallSnapshot (§7), and what the dissertation adds.
 //!
-//! Sender and receiver stand on the outside of the note, so that Figure 2's `candidateId` and
+//! Sender and receiver stand on the envelope, so that Figure 2's `candidateId` and
 //! `leaderId` are not repeated inside.
 
 use std::sync::Arc;
@@ -85,7 +85,7 @@ pub struct AppendEntriesReply {
     /// before the entries, where it does not, or 0 if the refusal doesn't say.
     ///
     /// Figure 2 lets the leader infer it from its request; on a network that reorders and
-    /// doubles notes the reply has to say it.
+    /// doubles messages the reply has to say it.
     pub match_index: Index,
     /// In a refusal, if logs are backed up by terms: what the follower has at that place (§5.3).
     pub hint: Option<BackUpHint>,
@@ -138,7 +138,7 @@ pub struct InstallSnapshotReply {
     pub received: u64,
     /// Whether it has all that the snapshot holds.
     ///
-    /// Figure 13 lets the leader infer this; on a network that reorders and doubles notes the
+    /// Figure 13 lets the leader infer this; on a network that reorders and doubles messages the
     /// reply has to say it.
     pub done: bool,
 }

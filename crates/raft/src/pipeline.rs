@@ -49,8 +49,8 @@ impl Leader {
 }
 
 impl Server {
-    /// Sends what follows nextIndex, as many notes as may be under way, and moves it. Whether it did:
-    /// otherwise there is one note at a time, as in Figure 2.
+    /// Sends what follows nextIndex, as many messages as may be under way, and moves it. Whether it did:
+    /// otherwise there is one message at a time, as in Figure 2.
     pub(super) fn send_ahead(
         &mut self,
         step: &mut Step<'_>,
@@ -63,7 +63,7 @@ impl Server {
         if !leader.knows_place_of(follower) {
             return false;
         }
-        // One note again tells how things stand; several would be refused once more each.
+        // One message again tells how things stand; several would be refused once more each.
         let again = matches!(rule, Rule::Retry | Rule::BackUp | Rule::LeaveCluster);
         if again {
             leader.fall_back(follower);

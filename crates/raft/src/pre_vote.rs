@@ -71,7 +71,7 @@ impl Server {
         if term < expected {
             return self.ignore(step, voter, kind, Reason::StaleTerm { theirs: term, ours });
         }
-        // Only a note that nobody wrote promises a term that nobody asked about.
+        // Only a message that nobody wrote promises a term that nobody asked about.
         if !matches!(self.volatile.role, Role::PreCandidate(_)) || term > expected {
             return self.ignore(step, voter, kind, Reason::NotCandidate);
         }

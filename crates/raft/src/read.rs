@@ -18,7 +18,7 @@ impl Server {
         step.emit(Rule::RedirectClient, Effect::ReadRedirected { id, leader });
     }
 
-    /// §8: the leader notes how much is committed now.
+    /// §8: the leader records how much is committed now.
     fn take_read(&mut self, step: &mut Step<'_>, id: u64, follower: Option<ServerId>) {
         let index = self.index_to_read();
         let own = ServerSet::from_iter([self.id]);
@@ -82,7 +82,7 @@ impl Server {
         self.answer_reads(step);
     }
 
-    /// Asks all other members; a lost note is made up for with the next heartbeat.
+    /// Asks all other members; a lost message is made up for with the next heartbeat.
     pub(super) fn send_read_index(&self, step: &mut Step<'_>, rule: Rule) {
         let Some(leader) = self.volatile.role.as_leader() else {
             return;
@@ -212,7 +212,7 @@ impl Server {
         } else if !self.is_leader() {
             Some(Reason::NotLeader)
         } else {
-            // Only a note that nobody wrote comes from the leader itself.
+            // Only a message that nobody wrote comes from the leader itself.
             (follower == self.id).then_some(Reason::LeadsItself)
         }
     }

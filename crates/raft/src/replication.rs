@@ -359,7 +359,7 @@ impl Server {
         let late = if next_index <= match_index + 1 {
             Some(Reason::AlreadyMatched(match_index))
         } else {
-            // Whoever refuses the term of a note says nothing of its log, and names no place.
+            // Whoever refuses the term of a message says nothing of its log, and names no place.
             (refused != next_index - 1).then_some(Reason::AlreadyBackedUp(refused))
         };
         if let Some(reason) = late {
@@ -367,7 +367,7 @@ impl Server {
         }
         let log = &self.persistent.log;
         let earlier = hint.map_or(next_index - 1, |hint| hint.pass_over(log, next_index - 1));
-        // Only a note that nobody wrote leads further back or forward.
+        // Only a message that nobody wrote leads further back or forward.
         progress.next_index = earlier.clamp(match_index + 1, next_index - 1);
         let next_index = progress.next_index;
         step.emit(Rule::BackUp, Effect::Progressed { follower, next_index, match_index });

@@ -149,7 +149,7 @@ pub struct Leader {
     pub quorum_watch: Option<QuorumWatch>,
     /// Reads that are not answered yet, in the order in which they came (§8).
     pub reads: Vec<PendingRead>,
-    /// The number of the latest round of `ReadIndex` notes.
+    /// The number of the latest round of `ReadIndex` messages.
     pub read_round: u64,
     /// Whether it may answer reads without asking anybody, where that is switched on.
     pub lease: Lease,
@@ -217,7 +217,7 @@ pub struct PendingRead {
     /// How much must be applied before it is answered; `None` until an entry of the leader's term
     /// is committed, before which the leader can't know what is.
     pub index: Option<Index>,
-    /// The round of `ReadIndex` notes whose answers count.
+    /// The round of `ReadIndex` messages whose answers count.
     pub round: u64,
     /// When that round began.
     pub asked_at: Micros,

@@ -95,7 +95,7 @@ impl StateMachine {
         self.values.push(value);
     }
 
-    /// Notes that this command of a client has been applied.
+    /// Records that this command of a client has been applied.
     pub(super) fn remember(&mut self, session: ClientSession) {
         let latest = Arc::make_mut(&mut self.sessions).entry(session.client).or_default();
         *latest = session.serial.max(*latest);

@@ -67,7 +67,7 @@ impl Server {
     }
 
     /// §3.10: who has everything may lead. Whether it was told to. It is told again with each
-    /// heartbeat: a note may be lost.
+    /// heartbeat: a message may be lost.
     pub(super) fn transfer_if_caught_up(&mut self, step: &mut Step<'_>) -> bool {
         let Some((leader, Transfer { target, .. })) =
             self.volatile.role.as_leader().and_then(|leader| Some((leader, leader.transfer?)))

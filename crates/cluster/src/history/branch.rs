@@ -92,7 +92,7 @@ pub struct Branch {
 }
 
 impl Branch {
-    /// A run in which nothing has happened: its servers start from these sheets, each given by a
+    /// A run in which nothing has happened: its servers start from these states, each given by a
     /// [`Command::Boot`].
     pub(super) fn new(
         id: BranchId,
@@ -251,7 +251,7 @@ impl Branch {
         }
     }
 
-    /// A server starts from a sheet, before the first moment.
+    /// A server starts from a given state, before the first moment.
     fn set_the_stage(&mut self, boot: &Command, after: Rc<Cluster>) {
         Rc::make_mut(&mut self.acts).push(Act { after: 0, at: 0, command: boot.clone() });
         if let Some(first) = self.chapters.first_mut() {

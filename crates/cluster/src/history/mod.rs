@@ -133,11 +133,11 @@ impl History {
         }
     }
 
-    /// Begins a run with a fresh cluster whose servers start from these sheets, each given by a
+    /// Begins a run with a fresh cluster whose servers start from these states, each given by a
     /// [`Command::Boot`]; the other runs stay.
     ///
     /// # Errors
-    /// If the settings or a sheet are off.
+    /// If the settings or a state are off.
     pub fn start_over(&mut self, settings: Settings, boots: &[Command]) -> Result<(), RunError> {
         self.begin(Beginning::fresh(settings), boots)
     }

@@ -19,7 +19,7 @@ pub const MAX_ACTS: usize = 10_000;
 /// Something that was done, and when. All else in a run happens by itself: each other moment is
 /// one [`Command::Step`].
 ///
-/// Sheets that servers start from ([`Command::Boot`]) before the first moment are part of how the
+/// States that servers start from ([`Command::Boot`]) before the first moment are part of how the
 /// run begins, and no moments.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Act {
@@ -125,10 +125,10 @@ impl Run {
         }
     }
 
-    /// The events before the first moment: servers start from sheets.
+    /// The events before the first moment: servers start from states.
     ///
     /// # Errors
-    /// If the settings or a sheet are off.
+    /// If the settings or a state are off.
     pub fn stage(&self) -> Result<Vec<Event>, RunError> {
         let mut events = Vec::new();
         Player::new(self.beginning(), &self.acts, &mut events).map(|_| events)
@@ -144,7 +144,7 @@ impl Run {
         Beginning { settings: self.settings, start: self.start.clone() }
     }
 
-    /// The sheets that its servers start from.
+    /// The states that its servers start from.
     pub(super) fn boots(&self) -> impl Iterator<Item = &Command> {
         let is_boot = |act: &&Act| act.after == 0 && matches!(act.command, Command::Boot(..));
         self.acts.iter().take_while(is_boot).map(|act| &act.command)
@@ -160,7 +160,7 @@ impl Run {
     }
 }
 
-/// How many acts belong to what came before this place. The sheets that servers start from come
+/// How many acts belong to what came before this place. The states that servers start from come
 /// before everything.
 pub(super) fn acts_before(acts: &[Act], place: u64) -> usize {
     let is_boot = |act: &Act| act.after == 0 && matches!(act.command, Command::Boot(..));
