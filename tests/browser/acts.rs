@@ -43,7 +43,7 @@ fn a_lost_answer_and_its_retry_take_four_acts() {
     let answer = hand.page.wait("the answer to the entry", |state| {
         let has_it = state.servers.iter().all(|server| !server.log.is_empty());
         let is_answer = |note: &&crate::page::Note| note.kind == "AppendEntriesReply";
-        state.notes.iter().filter(|_| has_it).find(is_answer).map(|note| note.id)
+        state.notes.iter().filter(|_| has_it).rfind(is_answer).map(|note| note.id)
     });
     hand.presses("h");
     hand.count();

@@ -129,8 +129,9 @@ fn a_broken_rule_is_told_until_it_is_mended() {
 
 #[test]
 fn without_one_vote_a_term_two_lead_in_one() {
-    let page = Page::open("seed=42&servers=3&speed=100");
-    page.press(&["h", "x"]);
+    // So slow that nobody stands for election before the notes are held.
+    let page = Page::open("seed=42&servers=3&speed=1000");
+    page.press(&["h", "+", "+", "+", "x"]);
     page.find("switch", "One vote a term").click();
     page.press(&["Escape"]);
     for server in ["S1", "S2"] {

@@ -98,10 +98,9 @@ fn a_workshop_can_be_led_by_keyboard() {
 
 #[test]
 fn notes_are_handed_over_by_keyboard() {
-    let page = Page::open("seed=42&speed=20");
-    page.wait_until("calls for votes", |state| state.notes.len() >= 4);
-    page.press(&["h"]);
-    let before = page.state();
+    let page = Page::open("seed=42&speed=1000");
+    page.press(&["h", "ArrowRight"]);
+    let before = page.wait_until("calls for votes", |state| state.notes.len() == 4);
     tab_to(&page, "Deliver", 20);
     page.press(&["Enter"]);
     page.wait_until("a note arrives", |state| state.events == before.events + 1);

@@ -279,10 +279,9 @@ fn a_thumb_meets_every_button() {
 #[test]
 fn a_workshop_can_be_followed_on_a_phone() {
     let page = Page::open_on(PHONE, "seed=42&speed=50");
-    page.wait_until("notes are under way", |state| state.notes.len() >= 4);
-    page.press(&["h"]);
+    let id = hold_with_a_note_in_reach(&page);
     let before = page.state();
-    let note = before.notes[0].clone();
+    let note = before.notes.iter().find(|note| note.id == id).expect("it is held");
     page.choose(note.id);
     page.note(note.id).button("Deliver").click();
     page.wait_until("it arrives", |state| state.events == before.events + 1);

@@ -69,10 +69,13 @@ fn a_new_cluster_from_here_is_always_offered_and_comes_back_after_a_reload() {
     page.wait_until("an entry is everywhere", |state| {
         state.servers.iter().all(|server| server.log == "a@1")
     });
+    // The first events of the new run would be over within a few frames.
+    page.press(&["-"; 3]);
     page.click("New cluster");
     page.click(FROM_HERE);
     let gone_on =
         page.wait_until("another run", |state| state.events < 20 && state.leader().is_some());
+    page.press(&["+"; 3]);
     assert_eq!(gone_on.leader().map(|server| &server.name), Some(&leader.name));
     assert!(page.whole().find_all("button", FROM_HERE).is_empty(), "the panel stays open");
     // The clock ran, and runs on.

@@ -116,9 +116,9 @@ fn a_note_for_a_sleeper_waits_and_says_so() {
 
 #[test]
 fn a_note_can_be_read_without_a_click() {
-    let page = Page::open("seed=42&servers=3");
+    let page = Page::open("seed=42&servers=3&speed=1000");
+    page.press(&["h", "ArrowRight"]);
     let state = page.wait_until("calls for votes", |state| state.notes.len() == 2);
-    page.press(&["h"]);
     for Note { id, from, to, .. } in &state.notes {
         let text = page.note(*id).text();
         assert!(text.contains(&format!("{from}→{to}")), "{text}");

@@ -19,6 +19,9 @@ use crate::tab::Tab;
 /// others' work. Only a test that fails waits for so long.
 const DEADLINE: Duration = Duration::from_secs(60);
 
+/// How long a test leaves the page alone at most while it waits for something.
+const LONGEST_POLL: Duration = Duration::from_millis(100);
+
 /// Makes a browser one that can't keep the page. Each test is the first visitor of its address: whoever
 /// stayed longer than some seconds would have all files fetched, checked and stored once more.
 const KEEP_NOTHING: &str = "delete Navigator.prototype.serviceWorker;";
@@ -398,8 +401,10 @@ impl Page {
         self.browser.get(question)
     }
 
-    /// Nothing changes before: whoever asked again at once would only take time from the page.
-    fn wait_for_next_drawing(&self) {
+    /// Whoever has asked in vain `since` then asks again after the next drawing, and the less often the longer
+    /// it takes: each question takes time from what is waited for.
+    fn wait_to_ask_again(&self, since: Instant) {
+        thread::sleep((since.elapsed() / 10).min(LONGEST_POLL));
         self.acted.set(true);
     }
 
@@ -462,10 +467,10 @@ impl Page {
     /// # Panics
     /// If it does not hold before the deadline.
     pub fn until(&self, what: &str, holds: impl Fn(&Self) -> bool) {
-        let deadline = Instant::now() + DEADLINE;
+        let start = Instant::now();
         while !holds(self) {
-            self.wait_for_next_drawing();
-            assert!(Instant::now() < deadline, "waited {DEADLINE:?} in vain until {what}");
+            self.wait_to_ask_again(start);
+            assert!(start.elapsed() < DEADLINE, "waited {DEADLINE:?} in vain until {what}");
         }
     }
 
@@ -796,15 +801,15 @@ impl<'a> Part<'a> {
     /// # Panics
     /// If there is none before the deadline, or more than one.
     pub fn find(&self, role: &str, name: &str) -> Element<'a> {
-        let deadline = Instant::now() + DEADLINE;
+        let start = Instant::now();
         loop {
             let mut found = self.find_all(role, name);
             if found.len() == 1 {
                 return found.remove(0);
             }
-            self.page.wait_for_next_drawing();
+            self.page.wait_to_ask_again(start);
             assert!(
-                Instant::now() < deadline,
+                start.elapsed() < DEADLINE,
                 "{} has {} elements with the role {role} and the name “{name}”",
                 self.name,
                 found.len()

@@ -115,8 +115,8 @@ fn a_link_leads_to_the_same_moment() {
 #[test]
 fn a_link_leads_to_the_same_view_and_mode() {
     let page = Page::open("seed=42&speed=20");
-    eventful(&page);
-    page.press(&["h"]);
+    page.wait_for_leader();
+    page.press(&["h", "r"]);
     let table = page.state();
     assert_eq!((table.mode.as_str(), table.playing), ("hold", false));
     assert!(!table.notes.is_empty());
@@ -306,7 +306,7 @@ fn a_file_that_is_no_run_is_told() {
         page.wait_until("it is told", |_| says_why());
         assert_eq!(page.state(), state);
         drop_file(&page, "{\"y\": 1}");
-        page.wait_until("it is told", |_| page.status().starts_with(no_file));
+        page.wait_until("it is told", |_| page.status().starts_with(&format!("{no_file}run.json")));
         page.press(&["Escape", "u"]);
         assert_eq!(page.status(), "");
     }

@@ -27,9 +27,10 @@ fn eventful(page: &Page) -> State {
     page.press(&["r"]);
     page.wait_until("it is committed", |state| state.servers.iter().all(|s| s.commit == 1));
     page.press(&["c"]);
-    page.wait_until("another one leads", |state| {
+    let won = page.wait_until("another one leads", |state| {
         state.leader().is_some_and(|server| server.name != leader && server.term > 1)
     });
+    page.wait_until("the win lies in the past", |state| state.events > won.events);
     page.press(&["Space"]);
     page.state()
 }

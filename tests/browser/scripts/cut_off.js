@@ -13,12 +13,14 @@ for (const sheet of document.querySelectorAll("[data-server], [data-note]")) {
     if (!text.data.trim() || !parent.checkVisibility({ visibilityProperty: true })) continue;
     const range = document.createRange();
     range.selectNodeContents(text);
+    const lines = [...range.getClientRects()];
+    // Above and below its letters a line has some room of its own.
+    const room = 0.1 * parseFloat(getComputedStyle(parent).fontSize);
     for (let box = parent; box !== sheet.parentElement; box = box.parentElement) {
-      const cuts = box === sheet || getComputedStyle(box).overflow !== "visible";
+      if (box !== sheet && getComputedStyle(box).overflow === "visible") continue;
       const bounds = box.getBoundingClientRect();
-      const lost = Math.max(...[...range.getClientRects()].map((rect) => excess(rect, bounds)));
-      // Above and below its letters a line has some room of its own.
-      if (!cuts || lost <= 0.1 * parseFloat(getComputedStyle(parent).fontSize)) continue;
+      const lost = Math.max(...lines.map((line) => excess(line, bounds)));
+      if (lost <= room) continue;
       complaints.push(`${name(sheet)}, ${box.className}, ${lost} px: ${text.data}`);
     }
   }
