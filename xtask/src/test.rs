@@ -327,7 +327,14 @@ fn docs(session: &mut Session) -> Result<()> {
 
 fn native(session: &mut Session) -> Result<()> {
     let mut command = session.cargo(&["test", "--workspace", "--no-fail-fast"]);
+    // The machine is shared by threads, and browsers have many: with fewer, these would end last.
+    tests_at_once_per_core(&mut command, 4);
     session.count_tests(&mut command)
+}
+
+fn tests_at_once_per_core(command: &mut Command, tests: usize) {
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    command.env("RUST_TEST_THREADS", (cores * tests).to_string());
 }
 
 fn wasm(session: &mut Session) -> Result<()> {
@@ -368,8 +375,7 @@ fn browser(session: &mut Session) -> Result<()> {
     command.env("RAFT_WORKSHOP_DIST", project::dist_dir());
     command.env("RAFT_WORKSHOP_AXE", tools::AXE.package_dir()?.join("axe.min.js"));
     // Half of its time a test waits for frames and for timers that run out.
-    let cores = thread::available_parallelism().map_or(1, usize::from);
-    command.env("RUST_TEST_THREADS", (cores * 2).to_string());
+    tests_at_once_per_core(&mut command, 2);
     let times = project::target_dir().join("browser-times");
     // There is none the first time.
     let _ = fs::remove_file(&times);
