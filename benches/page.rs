@@ -1,4 +1,4 @@
-//! How heavy the built page is: what the first load fetches, how soon the first election is drawn,
+//! How heavy the built page is: what a first visit fetches, how soon the first election is drawn,
 //! how soon something is seen on a phone's network, how busy the browser is while the page runs, and
 //! how soon the page answers a hand.
 //!
@@ -60,7 +60,7 @@ fn main() {
 
     open(&browser, &page("seed=7"));
     first_election(&browser);
-    let files = first_load(&browser);
+    let files = first_visit(&browser);
     phone::measure(&browser, &files);
     pace::measure(&browser);
     hand::measure(&browser);
@@ -129,8 +129,9 @@ fn first_election(browser: &Browser) {
 /// The script that has the browser keep the page, some seconds after all is there.
 const KEEPER: &str = "offline.js";
 
-/// What the first load fetches, as a server would send it, brotli at its best; the addresses.
-fn first_load(browser: &Browser) -> Vec<String> {
+/// What a first visit fetches, before and after the first picture, as a server would send it, brotli at its
+/// best; the addresses.
+fn first_visit(browser: &Browser) -> Vec<String> {
     let mut files: Vec<String> = browser.script(
         "return [location.href, ...performance.getEntriesByType('resource').map(it => it.name)]",
         &[],
@@ -149,6 +150,6 @@ fn first_load(browser: &Browser) -> Vec<String> {
         println!("{name}, brotli bytes: {} (of {})", packed.len(), bytes.len());
         total += packed.len();
     }
-    println!("first load, brotli bytes: {total}");
+    println!("first visit, with what comes after the first picture, brotli bytes: {total}");
     files
 }
