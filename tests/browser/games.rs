@@ -87,7 +87,10 @@ fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost), prepare: fn(&P
             agree(&all);
             phone.until("it is asked", is_asked);
             match now.lesson.as_str() {
-                "game-2" => phone.reload(),
+                "game-2" => {
+                    phone.reload();
+                    prepare(phone);
+                }
                 "game-3" => presenter.reload(),
                 "game-4" => kill(host),
                 _ => {}

@@ -20,7 +20,7 @@ fn wait_until_kept(page: &Page) {
 
 #[test]
 fn it_opens_without_a_network_in_every_language_with_its_lessons() {
-    let page = Page::open_to_keep("seed=42&speed=1000");
+    let page = Page::open_to_keep("?seed=42&speed=1000");
     wait_until_kept(&page);
     page.cut_the_network();
     page.reload();
@@ -47,8 +47,7 @@ fn look_for_a_new_version(page: &Page) {
 #[test]
 fn a_new_version_comes_when_the_reader_wants_it() {
     let copy = Copy::new("update");
-    let page = Page::open_to_keep("");
-    page.go_to(&format!("{}/?seed=42&speed=1000", copy.name));
+    let page = Page::open_to_keep(&format!("{}/?seed=42&speed=1000", copy.name));
     wait_until_kept(&page);
     // Now the page is one that came from what is kept.
     page.reload();
@@ -74,8 +73,7 @@ fn a_new_version_comes_when_the_reader_wants_it() {
 #[test]
 fn a_tab_goes_on_with_its_version_when_another_one_takes_a_new_one() {
     let copy = Copy::new("tabs");
-    let page = Page::open_to_keep("");
-    page.go_to(&format!("{}/?seed=42&speed=1000", copy.name));
+    let page = Page::open_to_keep(&format!("{}/?seed=42&speed=1000", copy.name));
     wait_until_kept(&page);
     page.reload();
     let here = page.window();

@@ -237,10 +237,12 @@ impl Page {
         page
     }
 
-    /// Opens the page in a browser that keeps it some seconds later, so that it opens without a network.
-    pub fn open_to_keep(query: &str) -> Self {
+    /// Opens the page in a browser that keeps it some seconds later, so that it opens without a network;
+    /// with this behind its address: a query, the folder of a copy. It is the only one there: the keeper of a page
+    /// would answer for the copies below it.
+    pub fn open_to_keep(rest: &str) -> Self {
         let page = Self::empty(Tab::alone(), PROJECTOR);
-        page.go_to(&format!("?{query}"));
+        page.go_to(rest);
         page
     }
 
