@@ -8,7 +8,9 @@ const STILL: &[(&str, &str)] = &[("prefers-reduced-motion", "reduce")];
 
 const OFFER: &str = "New here? Raft in one minute";
 
+/// Whether it is there once the next frame is drawn.
 fn has(page: &Page, role: &str, name: &str) -> bool {
+    page.state();
     !page.whole().find_all(role, name).is_empty()
 }
 

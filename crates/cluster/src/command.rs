@@ -58,7 +58,7 @@ pub enum Command {
     Drop(EnvelopeId),
     /// Copy this message.
     Duplicate(EnvelopeId),
-    /// Send a message that nobody wrote.
+    /// Put a message in flight that no server wrote.
     Forge(ServerId, ServerId, Message),
     /// A server loses what is in its head.
     Crash(ServerId),

@@ -1,7 +1,7 @@
 //! Servers that are made to answer otherwise than Raft: what a reader at a seat would do, carried out.
 //!
 //! One that says yes acts as if nothing had spoken against it. One that says no, or nothing, leaves its
-//! state as it is.
+//! persistent state as it is.
 
 use std::rc::Rc;
 

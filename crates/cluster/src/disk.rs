@@ -95,7 +95,7 @@ pub(super) fn common_index(one: &Log, other: &Log) -> Index {
     (start..=end).rev().find(agrees).unwrap_or(start.min(end))
 }
 
-/// Figure 2: whether this state has what a message promises of another one: the term that it names,
+/// Figure 2: whether this persistent state has what a message promises of another: the term that it names,
 /// the vote that it gives or claims, the entries that it says are there.
 pub(super) fn has_promised(persistent: &Persistent, own: &Persistent, message: &Message) -> bool {
     let has_entry = |index| {

@@ -130,7 +130,7 @@ pub enum OperatorEvent {
     Healed,
     /// One direction is not cut any more.
     LinkHealed(ServerId, ServerId),
-    /// A server was started that is no member yet.
+    /// A server that is no member yet was started.
     Joined(ServerId),
     /// Somebody asked a leader for other members (§6).
     MembersAsked(ServerId, ServerSet),

@@ -310,7 +310,7 @@ impl Cluster {
         self.deliveries
     }
 
-    /// A number that tells this state from others: of the servers' states, and which messages are under
+    /// A number that tells this cluster from others, by the servers' states and by which messages are under
     /// way. Pages that show the same moment of the same run have the same one.
     #[must_use]
     pub fn checksum(&self) -> u64 {

@@ -1,11 +1,11 @@
-//! A node: a server, and how it is doing.
+//! A server, and how it is doing.
 
 use raft::{
     Config, Configuration, Index, Micros, Persistent, Role, Server, ServerId, ServerSet, Timer,
 };
 use rand_pcg::Pcg32;
 
-/// A node. The type says what a crash leaves: nothing but what is written down.
+/// A server, up or not. The type says what a crash leaves: nothing but what is written down.
 // A crashed server is smaller than one that is up, but boxing it would make every snapshot
 // allocate.
 #[allow(clippy::large_enum_variant)]

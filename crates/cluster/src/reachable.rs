@@ -5,7 +5,7 @@
 //! log was when it stood: all that stands before the first of them. So for each term there must be
 //! somebody who can have stood with that log, and a majority that can have voted for it.
 //!
-//! A state that is told to be impossible is: what isn't known counts as possible. A vote that is left
+//! A cluster said to be impossible really is: what isn't known counts as possible. A vote that is left
 //! out may have gone to anybody; and a server whose term lies behind the newest entry counts as one
 //! that has heard of it, for whoever writes a state down thinks of the logs.
 
@@ -29,7 +29,7 @@ pub enum Unreachable {
 }
 
 impl Cluster {
-    /// Which of Raft's claims the states break, so that no run leads to them; `None` if that can't
+    /// Which of Raft's claims the persistent states break, so that no run leads to them; `None` if that can't
     /// be said. Logs that don't match are not looked for: that property falls at once.
     ///
     /// Where members have changed, or rules are broken, nothing is said.
@@ -53,7 +53,7 @@ impl Cluster {
     }
 }
 
-/// The states of all servers, by [`ServerId::slot`].
+/// The persistent states of all servers, by [`ServerId::slot`].
 struct PersistentStates<'a> {
     states: Vec<&'a Persistent>,
     members: ServerSet,

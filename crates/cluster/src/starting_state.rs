@@ -126,7 +126,7 @@ pub enum StartError {
     Time,
     /// A side or a cut is none.
     Walls,
-    /// A message can't be in flight in this cluster.
+    /// A message is one that can't be in flight in this cluster.
     Envelope(EnvelopeId),
     /// There are too many messages or clients, or one of their numbers is too high.
     TooMany,

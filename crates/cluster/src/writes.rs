@@ -189,7 +189,7 @@ impl Cluster {
         self.put_disks_away();
     }
 
-    /// Takes from a server's state all that a crash does not leave.
+    /// Takes from a server's persistent state all that a crash does not leave.
     pub(super) fn lose_unwritten(
         &mut self,
         id: ServerId,

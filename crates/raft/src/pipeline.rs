@@ -63,7 +63,7 @@ impl Server {
         if !leader.knows_place_of(follower) {
             return false;
         }
-        // One message again tells how things stand; several would be refused once more each.
+        // A single message, sent again, tells how things stand; several would be refused once more each.
         let again = matches!(rule, Rule::Retry | Rule::BackUp | Rule::LeaveCluster);
         if again {
             leader.fall_back(follower);

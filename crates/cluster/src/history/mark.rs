@@ -29,7 +29,7 @@ pub enum MarkKind {
     SplittingVote(Term),
     /// A server crashed.
     Crashed(ServerId),
-    /// A server started from a given state.
+    /// A server started from what it had written down.
     Restarted(ServerId),
     /// A server fell asleep.
     Paused(ServerId),

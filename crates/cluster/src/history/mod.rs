@@ -137,7 +137,7 @@ impl History {
     /// [`Command::Boot`]; the other runs stay.
     ///
     /// # Errors
-    /// If the settings or a state are off.
+    /// If the settings or a server's given state are off.
     pub fn start_over(&mut self, settings: Settings, boots: &[Command]) -> Result<(), RunError> {
         self.begin(Beginning::fresh(settings), boots)
     }

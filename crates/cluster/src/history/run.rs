@@ -125,10 +125,10 @@ impl Run {
         }
     }
 
-    /// The events before the first moment: servers start from states.
+    /// The events before the first moment: servers start from given states.
     ///
     /// # Errors
-    /// If the settings or a state are off.
+    /// If the settings or a server's given state are off.
     pub fn stage(&self) -> Result<Vec<Event>, RunError> {
         let mut events = Vec::new();
         Player::new(self.beginning(), &self.acts, &mut events).map(|_| events)
