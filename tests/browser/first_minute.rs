@@ -8,9 +8,7 @@ const STILL: &[(&str, &str)] = &[("prefers-reduced-motion", "reduce")];
 
 const OFFER: &str = "New here? Raft in one minute";
 
-/// Whether it is there once the next frame is drawn.
 fn has(page: &Page, role: &str, name: &str) -> bool {
-    page.state();
     !page.whole().find_all(role, name).is_empty()
 }
 
@@ -38,6 +36,7 @@ fn the_cluster_can_be_played_with_at_once_and_the_offer_goes_with_the_first_act(
     page.wait_until("it is down", |state| state.server(&leader.name).alive == "crashed");
     assert!(!has(&page, "region", OFFER));
     page.go_to("");
+    page.wait_for_leader();
     assert!(!has(&page, "region", OFFER), "it comes once");
 }
 
@@ -45,6 +44,7 @@ fn the_cluster_can_be_played_with_at_once_and_the_offer_goes_with_the_first_act(
 fn who_comes_for_something_is_offered_nothing() {
     for query in ["lang=en", "seed=7", "embed"] {
         let page = Page::open(query);
+        page.wait_for_leader();
         assert!(!has(&page, "region", OFFER), "{query}");
     }
 }

@@ -31,9 +31,7 @@ fn pages(page: &Page) -> usize {
     page.state();
     let blank = "return document.querySelectorAll('article:not(:has(.props-piece))').length";
     page.until("no page is blank", |page| page.script::<u32>(blank, &[]) == 0);
-    let shown = "return [...document.querySelectorAll('article')]
-        .filter((it) => it.checkVisibility({ visibilityProperty: true })).length";
-    page.script(shown, &[])
+    page.whole().find_all("article", "").len()
 }
 
 /// What is cut off because it is larger than its place.
