@@ -26,12 +26,32 @@ const DARK: &str = "rgb(27, 26, 24)";
 fn check(page: &Page, when: &str) {
     page.state();
     check_now(page, when);
+    check_plain(page, when);
     page.wish(&[("prefers-color-scheme", "dark")]);
     page.state();
     let table: String = page.script("return getComputedStyle(document.body).backgroundColor;", &[]);
     assert_eq!(table, DARK, "{when}");
     look_for(page, &json!([CONTRAST]), &format!("{when}, in the dark"));
     page.wish(&[("prefers-color-scheme", "light")]);
+}
+
+/// The roles and names that tests take from the markup are those that the browser tells a screen reader.
+fn check_plain(page: &Page, when: &str) {
+    let script = concat!(
+        include_str!("scripts/plain.js"),
+        "return [...document.querySelectorAll('button, [role], [aria-label]')]
+             .filter((it) => it.checkVisibility({ visibilityProperty: true }))
+             .map((it) => [plainRole(it) || '', plainName(it)]);"
+    );
+    let plain: Vec<(String, String)> = page.script(script, &[]);
+    let heard = page.heard();
+    assert!(plain.len() > 20, "{when}: {plain:?}");
+    for (role, name) in plain {
+        let is_it = |(its_role, its_name): &(String, String)| {
+            (role.is_empty() || role == *its_role) && (name.is_empty() || name == *its_name)
+        };
+        assert!(heard.iter().any(is_it), "{when}: the browser knows no {role} “{name}”");
+    }
 }
 
 /// Lets axe-core look at whatever is shown.

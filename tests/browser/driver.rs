@@ -61,11 +61,6 @@ impl ElementId {
     pub fn from_json(value: &Value) -> Option<Self> {
         Some(Self(value.get(ELEMENT)?.as_str()?.to_owned()))
     }
-
-    /// The element as a script's argument.
-    pub fn to_json(&self) -> Value {
-        json!({ ELEMENT: self.0 })
-    }
 }
 
 /// A browser; it closes when dropped.
@@ -164,8 +159,21 @@ impl Browser {
         let call = json!({ "script": script, "args": arguments });
         let answer = self.post("execute/sync", &call);
         let answer = answer.unwrap_or_else(|failure| panic!("{failure}\nin the script {script}"));
-        serde_json::from_value(answer.clone())
-            .unwrap_or_else(|error| panic!("{error}: {answer}\nfrom the script {script}"))
+        understand(&answer, script)
+    }
+
+    /// The same for a script that takes and gives no elements, in the window's own page. It is one question to the
+    /// browser, where WebDriver's takes three and brings a library along each time.
+    ///
+    /// # Panics
+    /// If it throws, does not answer in time, or answers something else.
+    pub fn evaluate<T: DeserializeOwned>(&self, script: &str, arguments: &[Value]) -> T {
+        let call = format!("(async function () {{ {script}\n }})(...{})", json!(arguments));
+        let call = json!({ "expression": call, "awaitPromise": true, "returnByValue": true });
+        let answer = self.devtools("Runtime.evaluate", call);
+        let thrown = &answer["exceptionDetails"]["exception"];
+        assert!(thrown.is_null(), "{thrown}\nin the script {script}");
+        understand(&answer["result"]["value"], script)
     }
 
     /// What the browser has recorded since it was last asked.
@@ -184,6 +192,11 @@ impl Drop for Browser {
         // Whatever is left, the end of the driver closes.
         let _ = self.agent.delete(&self.session).call();
     }
+}
+
+fn understand<T: DeserializeOwned>(answer: &Value, script: &str) -> T {
+    T::deserialize(answer)
+        .unwrap_or_else(|error| panic!("{error}: {answer}\nfrom the script {script}"))
 }
 
 /// Unpacks an answer of the driver.

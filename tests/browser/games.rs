@@ -1,5 +1,7 @@
 //! The five games of the role-play, played to their end by a room in which everything fails once.
 
+use std::sync::{Mutex, PoisonError};
+
 use serde::Deserialize;
 use support::programs::Nats;
 
@@ -13,6 +15,9 @@ const GAMES: [&str; 5] = ["game-1", "game-2", "game-3", "game-4", "game-5"];
 
 /// More than the games need: where they are stuck, the test ends.
 const MAX_TURNS: usize = 1_000;
+
+/// One room plays at a time: the next one finds its eight browsers started, and the program compiled.
+static PLAYING: Mutex<()> = Mutex::new(());
 
 /// Where the presenter's page is.
 #[derive(PartialEq, Deserialize)]
@@ -61,6 +66,7 @@ fn guess(phone: &Page, events: u64) {
 
 /// `prepare` gets the page of each participant once all are in the room.
 fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost), prepare: fn(&Page)) {
+    let _turn = PLAYING.lock().unwrap_or_else(PoisonError::into_inner);
     let (presenter, code) = open_room(host, "seed=7");
     let phones = seat_five(host, &presenter, &code);
     let followers = [invited(host, &code), invited(host, &code)];

@@ -13,7 +13,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use crate::driver::{ElementId, Failure};
-use crate::tab::Tab;
+use crate::tab::{LOOK_AWAY, Tab};
 
 /// How long anything that a test waits for may take, also where several pages share a core with
 /// others' work. Only a test that fails waits for so long.
@@ -25,6 +25,9 @@ const LONGEST_POLL: Duration = Duration::from_millis(100);
 /// Makes a browser one that can't keep the page. Each test is the first visitor of its address: whoever
 /// stayed longer than some seconds would have all files fetched, checked and stored once more.
 const KEEP_NOTHING: &str = "delete Navigator.prototype.serviceWorker;";
+
+/// What WebDriver says of an element that is on the page no more.
+const STALE: &str = "stale element reference";
 
 /// A window's size in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -168,19 +171,24 @@ pub struct Page {
     screen: Cell<Screen>,
     /// Whether something has been done that may not be drawn yet.
     acted: Cell<bool>,
+    /// Whether it is looked at in a frame of another page.
+    is_framed: Cell<bool>,
 }
+
+/// What the page's scripts know an element by; see `scripts/handles.js`.
+type Handle = u64;
 
 /// A part of the page, in which things are looked for; or the whole of it.
 pub struct Part<'a> {
     page: &'a Page,
-    scope: Option<ElementId>,
+    scope: Option<Handle>,
     name: String,
 }
 
 /// Something on the page that can be used.
 pub struct Element<'a> {
     page: &'a Page,
-    id: ElementId,
+    handle: Handle,
     name: String,
 }
 
@@ -213,7 +221,12 @@ impl Page {
     }
 
     fn empty(browser: Tab, screen: Screen) -> Self {
-        let page = Self { browser, screen: Cell::new(screen), acted: Cell::new(false) };
+        let page = Self {
+            browser,
+            screen: Cell::new(screen),
+            acted: Cell::new(false),
+            is_framed: Cell::new(false),
+        };
         page.resize(screen);
         page
     }
@@ -330,7 +343,7 @@ impl Page {
     pub fn allow_the_clipboard(&self) {
         self.browser.devtools(
             "Browser.grantPermissions",
-            json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] }),
+            json!({ "origin": origin(self.browser.url()), "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] }),
         );
     }
 
@@ -347,7 +360,7 @@ impl Page {
     /// Until it is loaded again the page goes on as it is, but the browser lays nothing out, which is most of the
     /// work: for long ways on which only the hooks are read.
     pub fn look_away(&self) {
-        self.script::<()>("document.body.style.contentVisibility = 'hidden';", &[]);
+        self.script::<()>(LOOK_AWAY, &[]);
     }
 
     /// From now on the system says that its user has these wishes.
@@ -395,14 +408,6 @@ impl Page {
         self.browser.post(command, arguments)
     }
 
-    /// What the browser answers once all that was done is drawn.
-    fn look(&self, question: &str) -> Result<Value, Failure> {
-        if self.acted.get() {
-            self.script::<()>("", &[]);
-        }
-        self.browser.get(question)
-    }
-
     /// Whoever has asked in vain `since` then asks again after the next drawing, and the less often the longer
     /// it takes: each question takes time from what is waited for.
     fn wait_to_ask_again(&self, since: Instant) {
@@ -413,12 +418,20 @@ impl Page {
     /// Runs the body of a function on the page, with these arguments, once all that was done is
     /// drawn.
     pub fn script<T: DeserializeOwned>(&self, script: &str, arguments: &[Value]) -> T {
-        let frames = include_str!("scripts/frames.js");
+        let script = self.once_drawn(script);
+        if self.is_framed.get() {
+            self.browser.script(&script, arguments)
+        } else {
+            self.browser.evaluate(&script, arguments)
+        }
+    }
+
+    /// The script with what all scripts can use, and made to wait until all that was done is drawn.
+    fn once_drawn(&self, script: &str) -> String {
+        let helpers =
+            concat!(include_str!("scripts/frames.js"), include_str!("scripts/handles.js"));
         let wait = if self.acted.take() { "await drawn();" } else { "" };
-        let script = format!(
-            "{frames}\n{wait} return (async function () {{ {script} }}).apply(null, arguments);"
-        );
-        self.browser.script(&script, arguments)
+        format!("{helpers}{wait} return (async function () {{ {script} }}).apply(null, arguments);")
     }
 
     /// What the hooks say once the next frame is drawn.
@@ -514,6 +527,15 @@ impl Page {
         opened.unwrap_or_else(|failure| panic!("{address} does not open: {failure}"));
         let entered = self.browser.post("frame", &json!({ "id": 0 }));
         entered.unwrap_or_else(|failure| panic!("{address} has no frame: {failure}"));
+        self.is_framed.set(true);
+    }
+
+    /// The role and the name of all that a screen reader is told of.
+    pub fn heard(&self) -> Vec<(String, String)> {
+        let tree = self.browser.devtools("Accessibility.getFullAXTree", json!({}));
+        let words = |it: &Value| it["value"].as_str().unwrap_or_default().to_owned();
+        let nodes = tree["nodes"].as_array().expect("a tree has nodes");
+        nodes.iter().map(|node| (words(&node["role"]), words(&node["name"]))).collect()
     }
 
     /// All words that can be seen.
@@ -601,9 +623,8 @@ impl Page {
     }
 
     fn part(&self, hook: &str, name: &str) -> Part<'_> {
-        let found: Value =
-            self.script("return document.querySelector(arguments[0]);", &[hook.into()]);
-        let scope = ElementId::from_json(&found);
+        let script = "const it = document.querySelector(arguments[0]); return it && handleOf(it);";
+        let scope: Option<Handle> = self.script(script, &[hook.into()]);
         assert!(scope.is_some(), "there is no {name} on the page");
         Part { page: self, scope, name: name.to_owned() }
     }
@@ -655,10 +676,8 @@ impl Page {
 
     /// What has the focus.
     pub fn focused(&self) -> Element<'_> {
-        let found = self.look("element/active");
-        let id = found.ok().as_ref().and_then(ElementId::from_json);
-        let id = id.expect("something always has the focus, if only the page");
-        Element { page: self, id, name: "what has the focus".to_owned() }
+        let handle = self.script("return handleOf(document.activeElement);", &[]);
+        Element { page: self, handle, name: "what has the focus".to_owned() }
     }
 
     /// Waits until what bears this name has the focus.
@@ -770,8 +789,8 @@ impl Drop for Page {
 
 impl<'a> Part<'a> {
     fn element(&self) -> Element<'a> {
-        let id = self.scope.clone().expect("only the whole page is no element");
-        Element { page: self.page, id, name: self.name.clone() }
+        let handle = self.scope.expect("only the whole page is no element");
+        Element { page: self.page, handle, name: self.name.clone() }
     }
 
     /// The words on it.
@@ -786,10 +805,9 @@ impl<'a> Part<'a> {
 
     /// Clicks on its first words, where no button is.
     fn touch(&self) {
-        let script = "return [...arguments[0].children].find((child) => child.checkVisibility());";
-        let words: Value = self.page.script(script, &[self.element().id.to_json()]);
-        let id = ElementId::from_json(&words).unwrap_or_else(|| panic!("{} is empty", self.name));
-        Element { page: self.page, id, name: self.name.clone() }.click();
+        let script = "return handleOf([...element.children].find((it) => it.checkVisibility()));";
+        let handle = self.element().ask(script, &[]);
+        Element { page: self.page, handle, name: self.name.clone() }.click();
     }
 
     /// The button of this name.
@@ -821,21 +839,20 @@ impl<'a> Part<'a> {
 
     /// All elements of this role and name. What is drawn anew meanwhile is none of them.
     pub fn find_all(&self, role: &str, name: &str) -> Vec<Element<'a>> {
-        let scope = self.scope.as_ref().map_or(Value::Null, ElementId::to_json);
-        let found: Vec<Value> = self.page.script(
-            include_str!("scripts/find.js"),
-            &[scope, selector(role).into(), role.into(), name.into()],
+        let found: Vec<Handle> = self.page.script(
+            concat!(include_str!("scripts/plain.js"), include_str!("scripts/find.js")),
+            &[self.scope.into(), selector(role).into(), role.into(), name.into()],
         );
         let element =
-            |id| Element { page: self.page, id, name: format!("{name} of {}", self.name) };
-        found.iter().filter_map(ElementId::from_json).map(element).collect()
+            |handle| Element { page: self.page, handle, name: format!("{name} of {}", self.name) };
+        found.into_iter().map(element).collect()
     }
 }
 
 impl<'a> Element<'a> {
     /// What is in it.
     pub fn inside(&self) -> Part<'a> {
-        Part { page: self.page, scope: Some(self.id.clone()), name: self.name.clone() }
+        Part { page: self.page, scope: Some(self.handle), name: self.name.clone() }
     }
 
     /// Clicks in its middle, as a mouse does.
@@ -843,8 +860,7 @@ impl<'a> Element<'a> {
     /// # Panics
     /// If it is disabled, hidden, or lies under something else.
     pub fn click(&self) {
-        let aimed: Result<(f64, f64), String> =
-            self.page.script(include_str!("scripts/aim.js"), &[self.id.to_json()]);
+        let aimed: Result<(f64, f64), String> = self.ask(include_str!("scripts/aim.js"), &[]);
         let (x, y) = aimed.unwrap_or_else(|why| panic!("{} {why}", self.name));
         self.page.touch_at(x, y);
     }
@@ -855,12 +871,12 @@ impl<'a> Element<'a> {
     /// If there is no such option.
     pub fn choose(&self, option: &str) {
         let script =
-            "return [...arguments[0].options].find((it) => it.text.startsWith(arguments[1]));";
-        let found: Value = self.page.script(script, &[self.id.to_json(), option.into()]);
-        let id = ElementId::from_json(&found)
-            .unwrap_or_else(|| panic!("{} has no option {option}", self.name));
+            "const it = [...element.options].find((it) => it.text.startsWith(arguments[1]));
+            return it && handleOf(it);";
+        let handle: Option<Handle> = self.ask(script, &[option.into()]);
+        let handle = handle.unwrap_or_else(|| panic!("{} has no option {option}", self.name));
         let name = format!("{option} of {}", self.name);
-        Element { page: self.page, id, name }.do_it("click", &json!({}));
+        Element { page: self.page, handle, name }.do_it("click", &json!({}));
     }
 
     /// Types into it.
@@ -876,7 +892,7 @@ impl<'a> Element<'a> {
 
     /// Gives it the focus.
     pub fn focus(&self) {
-        let _: Value = self.page.script("arguments[0].focus()", &[self.id.to_json()]);
+        self.ask::<()>("element.focus();", &[]);
     }
 
     /// The buttons in it, in order.
@@ -891,55 +907,59 @@ impl<'a> Element<'a> {
 
     /// Whether it can be used.
     pub fn is_enabled(&self) -> bool {
-        self.ask("enabled") == true
+        self.ask("return !element.matches(':disabled');", &[])
     }
 
     /// The words on it; none if it was drawn anew since it was found.
     pub fn text(&self) -> String {
-        self.words("text")
+        let text = self.id().map(|id| self.page.browser.get(&format!("element/{id}/text")));
+        match text {
+            Some(Ok(text)) => text.as_str().unwrap_or_default().to_owned(),
+            Some(Err(failure)) if failure.name != STALE => panic!("{}: {failure}", self.name),
+            _ => String::new(),
+        }
     }
 
     /// A property, such as `value`.
     pub fn property(&self, name: &str) -> Value {
-        self.ask(&format!("property/{name}"))
+        self.ask("return element[arguments[1]];", &[name.into()])
     }
 
     /// What a screen reader calls it; nothing if it was drawn anew since it was found.
     pub fn label(&self) -> String {
-        self.words("computedlabel")
+        let script = "return elementOf(arguments[0])?.computedName ?? '';";
+        self.page.script(script, &[self.handle.into()])
     }
 
     /// What a screen reader tells besides the name.
     pub fn description(&self) -> String {
-        let script = "return arguments[0].ariaDescription ?? arguments[0].title";
-        self.page.script(script, &[self.id.to_json()])
+        self.ask("return element.ariaDescription ?? element.title;", &[])
     }
 
     /// Whether it has the focus.
     pub fn has_focus(&self) -> bool {
-        self.page.script("return document.activeElement === arguments[0]", &[self.id.to_json()])
+        self.ask("return document.activeElement === element;", &[])
     }
 
-    fn ask(&self, question: &str) -> Value {
-        let answer = self.answer(question);
-        answer.unwrap_or_else(|| panic!("{} was drawn anew since it was found", self.name))
+    /// Runs a script that knows it as `element`; its own arguments begin with the second.
+    fn ask<T: DeserializeOwned>(&self, script: &str, arguments: &[Value]) -> T {
+        let stale = json!(format!("{} was drawn anew since it was found", self.name));
+        let script = format!(
+            "const element = elementOf(arguments[0]); if (!element) throw Error({stale});\n{script}"
+        );
+        self.page.script(&script, &[&[self.handle.into()], arguments].concat())
     }
 
-    /// What the browser answers, unless the element was drawn anew since it was found.
-    fn answer(&self, question: &str) -> Option<Value> {
-        match self.page.look(&format!("element/{}/{question}", self.id)) {
-            Err(failure) if failure.name == "stale element reference" => None,
-            answer => Some(answer.unwrap_or_else(|failure| panic!("{}: {failure}", self.name))),
-        }
-    }
-
-    /// The same as a text; empty if the element was drawn anew since it was found.
-    fn words(&self, question: &str) -> String {
-        self.answer(question).and_then(|it| Some(it.as_str()?.to_owned())).unwrap_or_default()
+    /// What the driver knows it by, once all that was done is drawn; none if it was drawn anew since it was found.
+    fn id(&self) -> Option<ElementId> {
+        let script = self.page.once_drawn("return elementOf(arguments[0]);");
+        ElementId::from_json(&self.page.browser.script(&script, &[self.handle.into()]))
     }
 
     fn do_it(&self, command: &str, arguments: &Value) {
-        let done = self.page.act(&format!("element/{}/{command}", self.id), arguments);
+        let id =
+            self.id().unwrap_or_else(|| panic!("{} was drawn anew since it was found", self.name));
+        let done = self.page.act(&format!("element/{id}/{command}"), arguments);
         done.unwrap_or_else(|failure| panic!("{}: {failure}", self.name));
     }
 }

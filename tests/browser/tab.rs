@@ -22,6 +22,9 @@ static OPENED: AtomicU64 = AtomicU64::new(0);
 /// The host that `cargo xtask test browser` names in the page's address.
 const HOST: &str = "127.0.0.1";
 
+/// Has the browser lay out nothing of a page.
+pub const LOOK_AWAY: &str = "document.body?.style.setProperty('content-visibility', 'hidden');";
+
 /// A tab in a browser that tests use one after the other, as good as a browser of its own: it
 /// finds the page at an address where nobody has been before, and with the address go storage, caches,
 /// workers, and who hears whom; with the tab goes what was set on it.
@@ -133,12 +136,12 @@ impl Drop for Tab {
         }
         for window in self.windows() {
             self.look_at(&window);
+            // As it closes it gets its own size back, and would be laid out for that.
+            self.evaluate::<()>(LOOK_AWAY, &[]);
             self.close_window();
         }
         let Some((browser, keeper)) = self.borrowed.take() else { return };
         look_at(&browser, &keeper);
-        browser.devtools("Browser.setDownloadBehavior", json!({ "behavior": "default" }));
-        browser.devtools("Browser.resetPermissions", json!({}));
         IDLE.lock().unwrap_or_else(PoisonError::into_inner).push((browser, keeper));
     }
 }

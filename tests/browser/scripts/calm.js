@@ -2,10 +2,11 @@
 // Sixty times would take half of the machine, for nobody.
 const frame = window.requestAnimationFrame.bind(window);
 const moves = [];
-let pause;
+let [pause, lastFrame, skipped] = [undefined, 0, 0];
 const move = (at) => {
   pause = clearTimeout(pause);
-  moves.splice(0).forEach((it) => it(at));
+  lastFrame = at;
+  moves.splice(0).forEach((it) => it(at + skipped));
 };
 window.requestAnimationFrame = (it) => {
   pause ??= setTimeout(() => frame(move), 200);
@@ -14,3 +15,12 @@ window.requestAnimationFrame = (it) => {
 window.cancelAnimationFrame = (nth) => delete moves[nth - 1];
 window.nextFrame = (go) => frame((at) => (move(at), go(at)));
 window.wantsFrame = () => moves.length > 0;
+// For the page so many milliseconds go by at once, and the browser draws nothing of them.
+window.skip = (ms) => {
+  skipped += ms;
+  move(lastFrame);
+};
+// What the stylesheet would move is in its place at once.
+const still = new CSSStyleSheet();
+still.replaceSync("* { animation-duration: 0s !important; }");
+document.adoptedStyleSheets = [still];

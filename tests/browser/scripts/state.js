@@ -1,9 +1,10 @@
 // What the page's hooks say once it is drawn; null while there is none, or while a part
-// of it is on its way. Whoever waits is told of what is new, or after half a second: to ask from outside
-// takes more time than the page has for a frame.
+// of it is on its way. Whoever waits is told of what is new, or after half a second of the page's: to ask
+// from outside takes more time than the page has for a frame.
 const [waits] = arguments;
-// The clock goes on as fast with fewer frames, up to a tenth of a second between them.
-const LOOK_AGAIN_MS = 70;
+// As much as the page lets go by from one frame to the next.
+const LOOK_AGAIN_MS = 100;
+const LOOKS = 5;
 const all = (name) => [...document.querySelectorAll(`[data-${name}]`)].map((e) => e.dataset);
 const read = (app) => ({
   mode: app.dataset.mode,
@@ -28,16 +29,16 @@ const read = (app) => ({
   })),
   properties: all("property").map(({ property, holds }) => [property, holds === "true"]),
 });
-const end = performance.now() + 500;
-for (;;) {
-  await drawn();
+const state = () => {
   const app = document.querySelector("[data-mode]");
-  if (!app?.dataset.timeUs || app.dataset.deferred === "coming") return null;
-  const state = read(app);
-  const news = JSON.stringify({ ...state, time_us: 0 });
-  if (!waits || window.reported !== news || performance.now() > end) {
-    window.reported = news;
-    return state;
-  }
-  await new Promise((go) => setTimeout(go, LOOK_AGAIN_MS));
+  return app?.dataset.timeUs && app.dataset.deferred !== "coming" ? read(app) : null;
+};
+const news = () => JSON.stringify({ ...state(), time_us: 0 });
+for (let nth = 0; waits && nth < LOOKS && window.reported === news(); nth++) {
+  const isMoving = window.wantsFrame?.();
+  if (isMoving) skip(LOOK_AGAIN_MS);
+  await new Promise((go) => setTimeout(go, isMoving ? 0 : LOOK_AGAIN_MS));
 }
+await drawn();
+window.reported = news();
+return state();
