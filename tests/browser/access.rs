@@ -1,6 +1,6 @@
 //! What axe-core finds, in both themes and on every screen.
 
-use std::fs;
+use std::{fs, slice};
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -66,7 +66,7 @@ fn look_for(page: &Page, rules: &Value, when: &str) {
         page.script::<()>(&axe, &[]);
     }
     let violations: Vec<Violation> =
-        page.script(include_str!("scripts/violations.js"), &[rules.clone()]);
+        page.script(include_str!("scripts/violations.js"), slice::from_ref(rules));
     assert!(violations.is_empty(), "{when}: {violations:#?}");
 }
 

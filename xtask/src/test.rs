@@ -306,7 +306,9 @@ fn fmt(session: &mut Session) -> Result<()> {
 }
 
 fn clippy(session: &mut Session) -> Result<()> {
-    lint(session, &["--workspace", "--all-targets"])
+    lint(session, &["--workspace", "--all-targets"])?;
+    // "All" leaves out what runs by name only: the tests and benchmarks of the built page.
+    lint(session, &["--workspace", "--test", "*", "--bench", "*"])
 }
 
 fn clippy_wasm(session: &mut Session) -> Result<()> {
