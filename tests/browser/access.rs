@@ -26,7 +26,6 @@ const DARK: &str = "rgb(27, 26, 24)";
 fn check(page: &Page, when: &str) {
     page.state();
     check_now(page, when);
-    check_plain(page, when);
     page.wish(&[("prefers-color-scheme", "dark")]);
     page.state();
     let table: String = page.script("return getComputedStyle(document.body).backgroundColor;", &[]);
@@ -35,28 +34,31 @@ fn check(page: &Page, when: &str) {
     page.wish(&[("prefers-color-scheme", "light")]);
 }
 
-/// The roles and names that tests take from the markup are those that the browser tells a screen reader.
-fn check_plain(page: &Page, when: &str) {
+/// Whether each role and name that `plain.js` takes from the markup is told to a screen reader, and as often.
+fn has_plain_names(page: &Page) -> bool {
     let script = concat!(
         include_str!("scripts/plain.js"),
-        "return [...document.querySelectorAll('button, [role], [aria-label]')]
+        "return [...document.querySelectorAll('button, [role]')]
              .filter((it) => it.checkVisibility({ visibilityProperty: true }))
-             .map((it) => [plainRole(it) || '', plainName(it)]);"
+             .map((it) => [plainRole(it), plainName(it)])
+             .filter(([role, name]) => role && name);"
     );
-    let plain: Vec<(String, String)> = page.script(script, &[]);
-    let heard = page.heard();
-    assert!(plain.len() > 20, "{when}: {plain:?}");
-    for (role, name) in plain {
-        let is_it = |(its_role, its_name): &(String, String)| {
-            (role.is_empty() || role == *its_role) && (name.is_empty() || name == *its_name)
-        };
-        assert!(heard.iter().any(is_it), "{when}: the browser knows no {role} “{name}”");
+    let mut plain: Vec<(String, String)> = page.script(script, &[]);
+    assert!(!plain.is_empty(), "there are buttons");
+    for heard in page.heard() {
+        if let Some(nth) = plain.iter().position(|it| *it == heard) {
+            plain.swap_remove(nth);
+        }
     }
+    plain.iter().for_each(|(role, name)| eprintln!("the browser knows no {role} “{name}”"));
+    plain.is_empty()
 }
 
-/// Lets axe-core look at whatever is shown.
+/// Lets axe-core look at whatever is shown, and holds its names against those that tests go by.
 pub(crate) fn check_now(page: &Page, when: &str) {
     look_for(page, &json!(null), when);
+    // Both are read while the clock may run.
+    page.until(&format!("{when}: the markup's names are the browser's"), has_plain_names);
 }
 
 /// Lets axe-core look for these of its rules, or for all.

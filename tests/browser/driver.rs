@@ -168,8 +168,14 @@ impl Browser {
     /// # Panics
     /// If it throws, does not answer in time, or answers something else.
     pub fn evaluate<T: DeserializeOwned>(&self, script: &str, arguments: &[Value]) -> T {
-        let call = format!("(async function () {{ {script}\n }})(...{})", json!(arguments));
-        let call = json!({ "expression": call, "awaitPromise": true, "returnByValue": true });
+        let run = format!("(async function () {{ {script}\n }})(...{})", json!(arguments));
+        let run = format!(
+            "new Promise((answer, fail) => {{
+               const late = setTimeout(fail, {SCRIPT_DEADLINE_MS}, 'no answer in time');
+               {run}.then(answer, fail).finally(() => clearTimeout(late));
+             }})"
+        );
+        let call = json!({ "expression": run, "awaitPromise": true, "returnByValue": true });
         let answer = self.devtools("Runtime.evaluate", call);
         let thrown = &answer["exceptionDetails"]["exception"];
         assert!(thrown.is_null(), "{thrown}\nin the script {script}");

@@ -452,7 +452,7 @@ impl Page {
         }
     }
 
-    /// Looks at the page frame by frame until there is what is waited for.
+    /// Looks at the page until there is what is waited for; its clock skips ahead while nothing is new.
     ///
     /// # Panics
     /// If it does not come before the deadline.
@@ -472,7 +472,7 @@ impl Page {
         }
     }
 
-    /// Looks at the page frame by frame until a condition holds, and tells what it looks like then.
+    /// The same until a condition holds, and tells what it looks like then.
     pub fn wait_until(&self, what: &str, holds: impl Fn(&State) -> bool) -> State {
         self.wait(what, |state| holds(state).then(|| state.clone()))
     }
@@ -535,7 +535,11 @@ impl Page {
         let tree = self.browser.devtools("Accessibility.getFullAXTree", json!({}));
         let words = |it: &Value| it["value"].as_str().unwrap_or_default().to_owned();
         let nodes = tree["nodes"].as_array().expect("a tree has nodes");
-        nodes.iter().map(|node| (words(&node["role"]), words(&node["name"]))).collect()
+        nodes
+            .iter()
+            .filter(|node| node["ignored"] == false)
+            .map(|node| (words(&node["role"]), words(&node["name"])))
+            .collect()
     }
 
     /// All words that can be seen.
@@ -805,8 +809,10 @@ impl<'a> Part<'a> {
 
     /// Clicks on its first words, where no button is.
     fn touch(&self) {
-        let script = "return handleOf([...element.children].find((it) => it.checkVisibility()));";
-        let handle = self.element().ask(script, &[]);
+        let script = "const it = [...element.children].find((it) => it.checkVisibility());
+            return it && handleOf(it);";
+        let handle: Option<Handle> = self.element().ask(script, &[]);
+        let handle = handle.unwrap_or_else(|| panic!("{} is empty", self.name));
         Element { page: self.page, handle, name: self.name.clone() }.click();
     }
 

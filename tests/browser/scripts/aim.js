@@ -1,4 +1,4 @@
-// Where a mouse meets an element, by WebDriver's rule: in the middle of what is in view of it, after scrolling if
+// Where a mouse meets `element`, by WebDriver's rule: in the middle of what is in view of it, after scrolling if
 // need be. Or why it can't be clicked. The driver finds out the same by fifty questions to the browser.
 const middle = (from, to, most) => Math.round((Math.max(from, 0) + Math.min(to, most)) / 2);
 const aim = () => {

@@ -1,5 +1,5 @@
-// The elements in a part of the page with this role and name, as the browser tells them to a screen
-// reader; what has no role goes by its tag. An empty name asks for the role only.
+// The elements in a part of the page with this role and name, as a screen reader gets
+// them (see `plain.js`); what has no role goes by its tag. An empty name asks for the role only.
 const [part, selector, role, name] = arguments;
 const scope = part === null ? document : elementOf(part);
 if (!scope) throw Error("the part was drawn anew since it was found");

@@ -5,7 +5,8 @@ const plainRole = (element) => isHeard(element) && (element.role === "img" ? "im
 // The texts in a node that are read out.
 const spoken = (node) => {
   if (node instanceof Text) return [node.data.trim()].filter(Boolean);
-  return node.ariaHidden === "true" || !node.checkVisibility() ? [] : [...node.childNodes].flatMap(spoken);
+  const isSpoken = node.ariaHidden !== "true" && node.checkVisibility({ visibilityProperty: true });
+  return isSpoken ? [...node.childNodes].flatMap(spoken) : [];
 };
 const plainName = (element) => {
   if (!isHeard(element) || element.hasAttribute("aria-labelledby")) return "";
