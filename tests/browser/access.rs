@@ -45,8 +45,8 @@ fn has_plain_names(page: &Page) -> bool {
     );
     let mut plain: Vec<(String, String)> = page.script(script, &[]);
     assert!(!plain.is_empty(), "there are buttons");
-    for heard in page.heard() {
-        if let Some(nth) = plain.iter().position(|it| *it == heard) {
+    for known in page.roles_and_names() {
+        if let Some(nth) = plain.iter().position(|it| *it == known) {
             plain.swap_remove(nth);
         }
     }

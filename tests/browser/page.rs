@@ -531,7 +531,7 @@ impl Page {
     }
 
     /// The role and the name of all that a screen reader is told of.
-    pub fn heard(&self) -> Vec<(String, String)> {
+    pub fn roles_and_names(&self) -> Vec<(String, String)> {
         let tree = self.browser.devtools("Accessibility.getFullAXTree", json!({}));
         let words = |it: &Value| it["value"].as_str().unwrap_or_default().to_owned();
         let nodes = tree["nodes"].as_array().expect("a tree has nodes");
