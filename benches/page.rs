@@ -129,8 +129,8 @@ fn first_election(browser: &Browser) {
 /// The script that has the browser keep the page, some seconds after all is there.
 const KEEPER: &str = "offline.js";
 
-/// What a first visit fetches, before and after the first picture, as a server would send it, brotli at its
-/// best; the addresses.
+/// Prints the sizes of the files that a first visit fetches, before and after the first picture, as
+/// a server would send them with brotli at its best. Returns their URLs.
 fn first_visit(browser: &Browser) -> Vec<String> {
     let mut files: Vec<String> = browser.script(
         "return [location.href, ...performance.getEntriesByType('resource').map(it => it.name)]",

@@ -40,7 +40,7 @@ use shell::app::{App, AppProps};
 use shell::start;
 use ui::opening::{self, FileTrouble};
 
-/// What the file of the deferred part is called, but for the hash in its name.
+/// The file name of the deferred part, without its hash.
 const DEFERRED_FILE: &str = "page_deferred.wasm";
 
 /// Draws the page, which has from `fetch` what the first picture does without.

@@ -4,7 +4,8 @@
 use raft_workshop::deferred::{DEFERRED, DeferredPart};
 use wasm_split_helpers::SplitLoaderError;
 
-/// What the first picture does without. Nothing else here may name it, or it stays in the first file.
+/// The code that the first render does not need. Nothing else here may name it, or it stays in the
+/// first file.
 #[cfg(not(debug_assertions))]
 #[wasm_split_helpers::wasm_split(deferred, fallible)]
 fn deferred_part() -> Result<&'static DeferredPart, SplitLoaderError> {

@@ -30,7 +30,7 @@ const ACTS: usize = 200;
 /// Between two of them. At a tenth of the real speed a cluster does something about so often.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// Whoever has not heard of an act by then never will.
+/// How long to wait for an act to reach a follower before it counts as lost.
 const PATIENCE: Duration = Duration::from_secs(10);
 
 /// The rooms, and how many follow in each.
@@ -114,7 +114,7 @@ impl Drop for Server {
     }
 }
 
-/// What came out.
+/// The results of a measurement.
 struct Measured {
     /// From each act to when the last follower had heard of it, sorted.
     delays: Vec<Duration>,

@@ -180,7 +180,7 @@ fn described(path: &Path) -> Result<TraceReader> {
     Ok(TraceReader::described(description))
 }
 
-/// What a server does, the section that speaks against it, and the lesson about that.
+/// Describes a breach: the server's behavior, the section it violates, and the lesson on it.
 pub fn in_words(breach: &TraceBreach, texts: &Texts) -> String {
     let (sentence, rule) = (breach.sentence(texts), breach.rule);
     format!("{sentence} ({}; lesson {})", rule.section, rule.lesson)

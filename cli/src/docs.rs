@@ -1,6 +1,6 @@
-//! What README.md, docs/ and `--help` show can be done: every block of code is tried, and every call is
-//! read as the program reads it. Blocks of calls are run in `cli/tests/program/docs.rs`, and the frame for
-//! slides is shown in `tests/browser/embed.rs`.
+//! Tests the examples in README.md, docs/ and `--help`: every code block is tried, and every
+//! command line is parsed as the program parses it. Blocks of command lines are run in
+//! `cli/tests/program/docs.rs`, and the frame for slides is shown in `tests/browser/embed.rs`.
 
 use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser};
@@ -13,7 +13,7 @@ use crate::check::in_words;
 use crate::output::Format;
 use crate::player::{Transcript, Wanted, play};
 
-/// What a script of the docs prints, which has to run to its end.
+/// Plays a script from the docs, which must run to its end, and returns its transcript.
 fn played(place: &str, script: &str, format: Format) -> String {
     let mut out = Vec::new();
     let transcript = Some(Transcript { format, out: &mut out });
@@ -88,7 +88,7 @@ fn check_words(place: &str, text: &str, log: &str) {
     check_trace(place, TraceReader::described(description), ("run.log", log));
 }
 
-/// What is wrong with a trace is told below it.
+/// Checks that the docs quote every breach found in an example trace.
 fn check_trace(place: &str, reader: TraceReader, (name, trace): (&str, &str)) {
     let docs = include_str!("../../docs/trace-format.md");
     let find_in_docs = |line, breach| {

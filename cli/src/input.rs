@@ -1,4 +1,4 @@
-//! What is played: a script, a lesson or a saved run, from a file or from standard input.
+//! The input to play: a script, a lesson or a saved run, from a file or from standard input.
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read};

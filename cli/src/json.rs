@@ -179,7 +179,7 @@ fn read(read: u64, server: ServerId, news: &ReadNews) -> (&'static str, Value) {
     (name, fields)
 }
 
-/// What a server did: its name, and the fields that go with it.
+/// A server's effect as JSON: its name and its fields.
 #[expect(clippy::too_many_lines, reason = "an arm an effect")]
 fn effect(effect: &Effect) -> (&'static str, Value) {
     match effect {
@@ -344,7 +344,7 @@ fn message(note: &Envelope) -> Value {
     object
 }
 
-/// What a message says, in the words in which scripts write it.
+/// A message as JSON, with the names that scripts use.
 fn said(message: &raft::Message) -> Value {
     let mut object = json!({ "kind": message.kind().name() });
     for field in Field::all_of(message) {

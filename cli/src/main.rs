@@ -97,7 +97,7 @@ fn tell_of_the_call(error: &clap::Error) -> ExitCode {
     }
 }
 
-/// What is wrong with a call, in one line: clap's own messages have paragraphs.
+/// A usage error in one line: clap's own messages have paragraphs.
 fn in_one_line(error: &clap::Error) -> String {
     let context = |kind| error.get(kind).map(ToString::to_string).filter(|text| !text.is_empty());
     let first_of = |kinds: &[ContextKind]| kinds.iter().find_map(|kind| context(*kind));

@@ -40,7 +40,7 @@ Examples:
 Exit codes: 0 if all of it was carried out, 1 if something in it is wrong or not as expected, 2 if
 the call is wrong or something can't be read or written.";
 
-/// What is played, with the name by which it is called.
+/// The text to play, with the name of its source.
 pub struct PlaySource<'a> {
     name: &'a Path,
     pub text: String,
@@ -147,7 +147,7 @@ fn remove(path: &Path) -> Result<()> {
     Ok(())
 }
 
-/// What is left of a trace after a failure, in a sentence.
+/// Says in a sentence whether a failure has left a partial trace file.
 fn what_is_left(path: &Path) -> String {
     if path.exists() {
         format!("what has been written to {} is half a trace", path.display())

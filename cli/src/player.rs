@@ -23,7 +23,7 @@ const MAX_EVENTS: usize = 1_000_000_000;
 /// Why something was not played to its end.
 #[derive(Debug)]
 pub enum Stop {
-    /// What is wrong with it, and where: `2: expected S2 up, but S2 is crashed`.
+    /// An error in the input, with its place: `2: expected S2 up, but S2 is crashed`.
     Mistake(String),
     /// Nobody reads the transcript any more.
     Unread,
@@ -103,7 +103,7 @@ fn cannot_be_traced(line: &Statement, unfit: &trace::Untraceable) -> Stop {
     Stop::Mistake(format!("{}: {unfit}", line.number))
 }
 
-/// What is written while a script is played.
+/// The outputs to write while a script is played.
 #[derive(Default)]
 pub struct Wanted<'a> {
     pub transcript: Option<Transcript<'a>>,
@@ -174,8 +174,7 @@ fn lines(text: &str) -> Box<dyn Iterator<Item = Result<Statement, script::Error>
 /// Carries out a saved run.
 ///
 /// # Errors
-/// What is wrong with the file, of which nothing is carried out then; or that something can't be
-/// written.
+/// If the file is invalid, in which case none of it is carried out; or if output can't be written.
 pub fn play_saved(file: &str, transcript: &mut Transcript<'_>) -> Result<(), Stop> {
     let mistake = |error: &dyn Error| Stop::Mistake(error.to_string());
     let run = from_json(file.as_bytes()).map_err(|error| mistake(&error))?.run;
@@ -198,7 +197,7 @@ mod tests {
         Transcript { format: Format::Text, out }
     }
 
-    /// What was written, and what is wrong.
+    /// The transcript as text, and the error in the input, if any.
     fn printed_and_error(transcript: Vec<u8>, done: Result<(), Stop>) -> (String, Option<String>) {
         let transcript = String::from_utf8(transcript).expect("a transcript is text");
         match done {

@@ -1,5 +1,5 @@
-//! What runs in the background: the run is kept, links and files are opened, lessons come, and a
-//! presenter is listened to.
+//! Background work: saving the run, opening links and files, loading lessons, and listening to a
+//! presenter.
 
 use state::AppState;
 use web_sys::File;
@@ -18,7 +18,7 @@ use crate::trace::open::PARAM;
 use crate::ui::browser::query_param;
 use crate::ui::shared::use_shared;
 
-/// What the background provides to the rest of the page.
+/// The state and callbacks that [`Background`] provides to the rest of the page.
 #[derive(Clone, PartialEq, Default)]
 pub struct Provided {
     /// The lessons.
@@ -33,7 +33,7 @@ pub struct Provided {
     pub open_file: Callback<File>,
 }
 
-/// What the background works with.
+/// Properties of [`Background`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct BackgroundProps {
     /// The session.

@@ -1,8 +1,8 @@
-//! What the first picture does without: the views beside the table, the panels, the lessons, the seats,
-//! the props, and what runs in the background. It comes by itself as soon as the table is drawn.
+//! The code that the first render does not need: the views beside the table, the panels, the lessons, the
+//! seats, the props, and the background work. It is loaded as soon as the table is drawn.
 //!
-//! In a release it is a file of its own, with all that only [`DEFERRED`] leads to. What is drawn first
-//! hands a [`Part`] to [`Deferred`], and names none of the components behind it.
+//! In a release build it is a separate file, with all the code reachable only from [`DEFERRED`]. The code
+//! of the first render hands a [`Part`] to [`Deferred`], and names none of the components behind it.
 
 mod background;
 mod fetch;
@@ -17,7 +17,7 @@ pub use self::part::{DEFERRED, DeferredPart, Part};
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// What is to be drawn.
+/// Properties of [`Deferred`]: the part to draw.
 #[derive(Clone, PartialEq, Properties)]
 pub struct DeferredProps {
     /// The part of the page.
@@ -42,7 +42,7 @@ fn Coming() -> Html {
     html! { <p class="deferred" role="status">{ shared.text(key!("deferred-coming")) }</p> }
 }
 
-/// What fetches the deferred part.
+/// Properties of [`MissingPart`]: a callback that fetches the deferred part again.
 #[derive(Clone, PartialEq, Properties)]
 pub struct MissingPartProps {
     /// Tries again.

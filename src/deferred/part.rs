@@ -19,7 +19,7 @@ use crate::shell::why::{Why, WhyProps};
 use crate::table::paint::Painter;
 use crate::tape::tape;
 
-/// What the deferred part of the program can do.
+/// The entry points of the deferred part of the program.
 pub struct DeferredPart {
     /// Draws a part of the page.
     pub(super) draw: fn(Part) -> Html,
@@ -34,13 +34,13 @@ pub static DEFERRED: DeferredPart =
 /// A part of the page that the deferred part of the program draws.
 #[derive(Clone, PartialEq)]
 pub enum Part {
-    /// What runs in the background.
+    /// The background work.
     Background(BackgroundProps),
     /// The space-time diagram.
     Diagram(DiagramProps),
     /// All logs.
     Logs(LogsProps),
-    /// What a room sees while there is a presenter.
+    /// The audience's view while there is a presenter.
     Audience(AppState, Painter),
     /// The list of lessons.
     LessonList(LessonListProps),
@@ -48,7 +48,7 @@ pub enum Part {
     Exam,
     /// The room, as its presenter sees it.
     Lobby(LobbyProps),
-    /// What somebody in another one's room sees.
+    /// A participant's view of somebody else's room.
     Participant(Box<ParticipantViewProps>),
     /// The plan that is followed.
     PlanSheet(AppState),
@@ -60,9 +60,9 @@ pub enum Part {
     Roles(AppState),
     /// The seats that are taken.
     SeatBar(AppState),
-    /// What has come to a seat.
+    /// The input that has reached a seat, with its questions.
     SeatPanel(AppState),
-    /// What is open beside the table.
+    /// The panel that is open beside the table.
     Panel(AppState),
     /// The column that says why.
     Why(WhyProps),
@@ -99,7 +99,7 @@ impl Part {
         }
     }
 
-    /// What keeps its place until it is there, so that nothing jumps then.
+    /// Markup that reserves the part's space until it has loaded, so that the layout doesn't jump.
     pub(super) fn placeholder(&self) -> Html {
         match self {
             Self::Tape(..) => html! { <div class="tape"><div class="tape-strip"></div></div> },

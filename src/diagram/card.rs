@@ -1,4 +1,4 @@
-//! What is pointed at, in words.
+//! The card that describes the row or arrow under the pointer.
 
 use explain::Explanation;
 use scene::diagram::{Arrow, End, REACH, Row, arrows};
@@ -9,12 +9,12 @@ use super::run::{DrawnRun, Pointed};
 use super::strip::SharedBook;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What the card is about.
+/// Properties of [`Card`]: its subject and position.
 #[derive(Clone, PartialEq, Debug, Properties)]
 pub struct CardProps {
     /// The run.
     pub run: DrawnRun,
-    /// What is pointed at.
+    /// The row or arrow to describe.
     pub pointed: Pointed,
     /// The upper edge of its row.
     pub top: f64,

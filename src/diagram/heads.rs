@@ -1,4 +1,4 @@
-//! What stands over the lanes: the servers, and what they are at the present place.
+//! The headers of the lanes: each server and its state at the current place in the run.
 
 use std::rc::Rc;
 

@@ -34,7 +34,7 @@ use selection::{KeyCallbacks, PointerCallbacks, use_selection};
 use strip::{SharedBook, Strip};
 use tools::Tools;
 
-/// What the diagram shows.
+/// Properties of [`Diagram`]: the runs and the current place.
 #[derive(Clone, Debug, Properties)]
 pub struct DiagramProps {
     /// All runs, and which of them is looked at.
@@ -119,7 +119,7 @@ fn seeking(shared: &Shared, runs: &Runs) -> Callback<u64> {
     })
 }
 
-/// Whoever scrolls doesn't follow the run any more.
+/// A scroll handler that stops following the run when the user scrolls.
 fn scrolling(window: &ScrollWindow, follows: &UseStateHandle<bool>) -> Callback<Event> {
     let (window, follows) = (window.clone(), follows.clone());
     Callback::from(move |_| {

@@ -25,7 +25,7 @@ impl PartialEq for DrawnRun {
     }
 }
 
-/// What the pointer, or the focus, is at.
+/// The row or arrow that is under the pointer or has the focus.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Pointed {
     /// A row.

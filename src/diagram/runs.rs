@@ -72,7 +72,7 @@ impl Runs {
     }
 }
 
-/// What was compared, and what came of it.
+/// A cached comparison: the key and length of each run, and their first difference.
 type Compared = (RunKey, u64, RunKey, u64, Difference);
 
 /// Where two runs part. Found once, it stays there.

@@ -28,7 +28,7 @@ const PNG_SCALE: f64 = 2.0;
 /// The most pixels that a canvas is high: browsers differ, this is what all can do.
 const MAX_CANVAS_PX: f64 = 16_000.0;
 
-/// What is saved.
+/// Properties of [`Save`]: the run and the rows to save.
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SaveProps {
     /// The run.

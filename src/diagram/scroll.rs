@@ -33,7 +33,7 @@ impl Pages {
     }
 }
 
-/// What doesn't change by being drawn.
+/// Scroll state that is kept across renders.
 #[derive(Debug)]
 struct Kept {
     extent: Extent,

@@ -8,21 +8,21 @@ use yew::prelude::*;
 use super::run::Pointed;
 use super::scroll::{Course, ScrollWindow};
 
-/// What of the diagram is chosen.
+/// The diagram's selection: the focused row, and the row or arrow under the pointer.
 #[derive(Clone)]
 pub(crate) struct Selection {
     focus: UseStateHandle<Option<u64>>,
     pointed: UseStateHandle<Option<Pointed>>,
 }
 
-/// What the rows listen to for the pointer.
+/// The rows' pointer event handlers.
 pub(crate) struct PointerCallbacks {
     pub(crate) onmousemove: Callback<MouseEvent>,
     pub(crate) onmouseleave: Callback<MouseEvent>,
     pub(crate) onclick: Callback<MouseEvent>,
 }
 
-/// What the rows listen to for the keyboard.
+/// The rows' focus and keyboard event handlers.
 pub(crate) struct KeyCallbacks {
     pub(crate) onfocus: Callback<FocusEvent>,
     pub(crate) onblur: Callback<FocusEvent>,
@@ -41,7 +41,7 @@ impl Selection {
         *self.focus
     }
 
-    /// What words are shown of, in a run of `len` rows.
+    /// The row or arrow to describe, in a run of `len` rows: the pointer's, or else the focused one.
     pub(crate) fn explained(&self, len: u64) -> Option<Pointed> {
         self.pointed.or(self.focus.map(Pointed::Row)).filter(|it| it.row() < len)
     }

@@ -1,4 +1,4 @@
-//! What the signs of the diagram mean.
+//! The legend of the diagram's signs.
 
 use scene::diagram::{Sample, sample};
 use text::{Key, Texts, key};

@@ -22,7 +22,7 @@ impl PartialEq for SharedBook {
     }
 }
 
-/// What a strip shows.
+/// Properties of [`Strip`]: one page of a run, and its position.
 #[derive(Clone, Debug, Properties)]
 pub struct StripProps {
     /// The run.

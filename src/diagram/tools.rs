@@ -1,5 +1,4 @@
-//! What can be done with the diagram: follow the run, compare it with another one, look up the
-//! signs, save it.
+//! The diagram's toolbar: follow the run, compare it with another one, look up the signs, save it.
 
 use std::ops::Range;
 
@@ -17,7 +16,7 @@ use super::strip::SharedBook;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What the tools work on.
+/// Properties of [`Tools`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ToolsProps {
     /// All runs.
@@ -52,7 +51,7 @@ pub struct ToolsProps {
     pub book: SharedBook,
 }
 
-/// What is open below the tools.
+/// The tool that is expanded below the toolbar.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum OpenTool {
     Signs,

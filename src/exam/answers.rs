@@ -14,7 +14,7 @@ use crate::ui::shared::{Shared, use_shared};
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct AnswersProps {
     pub(crate) task: Rc<Task>,
-    /// What has been answered, if that can be changed.
+    /// The choices already submitted, where the answer can be changed.
     #[prop_or_default]
     pub(crate) chosen: Option<BTreeSet<u8>>,
     /// Why nothing can be answered any more. What is right is marked then.

@@ -18,7 +18,7 @@ use crate::room::{PresentedExam, RoomState};
 use crate::ui::browser;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What the question's number is called in the address.
+/// The query parameter that holds the question's number.
 const PARAM: &str = "exam";
 
 /// Under which name the score is kept.

@@ -20,7 +20,7 @@ pub(crate) struct ExamPageProps {
     pub(crate) progress: AttrValue,
     /// Nothing before there is a question.
     pub(crate) task: Option<Rc<Task>>,
-    /// What stands below the question.
+    /// The content below the question.
     pub(crate) children: Html,
 }
 
@@ -43,7 +43,7 @@ pub(crate) fn ExamPage(props: &ExamPageProps) -> Html {
     }
 }
 
-/// What is asked, the logs, and what stands below.
+/// Renders the question, its logs, and the content `below`.
 pub(crate) fn question(shared: &Shared, task: &Task, below: Html) -> Html {
     let (servers, entries) = (task.logs.len(), task.logs.iter().map(Vec::len).max().unwrap_or(0));
     html! {
@@ -84,7 +84,7 @@ pub(crate) struct WayOnProps {
     pub(crate) onnext: Callback<MouseEvent>,
 }
 
-/// What comes after a question: the next one, or how the table came about.
+/// The buttons after a question: go to the next one, or replay how its logs came about.
 #[component]
 pub(crate) fn WayOn(props: &WayOnProps) -> Html {
     let shared = use_shared();

@@ -6,7 +6,7 @@ use text::key;
 use super::answers::listed;
 use crate::ui::shared::Shared;
 
-/// What the right answer of the question follows from.
+/// The reasons for the question's right answer, as sentences.
 pub(super) fn reasons(shared: &Shared, task: &Task) -> Vec<String> {
     let texts = &shared.texts;
     let servers = task.logs.len();
@@ -37,7 +37,7 @@ pub(super) fn reasons(shared: &Shared, task: &Task) -> Vec<String> {
     }
 }
 
-/// Who led a term, and thanks to whom.
+/// A sentence naming the leader of a term and the servers that voted for it.
 fn led(shared: &Shared, election: &Election) -> String {
     let parts = [
         ("term", election.term.into()),
@@ -47,7 +47,7 @@ fn led(shared: &Shared, election: &Election) -> String {
     shared.texts.with(key!("exam-why-led"), &parts)
 }
 
-/// What would come of it if this server stood.
+/// A sentence giving the outcome of the election if this server campaigned.
 fn stood(shared: &Shared, election: &Election, servers: usize) -> String {
     let parts = [
         ("server", election.leader.into()),

@@ -14,7 +14,7 @@ use crate::shell::language;
 use crate::ui::browser::{query_param, session_storage};
 use crate::ui::shared::Shared;
 
-/// What a lesson from a file is called.
+/// The name given to a lesson loaded from a file.
 pub const FROM_A_FILE: &str = "from-a-file";
 
 /// Under which name a lesson from a file is kept, packed.
@@ -136,7 +136,7 @@ pub(crate) async fn load(
     unpack(&packed).map(Rc::new).map_err(|_| ())
 }
 
-/// What the address asks for: `?lesson=terms&page=3`.
+/// The lesson and page requested by the URL: `?lesson=terms&page=3`.
 fn lesson_in_address() -> Option<LessonRequest> {
     Some((query_param("lesson")?, query_param("page").map_or(Ok(0), Err)))
 }

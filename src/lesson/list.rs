@@ -20,7 +20,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What the list shows.
+/// Properties of [`LessonList`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonListProps {
     /// The lesson that is read, or laid aside.

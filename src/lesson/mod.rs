@@ -46,12 +46,12 @@ use crate::ui::shared::use_shared;
 /// How long the reader is left alone before there is a hint, in milliseconds.
 const PATIENCE_MS: u32 = 12_000;
 
-/// What the page of a lesson shows.
+/// Properties of [`Lesson`]: the current page and the reader's progress.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonProps {
     /// The lesson, and how far it has been read.
     pub reading: Rc<Reading>,
-    /// What leads on.
+    /// The next step forward, if any.
     pub forward: Option<Forward>,
     /// Whether something leads back.
     pub has_backward: bool,
@@ -63,7 +63,7 @@ pub struct LessonProps {
     pub telling: Option<bool>,
     /// In how many milliseconds it does.
     pub goes_on_in: Option<u32>,
-    /// What has been done for the task of the page.
+    /// The reader's acts so far toward the page's task, counted.
     pub done: ActCounts,
 }
 
@@ -149,7 +149,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
     }
 }
 
-/// What is said of a table that is not as the lesson left it.
+/// The hint for a table that is not as the lesson left it.
 fn aside(forward: Option<&Forward>, is_trying: bool) -> Option<Key> {
     match forward? {
         Forward::Return if is_trying => Some(key!("lesson-trying")),
@@ -159,7 +159,8 @@ fn aside(forward: Option<&Forward>, is_trying: bool) -> Option<Key> {
     }
 }
 
-/// What the reader is told besides the text. Without a word it is empty, and stays: so it is read out when one comes.
+/// The status line beside the text. It stays in the DOM while empty, so that screen readers
+/// announce a new status.
 fn said_of_page(texts: &Texts, reading: &Reading, aside: Option<Key>) -> Html {
     let is_trying = reading.goal().is_some();
     let class = match aside {
@@ -178,8 +179,8 @@ fn said_of_page(texts: &Texts, reading: &Reading, aside: Option<Key>) -> Html {
     }
 }
 
-/// What is said of a page besides its text: that the table was cleared, that a question comes once more, and
-/// at the end how many were answered at the first try.
+/// The page's status text: that the table was cleared, that a question is repeated, or, at the end,
+/// how many were answered right at the first try.
 fn status(texts: &Texts, reading: &Reading) -> Option<String> {
     if reading.has_cleared_the_table() && !reading.is_showing() {
         return Some(texts.get(key!("lesson-cleared")));
@@ -233,7 +234,7 @@ fn Notes(props: &NotesProps) -> Html {
     }
 }
 
-/// What the lesson has pointed at up to its present page.
+/// All targets that the lesson has pointed at, up to and including its current page.
 fn spoken_of(reading: &Reading) -> Vec<Target> {
     reading.lesson().pages[..=reading.page()].iter().flat_map(Page::targets).collect()
 }
@@ -248,7 +249,7 @@ struct TaskProps {
     asked: Option<Instruction>,
 }
 
-/// What the reader is asked to do, and, after a while, how.
+/// The reader's task and, after a while, a hint on how to do it.
 #[component]
 fn Task(props: &TaskProps) -> Html {
     let shared = use_shared();

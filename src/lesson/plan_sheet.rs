@@ -15,14 +15,14 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
-/// What the sheet shows.
+/// Properties of [`PlanSheet`]: the plan's lessons and progress.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PlanSheetProps {
     /// The lessons and their order.
     pub curriculum: Rc<Curriculum>,
     /// How far the plan has come.
     pub progress: Option<PlanProgress>,
-    /// What leads on.
+    /// The next step forward, if any.
     pub forward: Option<Forward>,
 }
 

@@ -16,7 +16,7 @@ use crate::ui::copying::copy;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What the plan is called in the address.
+/// The query parameter that holds the plan.
 const PARAM: &str = "plan";
 
 /// Under which name the plan is kept.
@@ -30,7 +30,7 @@ const MAX_NAME_LETTERS: usize = 40;
 pub struct Planning {
     /// The plan, once the lessons are there.
     pub plan: Rc<Plan>,
-    /// What it can't have.
+    /// The requested lessons that were left out of the plan.
     pub left_out: Rc<LeftOut>,
     /// Whether it is followed.
     pub is_followed: bool,
@@ -178,7 +178,7 @@ pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
     }
 }
 
-/// What a link asked for in vain.
+/// Explains which lessons of a link were left out of the plan: unknown ones, or too many.
 pub(super) fn left_out_words(texts: &Texts, left_out: &LeftOut) -> String {
     let mut sentences = Vec::new();
     if !left_out.unknown.is_empty() {

@@ -1,4 +1,4 @@
-//! What the text points at stands out on the page.
+//! Highlights the parts of the page that the text points at.
 
 use lesson::{Control, Landmark, SheetPart, Target};
 use text::{Key, Texts, key};
@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// What stands out.
+/// Properties of [`Points`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PointsProps {
-    /// All of it.
+    /// The targets to highlight.
     pub targets: Vec<Target>,
 }
 

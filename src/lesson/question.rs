@@ -10,12 +10,12 @@ use super::words;
 use crate::room::RoomAnswers;
 use crate::ui::shared::use_shared;
 
-/// What a question shows.
+/// Properties of [`PageQuestion`]: the choices and the reader's answer.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct PageQuestionProps {
     /// The answers to choose from.
     choices: Vec<PageChoice>,
-    /// What has been answered.
+    /// The reader's answer so far.
     answer: PageAnswer,
     /// Whether a choice is only marked until the answer is shown: a room talks about it first.
     is_for_a_room: bool,
@@ -73,7 +73,7 @@ struct ChoiceVerdictProps {
     why: Vec<Inline>,
 }
 
-/// What is true of a choice. It comes into sight where there is not room for all.
+/// The verdict on a choice, with its reason. It scrolls into view where space is short.
 #[component]
 fn ChoiceVerdict(props: &ChoiceVerdictProps) -> Html {
     let node = use_node_ref();

@@ -18,25 +18,25 @@ use crate::ui::shared::Shared;
 /// leaves no trail of all its pages, and no browser takes hundreds of them in a few seconds.
 const REST_MS: u32 = 400;
 
-/// What the address calls a lesson, and its page, counted from 1.
+/// The query parameters for the lesson and for its page, counted from 1.
 const WORDS: [&str; 2] = ["lesson", "page"];
 
 /// A lesson, by its name, and its page, counted from 0.
 type ReadPage = (String, usize);
 
-/// What is known of the address.
+/// The state that keeps the URL in step with the lesson.
 #[derive(Default)]
 struct Visits {
     /// The page to which the address belongs, or will as soon as it has been read a while.
     read: Option<ReadPage>,
     /// Puts that into the address.
     due: Option<Timeout>,
-    /// What else the address asks for: that is as it was chosen last, wherever Back leads.
+    /// The rest of the query string: it stays as last chosen, wherever Back leads.
     query: String,
     latest: Option<VisitContext>,
 }
 
-/// What is needed to go where the browser leads.
+/// The context needed to follow the browser's Back and Forward.
 #[derive(Clone)]
 struct VisitContext {
     shared: Shared,

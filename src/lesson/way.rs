@@ -8,7 +8,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
-/// What leads on is called; `None` at the end of all.
+/// The label of the forward button; `None` at the very end.
 pub(crate) fn forward_name(forward: &Forward) -> Option<Key> {
     Some(match forward {
         Forward::StartPlan(_) => key!("plan-start"),
@@ -28,10 +28,10 @@ pub(crate) fn forward_name(forward: &Forward) -> Option<Key> {
     })
 }
 
-/// What the button shows.
+/// Properties of [`ForwardButton`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ForwardProps {
-    /// What leads on.
+    /// The next step forward, if any.
     pub(super) forward: Option<Forward>,
     /// Whether it leads through a story, where each step is just the next.
     #[prop_or_default]
@@ -60,10 +60,10 @@ pub(super) fn ForwardButton(props: &ForwardProps) -> Html {
     }
 }
 
-/// What the way through a lesson shows.
+/// Properties of [`Way`]: the navigation through a lesson.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct WayProps {
-    /// What leads on.
+    /// The next step forward, if any.
     pub(super) forward: Option<Forward>,
     /// Whether something leads back.
     pub(super) has_backward: bool,

@@ -33,7 +33,7 @@ const MIN_COLUMNS: usize = 3;
 /// From one more on, the rows lie closer.
 const MANY_SERVERS: usize = 5;
 
-/// What the logs are shown of.
+/// Properties of [`Logs`]: the cluster whose logs are shown.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogsProps {
     /// The cluster.

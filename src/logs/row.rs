@@ -73,7 +73,7 @@ fn known(shared: &Shared, sheet: &scene::Sheet, applied: Option<Index>) -> AttrV
     }
 }
 
-/// What the leader holds about the log, in numbers.
+/// The leader's `matchIndex` and `nextIndex` for this log, as numbers.
 fn marks(shared: &Shared, sheet: &scene::Sheet) -> Html {
     let Some((next_index, match_index, term)) = sheet.marks else {
         return html! {};
@@ -87,7 +87,7 @@ fn marks(shared: &Shared, sheet: &scene::Sheet) -> Html {
     }
 }
 
-/// What the leader holds about the log, where it stands.
+/// The markers for the leader's `matchIndex` and `nextIndex`, if they point at `index`.
 fn signs(sheet: &scene::Sheet, index: Index) -> Html {
     let (next_index, match_index, term) = sheet.marks.unwrap_or_default();
     let is_match = sheet.marks.is_some() && match_index == index;
@@ -167,7 +167,7 @@ fn entry_cell(shared: &Shared, entry: LogEntry) -> Html {
     }
 }
 
-/// What the signs mean.
+/// The legend of the cells' signs.
 #[component]
 pub(super) fn CellSigns() -> Html {
     let shared = use_shared();

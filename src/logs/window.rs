@@ -98,7 +98,7 @@ pub(super) struct ScrollerProps {
     pub(super) children: Html,
 }
 
-/// What moves the window by keys, wheel and hand.
+/// Scrolls the window by keyboard, wheel and dragging.
 #[component]
 pub(super) fn Scroller(props: &ScrollerProps) -> Html {
     let shared = use_shared();

@@ -13,7 +13,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
-/// What the bookmarks are of.
+/// Properties of [`Bookmarks`]: the branch and the current place in it.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BookmarksProps {
     pub(super) branch: Rc<Branch>,

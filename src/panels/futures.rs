@@ -123,7 +123,7 @@ fn done(renamed: &UseStateHandle<Option<BranchId>>) -> Callback<()> {
     Callback::from(move |()| renamed.set(None))
 }
 
-/// What happened first after a place, in words.
+/// Describes the first thing that happened after `place`.
 fn first_own(shared: &Shared, branch: &Branch, place: u64) -> Option<String> {
     let moment = branch.moments(place..place + 1).pop()?;
     let lines = explain::tell_step_after(&shared.texts, &moment.before, &moment.events);

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::ui::shared::use_shared;
 use crate::ui::toggle::Toggle;
 
-/// What is cut of the network.
+/// Properties of [`LinkGrid`]: the network's cut links and split.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct LinksProps {
     /// All servers.
@@ -101,7 +101,7 @@ pub(super) fn LinkGrid(props: &LinksProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct WayButtonProps {
     way: (ServerId, ServerId),
-    /// What a press cuts or heals.
+    /// The directions of the link that a press cuts or heals.
     ways: Ways,
     is_cut: bool,
     /// Whether a wall of a split stands between the two.

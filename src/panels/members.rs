@@ -1,4 +1,4 @@
-//! Who votes, and asking the leader for others (§6).
+//! The voting members, and asking the leader for a membership change (§6).
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Who votes now, and who is to.
+/// Properties of [`MembersForm`]: the current and the requested membership.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct MembersProps {
     /// The cluster.
@@ -74,7 +74,7 @@ pub(super) fn MembersForm(props: &MembersProps) -> Html {
     }
 }
 
-/// What can be done to a server that has no vote, or is to have none.
+/// The learner changes that apply to a server: add, promote, remove, or demote a voter.
 fn learner_changes(cluster: &Cluster, server: ServerId) -> Vec<(LearnerChange, ServerId)> {
     let changes: &[LearnerChange] = if cluster.members().contains(server) {
         &[LearnerChange::Demote]
@@ -99,7 +99,7 @@ fn table_full(shared: &Shared) -> String {
     shared.texts.with(key!("members-table-full"), &[("most", MAX_SERVERS.into())])
 }
 
-/// Who votes now.
+/// Describes the current configuration, joint or not.
 pub(super) fn present(shared: &Shared, cluster: &Cluster) -> String {
     let configuration = cluster.configuration();
     let args = [

@@ -1,4 +1,4 @@
-//! What opens beside the table, so that it never covers a server or a note.
+//! The panels. They open beside the table, so that they never cover a server or a note.
 
 mod bookmarks;
 mod futures;
@@ -35,8 +35,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What stands in a panel, with all that it shows: what else changes on the page doesn't draw it
-/// anew.
+/// A panel's form with all its properties, so that other changes on the page don't re-render it.
 #[derive(Clone, PartialEq)]
 enum PanelForm {
     Split(SplitProps),
@@ -52,7 +51,7 @@ enum PanelForm {
 }
 
 impl PanelForm {
-    /// What is open on a page in this state, if it stands in a panel.
+    /// The form that is open in this session, unless it has a view of its own.
     fn of(session: &AppState) -> Option<Self> {
         let cluster = session.cluster();
         Some(match session.panel? {
@@ -141,7 +140,7 @@ impl PanelForm {
 
 #[derive(Clone, PartialEq, Properties)]
 struct PanelProps {
-    /// What is open, in a panel or elsewhere.
+    /// The open panel, including those that have a view of their own.
     open: Option<OpenPanel>,
     form: Option<PanelForm>,
 }
@@ -170,8 +169,8 @@ fn Panel(props: &PanelProps) -> Html {
     }
 }
 
-/// Who opens a panel goes on in it: Tab leads to what it offers. Whoever closes it is back where it was
-/// opened from.
+/// Moves the focus into a panel when it opens, so that Tab leads through it, and back to the opener
+/// when it closes.
 #[hook]
 fn use_focus_within(open: Option<OpenPanel>) -> NodeRef {
     let node = use_node_ref();

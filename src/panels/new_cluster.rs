@@ -159,7 +159,7 @@ fn NewForm(props: &NewFormProps) -> Html {
     }
 }
 
-/// What is wrong with the fields.
+/// A validation error of the form.
 #[derive(Clone, Copy)]
 enum FieldMistake {
     Number(NewClusterField),
@@ -195,7 +195,7 @@ impl FieldMistake {
     }
 }
 
-/// What the fields say, or what is wrong with them.
+/// Parses and validates the fields into settings.
 fn read(texts: &[String], before: Settings) -> Result<Settings, FieldMistake> {
     let mut numbers = [0; NewClusterField::ALL.len()];
     for ((field, text), number) in NewClusterField::ALL.into_iter().zip(texts).zip(&mut numbers) {

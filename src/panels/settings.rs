@@ -1,4 +1,4 @@
-//! What of the algorithm can be switched on and off while the cluster runs.
+//! The options of the algorithm that can be switched on and off while the cluster runs.
 
 use cluster::Settings;
 use state::ClusterAction;

@@ -86,7 +86,7 @@ fn link_error(shared: &Shared, error: LinkError) -> String {
     shared.texts.with(key!("share-no-link"), &[("sentence", sentence.into())])
 }
 
-/// What slides need to show the stage.
+/// The `<iframe>` markup that embeds the stage in slides.
 fn frame(link: &str) -> String {
     let address = link.replacen('#', "?embed#", 1);
     let (width, height) = FRAME;

@@ -1,4 +1,4 @@
-//! Who stands on which side of a split.
+//! The form that assigns the servers to the sides of a network split.
 
 use cluster::Refusal;
 use raft::{ServerId, ServerSet};
@@ -20,7 +20,7 @@ pub(super) struct SplitProps {
     pub(super) sides: Vec<usize>,
     /// Whether all of them stand on one side.
     pub(super) one_side: bool,
-    /// What is cut.
+    /// The cut links.
     pub(super) links: LinksProps,
 }
 

@@ -1,5 +1,5 @@
-//! What a room sees besides the stage while there is a presenter: the text, and whatever must not be
-//! missed from the last row.
+//! The audience's view besides the stage while there is a presenter: the text, and anything that
+//! must not be missed from the last row.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -22,12 +22,12 @@ use crate::ui::button::Button;
 use crate::ui::latest::use_followed;
 use crate::ui::shared::use_shared;
 
-/// What the room sees.
+/// Properties of [`AudienceView`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct AudienceProps {
     /// The session.
     pub session: AppState,
-    /// Who moves the cursor of the tape.
+    /// The painter that moves the tape's cursor.
     pub painter: Painter,
 }
 

@@ -1,4 +1,4 @@
-//! What the presenter sees.
+//! The contents of the presenter's window.
 
 use std::rc::Rc;
 
@@ -18,12 +18,12 @@ use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 
-/// What the window shows.
+/// Properties of [`Board`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct BoardProps {
     /// The texts.
     pub texts: Rc<Texts>,
-    /// What is known of the stage.
+    /// This window's knowledge of the stage.
     pub follower: Follower,
     /// The lesson that is read there.
     pub lesson: Option<Rc<Lesson>>,
@@ -182,7 +182,7 @@ fn notes(props: &BoardProps) -> Html {
     }
 }
 
-/// What the room sees.
+/// The lesson page that the audience sees now.
 fn now(props: &BoardProps) -> Html {
     let report = props.follower.report();
     let words = |class: &'static str, words: Option<&String>| {
@@ -202,7 +202,7 @@ fn now(props: &BoardProps) -> Html {
     }
 }
 
-/// What the room will see next.
+/// A preview of the next page or lesson.
 fn next(props: &BoardProps) -> Html {
     let next_page = props.open().and_then(|(lesson, place)| lesson.pages.get(place.page + 1));
     let next = match (next_page, props.next_lesson()) {
@@ -328,7 +328,7 @@ fn note(props: &BoardProps, id: u64, words: &str) -> Html {
     }
 }
 
-/// What the room's screen shows.
+/// The buttons that control the audience's screen.
 fn screen(props: &BoardProps, report: &StageReport, gone: &Option<AttrValue>) -> Html {
     let switch = |name: Key, key_name: Option<&'static str>, is_on: bool, order: Order| {
         html! {

@@ -5,7 +5,7 @@ use presenter::message::PresenterMessage;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{BroadcastChannel, MessageEvent};
 
-/// What the channel is called in the browser.
+/// The name of the channel in the browser.
 const NAME: &str = "raft-workshop-presenter";
 
 /// An open end of the channel; it closes when dropped.

@@ -65,7 +65,7 @@ pub struct PresenterProps {
     pub stage: Option<String>,
 }
 
-/// What changes what the window knows of the stage.
+/// An update to the window's knowledge of the stage.
 enum FollowerAction {
     /// A heartbeat is on its way.
     Beat,
@@ -73,7 +73,7 @@ enum FollowerAction {
     Said(PresenterMessage),
 }
 
-/// What the window knows of the stage, as Yew changes it.
+/// The window's knowledge of the stage, wrapped for Yew's reducer.
 #[derive(PartialEq)]
 struct FollowerStore(Follower);
 

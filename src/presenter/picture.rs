@@ -11,10 +11,10 @@ use yew::prelude::*;
 /// How often the picture is made anew, in milliseconds. The stage shares its thread with this window.
 const PAUSE_MS: u32 = 250;
 
-/// What the frame holds at first. Animations would begin anew with every copy.
+/// The frame's initial document. It disables animations, which would restart with every copy.
 const EMPTY: &str = "<!doctype html><style>* { animation: none !important; }</style>";
 
-/// What the picture is called.
+/// Properties of [`LivePicture`]: its accessible name.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct LivePictureProps {
     pub(super) name: AttrValue,

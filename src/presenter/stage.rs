@@ -55,7 +55,7 @@ pub struct PresenterState {
     pub show_controls: Callback<MouseEvent>,
 }
 
-/// What the stage needs to answer a presenter.
+/// The latest page state, which the stage needs to answer a presenter.
 struct Latest {
     shared: Shared,
     open: Callback<(String, usize)>,
@@ -173,7 +173,7 @@ fn use_presented(shared: &Shared, is_presented: bool) {
     });
 }
 
-/// What the stage is like, but for what only its desk knows.
+/// The stage's report to its presenters, without the parts that only its `Desk` knows.
 fn report(session: &AppState, shared: &Shared) -> StageReport {
     let texts = &shared.texts;
     let is_away = session.is_off_the_path();
@@ -412,7 +412,7 @@ impl Desk {
     }
 }
 
-/// What was kept by the page that was in this tab before, and by no other.
+/// Removes and returns a value that this tab's previous page stored, so that no later page gets it.
 fn taken(name: &str) -> Option<String> {
     let storage = browser::session_storage()?;
     let text = storage.get_item(name).ok()??;

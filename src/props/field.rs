@@ -1,4 +1,4 @@
-//! What is filled in by hand: boxes, rings, and a row of cells.
+//! The fields that are filled in by hand: boxes, rings, and a row of cells.
 
 use text::{Key, Texts, key};
 use yew::prelude::*;

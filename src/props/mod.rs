@@ -28,12 +28,12 @@ use crate::ui::icon::Icon;
 /// How many pages are drawn at once after the first: about as many as are in sight.
 const PAGES_AT_ONCE: usize = 3;
 
-/// What the props begin with.
+/// Properties of [`PrintView`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PrintViewProps {
     /// The texts.
     pub texts: Rc<Texts>,
-    /// What is done to close them.
+    /// Called to close the view.
     #[prop_or_default]
     pub onclose: Callback<()>,
     /// How many play, unless somebody chooses otherwise.
@@ -43,7 +43,7 @@ pub struct PrintViewProps {
     pub all_at_once: bool,
 }
 
-/// What is printed, to be chosen, and how it looks.
+/// The print view: a choice of the paper props to print, and their preview.
 #[component]
 pub fn PrintView(props: &PrintViewProps) -> Html {
     let texts = &props.texts;

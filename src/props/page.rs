@@ -16,7 +16,7 @@ pub(super) struct PaperPageProps {
     pub(super) players: usize,
     /// Whether there is nothing on it yet.
     pub(super) blank: bool,
-    /// What it is, for those who hear it.
+    /// Its label for screen readers.
     pub(super) label: AttrValue,
 }
 

@@ -109,7 +109,7 @@ pub(super) fn rules(texts: &Texts, number: usize, cast: Cast) -> Html {
     }
 }
 
-/// What the texts may name: those who play, and how many of them decide.
+/// The arguments available to the texts: the players and the sizes of their majorities.
 fn args(texts: &Texts, cast: Cast) -> [(&'static str, Arg); 8] {
     let servers = |set| explain::servers(texts, set).into();
     let (all, old, new) = (cast.all(), cast.before(), cast.after());
@@ -133,7 +133,7 @@ fn items(lines: &str) -> Html {
     lines.lines().map(|line| html! { <li>{ line }</li> }).collect()
 }
 
-/// What to do with a note, for every player.
+/// Every player's help card on how to handle a note.
 pub(super) fn help(texts: &Texts) -> Html {
     let column = |role: RoleKind, title: &str, steps: Key| {
         html! {

@@ -41,8 +41,8 @@ pub(super) fn state_sheet(texts: &Texts, cast: Cast) -> Html {
     }
 }
 
-/// What is gone with a crash: for every role the commit index, for a candidate the votes, for a
-/// leader how far the others are.
+/// The volatile state, lost in a crash: the commit index of every role, a candidate's votes, and a
+/// leader's `matchIndex`.
 fn head(texts: &Texts, cast: Cast) -> Html {
     let servers = || cast.all().iter();
     let rings = servers().map(|_| html! { <td><i class="props-round"></i></td> }).collect();

@@ -1,4 +1,4 @@
-//! What stands before a player: who it is, and what it is at the moment.
+//! The signs in front of a player: the server's name and its current role.
 
 use raft::{RoleKind, ServerId};
 use text::{Texts, key};

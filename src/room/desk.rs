@@ -51,7 +51,7 @@ impl PartialEq for RoomDeskHandle {
     }
 }
 
-/// What somebody is in a room.
+/// A person's role in a room.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RoomRole {
     /// It is their room.
@@ -63,7 +63,7 @@ pub enum RoomRole {
 }
 
 impl RoomRole {
-    /// What tests and extensions find at the root of the page.
+    /// The value of the page's `data-room-role` attribute, for tests and extensions.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -74,7 +74,7 @@ impl RoomRole {
     }
 }
 
-/// What the page knows of its room.
+/// The page's state in its room.
 #[derive(Default)]
 pub(super) struct RoomDesk {
     /// `None` while the page is in no room, and wants into none.
@@ -103,7 +103,7 @@ pub enum RoomTrouble {
 }
 
 impl RoomState {
-    /// What the page knows of its room, while it is in one or on the way into it.
+    /// The room's client, while the page is in a room or joining one.
     #[must_use]
     pub fn client(&self) -> Option<Ref<'_, Client>> {
         Ref::filter_map(self.desk.0.borrow(), |desk| desk.client.as_ref()).ok()
@@ -116,7 +116,7 @@ impl RoomState {
         client.is_member().then(|| client.code().to_owned())
     }
 
-    /// What this page is in its room; `None` while there is no room.
+    /// This page's role in its room; `None` while there is no room.
     #[must_use]
     pub fn role(&self) -> Option<RoomRole> {
         let client = self.client()?;
@@ -136,7 +136,8 @@ impl RoomState {
         }
     }
 
-    /// Who else plays each server of the table that this page shows, S1 first; empty where nobody does.
+    /// The other players of each server at the table that this page shows, S1 first; empty where
+    /// there are none.
     #[must_use]
     pub fn players(&self, shared: &Shared) -> Vec<AttrValue> {
         let table = match self.role() {
@@ -147,7 +148,7 @@ impl RoomState {
         self.players_at(table, shared)
     }
 
-    /// Who else plays each server of this table, S1 first.
+    /// The other players of each server at this table, S1 first.
     pub(super) fn players_at(&self, table: usize, shared: &Shared) -> Vec<AttrValue> {
         let Some(client) = self.client() else {
             return Vec::new();
@@ -207,7 +208,7 @@ impl RoomState {
         self.desk.0.borrow().invited.clone()
     }
 
-    /// What the presenter has to know on whatever is shown: the room can't follow.
+    /// A warning that the room can't follow, which the presenter must see in every view.
     #[must_use]
     pub fn alarm(&self) -> Option<Key> {
         let is_cut = self.is_cut() && self.is_presented();
@@ -328,7 +329,7 @@ impl RoomDesk {
         }
     }
 
-    /// Who this page is among the participants.
+    /// This page's participant id.
     pub(super) fn you(&self) -> Option<ParticipantId> {
         self.client.as_ref()?.you()
     }
@@ -467,7 +468,7 @@ fn forgetting_refusal(desk: &Rc<RefCell<RoomDesk>>) -> Timeout {
     })
 }
 
-/// What will tell the host that it is this page which comes back, or one that was invited.
+/// A new random token, by which the host recognizes this page when it returns, or an invited one.
 pub(super) fn fresh_token() -> RoomToken {
     let mut random = [0; 16];
     // Browsers that lack it can't run the page.

@@ -93,7 +93,7 @@ fn put_to_the_room(state: &RoomState, number: u64) {
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct AskedExamProps {
     pub(super) number: u64,
-    /// What has to be said of the room.
+    /// The room's status message, if any.
     pub(super) said: Option<String>,
 }
 

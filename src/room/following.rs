@@ -1,5 +1,5 @@
-//! What the page of a participant does: it shows what the presenter shows, and sends on what is answered
-//! at its seat.
+//! A participant's page: it shows what the presenter shows, and forwards the answers given at its
+//! seat.
 
 use std::rc::Rc;
 
@@ -42,7 +42,7 @@ impl Following {
         self.shown = None;
     }
 
-    /// What was answered at the seat has been refused: the page shows again what the presenter shows.
+    /// Takes back a seat's answer that was refused: the page shows the presenter's state again.
     pub(super) fn take_answer_back(&mut self) {
         self.follower.ask_again();
         self.go_live();
@@ -107,7 +107,7 @@ pub(super) fn is_trying(room: &Room, session: &AppState) -> bool {
     asked.is_some_and(|poll| Some(&poll.question) == tried.as_ref())
 }
 
-/// Whoever has found the way to what the room is to reach says so, once.
+/// The vote that reports, once, that this participant has reached the goal set for the room.
 fn found_way(room: &Room, you: ParticipantId, session: &AppState) -> Option<RoomAct> {
     let question = room.poll.as_ref()?.question.clone();
     let has_found = session.reading().is_some_and(Reading::has_found_the_way);
@@ -115,7 +115,7 @@ fn found_way(room: &Room, you: ParticipantId, session: &AppState) -> Option<Room
     is_new.then(|| RoomAct::Vote { question, chosen: [0].into() })
 }
 
-/// What has been answered, in a form that every page reads. Nothing where Raft's answer was shown.
+/// The seat's answers in a form that every page can parse. Empty where Raft's answer was shown.
 fn written(verdict: &Verdict) -> String {
     let answers = verdict.answers.iter().flatten().zip(verdict.turn.questions());
     let texts = answers.map(|((answer, _), question)| question.write_answer(answer));

@@ -1,4 +1,4 @@
-//! What a tab keeps of its place in a room, and what the address asks for.
+//! A tab's stored place in a room, and the room requested by the URL.
 
 use room::{Client, ParticipantId, RoomToken};
 
@@ -14,10 +14,10 @@ const KEPT: &str = "raft-workshop-room";
 /// person.
 const LEFT: &str = "raft-workshop-room-left";
 
-/// What the address calls a room: `?room=KFRM4T`.
+/// The query parameter that holds a room's code: `?room=KFRM4T`.
 pub(super) const IN_ADDRESS: &str = "room";
 
-/// What else the presenter's other device takes from the address of this page.
+/// The other query parameters that are copied into the link for the presenter's other device.
 const SHARED: [&str; 2] = ["lang", "plan"];
 
 /// The room's code, what proves who the page is and who that is, whether it is the presenter's, and the table on the

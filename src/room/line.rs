@@ -15,7 +15,7 @@ const PATH: &str = "room";
 /// How long the page waits before it tries again, in milliseconds: at first, and at most.
 const PAUSE_MS: (u32, u32) = (300, 5_000);
 
-/// What happens on the line.
+/// An event on the connection to the host.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum LineEvent {
     /// The host listens.

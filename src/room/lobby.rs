@@ -1,4 +1,5 @@
-//! What the presenter sees of the room: its code, large enough for the last row, who is there, and lots.
+//! The presenter's view of the room: its code, large enough for the last row, the participants, and
+//! the drawing of lots.
 
 use std::cmp::Reverse;
 use std::rc::Rc;
@@ -28,7 +29,7 @@ use crate::ui::shared::{Shared, use_shared};
 /// How many seconds there can be for an answer; 0 for as many as it takes.
 const LIMITS_S: [u16; 4] = [0, 30, 60, 120];
 
-/// What the lobby shows besides the room.
+/// Properties of [`Lobby`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LobbyProps {
     /// The cluster that the stage shows.

@@ -1,5 +1,5 @@
-//! What somebody in another one's room sees: the stage as the presenter shows it, the seat, and the notes
-//! that can be handed over.
+//! A participant's view of somebody else's room: the stage as the presenter shows it, the seat, and
+//! the notes that can be delivered.
 
 use std::rc::Rc;
 
@@ -26,12 +26,12 @@ use crate::tape::tape;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What a participant sees.
+/// Properties of [`ParticipantView`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ParticipantViewProps {
     /// The session.
     pub session: AppState,
-    /// Who moves the cursor of the tape.
+    /// The painter that moves the tape's cursor.
     pub painter: Painter,
     /// Takes a language that was chosen.
     pub onlanguage: Callback<Language>,
@@ -103,7 +103,7 @@ fn place(shared: &Shared, state: &RoomState) -> Html {
     }
 }
 
-/// What has to be said: the line is gone, something was refused, the room can't be entered.
+/// The status message, if any: the connection is lost, a request was refused, the room can't be entered.
 fn said(shared: &Shared, room: &RoomState) -> Option<String> {
     if room.is_cut() {
         return Some(shared.texts.get(key!("room-lost")));

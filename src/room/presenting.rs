@@ -1,4 +1,4 @@
-//! What the presenter's page does for its room: it conducts all tables, of which the stage shows one.
+//! The presenter's side of a room: its page conducts all tables, of which the stage shows one.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -24,7 +24,7 @@ pub(super) struct Presenting {
     conducts: bool,
     /// The table that somebody wants on the stage.
     wanted: Option<usize>,
-    /// What was open here, and whether the room was asked a question of the exam, when both were looked at last.
+    /// The open panel, and whether the room had an exam question, at the last check.
     exam_before: (Option<Panel>, bool),
 }
 
@@ -32,17 +32,17 @@ pub(super) struct Presenting {
 struct PresentedTable {
     conductor: Conductor,
     follower: RunFollower,
-    /// What the page would be if it showed this table; `None` for the one that it shows.
+    /// The page's state if it showed this table; `None` for the table that it does show.
     hidden: Option<AppState>,
     /// Up to when its clock has gone on, in milliseconds on the wall.
     at_ms: u64,
-    /// What has been shown here of the page that conducts.
+    /// The last update from the conducting page that was shown here.
     seen: Option<SeenTable>,
     /// Whether that can't be shown.
     is_unreadable: bool,
 }
 
-/// What is done so that the presenter's pages and the room agree about the exam.
+/// A step that brings the presenter's pages and the room into agreement about the exam.
 enum ExamStep {
     /// It is opened here.
     Open,
@@ -104,8 +104,8 @@ impl Presenting {
         }
     }
 
-    /// What keeps the exam open on all pages of the presenter, or on none. Who looks at the room meanwhile comes back to
-    /// it.
+    /// The step that keeps the exam open on all of the presenter's pages, or on none. A presenter
+    /// who opens the room's panel meanwhile returns to the exam.
     fn exam_step(&mut self, panel: Option<Panel>, is_asked: bool) -> Option<ExamStep> {
         let (panel_before, was_asked) = std::mem::replace(&mut self.exam_before, (panel, is_asked));
         match (panel_before, panel) {
@@ -287,7 +287,8 @@ fn go_on(hidden: &mut AppState, shown: &AppState, passed_ms: u64) {
     *hidden = actions.into_iter().fold(at_speed, AppState::after);
 }
 
-/// What the room has to be asked, shown or spared, so that it has the question of the page that is read.
+/// The act that asks, reveals or withdraws a poll, so that the room has the question of the current
+/// lesson page.
 fn question_act(session: &AppState, room: &Room) -> Option<RoomAct> {
     // The exam comes before a lesson. After a reload the lesson comes a little later than the room.
     if room.exam_number().is_some() || session.lesson_to_take_up().is_some() {
@@ -302,7 +303,7 @@ fn question_act(session: &AppState, room: &Room) -> Option<RoomAct> {
     (is_shown && !room.revealed).then_some(RoomAct::Reveal { right })
 }
 
-/// What the page that is read puts to the room, whether the answer is shown, and which it is.
+/// The current page's poll for the room, whether its answer is shown, and the right choices.
 fn question_of(reading: &Reading) -> Option<(Poll, bool, Option<BTreeSet<u8>>)> {
     let question = place_of(reading);
     if reading.lesson().pages[reading.page()].goal().is_some() {
@@ -317,7 +318,7 @@ fn question_of(reading: &Reading) -> Option<(Poll, bool, Option<BTreeSet<u8>>)> 
     (choices > 0).then_some((poll, reading.answer().is_shown, right))
 }
 
-/// What a page of a lesson asks, as the room knows it.
+/// The room's identifier for the question of the current lesson page.
 pub(super) fn place_of(reading: &Reading) -> RoomQuestion {
     RoomQuestion::Page { lesson: reading.lesson().slug.clone(), page: reading.page() }
 }

@@ -24,12 +24,12 @@ fn find<'a>(catalog: &'a Catalog, question: &RoomQuestion) -> Option<(&'a str, &
     Some((&lesson.title, lesson.pages.get(*page)?))
 }
 
-/// What this page has chosen of what the room is asked.
+/// This page's vote in the room's poll.
 pub(super) fn own_vote(client: &Client) -> Option<&BTreeSet<u8>> {
     client.room().votes.get(&client.you()?)
 }
 
-/// What the presenter reads with the room.
+/// The lesson page that the presenter reads with the room.
 #[component]
 pub(super) fn SharedPage() -> Html {
     let shared = use_shared();
@@ -133,7 +133,7 @@ pub(crate) fn RoomGoal() -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct RoomAnswersProps {
-    /// What there is to choose from; without names it has numbers.
+    /// The labels of the choices; without labels they are numbered.
     #[prop_or_default]
     pub(crate) names: Vec<AttrValue>,
 }

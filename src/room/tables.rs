@@ -15,7 +15,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What the tables are drawn from.
+/// Properties of [`Tables`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct TablesProps {
     /// The cluster that the stage shows.

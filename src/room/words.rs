@@ -1,4 +1,4 @@
-//! What is said of a room and of those in it.
+//! Texts about a room and its participants.
 
 use room::{Client, HostTrouble, Participant, ParticipantId, RoomRefusal};
 use text::{Key, key};

@@ -64,8 +64,8 @@ pub fn LogDrawing(props: &LogDrawingProps) -> Html {
     }
 }
 
-/// What is to hold at one time; nothing where that can't be read, or several things are to hold one
-/// after the other.
+/// The conditions that must hold at the same time; empty if `until` can't be parsed or is a
+/// sequence of several.
 fn only_conditions(until: &str) -> Vec<Condition> {
     match parse_course(until).as_deref() {
         Ok([Conditions(conditions)]) => conditions.clone(),

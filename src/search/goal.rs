@@ -1,4 +1,4 @@
-//! What to look for: any property that falls, one of the presets, or conditions of one's own.
+//! The search goal: any violated property, one of the presets, or custom conditions.
 
 use search::GoalPreset;
 use text::{Key, key};
@@ -9,14 +9,14 @@ use super::drawing::LogDrawing;
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// What is looked for, and who hears of something else.
+/// Properties of [`GoalField`]: the current goal and a callback for changes.
 #[derive(Clone, PartialEq, Properties)]
 pub struct GoalFieldProps {
     /// How many servers there are.
     pub servers: usize,
     /// The conditions as they are typed; none where any property may fall.
     pub until: String,
-    /// What is wrong with them.
+    /// The error in the conditions, if any.
     #[prop_or_default]
     pub mistake: Option<String>,
     /// Hears of other conditions.

@@ -96,7 +96,7 @@ fn sentence(shared: &Shared, report: &SearchReport) -> AttrValue {
     }
 }
 
-/// What is looked at.
+/// Describes the bounds of the search: terms, requests and states.
 fn bounds(shared: &Shared, model: &Model) -> String {
     let args = [
         ("terms", u64::from(model.bounds.terms).into()),

@@ -14,7 +14,7 @@ use super::seeker::{SearchHandle, use_search};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What is to be searched.
+/// Properties of [`SearchPanel`]: the rules and clocks to search with.
 #[derive(Clone, PartialEq, Properties)]
 pub struct SearchPanelProps {
     /// The rules that are broken.
@@ -90,7 +90,7 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     }
 }
 
-/// The same conditions for another number of servers: those of a preset depend on it.
+/// Adapts the conditions to another number of servers: those of a preset depend on it.
 fn for_servers(until: &str, before: usize, now: usize) -> String {
     let preset = GoalPreset::ALL.into_iter().find(|preset| preset.conditions(before) == until);
     preset.map_or_else(|| until.to_owned(), |preset| preset.conditions(now))

@@ -1,4 +1,4 @@
-//! What the page and its worker tell each other.
+//! The messages between the page and its search worker.
 
 use cluster::history::Run;
 use cluster::{Cluster, Property};
@@ -9,7 +9,7 @@ use search::{LeaseClocks, Limit, Model, Outcome, Search, SearchGoal, SearchProgr
 use share::{Saved, Shown, View, link};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// What to look for, with which rules broken, among how many servers.
+/// A search request: the goal, the broken rules and the number of servers.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SearchOrder {
     /// The rules that are broken.
@@ -32,10 +32,10 @@ impl SearchOrder {
         self.until.trim().is_empty()
     }
 
-    /// What to look for.
+    /// The goal of the search.
     ///
     /// # Errors
-    /// What is wrong with the conditions.
+    /// A sentence that says why the conditions are invalid.
     pub fn goal(&self) -> Result<SearchGoal, Sentence> {
         if self.seeks_any_fall() {
             Ok(SearchGoal::default())
@@ -64,7 +64,7 @@ impl SearchOrder {
         Some(Self { table: link::to_fragment(&saved).ok()?, ..Self::default() })
     }
 
-    /// What to search, one after the other until something is found; `None` if it can't be searched.
+    /// The searches to run in turn until one finds something; `None` if the order can't be searched.
     pub(super) fn searches(&self) -> Option<Vec<Search>> {
         if self.table.is_empty() {
             return Search::until(self.goal().ok()?, self.model()).ok().map(|search| vec![search]);
@@ -131,7 +131,7 @@ pub struct SearchExtent {
     pub megabytes: usize,
 }
 
-/// What ended a search before its time.
+/// The limit that ended a search early.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ceiling {
     /// The most states that are kept.

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::report::{SearchExtent, SearchOrder, SearchReport};
 use crate::ui::entry::SEARCH_WORKER;
 
-/// What a component has of its search.
+/// A component's handle on its search.
 pub(super) struct SearchHandle {
     /// How far it is, or what came of it; none before it begins.
     pub(super) report: Option<SearchReport>,

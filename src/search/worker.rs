@@ -1,5 +1,5 @@
-//! What runs in the worker. It is ended from outside: a search that nobody wants any more is not
-//! told so, its worker is.
+//! The code of the search worker. A search is never told to stop: to cancel it, the page terminates
+//! the worker.
 
 use gloo_events::EventListener;
 use js_sys::global;

@@ -22,7 +22,7 @@ use crate::search::outlook::Outlook;
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// What the list of taken seats shows.
+/// Properties of [`SeatBar`]: the taken seats and the score.
 #[derive(Clone, PartialEq, Properties)]
 pub struct SeatBarProps {
     /// The servers that the reader plays.
@@ -63,12 +63,12 @@ pub fn SeatBar(props: &SeatBarProps) -> Html {
     }
 }
 
-/// What is shown of the seat that is asked, or was last.
+/// Properties of [`SeatPanel`]: the seat that is being asked, or was last.
 #[derive(Clone, PartialEq, Properties)]
 pub struct SeatProps {
-    /// What is asked.
+    /// The open questions, with the answers so far.
     pub asked: Option<Rc<Asked>>,
-    /// What became of it.
+    /// The verdict on the answers.
     pub verdict: Option<Rc<Verdict>>,
     /// How many moments have been.
     pub place: u64,
@@ -89,7 +89,7 @@ pub fn seat_panel(session: &AppState) -> Html {
     }
 }
 
-/// What has come to a seat, with the questions; after the answer, what Raft does.
+/// The input that has reached a seat, with the questions; after the answer, what Raft does.
 #[component]
 pub fn SeatPanel(props: &SeatProps) -> Html {
     let shared = use_shared();

@@ -1,4 +1,4 @@
-//! What has come to a seat, and the sheet of its server, large.
+//! The input that has reached a seat, and its server's sheet, drawn large.
 
 use cluster::{Cluster, Envelope};
 use lesson::seat::{Call, Turn};
@@ -14,7 +14,7 @@ use super::cells::{MAX_ENTRIES, cell, cells};
 use crate::ui::names::term_class;
 use crate::ui::shared::Shared;
 
-/// What has come: a note, field by field, or what it is that is no note.
+/// Renders the input: a note, field by field, or a call that is no message, such as a timeout.
 pub(super) fn call(shared: &Shared, turn: &Turn) -> Html {
     let texts = &shared.texts;
     let to = [("server", turn.server().into())];
@@ -41,7 +41,7 @@ pub(super) fn call(shared: &Shared, turn: &Turn) -> Html {
     }
 }
 
-/// What is no note, and has no term.
+/// Renders an input that is not a note and has no term.
 fn paper(title: &str, way: &str, fields: Vec<(String, Html)>) -> Html {
     html! {
         <article class="seat-paper" aria-label={title.to_owned()}>
@@ -69,7 +69,7 @@ fn row((name, value): (String, Html)) -> Html {
     html! { <><dt>{ name }</dt><dd>{ value }</dd></> }
 }
 
-/// What is written on a note, by name.
+/// The fields of a note, as labels and values.
 fn fields(shared: &Shared, note: &Envelope) -> Vec<(String, Html)> {
     let texts = &shared.texts;
     let number = |key: Key, number: u64| (texts.get(key), html! { { number } });
@@ -140,7 +140,7 @@ fn fields(shared: &Shared, note: &Envelope) -> Vec<(String, Html)> {
     [term].into_iter().chain(more).collect()
 }
 
-/// What a refusal says that the follower has instead.
+/// The field for a refusal's hint: the follower's conflicting entry, or the end of its log.
 fn hint_field(shared: &Shared, hint: BackUpHint) -> (String, Html) {
     match hint {
         BackUpHint::Conflict(first) => {
@@ -163,7 +163,7 @@ fn entry_row(shared: &Shared, entries: &[Entry]) -> Html {
     }
 }
 
-/// What the reader's server holds that matters.
+/// The relevant state of the reader's server.
 pub(super) fn sheet(shared: &Shared, turn: &Turn) -> Html {
     let Some(server) = turn.sheet() else {
         return html! {};

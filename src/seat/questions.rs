@@ -15,7 +15,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What has come, the sheet of the server, and what is asked.
+/// Renders the input, the server's sheet, and the questions.
 pub(super) fn questions(shared: &Shared, asked: &Asked) -> Html {
     let turn = &asked.turn;
     // The black button is the one that the key presses which leads on.

@@ -1,4 +1,4 @@
-//! What Raft does at a seat, next to what was answered.
+//! The verdict at a seat: Raft's behavior next to the reader's answers.
 
 use explain::Explanation;
 use lesson::seat::{Answer, Points, Question, Turn};

@@ -1,4 +1,4 @@
-//! What is asked at a seat, and the answers, in words.
+//! The wording of a seat's questions and answers.
 
 use lesson::seat::{Answer, Call, Points, Receivers, SeatResponse, Service, Topic, Turn};
 use raft::{Log, ServerId};

@@ -41,7 +41,7 @@ pub fn embedded_actions(session: &AppState) -> Html {
     }
 }
 
-/// What the buttons of the clock depend on.
+/// Properties of the clock's buttons.
 #[derive(Clone, PartialEq, Properties)]
 struct ClockProps {
     playing: bool,
@@ -145,9 +145,9 @@ struct WorldProps {
     cluster: Rc<Cluster>,
     /// Whether the panel that prepares a split is open.
     split_open: bool,
-    /// What is typed for the next request.
+    /// The value typed for the next request.
     typed_value: String,
-    /// What is asked for if nothing is typed.
+    /// The value requested if nothing is typed.
     next_letter: String,
     /// Whether a notice is shown, which goes as soon as somebody types.
     has_notice: bool,
@@ -155,7 +155,7 @@ struct WorldProps {
     is_refused: bool,
 }
 
-/// What can be done to the cluster as a whole.
+/// The buttons that act on the cluster as a whole.
 #[component]
 fn WorldButtons(props: &WorldProps) -> Html {
     let shared = use_shared();
@@ -202,8 +202,8 @@ struct RequestValueProps {
     is_refused: bool,
 }
 
-/// What the client asks for. Enter asks and leaves the field, so that the keys are those of the page again;
-/// Escape leaves it, too.
+/// The field for the client's request value. Enter submits it and leaves the field, so that the
+/// page's shortcuts work again; Escape leaves it, too.
 #[component]
 fn RequestValue(props: &RequestValueProps) -> Html {
     let shared = use_shared();

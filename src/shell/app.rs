@@ -146,7 +146,7 @@ pub fn App(props: &AppProps) -> Html {
     }
 }
 
-/// What decides how the parts of the page lie.
+/// The CSS classes that determine the page's layout.
 fn classes(session: &AppState) -> Classes {
     classes!(
         session.panel.filter(|panel| !panel.hides_the_table()).map(|_| "has-panel"),
@@ -169,7 +169,7 @@ fn embedded(session: &AppState) -> Html {
     }
 }
 
-/// What lies above the stage.
+/// The content above the stage: header, banner, legend and, in a lesson, the roles.
 fn above(session: &AppState, onlanguage: Callback<Language>) -> Html {
     let cluster = session.cluster();
     html! {

@@ -1,5 +1,5 @@
-//! What stands across the page while it does not show Raft as the paper has it: the rules that are
-//! broken, and the property that fell.
+//! The banner across the page while it does not show Raft as the paper has it: the broken rules and
+//! the violated property.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// What the banner is about.
+/// Properties of [`Banner`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct BannerProps {
     /// The cluster.

@@ -4,7 +4,7 @@ use wasm_bindgen::JsValue;
 use web_sys::{DragEvent, File};
 use yew::prelude::*;
 
-/// What takes a file that is dropped, and whether one is held over the page.
+/// The handlers for dropping a file, and whether one is being dragged over the page.
 pub struct Dropping {
     /// Whether a file is held over the page.
     pub is_near: bool,

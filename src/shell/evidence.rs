@@ -1,6 +1,6 @@
-//! What decided a sentence of the column that says why: it stands out on the table, the condition of
-//! Figure 2 has the values of that moment, and the future in which a rule is the other way round is one
-//! press away.
+//! The evidence for a sentence in the Why column: the deciding values are highlighted on the table,
+//! the condition of Figure 2 is filled in with that moment's values, and one press opens the future
+//! in which a rule is toggled.
 
 use std::rc::Rc;
 
@@ -34,7 +34,7 @@ impl PartialEq for EvidenceProps {
     }
 }
 
-/// What decided a sentence.
+/// The evidence for a sentence: the values and the condition that decided it.
 #[component]
 pub fn Evidence(props: &EvidenceProps) -> Html {
     let shared = use_shared();

@@ -83,7 +83,7 @@ pub fn open_course(shared: &Shared, name: String) {
     });
 }
 
-/// What there is to do with a file; what is wrong with it, and where in it.
+/// Reads a file into the action that opens it, or else an error with its location in the file.
 async fn read(file: File) -> Result<Action, (String, Sentence)> {
     if file.size() > MAX_FILE_BYTES as f64 {
         let most = (MAX_FILE_BYTES >> 20).into();

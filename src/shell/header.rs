@@ -12,13 +12,13 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What the header shows.
+/// Properties of [`Header`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct HeaderProps {
-    /// What is open beside the table.
+    /// The panel that is open beside the table.
     #[prop_or_default]
     pub panel: Option<Panel>,
-    /// What the middle of the page shows.
+    /// The view in the middle of the page.
     #[prop_or_default]
     pub view: View,
     /// Takes a language that was chosen.
@@ -57,7 +57,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     }
 }
 
-/// What is needed now and then: what can be set, and what concerns the page.
+/// The menu of less frequent controls: the cluster's settings and those of the page.
 fn menu(shared: &Shared, props: &HeaderProps) -> Html {
     let panel = |panel: Panel, key: Key, key_name: &'static str| {
         html! {

@@ -48,8 +48,8 @@ pub fn of_this_tab() -> Option<Result<AppState, Notice>> {
     Some(bring_back(&text_of_this_tab()?))
 }
 
-/// What the last session was, in whichever tab, is put where [`bring_last_back`] finds it: another
-/// one is going to take its place.
+/// Copies the last session, from whichever tab, to where [`bring_last_back`] finds it, before
+/// another one replaces it.
 pub fn put_last_away() {
     if let (Some(text), Some(storage)) = (read(local_storage(), SESSION), local_storage()) {
         // What can't be kept can't be brought back; nothing else is lost.
@@ -89,7 +89,7 @@ pub fn bring_last_back(shared: &Shared) {
     }
 }
 
-/// What was kept last, and when.
+/// The autosave state: the latest session, and when it was last saved.
 #[derive(Default)]
 struct Keeper {
     latest: Option<AppState>,

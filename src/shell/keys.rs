@@ -12,7 +12,7 @@ use yew::prelude::*;
 use crate::ui::browser;
 use crate::ui::shared::Shared;
 
-/// What a key does.
+/// The effect of a key press.
 #[derive(Clone, PartialEq, Debug)]
 enum Meaning {
     Act(Action),
@@ -65,7 +65,7 @@ pub const KEYS: [(&str, Key); 37] = [
     ("Esc", key!("keys-close")),
 ];
 
-/// What moves a slider that has the focus.
+/// The keys that move a focused slider.
 const SLIDER_KEYS: [&str; 8] =
     ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End"];
 
@@ -115,7 +115,7 @@ fn meaning(key: &str) -> Option<Meaning> {
     Some(Meaning::Act(action))
 }
 
-/// What a key does together with Control, or Command on a Mac.
+/// The effect of a key pressed with Control, or Command on a Mac.
 fn meaning_with_control(key: &str, shift: bool) -> Option<Meaning> {
     match (key, shift) {
         ("z", false) => Some(Meaning::Act(Action::Travel(TravelAction::Undo))),

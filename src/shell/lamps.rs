@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// What the lamps tell of.
+/// Properties of [`Lamps`].
 #[derive(Clone, PartialEq, Properties)]
 struct LampsProps {
     violated: Option<Property>,

@@ -138,8 +138,8 @@ extern "C" {
     fn fetch_patiently(path: &str, how: &RequestInit) -> Result<Promise, JsValue>;
 }
 
-/// What changes the language of the page. The choice holds for this visit and the next. The texts
-/// that are late are spoken when they come, unless another language has been chosen meanwhile.
+/// Returns a callback that changes the page's language, for this visit and the next. Texts that
+/// load late are applied when they arrive, unless another language has been chosen meanwhile.
 #[hook]
 pub fn use_choice(
     shared: &Shared,

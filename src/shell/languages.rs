@@ -8,7 +8,7 @@ use crate::ui::choice::use_choice;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
-/// What happens to a choice.
+/// Properties of [`Languages`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LanguagesProps {
     /// Takes the language that was chosen.

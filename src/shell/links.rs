@@ -24,7 +24,7 @@ fn fragment() -> Option<String> {
 /// The run in the address, if there is one.
 ///
 /// # Errors
-/// What is wrong with it.
+/// A notice that says why the link can't be read.
 pub fn linked() -> Option<Result<Saved, Notice>> {
     Some(link::from_fragment(&fragment()?).map_err(Notice::Link))
 }

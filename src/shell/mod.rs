@@ -1,5 +1,5 @@
-//! What lies round the table: the header, the actions below, the column that says why; how the page
-//! begins, what it keeps, and the keys.
+//! The frame around the table: the header, the actions below, the Why column; also startup, storage
+//! and keyboard shortcuts.
 
 pub mod actions;
 pub mod app;

@@ -1,4 +1,4 @@
-//! What is said of the last thing that was asked for, and what helps where the run is full.
+//! The notice about the user's last action, and the remedies for a run that is full.
 
 use cluster::Refusal;
 use cluster::history::{Branch, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS};
@@ -12,10 +12,10 @@ use crate::ui::shared::use_shared;
 /// The id of the line, for the field that it is about.
 pub(super) const NOTICE: &str = "notice";
 
-/// What a notice is shown with.
+/// Properties of [`NoticeLine`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct NoticeProps {
-    /// What is said; `None` for nothing.
+    /// The notice to show, if any.
     pub notice: Option<Notice>,
     /// Why no run can go on from here.
     pub reason_not_to_go_on: Option<Refusal>,

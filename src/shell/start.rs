@@ -65,7 +65,7 @@ fn fresh_session(options: &AddressOptions) -> AppState {
     AppState::new(Settings { seed, ..settings }).expect("the settings are in order")
 }
 
-/// What the address opens: `?props` what is printed, `?exam=17` a question.
+/// The panel requested by the URL: `?props` for the paper props, `?exam=17` for a question.
 fn requested_panel() -> Option<Panel> {
     let query = query()?;
     let panels = [("props", Panel::Props), ("exam", Panel::Exam)];

@@ -1,4 +1,4 @@
-//! What is drawn anew while somebody types, or does what doesn't concern the stage, counted in a browser.
+//! Browser tests that count re-renders during typing, and during actions that don't concern the stage.
 
 use cluster::Settings;
 use gloo_timers::callback::Timeout;

@@ -1,4 +1,4 @@
-//! What the middle of the page shows, to be chosen.
+//! The switch between the views in the middle of the page.
 
 use share::View;
 use state::UiAction;
@@ -9,7 +9,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
-/// What is shown now.
+/// Properties of [`Views`]: the current view.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ViewsProps {
     /// The view.

@@ -15,7 +15,7 @@ use yew::prelude::*;
 use crate::shell::evidence::Evidence;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What can be read of: the name of a topic.
+/// The topics by which the column can be filtered, each with its label.
 const TOPICS: [(Option<ReasonTopic>, Key); 4] = [
     (None, key!("why-topic-all")),
     (Some(ReasonTopic::Election), key!("why-topic-elections")),
@@ -23,7 +23,7 @@ const TOPICS: [(Option<ReasonTopic>, Key); 4] = [
     (Some(ReasonTopic::Commit), key!("why-topic-commits")),
 ];
 
-/// What the column shows.
+/// Properties of [`Why`]: the run and the moments to explain.
 #[derive(Clone, Properties)]
 pub struct WhyProps {
     /// The run.
@@ -34,7 +34,7 @@ pub struct WhyProps {
     pub past: Rc<VecDeque<Rc<Moment>>>,
     /// Whether there is time to read of every step.
     pub readable: bool,
-    /// What can be done while the clock stands; nothing while it runs.
+    /// A hint on what to do while the clock is stopped; `None` while it runs.
     pub still: Option<AttrValue>,
 }
 
@@ -90,7 +90,7 @@ pub fn Why(props: &WhyProps) -> Html {
     }
 }
 
-/// What is to be told of.
+/// The drop-down that filters the column by topic.
 fn topics(shared: &Shared, chosen: &UseStateHandle<usize>) -> Html {
     let onchange = {
         let chosen = chosen.clone();
@@ -171,7 +171,7 @@ fn go_along(event: KeyboardEvent) {
     }
 }
 
-/// What came between two reasons. It changes all the time, and nobody wants to hear that.
+/// A summary of the steps between two reasons. It changes constantly, so screen readers don't announce it.
 fn fold(shared: &Shared, line: &ReasonLine, above: Option<&ReasonLine>) -> Html {
     let &ReasonLine::Folded { heartbeats, committed, is_quiet } = line else {
         return html! {};

@@ -9,10 +9,10 @@ use yew::prelude::*;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What is shown of the clients.
+/// Properties of [`Client`]: the clients' recent traffic.
 #[derive(Clone, PartialEq, Properties)]
 pub struct ClientProps {
-    /// What was said lately, the latest first.
+    /// The recent requests and replies, the latest first.
     pub news: Vec<ClientNews>,
     /// How many wait for an answer.
     pub waiting: usize,
@@ -69,7 +69,7 @@ fn thread(layout: &Layout, spot: &Rect, news: &ClientNews) -> Option<Html> {
     })
 }
 
-/// What was said. An answer comes from its server, for those who like to see things move.
+/// Renders one request or reply. A reply moves in from its server, unless motion is reduced.
 fn line(shared: &Shared, layout: &Layout, spot: &Rect, news: &ClientNews) -> Html {
     let text = text(shared, news);
     let from = layout.places.get(news.server.slot()).map_or(spot.center, |place| place.center);

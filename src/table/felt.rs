@@ -1,4 +1,4 @@
-//! What lies under sheets and notes: the felt, the walls of a split, cut links, and a candidate's
+//! The layer under sheets and notes: the felt, the walls of a split, cut links, and a candidate's
 //! votes at its edge, each in the direction of the voter.
 
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What the table shows.
+/// Properties of [`Table`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TableProps {
     /// The cluster.
@@ -25,7 +25,7 @@ pub struct TableProps {
     pub pieces: Vec<Pieces>,
     /// The note that the latest step handed over.
     pub delivered: Option<Rc<Envelope>>,
-    /// What carries each note under way; none where nobody could follow them.
+    /// The lane of each note under way; empty when nobody could follow them.
     pub routes: Vec<Lane>,
 }
 
@@ -58,7 +58,7 @@ pub fn Table(props: &TableProps) -> Html {
     }
 }
 
-/// What the table is called for those who hear the page: with the links that are cut.
+/// The table's label for screen readers, including the links that are cut.
 fn label(shared: &Shared, cuts: &[CutLink]) -> String {
     let ways = cuts.iter().flat_map(|link| {
         let back = link.both_ways.then_some((link.to, link.from));
@@ -160,7 +160,7 @@ fn wall((from, to): (Point, Point)) -> Html {
     }
 }
 
-/// What carries a note: a line from its sender to its receiver.
+/// A note's route: a line from its sender to its receiver.
 fn route(layout: &Layout, note: &Envelope, lane: &Lane) -> Html {
     html! {
         <g class={term_class(note.message.term())}>

@@ -1,4 +1,4 @@
-//! What the rings on the table mean: who decides, how many have agreed, and how many must.
+//! The legend of the rings on the table: who decides, how many have agreed, and how many must.
 
 use std::rc::Rc;
 

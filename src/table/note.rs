@@ -14,7 +14,7 @@ use crate::ui::icon::Icon;
 use crate::ui::names::term_class;
 use crate::ui::shared::use_shared;
 
-/// What a note shows.
+/// Properties of [`Note`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct NoteProps {
     /// The note with its words.

@@ -1,4 +1,4 @@
-//! What moves: once a frame the clock goes on, and notes and timers are put where they belong.
+//! Animation: once a frame the clock advances, and notes and timers are moved into position.
 //!
 //! Only when an event is due does the page draw anything anew; in between, nothing but positions
 //! change, and they are written to the elements directly. While nothing moves, no frame is asked for.
@@ -29,7 +29,7 @@ const ANIMATION_MS: (f64, f64) = (150.0, 1200.0);
 /// How long it takes to hand a note over while the clock stands.
 const HAND_OVER_MS: f64 = 600.0;
 
-/// What is drawn from.
+/// The data from which a frame is painted.
 #[derive(Clone, PartialEq)]
 pub struct FrameInput {
     /// The cluster.
@@ -62,7 +62,7 @@ pub struct TapeScale {
     pub left: Callback<()>,
 }
 
-/// Who moves what moves.
+/// A shared handle that positions the moving elements: notes, timers and the tape's cursor.
 #[derive(Clone, Default)]
 pub struct Painter(Rc<RefCell<Canvas>>);
 
@@ -85,7 +85,7 @@ struct Canvas {
     cursor: Option<HtmlElement>,
     /// The window that the time has left.
     tape_left: Option<TapeWindow>,
-    /// What was painted last; nothing if there is something new to paint from.
+    /// The time and the moving note that were painted last; `None` if a repaint is due.
     painted: Option<(Micros, Option<(EnvelopeId, f64)>)>,
     moment: Instant,
     /// None before the page is drawn, and once it is gone.
@@ -161,7 +161,7 @@ impl Painter {
 }
 
 impl Canvas {
-    /// What was painted holds no more: the next frame paints anew, if nobody does before.
+    /// Marks the painting as stale: the next frame repaints, unless something does so earlier.
     fn invalidate(&mut self) {
         self.painted = None;
         self.frames.iter().for_each(Frames::request);
@@ -386,7 +386,7 @@ fn moves(session: &AppState) -> bool {
     session.is_playing() || session.animation().is_some()
 }
 
-/// What turns wall time into virtual time.
+/// The per-frame driver that turns wall time into virtual time.
 struct FrameClock {
     clock: Rc<Cell<f64>>,
     shared: Shared,

@@ -17,10 +17,10 @@ use crate::ui::shared::{Shared, use_shared};
 /// How many characters a cell holds beside the entry's term.
 const CELL_CHARS: usize = 2;
 
-/// What a sheet shows.
+/// Properties of [`Sheet`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SheetProps {
-    /// What stands on it.
+    /// The sheet's contents.
     pub sheet: Rc<scene::Sheet>,
     /// Where it lies.
     pub rect: Rect,
@@ -32,7 +32,7 @@ pub struct SheetProps {
     /// Whether the reader plays this server.
     #[prop_or_default]
     pub taken: bool,
-    /// Who plays it in a room; empty for nobody else.
+    /// The other people who play this server in a room; empty if there are none.
     #[prop_or_default]
     pub player: AttrValue,
     /// Whether a note waits here for the reader's answer.
@@ -44,7 +44,7 @@ pub struct SheetProps {
     /// Whether the latest step did something to it.
     #[prop_or_default]
     pub acted: bool,
-    /// What the latest step changed, and why.
+    /// The caption: what the latest step changed, and why.
     pub caption: AttrValue,
     /// Why its timer can't run out now.
     pub no_timeout: Option<AttrValue>,
@@ -114,7 +114,7 @@ pub fn Sheet(props: &SheetProps) -> Html {
     }
 }
 
-/// What is not on the disk yet stands on the sheet in pencil.
+/// The CSS class that shows a value in pencil while it is not yet on disk.
 fn pencil(is_unwritten: bool) -> Option<&'static str> {
     is_unwritten.then_some("pencil")
 }
@@ -123,7 +123,7 @@ fn in_pencil(shared: &Shared, is_unwritten: bool) -> Option<AttrValue> {
     is_unwritten.then(|| shared.text(key!("sheet-unwritten")))
 }
 
-/// What programs are told of its part in the cluster.
+/// The value of the sheet's `data-member` attribute.
 fn member(membership: Membership) -> &'static str {
     match membership {
         Membership::Member => "voter",
@@ -141,7 +141,7 @@ fn style(props: &SheetProps) -> String {
     )
 }
 
-/// What the sheet is called for those who hear the page.
+/// The sheet's label for screen readers.
 fn label(shared: &Shared, props: &SheetProps) -> String {
     let sheet = &*props.sheet;
     let parts = [
@@ -196,7 +196,7 @@ fn second_line(shared: &Shared, props: &SheetProps) -> Html {
     }
 }
 
-/// What a server is, in a word or two.
+/// A server's role or condition, in a word or two.
 pub(crate) fn state(shared: &Shared, sheet: &scene::Sheet) -> AttrValue {
     match (sheet.state, sheet.membership) {
         (NodeState::Crashed, _) => shared.text(key!("state-crashed")),
@@ -219,7 +219,7 @@ fn voted(shared: &Shared, sheet: &scene::Sheet) -> String {
     }
 }
 
-/// What is in the head: after a crash, nothing.
+/// The server's volatile state; after a crash there is none.
 fn head(shared: &Shared, sheet: &scene::Sheet) -> Html {
     let Some(commit) = sheet.commit else {
         return html! { <span class="sheet-empty">{ shared.text(key!("sheet-forgotten")) }</span> };
@@ -257,7 +257,7 @@ struct SheetButtonsProps {
     no_request: Option<AttrValue>,
 }
 
-/// What can be done to a server.
+/// The buttons that act on a server.
 #[component]
 fn SheetButtons(props: &SheetButtonsProps) -> Html {
     let shared = use_shared();
@@ -401,7 +401,7 @@ fn whole(cell: &Cell) -> Html {
     }
 }
 
-/// What an entry carries, in full.
+/// An entry's payload, in full.
 fn carried(cell: &Cell) -> String {
     match cell.payload.members() {
         Some(members) => members.to_string(),
@@ -468,7 +468,7 @@ pub(crate) fn short_members(members: Configuration) -> String {
     }
 }
 
-/// What the leader holds about this log: up to where it is known to be equal, and what goes next.
+/// The leader's markers for this log: `matchIndex` and `nextIndex`.
 fn marks(shared: &Shared, sheet: &scene::Sheet) -> Html {
     let Some((next_index, match_index, term)) = sheet.marks else {
         return html! { <div class="log-marks"></div> };

@@ -41,7 +41,7 @@ const CLIENT_STEPS: usize = 200;
 /// How many lines the clients have.
 const CLIENT_LINES: usize = 2;
 
-/// What the stage shows.
+/// Properties of [`Stage`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
     /// The cluster.
@@ -70,9 +70,9 @@ pub struct StageProps {
     pub seats: ServerSet,
     /// The one of them that is asked.
     pub asked: Option<ServerId>,
-    /// Who plays each server in a room, S1 first; empty where nobody does.
+    /// The players of each server in a room, S1 first; empty where there are none.
     pub players: Players,
-    /// Who moves what moves.
+    /// The painter that moves notes and timers.
     pub painter: Painter,
 }
 
@@ -144,7 +144,7 @@ impl StageProps {
         self.scrubbing && !self.readable
     }
 
-    /// What is drawn as notes. Under a hand that races each would flash up for one frame.
+    /// The envelopes to draw as notes. None during fast scrubbing: each would flash up for one frame.
     fn envelopes(&self) -> &[Rc<Envelope>] {
         if self.hand_races() { &[] } else { self.cluster.network().envelopes() }
     }
@@ -267,7 +267,7 @@ impl StageProps {
         own.map(|(_, text)| text.into()).unwrap_or_default()
     }
 
-    /// What went between clients and servers a moment ago.
+    /// The recent requests and replies between clients and servers.
     fn client_news(&self) -> Vec<ClientNews> {
         let recent = self.past.range(self.past.len().saturating_sub(CLIENT_STEPS)..);
         let events = recent.flat_map(|moment| moment.events.iter());

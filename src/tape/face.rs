@@ -1,4 +1,4 @@
-//! What is drawn on the tape.
+//! The drawing of the tape: its axis, bands and marks.
 
 use std::fmt::Write;
 use std::rc::Rc;
@@ -21,7 +21,7 @@ const MOST_COUNTED: usize = 99;
 /// Space beside the letters in a band, in pixels.
 const BAND_PADDING_PX: f64 = 10.0;
 
-/// What lies on the strip.
+/// Properties of [`TapeAxis`]: the shapes on the strip.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct TapeAxisProps {
     pub(super) shapes: Rc<Shapes>,
@@ -77,7 +77,7 @@ fn band(shared: &Shared, band: &Band, strip: Strip, end: f64) -> Html {
     }
 }
 
-/// What can be written in a band, the longest first.
+/// The possible labels of a band, the longest first.
 fn texts(shared: &Shared, band: &Band) -> Vec<String> {
     let (first, last) = (*band.terms.start(), *band.terms.end());
     if band.is_merged() {
@@ -105,7 +105,7 @@ pub(super) struct MarksProps {
     pub(super) past: Option<u64>,
 }
 
-/// What happened, as buttons: one of them is reached with Tab, the others from there with the
+/// The run's marks, as buttons: one of them is reached with Tab, the others from there with the
 /// arrow keys.
 #[component]
 pub(super) fn Marks(props: &MarksProps) -> Html {

@@ -27,7 +27,7 @@ const REST_MS: u32 = 150;
 /// The height of a line, for wheels that count lines.
 const LINE_PX: f64 = 18.0;
 
-/// What is shown of the run.
+/// The visible span of the run.
 #[derive(Clone, Copy)]
 pub(super) struct ShownSpan {
     pub(super) unit: TapeUnit,
@@ -39,7 +39,7 @@ pub(super) struct ShownSpan {
     pub(super) end: Micros,
 }
 
-/// What the strip listens to.
+/// The strip's pointer and wheel handlers.
 pub(super) struct Gestures {
     pub(super) down: Callback<PointerEvent>,
     pub(super) moved: Callback<PointerEvent>,
@@ -74,7 +74,7 @@ struct Grip {
     rest: Cell<Option<Timeout>>,
 }
 
-/// What this strip listens to, and does with it.
+/// Creates the gesture handlers for this strip.
 #[hook]
 pub(super) fn use_gestures(
     strip: &NodeRef,
@@ -251,7 +251,7 @@ impl Grip {
         self.fingers.borrow().iter().any(goes)
     }
 
-    /// What is to be read is there as soon as the hand rests, also where the tape is gone by then.
+    /// Starts scrubbing, and ends it as soon as the hand rests, even if the tape is gone by then.
     fn rest_soon(self: &Rc<Self>) {
         self.shared.act(UiAction::Scrub(true));
         let grip = self.clone();

@@ -36,7 +36,7 @@ use crate::ui::shared::{Shared, use_shared};
 /// How far the keys for a second go.
 const SECOND_US: Micros = 1_000_000;
 
-/// What the button for the latest part shows: a second, or a hundred events.
+/// The span shown by the button for the latest part: a second, or a hundred events.
 const LAST_US: Micros = 100 * EVENT_US;
 
 /// How much one press of a zoom button changes the span that is shown.
@@ -52,7 +52,7 @@ const LEAST_FONT_PX: f64 = 12.0;
 /// A thumb needs so much room, in pixels.
 const THUMB_PX: f64 = 44.0;
 
-/// What the tape shows.
+/// Properties of [`Tape`].
 #[derive(Clone, Properties)]
 pub struct TapeProps {
     /// The run.
@@ -74,7 +74,7 @@ pub struct TapeProps {
     pub server: ServerId,
     /// Whether the bookmarks are open.
     pub bookmarks_open: bool,
-    /// Who moves the cursor.
+    /// The painter that moves the cursor.
     pub painter: Painter,
 }
 
@@ -258,7 +258,7 @@ impl Zoom {
     }
 }
 
-/// What the cursor stands at, in words.
+/// Describes the cursor's position: time, term, leader and place.
 fn value_text(props: &TapeProps, shared: &Shared) -> String {
     let cluster = &props.cluster;
     let leader = cluster.leader();
@@ -302,7 +302,7 @@ fn use_slider_keys(props: &TapeProps, shared: &Shared) -> Callback<KeyboardEvent
     })
 }
 
-/// What lies on the strip; it is laid out anew only when there is a new mark or another window.
+/// The shapes on the strip; they are laid out anew only when there is a new mark or another window.
 #[hook]
 fn use_shapes(
     texts: &Rc<Texts>,

@@ -111,7 +111,7 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
     }
 }
 
-/// What a server does here and there, with its sheet after it.
+/// Renders a server's step in each of the two traces, with its sheet afterward.
 fn compared(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) -> Html {
     let descriptions = runs[0].borrow().tell_difference(&runs[1].borrow(), difference, texts);
     let state = |(moment, _): &(Option<ObservedMoment>, String)| {

@@ -25,7 +25,7 @@ const KEPT: &str = "raft-workshop-traces";
 pub struct CourseTrace {
     name: String,
     text: String,
-    /// What the rule says that it breaks first, and which one that is in the order of the paper.
+    /// The text of the first rule that the trace breaks; `order` is that rule's position in the paper.
     says: Key,
     order: Option<usize>,
 }
@@ -50,7 +50,7 @@ pub fn unpack(packed: &str) -> Vec<CourseTrace> {
     traces
 }
 
-/// What the course shows, and who closes it.
+/// Properties of [`Course`]: the traces and the callbacks for leaving it.
 #[derive(Clone, PartialEq, Properties)]
 pub struct CourseProps {
     /// The words.

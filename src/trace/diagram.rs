@@ -41,7 +41,7 @@ const SIGNS: [(Sample, Key); 11] = [
     (Sample::UnderWay, key!("trace-sign-one-end")),
 ];
 
-/// What is drawn.
+/// Properties of [`TraceDiagram`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TraceDiagramProps {
     /// The words.
@@ -113,7 +113,7 @@ pub fn TraceDiagram(props: &TraceDiagramProps) -> Html {
     }
 }
 
-/// What the signs mean.
+/// The legend of the diagram's signs.
 pub(super) fn signs(texts: &Texts) -> Html {
     html! {
         <details class="trace-signs">
@@ -229,7 +229,7 @@ fn in_words(texts: &Texts, moment: &ObservedMoment) -> String {
     format!("{line}: {}", moment.sentence(texts))
 }
 
-/// What the pointer is at, in words: a line, or the one that the arrow of a message belongs to.
+/// The card that describes the line under the pointer, or the line that a message's arrow belongs to.
 fn card(
     props: &TraceDiagramProps,
     window: &ScrollWindow,

@@ -1,4 +1,5 @@
-//! What Raft says to a trace: its properties, what it does not allow, and why it does the rest. Each leads to its line.
+//! The findings on a trace: Raft's properties, the breaches of its rules, and the reasons for the
+//! other steps. Each links to its line.
 
 use observed::{ObservedMoment, ObservedRun, RULES, TraceBreach};
 use text::{Key, Texts, key};

@@ -17,14 +17,14 @@ const SHOWN_LETTERS: usize = 300;
 /// For so many milliseconds lines are looked at: what it takes depends on the patterns, which can be a stranger's.
 const MOST_MS: f64 = 300.0;
 
-/// What is shown of a log.
+/// Properties of [`TraceLog`]: the log and the patterns to read it with.
 #[derive(Clone, Properties)]
 pub struct TraceLogProps {
     /// The words of the page.
     pub texts: Rc<Texts>,
     /// The beginning of the log.
     pub log: AttrValue,
-    /// What its lines tell, if that can be read.
+    /// The patterns by which its lines are recognized; `None` if they can't be parsed.
     pub description: Rc<Option<TraceDescription>>,
     /// A pattern is wanted that fits this line.
     pub onadd: Callback<String>,

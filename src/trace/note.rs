@@ -30,7 +30,7 @@ pub(super) fn note(texts: &Texts, moment: &ObservedMoment, style: Option<String>
     }
 }
 
-/// What has become of a message, if the line tells, with the class of its color.
+/// The outcome of a message, if the line tells it, with the CSS class of its color.
 pub(super) fn answer(texts: &Texts, moment: &ObservedMoment) -> Option<(&'static str, String)> {
     if matches!(moment.event, ObservedEvent::Lost(_)) {
         return Some(("trace-no", format!("✗ {}", texts.get(key!("diagram-sign-lost")))));

@@ -1,4 +1,4 @@
-//! What the page does with a trace: it has the program come that shows it.
+//! Opening a trace: the page loads the separate program that shows it.
 
 use js_sys::{Function, Promise, Reflect, global};
 use lesson::is_lesson;
@@ -16,7 +16,7 @@ use crate::ui::entry;
 /// Under which name the program offers its function.
 pub(super) const FUNCTION: &str = "openTrace";
 
-/// What the address has a trace of the course under.
+/// The query parameter that names a trace of the course.
 pub(crate) const PARAM: &str = "trace";
 
 /// How much of a file says what it is.

@@ -1,4 +1,4 @@
-//! What a trace may do beyond the plainest Raft: a switch for each option.
+//! A switch for each option that allows a trace to go beyond basic Raft.
 
 use observed::{TraceOption, TraceOptions};
 use text::{Texts, key};

@@ -34,13 +34,13 @@ const FILE: &str = "words.txt";
 /// The longest patterns that fit in a link, in bytes.
 const MOST_IN_LINK: usize = 2_000;
 
-/// What is most often told.
+/// The most common placeholders of a pattern, listed in the help text.
 const FIELDS: &str = "{server}, {term}, {votedFor}, {log}, {commit}, {from}";
 
-/// What is said where the browser does not let the page copy.
+/// The notice shown when the browser does not let the page copy.
 const NOT_COPIED: Key = key!("share-not-copied");
 
-/// What a line can tell, as a description begins its own.
+/// The events that a log line can report, written as a line of a description begins.
 const EVENTS: [&str; 13] = [
     "state",
     "candidate",
@@ -57,7 +57,7 @@ const EVENTS: [&str; 13] = [
     SHIVIZ,
 ];
 
-/// What stands before a parser expression of ShiViz, and the usual one.
+/// The keyword before a `ShiViz` parser expression; `USUAL_PARSER` is the usual expression.
 const SHIVIZ: &str = "shiviz";
 const USUAL_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 

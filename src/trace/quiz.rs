@@ -1,4 +1,4 @@
-//! What the reader of an exercise is asked: first for the line, then for the rule. The checker has the answers.
+//! The questions of an exercise: first the line, then the rule. The checker has the answers.
 
 use std::cmp::Ordering;
 
@@ -16,10 +16,10 @@ const CHOICES: usize = 4;
 /// After so many wrong lines the right one can be shown.
 const TRIES: u32 = 2;
 
-/// What makes a trace an exercise.
+/// The data and callbacks that make a trace an exercise.
 #[derive(Clone, PartialEq)]
 pub struct TraceExercise {
-    /// What is wrong in the code behind it: that is told at the end.
+    /// The bug in the code behind the trace, revealed at the end.
     pub mistake: Option<Key>,
     /// Line and rule have been found.
     pub onfound: Callback<()>,
@@ -45,7 +45,7 @@ impl QuizStage {
     }
 }
 
-/// What is asked now, and what can be answered.
+/// The context for rendering the current question and its choices.
 pub(super) struct Quiz<'a> {
     pub(super) texts: &'a Texts,
     pub(super) run: &'a ObservedRun,

@@ -40,7 +40,7 @@ impl SharedRun {
         Self { run: Rc::new(ObservedRun::of(text).into()), file, words: None, options: None }
     }
 
-    /// The same file, to be read anew with these options.
+    /// A fresh run of the same file, to be read anew with these options.
     pub(super) fn with_options(&self, options: TraceOptions) -> Self {
         Self { run: Rc::default(), options: Some(options), ..self.clone() }
     }
@@ -50,7 +50,7 @@ impl SharedRun {
         self.options.unwrap_or(self.borrow().progress().summary.options)
     }
 
-    /// What has been read.
+    /// The run as far as it has been read.
     pub(super) fn borrow(&self) -> Ref<'_, ObservedRun> {
         self.run.borrow()
     }
@@ -60,7 +60,7 @@ impl SharedRun {
         self.borrow().progress().bytes as f64 / self.file.as_ref().map_or(0.0, Blob::size).max(1.0)
     }
 
-    /// What tells it from others that are open.
+    /// An id that distinguishes it from the other open traces.
     pub(super) fn id(&self) -> usize {
         Rc::as_ptr(&self.run).addr()
     }

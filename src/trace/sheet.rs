@@ -13,11 +13,11 @@ const CELLS: usize = 6;
 /// So many of those that were torn off are shown beside the log.
 const TORN_CELLS: usize = 2;
 
-/// What stands on a sheet.
+/// The contents of a server's sheet in a trace.
 pub(super) struct TraceSheet<'a> {
     pub(super) name: &'a str,
     pub(super) state: &'a ObservedState,
-    /// What the line has changed, and the log before it; for the server that acted.
+    /// The line's changes, and the log before them; only for the server that acted.
     pub(super) change: Option<(&'a StateChange, Option<&'a ObservedLog>)>,
     /// Where it lies.
     pub(super) style: Option<String>,
@@ -112,13 +112,13 @@ impl TraceSheet<'_> {
     }
 }
 
-/// What a server is, in a word.
+/// A server's role in a word, or that it has crashed.
 pub(super) fn standing(texts: &Texts, state: &ObservedState, is_crashed: bool) -> String {
     let key = is_crashed.then_some(key!("state-crashed")).or(state.role.map(role_key));
     key.map_or_else(|| "?".to_owned(), |key| texts.get(key))
 }
 
-/// The same role of a server of ours.
+/// Converts an observed role to the simulator's [`RoleKind`].
 pub(super) fn role_kind(role: ObservedRole) -> RoleKind {
     match role {
         ObservedRole::Follower => RoleKind::Follower,

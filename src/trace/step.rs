@@ -1,4 +1,4 @@
-//! What has happened in the line that is shown: in words, with what Raft does not allow of it.
+//! The description of the current line, with its breaches of Raft's rules.
 
 use observed::{ObservedMoment, ObservedState, TraceBreach};
 use text::{Key, Texts, key};

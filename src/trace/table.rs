@@ -23,7 +23,7 @@ const SMALL_NOTE_REM: f64 = 0.85;
 /// In how many steps the table is looked through for a free place, each way.
 const STEPS: u8 = 40;
 
-/// What lies on the table.
+/// Properties of [`TraceTable`]: the servers and the moment to show.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct TraceTableProps {
     pub(super) texts: Rc<Texts>,

@@ -8,7 +8,7 @@ use super::walk::Walk;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 
-/// What goes through the lines.
+/// The slider and buttons that move through the trace's lines.
 pub(super) fn tape(texts: &Texts, walk: &Walk) -> Html {
     let Walk { at, last, plays, breaches, go, play } = walk;
     let at = *at;

@@ -1,4 +1,4 @@
-//! What is shown of a trace.
+//! The main view of a trace.
 
 use std::rc::Rc;
 
@@ -30,7 +30,7 @@ pub(super) const STYLE: &str = include_str!("../../static/style/trace.css");
 /// So many wrong steps are marked, and can be gone to: what comes after the first one may follow from it.
 const MARKED: usize = 200;
 
-/// What is shown, and who closes it.
+/// Properties of [`TraceView`]: the trace and the callbacks of its controls.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TraceViewProps {
     /// The words.
@@ -146,7 +146,7 @@ fn extent(texts: &Texts, shared: &SharedRun, oncancel: Option<Callback<MouseEven
     }
 }
 
-/// What can be shown instead of the table.
+/// The buttons that show the diagram or the logs instead of the table.
 fn views(texts: &Texts, shown: View, turn: &Callback<View>) -> Html {
     let button = |(view, name, key_name): (View, _, &'static str)| {
         html! { <Button name={texts.get(name)} {key_name} pressed={view == shown} onclick={turn.reform(move |_| view)} /> }

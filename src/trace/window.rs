@@ -1,4 +1,4 @@
-//! What lies over the page: a trace from a file, or the course.
+//! The overlay that shows a trace from a file, or the course.
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::course::{Course, CourseTrace};
 use super::patterns::TracePatterns;
 
-/// What is looked at.
+/// The source of the traces to show.
 #[derive(Clone, PartialEq)]
 pub enum TraceSource {
     /// A file.
@@ -28,12 +28,12 @@ pub enum TraceSource {
     },
 }
 
-/// What is shown, and who closes it.
+/// Properties of [`TraceWindow`]: the source and the callbacks for leaving it.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TraceWindowProps {
     /// The words.
     pub texts: Rc<Texts>,
-    /// What is looked at.
+    /// The file or course to show.
     pub source: TraceSource,
     /// It is closed.
     pub onclose: Callback<()>,

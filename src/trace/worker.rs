@@ -1,5 +1,5 @@
-//! What runs in the worker: it reads a file in slices, judges it, and sends the page what its lines tell. It is ended
-//! from outside.
+//! The code of the trace worker: it reads a file in slices, checks it, and sends the page what its
+//! lines tell. It is terminated from outside.
 
 use std::io::{self, BufReader, Read};
 

@@ -1,4 +1,4 @@
-//! What the page asks of the browser: its address, its memory, its clock.
+//! Access to the browser: its URL, its storage, its clock.
 
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Storage;
@@ -54,7 +54,7 @@ pub fn print() {
     }
 }
 
-/// What the address asks for under this name.
+/// The value of this query parameter in the URL.
 #[must_use]
 pub fn query_param(name: &str) -> Option<String> {
     query()?.get(name)
@@ -157,19 +157,19 @@ pub fn toggle_theme() {
     }
 }
 
-/// What the browser keeps for later visits; `None` if it keeps nothing.
+/// The storage that lasts across visits; `None` if the browser offers none.
 #[must_use]
 pub fn local_storage() -> Option<Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
-/// What it keeps for this tab, through a reload.
+/// The storage of this tab, which survives a reload.
 #[must_use]
 pub fn session_storage() -> Option<Storage> {
     web_sys::window()?.session_storage().ok()?
 }
 
-/// What has the focus, unless it is the page as a whole.
+/// The focused element, unless that is the page's body.
 #[must_use]
 pub fn focused() -> Option<web_sys::HtmlElement> {
     let focused = web_sys::window()?.document()?.active_element()?;

@@ -4,12 +4,12 @@ use yew::prelude::*;
 
 use crate::ui::icon::Icon;
 
-/// What a button is like.
+/// Properties of [`Button`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ButtonProps {
     /// Its name, for eyes and screen readers alike.
     pub name: AttrValue,
-    /// What happens.
+    /// Called on a click.
     pub onclick: Callback<MouseEvent>,
     /// The key that does the same, as written on it.
     #[prop_or_default]

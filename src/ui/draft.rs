@@ -1,5 +1,5 @@
-//! What is being typed and the page's state does not know of yet: a key that is pressed draws the
-//! field anew and nothing else.
+//! Text that is being typed and is not in the page's state yet, so that a key press re-renders only
+//! the field.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -48,7 +48,7 @@ impl Draft {
     }
 }
 
-/// What stands in the field: what is typed, or else what the state says.
+/// Returns the field's text: the draft, or else `said`, the value in the state.
 #[hook]
 pub fn use_draft(draft: &Draft, said: &str) -> String {
     let field = use_force_update();

@@ -23,7 +23,7 @@ pub(crate) const SEARCH_WORKER: &str = "search-worker_loader.js";
 /// Loads the program with this name into this document and starts it, once however often it is asked for.
 ///
 /// # Errors
-/// What the browser says if it can't be had. It is asked for anew the next time then.
+/// The browser's error if the program can't be loaded. The next call then tries again.
 pub(crate) async fn load(program: &str) -> Result<(), JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
     let load: Function = Reflect::get(&window, &"program".into())?.dyn_into()?;

@@ -69,7 +69,7 @@ pub enum Icon {
     Check,
     /// From one to the other.
     Transfer,
-    /// What can be switched.
+    /// The settings.
     Switches,
     /// The languages.
     Language,

@@ -1,11 +1,12 @@
-//! What was rendered last, for what is called between two renderings or follows only now and then.
+//! Hooks that keep the last rendered value, for callbacks that run between renders and for values
+//! that update only now and then.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-/// What `make` makes, or, while it must not be followed, what it made before.
+/// Returns the result of `make`, or the previous result while `is_followed` is false.
 #[hook]
 pub fn use_followed<T, F>(is_followed: bool, make: F) -> T
 where

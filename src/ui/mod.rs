@@ -1,4 +1,4 @@
-//! What every part of the page is made of: buttons, icons, and hooks that several share.
+//! The building blocks of the page: buttons, icons, and shared hooks.
 
 pub mod browser;
 pub mod button;

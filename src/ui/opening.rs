@@ -18,7 +18,7 @@ pub enum FileTrouble {
 }
 
 impl FileTrouble {
-    /// What `index.html` calls it.
+    /// Its name in `index.html`.
     fn name(self) -> &'static str {
         match self {
             Self::Late | Self::Blocked => "blocked",

@@ -1,4 +1,4 @@
-//! What every component may need: the texts, and the way to do something.
+//! The context available to every component: the texts and the action dispatcher.
 
 use std::cell::Cell;
 use std::ops::Deref;
@@ -41,7 +41,7 @@ impl Reducible for Store {
     }
 }
 
-/// What every component may need: the texts, and the way to do something.
+/// The context available to every component: the texts and the action dispatcher.
 #[derive(Clone, PartialEq)]
 pub struct Shared {
     /// The page's texts.
@@ -73,7 +73,7 @@ impl Shared {
         self.dispatcher.dispatch(action.into());
     }
 
-    /// What is being typed for the next request.
+    /// The text being typed for the next request.
     #[must_use]
     pub fn draft(&self) -> &Draft {
         &self.draft
@@ -116,7 +116,7 @@ impl Shared {
     }
 }
 
-/// What is shared, from within a component.
+/// Returns the [`Shared`] context, from within a component.
 #[hook]
 pub fn use_shared() -> Shared {
     #[cfg(all(test, target_arch = "wasm32"))]

@@ -5,14 +5,14 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// What a switch is like.
+/// Properties of [`Toggle`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToggleProps {
     /// Its name, for eyes and screen readers alike.
     pub name: AttrValue,
     /// Whether it is on.
     pub on: bool,
-    /// What happens.
+    /// Called on a click.
     pub onclick: Callback<MouseEvent>,
     /// The keys of the words for on and off.
     #[prop_or((key!("switch-on"), key!("switch-off")))]

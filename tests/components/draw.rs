@@ -17,7 +17,7 @@ use tokio::task::LocalSet;
 use yew::html::BaseComponent;
 use yew::prelude::*;
 
-/// What was drawn.
+/// The rendered HTML of a component.
 pub struct Drawn {
     html: String,
     tree: scraper::Html,
@@ -68,7 +68,7 @@ struct AroundProps {
     inside: Html,
 }
 
-/// What every part of the page finds around it.
+/// Provides the context that every component of the page expects.
 #[component]
 fn Around(props: &AroundProps) -> Html {
     let session = use_reducer(|| Store::new(props.session.clone()));
@@ -141,7 +141,7 @@ impl Drawn {
         self.part_is_like("html > *", name);
     }
 
-    /// The same for these elements only.
+    /// Like `is_like`, for only the elements that match the selector.
     #[track_caller]
     pub fn part_is_like(&self, selector: &str, name: &str) {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/components").join(name);
@@ -165,7 +165,7 @@ pub fn reason(button: ElementRef<'_>) -> Option<&str> {
     reason
 }
 
-/// What somebody who hears the page is told the element is called.
+/// The element's accessible name, as a screen reader announces it.
 pub fn name(element: ElementRef<'_>) -> String {
     element.attr("aria-label").map_or_else(|| accessible_text(element), str::to_owned)
 }

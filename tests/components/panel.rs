@@ -1,4 +1,4 @@
-//! What opens beside the table.
+//! Tests of the panels that open beside the table.
 
 use cluster::{Command, Refusal, Settings};
 use raft::{Config, MAX_SERVERS};

@@ -1,4 +1,4 @@
-//! What the presenter sees.
+//! Tests of the presenter's window.
 
 use std::rc::Rc;
 

@@ -50,7 +50,7 @@ fn while_the_clock_runs_there_is_no_moment() {
     assert!(!drawn.has("input"));
 }
 
-/// What a camera reads, where each module is so many pixels wide.
+/// Decodes the QR code as a camera would, with each module so many pixels wide.
 fn photographed(code: &Code, pixels: usize) -> String {
     let size = code.size as usize;
     let mut dark = vec![false; size * size];

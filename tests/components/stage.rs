@@ -157,7 +157,7 @@ fn a_note_that_waits_says_for_whom() {
     assert_eq!(draw::reason(drawn.one("article:not(.waits) button[aria-label=Deliver]")), None);
 }
 
-/// What a server's buttons would do is asked of the cluster.
+/// The cluster decides whether a server's buttons are available.
 #[test]
 fn a_server_s_hands_know_what_can_be_done() {
     let (session, leader) = with_leader(3);

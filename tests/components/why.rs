@@ -55,7 +55,7 @@ fn the_latest_stands_at_the_top_with_its_time_and_section() {
     assert_eq!(drawn.all(".why-line.now").len(), 1);
 }
 
-/// Who has seen the table before can say how long somebody waited.
+/// With the state before the event at hand, the text can say how long a server waited.
 #[test]
 fn it_knows_what_was_before() {
     let drawn = draw(&does(fresh(5), [ClockAction::Step]));

@@ -85,7 +85,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     })
 }
 
-/// What can be measured.
+/// The names of the benchmarks.
 pub fn part_names() -> Vec<&'static str> {
     PARTS.iter().map(|part| part.name).collect()
 }
@@ -102,7 +102,7 @@ fn select(names: &[String]) -> Result<Vec<&'static Benchmark>> {
 /// How the bench calls the implementation that it measures besides ours.
 const PEER: &str = "crate raft";
 
-/// What the two are compared in: the work, and what is counted.
+/// The workloads in which the two are compared, each with its unit.
 const KINDS: [(&str, &str); 3] =
     [("idle", "simulated s/s"), ("20 requests/s", "simulated s/s"), ("one by one", "commits/s")];
 
@@ -145,7 +145,7 @@ fn ratios(native: &[Figure]) -> Result<Vec<String>> {
     Ok(lines)
 }
 
-/// What a clone of a cluster costs, in time and in memory.
+/// Measures the time and memory that a clone of a cluster costs.
 fn snapshot(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, CLUSTER, "snapshot"))
 }
@@ -181,7 +181,7 @@ fn trace(toolbox: &Toolbox) -> Result<()> {
     in_browser(toolbox, "trace")
 }
 
-/// What becomes of the page when it runs for long.
+/// Measures the page's memory and dropped frames over a long run.
 fn soak(toolbox: &Toolbox) -> Result<()> {
     in_browser(toolbox, "soak")
 }

@@ -15,10 +15,10 @@ const LIMITS: &str = "xtask/budget.txt";
 /// The name of the sum of what is marked as fetched by the first load.
 const FIRST_LOAD: &str = "first-load";
 
-/// What marks a part that the first load fetches.
+/// The word that marks a part that the first load fetches.
 const FETCHED_FIRST: &str = "first";
 
-/// What a part may weigh at most.
+/// The size limit of one part.
 #[derive(Debug, PartialEq, Eq)]
 struct SizeLimit {
     part: String,

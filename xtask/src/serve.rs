@@ -18,7 +18,7 @@ use crate::{program, project, toolbox::Toolbox, trunk};
 const PORT: u16 = 8080;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// What the arguments ask for.
+/// The parsed command-line options.
 #[derive(Debug, PartialEq, Eq)]
 struct Options {
     port: u16,

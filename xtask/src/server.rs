@@ -87,7 +87,7 @@ fn answer(request: Request, folder: &Path, policy: &str) {
     let _ = writer.flush();
 }
 
-/// What a request gets.
+/// The file that answers a request.
 struct Found {
     file: File,
     kind: &'static str,

@@ -74,7 +74,7 @@ pub fn lines_of(child: &mut Child) -> impl Iterator<Item = io::Result<String>> +
     child.stdout.take().into_iter().flat_map(|pipe| BufReader::new(pipe).lines())
 }
 
-/// What a command prints when it succeeds; `None` when it cannot be started or fails.
+/// A command's standard output if it succeeds; `None` if it cannot be started or fails.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())

@@ -18,7 +18,7 @@ use crate::{
 /// Stands in the script that starts the program, and fetches the rest of it.
 const LOADER: &str = "static/deferred.js";
 
-/// What the loader calls the file with the deferred part, whose name here has a hash in it.
+/// The loader's name for the file with the deferred part, whose real name has a hash in it.
 const DEFERRED_FILE: &str = "page_deferred.wasm";
 
 /// The module from which the program expects the loader.
@@ -30,7 +30,8 @@ const NEEDS: &[Need] = &[
     Need::Tool(&tools::WASM_OPT),
 ];
 
-/// What the compiler makes use of. The splitter does not write it into the deferred part.
+/// The WebAssembly features that the compiler uses. The splitter does not list them in the deferred
+/// part.
 const FEATURES: [&str; 6] = [
     "--enable-bulk-memory",
     "--enable-multivalue",
@@ -79,7 +80,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     Ok(())
 }
 
-/// What Trunk calls the program: `page-84c810752949292a`.
+/// Trunk's name for the program: `page-84c810752949292a`.
 fn program_in(page: &Path) -> Result<String> {
     let names = fs::read_dir(page)?.filter_map(|entry| entry.ok()?.file_name().into_string().ok());
     let mut programs = names.filter_map(|name| {

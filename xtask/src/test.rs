@@ -176,12 +176,12 @@ fn lanes<'a>(steps: &'a [&'static TestStep]) -> [&'a [&'static TestStep]; 3] {
     }
 }
 
-/// What the arguments ask for.
+/// The parsed command-line arguments.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Request {
     /// The names of steps; none for all of them.
     names: Vec<String>,
-    /// What the test runners get: all that follows `--`.
+    /// The arguments for the test runners: all that follows `--`.
     runner_arguments: Vec<OsString>,
 }
 
@@ -223,8 +223,8 @@ fn summarize(times: &[(&str, Duration)], tally: TestTally) {
     }
 }
 
-/// What the steps share: the tools, arguments for the test runners, and the count of tests so
-/// far.
+/// The state that the steps share: the tools, arguments for the test runners, and the count of
+/// tests so far.
 struct Session {
     toolbox: Toolbox,
     runner_arguments: Vec<OsString>,

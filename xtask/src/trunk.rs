@@ -8,14 +8,14 @@ use crate::{
     tools::{self, Need},
 };
 
-/// What a debug build of the page needs.
+/// The prerequisites of a debug build of the page.
 pub const NEEDS_DEBUG: &[Need] = &[
     Need::Target(tools::WASM_TARGET),
     Need::Tool(&tools::TRUNK),
     Need::Tool(&tools::WASM_BINDGEN),
 ];
 
-/// What a release build of the page needs.
+/// The prerequisites of a release build of the page.
 pub const NEEDS_RELEASE: &[Need] = &[
     Need::Target(tools::WASM_TARGET),
     Need::Tool(&tools::TRUNK),

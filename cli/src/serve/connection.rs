@@ -27,7 +27,7 @@ const SILENCE: Duration = Duration::from_secs(50);
 /// A page that takes nothing for so long is gone.
 const STUCK: Duration = Duration::from_secs(20);
 
-/// What is longer than a message may be is read up to here, so that whoever sent it can be told.
+/// Oversized messages are read up to this size, so that their sender can be told of the error.
 const MAX_READ_BYTES: usize = 4 * MAX_MESSAGE_BYTES;
 
 /// The buffers of a connection: there are thousands, and most messages are short.

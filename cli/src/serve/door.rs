@@ -30,7 +30,7 @@ const PATIENCE: Duration = Duration::from_secs(10);
 pub struct Door {
     listener: TcpListener,
     tls: Option<TlsAcceptor>,
-    /// Who is agreeing on keys: nobody waits for them.
+    /// The TLS handshakes in progress: they hold up no other connection.
     greeting: JoinSet<Option<(TlsStream<TcpStream>, SocketAddr)>>,
 }
 

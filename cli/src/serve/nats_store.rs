@@ -43,9 +43,9 @@ pub struct NatsStore {
     jetstream: Context,
     /// This host's number, which no other one has.
     host: u64,
-    /// What all hosts keep, in its order; `None` before [`NatsStore::restore`].
+    /// The ordered stream of all hosts' writes; `None` before [`NatsStore::restore`].
     kept: Option<Ordered>,
-    /// Who has a page open at the other hosts.
+    /// The subscription that tells who has a page open at the other hosts.
     pages: Subscriber,
     /// The last message of each room that this host knows.
     last: HashMap<String, u64>,
@@ -215,7 +215,8 @@ impl NatsStore {
     }
 }
 
-/// What is new of a room as messages of so many bytes at most. A room that is longer goes on as entries.
+/// Packs a room's changes into messages of at most `most` bytes. A room too long for one message
+/// goes on as entries.
 fn messages(all: &[&ToKeep], most: usize) -> Vec<RoomMessage> {
     let mut messages: Vec<RoomMessage> = Vec::new();
     for one in all {

@@ -8,7 +8,7 @@ use axum::http::header::{ACCEPT_ENCODING, CONTENT_TYPE};
 use axum::http::{HeaderMap, HeaderValue, Response, StatusCode, Uri};
 use site::{Site, SiteFile};
 
-/// What is said where there are rooms, but no page.
+/// The text shown when the program serves rooms but has no page.
 pub const MISSING: &str = "There is no page in this program, only rooms. `cargo xtask dist` builds one; then \
                            `raft-workshop serve --dir dist` serves it.";
 

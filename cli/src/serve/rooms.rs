@@ -48,7 +48,7 @@ pub struct Rooms {
     pub are_shared: bool,
 }
 
-/// What comes to the host's thread.
+/// An input to the host's thread.
 enum HostInput {
     /// A page is connected; what it is told goes here.
     Come(PageId, mpsc::Sender<Arc<str>>),
@@ -196,7 +196,8 @@ impl HostThread {
         }
     }
 
-    /// What was not kept has not happened: all pages are disconnected, and come back to what was.
+    /// Drops the changes that were not stored: all pages are disconnected, and come back to the
+    /// stored state.
     async fn begin_anew(&mut self, error: &anyhow::Error) {
         complain(format_args!(
             "The rooms can't be kept ({error:#}); all pages have to come again."

@@ -12,7 +12,7 @@ pub fn program(arguments: &[&str]) -> Command {
     command
 }
 
-/// What a call came to.
+/// The exit code and output of one call of the program.
 #[derive(Debug)]
 pub struct Done {
     pub code: Option<i32>,

@@ -18,7 +18,7 @@ pub struct Host {
     /// As `127.0.0.1:40123`.
     pub address: String,
     pub arguments: Vec<String>,
-    /// Whoever keeps the rooms, if only this host knows it.
+    /// The NATS server that stores the rooms, if no other host uses it.
     _nats: Option<Nats>,
     _folder: Folder,
 }

@@ -1,4 +1,4 @@
-//! What is long comes while it goes on, in no more memory than what is short.
+//! A long run streams its output, and needs no more memory than a short one.
 
 use std::io::{BufRead, BufReader, Read};
 use std::process::{Child, Stdio};

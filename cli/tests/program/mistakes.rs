@@ -1,4 +1,4 @@
-//! What is wrong is said in one line, and never by a panic.
+//! Errors are reported in one line, and never by a panic.
 
 use std::process::Stdio;
 

@@ -1,4 +1,4 @@
-//! What the history costs: how long it takes to reach a moment, and what its keyframes take.
+//! The cost of the history: the time to seek to a moment, and the memory of its keyframes.
 //!
 //! `cargo xtask bench history` runs it. A run has 5 servers and a client that asks every 20 ms.
 //! Every figure is a line `name: value`: the median and the 99th percentile of the wall time of

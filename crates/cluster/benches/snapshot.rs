@@ -1,4 +1,4 @@
-//! What a snapshot of a whole cluster costs: going back is keeping the clone before.
+//! The cost of a snapshot of a whole cluster: going back means keeping an earlier clone.
 //!
 //! `cargo bench --bench snapshot` runs it; so does `cargo xtask bench snapshot`. The cluster has 5
 //! servers, and every log as many entries as a figure's name says. A figure is a line

@@ -25,7 +25,7 @@ pub(super) enum Ask {
     Write(Option<ClientSession>, Value),
     /// The content of the state machine.
     Read,
-    /// The same, and whoever is asked is to answer itself.
+    /// Like `Read`, but the server that is asked answers itself.
     ReadHere,
 }
 
@@ -34,8 +34,8 @@ pub(super) enum Ask {
 pub(super) struct OpenRequest {
     pub(super) id: RequestId,
     pub(super) ask: Ask,
-    /// Whom the client asked last by its own choice: those to whom it was sent on from there don't
-    /// count, or servers with old news could send it round for ever.
+    /// The last server that the client chose to ask. Redirects don't count, or servers with stale
+    /// information could send it in circles forever.
     pub(super) asked: ServerId,
     /// The servers that took it, and the entries that they made of it.
     pub(super) taken: Vec<(ServerId, Option<EntryId>)>,

@@ -1,7 +1,7 @@
 //! The course of time: messages arrive or break, timers run out, servers act.
 //!
-//! What every message passes through is inlined, as copying it from call to call costs more than the work; but not
-//! for the page, where bytes count.
+//! The functions that every message passes through are inlined, as copying it from call to call
+//! costs more than the work; but not for the page, where code size counts.
 
 use std::rc::Rc;
 
@@ -89,7 +89,7 @@ impl Cluster {
         self.fire_as(server, timer, Input::Timer(timer), events);
     }
 
-    /// The same where the server is to know more than that the timer has run out.
+    /// Like `fire`, but gives the server this input instead of the plain timeout.
     pub(super) fn fire_as(
         &mut self,
         server: ServerId,
@@ -217,7 +217,7 @@ impl Cluster {
         events.push(Event { at: self.now, step: self.steps, kind });
     }
 
-    /// The same for what happens to every message: the event is made where it will lie, and not copied there.
+    /// Like `log`, for events of every message: builds the event in place to avoid a copy.
     #[inline]
     fn log_with(&self, events: &mut Vec<Event>, kind: impl FnOnce() -> EventKind) {
         events.extend(std::iter::once_with(|| Event {

@@ -139,7 +139,7 @@ pub enum Refusal {
     NoSuchEnvelope(EnvelopeId),
     /// A property has been violated, and the run has stopped there.
     Stopped(Property),
-    /// What a server starts from can only be given before the first event.
+    /// A server's initial state can only be given before the first event.
     AlreadyRunning,
     /// The server is crashed.
     IsCrashed(ServerId),

@@ -74,7 +74,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Who forces an election wants it held: it is heard even where a leader is (§6).
+    /// Forces an election. It is meant to be held, so even servers that hear a leader heed it (§6).
     fn force_election(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let broken = self.settings.raft.broken;
         let is_heeded = is_forced_election_heeded(self.nodes.iter(), id, broken);
@@ -397,7 +397,7 @@ fn check_index(index: Index) -> Result<(), Refusal> {
     if index > MAX_INDEX { Err(Refusal::IndexTooHigh) } else { Ok(()) }
 }
 
-/// Who is made a member gets messages, and must be there to take them.
+/// Checks that every member that these entries name exists: it will be sent messages.
 fn check_entries<'a>(
     entries: impl Iterator<Item = &'a Entry>,
     servers: ServerSet,

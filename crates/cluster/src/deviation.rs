@@ -1,4 +1,4 @@
-//! Who answers otherwise than Raft, and how.
+//! Deviations: servers that are made to answer differently than Raft prescribes.
 
 use raft::{ServerId, ServerSet};
 
@@ -13,12 +13,12 @@ pub enum Deviation {
     Silence,
 }
 
-/// Who deviates.
+/// The pending and past deviations of a cluster's servers.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Deviations {
-    /// Who will, at the next call.
+    /// The servers that will deviate at their next call, and how.
     pub(super) next: Vec<(ServerId, Deviation)>,
-    /// Who ever has.
+    /// The servers that have ever deviated.
     pub(super) past: ServerSet,
 }
 

@@ -1,9 +1,9 @@
 //! The servers' disks, and the messages that wait for them.
 //!
 //! Figure 2 has the term, the vote and the log "updated on stable storage before responding to RPCs".
-//! What a server holds as [`Persistent`] is what it means to have written; a disk may be behind. A
+//! A server's [`Persistent`] is the state that it means to have written; its disk may be behind. A
 //! message that promises something goes out once that is written; a leader's entries go out at once
-//! (dissertation §10.2.1). A crash leaves what is written.
+//! (dissertation §10.2.1). Only the written state survives a crash.
 //!
 //! Writes are done in order, one at a time, and each takes all that has changed since the last one.
 //! A disk that lies says at once that it has written, and keeps everything in its cache until it is

@@ -105,7 +105,7 @@ pub struct Cluster {
     deviations: deviation::Deviations,
     safety: Option<Safety>,
     violation: Option<Violation>,
-    /// What a server did in the step that is under way. Empty between steps, and kept for its room.
+    /// The server's events of the step under way. Empty between steps; kept for its allocation.
     step_events: Vec<raft::StepEvent>,
 }
 
@@ -141,7 +141,7 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// The same cluster without the checks of the properties, for measuring what they cost.
+    /// This cluster without the safety checks, for measuring what they cost.
     #[must_use]
     pub fn without_checks(mut self) -> Self {
         self.safety = None;
@@ -238,8 +238,8 @@ fn random(settings: &Settings, stream: usize) -> Pcg32 {
     Pcg32::new(settings.seed, stream as u64)
 }
 
-/// Who votes among these (§6): as the leader of the newest term has it, or, if nobody leads, as the
-/// most up-to-date log does.
+/// The configuration among these nodes (§6): that of the leader of the newest term or, without a
+/// leader, that of the most up-to-date log.
 fn configuration_of<'a>(nodes: impl Iterator<Item = &'a Node> + Clone) -> Configuration {
     let leader = leaders_of(nodes.clone()).min_by_key(newest_first);
     let by_log = || {
@@ -334,8 +334,8 @@ impl Cluster {
         ServerSet::first(self.nodes.len())
     }
 
-    /// Who votes (§6): as the leader of the newest term has it, or, if nobody leads, as the most
-    /// up-to-date log does.
+    /// The cluster's configuration (§6): that of the leader of the newest term or, without a
+    /// leader, that of the most up-to-date log.
     #[must_use]
     pub fn configuration(&self) -> Configuration {
         configuration_of(self.nodes.iter())
@@ -389,8 +389,7 @@ impl Cluster {
         self.split_vote.as_ref()
     }
 
-    /// Who is up and leads, the newest term first: an older one doesn't know yet that it is
-    /// deposed.
+    /// The leaders that are up, the newest term first: an older one doesn't know yet that it is deposed.
     pub fn leaders(&self) -> impl Iterator<Item = &Server> {
         let mut leaders: Vec<&Server> = leaders_of(self.nodes.iter()).collect();
         leaders.sort_unstable_by_key(newest_first);

@@ -27,9 +27,9 @@ impl fmt::Display for EnvelopeId {
 pub struct Envelope {
     /// Its number.
     pub id: EnvelopeId,
-    /// Who sent it.
+    /// The sender.
     pub from: ServerId,
-    /// Who is to get it.
+    /// The receiver.
     pub to: ServerId,
     /// Its content.
     pub message: Message,

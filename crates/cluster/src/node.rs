@@ -137,7 +137,7 @@ impl Node {
         }
     }
 
-    /// Who votes, as far as this server's log says (§6).
+    /// The configuration according to this server's log (§6).
     #[must_use]
     pub fn configuration(&self) -> Configuration {
         match self {

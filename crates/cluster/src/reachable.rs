@@ -1,9 +1,9 @@
 //! Whether a cluster's state can come about: what Raft's claims say of terms, votes and logs that
 //! servers have written down (Figure 3, §5.2, §5.4.1).
 //!
-//! Who made the entries of a term led it, and was elected. From the entries one can tell what its
-//! log was when it stood: all that stands before the first of them. So for each term there must be
-//! somebody who can have stood with that log, and a majority that can have voted for it.
+//! The server that created the entries of a term was its elected leader. The entries show its log
+//! when it campaigned: everything before the first of them. So for each term there must be a server
+//! that can have campaigned with that log, and a majority that can have voted for it.
 //!
 //! A cluster said to be impossible really is: what isn't known counts as possible. A vote that is left
 //! out may have gone to anybody; and a server whose term lies behind the newest entry counts as one
@@ -20,7 +20,7 @@ pub enum Unreachable {
     TwoLeaders(Term),
     /// Entries of this term are there, and its votes went to too many candidates (§5.2).
     VotesElsewhere(Term),
-    /// Whoever can have led this term lacks entries that it made (Leader Append-Only, Figure 3).
+    /// Every possible leader of this term lacks entries that it created (Leader Append-Only, Figure 3).
     LeaderLostEntries(Term),
     /// A majority had logs that were ahead of the one with which this term was won (§5.4.1).
     LogsAhead(Term),

@@ -78,7 +78,7 @@ impl Property {
 /// An answer that a client got.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct ClientAnswer {
-    /// Who told it.
+    /// The server that answered.
     pub server: ServerId,
     /// The virtual time at which it was given.
     pub at: Micros,
@@ -95,9 +95,9 @@ pub enum Violation {
     TwoLeaders {
         /// The term.
         term: Term,
-        /// Who was elected first.
+        /// The leader that was elected first.
         first: ServerId,
-        /// Who was elected as well.
+        /// The other leader elected in the same term.
         second: ServerId,
     },
     /// A leader changed its own log.
@@ -131,9 +131,9 @@ pub enum Violation {
     },
     /// Two servers applied different entries at one index.
     AppliedDifferently {
-        /// Who applied first.
+        /// The server that applied an entry first.
         first: ServerId,
-        /// Who applied something else.
+        /// The server that applied a different entry.
         second: ServerId,
         /// The index.
         index: Index,
@@ -257,7 +257,7 @@ pub(super) struct Committed {
     pub(super) committed_in: Term,
 }
 
-/// Who was elected, and with which log.
+/// An elected leader, and its log at the time of the election.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Elected {
     pub(super) leader: ServerId,
@@ -269,7 +269,7 @@ pub(super) struct Elected {
 pub struct Safety {
     pub(super) chains: [Chain; MAX_SERVERS],
     pub(super) elected: Arc<BTreeMap<Term, Elected>>,
-    /// Who was elected before the run began, where it goes on from another one.
+    /// The leaders elected before the run began, if it continues another one.
     pub(super) elected_before: Arc<BTreeMap<Term, ServerId>>,
     pub(super) committed: List<Committed>,
     pub(super) applied: List<(ServerId, DigestedEntry)>,
@@ -278,7 +278,7 @@ pub struct Safety {
 }
 
 impl Safety {
-    /// Who was elected in this term.
+    /// The leader elected in this term, if any.
     #[must_use]
     pub fn leader_of(&self, term: Term) -> Option<ServerId> {
         let before = || self.elected_before.get(&term).copied();
@@ -302,7 +302,7 @@ impl Safety {
         self.committed.iter().map(|committed| &committed.link.payload)
     }
 
-    /// Who was elected in each term, and with which log: what later commits are held against.
+    /// Each term's leader, with its log when elected: later commits are checked against these.
     pub fn elected(&self) -> impl Iterator<Item = (Term, ServerId, &List<DigestedEntry>)> {
         self.elected.iter().map(|(&term, elected)| (term, elected.leader, &elected.chain))
     }

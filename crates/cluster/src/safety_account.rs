@@ -22,7 +22,7 @@ const MAX_COMMITS: usize = 100_000;
 /// The knowledge that the checks take along.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SafetyAccount {
-    /// Who was elected, by terms in their order; at most the [`MAX_ELECTED`] latest.
+    /// The elected leaders, ordered by term; at most the [`MAX_ELECTED`] latest.
     pub elected: Vec<(Term, ServerId)>,
     /// The entries that a leader has committed.
     pub committed: Held,

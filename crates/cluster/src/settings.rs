@@ -49,7 +49,7 @@ impl ClockDrifts {
         self.0[server.slot()]
     }
 
-    /// The same with another clock for this server.
+    /// These drifts with this server's set to `percent`.
     #[must_use]
     pub fn with(mut self, server: ServerId, percent: i8) -> Self {
         self.0[server.slot()] = percent;

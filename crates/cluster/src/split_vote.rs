@@ -19,7 +19,7 @@ const MAX_TIMEOUTS: Term = 10;
 pub struct SplitVote {
     /// The term that is to end without a leader.
     pub term: Term,
-    /// Who stands in it.
+    /// The candidates of the term.
     pub candidates: ServerSet,
     /// By voter: the candidate whose call for votes it hears first. Whoever has none hears nobody's
     /// while the term lasts.

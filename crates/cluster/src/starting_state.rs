@@ -111,7 +111,7 @@ pub struct StartingState {
     pub split_vote: Option<SplitVote>,
     /// The servers that have answered otherwise than Raft, and bear the mark of it for ever.
     pub deviators: ServerSet,
-    /// What the checks know.
+    /// The record that the safety checks have kept so far.
     pub account: SafetyAccount,
 }
 

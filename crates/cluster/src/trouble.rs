@@ -1,9 +1,10 @@
 //! A troublemaker: faults at random, each of them an ordinary command, so that a run with trouble is a
 //! run like any other.
 //!
-//! What it does at a time depends on the seed, the rate, that time and the cluster, and on nothing that
-//! it would have to remember: the same run has the same trouble. It makes trouble for a while and then
-//! mends: who is down comes back, walls go, and there is peace long enough to elect a leader.
+//! Its next command depends only on the seed, the rate, the time and the cluster; it keeps no
+//! state, so the same run has the same trouble. It makes trouble for a while and then repairs:
+//! servers that are down come back, partitions heal, and there is peace long enough to elect a
+//! leader.
 
 use raft::{MAX_SERVERS, Micros, ServerId, ServerSet};
 use rand_pcg::Pcg32;

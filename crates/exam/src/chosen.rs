@@ -1,6 +1,6 @@
 //! The questions that were chosen: those of the paper's figures, and what exams like to ask.
 //!
-//! What is written down here is how a table comes about, or a table that can't; never an answer.
+//! This file gives only how a table of logs comes about, or a table that can't; never an answer.
 
 use raft::Term;
 

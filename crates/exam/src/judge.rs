@@ -1,4 +1,4 @@
-//! What comes of a table of logs, as real servers and Raft's claims have it.
+//! Judges a table of logs, by running real servers and by Raft's claims.
 
 use cluster::{Cluster, Command, Settings, Unreachable};
 use raft::{Entry, EntryId, Index, Log, Payload, Persistent, ServerId, ServerSet, Term, Value};
@@ -39,7 +39,7 @@ fn sheet(current_term: Term, terms: &[Term]) -> Option<Persistent> {
     Some(Persistent { current_term, log, ..Persistent::default() })
 }
 
-/// What an election comes to if each server stands next, and all are asked.
+/// For each server, the result of the election if it campaigns next and asks all others.
 pub(super) fn next_elections(stage: &Stage) -> Result<Vec<Election>, Sentence> {
     stage.cluster().servers().iter().map(|server| stage.clone().elect(server)).collect()
 }

@@ -1,4 +1,4 @@
-//! What happened before a question.
+//! The history that leads up to a question: the leaders of each term and their entries.
 
 use std::str::FromStr;
 
@@ -7,11 +7,11 @@ use raft::{Index, MAX_SERVERS, ServerId, ServerSet};
 /// A term from its election on: a leader writes entries, and some of its log gets to others.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Reign {
-    /// Who leads.
+    /// The leader of the term.
     pub leader: ServerId,
     /// How many entries clients ask it for.
     pub entries: usize,
-    /// Who else gets its log, and up to which index.
+    /// The other servers that get its log, each with the index up to which it does.
     pub reached: Vec<(ServerId, Index)>,
 }
 

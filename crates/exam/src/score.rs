@@ -33,7 +33,7 @@ impl ExamScore {
         Self { right, answered: self.answered + 1, verdict: Some(is_right), ..self }
     }
 
-    /// The same at this question.
+    /// The score moved to question `number`, which has no verdict yet.
     #[must_use]
     pub fn at(self, number: u64) -> Self {
         Self { number, verdict: None, ..self }

@@ -10,17 +10,17 @@ use super::reigns::{Reign, Reigns};
 /// entry at a time.
 const MOST_NOTES: usize = 100;
 
-/// What clients ask for, one after the other.
+/// The values that clients request, in order.
 const VALUES: &str = "abcdefghijklmnopqrstuvwxyz";
 
-/// What an election came to.
+/// The result of an election.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Election {
     /// In which term.
     pub term: Term,
-    /// Who stood.
+    /// The candidate.
     pub leader: ServerId,
-    /// Who voted for it, itself included.
+    /// The servers that voted for it, itself included.
     pub votes: ServerSet,
 }
 
@@ -37,7 +37,7 @@ impl Election {
 pub(super) struct Stage {
     runner: Runner,
     script: String,
-    /// What the last line made happen.
+    /// The events caused by the last script line.
     events: Vec<Event>,
     requests: usize,
 }
@@ -62,7 +62,7 @@ impl Stage {
         self.runner.cluster()
     }
 
-    /// What was done, as a script that makes sure of the logs.
+    /// The script of all that was done, ending in an `expect` of the current logs.
     pub(super) fn into_script(self) -> String {
         let log = |(server, terms): (ServerId, Vec<Term>)| match terms.as_slice() {
             [] => format!("{server} log empty"),
@@ -194,7 +194,7 @@ impl Stage {
     }
 }
 
-/// Who has voted for the candidate, if that is what happened.
+/// The voter, if the event is a vote for the candidate.
 fn voter(event: &Event, candidate: ServerId) -> Option<ServerId> {
     match &event.kind {
         EventKind::Server(ServerEvent::Acted(voter, acted)) => {

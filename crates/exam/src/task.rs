@@ -9,12 +9,12 @@ use super::judge::{Forbidden, next_elections, reason_against, safe_up_to};
 use super::reigns::Reigns;
 use super::stage::{Election, Stage};
 
-/// What is asked.
+/// The kind of an exam question.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ExamQuestion {
     /// Can these logs arise?
     CanArise,
-    /// Who can win the next election, if nobody writes anything before?
+    /// Which servers can win the next election, if nobody writes anything before?
     CanWin,
     /// Up to which entry can nothing be taken away any more, whoever leads next?
     IsSafe,
@@ -40,7 +40,7 @@ pub enum Why {
     Arose(Vec<Election>),
     /// The logs can't come about.
     Forbidden(Forbidden),
-    /// What comes of it if each server stands next.
+    /// For each server, the result of the election if it campaigns next.
     Elections(Vec<Election>),
     /// These can win; and one of them lacks the next entry, if there is one.
     Winners(ServerSet, Option<ServerId>),
@@ -51,7 +51,7 @@ pub enum Why {
 /// A question about a table of logs.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Task {
-    /// What is asked.
+    /// The question asked.
     pub question: ExamQuestion,
     /// The figure of the paper that shows the table, if one does.
     pub figure: Option<&'static str>,
@@ -68,7 +68,7 @@ pub struct Task {
 }
 
 impl Task {
-    /// What there is to choose from.
+    /// The answers to choose from.
     #[must_use]
     pub fn choices(&self) -> Vec<ExamAnswer> {
         match self.answer {

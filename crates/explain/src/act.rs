@@ -1,4 +1,4 @@
-//! What happened in a step, sorted: who did what, and what set it off.
+//! Sorts a step's events into acts: the server that acted, the cause, and the effects.
 
 use cluster::{
     ClientEvent, DiskNews, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, OperatorEvent,
@@ -27,7 +27,7 @@ pub(super) struct Reaction<'a> {
     pub(super) effects: Consequences<'a>,
 }
 
-/// What set a server off.
+/// The cause of a server's reaction.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Cause<'a> {
     Envelope(&'a Envelope),
@@ -44,7 +44,7 @@ pub(super) enum Cause<'a> {
     Disk(Unwritten),
 }
 
-/// What a server did, and what came of it on the table.
+/// The effects of a server's reaction, on itself and on the rest of the cluster.
 #[derive(Default, Debug)]
 pub(super) struct Consequences<'a> {
     /// The newer term that it learned of.
@@ -104,9 +104,9 @@ pub(super) struct Consequences<'a> {
     pub(super) lease_ends_at: Option<Micros>,
     /// Whether it was ready to answer a read; the client may have given up.
     pub(super) read_ready: bool,
-    /// Whom it asks how much is committed, to answer a read itself.
+    /// The server that it asks for the commit index, to answer a read itself.
     pub(super) index_asked: Option<ServerId>,
-    /// What its clients are told that the state machine holds.
+    /// The read results that its clients are given.
     pub(super) reads_answered: Vec<&'a str>,
     /// By server: a client that gets no answer to its read.
     pub(super) reads_unanswered: Vec<ServerId>,
@@ -141,7 +141,7 @@ pub(super) struct Count {
     pub(super) tallies: Tallies,
 }
 
-/// What a leader noted about a follower's log.
+/// A leader's update of a follower's nextIndex and matchIndex.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Progressed {
     pub(super) rule: Rule,
@@ -345,7 +345,7 @@ impl<'a> Consequences<'a> {
         })
     }
 
-    /// Whom it told to stand at once.
+    /// The server that it sent `TimeoutNow` to, telling it to campaign at once.
     pub(super) fn timeout_now_target(&self) -> Option<ServerId> {
         let tells = |note: &&&Envelope| matches!(note.message, Message::TimeoutNow(_));
         self.sent.iter().find(tells).map(|note| note.to)

@@ -3,7 +3,7 @@
 use cluster::history::Branch;
 use text::{Texts, key};
 
-/// What a branch is called: as somebody named it, or by its number.
+/// A branch's display name: the one it was given, or one made from its number.
 #[must_use]
 pub fn branch_name(texts: &Texts, branch: &Branch) -> String {
     match branch.name() {

@@ -1,7 +1,7 @@
-//! What a server did though a rule forbids it, because the rule is broken in this run.
+//! Explains acts that a rule forbids and that happen because the rule is broken in this run.
 //!
-//! The reason that the rule gives would be false there. Told instead is what was done, and what the
-//! rule would have gone by: "though S3's log is behind: rule broken".
+//! The rule's usual reason would be false there. The text names the act instead, and the fact that
+//! should have prevented it: "though S3's log is behind: rule broken".
 
 use cluster::{DiskNews, Envelope, Node, Unwritten};
 use raft::{
@@ -20,12 +20,12 @@ use super::words::list;
 #[derive(Debug)]
 pub(super) struct Breach {
     pub(super) rule: BreakableRule,
-    /// What the rule goes by, as a clause.
+    /// The fact that should have prevented the act, as a clause.
     why: String,
 }
 
 impl Teller<'_> {
-    /// What was done, though these rules forbid it. `behavior` is given `args`.
+    /// Explains an act that happened though these rules forbid it. `args` fill in the text `behavior`.
     pub(super) fn though(
         &self,
         rule: Rule,
@@ -119,7 +119,7 @@ impl Teller<'_> {
         Breach { rule, why: self.texts.with(why, args) }
     }
 
-    /// What speaks against the vote, or the promise of one, that this note was answered with.
+    /// The rules breached by granting the vote or pre-vote that this message asked for.
     pub(super) fn breaches_of_vote(&self, voter: ServerId, note: &Envelope) -> Vec<Breach> {
         let (is_vote, last) = match note.message {
             Message::RequestVote(RequestVote { last, .. }) => (true, last),
@@ -205,13 +205,13 @@ impl Teller<'_> {
             .then(|| self.breach(BreakableRule::Majority, why, &[]))
     }
 
-    /// What speaks against the leadership that was just won.
+    /// The breach, if the election that was just won had no majority.
     pub(super) fn breach_of_election(&self, act: &Reaction<'_>) -> Option<Breach> {
         let (_, votes) = act.effects.won?;
         self.no_majority(act.server, votes, key!("why-no-majority"))
     }
 
-    /// Whoever would win by these promises has too few of them.
+    /// The breach, if the pre-votes so far, with `voter`'s, are no majority.
     pub(super) fn breach_of_promises(&self, act: &Reaction<'_>, voter: ServerId) -> Option<Breach> {
         let role = self.node(act.server)?.server()?.role();
         let mut promised = role.as_campaigning()?.votes;
@@ -239,8 +239,8 @@ impl Teller<'_> {
         self.no_majority(act.server, answered, key!("why-no-answers"))
     }
 
-    /// What speaks against what a leader has committed just now. One thing can bring another: a change of
-    /// members is committed step by step, each by those who count then.
+    /// The rules breached by the commits that a leader has just made. One commit can bring another:
+    /// a membership change is committed step by step, each step by the members that count then.
     pub(super) fn breaches_of_commit(&self, act: &Reaction<'_>) -> Vec<Breach> {
         let Some(node) = self.node(act.server) else { return Vec::new() };
         let persistent = node.persistent();
@@ -286,7 +286,7 @@ impl Teller<'_> {
         rules.into_iter().find(|&rule| self.is_broken(rule))
     }
 
-    /// Who has told a leader that it holds its log up to this entry, and the leader itself.
+    /// The servers that have acknowledged the leader's log up to `index`, and the leader itself.
     pub(super) fn acknowledged(&self, act: &Reaction<'_>, index: Index) -> ServerSet {
         let leader =
             self.node(act.server).and_then(Node::server).and_then(|it| it.role().as_leader());
@@ -304,7 +304,7 @@ impl Teller<'_> {
         acknowledged
     }
 
-    /// What a follower has just applied is not what its leader has there.
+    /// The breach, if a follower has just applied an entry that its leader does not have there.
     pub(super) fn other_than_leaders(
         &self,
         act: &Reaction<'_>,

@@ -1,4 +1,4 @@
-//! What a step changed on a server and why, in a few words for its sheet.
+//! Captions: a few words on a server's sheet that say what a step changed and why.
 
 use cluster::{Cluster, DiskNews, Envelope, Event, EventKind, OperatorEvent, ServerEvent};
 use raft::{
@@ -19,11 +19,11 @@ pub const MAX_CAPTION_CHARS: usize = 60;
 /// How many of them values can take.
 const VALUES_IN_A_CAPTION: usize = 16;
 
-/// What parts a deed from its reason, in the captions of all languages.
+/// The separator between an act and its reason, in the captions of all languages.
 const REASON: &str = " · ";
 
-/// What a step changed on servers and why: one caption a server that did something, in the order
-/// of their numbers, none longer than [`MAX_CAPTION_CHARS`]. `before` is the cluster just before.
+/// The captions of a step: one for each server that did something, in the order of their numbers,
+/// none longer than [`MAX_CAPTION_CHARS`]. `before` is the cluster just before.
 #[must_use]
 pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(ServerId, String)> {
     let mut captions = std::collections::BTreeMap::new();
@@ -74,7 +74,7 @@ impl Caption {
         Self { words, section: "" }
     }
 
-    /// What was done stays; the reason behind it would be false.
+    /// Keeps the act and replaces its reason, which would be false, with "rule broken".
     fn against_rule(self, texts: &Texts) -> Self {
         let behavior = self.words.split(REASON).next().unwrap_or_default();
         Self { words: format!("{behavior}{REASON}{}", texts.get(key!("cap-rule-broken"))), ..self }
@@ -118,7 +118,8 @@ fn of_act(texts: &Texts, act: &Reaction<'_>) -> Caption {
     }
 }
 
-/// What matters more than what an act was about: members, snapshots, a leadership that goes.
+/// The caption for a side effect that outranks the act itself: a membership change, a snapshot,
+/// the end of a leadership, an answered read, a skipped duplicate.
 fn change(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
     let effects = &act.effects;
     if effects.stepped_down == Some(Rule::LeaveCluster) {
@@ -434,7 +435,7 @@ fn replicated(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
     }
 }
 
-/// What happened to a server from outside.
+/// The caption for an operator or disk event, with the server that it concerns.
 fn of_world(texts: &Texts, event: &Event) -> Option<(ServerId, Caption)> {
     if let EventKind::Server(ServerEvent::Disk(server, news)) = event.kind {
         return disk::caption(texts, news).map(|words| (server, Caption::of(words)));

@@ -1,5 +1,5 @@
-//! What else comes of an act, in sentences: members (§6), snapshots (§7), a leadership that is
-//! handed over, commands that were repeated (§8).
+//! Sentences for an act's side effects: membership changes (§6), snapshots (§7), leadership
+//! transfers, repeated commands (§8).
 
 use cluster::Envelope;
 use raft::{Configuration, EntryId, LearnerChange, Rule, ServerId, ServerSet, Term};
@@ -10,7 +10,7 @@ use super::explanation::Explanation;
 use super::teller::Teller;
 use super::words::servers;
 
-/// Whatever an act changed that is not what it was about.
+/// Explains all side effects of an act.
 pub(super) fn tell(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> {
     let effects = &act.effects;
     let mut lines = Vec::new();
@@ -213,7 +213,7 @@ pub(super) fn transfer_ended(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Exp
     [ended].into_iter().chain(commit_against_rules(teller, act)).collect()
 }
 
-/// What a leader commits at once when the members change. Where it may do so, that needs no word.
+/// Explains a leader's immediate commit on a membership change, but only if it breaks a rule.
 fn commit_against_rules(teller: &Teller<'_>, act: &Reaction<'_>) -> Option<Explanation> {
     super::commit::committed(teller, act, None).filter(|line| !line.broken.is_empty())
 }

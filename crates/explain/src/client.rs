@@ -1,4 +1,4 @@
-//! What clients ask for and what they are told, in sentences (§8).
+//! Sentences for client requests and their replies (§8).
 
 use cluster::Envelope;
 use raft::{
@@ -99,7 +99,7 @@ fn taken(
     lines
 }
 
-/// Whom the client was sent on to and who gives no answer.
+/// One sentence for each other server that the client was redirected to and that gives no answer.
 fn silent(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> {
     let effects = &act.effects;
     let values = effects.unanswered.iter().map(|(server, _)| *server);

@@ -1,4 +1,4 @@
-//! What is committed and applied, in sentences (§5.3, §5.4.2).
+//! Sentences for committing and applying entries (§5.3, §5.4.2).
 
 use raft::{Index, Rule, ServerId};
 use text::{Arg, key};
@@ -8,7 +8,7 @@ use super::explanation::Explanation;
 use super::teller::Teller;
 use super::words::named;
 
-/// What texts are given to say what was committed and applied.
+/// The text arguments that describe the committed and applied entries.
 fn commit_args(act: &Reaction<'_>, (from, to): (Index, Index)) -> [(&'static str, Arg); 6] {
     [
         ("server", act.server.into()),

@@ -1,4 +1,4 @@
-//! What servers write down, and what waits for it, in sentences (Figure 2).
+//! Sentences for servers' disk writes, and for the answers that wait for them (Figure 2).
 
 use cluster::{DiskNews, Unwritten};
 use raft::{Rule, ServerId};
@@ -9,7 +9,7 @@ use super::explanation::Explanation;
 use super::teller::Teller;
 use super::{commit, election};
 
-/// What is or is not on a disk: it can stand behind "writes".
+/// Names the data of a disk write, as a phrase that can follow "writes".
 fn what(texts: &Texts, what: Unwritten) -> Arg {
     match what {
         Unwritten::Entries(first, last) => {
@@ -29,7 +29,7 @@ fn what(texts: &Texts, what: Unwritten) -> Arg {
     .into()
 }
 
-/// The same where a rule that is broken may have to do with it.
+/// Explains a disk event, and names the broken rule if one is involved.
 pub(super) fn tell_world(teller: &Teller<'_>, server: ServerId, news: DiskNews) -> Explanation {
     let line = match (teller.lost_log(news), news) {
         (Some(breach), DiskNews::Lost(lost)) => {
@@ -41,7 +41,7 @@ pub(super) fn tell_world(teller: &Teller<'_>, server: ServerId, news: DiskNews) 
     line.whose(server)
 }
 
-/// What becomes of a server's disk.
+/// Explains a disk event without regard to broken rules.
 fn tell(texts: &Texts, server: ServerId, news: DiskNews) -> Explanation {
     let server = ("server", server.into());
     let with = |key, it| texts.with(key, &[server.clone(), ("what", what(texts, it))]);
@@ -69,7 +69,7 @@ pub(super) fn written(
     [wrote].into_iter().chain(then).collect()
 }
 
-/// The same in a few words for the server's sheet.
+/// A disk event in a few words for the server's sheet.
 pub(super) fn caption(texts: &Texts, news: DiskNews) -> Option<String> {
     let with = |key, it| texts.with(key, &[("what", what(texts, it))]);
     Some(match news {

@@ -1,5 +1,5 @@
-//! What decided something: where it stands on the table, and the condition of Figure 2 with the values
-//! of that moment in it.
+//! The evidence for a decision: where it is shown on the table, and the condition of Figure 2 with
+//! that moment's values filled in.
 
 use cluster::history::Moment;
 use cluster::{Envelope, Node};
@@ -15,16 +15,16 @@ use super::reason;
 use super::teller::Teller;
 use super::words::ms;
 
-/// What decided something.
+/// The evidence for a server's decision.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Evidence {
-    /// Where it stands.
+    /// The places on the table that show the deciding values.
     pub deciding: Vec<Target>,
     /// The condition of Figure 2 that was met, or not met; `None` where it has none.
     pub condition: Option<String>,
 }
 
-/// What decided what a sentence about this moment says.
+/// The evidence for the decision that `line`, a sentence about this moment, describes.
 #[must_use]
 pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence {
     let Some(server) = line.server else {
@@ -116,7 +116,7 @@ impl EvidenceSearch<'_> {
         Some(Evidence { deciding, condition })
     }
 
-    /// What a rule went by. `is_broken`: what it would have gone by.
+    /// The evidence that a rule decided by; if `is_broken`, that it would have decided by.
     fn of_rule(&self, rule: Rule, is_broken: bool) -> Option<Evidence> {
         match rule {
             Rule::ElectionTimeout | Rule::PreVote => Some(self.timeout()),

@@ -1,4 +1,4 @@
-//! What happened and why, in a sentence or two.
+//! [`Explanation`]: an event and its reason, in a sentence or two.
 
 use raft::{BrokenRules, Micros, Rule, ServerId};
 
@@ -13,7 +13,7 @@ pub struct Explanation {
     pub rule: Option<Rule>,
     /// The server that it is about.
     pub server: Option<ServerId>,
-    /// What happened and why.
+    /// The sentences that tell the event and its reason.
     pub text: String,
     /// Whether it is worth reading afterwards: votes, roles, logs, commits, faults; not the daily
     /// round of heartbeats and answers.

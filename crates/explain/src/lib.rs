@@ -1,4 +1,4 @@
-//! What happened and why, in words: every text that is made from typed events.
+//! Explains events in words: every text that is made from typed events.
 //!
 //! A step's events are sorted into acts, each of one server because of one thing. An act becomes
 //! one to three sentences for the column that says why, and a few words for the server's sheet.

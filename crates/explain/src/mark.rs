@@ -1,11 +1,11 @@
-//! What a mark on the tape stands for, in a few words.
+//! Short descriptions of the marks on the tape.
 
 use cluster::history::MarkKind;
 use text::{Texts, key};
 
 use super::property;
 
-/// What happened, without the time.
+/// Describes a mark's event, without the time.
 #[must_use]
 pub fn mark(texts: &Texts, kind: MarkKind) -> String {
     match kind {

@@ -1,4 +1,4 @@
-//! What a note says, so short that it can be read in flight.
+//! The text on a note, short enough to be read in flight.
 
 use cluster::{Envelope, Origin};
 use raft::{
@@ -29,11 +29,11 @@ const MOST_SHORT_CHARS: usize = 12;
 /// The texts of a note on the table.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct NoteText {
-    /// What kind of note it is.
+    /// The kind of message.
     pub title: String,
     /// The fields that matter; in a refusal, why.
     pub detail: String,
-    /// What matters most, for where there is room for little more than the address.
+    /// The key detail, for notes with room for little more than the address.
     pub short: String,
     /// In a reply, whether it consents.
     pub consent: Option<bool>,
@@ -41,7 +41,7 @@ pub struct NoteText {
     pub label: String,
 }
 
-/// What a note says.
+/// The text of the note for this envelope.
 #[must_use]
 pub fn note(texts: &Texts, note: &Envelope) -> NoteText {
     let writer = NoteWriter { texts, note };
@@ -121,8 +121,8 @@ pub fn short_name(kind: MessageKind, consent: Option<bool>) -> &'static str {
     }
 }
 
-/// What matters most in a note, besides its kind and term: an entry, an index, or values; empty if
-/// there is nothing.
+/// A message's key detail besides its kind and term: an entry, an index, or values; empty if there
+/// is none.
 #[must_use]
 pub fn gist(note: &Envelope) -> String {
     gist_in(note, GIST_CHARS)
@@ -169,7 +169,7 @@ impl NoteWriter<'_> {
         self.texts.with(key, &args)
     }
 
-    /// What it asks for, or whether it consents, and what matters most.
+    /// The note's short form: the request, or whether it consents, and the key detail.
     fn short(&self, consent: Option<bool>) -> String {
         let gist = gist_in(self.note, SHORT_CHARS);
         match (&self.note.message, consent) {

@@ -1,4 +1,4 @@
-//! What the column that says why holds: reasons stay, whatever comes after them; heartbeats fold into
+//! The contents of the Why column: reasons stay, whatever comes after them; heartbeats fold into
 //! one line.
 //!
 //! The latest moments are told whole. Of what came long before, the marks of the run tell where to
@@ -27,14 +27,14 @@ const MAX_MARKS: usize = 20_000;
 /// In the past: how many of the moments that followed are told.
 const LATER_MOMENTS: u64 = 60;
 
-/// What a sentence is about, for who wants to read of nothing else.
+/// The topic of a sentence, by which the column can be filtered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReasonTopic {
-    /// Who stands, votes, wins and gives way.
+    /// Campaigns, votes, wins, and stepping down.
     Election,
-    /// What was refused, and why.
+    /// Refusals and their reasons.
     Refusal,
-    /// What is committed.
+    /// Commits.
     Commit,
 }
 
@@ -98,16 +98,16 @@ pub struct GivenReason {
     pub nth: usize,
     /// When it happened.
     pub tense: Tense,
-    /// What happened, and why.
+    /// The event and its reason, in words.
     pub explanation: Explanation,
 }
 
 /// A line of the column.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReasonLine {
-    /// What happened, and why.
+    /// An explained event.
     Said(Box<GivenReason>),
-    /// What came between the two lines around it.
+    /// A summary of the moments between the two lines around it.
     Folded {
         /// How many heartbeats were due.
         heartbeats: u64,
@@ -118,7 +118,7 @@ pub enum ReasonLine {
     },
 }
 
-/// What the column looks at.
+/// The input of the column: the run, the place in it, and the display options.
 #[derive(Clone, Copy, Debug)]
 pub struct ReasonsOf<'a> {
     /// The run.
@@ -127,21 +127,21 @@ pub struct ReasonsOf<'a> {
     pub place: u64,
     /// The last of them.
     pub past: &'a VecDeque<Rc<Moment>>,
-    /// What alone is wanted.
+    /// The only topic to show; `None` for all.
     pub topic: Option<ReasonTopic>,
     /// Whether there is time to read of every step.
     pub readable: bool,
-    /// Whether what followed is told as well: who came here by a line of the column may go on by
-    /// another one. Whoever steps back to think again must not read the answer.
+    /// Whether later moments are told as well: a reader who came here by a line of the column may
+    /// go on by another one. A reader who steps back to think again must not see the answer.
     pub with_later: bool,
 }
 
-/// What was told of a run: nothing is told twice. It is for one language.
+/// A cache of a run's explanations, so that none is made twice. It is for one language.
 #[derive(Default, Debug)]
 pub struct Reasons {
-    /// What all of it is of: up to where it left another one, a run never changes.
+    /// The cached branch and its fork: up to where it left another one, a run never changes.
     run: Option<(BranchId, Option<Fork>)>,
-    /// What the run began with: a session that is brought back has the same numbers.
+    /// The run's initial cluster, which tells runs apart: a restored session reuses the same numbers.
     start: Option<Rc<Cluster>>,
     /// By place.
     explained: BTreeMap<u64, Rc<[Explanation]>>,
@@ -180,7 +180,7 @@ impl Reasons {
         self.folded(of.branch, reasons, &choice.left_out)
     }
 
-    /// What is told of the moment at a place. It is carried out again, once.
+    /// The explanations of the moment at a place. The moment is replayed once, then they are cached.
     fn explanations_at(&mut self, texts: &Texts, branch: &Branch, place: u64) -> Rc<[Explanation]> {
         let tell_again = || match &branch.moments(place..place + 1)[..] {
             [moment] => tell(texts, moment),
@@ -189,7 +189,7 @@ impl Reasons {
         self.explained.entry(place).or_insert_with(tell_again).clone()
     }
 
-    /// What has gone out of sight would only take room.
+    /// Drops the cache entries that are no longer shown.
     fn forget_unseen(&mut self, reasons: &[GivenReason], first_explained: u64) {
         let shown: BTreeSet<u64> = reasons.iter().map(|reason| reason.place).collect();
         self.explained.retain(|&place, _| place >= first_explained || shown.contains(&(place + 1)));
@@ -216,7 +216,7 @@ impl Reasons {
         lines
     }
 
-    /// What happened from one place to a later one; nothing if no heartbeat was due.
+    /// The summary line for the moments from one place to a later one; `None` if no heartbeat was due.
     fn fold(
         &mut self,
         branch: &Branch,

@@ -17,15 +17,15 @@ pub struct Received {
     pub at: Micros,
     /// The note.
     pub note: Rc<Envelope>,
-    /// What the note says, in a line.
+    /// The message's title and details, in one line.
     pub says: String,
-    /// What the server made of it.
+    /// How the server handled it.
     pub outcome: NoteOutcome,
-    /// What it led to, and why.
+    /// The explanation of the server's reaction.
     pub text: String,
 }
 
-/// What a server made of a note.
+/// How a server handled a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NoteOutcome {
     /// It did what the note asked for, or took what it says.

@@ -174,13 +174,13 @@ fn transfer(texts: &Texts, server: ServerId, refusal: TransferRefusal) -> String
     }
 }
 
-/// What a rule that can be broken is called.
+/// The name of a breakable rule.
 #[must_use]
 pub fn rule_name(texts: &Texts, rule: BreakableRule) -> String {
     texts.get(rule_keys(rule).0)
 }
 
-/// What a rule that can be broken demands, and what is done instead while it is.
+/// Two sentences for a breakable rule: its demand, and the behavior while it is broken.
 #[must_use]
 pub fn rule_sentences(texts: &Texts, rule: BreakableRule) -> (String, String) {
     let (_, demand, instead) = rule_keys(rule);
@@ -309,7 +309,7 @@ fn config_error(texts: &Texts, error: ConfigError) -> String {
     }
 }
 
-/// What has happened that must never happen: one sentence with servers, indexes and terms.
+/// Describes a safety violation: one sentence with servers, indexes and terms.
 #[must_use]
 pub fn violation(texts: &Texts, violation: &Violation) -> String {
     match *violation {

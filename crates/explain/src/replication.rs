@@ -90,7 +90,7 @@ pub(super) fn append_entries(
     lines
 }
 
-/// What a note from a leader comes to, whatever it is about.
+/// Explains the effects that any message from a leader can have: a new leader, or a newer term.
 pub(super) fn leader_contact(
     teller: &Teller<'_>,
     act: &Reaction<'_>,
@@ -124,7 +124,7 @@ fn found_leader(
     }
 }
 
-/// What texts are given to say what was removed.
+/// The text arguments that describe the removed entries.
 fn removal_args(
     act: &Reaction<'_>,
     leader: ServerId,
@@ -234,7 +234,7 @@ fn was_sent_ahead(teller: &Teller<'_>, note: &Envelope) -> bool {
     leader.is_some_and(|leader| leader.under_way.iter().any(|it| it.follower == note.from))
 }
 
-/// What a refusal says that the follower has instead, if it does.
+/// The hint at the follower's log in an `AppendEntries` refusal, if there is one.
 fn hint_of(note: &Envelope) -> Option<BackUpHint> {
     match note.message {
         Message::AppendEntriesReply(AppendEntriesReply { hint, .. }) => hint,

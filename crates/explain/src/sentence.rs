@@ -1,4 +1,4 @@
-//! What is wrong with what somebody wrote, loaded or clicked, in the language of the page.
+//! Error messages for input that was typed, loaded or clicked, in the language of the page.
 
 use script::Sentence;
 use share::file::FileError;
@@ -24,7 +24,7 @@ pub fn sentence(texts: &Texts, said: &Sentence) -> String {
     }
 }
 
-/// What is wrong with a file, and where in it.
+/// Describes an error in a file, with its location.
 #[must_use]
 pub fn file_error(texts: &Texts, error: &FileError) -> String {
     let message = sentence(texts, &error.sentence);

@@ -18,11 +18,11 @@ const STATE_CHARS: usize = 40;
 /// Something that a server holds.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ServerFact {
-    /// What it is: the key of its name, and the server that it is about, if it is about one.
+    /// The fact's identity: the key of its name, and the server that it is about, if any.
     id: (Key, Option<ServerId>),
-    /// What it is called in the language of the page.
+    /// The fact's name in the language of the page.
     pub name: String,
-    /// What it is now.
+    /// The current value.
     pub value: String,
     /// Whether a crash leaves it.
     pub is_written: bool,
@@ -31,11 +31,11 @@ pub struct ServerFact {
 /// Something that is not as it was.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FactChange {
-    /// What it is called in the language of the page.
+    /// The fact's name in the language of the page.
     pub name: String,
-    /// What it was; none if there was nothing.
+    /// The old value; `None` if there was none.
     pub before: Option<String>,
-    /// What it is now; none if it is gone.
+    /// The new value; `None` if it is gone.
     pub after: Option<String>,
 }
 
@@ -54,7 +54,7 @@ pub fn facts(texts: &Texts, node: &Node) -> Vec<ServerFact> {
     writer.facts
 }
 
-/// What of a server is not as it was.
+/// The facts of a server that differ between `before` and `after`.
 #[must_use]
 pub fn changes(texts: &Texts, before: Option<&Node>, after: &Node) -> Vec<FactChange> {
     let before = before.map_or_else(Vec::new, |node| facts(texts, node));

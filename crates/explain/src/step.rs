@@ -19,7 +19,7 @@ pub fn tell_step(texts: &Texts, events: &[Event]) -> Vec<Explanation> {
     tell(Teller { texts, before: None, acted: ServerSet::default() }, events)
 }
 
-/// What happened in one step, with what is known from the cluster just before it: how long a server
+/// Like [`tell_step`], with details known from the cluster just before the step: how long a server
 /// waited, what it had written down, whether it was a leader or a candidate that stepped down.
 #[must_use]
 pub fn tell_step_after(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<Explanation> {
@@ -124,7 +124,8 @@ impl Teller<'_> {
         lines
     }
 
-    /// What else came of an act: clients that get no answer, notes doubled or without a place.
+    /// Explains an act's further results: unanswered clients, and messages that were duplicated or
+    /// found no room in the network.
     fn tell_table(&self, act: &Reaction<'_>) -> Vec<Explanation> {
         let effects = &act.effects;
         let mut lines = Vec::new();

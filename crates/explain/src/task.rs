@@ -1,4 +1,4 @@
-//! What a lesson asks of its reader, and how it is done on the page.
+//! Texts for a lesson's tasks: the act asked of the reader, and how it is done on the page.
 
 use cluster::{Command, Settings};
 use raft::ServerId;
@@ -7,7 +7,7 @@ use script::{ActCounts, ActKind, ActLimits, Honesty, Instruction, NoteAct, Selec
 use state::switches::{Switch, Unit};
 use text::{Key, Texts, key};
 
-/// What is to be done.
+/// An instruction, worded as a task for the reader.
 #[must_use]
 pub fn sentence(texts: &Texts, command: &Instruction) -> String {
     match command {
@@ -64,7 +64,7 @@ fn disks(texts: &Texts, setting: Setting) -> Option<String> {
     Some(to_servers(texts, key, servers.iter()))
 }
 
-/// What is to be done in the panel of the settings; `None` if that has no switch for it.
+/// The task of changing a setting in the settings panel; `None` if that has no switch for it.
 fn switching(texts: &Texts, setting: Setting) -> Option<String> {
     let plain = Settings::default();
     let with = |switch: Switch, value| setting.applied_to(switch.set(&plain, value));
@@ -122,7 +122,7 @@ fn way_to(act: &Command) -> Key {
     }
 }
 
-/// What a task allows, and how much of that is left; or of what there was too much.
+/// Describes the acts that a task allows and how many are left, or the limit that was exceeded.
 #[must_use]
 pub fn limits(texts: &Texts, limits: &ActLimits, done: &ActCounts) -> String {
     if let Some(kind) = limits.exceeded_by(done) {

@@ -1,4 +1,4 @@
-//! What an explanation can draw on: the texts, and the cluster before the step.
+//! The context of an explanation: the texts, and the cluster before the step.
 
 use cluster::{Cluster, Envelope, Node, Origin};
 use raft::{Micros, Role, RoleKind, ServerId, ServerSet};
@@ -6,11 +6,11 @@ use text::{Arg, Texts, key};
 
 use super::act::Reaction;
 
-/// What an explanation can draw on.
+/// The context in which a step is explained.
 pub(crate) struct Teller<'a> {
     pub(crate) texts: &'a Texts,
     pub(crate) before: Option<&'a Cluster>,
-    /// Who has acted in this step already, so that what was seen before holds no more.
+    /// The servers that have already acted in this step, so that their state in `before` is outdated.
     pub(crate) acted: ServerSet,
 }
 

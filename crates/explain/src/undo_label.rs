@@ -1,4 +1,4 @@
-//! What was taken back, or done again, in a few words.
+//! Short labels for acts that are undone or redone.
 
 use script::commands::undo_words;
 use state::UndoLabel;
@@ -6,7 +6,7 @@ use text::{Texts, key};
 
 use super::{branch_name, sentence};
 
-/// What was done. It can stand behind a colon.
+/// Names an act, as a phrase that can follow a colon.
 #[must_use]
 pub fn undo_label(texts: &Texts, label: &UndoLabel) -> String {
     let called = |key, name: &str| texts.with(key, &[("name", name.to_owned().into())]);

@@ -31,12 +31,12 @@ pub(super) fn both(texts: &Texts, first: String, second: String) -> String {
     texts.with(key!("tell-both"), &[("first", first.into()), ("second", second.into())])
 }
 
-/// What some entries say, as far as a sentence has room.
+/// The payloads of some entries, as many as fit in a sentence.
 pub(super) fn named<'a>(entries: impl IntoIterator<Item = &'a (EntryId, Payload)>) -> String {
     payloads(entries.into_iter().map(|(_, payload)| payload), VALUES_IN_A_SENTENCE)
 }
 
-/// What entries carry, as many of them as fit: `a b c +5`. The first is always named.
+/// Lists as many payloads as fit: `a b c +5`. The first is always named.
 pub(super) fn payloads<'a>(
     payloads: impl IntoIterator<Item = &'a Payload>,
     most_chars: usize,
@@ -54,8 +54,8 @@ pub(super) fn payloads<'a>(
     if left > 0 { format!("{named} +{left}") } else { named }
 }
 
-/// What an entry carries. Members are named as the paper names them: all of their numbers would
-/// take the whole line.
+/// An entry's payload as text. Configurations are named as in the paper: listing their members
+/// would take the whole line.
 pub(super) fn payload(payload: &Payload) -> String {
     match payload.members() {
         Some(members) if members.is_joint() => "C-old,new".to_owned(),
@@ -64,8 +64,7 @@ pub(super) fn payload(payload: &Payload) -> String {
     }
 }
 
-/// What texts are given about how far a decision is: with the old members, and, if there are any,
-/// with the new ones.
+/// The text arguments for a vote count: among the old members and, if there are any, the new ones.
 pub(super) fn tallies(tallies: &Tallies) -> [(&'static str, Arg); 4] {
     let part = |nth: usize| tallies.get(nth).copied().unwrap_or(Tally { have: 0, needed: 0 });
     [
@@ -125,7 +124,7 @@ pub(super) fn server_or_nobody(server: Option<ServerId>) -> Arg {
     server.map_or_else(|| "nobody".into(), Arg::from)
 }
 
-/// What texts choose the name of a note by.
+/// The selector by which texts choose the name of a message.
 pub(super) fn kind(message: &Message) -> &'static str {
     match message {
         Message::RequestVote(_) => "request-vote",
@@ -145,7 +144,7 @@ pub(super) fn kind(message: &Message) -> &'static str {
     }
 }
 
-/// What texts are given to name a note and its way.
+/// The text arguments that name a message's sender, receiver and kind.
 pub(super) fn way(note: &Envelope) -> [(&'static str, Arg); 3] {
     [("from", note.from.into()), ("to", note.to.into()), ("kind", kind(&note.message).into())]
 }

@@ -1,4 +1,4 @@
-//! What happens around the servers, in sentences: faults, the network, settings.
+//! Sentences for events outside the servers: faults, the network, settings.
 
 use cluster::{
     ClientEvent, Cluster, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent,
@@ -13,7 +13,7 @@ use super::teller::Teller;
 use super::words::{both, ms, server_or_nobody, servers, values, way};
 use super::{disk, refusal};
 
-/// What happened; nothing for what is told with the act it belongs to.
+/// Explains an event; `None` for one that is explained with the act it belongs to.
 pub(super) fn tell(teller: &Teller<'_>, event: &Event) -> Option<Explanation> {
     match &event.kind {
         EventKind::Network(event) => network(teller, event),

@@ -1,4 +1,4 @@
-//! What is said when.
+//! Tests of which text is shown for which event.
 
 mod texts {
     mod anything;

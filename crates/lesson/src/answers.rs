@@ -1,4 +1,4 @@
-//! What a reader has answered to the questions of a lesson.
+//! A reader's answers to the questions of a lesson.
 
 use super::markdown::PageChoice;
 
@@ -6,7 +6,7 @@ use super::markdown::PageChoice;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Answers(Vec<PageAnswer>);
 
-/// What has been answered to the question of a page.
+/// The reader's answer to the question of one page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct PageAnswer {
     /// The page, from 0.
@@ -28,12 +28,12 @@ impl Answers {
         Self(answers)
     }
 
-    /// What has been answered, in the order in which it was asked.
+    /// The answers, in the order in which the questions were asked.
     pub fn iter(&self) -> impl Iterator<Item = &PageAnswer> {
         self.0.iter()
     }
 
-    /// What has been answered to the question of this page.
+    /// The answer to this page's question; an empty one if there is none yet.
     #[must_use]
     pub fn to(&self, page: usize, is_repeated: bool) -> PageAnswer {
         let open = PageAnswer { page, is_repeated, ..PageAnswer::default() };
@@ -41,7 +41,7 @@ impl Answers {
         self.0.iter().find(is_it).copied().unwrap_or(open)
     }
 
-    /// What had been answered when this page was read for the first time.
+    /// The answers given up to the first reading of this page.
     #[must_use]
     pub fn up_to(&self, page: usize) -> Self {
         let before = self.0.iter().filter(|it| it.page <= page && !it.is_repeated);
@@ -62,13 +62,13 @@ impl PageAnswer {
         self.judged & (1 << nth) != 0
     }
 
-    /// The same after this choice has been judged.
+    /// Returns this answer with the `nth` choice judged.
     #[must_use]
     pub fn with(self, nth: usize) -> Self {
         Self { judged: self.judged | (1 << nth), ..self }
     }
 
-    /// The same after the answer has been shown; what was marked is judged.
+    /// Returns this answer with the solution shown; a marked choice becomes judged.
     #[must_use]
     pub fn shown(self) -> Self {
         let judged = self.marked.map_or(self, |nth| self.with(nth));

@@ -43,7 +43,7 @@ impl Catalog {
         packed::unpack(packed).map(Self::new)
     }
 
-    /// The same where no line of them is played.
+    /// Like [`Self::unpack`], for reading only: the lessons' scripts can't be run.
     ///
     /// # Errors
     /// If the text is not whole, or of another version.

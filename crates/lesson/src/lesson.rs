@@ -13,11 +13,11 @@ use super::target::Target;
 /// A lesson: pages of text with commands between them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lesson {
-    /// What it is called in links and addresses: the name of its file, such as `split-vote`.
+    /// The lesson's name in links and URLs: the name of its file, such as `split-vote`.
     pub slug: String,
     /// The title, in the lesson's language.
     pub title: String,
-    /// What the lesson is about, in a sentence.
+    /// A one-sentence summary.
     pub summary: String,
     /// How long the lesson takes in a workshop, in minutes.
     pub minutes: u32,
@@ -49,11 +49,11 @@ pub struct LearnerQuestion {
 /// A page of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Page {
-    /// What the room reads.
+    /// The text shown to the audience.
     pub body: Vec<Block>,
-    /// What only the speaker reads.
+    /// The speaker notes, which only the speaker sees.
     pub notes: Vec<Block>,
-    /// What happens, step by step; the numbers are those of the lines in the file.
+    /// The page's script; its line numbers are those of the lesson's file.
     pub lines: Rc<[Statement]>,
 }
 
@@ -105,7 +105,7 @@ impl Page {
         choices.unwrap_or_default()
     }
 
-    /// What the reader is to reach here in any way, and in which line it stands.
+    /// The index of the page's goal statement, and the conditions that the reader is to reach in any way.
     #[must_use]
     pub fn goal(&self) -> Option<(usize, &Conditions)> {
         self.lines.iter().enumerate().find_map(|(nth, line)| match &line.command {
@@ -130,7 +130,7 @@ impl Page {
         arrives.then(|| runner.cluster().steps() - start)
     }
 
-    /// What is limited on the way to the goal.
+    /// The limits on the reader's acts on the way to the goal.
     #[must_use]
     pub fn limits(&self) -> Option<&ActLimits> {
         self.lines.iter().find_map(|line| match &line.command {

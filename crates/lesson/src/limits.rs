@@ -1,4 +1,4 @@
-//! What a lesson may be at most.
+//! The size limits of a lesson.
 
 /// The most bytes of a lesson: 256 KB.
 pub const MAX_LESSON_BYTES: usize = 256 << 10;

@@ -35,9 +35,9 @@ pub enum Block {
 /// An answer to choose from.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PageChoice {
-    /// What can be answered.
+    /// The text of the answer.
     pub answer: Vec<Inline>,
-    /// What is told of it once it has been chosen.
+    /// The explanation shown once it has been chosen.
     pub why: Vec<Inline>,
     /// Whether it is right.
     pub is_right: bool,
@@ -144,7 +144,7 @@ fn add_words(line: &[Inline], text: &mut String) {
 pub struct TextMistake {
     /// How many lines of the text stand before the mistake.
     pub before: usize,
-    /// What is wrong.
+    /// The kind of mistake.
     pub mistake: Mistake,
 }
 
@@ -162,7 +162,7 @@ pub(super) fn read(text: &str) -> Result<Vec<Block>, TextMistake> {
     Ok(builder.blocks)
 }
 
-/// What is open around the present place, outermost first.
+/// Builds blocks from Markdown events, with a stack of the open elements, outermost first.
 #[derive(Default)]
 struct Builder {
     /// The blocks that are done, outside of everything.

@@ -1,4 +1,4 @@
-//! What can be wrong with a lesson.
+//! Errors in a lesson's file.
 
 #[cfg(feature = "english")]
 use std::fmt;
@@ -8,16 +8,16 @@ use text::key;
 
 use super::limits::{MAX_CHOICES, MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
 
-/// What is wrong with a lesson, printed `line: sentence`.
+/// An error in a lesson, printed `line: sentence`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LessonError {
     /// The line of the file, from 1.
     pub line: usize,
-    /// What is wrong in that line.
+    /// The mistake in that line.
     pub mistake: Mistake,
 }
 
-/// What is wrong in a line of a lesson, printed as a sentence.
+/// A mistake in a line of a lesson, printed as a sentence.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Mistake {
     /// The lesson has more than [`MAX_LESSON_BYTES`].
@@ -81,7 +81,7 @@ impl fmt::Display for LessonError {
 impl std::error::Error for LessonError {}
 
 impl Mistake {
-    /// What is wrong, in words that can be translated.
+    /// Describes the mistake in a translatable sentence.
     #[must_use]
     pub fn sentence(&self) -> Sentence {
         let word = |key, name, word: &str| Sentence::with(key, [(name, word.into())]);

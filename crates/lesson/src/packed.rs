@@ -121,7 +121,7 @@ pub fn unpack_to_read(packed: &str) -> Result<Vec<Lesson>, PackError> {
     unpack_with(packed, Statement::to_read)
 }
 
-/// What makes a line of its number and its instruction.
+/// Builds a statement from its line number and instruction.
 type StatementMaker = fn(usize, Instruction) -> Statement;
 
 fn unpack_with(packed: &str, statement: StatementMaker) -> Result<Vec<Lesson>, PackError> {
@@ -322,7 +322,7 @@ impl<'a> Lines<'a> {
         Some((sign, &line[sign.len_utf8()..]))
     }
 
-    /// What the next line says, if it has this sign.
+    /// Consumes the next line and returns its text, if it starts with this sign.
     fn take(&mut self, sign: char) -> Option<&'a str> {
         if self.sign() == Some(sign) { self.next().map(|(_, text)| text) } else { None }
     }

@@ -15,7 +15,7 @@ pub struct Plan {
     slugs: Vec<String>,
 }
 
-/// What a text asks for that a plan can't have.
+/// The lesson names in a text that were left out of the plan.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LeftOut {
     /// Names that no lesson has.

@@ -7,10 +7,10 @@ use super::limits::{MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
 use super::markdown::{self, Block, TextMistake};
 use super::mistake::{LessonError, Mistake};
 
-/// What parts the pages, and encloses the front block.
+/// The line that separates pages and encloses the front block.
 const PAGE: &str = "---";
 
-/// What the speaker notes stand after.
+/// The line that starts the speaker notes.
 const NOTES: &str = "???";
 
 /// Whether a text is meant to be a lesson: no script begins with `---`.
@@ -27,7 +27,7 @@ pub fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
     read_with(slug, text, &markdown::read)
 }
 
-/// What reads the text of a page.
+/// A parser for the Markdown of a page.
 type TextReader<'a> = &'a dyn Fn(&str) -> Result<Vec<Block>, TextMistake>;
 
 /// Reads a lesson that is called `slug`, the Markdown in it by `reader`: see
@@ -150,7 +150,7 @@ fn yes_or_no(key: &str, value: &str) -> Result<bool, Mistake> {
     }
 }
 
-/// What stands between commas, also Chinese ones.
+/// Splits a text at commas, Chinese ones too.
 pub(super) fn words_in(text: &str) -> Vec<String> {
     let words = text.split([',', '，']).map(str::trim).filter(|word| !word.is_empty());
     words.map(str::to_owned).collect()

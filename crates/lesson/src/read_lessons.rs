@@ -1,4 +1,4 @@
-//! What a reader has done of the course, and what comes next.
+//! A reader's progress through the course, and the next lesson to read.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ pub struct ReadLessons {
 }
 
 impl ReadLessons {
-    /// What was kept. Names that no lesson has any more do no harm.
+    /// Parses the stored text. Names of lessons that no longer exist do no harm.
     #[must_use]
     pub fn from_text(text: &str) -> Self {
         let names = text.split(',').filter(|name| !name.is_empty()).take(MAX_READ);
@@ -45,8 +45,8 @@ impl ReadLessons {
         self
     }
 
-    /// What comes next: the first lesson behind the latest one that has not been read; without one, the
-    /// first of all that has not been. `None` if all have been.
+    /// The next lesson to read: the first unread one after the latest read, or else the first
+    /// unread one of all. `None` if all have been read.
     #[must_use]
     pub fn next<'a>(&self, catalog: &'a Catalog) -> Option<&'a Rc<Lesson>> {
         let lessons = catalog.lessons();

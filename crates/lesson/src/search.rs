@@ -12,7 +12,7 @@ use super::catalog::{AnswerPlace, Catalog};
 use super::lesson::{Lesson, Page};
 use super::markdown::plain_text;
 
-/// What a word is worth by the place where it stands: a lesson is about its title, and mentions much.
+/// A word's score by where it occurs: a lesson is about its title, but mentions much else.
 const TITLE: u32 = 50;
 const WORDS: u32 = 60;
 const QUESTION: u32 = 20;
@@ -22,7 +22,7 @@ const HEADING: u32 = 10;
 const BODY: u32 = 6;
 const NOTES: u32 = 3;
 
-/// What it is worth if somebody has typed a whole title or word.
+/// The bonus for a query that matches a whole title or keyword.
 const WHOLE: u32 = 1_000;
 
 /// From here on characters are Chinese, and nothing parts the words.
@@ -61,7 +61,7 @@ struct Passage {
 }
 
 impl LessonIndex {
-    /// What can be found in these lessons; `rule_name` is what the page calls a rule.
+    /// Indexes these lessons; `rule_name` gives a rule's name as the page shows it.
     #[must_use]
     pub fn new(catalog: &Catalog, rule_name: &dyn Fn(BreakableRule) -> String) -> Self {
         let lesson = |lesson: &Rc<Lesson>| IndexedLesson {
@@ -98,8 +98,8 @@ impl LessonIndex {
 }
 
 impl IndexedLesson {
-    /// What the lesson is worth to somebody who looks for these words, and the page that has most of
-    /// them; `None` if it lacks one.
+    /// The lesson's score for these words, and the page that has most of them; `None` if the lesson
+    /// lacks one.
     fn find(&self, words: &QueryWords) -> Option<(u32, usize)> {
         let best = |word: &String| {
             let having = self.passages.iter().filter(|passage| has(&passage.text, word));
@@ -157,7 +157,7 @@ fn broken_rules(page: &Page) -> Vec<BreakableRule> {
     lines.flat_map(rules).collect()
 }
 
-/// What somebody looks for: its words without their endings.
+/// A search query: its words without their endings.
 struct QueryWords {
     stems: Vec<String>,
 }

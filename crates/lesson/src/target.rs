@@ -1,4 +1,4 @@
-//! What a lesson can point at.
+//! The parts of the page that a lesson can point at.
 
 use std::fmt;
 
@@ -32,7 +32,7 @@ pub enum SheetPart {
     Role,
     /// The server's term.
     Term,
-    /// Whom the server voted for.
+    /// The server's vote.
     Vote,
     /// The server's log.
     Log,
@@ -177,7 +177,7 @@ impl Target {
         }
     }
 
-    /// What to press to do what the reader is asked to do.
+    /// The controls to press to carry out this instruction.
     #[must_use]
     pub fn of_command(command: &Instruction) -> Vec<Self> {
         let button = |control: Control| vec![Self::Button(control)];
@@ -219,7 +219,7 @@ impl Target {
         }
     }
 
-    /// What a link to `#` and this name points at; `None` if there is no such thing.
+    /// The target of a link to `#` and this name; `None` if there is none.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         if name == "leader" {

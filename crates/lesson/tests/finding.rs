@@ -1,4 +1,4 @@
-//! What the list of lessons finds for the words that people type, and what it says comes next.
+//! Searching the lessons for the words that people type, and suggesting the next lesson.
 
 use std::collections::BTreeMap;
 use std::fs;

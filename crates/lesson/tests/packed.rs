@@ -103,7 +103,7 @@ fn a_text_that_broke_off_or_is_older_is_refused() {
     assert_eq!(unpack(ALL_KINDS), Err(PackError::Format));
 }
 
-/// Whatever byte is wrong, it is refused or is another lesson whose pages and questions fit.
+/// With any one byte corrupted, the text is refused or is another lesson whose pages and questions fit.
 #[test]
 fn a_wrong_byte_does_no_harm() {
     let packed = pack([&lesson()]);

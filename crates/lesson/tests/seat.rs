@@ -38,13 +38,13 @@ fn hand(table: &mut Table, from: usize, to: usize, message: Message) {
     table.does(deliver);
 }
 
-/// What is asked when this note comes.
+/// The turn when this message is delivered.
 fn turn(table: &mut Table, from: usize, to: usize, message: Message) -> Turn {
     let deliver = forged(table, from, to, message);
     comes(table, &deliver).expect("it arrives")
 }
 
-/// What is asked when this happens, with the reader at all seats.
+/// The turn for this command, with the reader at all seats.
 fn comes(table: &Table, command: &Command) -> Option<Turn> {
     Turn::new(ServerSet::first(9), &Rc::new(table.cluster.clone()), command)
 }
@@ -443,7 +443,7 @@ fn a_request_asks_the_leader_for_the_entry_and_what_it_sends() {
     assert!(choices.len() > 2 && choices.contains(&Answer::Log(present)), "{choices:?}");
 }
 
-/// What its last entry is, printed.
+/// Prints a log's last entry.
 trait LastEntry {
     fn to_string_of_last(&self) -> String;
 }
@@ -531,7 +531,7 @@ fn a_note_counts_once() {
     assert_eq!(reads.total(), Points { right: 4, asked: 4 });
 }
 
-/// What is asked about that which comes next.
+/// The turn for the cluster's next step.
 fn next_turn(cluster: &Cluster) -> Option<Turn> {
     Turn::new(ServerSet::first(9), &Rc::new(cluster.clone()), &Command::Step)
 }
@@ -539,8 +539,8 @@ fn next_turn(cluster: &Cluster) -> Option<Turn> {
 proptest! {
     #![proptest_config(cases(48))]
 
-    /// What is right is what happens; every question can be answered right, and none gives its
-    /// answer away by being the only one.
+    /// The right answers match what happens; every question can be answered right, and none gives
+    /// its answer away by having only one choice.
     #[test]
     fn what_is_right_is_what_happens(schedule in support::schedule::schedules(1..120)) {
         let mut cluster = schedule.cluster();

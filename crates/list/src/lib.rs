@@ -200,7 +200,7 @@ mod tests {
         (0..len).collect()
     }
 
-    /// Whatever way a list has come about, it is like the one of these items.
+    /// Asserts that the list behaves like one of exactly these items, however it was built.
     fn assert_holds(list: &List<usize>, items: &[usize]) {
         assert!(list.iter().eq(items));
         assert!(list.iter().rev().eq(items.iter().rev()));

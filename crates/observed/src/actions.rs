@@ -62,7 +62,7 @@ pub(crate) struct PossibleState {
 
 /// A part of a state.
 pub(crate) struct StatePart {
-    /// What a line calls it.
+    /// The field's name in a trace line.
     pub(crate) name: &'static str,
     /// Makes it what is told, if it can be that.
     pub(crate) fit: fn(&mut PossibleState, &ObservedState) -> bool,
@@ -263,7 +263,7 @@ impl Stepping<'_> {
         }
     }
 
-    /// What the event of the line leads to.
+    /// Applies the line's event to the possible states.
     pub(crate) fn take_step(&mut self) {
         let own = &self.line.server;
         match &self.line.event {
@@ -285,8 +285,8 @@ impl Stepping<'_> {
         }
     }
 
-    /// What can have happened since the last line: all that Figure 2 allows, but for messages that change the log
-    /// where those are told.
+    /// Adds the steps that may have happened since the last line: all that Figure 2 allows, except
+    /// messages that change the log if the trace reports those.
     pub(crate) fn take_unreported_steps(
         &mut self,
         received: Option<&ObservedMessage>,
@@ -314,7 +314,7 @@ impl Stepping<'_> {
         self.act_alone();
     }
 
-    /// What a server does unasked. It may always become a follower (check quorum).
+    /// Adds the steps a server takes unprompted. It may always become a follower (check quorum).
     fn act_alone(&mut self) {
         self.maybe(&|state| Some(state.becomes(Follower)));
         self.maybe(&PossibleState::wins);

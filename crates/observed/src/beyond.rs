@@ -11,7 +11,7 @@ use crate::reason::TraceReason;
 /// Whether a step does something; `None` if its line does not tell.
 type StepTest = fn(&ObservedStep) -> Option<bool>;
 
-/// What shows an option, besides the words of a line.
+/// Tests that detect the use of an option in a step, apart from the names in its line.
 const USES: [(TraceOption, StepTest); 10] = [
     (TraceOption::PreVote, stands_in_its_term),
     (TraceOption::NoOp, wins_with_an_entry),
@@ -92,8 +92,9 @@ fn ignores_entries(step: &ObservedStep) -> Option<bool> {
     Some(is_due && (step.after.role == Some(Candidate) || lacks()?))
 }
 
-/// What a snapshot stands for is committed from the start. A single entry may be just the end of a log, which does not
-/// tell how far its snapshot goes.
+/// Whether a restarted server has kept its commit index. Entries in a snapshot are committed from
+/// the start. A single entry may be just the end of a log, which does not tell where its snapshot
+/// ends.
 fn remembers_its_commit(step: &ObservedStep) -> Option<bool> {
     let has_snapshots = step.common.options.has(TraceOption::Snapshots);
     let log = step.after.log.as_ref().filter(|log| log.terms.len() != 1);

@@ -16,7 +16,7 @@ const BLOCK_LINES: usize = 64;
 pub(crate) struct LineBlock {
     /// The place of the first one.
     pub(crate) first: usize,
-    /// What was known of the servers before it, and then each line.
+    /// The servers' known states before the block, then each line, serialized.
     packed: Vec<u8>,
 }
 

@@ -1,16 +1,16 @@
-//! What a line has changed of a server, as far as both sides are known.
+//! The changes a line makes to a server's state, where both old and new values are known.
 
 use std::ops::RangeInclusive;
 
 use crate::knowledge::LogChange;
 use crate::observation::ObservedState;
 
-/// What has changed of a server. What was not known before has not.
+/// The changed parts of a server's state. A part that was unknown before counts as unchanged.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct StateChange {
     /// Its term.
     pub term: bool,
-    /// What it is.
+    /// Its role.
     pub role: bool,
     /// Its vote: in a new term it is another one, whomever it is for.
     pub vote: bool,
@@ -23,7 +23,7 @@ pub struct StateChange {
 }
 
 impl StateChange {
-    /// What lies between these two.
+    /// The changes from `before` to `after`.
     #[must_use]
     pub fn between(before: &ObservedState, after: &ObservedState) -> Self {
         fn is_other<T: PartialEq>(before: &Option<T>, after: &Option<T>) -> bool {

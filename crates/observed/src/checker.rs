@@ -24,12 +24,12 @@ pub struct TraceBreach {
     /// The rule that it breaks.
     #[serde(serialize_with = "pack_rule", deserialize_with = "unpack_rule")]
     pub rule: &'static RaftRule,
-    /// What is wrong.
+    /// How the step breaks the rule.
     pub reason: TraceReason,
 }
 
 impl TraceBreach {
-    /// What the server does, in words.
+    /// Describes the server's offending step in a sentence.
     #[must_use]
     pub fn sentence(&self, texts: &Texts) -> String {
         self.reason.clone().with("server", self.server.as_str()).sentence(texts)
@@ -45,7 +45,7 @@ fn unpack_rule<'de, D: Deserializer<'de>>(packed: D) -> Result<&'static RaftRule
     RULES.iter().find(|rule| rule.name == name).ok_or_else(|| Error::custom("no such rule"))
 }
 
-/// What has been judged.
+/// Totals and limits of checking a trace.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct TraceSummary {
     /// How many lines tell something.
@@ -65,7 +65,7 @@ pub struct TraceSummary {
 }
 
 impl TraceSummary {
-    /// What has not been judged, if anything, as a sentence.
+    /// A sentence about the part of the trace that was not checked, if any.
     #[must_use]
     pub fn caveat(&self, texts: &Texts) -> Option<String> {
         if self.has_clocks {
@@ -101,7 +101,7 @@ impl TraceChecker {
         (self.common.options, self.summary.options) = (options, options);
     }
 
-    /// What has been judged so far.
+    /// The summary of the lines checked so far.
     pub(crate) fn summary(&self) -> TraceSummary {
         self.summary
     }

@@ -24,7 +24,7 @@ pub struct TraceDifference {
     pub server: String,
     /// The place of the first line that does; `None` if the server does nothing more there.
     pub here: Option<usize>,
-    /// The same in the other trace.
+    /// The place of the corresponding line in the other trace, or `None` likewise.
     pub there: Option<usize>,
     /// Where one looks for it here: at that line, or at the last one of the server.
     pub place: usize,
@@ -33,7 +33,7 @@ pub struct TraceDifference {
 /// A line of a server: its place, and a digest of what it tells.
 type LineDigest = (u32, u32);
 
-/// What each server did, by its name.
+/// The digests of each server's lines, by server name.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct TraceDigests(BTreeMap<String, Vec<LineDigest>>);
 

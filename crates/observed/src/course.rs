@@ -2,7 +2,7 @@
 
 use text::{Key, key};
 
-/// What is wrong in the code behind the trace with this name, what comes of it, and how it is mended.
+/// The key of the text that explains the bug behind the named trace, its effect and its fix.
 #[must_use]
 pub fn mistake_behind(name: &str) -> Option<Key> {
     Some(match name {

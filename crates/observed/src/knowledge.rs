@@ -1,4 +1,4 @@
-//! What is known of the servers so far.
+//! The checker's knowledge of the servers so far.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::mem::{Discriminant, discriminant};
@@ -10,7 +10,7 @@ use crate::options::{TraceOption, TraceOptions};
 use crate::possible::PossibleStates;
 use crate::reason::TraceReason;
 
-/// What is known of a server.
+/// The checker's knowledge of one server.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownServer {
     /// The last that was told of each part of its state.
@@ -38,12 +38,12 @@ pub(crate) struct KnownServer {
     pub(crate) possible: PossibleStates,
 }
 
-/// What all servers together have shown.
+/// Cluster-wide knowledge, gathered from all servers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CommonKnowledge {
     /// Everybody who has been named.
     pub(crate) names: BTreeSet<String>,
-    /// Who has led each term.
+    /// The leader of each term.
     pub(crate) leaders: BTreeMap<u64, String>,
     /// The committed entries by index.
     pub(crate) committed: BTreeMap<u64, CommittedEntry>,
@@ -61,7 +61,7 @@ pub(crate) struct CommonKnowledge {
     pub(crate) line: KnownLine,
 }
 
-/// What the line that is judged tells besides its step.
+/// Facts about the line being checked, apart from its step.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownLine {
     /// Its time, if that is a number.
@@ -72,7 +72,7 @@ pub(crate) struct KnownLine {
     pub(crate) refusal: Option<TraceReason>,
 }
 
-/// What clients have asked for, by the ids of their requests.
+/// The clients' commands and reads, by request id.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownRequests {
     /// At which index each command has taken effect, and which one at each index.
@@ -104,7 +104,7 @@ impl KnownRequests {
 pub(crate) struct CommittedEntry {
     /// Its term.
     pub(crate) term: u64,
-    /// Who was the first to say so, and in which term.
+    /// The first server to report it committed, and that server's term then.
     pub(crate) by: String,
     pub(crate) in_term: u64,
 }
@@ -117,7 +117,7 @@ pub(crate) struct ObservedStep<'a> {
     pub(crate) after: &'a ObservedState,
     pub(crate) change: LogChange,
     pub(crate) common: &'a CommonKnowledge,
-    /// What was expected instead, if no action of Figure 2 leads here.
+    /// The expected behavior, if no action of Figure 2 explains this step.
     pub(crate) unexplained: Option<TraceReason>,
     /// The other servers, by name.
     pub(crate) others: &'a BTreeMap<String, Box<KnownServer>>,
@@ -201,7 +201,7 @@ impl KnownServer {
         }
     }
 
-    /// What a message tells its receiver. `term` is the receiver's after it, if that is told.
+    /// Records a received message. `term` is the receiver's term afterwards, if reported.
     pub(crate) fn receive(&mut self, message: &ObservedMessage, term: Option<u64>) {
         let is_of_its_term = message.term.is_none() || message.term == term.or(self.last.term);
         match &message.rpc {
@@ -220,7 +220,7 @@ impl KnownServer {
         }
     }
 
-    /// What a crash wipes: all but term, vote and log (Figure 2).
+    /// Forgets the state that a crash wipes: all but term, vote and log (Figure 2).
     pub(crate) fn restart(&mut self) {
         self.last.wipe();
         self.now.wipe();

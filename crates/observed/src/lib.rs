@@ -74,7 +74,7 @@ pub use self::words::{role_key, voted};
 /// Reads a trace to its end, and gives `found` each breach with the number of its line, from 1.
 ///
 /// # Errors
-/// What can't be read; what was found before it stands.
+/// If the trace can't be read; breaches found up to there remain valid.
 pub fn check(
     trace: &mut impl BufRead,
     found: impl FnMut(usize, TraceBreach),
@@ -82,10 +82,10 @@ pub fn check(
     check_read_by(TraceReader::default(), trace, found)
 }
 
-/// The same with a reader of one's own.
+/// Like [`check`], with a custom reader.
 ///
 /// # Errors
-/// What can't be read; what was found before it stands.
+/// If the trace can't be read; breaches found up to there remain valid.
 pub fn check_read_by(
     reader: TraceReader,
     trace: &mut impl BufRead,

@@ -1,4 +1,4 @@
-//! What has happened in a line of a trace.
+//! A line of a trace as a moment: its event and the servers' states.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -49,9 +49,9 @@ pub struct ObservedMoment {
     pub bytes: Range<u64>,
     /// When it happened, by whatever clock.
     pub time: Option<String>,
-    /// Who acted.
+    /// The name of the server that acted.
     pub server: String,
-    /// What it did.
+    /// The event that the line reports.
     pub event: ObservedEvent,
     /// The last that was told of it before.
     pub before: ObservedState,
@@ -114,7 +114,7 @@ impl ObservedMoment {
         self.event.message()
     }
 
-    /// What has changed of the server that acted.
+    /// The changes to the state of the server that acted.
     #[must_use]
     pub fn change(&self) -> StateChange {
         let change = |after| StateChange::between(&self.before, after);

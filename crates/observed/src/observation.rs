@@ -1,4 +1,4 @@
-//! What a line of a trace can tell. Whatever it leaves out is unknown.
+//! The events and states that a trace line can report. Anything it omits is unknown.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -16,13 +16,13 @@ const MAX_KEPT_ENTRIES: usize = 2_000;
 pub struct Observation {
     /// The server's name.
     pub server: String,
-    /// What it did.
+    /// The event at that server.
     pub event: ObservedEvent,
     /// Its state right afterwards.
     pub state: ObservedState,
 }
 
-/// What a server did, as far as the rules depend on it.
+/// An event at a server, in as much detail as the rules need.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum ObservedEvent {
     /// Something else: only its state counts.
@@ -48,7 +48,7 @@ pub enum ObservedEvent {
     Answered(String, u64),
     /// Something in a log with vector clocks, which need not be Raft's.
     Noted {
-        /// What the log says.
+        /// The event's text in the log.
         words: String,
         /// The events of others that it hears of here: whose they are, and their places.
         senders: Vec<(String, usize)>,
@@ -60,7 +60,7 @@ pub enum ObservedEvent {
 pub struct ObservedState {
     /// currentTerm.
     pub term: Option<u64>,
-    /// What it is in this term.
+    /// Its role in this term.
     pub role: Option<ObservedRole>,
     /// votedFor: `Some(None)` for nobody.
     pub voted_for: Option<Option<String>>,
@@ -78,7 +78,7 @@ pub struct ObservedState {
     pub next_index: Vec<(String, u64)>,
 }
 
-/// What a server is.
+/// A server's role.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "the paper's words")]
 pub enum ObservedRole {
@@ -139,15 +139,15 @@ impl Place {
 /// A message.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct ObservedMessage {
-    /// What tells it from others that say the same, if it has such a thing.
+    /// The id that distinguishes it from messages with equal content, if it has one.
     pub id: Option<String>,
-    /// Who sent it.
+    /// The sender's name.
     pub from: String,
-    /// To whom.
+    /// The receiver's name.
     pub to: String,
     /// Its term; `None` if it has none that binds its receiver.
     pub term: Option<u64>,
-    /// What else is in it.
+    /// Its RPC type and remaining fields.
     pub rpc: ObservedRpc,
 }
 
@@ -226,7 +226,7 @@ impl ObservedEvent {
 }
 
 impl ObservedMessage {
-    /// What is the same at both its ends: its way, and its id or else all that is in it.
+    /// A hash that is equal at both ends: of sender, receiver, and the id or else the whole content.
     pub(crate) fn digest(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         match &self.id {
@@ -238,7 +238,7 @@ impl ObservedMessage {
 }
 
 impl ObservedState {
-    /// What a crash wipes: all but term, vote and log (Figure 2).
+    /// Clears the state that a crash wipes: all but term, vote and log (Figure 2).
     pub(crate) fn wipe(&mut self) {
         (self.role, self.commit, self.applied) = (None, None, None);
     }
@@ -301,7 +301,7 @@ impl ObservedLog {
         (self.first..).zip(self.terms.iter().copied())
     }
 
-    /// The same from this index on.
+    /// Index and term of each entry from `index` on.
     pub fn entries_from(&self, index: u64) -> impl Iterator<Item = (u64, u64)> {
         (index.max(self.first)..).zip(self.terms_from(index).iter().copied())
     }
@@ -344,7 +344,7 @@ impl ObservedLog {
         (kept < own.len()).then(|| self.first.max(later.first) + kept as u64)
     }
 
-    /// What it becomes by an AppendEntries of the current term; `None` if that can't be told.
+    /// The log after an `AppendEntries` of the current term; `None` if it can't be determined.
     pub(crate) fn appended(&self, rpc: &ObservedRpc) -> Option<Self> {
         let ObservedRpc::AppendEntries { prev: Some(prev), entries: Some(entries), .. } = rpc
         else {

@@ -1,4 +1,4 @@
-//! What an implementation may do beyond the plainest Raft. Each can be switched off.
+//! Extensions of basic Raft that an implementation may use. Each can be switched off.
 
 use std::fmt;
 
@@ -40,7 +40,7 @@ impl TraceOption {
         self.words().0
     }
 
-    /// What it allows, in a few words.
+    /// The key of a short description of the option.
     #[must_use]
     pub fn says(self) -> Key {
         self.words().1
@@ -111,7 +111,7 @@ impl TraceOptions {
         self == self.with(option, true)
     }
 
-    /// The same with one switched on or off.
+    /// Returns these options with one switched on or off.
     #[must_use]
     pub fn with(self, option: TraceOption, is_on: bool) -> Self {
         let bit = 1 << option as u8;

@@ -41,7 +41,7 @@ impl PossibleStates {
     /// Goes on by a line. Unless the trace is complete, there may have been steps before it of which no line tells.
     ///
     /// # Errors
-    /// What was expected, if no action leads to what it tells.
+    /// The expected behavior, if no action explains the line.
     pub(crate) fn follow(
         &mut self,
         line: &Observation,

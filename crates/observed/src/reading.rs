@@ -18,7 +18,7 @@ use crate::reason::{TraceMistake, TraceReason};
 /// So much memory the lines of a trace can take, in bytes.
 const MAX_KEPT_BYTES: usize = 1 << 30;
 
-/// What a line takes beside its block: its digest, and the other end of its message.
+/// Bytes that a line takes outside its block: its digest, and the other end of its message.
 const BYTES_BESIDE: usize = 12;
 
 /// So many breaches are kept, and beyond them the first one of each rule.
@@ -36,17 +36,17 @@ pub struct TraceProgress {
     pub last_line: usize,
     /// How much memory its lines take, in bytes.
     pub memory: usize,
-    /// What the checker says of them.
+    /// The checker's summary of the lines read.
     pub summary: TraceSummary,
     /// Whether messages without ids have been joined by what is in them.
     pub joins_by_content: bool,
     /// Whether nothing more comes.
     pub is_over: bool,
-    /// What can't be read. What was read before stands.
+    /// The error that stopped the reading, if any. The lines before it remain valid.
     pub mistake: Option<TraceMistake>,
 }
 
-/// What has been read since the last piece.
+/// The part of a trace read since the previous piece.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct TracePiece {
     pub(crate) blocks: Vec<LineBlock>,
@@ -60,7 +60,7 @@ pub struct TracePiece {
 }
 
 impl TracePiece {
-    /// The same as bytes, which only this very program reads.
+    /// Serializes the piece to bytes that only this same program reads.
     #[must_use]
     pub fn pack(&self) -> Vec<u8> {
         postcard::to_extend(self, Vec::new()).unwrap_or_default()

@@ -1,4 +1,4 @@
-//! What is wrong with a step, a line or a pattern, to be told in any language.
+//! Translatable explanations of errors in a step, a line or a pattern.
 
 use std::borrow::Cow;
 
@@ -6,7 +6,7 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use text::{Arg, Key, Texts};
 
-/// What is wrong.
+/// A translatable explanation of an error: a text's key and its arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct TraceReason {
     #[serde(serialize_with = "pack_key", deserialize_with = "unpack_key")]
@@ -29,7 +29,7 @@ enum PackedArg {
 pub struct TraceMistake {
     /// The number of the line, from 1.
     pub line: usize,
-    /// What is wrong with it.
+    /// The error in that line.
     pub reason: TraceReason,
 }
 
@@ -44,12 +44,12 @@ impl TraceReason {
         self
     }
 
-    /// The same of the line with this number.
+    /// Turns the reason into a [`TraceMistake`] at this line number.
     pub(crate) fn at(self, line: usize) -> TraceMistake {
         TraceMistake { line, reason: self }
     }
 
-    /// The same in words.
+    /// The reason as a translated sentence.
     #[must_use]
     pub fn sentence(&self, texts: &Texts) -> String {
         let args = self.args.iter().map(|NamedArg(name, value)| (&**name, value.clone()));

@@ -19,9 +19,9 @@ pub struct RaftRule {
     pub section: &'static str,
     /// The lesson about it.
     pub lesson: &'static str,
-    /// What it says, in a sentence.
+    /// The key of the sentence that states the rule.
     pub says: Key,
-    /// What is wrong with a step, if it breaks the rule.
+    /// Checks a step, and returns the reason if it breaks the rule.
     pub(crate) broken_by: fn(&ObservedStep) -> Option<TraceReason>,
 }
 
@@ -189,7 +189,7 @@ fn term_never_falls(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Whoever hears of a newer term takes it. A call for votes may be ignored near a leader (§6).
+/// A server adopts any newer term it receives. `RequestVote` may be ignored near a leader (§6).
 fn newer_term_is_taken(step: &ObservedStep) -> Option<TraceReason> {
     let message =
         step.received().filter(|it| !matches!(it.rpc, ObservedRpc::RequestVote { .. }))?;
@@ -319,8 +319,8 @@ fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
     Some(reason.with("from", message.from.as_str()))
 }
 
-/// Whoever accepts an AppendEntries has the leader's log up to its last entry. As long as both are in its term, this
-/// stays so.
+/// A follower that accepts an `AppendEntries` has the leader's log up to the message's last entry.
+/// This holds as long as both stay in the message's term.
 fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
     let message = step.received()?;
     let ObservedRpc::AppendEntriesReply { success: true, match_index: Some(index) } = message.rpc
@@ -441,7 +441,7 @@ fn current_term_commit(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// What is committed is in the logs of all later leaders (Figure 3).
+/// Committed entries are in the logs of all later leaders (Figure 3).
 fn leader_completeness(step: &ObservedStep) -> Option<TraceReason> {
     let (log, term) = (step.after.log.as_ref()?, step.term()?);
     if !step.leads() || step.led() {

@@ -10,7 +10,7 @@ use crate::moment::ObservedMoment;
 use crate::reading::{TracePiece, TraceProgress, TraceReading};
 use crate::rules::{ANY_ACTION, ANY_OPTION, RULES, RaftRule};
 
-/// What the lines of a trace tell, as far as it has been read.
+/// The run that a trace records, as far as it has been read.
 #[derive(Debug, Default)]
 pub struct ObservedRun {
     blocks: Vec<LineBlock>,
@@ -29,7 +29,7 @@ impl ObservedRun {
         Self::read_by(TraceReader::default(), trace.as_bytes())
     }
 
-    /// The same with a reader of one's own.
+    /// Like [`Self::of`], with a custom reader.
     #[must_use]
     pub fn read_by(reader: TraceReader, mut trace: &[u8]) -> Self {
         let mut run = Self::default();
@@ -80,7 +80,7 @@ impl ObservedRun {
         self.len() == 0
     }
 
-    /// What Raft does not allow, each with the place of its line among those that tell something, from 0.
+    /// The breaches of Raft's rules, each with its line's place among lines with observations, from 0.
     #[must_use]
     pub fn breaches(&self) -> &[(usize, TraceBreach)] {
         &self.breaches
@@ -114,13 +114,13 @@ impl ObservedRun {
         &self.names
     }
 
-    /// What is known after the line at this place among those that tell something, from 0.
+    /// The moment after the line at this place among lines with observations, from 0.
     #[must_use]
     pub fn at(&self, place: usize) -> Option<ObservedMoment> {
         self.between(place..place.saturating_add(1)).pop()
     }
 
-    /// The same for each of these places that there is.
+    /// The moments at those of these places that exist.
     #[must_use]
     pub fn between(&self, places: Range<usize>) -> Vec<ObservedMoment> {
         let behind = self.blocks.partition_point(|block| block.first <= places.start);

@@ -1,4 +1,4 @@
-//! What has happened in a line of a trace, in words.
+//! Describes the lines of a trace in words.
 
 use std::ops::RangeInclusive;
 
@@ -13,7 +13,7 @@ use crate::observation::{
 use crate::run::ObservedRun;
 
 impl ObservedMoment {
-    /// What has happened, as a sentence.
+    /// Describes the event in a sentence.
     #[must_use]
     pub fn sentence(&self, texts: &Texts) -> String {
         let say = |key: Key, args: &[(&'static str, Arg)]| {
@@ -95,7 +95,7 @@ impl ObservedMoment {
         self.message().is_some_and(|it| matches!(it.rpc, ObservedRpc::RequestVote { .. }))
     }
 
-    /// What it has changed of the server, each in a few words.
+    /// Describes each change to the server's state in a few words.
     #[must_use]
     pub fn changes(&self, texts: &Texts) -> Vec<String> {
         let is_lost = matches!(self.event, ObservedEvent::Lost(_));
@@ -134,7 +134,7 @@ impl ObservedMoment {
         parts.into_iter().flatten().collect()
     }
 
-    /// What it tells otherwise than another one of the same server, each in a few words.
+    /// Describes each difference from another moment of the same server in a few words.
     fn unlike(&self, other: &Self, texts: &Texts) -> Vec<String> {
         let states = self.state(&self.server).zip(other.state(&self.server));
         let Some((own, others)) = states else {
@@ -159,8 +159,8 @@ impl ObservedMoment {
 }
 
 impl ObservedRun {
-    /// What the server does here and in the other trace: the lines, and what they say. Words may not show the
-    /// difference: then both are equal.
+    /// The server's differing moments in this trace and in the other, each with a description. The
+    /// two descriptions are equal if words can't show the difference.
     #[must_use]
     pub fn tell_difference(
         &self,
@@ -204,7 +204,7 @@ fn why_refused(message: &ObservedMessage, state: &ObservedState) -> Option<Key> 
     }
 }
 
-/// What a log has at an index.
+/// Describes the log's entry at an index, or its absence.
 fn entry_in(state: &ObservedState, entry: u64, texts: &Texts) -> String {
     let term = state.log.as_ref().and_then(|log| log.term_at(entry));
     let entry = ("entry", entry.into());
@@ -262,7 +262,7 @@ impl ObservedMessage {
     }
 }
 
-/// What a server is, in a word.
+/// The key of a role's name.
 #[must_use]
 pub fn role_key(role: ObservedRole) -> Key {
     match role {
@@ -272,7 +272,7 @@ pub fn role_key(role: ObservedRole) -> Key {
     }
 }
 
-/// Whom a server has voted for.
+/// Describes a server's vote in words.
 #[must_use]
 pub fn voted(state: &ObservedState, texts: &Texts) -> String {
     let voted = |name: &str| texts.with(key!("sheet-voted"), &[("server", name.into())]);

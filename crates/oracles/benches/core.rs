@@ -24,7 +24,7 @@ const RUN_S: f64 = 0.1;
 /// After so many requests a new cluster begins: logs have a limit, and people's are short.
 const REQUESTS_PER_CLUSTER: usize = 2_000;
 
-/// What was done in some stretch of work.
+/// The amounts of work done in one stretch of a benchmark.
 #[derive(Clone, Copy, Default)]
 struct Done {
     simulated_s: f64,
@@ -35,7 +35,7 @@ struct Done {
 /// Some amount of work, a fraction of a second.
 type Work = fn() -> Done;
 
-/// Who does the work, and how each of the three kinds is done.
+/// An implementation's name, and its function for each of the three kinds of work.
 type Subject = (&'static str, [Work; 3]);
 
 const OURS: [Subject; 2] = [
@@ -72,7 +72,7 @@ fn main() {
     }
 }
 
-/// What a subject does per second of CPU time.
+/// A subject's median work per second of CPU time.
 fn median_rates(rounds: &[Vec<Done>], subject: usize) -> Done {
     let median = |figure: fn(&Done) -> f64| {
         let mut figures: Vec<f64> = rounds.iter().map(|round| figure(&round[subject])).collect();

@@ -1,6 +1,6 @@
-//! What clients see is linearizable: as if one server without faults had answered them one after
-//! the other, each at some moment between its question and its answer (§8). The histories are
-//! judged by the checker of the crate `stateright`.
+//! Client histories are linearizable: as if one server without faults had answered the requests one
+//! after the other, each at some point between request and reply (§8). The histories are judged by
+//! the checker of the crate `stateright`.
 
 #[path = "linear/history.rs"]
 mod history;
@@ -101,7 +101,7 @@ fn sample(count: usize) -> Vec<Plan> {
         .collect()
 }
 
-/// The same schedules each time.
+/// A deterministic runner: it generates the same schedules each time.
 fn runner() -> TestRunner {
     let config = Config {
         cases: CASES,

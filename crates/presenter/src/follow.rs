@@ -1,4 +1,4 @@
-//! Who speaks with whom: which stage a presenter follows, and what a stage knows of its presenters.
+//! Pairing of windows: which stage a presenter follows, and a stage's view of its presenters.
 
 use super::message::{LessonPosition, PresenterMessage, StageReport};
 
@@ -8,7 +8,7 @@ pub const HEARTBEAT_MS: u32 = 2_000;
 /// After so many unanswered heartbeats a stage is gone.
 const PATIENCE: u32 = 3;
 
-/// What a presenter knows of the stage.
+/// A presenter's view of the stage that it follows.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Follower {
     /// The stage that is followed; at first, the one that the address names.
@@ -38,7 +38,7 @@ impl Follower {
         self.is_there
     }
 
-    /// What the stage was like when it was last heard of.
+    /// The latest report from the stage.
     #[must_use]
     pub fn report(&self) -> Option<&StageReport> {
         self.report.as_ref()
@@ -82,7 +82,7 @@ impl Follower {
     }
 }
 
-/// What a stage knows of its presenters.
+/// Whether a stage has presenters, and so whether it shows its controls.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Audience {
     /// There are none: the page has all its controls.
@@ -120,7 +120,7 @@ impl Audience {
     }
 }
 
-/// What a presenter does with the room's screen.
+/// The state of the room's screen, as a presenter has set it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct RoomScreen {
     /// Whether the room sees nothing.

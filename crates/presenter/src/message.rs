@@ -1,7 +1,7 @@
-//! What the stage and the presenter's window say to each other.
+//! The messages between the stage and the presenter's window.
 //!
-//! The stage tells what is on it; the presenter asks it to do one of a few things. Whatever else is
-//! said is not heard: a window may be of another version of the page.
+//! The stage reports its state; the presenter sends one of a few orders. Any other message is
+//! ignored: a window may be of another version of the page.
 
 use raft::{Micros, Term};
 use serde_json::{Value, json};
@@ -23,7 +23,7 @@ pub enum PresenterMessage {
     Ask(Option<String>, Order),
 }
 
-/// What a presenter can ask for.
+/// A request from a presenter to the stage.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "they are called as their buttons are")]
 pub enum Order {
@@ -125,7 +125,7 @@ impl Order {
         WORDS.iter().find_map(|(word, order)| (*word == text).then(|| order.clone()))
     }
 
-    /// What the session does; `None` where that is not for the session to do.
+    /// The session's action for this order; `None` if the session does not carry it out.
     #[must_use]
     pub fn action(&self) -> Option<Action> {
         use cluster::Command;
@@ -162,18 +162,18 @@ impl Order {
     }
 }
 
-/// What a stage is like.
+/// The state of a stage, as reported to its presenters.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct StageReport {
     /// The language of its page.
     pub lang: String,
-    /// What is read there.
+    /// The position in the lesson being read.
     pub place: Option<LessonPosition>,
     /// The lesson, packed, where it comes from a file.
     pub text: Option<String>,
-    /// What its reader is asked to do, as a sentence.
+    /// The task that the reader is given, as a sentence.
     pub asked: Option<String>,
-    /// What the key that leads on does now, as the name of its button; `None` at the end of all.
+    /// The forward key's current action, as its button's name; `None` at the very end.
     pub forward: Option<String>,
     /// Whether the table is not as the lesson left it.
     pub is_away: bool,
@@ -197,7 +197,7 @@ pub struct StageReport {
     pub is_blank: bool,
     /// Whether the room sees the notes of the page.
     pub is_revealed: bool,
-    /// What the middle of the page shows.
+    /// The view in the middle of the page.
     pub view: View,
     /// The property that fell, and how, as a sentence.
     pub alarm: Option<String>,
@@ -207,14 +207,14 @@ pub struct StageReport {
     pub notes: Vec<(u64, String)>,
 }
 
-/// What the presenter sees of a server.
+/// A summary of one server, for the presenter.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SheetReport {
     /// Its name: `S1`.
     pub server: String,
     /// The sign of its role.
     pub sign: String,
-    /// What it is, in a word or two.
+    /// Its role or state, in a word or two.
     pub state: String,
     /// Its term.
     pub term: Term,
@@ -253,7 +253,7 @@ impl PresenterMessage {
         json.to_string()
     }
 
-    /// What a text says; `None` if that is nothing that windows of this page say.
+    /// Parses a message; `None` if the text is none that windows of this page send.
     #[must_use]
     pub fn from_text(text: &str) -> Option<Self> {
         let json: Value = serde_json::from_str(text).ok()?;

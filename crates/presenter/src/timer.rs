@@ -7,14 +7,14 @@ use serde_json::{Map, Value, json};
 /// The time that a lesson has taken.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct LessonTimer {
-    /// What had passed when it was started the last time.
+    /// The time that had elapsed when the timer was last started.
     pub spent_ms: u64,
     /// When that was; `None` while it stands.
     pub since_ms: Option<u64>,
 }
 
 impl LessonTimer {
-    /// What has passed by then.
+    /// The time elapsed as of `now_ms`.
     #[must_use]
     pub fn elapsed_ms(self, now_ms: u64) -> u64 {
         let running = self.since_ms.map_or(0, |since| now_ms.saturating_sub(since));

@@ -1,4 +1,4 @@
-//! What a presenter's window and the stage say to each other, and the timers.
+//! Tests of the messages between a presenter's window and the stage, and of the timers.
 
 use presenter::follow::{Audience, Follower, RoomScreen};
 use presenter::message::{LessonPosition, Order, PresenterMessage, SheetReport, StageReport};

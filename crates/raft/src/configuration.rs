@@ -1,4 +1,4 @@
-//! Who votes: the members of a cluster, and during a change the old and the new ones (§6).
+//! The voting members of a cluster; during a membership change, the old and the new ones (§6).
 
 use std::fmt;
 
@@ -13,7 +13,7 @@ pub struct Configuration {
     members: ServerSet,
     /// C-new, while the change is under way; `members` is C-old then.
     new: Option<ServerSet>,
-    /// Who gets the log and has no vote, once the change is made (dissertation §4.2.1).
+    /// The learners once the change is made: they get the log and have no vote (dissertation §4.2.1).
     learners: ServerSet,
 }
 
@@ -49,7 +49,7 @@ impl LearnerChange {
 /// How many of a set of members have agreed, and how many must.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Tally {
-    /// Who has agreed.
+    /// How many have agreed.
     pub have: usize,
     /// How many it takes.
     pub needed: usize,
@@ -71,13 +71,13 @@ impl Configuration {
         Self { members: old, new: Some(new), learners: ServerSet::default() }
     }
 
-    /// The same voters, and these servers without a vote.
+    /// This configuration with these servers as its learners; the voters are unchanged.
     #[must_use]
     pub fn with_learners(self, learners: ServerSet) -> Self {
         Self { learners, ..self }
     }
 
-    /// Who gets the log and has no vote, once the change is made.
+    /// The learners once the change is made: they get the log and have no vote.
     #[must_use]
     pub fn learners(self) -> ServerSet {
         self.learners

@@ -41,7 +41,7 @@ pub enum Effect {
     BecameLeader {
         /// The term that it leads.
         term: Term,
-        /// Who voted for it.
+        /// The servers that voted for it.
         votes: ServerSet,
     },
     /// It was a pre-candidate, a candidate or a leader and is a follower now.
@@ -61,7 +61,7 @@ pub enum Effect {
     },
     /// It counted a vote for itself, or the promise of one.
     VoteCounted {
-        /// Who voted.
+        /// The server that granted its vote.
         voter: ServerId,
         /// All votes it has.
         votes: ServerSet,
@@ -70,7 +70,7 @@ pub enum Effect {
     },
     /// It noted that a voter refused.
     RefusalCounted {
-        /// Who refused.
+        /// The server that refused its vote.
         voter: ServerId,
     },
     /// Its election timer started anew, with a span drawn at random.
@@ -192,7 +192,7 @@ pub enum Effect {
     ReadRedirected {
         /// The read's number.
         id: u64,
-        /// Who leads, as far as it knows.
+        /// The leader, if it knows one.
         leader: Option<ServerId>,
     },
     /// As leader it changed what it holds about a follower's log.
@@ -209,7 +209,7 @@ pub enum Effect {
     IndexAsked {
         /// The read's number.
         id: u64,
-        /// Whom it asks.
+        /// The leader that it asks.
         leader: ServerId,
     },
     /// As leader it answers a read without asking anybody, as a majority has confirmed it a moment ago
@@ -237,7 +237,7 @@ pub enum Effect {
     },
     /// It did not grant what it was asked for.
     Refused {
-        /// Who asked.
+        /// The sender of the request.
         from: ServerId,
         /// The kind of call.
         kind: MessageKind,
@@ -246,7 +246,7 @@ pub enum Effect {
     },
     /// It took no notice of a message.
     Ignored {
-        /// Who sent it.
+        /// The sender of the message.
         from: ServerId,
         /// The kind of message.
         kind: MessageKind,
@@ -257,7 +257,7 @@ pub enum Effect {
     Redirected {
         /// The command.
         value: Value,
-        /// Who leads, as far as it knows.
+        /// The leader, if it knows one.
         leader: Option<ServerId>,
     },
     /// It sent a message.
@@ -298,7 +298,7 @@ pub enum Rule {
     Heartbeat,
     /// A leader appends a client's command to its log and sends it on.
     ClientRequest,
-    /// Who doesn't lead sends the client to the leader.
+    /// A server that is not the leader redirects the client to the leader.
     RedirectClient,
     /// A follower takes entries only behind a place that it holds as well.
     ConsistencyCheck,
@@ -316,7 +316,7 @@ pub enum Rule {
     CurrentTermOnly,
     /// A follower commits as far as its leader has, and its own log is known to agree.
     FollowCommitIndex,
-    /// What is committed is given to the state machine, in the order of the log.
+    /// Committed entries are applied to the state machine, in log order.
     Apply,
     /// A call that isn't answered in time is made again.
     Retry,

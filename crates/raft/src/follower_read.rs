@@ -96,7 +96,7 @@ impl Server {
         });
     }
 
-    /// Who stands for election, or is removed, has no leader to ask any more.
+    /// Abandons the pending reads: a server that campaigns, or is removed, has no leader to ask.
     pub(super) fn give_up_own_reads(&mut self, step: &mut Step<'_>) {
         for read in self.volatile.reads.drain(..) {
             step.emit(Rule::ReadIndex, Effect::ReadGivenUp { id: read.id });

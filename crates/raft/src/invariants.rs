@@ -25,7 +25,7 @@ pub enum Unsound {
         /// `commit_index`.
         commit: Index,
     },
-    /// What stands in the snapshot only has not been applied.
+    /// `last_applied` is behind the last entry that the snapshot covers.
     SnapshotNotApplied(EntryId),
     /// The log does not begin where the snapshot ends.
     SnapshotEnd(EntryId),
@@ -35,14 +35,14 @@ pub enum Unsound {
     Timer,
     /// A leader does not keep account of all servers.
     Progress,
-    /// What is known to be on a follower is yet to be sent to it (§5.3).
+    /// A follower's `next_index` is not beyond its `match_index` (§5.3).
     Match {
         /// `match_index`.
         matched: Index,
         /// `next_index`.
         next: Index,
     },
-    /// What is sent next lies beyond the end of the log (§5.3).
+    /// A follower's `next_index` lies beyond the end of the leader's log (§5.3).
     Next {
         /// `next_index`.
         next: Index,

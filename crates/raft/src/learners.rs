@@ -30,7 +30,7 @@ impl Server {
         unfit.or_else(|| self.reason_to_refuse_any_change(self.members_after(change, server).0))
     }
 
-    /// Who votes after the change, and who gets the log without a vote.
+    /// The voters and the learners after the change.
     fn members_after(&self, change: LearnerChange, server: ServerId) -> (ServerSet, ServerSet) {
         let (voters, learners) = (self.configuration.old(), self.configuration.learners());
         match change {
@@ -41,7 +41,7 @@ impl Server {
         }
     }
 
-    /// Whoever gets a vote has to have caught up, like every new member (§6).
+    /// Handles a learner change. A promoted learner must first catch up, like every new member (§6).
     pub(super) fn handle_change_learner(
         &mut self,
         step: &mut Step<'_>,

@@ -28,7 +28,7 @@ impl Server {
         }
     }
 
-    /// Who has told another server to stand can't know when it does.
+    /// Gives up the lease: a leader that told another server to campaign can't know when it will.
     pub(super) fn give_up_lease(&mut self) {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
             leader.lease = Lease::GivenUp;

@@ -14,12 +14,13 @@
 //! no clock but the `now` it is given and no chance but its own generator, so that a run can be
 //! repeated, copied and taken back.
 //!
-//! Who takes part is itself written in the log: a change of members is an entry, and goes through
-//! a time in which the old and the new members decide together. What has been applied may become
-//! a [`Snapshot`], which takes the place of the log's beginning and is sent to whoever is behind
-//! it. A server may ask before it stands; a leader may hand over, step down when a majority falls
-//! silent, and answer reads without writing them down; a command that a client repeats is applied
-//! once. Each rule that a [`BreakableRule`] names can be switched off, to see what it is for.
+//! Membership is itself stored in the log: a membership change is an entry, and goes through a
+//! phase in which the old and the new members decide together. Applied entries may be compacted
+//! into a [`Snapshot`], which replaces a prefix of the log and is sent to followers that are behind
+//! it. A server may ask for pre-votes before it campaigns; a leader may transfer leadership, step
+//! down when a majority falls silent, and answer reads without logging them; a command that a
+//! client repeats is applied once. Each rule that a [`BreakableRule`] names can be switched off, to
+//! see what it is for.
 //!
 //! # Where each rule of the paper is
 //!

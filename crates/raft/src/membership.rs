@@ -183,7 +183,7 @@ impl Server {
         }
     }
 
-    /// The same learners as before, but for those that get a vote.
+    /// Begins a change to these voters. The learners stay, except those that become voters.
     fn begin_change(&mut self, step: &mut Step<'_>, target: ServerSet) {
         let learners = self.configuration.learners().difference(target);
         self.begin_change_to(step, target, learners);
@@ -243,7 +243,7 @@ impl Server {
         }
     }
 
-    /// Who is a member until the latest configuration is committed, and then no more.
+    /// The other servers that stop being members once the latest configuration is committed.
     pub(super) fn leaving(&self) -> ServerSet {
         if self.is_configuration_committed() {
             return ServerSet::default();
@@ -307,7 +307,7 @@ impl Server {
         (learns || self.configuration.voters().is_empty()) && !self.may_campaign()
     }
 
-    /// Who gets the leader's log: the others that vote or learn, and who is to become a member.
+    /// The servers that get the leader's log: the other voters, learners, and members-to-be.
     #[must_use]
     pub fn receivers(&self) -> ServerSet {
         let catch_up = self.volatile.role.as_leader().and_then(|leader| leader.catch_up);

@@ -54,7 +54,7 @@ pub enum Input<'a> {
     Command(ClientSession, Value),
     /// A client asks what the state machine holds; the number comes back with the answer (§8).
     Read(u64),
-    /// The same, and the server is to answer itself, whether it leads or not (dissertation §6.4).
+    /// Like `Read`, but the server answers itself, whether it leads or not (dissertation §6.4).
     ReadHere(u64),
     /// Somebody asks the leader for other members (§6).
     ChangeMembers(ServerSet),
@@ -94,7 +94,7 @@ impl Step<'_> {
         self.events.push(StepEvent { rule, effect });
     }
 
-    /// The same for what happens at every heartbeat: the event is made where it will lie, and not copied there.
+    /// Like `emit`, for events of every heartbeat: builds the event in place to avoid a copy.
     #[inline]
     pub(super) fn emit_with(&mut self, rule: Rule, effect: impl FnOnce() -> Effect) {
         self.events.extend(std::iter::once_with(|| StepEvent { rule, effect: effect() }));
@@ -391,7 +391,7 @@ impl Server {
         self.config.broken.contains(rule)
     }
 
-    /// Who votes, as far as this server's log says; it need not be a member itself (§6).
+    /// The configuration according to this server's log; it need not be a member itself (§6).
     #[must_use]
     pub fn configuration(&self) -> Configuration {
         self.configuration
@@ -421,7 +421,7 @@ impl Server {
         self.configuration.voters().without(self.id)
     }
 
-    /// Who leads its term, as far as it knows; itself if it does.
+    /// The leader of its current term, if it knows one; itself if it leads.
     #[must_use]
     pub fn known_leader(&self) -> Option<ServerId> {
         if self.is_leader() { Some(self.id) } else { self.volatile.role.known_leader() }

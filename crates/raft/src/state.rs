@@ -15,7 +15,7 @@ use super::types::{EntryId, Index, MAX_SERVERS, Micros, ServerId, ServerSet, Ter
 pub struct Persistent {
     /// The latest term the server has seen; it never goes back.
     pub current_term: Term,
-    /// Who got the server's vote in the current term.
+    /// The candidate that got the server's vote in the current term.
     pub voted_for: Option<ServerId>,
     /// The log, from behind the snapshot on.
     pub log: Log,
@@ -49,7 +49,7 @@ pub struct Written {
 }
 
 impl Written {
-    /// Whatever the server holds: writes take no time.
+    /// All of the server's state counts as written: writes take no time.
     pub const EVERYTHING: Self = Self { term: Term::MAX, index: Index::MAX };
 }
 
@@ -92,7 +92,7 @@ pub struct Volatile {
 pub enum Role {
     /// Answers candidates and leaders.
     Follower {
-        /// Who leads the current term, as far as the server has heard.
+        /// The leader of the current term, if the server has heard from one.
         leader: Option<ServerId>,
         /// When it runs out, the server becomes a candidate.
         election_timer: Countdown,
@@ -118,9 +118,9 @@ pub struct Incoming {
 /// A candidate's knowledge of its election, or a pre-candidate's.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Candidate {
-    /// Who voted for it, itself included.
+    /// The servers that voted for it, itself included.
     pub votes: ServerSet,
-    /// Who refused.
+    /// The servers that refused their vote.
     pub refusals: ServerSet,
     /// When it runs out, the candidate stands again in the next term.
     pub election_timer: Countdown,
@@ -133,7 +133,7 @@ pub struct Candidate {
 /// A leader's knowledge of its followers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Leader {
-    /// Who voted for it.
+    /// The servers that voted for it.
     pub votes: ServerSet,
     /// One item a server, by [`ServerId::slot`]; the leader's own is not used.
     pub progress: ArrayVec<Progress, MAX_SERVERS>,
@@ -171,22 +171,22 @@ pub enum Lease {
 /// A change of members whose new servers get the log first, without a vote (§6).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct CatchUp {
-    /// Who shall be members.
+    /// The members after the change.
     pub target: ServerSet,
-    /// Who of them has no vote yet.
+    /// The servers of `target` that have no vote yet.
     pub learners: ServerSet,
 }
 
 /// A leadership that is being handed over.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Transfer {
-    /// Who is to lead.
+    /// The server that is to become leader.
     pub target: ServerId,
     /// When the leader gives up trying.
     pub ends_at: Micros,
 }
 
-/// Who has answered when.
+/// The time at which each server last answered the leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct QuorumWatch {
     /// By [`ServerId::slot`]: when the server answered last; at first when the watch began.
@@ -221,7 +221,7 @@ pub struct PendingRead {
     pub round: u64,
     /// When that round began.
     pub asked_at: Micros,
-    /// Who has confirmed that the leader leads, itself included.
+    /// The servers that have confirmed the leadership, the leader included.
     pub confirmed_by: ServerSet,
 }
 
@@ -265,7 +265,7 @@ pub struct Countdown {
 }
 
 impl QuorumWatch {
-    /// Who has answered after this time.
+    /// The servers that have answered after this time.
     #[must_use]
     pub fn answered_after(&self, time: Micros) -> ServerSet {
         let answered = |server: &ServerId| self.answered_at[server.slot()] > time;
@@ -361,7 +361,7 @@ impl Role {
         }
     }
 
-    /// Who leads the term, as far as a follower has heard.
+    /// The leader of the term, if this is a follower that has heard from one.
     #[must_use]
     pub fn known_leader(&self) -> Option<ServerId> {
         match self {

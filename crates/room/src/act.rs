@@ -1,4 +1,4 @@
-//! What can be done in a room, and who may do it.
+//! The acts that are possible in a room, and who may do them.
 
 use std::collections::BTreeSet;
 
@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 use crate::run_text::RunEdit;
 use crate::token::RoomToken;
 
-/// Whoever has come into a room, numbered in that order: participants, and other pages of the presenter than
-/// the one that opened it.
+/// The id of someone who has entered a room, numbered in order of arrival: a participant, or a page
+/// of the presenter other than the one that opened the room.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct ParticipantId(pub u32);
@@ -23,7 +23,7 @@ pub struct RoomSeat {
     pub server: u8,
 }
 
-/// What is accepted in a room, in its order.
+/// An entry of the room's log: an accepted act and its position.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RoomEntry {
@@ -31,10 +31,10 @@ pub struct RoomEntry {
     pub number: u64,
     /// Milliseconds since the room was opened.
     pub at_ms: u64,
-    /// Who did it; `None` for the page that opened the room.
+    /// The act's author; `None` for the page that opened the room.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by: Option<ParticipantId>,
-    /// What was done.
+    /// The accepted act.
     pub act: RoomAct,
 }
 
@@ -74,9 +74,9 @@ pub enum RoomAct {
     },
     /// An answer to what the room is asked. The last one counts.
     Vote {
-        /// What was asked.
+        /// The question being answered.
         question: RoomQuestion,
-        /// What was chosen, from 0: one choice, unless [`Poll::several`].
+        /// The selected choices, from 0: exactly one, unless [`Poll::several`].
         chosen: BTreeSet<u8>,
     },
 
@@ -93,7 +93,7 @@ pub enum RoomAct {
     Lock(bool),
     /// Somebody is sent out. Whoever has the code can come as somebody new, unless the room is locked.
     Remove(ParticipantId),
-    /// Who sits where from now on; `None` for nowhere. Whoever is not named stays.
+    /// New seat assignments; `None` for no seat. Participants not listed keep their seats.
     Seat(Vec<(ParticipantId, Option<RoomSeat>)>),
     /// How the room answers at seats.
     Answering(Answering),
@@ -127,7 +127,7 @@ impl RoomAct {
     }
 }
 
-/// What the presenter shows of a table.
+/// The state of a table as the presenter shows it.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ShownTable {
@@ -152,7 +152,7 @@ pub struct ShownTable {
     /// The lesson that is read; `None` for none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lesson: Option<Box<ShownLesson>>,
-    /// What stops at a seat until it is answered: the line of a script that hands it over.
+    /// The server whose seat must answer, a space, and the held command as a script line; or empty.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub waits: String,
     /// The checksum of the cluster's state at this moment; empty while a long run is told in parts.
@@ -167,7 +167,7 @@ pub struct ShownTable {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ShownLesson {
-    /// What it is called in an address.
+    /// The lesson's name in URLs.
     pub name: String,
     /// The page, from 0.
     pub page: usize,
@@ -217,7 +217,7 @@ pub enum SeatedTogether {
     /// The first.
     #[default]
     First,
-    /// What most of them say, once all have answered.
+    /// The most common answer, once all have answered.
     Majority,
 }
 
@@ -227,7 +227,7 @@ pub enum SeatedTogether {
 pub enum RoomQuestion {
     /// The question of a lesson's page.
     Page {
-        /// What the lesson is called in an address.
+        /// The lesson's name in URLs.
         lesson: String,
         /// The page, from 0.
         page: usize,
@@ -236,7 +236,7 @@ pub enum RoomQuestion {
     Exam(u64),
 }
 
-/// What the room is asked.
+/// A question put to the room, with the form of its answers.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Poll {

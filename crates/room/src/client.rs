@@ -17,7 +17,7 @@ const MAX_WAITING: usize = 50;
 /// loaded again is back before.
 const MAX_ABSENCE_MS: u64 = 10_000;
 
-/// What a page knows of its room.
+/// A page's end of the connection to the host, with its copy of the room.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Client {
     /// The room's code; empty until the host has given one.
@@ -28,10 +28,10 @@ pub struct Client {
     you: Option<ParticipantId>,
     /// Whether this is a page of the presenter.
     is_presenter: bool,
-    /// What lets this page in as one of the presenter's.
+    /// The secret that admits this page as one of the presenter's.
     invitation: Option<RoomToken>,
     room: Room,
-    /// Who has a page open.
+    /// The participants who have a page open.
     here: Vec<ParticipantId>,
     /// Whether the page is open that opened the room.
     is_opener_here: bool,
@@ -48,14 +48,14 @@ pub struct Client {
     expected: u64,
     /// The last act that was given a number.
     last_id: u64,
-    /// What is to be done, the first one under way if `is_sent`.
+    /// The queued acts; the first one is in flight if `is_sent`.
     waiting: VecDeque<RoomAct>,
     is_sent: bool,
     /// Whether the first one has ever been sent, be it on a line that is gone.
     was_sent: bool,
 }
 
-/// What has come of a message from the host.
+/// The outcome of handling a message from the host.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reception {
     /// The room, or who is there, has changed.
@@ -123,7 +123,7 @@ impl Client {
         Self { you, is_presenter, is_member: true, ..Self::new(token, code, "") }
     }
 
-    /// What is said first on a new line.
+    /// The first message to send on a new connection.
     #[must_use]
     pub fn greeting(&self) -> ToHost {
         let (version, token) = (PROTOCOL, self.token);
@@ -148,7 +148,7 @@ impl Client {
         has_space
     }
 
-    /// What is to be sent now, if anything is: one act at a time.
+    /// The next message to send, if any: one act at a time.
     pub fn next_message(&mut self) -> Option<ToHost> {
         if !self.is_in || self.is_sent {
             return None;
@@ -225,7 +225,7 @@ impl Client {
         &self.code
     }
 
-    /// What tells the host who this page is. Nobody else may know it.
+    /// The token that identifies this page to the host. It must stay secret.
     #[must_use]
     pub fn token(&self) -> RoomToken {
         self.token
@@ -266,13 +266,13 @@ impl Client {
         now_ms.saturating_sub(*self.absent_since.get_or_insert(now_ms)) >= MAX_ABSENCE_MS
     }
 
-    /// Who this page is; `None` for the one that opened the room.
+    /// This page's participant id; `None` for the page that opened the room.
     #[must_use]
     pub fn you(&self) -> Option<ParticipantId> {
         self.you
     }
 
-    /// Who has a page open just now.
+    /// The participants who have a page open right now.
     #[must_use]
     pub fn here(&self) -> &[ParticipantId] {
         &self.here

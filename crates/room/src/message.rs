@@ -1,4 +1,4 @@
-//! What pages and host say to each other: JSON, a message a text frame.
+//! The protocol between pages and host: JSON, one message per text frame.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +11,7 @@ use crate::token::RoomToken;
 /// The version of the protocol. A page of another one is told to load itself again.
 pub const PROTOCOL: u32 = 1;
 
-/// What a page says to the host.
+/// A message from a page to the host.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum ToHost {
@@ -28,7 +28,7 @@ pub enum ToHost {
         version: u32,
         /// The room's code.
         room: String,
-        /// What tells the host who it is. A token that the host does not know makes somebody new.
+        /// Identifies the page to the host. An unknown token means a newcomer.
         token: RoomToken,
         /// The name of somebody new; may be empty.
         #[serde(default)]
@@ -44,7 +44,7 @@ pub enum ToHost {
     Do {
         /// Counts up from 1 for each token. Sent twice, an act counts once.
         id: u64,
-        /// What is asked for.
+        /// The requested act.
         act: RoomAct,
     },
 }
@@ -81,7 +81,7 @@ fn version_of(text: &str) -> Option<u32> {
     content.get("version")?.as_u64()?.try_into().ok()
 }
 
-/// What the host says to a page.
+/// A message from the host to a page.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum FromHost {
@@ -89,7 +89,7 @@ pub enum FromHost {
     Welcome {
         /// The room's code.
         room: String,
-        /// Who it is; `None` for the page that opened the room.
+        /// The page's participant id; `None` for the page that opened the room.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         you: Option<ParticipantId>,
         /// The last act of this token that was dealt with.
@@ -103,7 +103,7 @@ pub enum FromHost {
         /// After how many hours without anybody the room ends.
         kept_hours: u32,
     },
-    /// What has been accepted, in order, behind the last entry that the page has.
+    /// The entries after the last one that the page has, in order.
     News(Vec<RoomEntry>),
     /// All of the room, in place of all entries up to its last one: that is shorter than what the page
     /// has missed. It can come at any time, to a page that can't keep up.
@@ -122,7 +122,7 @@ pub enum FromHost {
         /// The rule or limit that stood against it.
         why: RoomRefusal,
     },
-    /// Who is in the room and has a page open just now, each once; `None` for the page that opened the room.
+    /// The people with a page open in the room right now, each once; `None` for the page that opened it.
     /// Only the presenter's pages are told.
     Here(Vec<Option<ParticipantId>>),
     /// The host can't go on with this page, and closes the connection.
@@ -137,8 +137,8 @@ pub enum HostTrouble {
     Version,
     /// There is no such room, or no longer.
     NoRoom,
-    /// The same token has come in by another page, which goes on in place of this one. A page that is
-    /// told this does not come back by itself.
+    /// Another page has entered with the same token and replaces this one. A page that is told this
+    /// does not reconnect by itself.
     Elsewhere,
     /// The page can't come in, or has said more than fits into a message.
     Refused(RoomRefusal),
@@ -146,6 +146,6 @@ pub enum HostTrouble {
     TooManyRooms,
     /// Too many tries from one address.
     TooManyTries,
-    /// What the page has said can't be read.
+    /// The page's message can't be parsed.
     Unreadable,
 }

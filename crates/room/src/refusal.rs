@@ -14,7 +14,7 @@ pub enum RoomRefusal {
     NotInvited,
     /// Only a participant can do this.
     OnlyParticipant,
-    /// Whoever does this needs a seat.
+    /// This act requires a seat.
     NoSeat,
     /// This seat can't be taken: somebody else was first, say.
     SeatTaken,

@@ -1,4 +1,4 @@
-//! What follows from the entries of a room, the same for everybody.
+//! The state of a room, derived from its entries and the same for everybody.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,9 +43,9 @@ pub struct Room {
     pub answering: Answering,
     /// The clusters, side by side.
     pub tables: Vec<RoomTable>,
-    /// What the room is asked.
+    /// The current poll, if any.
     pub poll: Option<Poll>,
-    /// Who has chosen what.
+    /// Each participant's choices in the poll.
     pub votes: BTreeMap<ParticipantId, BTreeSet<u8>>,
     /// Whether the answers are shown.
     pub revealed: bool,
@@ -79,15 +79,15 @@ pub struct Participant {
 pub struct RoomTable {
     /// All that happened.
     pub run: RunText,
-    /// What is shown of it; without an edit.
+    /// The table as the presenter shows it; without an edit.
     pub shown: ShownTable,
     /// The last entry about it.
     pub number: u64,
-    /// What people at its seats want done, and the presenter's page has not dealt with yet.
+    /// The wishes from its seats that the presenter's page has not dealt with yet.
     pub wishes: Vec<Wish>,
 }
 
-/// What somebody at a seat wants done.
+/// A seated participant's request, for the presenter's page to carry out.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Wish {
@@ -412,7 +412,7 @@ impl Room {
 }
 
 impl Participant {
-    /// What an act of their own changes about them.
+    /// Updates the participant for an act of their own.
     fn apply(&mut self, act: &RoomAct) {
         self.acts += 1;
         match act {

@@ -10,14 +10,14 @@ use crate::limits::MAX_RUN_BYTES;
 pub struct RunText {
     /// How it begins: a link to it without its acts.
     pub beginning: String,
-    /// What was done, in order: how many moments had been, the virtual time in microseconds, and a
-    /// line of the script language, with a space between them.
+    /// The run's acts in order, each as the number of moments before it, the virtual time in
+    /// microseconds, and a line of the script language, separated by spaces.
     pub acts: Vec<String>,
     /// How many moments there are.
     pub moments: u64,
 }
 
-/// What has changed in a run since the last entry about it.
+/// The changes to a run since the last entry about it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RunEdit {

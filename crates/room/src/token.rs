@@ -1,14 +1,13 @@
-//! What tells the host who somebody is.
+//! The secret token that identifies a page to the host.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// What tells the host that a page is the presenter's, or a participant's, when it comes back.
+/// Identifies a page to the host as the presenter's or a participant's when it reconnects.
 ///
-/// The page makes it, by chance, before it says anything to the host: an answer that is lost on the way
-/// then leaves nobody behind who has no page. As text it is 32 hexadecimal digits. Nobody else may know
-/// it.
+/// The page generates it at random before its first message, so a lost reply never leaves a
+/// participant without a page. As text it is 32 hexadecimal digits. It must stay secret.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct RoomToken(u128);

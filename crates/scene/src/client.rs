@@ -16,7 +16,7 @@ const LEGEND_REM: (f64, f64) = (11.9, 2.9);
 /// The size of the sign of a clock that stands, in multiples of the font size.
 const STILL_REM: (f64, f64) = (1.1, 1.3);
 
-/// What a client said or was told.
+/// A client's request, or the reply to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientSpeech {
     /// It asks for a value.
@@ -29,11 +29,11 @@ pub enum ClientSpeech {
     SentOn(ServerId),
     /// The server knows no leader.
     NoLeader,
-    /// What it asked for is done.
+    /// The request has been carried out.
     Answered(String),
-    /// What the state machine holds.
+    /// The result of a read: the state machine's contents.
     ReadAnswered(String),
-    /// What the state machine held before the client asked: somebody had been told of more.
+    /// The result of a stale read: a client had been told of a newer state before this read began.
     ReadStale(String),
     /// There will be no answer.
     Unanswered,
@@ -46,7 +46,7 @@ pub struct ClientNews {
     pub key: (u64, usize),
     /// The server.
     pub server: ServerId,
-    /// What was said.
+    /// The request or reply.
     pub said: ClientSpeech,
     /// Whether it is news.
     pub is_new: bool,
@@ -76,7 +76,7 @@ impl ClientSpeech {
     }
 }
 
-/// What went between clients and servers, the latest first, at most so much.
+/// The requests and replies between clients and servers, the latest first, at most `most`.
 #[must_use]
 pub fn client_news<'a>(
     events: impl Iterator<Item = &'a Event>,
@@ -95,7 +95,7 @@ pub fn client_news<'a>(
     news
 }
 
-/// What an event says between a client and a server.
+/// The client request or reply in an event, if any, with the server involved.
 pub(super) fn said(kind: &EventKind) -> Option<(ServerId, ClientSpeech)> {
     Some(match kind {
         EventKind::Client(ClientEvent::Asked(server, value)) => {

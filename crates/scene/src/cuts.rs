@@ -22,7 +22,7 @@ pub struct CutLink {
     pub both_ways: bool,
     /// The way up to the cut.
     pub before: Lane,
-    /// What is left of the way behind it.
+    /// The rest of the way, beyond the cut.
     pub beyond: Lane,
     /// The lines across it: one, or two where both directions are cut.
     pub bars: Vec<(Point, Point)>,

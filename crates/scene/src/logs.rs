@@ -86,7 +86,7 @@ impl LogWindow {
 pub struct Logs {
     /// Which part of them.
     pub window: LogWindow,
-    /// What is at the top, one item an index.
+    /// The column headers, one per index.
     pub columns: Vec<Column>,
     /// One row a server, in the order of their numbers.
     pub rows: Vec<Rc<LogRow>>,
@@ -106,17 +106,17 @@ pub struct Column {
 /// A server's log in the window.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LogRow {
-    /// What its sheet says.
+    /// The server's sheet.
     pub sheet: Sheet,
     /// lastApplied; none where it is forgotten.
     pub applied: Option<Index>,
     /// The first index that is shown.
     pub first: Index,
-    /// What stands at each index from there on.
+    /// The contents of each index from there on.
     pub places: Vec<CellStatus>,
 }
 
-/// What stands at an index of a server's log.
+/// The contents of one index of a server's log.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum CellStatus {
     /// Nothing.
@@ -130,7 +130,7 @@ pub enum CellStatus {
 /// An entry.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct LogEntry {
-    /// What is written.
+    /// The entry, as a sheet shows it.
     pub cell: Cell,
     /// Whether the state machine has it.
     pub applied: bool,
@@ -140,7 +140,7 @@ pub struct LogEntry {
     pub fate: Option<ConflictFate>,
 }
 
-/// What becomes of an entry that conflicts with others at its index.
+/// The fate of an entry that conflicts with others at its index.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ConflictFate {
     /// It is committed.
@@ -152,7 +152,7 @@ pub enum ConflictFate {
 }
 
 impl LogRow {
-    /// What is shown, with its index.
+    /// The visible cells, each with its index.
     pub fn numbered(&self) -> impl Iterator<Item = (Index, CellStatus)> {
         (self.first..).zip(self.places.iter().copied())
     }
@@ -208,7 +208,7 @@ fn place(judge: &Judge<'_>, sheet: &Sheet, applied: Index, column: Column) -> Ce
     })
 }
 
-/// Who sees all logs.
+/// A view of all servers' logs, for judging conflicts between them.
 struct Judge<'a> {
     nodes: &'a [Node],
 }

@@ -14,7 +14,7 @@ use super::notes::BUTTONS_REM;
 pub struct NoteView {
     /// The note.
     pub note: Rc<Envelope>,
-    /// What stands on it.
+    /// The text on the note.
     pub text: NoteText,
     /// How wide it is.
     pub widths: Widths,

@@ -16,7 +16,7 @@ pub const PIECES_US: Micros = 8_000;
 pub enum Size {
     /// Its address and what matters most.
     Short,
-    /// The same, with the buttons that act on it.
+    /// Like `Short`, plus the buttons that act on the note.
     Tag,
     /// Its address, what it is, and its fields.
     Card,
@@ -82,7 +82,7 @@ pub struct Placed {
     pub opacity: f64,
 }
 
-/// What decides where notes lie, besides the cluster and the time.
+/// The display state that decides where notes lie, besides the cluster and the time.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Showing {
     /// The note that is handed over while the clock stands, and how far it has come.
@@ -134,7 +134,7 @@ pub fn routes(
     lanes.zip(rects).map(|(lane, rect)| lane.carrying(&rect)).collect()
 }
 
-/// What notes are placed by.
+/// Computes where notes lie on the table.
 pub(super) struct NotePlacer<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) now: Micros,

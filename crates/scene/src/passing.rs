@@ -10,7 +10,7 @@ use super::geometry::{Point, Rect};
 use super::layout::Lane;
 use super::notes::{NotePlacer, Placed, Size, Widths, share_of};
 
-/// What stays free between two notes that pass each other, in CSS pixels.
+/// The gap between two notes that pass each other, in CSS pixels.
 const GAP_PX: f64 = 4.0;
 
 /// How far notes give way up or down for each pixel that they come nearer, before they would touch. They are wider

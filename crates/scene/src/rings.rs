@@ -8,7 +8,7 @@ use raft::{Index, Role, Server, ServerId, ServerSet};
 use super::geometry::{Point, Rect};
 use super::layout::Layout;
 
-/// Whom a ring goes round.
+/// The group of servers that a ring encloses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RingKind {
     /// The members, outside of a change.
@@ -34,9 +34,9 @@ impl RingKind {
 /// A ring round servers of whom a majority decides.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Ring {
-    /// Whom it goes round.
+    /// The group that it encloses.
     pub kind: RingKind,
-    /// Who they are.
+    /// The servers in that group.
     pub members: ServerSet,
     /// How many of them have agreed: voted, or taken the latest entry with members.
     pub have: usize,
@@ -77,7 +77,7 @@ pub fn rings(cluster: &Cluster) -> Vec<Ring> {
         .collect()
 }
 
-/// Who leads or wants to.
+/// The running servers that are leaders or are campaigning.
 fn leading(cluster: &Cluster) -> impl Iterator<Item = &Server> {
     let servers = cluster.nodes().iter().filter_map(|node| node.up());
     servers.filter(|server| !matches!(server.role(), Role::Follower { .. }))
@@ -111,7 +111,8 @@ fn ring_of(cluster: &Cluster, server: &Server, kind: RingKind) -> Ring {
     Ring { kind, members: configuration.voters(), have, needed }
 }
 
-/// Who has agreed to what is being decided: an election, or else the latest entry with members.
+/// The servers that have agreed to the pending decision: an election, or else the latest
+/// configuration entry.
 fn agreed(cluster: &Cluster) -> ServerSet {
     let newest = leading(cluster).max_by_key(|server| server.current_term());
     newest.map_or_else(ServerSet::default, |server| agreed_with(cluster, server))

@@ -1,4 +1,4 @@
-//! What a server's sheet shows, as plain values: the component draws them, and draws anew only if
+//! The contents of a server's sheet, as plain values: the component draws them, and redraws only if
 //! they have changed.
 
 use std::collections::BTreeMap;
@@ -50,7 +50,7 @@ pub struct Sheet {
     pub log: Log,
     /// commitIndex; none where it is forgotten.
     pub commit: Option<Index>,
-    /// What the state machine holds, as much as there is room for; empty after a crash.
+    /// The state machine's contents, as much as there is room for; empty after a crash.
     pub applied: String,
     /// Whether its election timer runs. How far, the page paints: else each heartbeat would make it another sheet.
     pub has_timer: bool,
@@ -58,21 +58,21 @@ pub struct Sheet {
     pub votes: Option<Tallies>,
     /// By peer: how a candidate stands with it.
     pub pips: Vec<(ServerId, Pip)>,
-    /// What the leader holds about this server: nextIndex and matchIndex, and the leader's term.
+    /// The leader's nextIndex and matchIndex for this server, and the leader's term.
     pub marks: Option<(Index, Index, Term)>,
     /// The side of a split it stands on.
     pub side: Option<usize>,
     /// Whether it has to do with the property that fell, and from which index on its log has.
     pub violated: Option<Option<Index>>,
-    /// What the latest step that concerned this server changed.
+    /// The changes made by the latest step that concerned this server.
     pub changed: Changes,
-    /// What stands there in pencil.
+    /// The parts shown in pencil, because they are not on disk yet.
     pub pencil: Pencil,
     /// Whether the server has answered otherwise than Raft.
     pub deviates: bool,
 }
 
-/// What is on a sheet and not on the server's disk yet: a crash would wipe it.
+/// The parts of a sheet that are not on the server's disk yet: a crash would wipe them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Pencil {
     /// Whether `currentTerm` is.
@@ -103,7 +103,7 @@ pub struct Cell {
     pub index: Index,
     /// The term in which it was appended.
     pub term: Term,
-    /// What it carries.
+    /// The entry's payload.
     pub payload: Payload,
     /// Whether the server knows that it is committed.
     pub committed: bool,
@@ -122,7 +122,7 @@ pub enum Pip {
     Refused,
 }
 
-/// What a step changed on a sheet.
+/// The parts of a sheet that a step changed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Changes {
     /// Whether `currentTerm` changed.
@@ -223,8 +223,8 @@ impl Sheet {
     }
 }
 
-/// What comes of these commands: of `x=3` and `x=4` the variable with its latest value, of others one
-/// behind the other. The end counts.
+/// The state machine's contents after these commands: each variable's latest value if all are like
+/// `x=3`, else the commands in a row. If the text is too long, its end is kept.
 fn applied<'a>(values: impl Iterator<Item = &'a str> + Clone) -> String {
     let variables: Option<BTreeMap<&str, &str>> =
         values.clone().map(|value| value.split_once('=')).collect();
@@ -270,7 +270,8 @@ fn membership(cluster: &Cluster, id: ServerId) -> Membership {
     }
 }
 
-/// What a server has to do with a property that fell: nothing, or from which index on its log has.
+/// A server's part in a violation: `None` if it has none, else the log index from which it is
+/// involved, if there is one.
 fn part_in(violation: &Violation, id: ServerId) -> Option<Option<Index>> {
     let (servers, index) = match *violation {
         Violation::TwoLeaders { first, second, .. } => ([first, second], None),
@@ -346,7 +347,7 @@ fn pips(cluster: &Cluster, server: &Server) -> Vec<(ServerId, Pip)> {
     server.peers().iter().map(|peer| (peer, pip(peer))).collect()
 }
 
-/// What the newest leader holds about a follower.
+/// The newest leader's nextIndex and matchIndex for a follower, and that leader's term.
 fn marks(cluster: &Cluster, follower: ServerId) -> Option<(Index, Index, Term)> {
     let leader = cluster.leaders().next().filter(|leader| leader.id() != follower)?;
     let progress = leader.role().as_leader()?.progress.get(follower.slot())?;

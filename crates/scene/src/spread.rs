@@ -12,7 +12,7 @@ use super::rings::rings;
 struct Spread {
     /// How many of them may be cards.
     cards: usize,
-    /// What is shown of the others, the best first.
+    /// The sizes to try for the other notes, the best first.
     others: &'static [Size],
     reach: Reach,
 }
@@ -47,7 +47,7 @@ const DOOR_SHARE: f64 = 0.85;
 /// How far from where it belongs a note is still near, in multiples of the font size.
 const NEAR_REM: f64 = 4.0;
 
-/// What stays free round a note that lies beside something, in CSS pixels.
+/// The gap around a note that lies beside something, in CSS pixels.
 const GAP_PX: f64 = 3.0;
 
 impl NotePlacer<'_> {

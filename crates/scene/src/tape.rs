@@ -70,7 +70,7 @@ const TICK_STEPS_EVENTS: [u64; 19] = [
     200_000, 500_000, 1_000_000,
 ];
 
-/// What the axis counts.
+/// The unit of the tape's axis.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum TapeUnit {
     /// Microseconds.
@@ -290,7 +290,7 @@ pub struct Band {
     pub to: f64,
     /// Where the election ends; where nobody was elected, the right end.
     pub elected: f64,
-    /// Who was elected.
+    /// The servers that were elected.
     pub leaders: ServerSet,
     /// Whether its end has come.
     pub is_over: bool,
@@ -322,7 +322,7 @@ pub struct MarkGroup {
 pub struct Tick {
     /// Where it lies.
     pub x: f64,
-    /// What is written there; nothing where there is no room.
+    /// The label; `None` where there is no room.
     pub text: Option<String>,
 }
 
@@ -335,7 +335,7 @@ pub struct Parting {
     pub at: Micros,
     /// The other run.
     pub branch: BranchId,
-    /// What it is called.
+    /// The other run's name.
     pub name: Rc<str>,
 }
 
@@ -368,13 +368,13 @@ pub struct Flag {
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
-    /// What somebody called the place, or what the other run is called.
+    /// The name of the bookmark, or of the other run.
     pub name: Rc<str>,
     /// The run that parts here; `None` for a bookmark.
     pub branch: Option<BranchId>,
     /// How many there are.
     pub count: usize,
-    /// What is written on it; nothing where there is no room.
+    /// The label; `None` where there is no room.
     pub text: Option<String>,
 }
 
@@ -383,9 +383,9 @@ pub struct Flag {
 pub struct Tape {
     /// The terms.
     pub bands: Vec<Band>,
-    /// What happened, with no two signs on each other.
+    /// The signs for the run's marks, grouped so that no two overlap.
     pub signs: Vec<MarkGroup>,
-    /// Where exactly it happened.
+    /// The exact positions of the marks.
     pub strokes: Vec<f64>,
     /// The bookmarks.
     pub flags: Vec<Flag>,
@@ -402,7 +402,7 @@ pub struct TapeRun<'a> {
     pub branch: &'a Branch,
     /// Where others part from it, in order.
     pub partings: &'a [Parting],
-    /// What the axis counts.
+    /// The unit of the axis.
     pub unit: TapeUnit,
 }
 
@@ -449,7 +449,7 @@ impl<'a> TapeRun<'a> {
 }
 
 impl Tape {
-    /// What a strip shows of a run in a window.
+    /// Lays out the part of a run that lies in `window` on a strip.
     #[must_use]
     pub fn new<'a>(
         texts: &Texts,

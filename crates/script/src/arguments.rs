@@ -1,4 +1,4 @@
-//! What stands behind the first word of a line: servers, notes, values, sheets, conditions.
+//! Parsing of a line's arguments: servers, messages, values, persistent states, conditions.
 
 use std::sync::Arc;
 
@@ -245,7 +245,7 @@ pub(super) fn forgery(words: &mut Words<'_>) -> Result<Message, Sentence> {
     message(kind, fields(words, kind)?)
 }
 
-/// What is said of a message of this kind, in any order, nothing twice.
+/// Parses the fields of a message of this kind, in any order, none twice.
 fn fields(words: &mut Words<'_>, kind: MessageKind) -> Result<Vec<Field>, Sentence> {
     let mut fields: Vec<Field> = Vec::new();
     while !words.is_at_end_of_part() {
@@ -322,7 +322,7 @@ fn values(words: &mut Words<'_>) -> Result<Vec<Value>, Sentence> {
     Ok(values)
 }
 
-/// What a forged message says. What is left out is zero, empty or false; an answer can't be left out.
+/// The fields of a forged message. Omitted ones are zero, empty or false; an answer can't be omitted.
 #[derive(Default)]
 struct MessageFields {
     term: Term,

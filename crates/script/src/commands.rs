@@ -344,7 +344,7 @@ commands! {
     }
 }
 
-/// What it is called where it is taken back. It can stand behind a colon.
+/// The name of a command for undoing it. It can follow a colon.
 #[must_use]
 pub fn undo_words(command: &Command) -> Sentence {
     Sentence::Text(undo_key(command), parts(command))

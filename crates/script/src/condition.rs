@@ -1,4 +1,4 @@
-//! What can be expected of a cluster, and what is there instead.
+//! Conditions that a script can expect of a cluster, and descriptions of the actual state.
 
 use std::rc::Rc;
 
@@ -46,7 +46,7 @@ pub enum Fact {
     State(ServerId, NodeState),
     /// The server's term.
     Term(ServerId, Number),
-    /// Whom the server voted for in its term.
+    /// The candidate that the server voted for in its term, if any.
     Voted(ServerId, Option<ServerId>),
     /// The values in the server's log, joined.
     LogText(ServerId, String),
@@ -62,7 +62,7 @@ pub enum Fact {
     Committed(String),
     /// Up to where a leader knows that another's log equals its own.
     Match(ServerId, ServerId, Number),
-    /// What a leader sends to another next.
+    /// A leader's `next_index` for another server.
     Next(ServerId, ServerId, Number),
     /// The term has ended without a leader.
     Leaderless(Number),
@@ -72,7 +72,7 @@ pub enum Fact {
     Note(NoteFilter, Vec<Field>),
     /// The virtual time.
     Time(Number),
-    /// What is left on the server's election timer.
+    /// The time left on the server's election timer.
     Timer(ServerId, Number),
     /// The members, as the leader has them; without one, as the most up-to-date log does.
     Members(Configuration),
@@ -82,7 +82,7 @@ pub enum Fact {
     Snapshot(ServerId, Number),
     /// Up to which index the server's log stands on its disk.
     Written(ServerId, Number),
-    /// What the last read was answered, the values joined.
+    /// The answer to the last read, its values joined.
     Read(String),
     /// The rule is switched off.
     Broken(BreakableRule),
@@ -105,7 +105,7 @@ impl Conditions {
         self.0.iter().all(|condition| condition.holds(cluster))
     }
 
-    /// What there is in the cluster instead: of what the first one is about that doesn't hold.
+    /// Describes the cluster's actual state regarding the first condition that doesn't hold.
     #[must_use]
     pub fn actual(&self, cluster: &Cluster) -> Sentence {
         let fails = |condition: &&Condition| !condition.holds(cluster);
@@ -413,7 +413,7 @@ fn state_text(state: NodeState) -> Key {
     }
 }
 
-/// What it takes to see whether a note says this.
+/// The cost of matching one message against these fields.
 fn note_weight(fields: &[Field]) -> usize {
     let entries = |field: &Field| match field {
         Field::Entries(entries) => entries.len(),
@@ -570,12 +570,12 @@ fn notes_text(cluster: &Cluster, filter: NoteFilter) -> Sentence {
     }
 }
 
-/// What the sheet of a server says, crashed or not.
+/// Describes a server's persistent state with `tell`, whether it is crashed or not.
 fn of_sheet(cluster: &Cluster, id: ServerId, tell: impl Fn(&Persistent) -> Sentence) -> Sentence {
     cluster.node(id).map_or_else(|| no_server(id), |node| tell(node.persistent()))
 }
 
-/// What a server has in its head, if it is not crashed.
+/// Describes a server's in-memory state with `tell`, unless it is crashed.
 fn of_server(cluster: &Cluster, id: ServerId, tell: impl Fn(&Server) -> Sentence) -> Sentence {
     match cluster.node(id) {
         Some(node) => node.server().map_or_else(|| Refusal::IsCrashed(id).into(), tell),

@@ -1,4 +1,4 @@
-//! What a line of a script can ask for.
+//! The instructions that a line of a script can give.
 
 use cluster::{ClockDrifts, Command, EnvelopeId, Settings};
 use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
@@ -117,7 +117,7 @@ impl Instruction {
     }
 }
 
-/// What is done to notes on the table.
+/// An operation on messages in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NoteAct {
     /// Hand the notes to their receivers.
@@ -222,7 +222,7 @@ impl ClockRates {
         named.filter_map(|(number, percent)| ServerId::new(number).zip(percent))
     }
 
-    /// What differs.
+    /// The clock rates of `after` that differ from `before`.
     fn between(before: &Settings, after: &Settings) -> Self {
         let servers = ServerSet::first(MAX_SERVERS);
         let changed = servers.iter().filter(|it| before.clocks.of(*it) != after.clocks.of(*it));
@@ -239,7 +239,7 @@ impl FromIterator<(ServerId, i8)> for ClockRates {
 }
 
 impl Setting {
-    /// What the settings of a cluster come to, one by one.
+    /// The settings of a cluster as a list of single settings.
     #[must_use]
     pub fn all_of(settings: &Settings) -> [Self; 21] {
         let Settings { raft, latency_min_us, latency_max_us, .. } = *settings;
@@ -284,7 +284,7 @@ impl Setting {
         }
     }
 
-    /// What leads from some settings to others.
+    /// The single settings that turn `before` into `after`.
     #[must_use]
     pub fn changes(before: &Settings, after: &Settings) -> Vec<Self> {
         let pairs = Self::all_of(before).into_iter().zip(Self::all_of(after));

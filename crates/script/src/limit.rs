@@ -64,7 +64,7 @@ const ONLY: &str = "only";
 pub struct ActLimits {
     /// Whether nothing is allowed that is not named.
     pub is_only: bool,
-    /// What is named, with the most times if there is a limit.
+    /// The kinds of act that are named, each with its maximum count if it has one.
     pub named: Vec<(ActKind, Option<u64>)>,
 }
 

@@ -42,7 +42,7 @@ impl Comparison {
     pub(super) const SIGNS: [(&'static str, Self); 3] =
         [(">=", Self::AtLeast), ("<=", Self::AtMost), ("=", Self::Equal)];
 
-    /// What stands before the number; nothing if it is to be equal.
+    /// The operator written before the number; empty for equality.
     pub(super) fn prefix(self) -> &'static str {
         match self {
             Self::Equal => "",
@@ -222,7 +222,7 @@ impl Field {
         }
     }
 
-    /// What a message says, in the order in which it is written.
+    /// The fields of a message, in the order in which they are written.
     #[must_use]
     pub fn all_of(message: &Message) -> Vec<Self> {
         let term = |term: Term| Self::Term(Number::exactly(term));

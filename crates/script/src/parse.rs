@@ -14,7 +14,7 @@ use super::words::{THEN, Words};
 /// Parses a whole script.
 ///
 /// # Errors
-/// What is wrong with the first line that can't be parsed.
+/// The error of the first line that can't be parsed.
 pub fn parse(text: &str) -> Result<Script, Error> {
     lines(text).collect::<Result<_, _>>().map(|lines| Script { lines })
 }
@@ -22,7 +22,7 @@ pub fn parse(text: &str) -> Result<Script, Error> {
 /// Whether a text is a script, for who hands it on and plays nothing.
 ///
 /// # Errors
-/// What is wrong with the first line that can't be parsed.
+/// The error of the first line that can't be parsed.
 pub fn check(text: &str) -> Result<(), Error> {
     instructions(text).try_for_each(|line| line.map(|_| ()))
 }
@@ -58,7 +58,7 @@ fn instructions(text: &str) -> impl Iterator<Item = Result<(usize, Instruction),
 /// Parses one line; `None` if it is empty or has nothing but a comment.
 ///
 /// # Errors
-/// What is wrong with the line.
+/// The reason why the line can't be parsed.
 pub fn parse_line(line: &str) -> Result<Option<Instruction>, Sentence> {
     if line.len() > MAX_LINE_BYTES {
         return Err(Sentence::with(key!("error-line-too-long"), [("most", MAX_LINE_BYTES.into())]));
@@ -76,7 +76,7 @@ pub fn parse_line(line: &str) -> Result<Option<Instruction>, Sentence> {
 /// between them.
 ///
 /// # Errors
-/// What is wrong with them.
+/// The reason why the conditions can't be parsed.
 pub fn parse_course(text: &str) -> Result<Vec<Conditions>, Sentence> {
     if text.len() > MAX_LINE_BYTES {
         return Err(Sentence::with(key!("error-line-too-long"), [("most", MAX_LINE_BYTES.into())]));
@@ -90,7 +90,7 @@ pub fn parse_course(text: &str) -> Result<Vec<Conditions>, Sentence> {
     Ok(course)
 }
 
-/// What stands before a `#`. A `#` in a text is none, and neither is that of `deliver #12`.
+/// The line without its comment. A `#` in a quoted text starts none, nor does that of `deliver #12`.
 fn without_comment(line: &str) -> &str {
     let mut in_text = false;
     for (at, c) in line.char_indices() {

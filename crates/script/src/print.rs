@@ -144,7 +144,7 @@ impl<T: fmt::Display> fmt::Display for OrEmpty<'_, T> {
     }
 }
 
-/// What is written on a sheet, as `boot` has it.
+/// Displays a server's persistent state in the notation of `boot`.
 pub(super) struct SheetText<'a>(pub(super) &'a Persistent);
 
 impl fmt::Display for SheetText<'_> {

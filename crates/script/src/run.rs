@@ -46,7 +46,7 @@ pub struct Runner {
     spent: usize,
     /// The most work, counted in events.
     most: usize,
-    /// What was done to the cluster since [`Runner::record`].
+    /// The changes made to the cluster since [`Runner::record`].
     record: Option<Vec<Played>>,
 }
 
@@ -105,7 +105,7 @@ impl Runner {
         self.record = Some(Vec::new());
     }
 
-    /// What was done to the cluster since [`Runner::record`]; nothing is kept any more.
+    /// Returns the changes made to the cluster since [`Runner::record`], and stops recording.
     pub fn take_record(&mut self) -> Vec<Played> {
         self.record.take().unwrap_or_default()
     }

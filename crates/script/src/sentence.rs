@@ -40,7 +40,7 @@ pub enum SentencePart {
 }
 
 impl SentencePart {
-    /// What is filled in, given how sentences are told.
+    /// This part as an argument to fill in; `tell` turns a nested sentence into text.
     #[must_use]
     pub fn to_arg(&self, tell: impl Fn(&Sentence) -> String) -> Arg {
         match self {

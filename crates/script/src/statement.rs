@@ -28,7 +28,7 @@ pub struct Statement {
     pub(super) player: LinePlayer,
 }
 
-/// What carries out a line, and what looks at the table that sheets have made.
+/// The functions that carry out a line and check that the booted cluster is reachable.
 // Circle: a runner carries out statements, and a statement knows who does.
 #[derive(Clone, Copy)]
 pub(super) struct LinePlayer {
@@ -75,12 +75,12 @@ impl Statement {
     }
 }
 
-/// What is wrong with a script, printed `line: sentence`.
+/// An error in a script, printed `line: sentence`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Error {
     /// The number of the line, from 1.
     pub line: usize,
-    /// What is wrong with the line.
+    /// The error message.
     pub sentence: Sentence,
 }
 

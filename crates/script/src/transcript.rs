@@ -20,7 +20,7 @@ pub fn line(event: &Event) -> String {
     format!("{:>12}  {}", Clock(event.at).to_string(), describe(&event.kind))
 }
 
-/// What an event's line says behind the time.
+/// The text of an event's line, without the time.
 #[must_use]
 pub fn words(event: &Event) -> String {
     describe(&event.kind)
@@ -343,7 +343,7 @@ fn effect(effect: &Effect) -> String {
     }
 }
 
-/// What a server says that it sent; on a table it is a note, with a number.
+/// Describes a server's report of sending a message; in a cluster it is a numbered envelope.
 fn sent_message(message: &Message, to: raft::ServerId) -> String {
     format!("sends {to} {}", MessageText(message))
 }

@@ -15,7 +15,7 @@ pub(super) const AND: &str = "and";
 /// The word between what is to hold first and what is to hold later.
 pub(super) const THEN: &str = "then";
 
-/// What of a line has not been read yet. It never starts with a blank.
+/// The unread rest of a line. It never starts with a blank.
 #[derive(Clone, Copy)]
 pub(super) struct Words<'a> {
     rest: &'a str,
@@ -84,7 +84,7 @@ impl<'a> Words<'a> {
         Err(Sentence::with(key!("error-surplus"), [("found", self.found().into())]))
     }
 
-    /// What comes next, as a message quotes it.
+    /// The next item, as an error message quotes it.
     fn found(self) -> String {
         shown(self.peek_item())
     }

@@ -1,4 +1,4 @@
-//! What can happen next.
+//! The acts that are possible in a state of the search.
 //!
 //! A [`SearchAct`] is one step of the search, a [`Happening`](crate::Happening) one event on the table. In single events
 //! each act is one happening. Otherwise an act is a short sequence of happenings that belong
@@ -58,7 +58,7 @@ pub(super) enum SearchAct {
     Canvass { candidate: ServerId, asked: ServerSet, answered: bool },
     /// A client reads at a server, and of the notes that come of it those to it and to these arrive.
     ReadAmong { server: ServerId, asked: ServerSet },
-    /// What a server has applied becomes a snapshot.
+    /// A server compacts its applied entries into a snapshot.
     Snapshot(ServerId),
     /// A leader is asked to hand over to another server.
     Transfer(ServerId, ServerId),
@@ -151,7 +151,7 @@ fn reads(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
     }
 }
 
-/// What an operator can ask for.
+/// Adds the acts that an operator can ask for to `acts`.
 fn operations(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     let Model { extras, bounds, .. } = cache.model;
     if extras.has(Extra::Snapshots) {
@@ -240,7 +240,7 @@ fn clients(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     }
 }
 
-/// Who is asked for other members, as in the cluster.
+/// The leader of the newest term: it gets the membership changes, as in the cluster.
 pub(super) fn newest_leader(state: &SearchState) -> Option<ServerId> {
     let newest_first = |leader: &&Server| (std::cmp::Reverse(leader.current_term()), leader.id());
     state.leaders().min_by_key(newest_first).map(Server::id)
@@ -353,7 +353,7 @@ fn envelopes(state: &SearchState) -> impl Iterator<Item = u16> {
 }
 
 impl SearchAct {
-    /// What is about to be done in this state, in words.
+    /// Describes this act in words; `state` is the state before it.
     pub(super) fn in_words(self, state: &SearchState) -> String {
         let envelope = |nth: u16| {
             let DigestedEnvelope { from, to, message, .. } = &*state.envelopes[usize::from(nth)];
@@ -415,7 +415,7 @@ impl SearchAct {
         }
     }
 
-    /// Whom the act concerns: what it does depends on these servers, and changes no others.
+    /// The servers that the act concerns: its result depends on these, and it changes no others.
     fn concerns(self, state: &SearchState, grain: Grain) -> ServerSet {
         let only = |server: ServerId| ServerSet::from_iter([server]);
         match self {

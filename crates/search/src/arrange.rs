@@ -1,5 +1,5 @@
-//! What need not be searched for, as it can be had at any time: a note is lost or copied, a timer has so
-//! much left, a server sleeps. Once all else of a goal holds, that is arranged.
+//! Conditions that need no search, as they can be met at any time: a message is lost or duplicated,
+//! a timer has so much left, a server is paused. They are arranged once the rest of a goal holds.
 
 use cluster::{Cluster, Envelope, NodeState};
 use raft::{Micros, ServerId};
@@ -11,7 +11,7 @@ use super::happening::Happening;
 /// The most notes that are laid on the table for a goal.
 pub(super) const MAX_ARRANGED_NOTES: usize = 100;
 
-/// What a condition asks of a number.
+/// The constraint that a condition puts on a number.
 #[derive(Clone, Copy)]
 struct Demand {
     number: Number,
@@ -23,7 +23,7 @@ impl Demand {
         self.number.holds(actual) != self.negated
     }
 
-    /// What this condition asks of the number of notes that it counts, if it counts any.
+    /// This condition's constraint on the number of messages, if it counts any.
     fn on_notes(&Condition { negated, ref fact }: &Condition) -> Option<Self> {
         match *fact {
             Fact::Notes(_, number) => Some(Self { number, negated }),
@@ -65,7 +65,8 @@ pub(super) fn wants_notes(condition: &Condition) -> bool {
     Demand::on_notes(condition).is_some_and(|demand| !demand.is_met_by(0))
 }
 
-/// What may make the conditions hold on this table; `None` if more is missing than can be arranged.
+/// Happenings that may make the conditions hold in this cluster; `None` if more is missing than can
+/// be arranged.
 pub(super) fn arrangement(
     conditions: &Conditions,
     table: &Cluster,
@@ -94,7 +95,7 @@ pub(super) fn arrangement(
     Some(happenings)
 }
 
-/// Who makes the condition hold by falling asleep.
+/// The server that makes the condition hold by being paused, if any.
 pub(super) fn sleeper(condition: &Condition) -> Option<ServerId> {
     match (condition.negated, &condition.fact) {
         (false, Fact::State(server, NodeState::Paused))

@@ -80,7 +80,7 @@ pub struct SearchProgress {
     pub unplayable: u64,
 }
 
-/// What the limit was that ended a search.
+/// The limit that ended a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Limit {
     /// [`Model::max_states`].
@@ -102,8 +102,8 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// What can be said after this search and the next one of the same table: what was found, or else no
-    /// more than the one knows that was given up soonest.
+    /// Combines this outcome with that of the next search from the same cluster: a found schedule,
+    /// or else the outcome of the search that was given up at the least depth.
     #[must_use]
     pub fn together_with(self, next: Self) -> Self {
         match (&self, &next) {
@@ -153,7 +153,7 @@ impl Search {
     /// A search for a schedule that breaks a property. It has not begun.
     ///
     /// # Errors
-    /// What is wrong with the model.
+    /// If the model is not valid.
     pub fn new(model: Model) -> Result<Self, ModelError> {
         Self::until(SearchGoal::default(), model)
     }
@@ -161,7 +161,7 @@ impl Search {
     /// A search for a schedule that reaches this goal. It has not begun.
     ///
     /// # Errors
-    /// What is wrong with the model.
+    /// If the model is not valid.
     pub fn until(goal: SearchGoal, model: Model) -> Result<Self, ModelError> {
         model.validate()?;
         let mut cache = StepCache::new(model, &goal);
@@ -232,13 +232,13 @@ impl Search {
         self
     }
 
-    /// What is looked for.
+    /// The goal of the search.
     #[must_use]
     pub fn goal(&self) -> &SearchGoal {
         &self.goal
     }
 
-    /// What is searched.
+    /// The model that is searched.
     #[must_use]
     pub fn model(&self) -> &Model {
         &self.cache.model

@@ -1,4 +1,4 @@
-//! What a model has only where its goal speaks of it.
+//! Optional settings and acts, which a model has only if its goal refers to them.
 
 use raft::{Config, Configuration, Entry, MessageKind, Payload, RoleKind};
 use script::{Fact, Field};
@@ -34,7 +34,7 @@ const NAMES: [(Extra, &str); 9] = [
 pub struct Extras(u16);
 
 impl Extras {
-    /// What it takes for these facts to be true at one time and false at another.
+    /// The extras needed for these facts to be true at one time and false at another.
     pub(super) fn for_facts<'a>(facts: impl Iterator<Item = &'a Fact>) -> Self {
         Self(facts.flat_map(of_fact).fold(0, |bits, extra| bits | 1 << extra as u16))
     }
@@ -106,7 +106,7 @@ pub(super) fn kind_in(fact: &Fact) -> Option<MessageKind> {
     }
 }
 
-/// What a fact wants a note to say.
+/// The message fields that a fact requires, if any.
 pub(super) fn fields_in(fact: &Fact) -> &[Field] {
     if let Fact::Note(_, fields) = fact { fields } else { &[] }
 }

@@ -69,7 +69,7 @@ fn entry_without_names(term: Term, payload: &Payload) -> u64 {
     mix(term, payload)
 }
 
-/// Who is named in a configuration at this place.
+/// Mixes the configuration at this position into the digest of each server that it names.
 fn add_members(names: &mut Names, position: u64, configuration: Configuration) {
     let learners = configuration.learners();
     for (part, members) in (1..).zip(configuration.parts()).chain([(3, learners)]) {
@@ -80,10 +80,10 @@ fn add_members(names: &mut Names, position: u64, configuration: Configuration) {
     }
 }
 
-/// What of a server's head, besides its role, makes a difference to what can happen later.
+/// The parts of a server's in-memory state, besides its role, that affect what can happen later.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Minds {
-    /// Whom it takes for its leader.
+    /// The server that it takes for its leader.
     pub(super) known_leaders: bool,
     /// When it heard a leader: it may take no notice of candidates then.
     pub(super) hearing: bool,
@@ -93,7 +93,7 @@ pub(super) struct Minds {
     pub(super) first_members: bool,
 }
 
-/// What a server's place comes to: what names nobody, and what it says about each server.
+/// The digests of a node: one of all that names no server, and one for each server.
 pub(super) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
     let mut about = [0; MAX_SERVERS];
     let persistent = node.persistent();
@@ -162,8 +162,8 @@ pub(super) fn add_unfinished(
     }
 }
 
-/// The same where only logs matter: commit indexes and votes don't, as every term that anybody has heard
-/// of has its leader.
+/// Like [`of_node`], where only logs matter: commit indexes and votes don't, as every term that any
+/// server has heard of has its leader.
 pub(super) fn of_logs(node: &Node) -> (u64, Names) {
     let mut about = [0; MAX_SERVERS];
     let persistent = node.persistent();
@@ -218,7 +218,7 @@ fn add_role(role: &Role, own: ServerId, minds_leaders: bool, about: &mut Names) 
     }
 }
 
-/// What a message comes to: what names nobody, and what it says about each server, if it does.
+/// The digests of a message: one of all that names no server and, if it names any, one for each.
 pub(super) fn of_message(message: &Message) -> (u64, Option<Names>) {
     let Message::AppendEntries(AppendEntries { term, prev, entries, commit }) = message else {
         return (hash_of(message), None);
@@ -263,7 +263,7 @@ pub(super) fn of_input(input: Input<'_>) -> u64 {
     }
 }
 
-/// What the checker has seen comes to: what names nobody, and what it says about each server.
+/// The digests of the checker's history: one of all that names no server, and one for each server.
 pub(super) fn of_history(safety: &Safety, model: &Model) -> (u64, Names) {
     let mut about = [0; MAX_SERVERS];
     let has_names = model.bounds.changes > 0;

@@ -1,4 +1,4 @@
-//! What a search looks for: a property that falls, or conditions that come to hold.
+//! The goal of a search: a violated property, or conditions that come to hold.
 
 use std::fmt;
 
@@ -14,10 +14,10 @@ use super::extras::{Extras, entries_in, fields_in, kind_in, members_in};
 use super::model::{Bounds, LeaseClocks, MAX_BOUND, Model};
 use super::preset::GoalPreset;
 
-/// What a search looks for. By default it is a schedule that breaks a property.
+/// The goal of a search. By default it is a schedule that breaks a property.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SearchGoal {
-    /// What is to hold, one after the other; nothing if any property may fall.
+    /// The conditions that are to hold, in sequence; empty if the goal is any violation.
     course: Vec<Conditions>,
 }
 
@@ -27,7 +27,7 @@ impl SearchGoal {
     /// `S1 log a@1 then S1 log b@2`.
     ///
     /// # Errors
-    /// What is wrong with them.
+    /// If the conditions can't be parsed, or name a server that the cluster doesn't have.
     pub fn read(text: &str, servers: usize) -> Result<Self, Sentence> {
         let preset = GoalPreset::ALL.into_iter().find(|preset| preset.name() == text.trim());
         let conditions = preset.map(|preset| preset.conditions(servers));
@@ -51,7 +51,7 @@ impl SearchGoal {
         self.course.is_empty()
     }
 
-    /// What is to hold, one after the other.
+    /// The conditions that are to hold, in sequence.
     pub(super) fn course(&self) -> &[Conditions] {
         &self.course
     }
@@ -60,7 +60,8 @@ impl SearchGoal {
         self.course.iter().flat_map(|conditions| &conditions.0)
     }
 
-    /// What is to hold, without what must not. A number that must not be small is to be large.
+    /// The facts that are to hold, without negated ones; but a number that must not be small is to
+    /// be large.
     fn facts(&self) -> impl Iterator<Item = Fact> {
         self.conditions().filter_map(|Condition { negated, fact }| {
             if *negated { above(fact.clone()) } else { Some(fact.clone()) }
@@ -325,7 +326,7 @@ impl Model {
         }
     }
 
-    /// The same where leaders read by these clocks.
+    /// Like [`Self::for_goal`], with leaders that read by lease, using these clocks.
     #[must_use]
     pub fn for_leases(
         goal: &SearchGoal,
@@ -396,7 +397,7 @@ fn with_room_for_table(bounds: Bounds, goal: &SearchGoal) -> Bounds {
 }
 
 /// Whether a crash can make this hold: it takes a server's role and what it knows to be committed.
-/// Who asks for more than a fresh server has (`not S1 commit 0`) doesn't mean one that is down.
+/// A goal that asks for more than a fresh server has (`not S1 commit 0`) doesn't mean a crashed one.
 fn may_come_of_crash(Condition { negated, fact }: &Condition) -> bool {
     match fact {
         Fact::Applied(_, text) => !negated || !text.is_empty(),
@@ -417,7 +418,7 @@ fn crashes_to_forget(goal: &SearchGoal) -> usize {
     later.count().max(goal.conditions().any(may_come_of_crash).into())
 }
 
-/// What it takes to get there, and a little more.
+/// The bounds needed to reach the goal, and a little more.
 fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
     let count = |is_it: fn(&Fact) -> bool| goal.facts().filter(is_it).count();
     let entries = goal.entries();

@@ -1,4 +1,4 @@
-//! What schedules are made of.
+//! Happenings: the single events that schedules are made of.
 
 use raft::{Message, Micros, ServerId, ServerSet, Value};
 
@@ -37,7 +37,7 @@ pub enum Happening {
     Pause(ServerId),
     /// It wakes up.
     Resume(ServerId),
-    /// What a server has applied becomes a snapshot.
+    /// A server compacts its applied entries into a snapshot.
     Snapshot(ServerId),
     /// A leader is asked to hand over to another server.
     Transfer(ServerId, ServerId),

@@ -1,4 +1,4 @@
-//! What is looked through: how many servers, which rules are broken, and how much may happen.
+//! The model that is searched: how many servers, which rules are broken, and how much may happen.
 
 use std::fmt;
 
@@ -174,7 +174,7 @@ pub struct Model {
     pub bounds: Bounds,
     /// The clocks by which leaders read; `None` if they ask a majority each time.
     pub leases: Option<LeaseClocks>,
-    /// What it has for the sake of a goal.
+    /// The settings and kinds of acts added for the sake of a goal.
     pub extras: Extras,
     /// How many different states are kept; the search ends when there are more.
     pub max_states: usize,
@@ -375,7 +375,7 @@ impl Model {
         Settings { latency_min_us: latency, latency_max_us: latency, ..settings }
     }
 
-    /// The same once its rules have been broken.
+    /// The cluster's settings with the model's broken rules switched off.
     pub(super) fn broken_settings(&self) -> Settings {
         let mut settings = self.settings();
         settings.raft.broken = self.broken;
@@ -383,7 +383,7 @@ impl Model {
     }
 }
 
-/// What it takes to see the effect of one rule, and a little more.
+/// The bounds needed to see the effect of breaking one rule, and a little more.
 fn bounds_for(rule: BreakableRule, servers: usize) -> Bounds {
     let bounds = Bounds { terms: 3, requests: 2, ..Bounds::default() };
     // Any two majorities have a server in common; of an even number of servers they have two, and

@@ -37,7 +37,7 @@ impl GoalPreset {
         }
     }
 
-    /// What is to hold among so many servers, one after the other.
+    /// The preset's sequence of conditions for this many servers, as text.
     #[must_use]
     pub fn conditions(self, servers: usize) -> String {
         match self {

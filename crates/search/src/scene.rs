@@ -1,4 +1,4 @@
-//! What comes of an act.
+//! Carrying out an act on a state of the search.
 //!
 //! Mostly servers take steps that are remembered (`steps.rs`). Where a state has a whole table, the same
 //! happenings are played on that instead.
@@ -20,14 +20,14 @@ use super::model::{Grain, Model};
 use super::state::{DigestedEnvelope, SearchState};
 use super::steps::StepCache;
 
-/// What came of an act.
+/// The result of an act.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum ActResult {
     /// The schedule goes on.
     Continues,
     /// The act is not one that the search looks at, such as an election that is lost.
     Skipped,
-    /// What is looked for has happened.
+    /// The goal has been reached.
     Reached,
     /// A property fell that nobody looks for. There the cluster stops.
     Stopped,
@@ -156,8 +156,8 @@ impl Scene<'_> {
         Ok(ActResult::Continues)
     }
 
-    /// Whatever comes of a read, the table is as before: either it shows something old, or it need not
-    /// have been. So it is tried on copies.
+    /// Tries a read on copies of the servers and leaves the state as it was: either the read is
+    /// stale, or it need not have happened.
     fn read(&mut self, server: ServerId) -> Result<ActResult, ActResult> {
         self.happened.push(Happening::Read(server));
         let known = self.state.history.safety.furthest_answer(0);
@@ -194,7 +194,8 @@ impl Scene<'_> {
         }
     }
 
-    /// What the client is told is not looked at here, but in [`SearchAct::Read`].
+    /// Has `asked` confirm the leader, for a lease. The client's answer is checked not here, but in
+    /// [`SearchAct::Read`].
     fn confirm(&mut self, leader: ServerId, asked: ServerSet) -> Result<ActResult, ActResult> {
         self.happen(Happening::Read(leader), |it| it.step(leader, Input::Read(0)))?;
         for follower in asked.iter() {
@@ -460,7 +461,7 @@ impl Scene<'_> {
         Some(sent.remove(position))
     }
 
-    /// What was sent and has not been delivered lies on the table, or is lost.
+    /// Keeps the messages that were sent and not delivered in flight, or loses them.
     fn keep_notes(&mut self) {
         let Self { state, cache, .. } = self;
         match cache.model.grain {

@@ -10,10 +10,10 @@ use super::stage::ScheduleStage;
 /// How many events are played to shrink one schedule, whose cost grows with the cube of its length.
 const MAX_TRIED_EVENTS: usize = 300_000;
 
-/// What came of playing a schedule.
+/// The result of playing a schedule.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedSchedule {
-    /// What could happen of it, up to where the goal was reached or a property fell.
+    /// The happenings that were possible, up to where the goal was reached or a property was violated.
     pub happened: Vec<Happening>,
     /// The property that fell.
     pub violation: Option<Violation>,

@@ -34,7 +34,7 @@ pub fn written_out(cluster: &Cluster) -> (Cluster, String) {
 #[derive(Clone, Debug)]
 pub(super) struct Line {
     pub(super) command: script::Instruction,
-    /// What came of it.
+    /// The events that the line caused.
     pub(super) events: Vec<Event>,
 }
 
@@ -42,7 +42,7 @@ pub(super) struct Line {
 #[derive(Clone, Debug)]
 pub(super) struct ScheduleStage {
     cluster: Cluster,
-    /// What the script begins with.
+    /// The instructions that the script begins with.
     head: Vec<script::Instruction>,
     lines: Vec<Line>,
     /// How much of the goal has held, one after the other.
@@ -77,7 +77,7 @@ impl ScheduleStage {
         stage
     }
 
-    /// The same for the states of a search, which write no script.
+    /// Like [`Self::new`], for the states of a search, which write no script.
     pub(super) fn unscripted(model: &Model) -> Self {
         Self { head: Vec::new(), ..Self::new(model) }
     }
@@ -111,7 +111,7 @@ impl ScheduleStage {
         }
     }
 
-    /// What can be done of this comes before everything else in the script.
+    /// Applies those commands that are possible, and puts them at the head of the script.
     fn prepare(&mut self, commands: impl Iterator<Item = Command>) {
         for command in commands {
             self.does(command);
@@ -143,7 +143,7 @@ impl ScheduleStage {
         })
     }
 
-    /// What the script begins with.
+    /// The instructions that the script begins with.
     pub(super) fn head(&self) -> &[script::Instruction] {
         &self.head
     }
@@ -385,7 +385,7 @@ impl ScheduleStage {
     }
 }
 
-/// Who made an entry of a client's command.
+/// The server that appended an entry in this event, if any.
 fn who_appends(event: &Event) -> Option<ServerId> {
     match &event.kind {
         EventKind::Server(ServerEvent::Acted(server, acted))

@@ -15,7 +15,7 @@ use super::stage::ScheduleStage;
 pub(super) struct ServerState {
     /// No other place has it.
     pub(super) id: u32,
-    /// What of the goal is so of this server, a bit a condition.
+    /// The goal's conditions that hold for this server, one bit per condition.
     pub(super) is_so: u32,
     pub(super) node: Node,
     /// A digest of all that bears no server's name.
@@ -61,7 +61,7 @@ impl DigestedEnvelope {
     }
 }
 
-/// What the checker has seen, with what the fingerprint needs of it.
+/// The safety checker's history, with the digests that the fingerprint needs.
 #[derive(Debug)]
 pub(super) struct CheckerHistory {
     /// No other history has it.
@@ -89,7 +89,7 @@ pub(super) struct Used {
     pub(super) waits: u8,
     pub(super) reads: u8,
     pub(super) stalls: u8,
-    /// What was asked for last, by its place among the values, if it may be asked for again.
+    /// The index of the value that was requested last, if the request may be repeated.
     pub(super) value: u8,
     /// How much of the goal has held, one after the other.
     pub(super) reached: u16,

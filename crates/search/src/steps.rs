@@ -1,7 +1,6 @@
 //! How states are made of each other: servers take steps, and the properties are held against them.
 //!
-//! Whatever can be shared with other states is: a step makes anew what it changes and nothing
-//! else.
+//! States share as much as they can: a step makes anew only the parts that it changes.
 
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -25,25 +24,25 @@ use super::watch::Watch;
 /// more, it is forgotten; the search goes on more slowly for a while.
 const MAX_REMEMBERED_BYTES: usize = 64 << 20;
 
-/// What came of a step that a server took.
+/// The result of a server's step.
 #[derive(Debug)]
 struct Stepped {
     server_state: Arc<ServerState>,
     sent: Box<[Arc<DigestedEnvelope>]>,
-    /// What the server did; nothing if it doesn't concern the checker.
+    /// The events of the step; empty if it doesn't concern the checker.
     step_events: Box<[raft::StepEvent]>,
     id: u32,
 }
 
-/// What the checker made of what a server did.
+/// The checker's result for a step: its new history, and the violation, if any.
 type Seen = (Arc<CheckerHistory>, Option<Violation>);
 
-/// What steps are taken with, and what is remembered of them. Equal servers that take equal steps
-/// stay equal: most steps of a search have been taken before, in another state.
+/// The context in which steps are taken, and a cache of their results. Equal servers that take
+/// equal steps stay equal: most steps of a search have been taken before, in another state.
 #[derive(Debug)]
 pub(super) struct StepCache {
     pub(super) model: Model,
-    /// What is looked for, if that is not just any property that falls.
+    /// The goal's conditions, unless the goal is just any violation.
     pub(super) watch: Option<Watch>,
     /// How the servers are set up.
     pub(super) settings: Settings,
@@ -55,13 +54,13 @@ pub(super) struct StepCache {
     pub(super) has_old_notes: bool,
     /// Whether each state has a whole table.
     has_tables: bool,
-    /// What of a server's head makes a difference.
+    /// The parts of a server's in-memory state that make a difference.
     minds: Minds,
     /// Whether only logs make a difference. Where no rule is broken no property falls, so that nobody
     /// need look at what has happened; and an election that is won by few is as good as any.
     pub(super) only_logs_matter: bool,
     pub(super) sought_logs: SoughtLogs,
-    /// What has been sent in the act that is being carried out.
+    /// The messages sent in the act that is being carried out.
     pub(super) sent: Vec<Arc<DigestedEnvelope>>,
     step_events: Vec<raft::StepEvent>,
     /// By what the fingerprint has of them: places that nothing tells apart are one.
@@ -203,7 +202,7 @@ impl StepCache {
         history
     }
 
-    /// What comes of a step of the server at this place; nothing if it is not up.
+    /// The result of a step of the server in this state; `None` if it is not up.
     /// The digest of the input stands for it.
     fn step(
         &mut self,
@@ -244,7 +243,7 @@ impl StepCache {
         Some(stepped)
     }
 
-    /// What the checker makes of a step.
+    /// Runs the safety checker on a step, or returns the cached result.
     fn look(&mut self, history: &CheckerHistory, stepped: &Stepped) -> Seen {
         let key = (history.id, stepped.id);
         if let Some(seen) = self.views.get(&key) {
@@ -296,7 +295,7 @@ impl SearchState {
         fresh
     }
 
-    /// What lies on this table, and what its checks have seen.
+    /// The state of this cluster: its nodes, its messages in flight, and its checker's history.
     pub(super) fn of_table(cluster: &Cluster, cache: &mut StepCache) -> Self {
         let place = |node: &Node| {
             // On the stage every write is finished at once.

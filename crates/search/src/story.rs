@@ -34,7 +34,7 @@ fn line(Line { command, events }: &Line) -> String {
     }
 }
 
-/// What a reader of the script wants to know, in a few words.
+/// Describes an event in a few words, if it is of interest to a reader of the script.
 fn tell(event: &Event) -> Option<String> {
     let (server, acted) = match &event.kind {
         EventKind::Server(ServerEvent::Acted(server, acted)) => (server, acted),
@@ -125,7 +125,7 @@ impl fmt::Display for SearchProgress {
 }
 
 impl Outcome {
-    /// What came of searching this model for this goal, in sentences.
+    /// Describes this outcome of searching this model for this goal, in sentences.
     #[must_use]
     pub fn tell(&self, model: &Model, goal: &SearchGoal) -> String {
         if !goal.is_any_fall() {
@@ -162,7 +162,7 @@ impl Outcome {
         text
     }
 
-    /// The same where conditions are looked for.
+    /// Like [`Self::tell`], for a goal that consists of conditions.
     fn tell_of(&self, model: &Model, goal: &SearchGoal) -> String {
         let steps = steps_of(model);
         let notes = goal.most_notes().map(|most| format!(" At most {most} notes are laid out."));

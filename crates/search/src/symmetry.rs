@@ -24,7 +24,7 @@ impl SearchState {
         self.smallest_digest(order, 0, &colors, common)
     }
 
-    /// What each server is, as far as that can be told without names.
+    /// A digest of each server that does not depend on the servers' names.
     fn colors(&self) -> Names {
         let mut colors = [0; MAX_SERVERS];
         for (slot, server_state) in self.servers.iter().enumerate() {

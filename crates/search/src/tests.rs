@@ -1,5 +1,5 @@
-//! What the search leaves out, it leaves out with right: held against a slow account of states,
-//! and against a search that leaves out less.
+//! Tests that the search's reductions are sound: it is compared with a slow account of states, and
+//! with a search that leaves out less.
 
 use cluster::Node;
 use proptest::collection::vec;

@@ -16,12 +16,12 @@ use super::state::SearchState;
 
 /// The conditions of a goal, ready to be held against states.
 ///
-/// What is said of one server is judged once for each state that the server is ever in, and is a bit of it
-/// from then on; only what is said of all together takes a look at them all.
+/// A condition on one server is evaluated once for each state that the server is ever in, and kept
+/// as a bit of that state; only conditions on the whole cluster have to look at all servers.
 #[derive(Debug)]
 pub(super) struct Watch {
     course: Vec<Watched>,
-    /// What is said of one server, by bit.
+    /// The conditions on single servers, by bit.
     of_one: Vec<(ServerId, Conditions)>,
     /// Servers that the goal names.
     named: ServerSet,
@@ -33,12 +33,12 @@ pub(super) struct Watch {
     fresh: Vec<Node>,
 }
 
-/// What is to hold at one time.
+/// The conditions that are to hold at the same time.
 #[derive(Debug)]
 struct Watched {
     /// By server: the bits that it must have.
     bits: [u32; MAX_SERVERS],
-    /// What is said of all together.
+    /// The conditions on all servers together.
     of_all: Conditions,
     /// All of it, for a whole table.
     whole: Conditions,
@@ -131,7 +131,8 @@ impl Watch {
         self.values[usize::from(nth)].0
     }
 
-    /// What clients may ask for in this term. Values that the goal can't tell apart are one.
+    /// The indexes of the values that clients may request in this term. Values that the goal can't
+    /// tell apart count as one.
     pub(super) fn values_in(&self, term: Term) -> impl Iterator<Item = u8> {
         let fits = move |said: &Option<Term>| said.is_none_or(|said| said == term);
         let numbered = (0..=u8::MAX).zip(&self.values);
@@ -213,8 +214,8 @@ fn only_server(condition: &Condition) -> Option<ServerId> {
     }
 }
 
-/// What clients ask for, and in which term: what the goal names, and if there are requests left,
-/// something else.
+/// The values that clients request, and in which term: those that the goal names and, if there are
+/// requests left, another one.
 fn values(goal: &SearchGoal, model: &Model) -> Vec<(Value, Option<Term>)> {
     let entries = goal.entries();
     let mut named: Vec<(Value, Option<Term>)> =

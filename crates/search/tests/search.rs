@@ -20,7 +20,7 @@ mod search {
         model_with(rule, servers_for([rule].into_iter().collect()))
     }
 
-    /// The same with so many servers.
+    /// The model with this many servers in which this rule alone is broken.
     pub fn model_with(rule: BreakableRule, servers: usize) -> Model {
         Model::for_rules([rule].into_iter().collect(), servers)
     }
@@ -30,7 +30,7 @@ mod search {
         Model::for_rules(BrokenRules::default(), DEFAULT_SERVERS)
     }
 
-    /// What comes of searching a model in one go.
+    /// The outcome of searching a model in one go.
     pub fn outcome_of(model: Model) -> Outcome {
         let mut search = Search::new(model).expect("the model is sound");
         search.advance(u64::MAX).expect("without an end to the budget there is an outcome").clone()

@@ -36,7 +36,7 @@ act_kinds! {
     Break Mend
 }
 
-/// What is known from the acts before: of the next one only the differences are written.
+/// The state left by the previous acts: of the next one only the differences are written.
 pub(super) struct Trail {
     after: u64,
     at: Micros,

@@ -58,7 +58,7 @@ pub(super) fn write_shown(out: &mut ByteWriter, shown: &Shown) {
     out.byte((view * MODES.len() + mode) as u8);
 }
 
-/// What was to be seen of a run with so many moments.
+/// Reads the display state of a run with so many moments.
 pub(super) fn read_shown(bytes: &mut ByteReader<'_>, moments: u64) -> Option<Shown> {
     let (place, at) = read_place(bytes, moments)?;
     let how = usize::from(bytes.byte()?);

@@ -20,7 +20,7 @@ use super::start::{read_start, write_start};
 use super::try_out::{Rejection, try_out};
 use super::words;
 
-/// What stands in the field `format`.
+/// The value of the field `format`.
 const FORMAT: &str = "raft-workshop-run";
 
 /// The version of the format that is written where a run has a starting state.
@@ -54,12 +54,12 @@ pub fn reason_to_refuse(text: &str) -> Option<Sentence> {
 /// The modes with the names that files use.
 const MODES: [(&str, Mode); 2] = [("flow", Mode::Flow), ("hold", Mode::Hold)];
 
-/// What is wrong with a file, printed `place: sentence`.
+/// An error in a file, printed `place: sentence`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FileError {
     /// Where in the file, such as `acts[3].do`; empty for the whole file.
     pub place: String,
-    /// What is wrong at that place.
+    /// The description of the error.
     pub sentence: Sentence,
 }
 
@@ -215,7 +215,7 @@ fn bookmark_fields(bookmark: &Bookmark) -> String {
 /// Reads the run in a file.
 ///
 /// # Errors
-/// What is wrong with it, and where; also a run that can't be carried out.
+/// The mistake in the file, with its place; also if the run can't be carried out.
 pub fn from_json(bytes: &[u8]) -> Result<Saved, FileError> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(too_large());
@@ -229,7 +229,7 @@ pub fn from_json(bytes: &[u8]) -> Result<Saved, FileError> {
     Ok(saved)
 }
 
-/// What the parser finds wrong is told in its own words, which are English.
+/// Wraps a JSON parser error in the parser's own words, which are English.
 fn not_json(mistake: &serde_json::Error) -> Sentence {
     Sentence::with(key!("file-not-json"), [("mistake", mistake.to_string().into())])
 }
@@ -350,7 +350,8 @@ impl JsonNode<'_> {
         }
     }
 
-    /// What a run with these settings begins with. Whether it can be is seen when it is carried out.
+    /// Reads the starting state of a run with these settings. Whether that state is possible is
+    /// checked when the run is carried out.
     fn start(&self, settings: &Settings) -> Result<StartingState, FileError> {
         let unsealed = unseal(START_KIND, START_VERSION, self.text()?);
         let read = |body: Vec<u8>| {
@@ -362,7 +363,7 @@ impl JsonNode<'_> {
         start.ok_or_else(|| self.wrong(key!("file-start")))
     }
 
-    /// What is left out is as in `base`.
+    /// Reads the settings; those left out are as in `base`.
     fn settings(&self) -> Result<Settings, FileError> {
         let mut settings = base();
         for name in self.fields()?.keys() {

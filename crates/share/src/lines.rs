@@ -26,7 +26,7 @@ pub fn write_beginning(run: &Run) -> Result<String, LinkError> {
 /// The run that begins so, in which nothing has been done yet.
 ///
 /// # Errors
-/// What is wrong with the link.
+/// If the link is invalid.
 pub fn read_beginning(text: &str) -> Result<Run, LinkError> {
     Ok(from_fragment(text)?.run.unplayed())
 }
@@ -64,7 +64,7 @@ impl ActLines {
     /// The act in the next line.
     ///
     /// # Errors
-    /// What is wrong with the line.
+    /// If the line is not a valid act.
     pub fn read(&mut self, line: &str) -> Result<Act, Sentence> {
         let no_act = || Sentence::of(key!("error-no-command"));
         let mut parts = line.splitn(3, ' ');
@@ -78,7 +78,7 @@ impl ActLines {
     /// The command in these words, if it came next.
     ///
     /// # Errors
-    /// What is wrong with them.
+    /// If the words are not a valid command.
     pub fn read_command(&self, text: &str) -> Result<Command, Sentence> {
         let lines = if text.starts_with("set ") { text.split(NEXT).collect() } else { vec![text] };
         words::from_lines(lines.into_iter(), &self.settings)

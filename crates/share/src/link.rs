@@ -60,7 +60,7 @@ pub enum LinkError {
 }
 
 impl LinkError {
-    /// What is wrong, in words that can be translated.
+    /// The error as a translatable sentence.
     #[must_use]
     pub fn sentence(self) -> Sentence {
         match self {
@@ -134,10 +134,10 @@ pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
     if fragment.len() > MAX_LINK_CHARS { Err(LinkError::TooLong) } else { Ok(fragment) }
 }
 
-/// What a fragment holds, with `#` in front or without.
+/// Reads the saved run in a URL fragment, with or without the leading `#`.
 ///
 /// # Errors
-/// What has become of the link, the limit that is passed, or what can't be carried out.
+/// If the link is damaged or unreadable, exceeds a limit, or holds a run that can't be carried out.
 pub fn from_fragment(fragment: &str) -> Result<Saved, LinkError> {
     let fragment = fragment.trim();
     if fragment.len() > MAX_LINK_CHARS {

@@ -1,4 +1,4 @@
-//! What a note under way says, and why, in as few bytes as can be.
+//! The encoding of a message under way, and of its reason, in as few bytes as possible.
 
 use std::sync::Arc;
 

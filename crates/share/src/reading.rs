@@ -24,13 +24,13 @@ const MAX_SLUG_BYTES: usize = 200;
 /// The lesson that is read, and where it stood after each step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StoredReading {
-    /// What the lesson is called in an address.
+    /// The lesson's name in a URL.
     pub slug: Rc<str>,
     /// Whether the reader has left the lesson to play freely.
     pub shut: bool,
     /// Where it stood, step by step; the last one is where it stands.
     pub turns: Vec<StoredTurn>,
-    /// What has been answered to its questions.
+    /// The answers given to its questions.
     pub answers: Answers,
 }
 
@@ -57,7 +57,7 @@ impl StoredReading {
         self.turns.len() <= MAX_TURNS && self.slug.len() <= MAX_SLUG_BYTES
     }
 
-    /// What can't be kept is left out.
+    /// Writes the reading; one that does not fit the limits is left out.
     pub(super) fn write(reading: Option<&Self>, out: &mut ByteWriter) {
         let reading = reading.filter(|reading| reading.fits());
         out.byte(reading.is_some().into());
@@ -71,7 +71,7 @@ impl StoredReading {
         }
     }
 
-    /// What was kept; older versions kept no answers.
+    /// Reads a stored reading; older versions stored no answers.
     pub(super) fn read(bytes: &mut ByteReader<'_>, has_answers: bool) -> Option<Option<Self>> {
         if bytes.byte()? == 0 {
             return Some(None);
@@ -86,7 +86,7 @@ impl StoredReading {
     }
 }
 
-/// What was only marked is open again.
+/// Writes an answer. A choice that was only marked is not stored, so it is open again.
 fn write_answer(answer: &PageAnswer, out: &mut ByteWriter) {
     out.number(answer.page as u64);
     out.byte(u8::from(answer.is_repeated) | u8::from(answer.is_shown) << 1);

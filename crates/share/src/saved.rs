@@ -1,4 +1,4 @@
-//! What is saved: a run, and what was to be seen of it.
+//! A saved run, together with its display state.
 
 use std::rc::Rc;
 
@@ -22,8 +22,8 @@ pub struct Saved {
     pub name: Option<Rc<str>>,
 }
 
-/// What was to be seen of a run, and how. Nothing tells whether the time goes with the place: who
-/// shows it lets no moment pass on the way.
+/// The display state of a run: the place shown, and how. The time is not checked against the place:
+/// the code that shows it lets no moment pass on the way there.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Shown {
     /// How many moments had been; at most as many as there are.

@@ -17,7 +17,8 @@ const MAX_ASKED_BYTES: usize = 1_000;
 /// The most points that are believed.
 const MAX_POINTS: usize = 1_000_000;
 
-/// What comes next by itself: no act, so it has a byte of its own, which no act begins with.
+/// The code of `Command::Step`. It is no act, so it has a byte of its own, which no act begins
+/// with.
 const STEP: u8 = 0xff;
 
 /// Which servers the reader plays, and how that has gone.
@@ -27,7 +28,7 @@ pub struct StoredSeats {
     pub taken: ServerSet,
     /// The points of each seat.
     pub score: Score,
-    /// What waits for an answer: it is carried out then.
+    /// The command that waits for the reader's answer, and is carried out after it.
     pub asked: Option<Command>,
 }
 

@@ -1,8 +1,8 @@
-//! What a run begins with that goes on from another one, in as few bytes as can be.
+//! The encoding of a starting state, in as few bytes as possible.
 //!
-//! Logs and state machines say how much of them is as in the one before, and then what is new. Rules
-//! are told by their names, all else by numbers that never change. Whoever writes something names all
-//! its fields, so that a new one can't be forgotten.
+//! Logs and state machines are written as the part they share with the previous one, then the rest.
+//! Rules are written by name, all else by numbers that never change. Every writer names all the
+//! fields of its type, so that a new one can't be forgotten.
 
 use cluster::{
     Envelope, EnvelopeId, Fate, Head, Held, MAX_CLIENTS, MAX_COUNTED, MAX_ELECTED, MAX_ENVELOPES,
@@ -37,7 +37,7 @@ const LEASED: u8 = 11;
 /// The most bytes of a rule's name.
 const MAX_RULE_BYTES: usize = 40;
 
-/// What was written last: of the next thing only the differences are written.
+/// The values written last: of the next ones only the differences are written.
 #[derive(Default)]
 struct DeltaBase {
     log: Log,
@@ -309,8 +309,9 @@ fn read_under_way(bytes: &mut ByteReader<'_>) -> Option<EntriesUnderWay> {
     Some(EntriesUnderWay { follower, prev: bytes.number()?, last: bytes.number()? })
 }
 
-/// What else is told of a leader is told by the number of its role, so that pages from before there was
-/// such a thing can read all others. Reads don't go over: their clients have given up.
+/// Writes a leader. Its role number tells which optional parts follow, so that pages older than
+/// such a part can read all leaders without it. Pending reads are dropped: their clients have given
+/// up.
 fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     let Leader {
         votes,
@@ -372,7 +373,7 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     }
 }
 
-/// Whom a leader doubts is told once for all.
+/// Writes a follower's progress without `doubted`, which is written once for all followers.
 fn write_progress(out: &mut ByteWriter, progress: &Progress) {
     let Progress { next_index, match_index, retry_at, snapshot, doubted: _ } = progress;
     out.number(*next_index);

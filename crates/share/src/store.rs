@@ -34,7 +34,7 @@ const RUNS_ONLY: u64 = 1;
 /// The most bytes of the text: less than half of what a browser gives a site.
 pub const MAX_STORE_BYTES: usize = 2_000_000;
 
-/// What is left for the branches when the letters take four thirds and the rest has room.
+/// The bytes left for the branches, given that base64 takes four thirds and the rest needs room.
 const MAX_BRANCHES_BYTES: usize = MAX_STORE_BYTES / 4 * 3 - 80_000;
 
 /// All runs, and what was to be seen.
@@ -77,7 +77,7 @@ pub struct StoreText {
 }
 
 impl StoreText {
-    /// What has to be told of it: that the run that was looked at, or others, will not come back.
+    /// A warning if the run that was shown, or others, were left out and will not come back.
     #[must_use]
     pub fn trouble(&self, here: BranchId) -> Option<Sentence> {
         let others = self.left_out.iter().filter(|id| **id != here).count();
@@ -104,7 +104,7 @@ pub enum StoreError {
 }
 
 impl StoreError {
-    /// What is wrong, in words that can be translated.
+    /// The error as a translatable sentence.
     #[must_use]
     pub fn sentence(self) -> Sentence {
         match self {
@@ -178,9 +178,9 @@ impl Stored {
         Ok(StoreText { text: seal(KIND, VERSION, &out.into_bytes()), left_out })
     }
 
-    /// What is to be seen of the branches that are kept: of the one that was looked at, or where it
-    /// left another one, or the end of the latest one. A question that was open belongs to the run that
-    /// is gone. `None` if there are none.
+    /// Chooses the branch and place to show among those kept: the branch that was shown, else the
+    /// place where it forked from another, else the end of the latest one. An open question is
+    /// dropped with the run it belongs to. `None` if there are no branches.
     fn what_is_shown(&self, kept: &[&StoredBranch]) -> Option<(BranchId, Shown, StoredSeats)> {
         let branch_of = |id: BranchId| kept.iter().find(|branch| branch.id == id);
         if branch_of(self.here).is_some() {
@@ -203,7 +203,7 @@ impl Stored {
         (branch.id == self.here, branch.name.is_some(), branch.id)
     }
 
-    /// What was kept in a text.
+    /// Reads the stored state from its text.
     ///
     /// # Errors
     /// Why the text can't be read.

@@ -1,4 +1,4 @@
-//! What is done, in the words of the script language.
+//! Commands written in the script language.
 
 use cluster::{Command, Settings};
 use script::{Selector, Sentence, copy, parse_line};
@@ -48,7 +48,7 @@ pub(super) fn from_lines<'a>(
     settings.map(Command::Set).ok_or_else(no_command)
 }
 
-/// What a line does, if it does one thing only and nothing that happens by itself.
+/// A line's command, if it has exactly one and does nothing that happens by itself.
 fn command_of(line: &script::Instruction) -> Option<Command> {
     match line {
         script::Instruction::Apply { commands: acts, .. } => {

@@ -1,7 +1,7 @@
 //! A run as a link, a file, a script and what a browser keeps: what comes back is what was saved,
 //! it does the same again, and whatever strangers make of it is an error in a sentence.
 //!
-//! The same runs every time here; `cargo xtask fuzz --minutes N` tries others.
+//! The runs here are the same every time; `cargo xtask fuzz --minutes N` tries others.
 
 mod share {
     mod runs;

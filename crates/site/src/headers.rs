@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 #[derive(Debug, Default)]
 pub struct SiteHeaders(BTreeMap<String, Vec<(String, String)>>);
 
-/// What is not said to stay the same is asked for anew each time.
+/// The default caching: a file without its own `Cache-Control` is revalidated each time.
 const ANEW: (&str, &str) = ("Cache-Control", "no-cache");
 
 impl SiteHeaders {
@@ -26,7 +26,7 @@ impl SiteHeaders {
         Self(headers)
     }
 
-    /// What goes with a file.
+    /// The response headers for a file.
     pub fn of(&self, name: &str) -> Vec<(&str, &str)> {
         let said = ["*", name].into_iter().filter_map(|name| self.0.get(name)).flatten();
         let mut headers: Vec<_> = said.map(|(name, value)| (&**name, &**value)).collect();

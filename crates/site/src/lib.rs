@@ -12,7 +12,7 @@ use std::{fs, io};
 
 pub use self::media::media_type;
 
-/// What some hosts read what to send along from, see `xtask/src/dist/`.
+/// The file from which some hosts read the response headers, see `xtask/src/dist/`.
 const HEADERS: &str = "_headers";
 
 /// In which order compressed copies of a file are offered: the name of the coding, and the end of the
@@ -29,9 +29,9 @@ pub struct Site {
 /// A file as it is sent.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SiteFile<'a> {
-    /// What goes with it.
+    /// The response headers.
     pub headers: Vec<(&'a str, &'a str)>,
-    /// What is in it, as the headers say.
+    /// The content, encoded as the headers say.
     pub body: &'static [u8],
 }
 

@@ -1,8 +1,8 @@
-//! What kind of file a file is, as browsers are told.
+//! The media types of files.
 
 use std::path::Path;
 
-/// What a browser is told that a file is, by the end of its name.
+/// The media type (`Content-Type`) of a file, by its extension.
 pub fn media_type(path: &Path) -> &'static str {
     match path.extension().and_then(|extension| extension.to_str()) {
         Some("html") => "text/html; charset=utf-8",

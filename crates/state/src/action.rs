@@ -238,7 +238,7 @@ pub enum ClusterAction {
     ToggleLink(ServerId, ServerId, Ways),
     /// Go on to where servers that are cut off from the leader have one of their own.
     GoToSecondLeader,
-    /// The same, and a client asks that leader.
+    /// Like `GoToSecondLeader`, then send that leader a client request.
     AskSecondLeader,
     /// Do what these lines of a script say, here and now.
     PlayLines(Rc<Script>),
@@ -257,7 +257,7 @@ pub enum SeatAction {
     Choose(usize, Answer),
     /// All is answered.
     Answer,
-    /// The same, but a wrong answer to a call is what the server does.
+    /// Like `Answer`, but the server carries out a wrong answer to a call.
     AnswerFreely,
     /// See what Raft does, without an answer; where no seat is asked, the answer to the question of the page.
     ShowMe,

@@ -171,7 +171,8 @@ impl AppState {
         Ok(())
     }
 
-    /// Who asks for a leader in the minority before there is one does not wait for the election.
+    /// Splits the network by a preset. Outside a lesson, a split with the leader in the minority
+    /// first skips ahead to an election if there is no leader yet.
     fn split_preset(&mut self, preset: Preset) -> Result<(), Notice> {
         let can_split = self.cluster.check(&Command::Split(self.preset_sides(preset))).is_ok();
         if preset == Preset::LeaderInMinority && can_split && !self.has_open_lesson() {

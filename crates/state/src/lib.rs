@@ -81,7 +81,7 @@ const DEFAULT_SLOWNESS: u32 = 100;
 /// A panel beside the table.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Panel {
-    /// Who stands on which side of a split.
+    /// The assignment of servers to the sides of a split.
     Split,
     /// The settings of a new cluster.
     NewCluster,
@@ -89,7 +89,7 @@ pub enum Panel {
     Keys,
     /// The places that have a name.
     Bookmarks,
-    /// Who votes.
+    /// The cluster's voting members.
     Members,
     /// The switches.
     Settings,
@@ -107,7 +107,7 @@ pub enum Panel {
     Exam,
     /// The room: many people at this run.
     Room,
-    /// What is printed for the paper game; it lies over the whole page.
+    /// The printable props for the paper game; it covers the whole page.
     Props,
     /// One server, and what else it can do.
     Server(ServerId),

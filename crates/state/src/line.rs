@@ -147,8 +147,8 @@ impl AppState {
         self.return_to(&line.start);
     }
 
-    /// What is asked before a line goes on. What the clock does by itself is not, where it only says
-    /// that all goes on.
+    /// The questions a seat must answer before the line goes on, if any. Routine events that the
+    /// running clock causes by itself are not asked about.
     fn turn_of(&self, line: &LineReplay) -> Option<(Rc<Cluster>, Turn)> {
         let Some(Played::Command(command)) = line.played.get(line.done) else {
             return None;

@@ -41,9 +41,9 @@ pub enum Notice {
     },
     /// These servers are a majority that can't hear the first leader: they can elect a second one.
     Leaderless {
-        /// Who leads on another side of the split.
+        /// The leader on another side of the split.
         first: ServerId,
-        /// Who has no leader.
+        /// The servers without a leader.
         majority: ServerSet,
     },
     /// There is no earlier step.

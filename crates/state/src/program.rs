@@ -59,7 +59,7 @@ impl Program {
         Ok(played.into_iter().chain(self.runner.take_record()).collect())
     }
 
-    /// The same for a script that goes on from this table.
+    /// Like `set_the_stage`, for a script that continues from an existing cluster.
     ///
     /// # Errors
     /// The first line that can't be carried out, and why.

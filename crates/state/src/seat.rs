@@ -1,6 +1,6 @@
 //! The reader as a server: notes stop at the seats that are taken, and the reader answers first.
 //!
-//! Whatever is answered, what happens then is a delivery like any other.
+//! Regardless of the answer, the delivery that follows is an ordinary one.
 
 use std::rc::Rc;
 
@@ -261,7 +261,7 @@ impl AppState {
         Ok(())
     }
 
-    /// Whoever goes on past a question has answered it, or wants to see what Raft does.
+    /// Moves past the open question: submits the answer if it is complete, else shows what Raft does.
     pub(super) fn finish_question(&mut self) -> Result<(), Notice> {
         match self.asked() {
             Some(asked) if asked.is_answered() => self.answer(),
@@ -344,7 +344,8 @@ impl AppState {
         self.carry_out_deviating(&verdict.turn, deviation)
     }
 
-    /// What is answered happens, though Raft would answer otherwise; a line of a lesson ends there.
+    /// Carries out the reader's answer even if Raft would answer otherwise; such a deviation ends
+    /// the lesson's current line.
     fn answer_freely(&mut self) -> Result<(), Notice> {
         let deviating = self.asked().and_then(|asked| {
             let answers = asked.complete()?;

@@ -8,16 +8,16 @@ use super::{Action, AppState, LessonAction};
 /// The most acts that wait. Whoever is cut off and goes on clicking does not come back with a flood.
 const MAX_WANTED: usize = 50;
 
-/// What such a page keeps beside what it shows.
+/// The extra state of a page on standby.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Standby {
-    /// What somebody wants done here, in order.
+    /// The actions queued until this page conducts, in order.
     wanted: Vec<Action>,
     /// Whether the table is not as the lesson left it.
     pub(super) has_left_lesson: bool,
 }
 
-/// What is wanted only grows, until none of it is left.
+/// Comparing the queues' lengths is enough: a queue only grows until it is emptied.
 impl PartialEq for Standby {
     fn eq(&self, other: &Self) -> bool {
         let kept = |it: &Self| (it.wanted.len(), it.has_left_lesson);
@@ -51,7 +51,7 @@ impl AppState {
         self
     }
 
-    /// The same table on that page: what is open there, and its lessons, belong to no table.
+    /// This table with the open panel, view and lessons of `page`, which belong to no table.
     #[must_use]
     pub fn on_page_of(mut self, page: &Self) -> Self {
         self.panel = page.panel;
@@ -85,8 +85,8 @@ impl AppState {
         true
     }
 
-    /// The same page, which leads from now on: what was wanted meanwhile is done. What others did can't be taken back
-    /// here.
+    /// Ends the standby: this page leads from now on and carries out the queued actions. The acts
+    /// of others can't be undone here.
     #[must_use]
     pub fn leading(mut self) -> Self {
         let standby = self.standby.take().unwrap_or_default();

@@ -9,7 +9,7 @@ use text::{Key, key};
 pub enum Switch {
     /// A server asks before it stands.
     PreVote,
-    /// Who hears a leader takes no notice of candidates.
+    /// A server that hears from a leader ignores candidates.
     LeaderStickiness,
     /// A leader steps down that a majority doesn't answer.
     CheckQuorum,

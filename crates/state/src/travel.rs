@@ -115,8 +115,9 @@ impl AppState {
         self.seek_here(place)
     }
 
-    /// The same in the run whose moments are at hand: those that are still among the latest stay,
-    /// and with them what the page has made of them. A hand on the tape seeks many times a second.
+    /// Like `seek`, within the run whose moments are cached: those still among the latest are
+    /// reused, and with them all that the page derived from them. Dragging on the tape seeks many
+    /// times a second.
     fn seek_here(&mut self, place: u64) -> Result<(), Notice> {
         self.stop();
         self.take_animation();

@@ -105,7 +105,8 @@ impl AppState {
         self.choices_mut().sides[slot] = next.copied().unwrap_or(side);
     }
 
-    /// Whatever is chosen has to be there: servers come to the table, and go with a step back.
+    /// Fits the selection, the open panel and the split's sides to the servers that exist: servers
+    /// can be added, and vanish again with a step back.
     pub(super) fn keep_to_the_table(&mut self) {
         let seats = self.cluster.nodes().len();
         if self.choices.sides.len() != seats {

@@ -1,6 +1,6 @@
 //! Undo and redo: one key takes back what was done last, another one does it again.
 //!
-//! What is kept of an act is what takes it back, never a copy of the history: where the table was
+//! An act is stored as the data that undoes it, never as a copy of the history: where the table was
 //! and what else the act changed on the page; a name or a bookmark; a branch without its keyframes;
 //! or, where another session was brought back, the one before, without its keyframes. So memory
 //! stays bounded by [`MAX_UNDO`] and the limits of the history. What came of an act that is taken

@@ -1,5 +1,5 @@
-//! What if a rule were the other way round? Which rules decide a moment, and the future in which one
-//! of them is broken, or mended.
+//! "What if?": finds the rules that decide a moment, and starts the branch in which one of them is
+//! broken, or mended.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! What the page knows and how it changes: every action, without a browser.
+//! Tests of the page's state and of every action that changes it, without a browser.
 
 mod session {
     mod page;

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 pub struct CodeBlock {
     /// `page:line` of its first line.
     pub place: String,
-    /// What stands behind the opening fence; empty if it is set in by four spaces instead.
+    /// The text after the opening fence; empty if the block is indented by four spaces instead.
     pub language: String,
     pub text: String,
 }

@@ -12,7 +12,7 @@ use std::path::Path;
 /// How the lines begin that the tests write into a script: what came of the command above.
 const WRITTEN: [&str; 2] = [OUTPUT, ERROR];
 
-/// What came of the command above.
+/// The prefix of a line with output of the command above.
 pub const OUTPUT: &str = "#|";
 
 /// The error with which the command above ended.

@@ -1,4 +1,4 @@
-//! What the tests share: short ways to write logs and notes, one server alone, a table of servers.
+//! Shared test helpers: shorthands for logs and messages, one server alone, a table of servers.
 #![allow(missing_docs, reason = "for tests only; the names say it")]
 
 #[cfg(not(target_arch = "wasm32"))]

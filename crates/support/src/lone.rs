@@ -47,7 +47,7 @@ impl Lone {
         Self::configured_leader(count, Config::default(), term, log)
     }
 
-    /// The same with these settings.
+    /// Like `leader`, with this configuration.
     pub fn configured_leader(count: usize, config: Config, term: Term, log: &[Term]) -> Self {
         let sheet = super::sheet(term - 1, None, log);
         let mut lone = Self::configured(count, config, sheet);
@@ -83,7 +83,7 @@ impl Lone {
         self.step(Input::ChangeMembers(super::servers(numbers)))
     }
 
-    /// What lies behind the snapshot, as it prints.
+    /// The log entries after the snapshot, as text.
     pub fn entries(&self) -> Vec<String> {
         self.server.persistent().log.entries().map(ToString::to_string).collect()
     }
@@ -150,7 +150,7 @@ impl Lone {
         self.server = Server::start(s(1), self.members, self.config, persistent, random, self.now);
     }
 
-    /// What the server sent in its last step, and to whom.
+    /// The messages that the server sent in its last step, each with its recipient.
     pub fn sent(&self) -> Vec<(usize, Message)> {
         let sent = self.step_events.iter().filter_map(|event| match &event.effect {
             Effect::Sent { to, message, .. } => Some((to.number(), message.clone())),

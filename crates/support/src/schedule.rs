@@ -1,4 +1,4 @@
-//! What can happen to a cluster, drawn at random.
+//! Random schedules of things that happen to a cluster.
 
 use cluster::{Cluster, Command, Event, Mode, Settings};
 use proptest::collection::vec;
@@ -203,7 +203,8 @@ pub fn moves(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     (settings, vec(act, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
 }
 
-/// The same, where servers also come without a vote, and get and lose one (dissertation §4.2.1).
+/// Like `moves`, but servers also join as learners, and gain and lose their vote (dissertation
+/// §4.2.1).
 pub fn learnings(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let learns = |act: RandomAct| match act {
         RandomAct::Members(bits) => RandomAct::Learner(usize::from(bits)),
@@ -216,8 +217,8 @@ pub fn learnings(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule
     })
 }
 
-/// The same, where mostly one server comes or goes at a time (dissertation §4.1), and the network splits
-/// again and again, so that leaders don't hear of each other's changes.
+/// Like `moves`, but mostly one server joins or leaves at a time (dissertation §4.1), and the
+/// network splits again and again, so that leaders don't hear of each other's changes.
 pub fn single_moves(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let by_one = |act: RandomAct| match act {
         RandomAct::Members(bits) => {

@@ -26,7 +26,7 @@ impl Table {
         Self::with(Settings { servers, ..Settings::default() })
     }
 
-    /// The same, in hold.
+    /// Like `of`, but in hold mode.
     pub fn held(servers: usize) -> Self {
         let mut table = Self::of(servers);
         table.does(Command::Hold);

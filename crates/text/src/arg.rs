@@ -1,4 +1,4 @@
-//! What is filled into a text.
+//! The arguments that are filled into a text.
 
 use std::fmt;
 
@@ -14,7 +14,7 @@ pub enum Arg {
 }
 
 impl Arg {
-    /// Whatever prints the same in every language, such as the number of a note.
+    /// An argument that prints the same in every language, such as the number of a note.
     #[must_use]
     pub fn of(named: impl fmt::Display) -> Self {
         Self::Words(named.to_string())

@@ -29,7 +29,7 @@ pub enum TextError {
     Syntax {
         /// The line of the first mistake, from 1.
         line: usize,
-        /// What is wrong there, in English.
+        /// The description of the mistake, in English.
         mistake: String,
     },
     /// A text uses a part of Fluent that the page does without, such as a function.
@@ -47,14 +47,14 @@ pub enum TextError {
     NoSuchText {
         /// The text.
         key: String,
-        /// What it names.
+        /// The key of the missing text.
         named: String,
     },
     /// A text names something that it is not given, because the English text doesn't name it.
     NoSuchArg {
         /// The text.
         key: String,
-        /// What it names.
+        /// The name of the unknown argument.
         named: String,
     },
     /// This text names itself, by way of others.

@@ -37,7 +37,7 @@ impl Language {
         }
     }
 
-    /// What it calls itself.
+    /// The language's name in that language.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

@@ -26,7 +26,7 @@ pub(super) enum PatternPart {
     Choice { arg: String, ways: Vec<(PatternSelector, Pattern)>, otherwise: usize },
 }
 
-/// What chooses a pattern.
+/// The key that selects a variant of a choice.
 #[derive(Clone)]
 pub(super) enum PatternSelector {
     /// Exactly this number.
@@ -92,7 +92,7 @@ pub(super) fn table(lang: &str, patterns: &[Pattern], is_here: impl Fn(Key) -> b
 /// Writes patterns to a table.
 struct PatternWriter<'a> {
     patterns: &'a [Pattern],
-    /// What is filled in, in order.
+    /// The argument names, sorted.
     names: &'a [&'a str],
     table: String,
 }

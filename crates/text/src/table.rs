@@ -86,7 +86,7 @@ pub(super) struct TextTable {
     text: String,
     pub(super) lang: String,
     plural: PluralRule,
-    /// What is filled in, by number.
+    /// The argument names, by number.
     names: Vec<String>,
     /// Where in the text the pattern of each key begins.
     places: Vec<usize>,
@@ -145,13 +145,13 @@ fn places(patterns: &str, begin: usize, names: usize) -> Result<Vec<usize>, Tabl
 enum TablePart<'a> {
     /// Words as they are.
     Words(&'a str),
-    /// What is given by the name with this number.
+    /// The argument whose name has this number.
     Arg(usize),
     /// A choice by what is given by the name with this number; its ways follow.
     Choice { arg: usize, otherwise: usize },
 }
 
-/// What of the patterns has not been read yet.
+/// The unread rest of the patterns.
 #[derive(Clone, Copy)]
 struct Cursor<'a>(&'a str);
 
@@ -170,7 +170,7 @@ impl<'a> Cursor<'a> {
         Some(part)
     }
 
-    /// What stands before the next sign.
+    /// Reads the literal text up to the next control character.
     fn words(&mut self) -> Option<&'a str> {
         let end = self.0.bytes().position(|byte| byte <= CHOICE as u8)?;
         let (words, rest) = self.0.split_at_checked(end)?;
@@ -222,7 +222,7 @@ impl<'a> Cursor<'a> {
 struct PatternFiller<'a> {
     table: &'a TextTable,
     args: &'a [(&'a str, Arg)],
-    /// What has been written.
+    /// The output so far.
     text: String,
 }
 

@@ -10,7 +10,7 @@ use super::table::{TableError, TextTable};
 /// The texts of one language. Two are equal if their languages are.
 pub struct Texts {
     first: TextTable,
-    /// What the first picture does without, as soon as it is here.
+    /// The texts that the first picture does not need, once they are loaded.
     later: OnceLock<TextTable>,
 }
 

@@ -1,4 +1,4 @@
-//! What a file defines: its types, its functions, and the names in it.
+//! The items that a file defines: its types, its functions, and the identifiers in it.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -48,7 +48,7 @@ pub struct Function {
 }
 
 impl Items {
-    /// What the Rust files in a folder and below define.
+    /// Collects the items of the Rust files in a folder and below.
     ///
     /// # Errors
     /// If a file can't be read or is not Rust.

@@ -1,4 +1,4 @@
-//! What must hold of the code itself, so that it stays pleasant to live in.
+//! Structural checks of the code itself, which keep it easy to work in.
 //!
 //! Cargo keeps the arrows between crates. Inside a crate nothing does: [`circles()`] finds the files
 //! that use each other in a circle, which nobody can read one after the other. [`Items`] are the types

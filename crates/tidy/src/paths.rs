@@ -11,12 +11,12 @@ use proc_macro2::{Delimiter, TokenStream, TokenTree};
 /// A path as segments: `super::log::Log` is `["super", "log", "Log"]`.
 pub type Segments = Vec<String>;
 
-/// What one module names.
+/// The paths and words that one module mentions.
 #[derive(Default, Debug)]
 pub struct Named {
     /// The paths that it imports or writes out.
     pub used: BTreeSet<Segments>,
-    /// What it passes on with `pub use`: by the new name, the path.
+    /// Its `pub use` re-exports: the path by the new name.
     pub passed_on: BTreeMap<String, Segments>,
     /// All single words in its code, without those of its `pub use`s.
     pub words: BTreeSet<String>,
@@ -27,7 +27,7 @@ pub struct Named {
 type Tokens = Peekable<IntoIter<TokenTree>>;
 
 impl Named {
-    /// What the tokens of a module name.
+    /// Collects the names in the tokens of a module.
     pub fn in_tokens(tokens: TokenStream) -> Self {
         let mut named = Self::default();
         named.read(tokens);

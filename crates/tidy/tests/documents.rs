@@ -1,4 +1,4 @@
-//! What the documents name is there.
+//! Checks that everything the documents name exists.
 
 use std::fs;
 use std::path::Path;

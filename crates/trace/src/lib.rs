@@ -81,7 +81,7 @@ use shadow::Shadow;
 pub struct Tracer {
     /// One item a server, by [`ServerId::slot`].
     servers: Vec<Shadow>,
-    /// What is on the table.
+    /// The messages in flight.
     envelopes: BTreeMap<EnvelopeId, TracedEnvelope>,
     /// The `Timeout` or `Recv` that is going on: who acts, and what it received.
     open: Option<(TraceAction, ServerId, Option<TracedEnvelope>)>,
@@ -294,7 +294,7 @@ impl Tracer {
         }
     }
 
-    /// What a server says that it did; `None` if there is no action for it.
+    /// Traces an effect that a server reports; `None` if `raft.tla` has no action for it.
     fn follow_effect(
         &mut self,
         server: ServerId,

@@ -17,7 +17,7 @@ pub struct Record {
     state: Option<TracedState>,
 }
 
-/// What happened, by the name that the line has in `e`.
+/// The action of a trace line, named as in its field `e`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum TraceAction {
     Timeout,
@@ -60,7 +60,7 @@ pub(super) enum TracedRole {
 }
 
 impl TracedEnvelope {
-    /// What stands on a note; `None` if `raft.tla` has no such message.
+    /// A copy of an envelope's addresses and message; `None` if `raft.tla` has no such message.
     pub(super) fn copied_from(envelope: &Envelope) -> Option<Self> {
         let known = matches!(
             envelope.message,

@@ -8,7 +8,7 @@ use super::record::{TracedEnvelope, TracedRole, TracedState};
 #[derive(Clone, Default, Debug)]
 pub(super) struct Shadow {
     state: TracedState,
-    /// What it holds about its followers while it leads, by [`slot`](raft::ServerId::slot).
+    /// The progress of its followers while it leads, by [`slot`](raft::ServerId::slot).
     progress: [TracedProgress; MAX_SERVERS],
 }
 
@@ -77,7 +77,7 @@ impl Shadow {
         self.progress = [TracedProgress { next_index, match_index: 0 }; MAX_SERVERS];
     }
 
-    /// What is written down stays.
+    /// Restarts the server as a follower; its persistent state stays.
     pub(super) fn restart(&mut self) {
         self.state.role = TracedRole::Follower;
         self.state.commit_index = 0;

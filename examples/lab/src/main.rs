@@ -51,7 +51,7 @@ struct Settings {
     lines: usize,
 }
 
-/// What came of a run.
+/// The result of a run.
 struct Run {
     trace: Vec<String>,
     /// The first index at which two servers have applied different commands.

@@ -62,7 +62,7 @@ struct State {
     has_crashed: bool,
 }
 
-/// What a crash leaves.
+/// The persistent state, which survives a crash.
 #[derive(Clone)]
 pub struct Disk {
     current_term: u64,
@@ -182,7 +182,7 @@ impl Raft {
         state.role = Role::Follower;
     }
 
-    /// What is committed goes to the state machine, one after the other (§5.3).
+    /// Applies the committed entries to the state machine, in order (§5.3).
     fn apply_committed(&self, state: &mut State) {
         while state.last_applied < state.commit_index {
             state.last_applied += 1;
@@ -215,7 +215,7 @@ impl Raft {
         state.new_timeout = reports_timeout.then_some(timeout);
     }
 
-    /// Whoever hears of no leader for long enough stands itself (§5.2).
+    /// Starts an election whenever the election timeout passes without word from a leader (§5.2).
     fn await_leader(self: &Arc<Self>) -> Option<()> {
         loop {
             let mut state = self.lock()?;
@@ -353,7 +353,8 @@ impl Raft {
         Some(())
     }
 
-    /// What a majority holds is committed, if its last entry is of the leader's own term (§5.3, §5.4).
+    /// Commits up to the last entry that a majority holds, if that is of the leader's own term
+    /// (§5.3, §5.4).
     fn commit(&self, state: &mut State) {
         for index in (state.commit_index + 1..state.log.len()).rev() {
             let holders = state.match_index.values().filter(|matched| **matched >= index).count();
@@ -372,7 +373,7 @@ impl Raft {
     }
 }
 
-/// What the labs bring along.
+/// The scaffolding that the labs provide.
 impl Raft {
     /// Starts a server with what a crash has left.
     pub fn start(
@@ -407,7 +408,8 @@ impl Raft {
         self.lock_within(u64::MAX)
     }
 
-    /// The same, or `None` after so long. It waits by the clock of the world, so that whoever has the lock can go on.
+    /// Like `lock`, but also `None` after `ms`. It waits by the world's clock, so that the holder
+    /// of the lock can go on.
     fn lock_within(&self, ms: u64) -> Option<MutexGuard<'_, State>> {
         for _ in 0..ms / LOCK_RETRY {
             match self.state.try_lock() {

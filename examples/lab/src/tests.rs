@@ -27,7 +27,7 @@ const SHOWN: [(&str, u64, &str); 13] = [
 /// The mistake that shows in many lines of each run.
 const RESTLESS: &str = "any-message-restarts-timer";
 
-/// What is found in a run: the lines, and the rules.
+/// The breaches found in a run's trace: the line and the rule of each.
 fn found(run: &Run) -> Vec<(usize, &'static str)> {
     let mut found = Vec::new();
     let trace = run.trace.join("\n");
@@ -54,7 +54,8 @@ fn every_mistake_shows_in_one_line_of_its_trace() {
     assert_eq!(SHOWN.map(|(mistake, ..)| mistake), MISTAKES);
 }
 
-/// Who waits for longer than it should loses nothing, but there is less to tell: nobody leads meanwhile.
+/// A server that waits too long breaks nothing, but the trace grows more slowly: nobody leads
+/// meanwhile.
 #[test]
 fn without_a_mistake_everything_is_right_and_soon_done() {
     let time = |mistake| -> u64 {

@@ -18,7 +18,7 @@ struct Inner {
     /// In milliseconds.
     now: u64,
     random: u64,
-    /// What wakes each thread that sleeps, by when it is due and when it lay down.
+    /// The channel that wakes each sleeping thread, by due time and order of falling asleep.
     sleepers: BTreeMap<(u64, u64), Sender<()>>,
     sleeps: u64,
     /// The server that the network doesn't reach.

@@ -1,4 +1,4 @@
-//! What a step changed on a server: before and after, and why.
+//! A step's changes to a server: before and after, and why.
 
 use cluster::Node;
 use cluster::history::Moment;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::server_props::ServerProps;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What the last step changed; if that was nothing, what changed the server last.
+/// The last step's changes to the server; if there were none, its most recent ones.
 #[component]
 pub(super) fn LastChange(props: &ServerProps) -> Html {
     let shared = use_shared();

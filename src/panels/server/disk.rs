@@ -1,4 +1,4 @@
-//! What can be done to a server's disk.
+//! The buttons that act on a server's disk.
 
 use std::rc::Rc;
 

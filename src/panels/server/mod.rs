@@ -26,7 +26,7 @@ use super::members::reason;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// What is told of one server.
+/// Properties of [`ServerForm`]: the server to inspect and the recent moments.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ServerFormProps {
     /// The cluster.
@@ -39,7 +39,7 @@ pub(super) struct ServerFormProps {
     pub(super) taken: bool,
 }
 
-/// What a server can be asked for, what changed of it last, its role, all it holds, what it heard.
+/// A server's panel: its commands, last change, role, full state and received messages.
 #[component]
 pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
     let shared = use_shared();

@@ -1,4 +1,4 @@
-//! What the parts of a server's panel get.
+//! The properties shared by the parts of a server's panel.
 
 use std::collections::VecDeque;
 use std::rc::Rc;

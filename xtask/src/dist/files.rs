@@ -1,4 +1,4 @@
-//! What lies in `dist/`.
+//! The files in `dist/`.
 
 use std::{fs, ops::RangeInclusive, path::Path};
 
@@ -10,7 +10,7 @@ pub const SINGLE: &str = "raft-workshop.html";
 /// Where people find how to serve the page.
 pub const RECIPES: &str = "docs/hosting.md";
 
-/// What some hosts read what to send along from.
+/// The file from which some hosts read the response headers.
 pub const HEADERS: &str = "_headers";
 
 /// How many digits the hash in a file's name has: zeros at its beginning are left out.
@@ -45,7 +45,7 @@ pub fn files_in(folder: &Path) -> Result<Vec<String>> {
     Ok(files)
 }
 
-/// What stands before and after the hash in a file's name.
+/// The parts of a file's name before and after its hash.
 pub fn hash_in(file: &str) -> Option<(&str, &str)> {
     file.match_indices('-').find_map(|(place, _)| {
         let rest = &file[place + 1..];

@@ -1,5 +1,5 @@
-//! What makes the built page one that can be installed and opens without a network: the manifest with
-//! its icons, and the service worker with the list of all files.
+//! Makes the built page installable and usable offline: the manifest with its icons, and the
+//! service worker with the list of all files.
 
 use std::{fs, path::Path};
 
@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 use super::files::files_in;
 use crate::project;
 
-/// What the page needs for it, beside the files that Trunk has built.
+/// The folder with the files needed for that, besides those that Trunk has built.
 const FOLDER: &str = "static/install";
 
 /// The file that the browser runs to keep the others.

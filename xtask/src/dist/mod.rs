@@ -103,7 +103,7 @@ fn tell_size(dist: &Path) -> Result<()> {
     fs::write(&index, html).context("the page can't be written")
 }
 
-/// What Netlify and Cloudflare Pages send along.
+/// The `_headers` file: the response headers for Netlify and Cloudflare Pages.
 fn headers(dist: &Path) -> Result<String> {
     let policy = policy::for_pages_in(dist)?;
     let mut text = format!(

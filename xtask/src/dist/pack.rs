@@ -5,7 +5,7 @@ use std::{fs, io::Write, path::Path};
 use anyhow::{Context, Result};
 use flate2::{Compression, write::GzEncoder};
 
-/// What is compressed already.
+/// The extensions of files that are compressed already.
 const PACKED: [&str; 4] = ["woff2", "png", "br", "gz"];
 
 /// Brotli's best, and its largest window that all browsers know.

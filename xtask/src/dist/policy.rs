@@ -56,7 +56,7 @@ fn hashes<'a>(pages: impl Iterator<Item = &'a str>) -> String {
     hashes.concat()
 }
 
-/// What the inline scripts of a page hold.
+/// The contents of a page's inline scripts.
 fn inline_scripts(html: &str) -> impl Iterator<Item = &str> {
     html.split("<script").skip(1).filter_map(|after| {
         let (attributes, rest) = after.split_once('>')?;

@@ -16,7 +16,7 @@ use anyhow::{Context, Result, bail};
 use super::{Component, Font, NODE, System, Tool, ToolSource};
 use crate::shell;
 
-/// What to do when something that comes from the network does not come.
+/// The advice given when a download fails.
 const NETWORK_REMEDY: &str = "the lines above tell why; if the network was missing, \
                               connect this machine and run the command again";
 

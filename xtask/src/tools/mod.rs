@@ -1,4 +1,4 @@
-//! What the commands need from outside, and how it comes here.
+//! The external tools that the commands need, and how they are installed.
 //!
 //! The tables below name every tool with its version. [`Toolbox::with`](crate::toolbox::Toolbox::with) makes sure that what a
 //! command needs is there: it uses what it finds on the search path in the very version, and
@@ -48,7 +48,7 @@ pub struct Tool {
     source: ToolSource,
     /// The programs it brings that tell their version; none for a package that is only read.
     programs: &'static [&'static str],
-    /// What it is for, as the end of a sentence.
+    /// Its purpose, as the end of a sentence.
     purpose: &'static str,
     /// How long the installation may take.
     takes: &'static str,
@@ -73,7 +73,7 @@ enum ToolSource {
 
 /// Programs of the operating system.
 pub struct System {
-    /// What is missing when they are not there.
+    /// Their name, for the message when they are missing.
     what: &'static str,
     /// The program to look for.
     program: &'static str,

@@ -62,7 +62,7 @@ struct Chapter {
     /// The cluster there.
     cluster: Rc<Cluster>,
     marks: Vec<Mark>,
-    /// Whom its events are about.
+    /// The servers that its events concern.
     concerned: ServerSet,
     /// How many heartbeats were due before it.
     heartbeats: u64,
@@ -138,10 +138,10 @@ impl Branch {
         Ok(branch)
     }
 
-    /// The same branch once it is this run: the moments that both share are not carried out again.
+    /// This branch turned into `run`: the moments that both share are not carried out again.
     ///
     /// # Errors
-    /// What can't be carried out.
+    /// If a part of the run can't be carried out.
     pub(super) fn turned_into(&self, run: &Run, shared: u64) -> Result<Self, RunError> {
         run.check_limits()?;
         if shared == 0 {
@@ -193,7 +193,7 @@ impl Branch {
         }
     }
 
-    /// The same up to a place, to go on otherwise. `at` is the cluster there.
+    /// A copy of this branch up to `place`, to continue differently. `at` is the cluster there.
     pub(super) fn until(&self, id: BranchId, place: u64, at: Rc<Cluster>) -> Self {
         let place = place.min(self.len);
         let mut branch = Self { heartbeats: self.heartbeats_before(place), ..self.clone() };
@@ -212,12 +212,12 @@ impl Branch {
         Self { id, name, is_kept, fork: Some(fork), len: place, term, tip: at, ..branch }
     }
 
-    /// The same branch, which is to have another number and another origin.
+    /// This branch with another id and another fork point.
     pub(super) fn known_as(self, id: BranchId, fork: Option<Fork>) -> Self {
         Self { id, fork, ..self }
     }
 
-    /// The same branch with this name and these bookmarks.
+    /// This branch with this name and these bookmarks.
     pub(super) fn called(self, name: Option<Rc<str>>, bookmarks: Vec<Bookmark>) -> Self {
         let is_kept = name.is_some() || !bookmarks.is_empty();
         Self { name, bookmarks, is_kept, ..self }

@@ -141,7 +141,7 @@ pub(super) fn is_heartbeat(event: &Event) -> bool {
     matches!(event.kind, EventKind::Server(ServerEvent::TimedOut(_, Timer::Heartbeat)))
 }
 
-/// Whom an event is about: who got, lost or did something.
+/// The servers that an event concerns: those that received, lost or did something.
 #[must_use]
 pub fn concerned(event: &Event) -> ServerSet {
     let servers: &[ServerId] = match &event.kind {

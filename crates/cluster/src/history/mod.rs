@@ -189,15 +189,15 @@ impl History {
     /// carried out. Returns how many of its moments have stayed.
     ///
     /// # Errors
-    /// What in the run can't be carried out. Nothing has changed then.
+    /// If a part of the run can't be carried out. The history is unchanged then.
     pub fn follow(&mut self, run: &Run) -> Result<u64, RunError> {
         let shared = self.branch().shared_with(run);
         *self.here() = self.branch().turned_into(run, shared)?;
         Ok(shared)
     }
 
-    /// The same, and all that was there stays: where the run does not go on from the branch that is looked at, the
-    /// one from which it does is looked at, or it comes beside them.
+    /// Like [`History::follow`], but discards nothing: if the run does not continue the current
+    /// branch, switches to a branch that it does continue, or adds a new one.
     ///
     /// # Errors
     /// As [`History::follow`].

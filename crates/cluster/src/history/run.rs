@@ -101,7 +101,7 @@ impl Run {
         })
     }
 
-    /// The same, until `show` has seen enough and says so by `false`; the cluster is as it is then.
+    /// Like [`Run::play`], but stops when `show` returns `false`; returns the cluster as it is then.
     ///
     /// # Errors
     /// Those of [`Run::play`].
@@ -134,7 +134,7 @@ impl Run {
         Player::new(self.beginning(), &self.acts, &mut events).map(|_| events)
     }
 
-    /// The same run, in which nothing has been done yet.
+    /// This run with only its settings and starting state: nothing has been done yet.
     #[must_use]
     pub fn unplayed(&self) -> Self {
         Self { settings: self.settings, start: self.start.clone(), acts: Vec::new(), moments: 0 }

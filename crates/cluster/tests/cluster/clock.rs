@@ -163,7 +163,7 @@ fn a_command_is_one_step_and_a_question_none() {
     }
 }
 
-/// What somebody makes a server say changes nothing about its clock.
+/// Making a server deviate does not change its clock.
 #[test]
 fn a_server_that_deviates_keeps_its_clock() {
     let clocks = ClockDrifts::default().with(s(2), 50);

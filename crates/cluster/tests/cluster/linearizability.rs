@@ -64,7 +64,7 @@ fn a_read_from_the_past_makes_it_fall_and_both_operations_are_named() {
     assert!(table.cluster.check(&Command::Step).is_err(), "the run stops there");
 }
 
-/// What one client has read, the next one must not miss, even if its writer was never answered.
+/// A value that one client has read, the next must not miss, even if its writer was never answered.
 #[test]
 fn a_read_that_sees_less_than_one_before_it_makes_it_fall() {
     let mut table = deposed();
@@ -129,7 +129,7 @@ fn a_repeated_command_counts_once() {
     assert_eq!(table.cluster.violation(), None);
 }
 
-/// What clients had been told before is still known in a run that goes on from another one.
+/// A run that continues another one still knows the answers that clients got before.
 #[test]
 fn a_run_that_goes_on_from_another_one_knows_what_clients_were_told() {
     let mut table = deposed();

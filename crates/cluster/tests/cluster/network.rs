@@ -17,7 +17,7 @@ fn after_a_second(settings: Settings) -> Table {
     table
 }
 
-/// What became of each note, and when.
+/// When each envelope was delivered or lost, and the cause if it was lost.
 fn ends(table: &Table) -> BTreeMap<EnvelopeId, (u64, Option<Loss>)> {
     let ends = table.events.iter().filter_map(|event| match &event.kind {
         EventKind::Network(NetworkEvent::Delivered(envelope)) => {

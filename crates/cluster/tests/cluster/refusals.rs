@@ -1,4 +1,4 @@
-//! What is refused, and with which reason; a refusal changes nothing.
+//! The commands that are refused, and the reasons; a refusal changes nothing.
 
 use cluster::{Cluster, Command, EnvelopeId, Refusal, Settings, SettingsError};
 use raft::{BreakableRule, ChangeRefusal, Config, ConfigError, MAX_PIPELINE, TransferRefusal};

@@ -159,7 +159,7 @@ fn a_term_ends_without_a_leader_for_every_size_and_from_every_state() {
     }
 }
 
-/// Whoever stands already is a term ahead of the others; alone it would only lack votes.
+/// An existing candidate is a term ahead of the others; alone it would only lack votes.
 #[test]
 fn who_stands_already_gets_somebody_to_split_the_vote_with() {
     for servers in 3..=9 {

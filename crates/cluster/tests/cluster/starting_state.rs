@@ -1,4 +1,4 @@
-//! What a run can begin with that goes on from another one, and what it can't.
+//! Valid and invalid starting states of a run that continues another one.
 
 use cluster::{
     Cluster, Command, EnvelopeId, Head, MAX_COUNTED, MAX_ELECTED, MAX_START_US, Property, Refusal,

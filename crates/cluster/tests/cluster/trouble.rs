@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use cluster::{Cluster, Command, Node, Settings, next_trouble_at};
 use raft::Micros;
 
-/// What a troublemaker did within this time, and whether all was well at the end of each second.
+/// The troublemaker's commands up to this time, and whether all was well at the end of each second.
 fn troubled(seed: u64, percent: u8, until: Micros) -> (Vec<Command>, Vec<bool>) {
     let mut cluster =
         Cluster::new(Settings { seed, ..Settings::default() }).expect("they are fine");
@@ -45,7 +45,7 @@ fn it_does_everything_that_can_go_wrong() {
     assert_eq!(kinds.into_iter().collect::<Vec<_>>(), all);
 }
 
-/// Who is down comes back, walls go, and there is peace long enough for an election.
+/// Servers that are down come back, partitions heal, and there is peace long enough for an election.
 #[test]
 fn however_much_trouble_there_is_it_passes() {
     for (seed, percent) in (0..15).flat_map(|seed| [(seed, 10), (seed, 100)]) {

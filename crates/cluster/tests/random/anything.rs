@@ -1,5 +1,5 @@
-//! Whatever is asked of a cluster, forged notes and impossible sheets included: nothing panics,
-//! and what is refused changes nothing.
+//! Arbitrary commands, forged messages and impossible persistent states included: nothing panics,
+//! and a refused command changes nothing.
 
 use std::sync::Arc;
 

@@ -11,7 +11,7 @@ use raft::{
     Server, ServerId, ServerSet, Term, Value,
 };
 
-/// What was seen so far.
+/// The audit's record of the run so far.
 #[derive(Default)]
 pub struct Audit {
     /// The logs from the first entry on, whatever of them a snapshot holds.
@@ -24,15 +24,15 @@ pub struct Audit {
     votes: BTreeMap<(Term, ServerId), ServerId>,
     /// The current terms.
     terms: [Term; MAX_SERVERS],
-    /// What leaders have committed, and in which term.
+    /// The entries that leaders have committed, each with the term in which it was committed.
     committed: Vec<(Entry, Term)>,
-    /// What the state machine makes of it.
+    /// The state machine that results from the committed entries.
     machine: Machine,
-    /// What has been applied.
+    /// The highest commit index seen on any server.
     applied: usize,
     /// By read: how many values were committed when it was asked for.
     reads: BTreeMap<u64, usize>,
-    /// What the audit has met.
+    /// Counts of the cases that the audit has checked.
     pub seen: Seen,
 }
 
@@ -150,8 +150,8 @@ impl Audit {
         }
     }
 
-    /// What the log would be if nothing had become a snapshot. Where the server didn't see what
-    /// its snapshot stands for, that is what was committed.
+    /// Reconstructs the node's log as it would be without compaction. If the server never held the
+    /// entries that its snapshot covers, the committed entries stand in for them.
     fn account(&mut self, node: &Node) {
         let log = &node.persistent().log;
         let start = log.start().index as usize;
@@ -166,8 +166,8 @@ impl Audit {
         account.extend(log.entries());
     }
 
-    /// What is written down, by a server that is up, paused or crashed.
-    /// Where a disk is behind, what it has is what outlives a crash.
+    /// Checks the persistent state of a server that is up, paused or crashed. If its disk is
+    /// behind, the state on the disk is the one that survives a crash.
     fn check_sheet(&mut self, cluster: &Cluster, node: &Node) {
         let id = node.id();
         let sheet = cluster.disk(id).unwrap_or(node.persistent());
@@ -259,8 +259,9 @@ impl Audit {
         self.check_progress(cluster, server);
     }
 
-    /// What a leader commits is on a majority, or on both in a joint configuration, and ends with
-    /// an entry of its own term. A leader that removed itself leads no more when it is seen.
+    /// Checks that a leader's commit is on a majority, or on both in a joint configuration, and
+    /// ends with an entry of its own term. A leader that removed itself no longer leads when it is
+    /// seen.
     fn check_commit(&mut self, cluster: &Cluster, server: &Server) {
         let (id, term) = (server.id(), server.current_term());
         let commit = server.volatile().commit_index as usize;
@@ -327,8 +328,8 @@ impl Audit {
         }
     }
 
-    /// What a leader holds about the others: nextIndex behind matchIndex and within its log; and
-    /// who is in its term agrees with it up to matchIndex.
+    /// Checks a leader's progress records: nextIndex is after matchIndex and within its log, and
+    /// every server in its term agrees with it up to matchIndex.
     fn check_progress(&self, cluster: &Cluster, server: &Server) {
         let Some(leader) = server.role().as_leader() else { return };
         let last_index = server.persistent().log.last_index();
@@ -357,8 +358,8 @@ impl Audit {
         }
     }
 
-    /// What a client was told is done is done; a read tells what was committed when it was asked
-    /// for, and perhaps more (§8).
+    /// Checks that an acknowledged write is committed, and that a read returns at least what was
+    /// committed when it was requested (§8).
     fn check_clients(&mut self, events: &[Event]) {
         for event in events {
             match &event.kind {

@@ -42,7 +42,7 @@ proptest! {
     }
 }
 
-/// The same list is held against the runs in WebAssembly, see `wasm_determinism.rs`.
+/// The runs in WebAssembly are checked against the same list, see `wasm_determinism.rs`.
 #[test]
 fn fixed_runs_give_the_digests_they_always_gave() {
     transcripts::check();

@@ -34,7 +34,7 @@ fn all_schedules() -> impl Strategy<Value = Schedule> {
     prop_oneof![schedules(acts()), churns(acts()), duels(acts()), gaps(acts()), moves(acts())]
 }
 
-/// What a cluster is like, without what chance and waiting clients make of it.
+/// A cluster's servers and messages, without anything that depends on chance or waiting clients.
 fn seen(cluster: &Cluster) -> impl PartialEq + std::fmt::Debug + use<> {
     let server = |node: &cluster::Node| {
         let head = node.server().map(|server| {
@@ -81,7 +81,7 @@ fn is_firm(act: &RandomAct) -> bool {
     )
 }
 
-/// The same schedule on a network without chance, with clients that ask once, and without reads.
+/// This schedule on a network without chance, with clients that ask once, and without reads.
 fn firm(mut schedule: Schedule, broken: BrokenRules) -> Schedule {
     let raft = Config { broken, ..schedule.settings.raft };
     schedule.settings = Settings {

@@ -13,7 +13,7 @@ use super::audit::{Audit, has_agreed};
 struct Lab {
     cluster: Cluster,
     audit: Audit,
-    /// What clients were told.
+    /// The values that were acknowledged to clients.
     acknowledged: BTreeSet<Value>,
     asked: usize,
     random: u64,
@@ -50,7 +50,7 @@ impl Lab {
         (self.random >> 33) as usize % end
     }
 
-    /// What is refused is left out.
+    /// Applies a command and audits the result; a refusal is ignored.
     fn tries(&mut self, command: &Command) {
         let mut events: Vec<Event> = Vec::new();
         let _ = self.cluster.apply(command, &mut events);

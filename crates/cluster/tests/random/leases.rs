@@ -12,7 +12,7 @@ use support::{s, value};
 
 use super::cases;
 
-/// What falls where leaders go by the clock; and how many reads they have answered so.
+/// Plays a schedule with leases: the violated property, if any, and the number of reads by lease.
 fn played(schedule: &Schedule, clocks: ClockDrifts) -> (Option<Property>, usize) {
     let raft = Config { lease: true, no_op: true, ..schedule.settings.raft };
     let settings = Settings { raft, clocks, ..schedule.settings };

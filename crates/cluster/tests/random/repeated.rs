@@ -15,7 +15,7 @@ use super::cases;
 /// The notes whose arrival is tried out after each event: all would take too long.
 const TRIED: usize = 3;
 
-/// What has been tried, to see that the schedules are worth something.
+/// Counts of the cases tried, to check that the schedules are worth something.
 #[derive(Default)]
 struct Tried {
     notes: usize,
@@ -34,7 +34,7 @@ fn try_notes(cluster: &Cluster, tried: &mut Tried) {
 }
 
 /// The copy arrives a moment later, so that a timer that it starts can be told from the one before.
-/// What did nothing comes at the same time: who was not heard may be heard later (§6).
+/// If the original changed nothing, it arrives at once: an ignored sender may be heard later (§6).
 fn try_note(before: &Server, note: &Rc<Envelope>, now: Micros, tried: &mut Tried) {
     // A question that is to be asked again a moment later is so because of the time, and not of the copy.
     let patience = 2 * before.config().retry_us;
@@ -83,7 +83,7 @@ fn try_note(before: &Server, note: &Rc<Envelope>, now: Micros, tried: &mut Tried
     assert_eq!(answers, second, "{note:?} got two answers from {before:?}");
 }
 
-/// What the server has in memory, but for when it heard from others.
+/// The server's volatile state, without the times at which it heard from others.
 fn without_contact_times(server: &Server) -> Volatile {
     let mut volatile = server.volatile().clone();
     volatile.leader_contact_at = None;
@@ -97,7 +97,7 @@ fn without_contact_times(server: &Server) -> Volatile {
     volatile
 }
 
-/// What was sent to whom.
+/// The messages sent, each with its receiver.
 fn sent(step_events: &[StepEvent]) -> Vec<(ServerId, Message)> {
     let sent = step_events.iter().filter_map(|event| match &event.effect {
         Effect::Sent { to, message, .. } => Some((*to, as_answer(message))),
@@ -106,7 +106,7 @@ fn sent(step_events: &[StepEvent]) -> Vec<(ServerId, Message)> {
     sent.collect()
 }
 
-/// What counts in an answer. How many values of a snapshot have come says nothing once all have.
+/// Normalizes a reply: the count of snapshot values received is irrelevant once all have come.
 fn as_answer(message: &Message) -> Message {
     match message {
         Message::InstallSnapshotReply(reply) if reply.done => {

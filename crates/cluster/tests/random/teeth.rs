@@ -43,7 +43,7 @@ fn hunting_ground(rule: BreakableRule) -> Option<(BoxedStrategy<Schedule>, Vec<P
     })
 }
 
-/// The same with clients that ask again soon.
+/// These schedules with clients that retry soon.
 fn impatient(schedules: impl Strategy<Value = Schedule>) -> impl Strategy<Value = Schedule> {
     (schedules, 40_000..200_000_u64).prop_map(|(mut schedule, retry)| {
         schedule.settings.client_retry_us = Some(retry);

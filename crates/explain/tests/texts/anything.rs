@@ -1,4 +1,4 @@
-//! Whatever happens, it is told, in few and short sentences.
+//! Any event is explained, in few and short sentences.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,7 @@ use super::vocabulary::{assert_filled, assert_sentence};
 /// The most sentences about one act of a server: three, and what else it may change.
 const MAX_SENTENCES_AN_ACT: usize = 8;
 
-/// What has been told so far.
+/// The number of steps and the rules that have been explained so far.
 #[derive(Default)]
 struct ExplainedSoFar {
     steps: usize,
@@ -134,7 +134,7 @@ fn with_everything(settings: Settings, pre_vote: bool) -> Settings {
     Settings { raft, client_retry_us: Some(90_000), ..settings }
 }
 
-/// What else is asked of a cluster now and then.
+/// An extra command to give the cluster now and then.
 fn wish(nth: usize, cluster: &Cluster) -> Option<Command> {
     let server = |number: usize| ServerId::new(1 + number % cluster.nodes().len());
     match nth % 9 {

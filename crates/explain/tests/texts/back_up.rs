@@ -1,4 +1,4 @@
-//! What is told of a leader that looks for the place where the logs meet.
+//! The texts for a leader that backs up to find where the logs match.
 
 use super::stories::{captions, story};
 

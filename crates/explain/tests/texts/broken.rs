@@ -12,7 +12,7 @@ use text::Texts;
 
 use super::stories::{captions, story, where_s1_leads};
 
-/// What shows the rule broken, and what has to be told of it.
+/// A script that shows the rule broken, and the texts that it must produce.
 #[expect(clippy::too_many_lines, reason = "an arm a rule")]
 fn shown(rule: BreakableRule) -> (String, &'static [&'static str]) {
     let after_boots = |boots: &str, rest: &str| {
@@ -208,7 +208,7 @@ fn every_rule_that_is_broken_is_named_where_it_would_have_been_the_reason() {
     }
 }
 
-/// What is committed can bring the next entry, which the leader alone commits.
+/// A commit can make the leader append the next entry, which it then commits alone.
 #[test]
 fn a_commit_that_breaks_a_rule_is_told_though_another_follows_at_once() {
     story(

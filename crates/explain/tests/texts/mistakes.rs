@@ -1,9 +1,9 @@
-//! What is wrong with a script is told in the language of the page, part by part.
+//! A script's errors are told in the language of the page, part by part.
 
 use script::{Runner, Sentence, lines};
 use text::Texts;
 
-/// What is wrong with a script that can't be read or carried out.
+/// The first error of a script that can't be read or carried out.
 fn mistake(script: &str) -> Sentence {
     let mut runner = Runner::new();
     let mut play = |line| runner.run_line(&line?, &mut Vec::new());

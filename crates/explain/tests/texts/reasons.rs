@@ -124,7 +124,7 @@ fn one_topic_can_be_read_of() {
     }
 }
 
-/// Whoever goes back to a reason finds what came after it as well.
+/// A reader who goes back to a reason still finds the later ones.
 #[test]
 fn in_the_past_what_came_later_is_still_there() {
     let session = run(fresh(5), 3_000_000, |_| {}).after(ClusterAction::Request(None));
@@ -147,7 +147,7 @@ fn in_the_past_what_came_later_is_still_there() {
     assert_eq!(tense_of("commits it"), Some(Tense::Later), "seconds later");
 }
 
-/// What is remembered of a run is never told of another one.
+/// The cached explanations of one run are never shown for another.
 #[test]
 fn what_was_told_before_changes_nothing() {
     let mut remembered = Reasons::default();

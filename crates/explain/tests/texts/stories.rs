@@ -20,7 +20,7 @@ pub fn story(script: &str, sentences: &[&str]) {
     );
 }
 
-/// The same for the captions on the sheets, each behind its server.
+/// Like `story`, for the captions on the sheets, each prefixed with its server.
 #[track_caller]
 pub fn captions(script: &str, captions: &[&str]) {
     assert_eq!(

@@ -1,4 +1,4 @@
-//! What a lesson asks its reader for, in the words of the page.
+//! The tasks that lessons set their reader, in the words of the page.
 
 use std::fs;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! What can be refused, violated or lost, in words: every kind of it.
+//! The texts for every kind of refusal, violation and loss.
 
 use cluster::{
     ClientAnswer, Command, Envelope, EnvelopeId, EventKind, Fate, Loss, NetworkEvent,
@@ -279,7 +279,7 @@ fn note(message: Message, reason: Option<Reason>) -> Envelope {
     }
 }
 
-/// What a step with these events comes to in a sentence.
+/// The explanation of a step with these events, as one string.
 fn explained(kinds: Vec<EventKind>) -> String {
     let event = |kind| cluster::Event { at: 1_000, step: 1, kind };
     let events: Vec<_> = kinds.into_iter().map(event).collect();

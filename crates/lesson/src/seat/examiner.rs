@@ -30,8 +30,8 @@ impl Examiner<'_> {
         self.before.id()
     }
 
-    /// What could be asked about such a thing, at a server in this role, the most important first.
-    /// What Raft does is not looked at: that a question is asked must not give it away.
+    /// The possible topics for this call at a server in this role, the most important first. They
+    /// ignore what Raft does, so that asking a question does not give its answer away.
     fn topics(&self) -> Vec<Topic> {
         match self.call {
             Call::Envelope(note) => self.topics_of(note),
@@ -99,7 +99,7 @@ impl Examiner<'_> {
         has_choice.then(|| Question { topic, present, choices, right, rule: self.rule(topic) })
     }
 
-    /// What can be answered, each once; nothing where any number can.
+    /// The distinct choices for a topic; empty if the answer is any number.
     fn choices(&self, topic: Topic) -> Vec<Answer> {
         let choices: Vec<Answer> = match topic {
             Topic::Response => [SeatResponse::Yes, SeatResponse::No, SeatResponse::Silence]
@@ -150,7 +150,7 @@ impl Examiner<'_> {
         vec![MessageKind::RequestVote, MessageKind::AppendEntries, call]
     }
 
-    /// What one could do with a client, right or wrong.
+    /// The ways to handle a client, right or wrong.
     fn services(&self) -> Vec<Service> {
         let others = || self.table.servers().without(self.own()).iter();
         let known = self.before.known_leader().filter(|leader| *leader != self.own());
@@ -164,7 +164,7 @@ impl Examiner<'_> {
         self.table.settings().raft.pre_vote || self.before.role().kind() == RoleKind::PreCandidate
     }
 
-    /// What one could make of the log with what has come, right or wrong.
+    /// The logs that could result from the call, right or wrong.
     fn logs(&self) -> Vec<Log> {
         let present = &self.before.persistent().log;
         let mut logs = vec![present.clone()];
@@ -208,7 +208,7 @@ impl Examiner<'_> {
         }
     }
 
-    /// What the entry carries that it made for a client: with its number, if the client has one.
+    /// The payload of the entry appended for a client, with the client's session if it has one.
     fn appended(&self) -> Option<Payload> {
         self.step_events().find_map(|acted| match acted.effect {
             Effect::Appended { payload, .. } => Some(payload),
@@ -216,7 +216,7 @@ impl Examiner<'_> {
         })
     }
 
-    /// What the server did.
+    /// The events of the server's own step.
     fn step_events(&self) -> impl Iterator<Item = &raft::StepEvent> {
         self.events.iter().filter_map(|event| match &event.kind {
             EventKind::Server(ServerEvent::Acted(server, acted)) if *server == self.own() => {
@@ -326,7 +326,7 @@ impl Examiner<'_> {
     }
 }
 
-/// What a server holds that is an answer.
+/// The answer to a topic, read from a server's state; `None` if its state does not hold one.
 fn held(server: &Server, topic: Topic) -> Option<Answer> {
     let progress = |of: ServerId| server.role().as_leader()?.progress.get(of.slot()).copied();
     Some(match topic {

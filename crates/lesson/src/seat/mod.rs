@@ -1,8 +1,8 @@
 //! The reader as a server: what is asked when a note, a client or the end of its election timeout
 //! comes to a seat that the reader has taken, and what Raft does.
 //!
-//! What is right is never worked out here. What comes is let happen on a copy of the cluster, and the
-//! answers are read from there: from the server before and after, and from the events.
+//! The right answers are never computed here. The command runs on a copy of the cluster, and they
+//! are read from there: from the server before and after, and from the events.
 
 mod examiner;
 mod question;

@@ -1,4 +1,4 @@
-//! What comes to a seat, what is asked about it, and what can be answered.
+//! The inputs that reach a seat, the questions about them, and the possible answers.
 
 use std::rc::Rc;
 
@@ -8,7 +8,7 @@ use raft::{Log, MessageKind, RoleKind, Rule, ServerId, Value};
 /// The most questions at once.
 pub const MAX_QUESTIONS: usize = 4;
 
-/// What comes to a seat.
+/// An input that reaches the server at a seat.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Call {
     /// A note arrives.
@@ -21,14 +21,14 @@ pub enum Call {
     Read,
 }
 
-/// What a question is about.
+/// The subject of a question.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Topic {
-    /// What the server answers.
+    /// The server's reply.
     Response,
     /// Its current term afterwards.
     Term,
-    /// Who has its vote afterwards.
+    /// Its vote (`votedFor`) afterwards.
     Vote,
     /// Its role afterwards.
     Role,
@@ -36,7 +36,7 @@ pub enum Topic {
     Log,
     /// Its commit index afterwards.
     Commit,
-    /// What it holds then about the log of this server: up to where it is known to be equal.
+    /// Its `matchIndex` for this server afterwards: up to where their logs are known to be equal.
     Match(ServerId),
     /// The index of the entry that goes to this server next.
     Next(ServerId),
@@ -44,11 +44,11 @@ pub enum Topic {
     Sends,
     /// Which notes it sends to the others.
     Message,
-    /// What it does with a client.
+    /// How it handles a client.
     Client,
 }
 
-/// What a server answers.
+/// A server's reply to a request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SeatResponse {
     /// It grants the vote, accepts the entries or confirms the leader.
@@ -70,7 +70,7 @@ pub enum Receivers {
     Others,
 }
 
-/// What is done with a client.
+/// A way to handle a client's request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Service {
     /// The client has to wait: its value is appended, or the leader makes sure that it still leads.
@@ -84,7 +84,7 @@ pub enum Service {
 /// An answer to a question.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Answer {
-    /// What is answered.
+    /// The server's reply.
     Response(SeatResponse),
     /// A term or an index.
     Number(u64),
@@ -98,18 +98,18 @@ pub enum Answer {
     Sends(Receivers),
     /// Which notes are sent, if any are.
     Message(Option<MessageKind>),
-    /// What is done with a client.
+    /// A way to handle a client.
     Client(Service),
 }
 
 /// A question about what comes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Question {
-    /// What the question is about.
+    /// The subject of the question.
     pub topic: Topic,
     /// The value before, where the question is how it is afterwards.
     pub present: Option<Answer>,
-    /// What can be answered; nothing where any number can.
+    /// The answers to choose from; empty if the answer is any number.
     pub choices: Vec<Answer>,
     /// The right answer: what Raft does.
     pub right: Answer,

@@ -39,7 +39,7 @@ impl Score {
         &self.points
     }
 
-    /// What has been counted, at most [`MAX_COUNTED`] turns, as numbers that tell them apart.
+    /// The fingerprints of the counted turns, at most [`MAX_COUNTED`].
     #[must_use]
     pub fn counted(&self) -> &[u64] {
         &self.counted

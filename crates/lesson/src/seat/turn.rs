@@ -1,4 +1,4 @@
-//! What has come to a seat, and what Raft does with it.
+//! A turn at a seat: the input that arrives, and what Raft does with it.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
@@ -14,7 +14,7 @@ use raft::{
 use super::examiner::Examiner;
 use super::question::{Answer, Call, Question};
 
-/// What comes to a seat, and what is asked about it.
+/// An input that reaches a seat, and the questions about it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Turn {
     before: Rc<Cluster>,
@@ -45,7 +45,7 @@ pub fn may_reach(seats: ServerSet, cluster: &Cluster, command: &Command) -> bool
     }
 }
 
-/// What has come to a server, if this is what happened.
+/// The receiving server and its input, if the event is such an arrival.
 fn call(event: &Event) -> Option<(ServerId, Call)> {
     Some(match &event.kind {
         EventKind::Network(NetworkEvent::Delivered(note)) => {
@@ -63,8 +63,8 @@ fn call(event: &Event) -> Option<(ServerId, Call)> {
 }
 
 impl Turn {
-    /// What is asked about that which this command brings to one of these seats: to the first one,
-    /// where a client is sent on. `None` if it brings nothing to any that is up.
+    /// The turn for the input that this command brings to one of these seats: to the first one, if
+    /// a client is redirected. `None` if it brings nothing to any that is up.
     #[must_use]
     pub fn new(seats: ServerSet, before: &Rc<Cluster>, command: &Command) -> Option<Self> {
         if !may_reach(seats, before, command) {
@@ -99,7 +99,7 @@ impl Turn {
         &self.command
     }
 
-    /// What comes to the seat.
+    /// The input that reaches the seat.
     #[must_use]
     pub fn call(&self) -> &Call {
         &self.call

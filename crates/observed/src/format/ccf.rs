@@ -90,7 +90,7 @@ impl TraceFormat for CcfFormat {
     }
 }
 
-/// What a line tells.
+/// Converts a CCF event to observations.
 fn observations(mut event: CcfEvent) -> Vec<Observation> {
     // In the first form the ledger of a test has lines, too, with a state that is made up.
     let is_ledger = event.event.as_ref().is_some_and(|inner| inner.function == "append");

@@ -18,7 +18,7 @@ use crate::reason::TraceReason;
 #[derive(Deserialize)]
 struct EtcdLine {
     ts: Option<Value>,
-    /// What else the program logs has none.
+    /// The Raft event; `None` in the program's other log lines.
     event: Option<EtcdEvent>,
 }
 
@@ -111,7 +111,7 @@ fn shown(event: &EtcdEvent) -> Vec<TraceOption> {
         .collect()
 }
 
-/// What a line tells.
+/// Converts an etcd event to observations.
 fn observations(event: EtcdEvent) -> Vec<Observation> {
     let members = event.conf.into_iter().flatten().filter(|members| !members.is_empty());
     let role = match event.role.as_str() {

@@ -1,4 +1,4 @@
-//! What a file may be that is no known trace, and what it lacks.
+//! Guesses the kind of a file in no known trace format, and what it lacks.
 
 use text::key;
 
@@ -9,7 +9,7 @@ use crate::reason::TraceReason;
 const LOOKED_AT: usize = 50;
 const NAMED_FIELDS: usize = 8;
 
-/// What a file seems to be that begins so, and how it becomes a trace.
+/// Guesses a file's kind from its beginning, with advice on turning it into a trace.
 #[must_use]
 pub fn guess_at(beginning: &str) -> TraceReason {
     let lines = beginning.lines().map(str::trim).filter(|line| !line.is_empty());

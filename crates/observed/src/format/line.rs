@@ -1,4 +1,4 @@
-//! What all formats have in common: they turn lines of a file into lines that tell something.
+//! The interface shared by all formats: they parse the lines of a file into observations.
 
 use std::ops::Range;
 
@@ -19,7 +19,7 @@ pub(crate) struct LineOrigin {
     pub(crate) bytes: Range<u64>,
 }
 
-/// What a line tells.
+/// The parsed content of a line.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct LineContent {
     /// Of one server; none, if it tells nothing.
@@ -30,7 +30,7 @@ pub(crate) struct LineContent {
     pub(crate) remarks: LineRemarks,
 }
 
-/// What only the checker needs of a line.
+/// The parts of a line that only the checker needs.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LineRemarks {
     /// Whether every step is told from here on.
@@ -66,7 +66,7 @@ pub(crate) type ParsedLine = (LineOrigin, LineContent);
 
 /// A format of traces, while it reads one.
 pub(super) trait TraceFormat {
-    /// What the next line of the file tells.
+    /// Parses the next line of the file.
     fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason>;
 
     /// At the end of the file: the next of the lines that had to wait for it.

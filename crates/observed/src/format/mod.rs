@@ -37,7 +37,7 @@ pub const MAX_LINE_BYTES: usize = 1 << 20;
 /// So much of a file says what it is.
 pub const BEGINNING_BYTES: u32 = 1 << 20;
 
-/// What some editors put before a text.
+/// The mark that some editors put at the start of a file.
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// The format that has such lines of JSON.
@@ -84,7 +84,7 @@ impl TraceReader {
         Self { description: Some(description), options: None }
     }
 
-    /// The same with these options, if any, whatever the trace says of its own.
+    /// Overrides the trace's own options with these, if any.
     #[must_use]
     pub fn with_options(self, options: Option<TraceOptions>) -> Self {
         Self { options, ..self }
@@ -113,7 +113,7 @@ impl TraceReader {
 
 /// The lines of a trace, one by one.
 pub(crate) struct TraceLines<'a> {
-    /// What is left of it.
+    /// The unread rest of the trace.
     source: Option<Chain<Cursor<Vec<u8>>, &'a mut dyn BufRead>>,
     /// Its format; as long as no line has shown it, what the file seems to be.
     format: Result<Box<dyn TraceFormat>, TraceReason>,

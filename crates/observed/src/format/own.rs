@@ -183,7 +183,7 @@ impl TraceFormat for OwnFormat {
     }
 }
 
-/// What a line tells.
+/// Parses a line.
 pub(super) fn read(text: &str, may_be_header: bool) -> Result<LineContent, TraceReason> {
     let mut line = match object::<OwnLine>(text) {
         Ok(Some(line)) => line,
@@ -226,7 +226,7 @@ fn without_step(
     if is_ours { Err(reason) } else { Ok(remarks.into()) }
 }
 
-/// What a line says of the whole trace.
+/// Parses the header fields, which apply to the whole trace.
 fn header([version, complete, options]: [Option<&Value>; 3]) -> Result<LineRemarks, TraceReason> {
     if let Some(reason) = version.and_then(unknown) {
         return Err(reason);
@@ -249,7 +249,7 @@ fn unknown(version: &Value) -> Option<TraceReason> {
 }
 
 impl OwnLine {
-    /// What the server did.
+    /// The event that the line reports.
     fn happened(&self) -> Result<ObservedEvent, TraceReason> {
         let (own, from, to) = (Some(&self.server), self.from.as_ref(), self.to.as_ref());
         let request = self.request.as_ref().map(plain);
@@ -355,7 +355,7 @@ impl OwnMessage {
         Ok(ObservedMessage { id: self.id.as_ref().map(plain), from, to, term, rpc })
     }
 
-    /// What it is; one that leaves out what it is about tells nothing.
+    /// The message's RPC; `Other` if its type is unknown or a reply lacks its result.
     fn rpc(&self) -> ObservedRpc {
         let rpc = match self.kind.as_str() {
             "RequestVote" => Some(ObservedRpc::RequestVote {

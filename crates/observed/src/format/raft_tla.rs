@@ -1,4 +1,4 @@
-//! What `raft-workshop trace` writes: see the crate `trace`.
+//! The format that `raft-workshop trace` writes: see the crate `trace`.
 
 use serde::Deserialize;
 use text::key;
@@ -88,7 +88,7 @@ impl TraceFormat for TlaFormat {
     }
 }
 
-/// What `raft.tla` answers to a request that leaves this state.
+/// The reply that `raft.tla` sends to a request, given the receiver's state afterwards.
 fn reply_to(request: &ObservedMessage, state: &ObservedState) -> Option<ObservedMessage> {
     let (is_current, log) = (request.term == state.term, state.log.as_ref()?);
     let rpc = match &request.rpc {
@@ -109,7 +109,7 @@ fn reply_to(request: &ObservedMessage, state: &ObservedState) -> Option<Observed
     Some(ObservedMessage { id: None, from, to, term: state.term, rpc })
 }
 
-/// What a line tells. What the network does is told of the receiver, whoever `i` is.
+/// Converts a line to an observation. Network actions count for the receiver, whatever `i` is.
 fn observation(TlaLine { e, i, m, st }: TlaLine) -> Result<Observation, TraceReason> {
     let missing = |field| TraceReason::new(key!("trace-field-missing")).with("field", field);
     let wrong = |field| TraceReason::new(key!("trace-field-wrong")).with("field", field);

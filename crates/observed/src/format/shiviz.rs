@@ -35,7 +35,7 @@ enum EventLayout {
 
 pub(super) struct ShiVizFormat {
     layout: EventLayout,
-    /// What stands between two executions, if it is not `=== name ===`.
+    /// The delimiter between two executions, if it is not `=== name ===`.
     delimiter: Option<Regex>,
     /// The last lines, which are part of no event yet.
     window: VecDeque<(String, LineOrigin)>,

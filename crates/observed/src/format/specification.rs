@@ -14,7 +14,7 @@ use crate::observation::{
 };
 use crate::reason::TraceReason;
 
-/// What a line stands for; the crate `trace` has a table.
+/// The `raft.tla` action that a line stands for; the crate `trace` has a table.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 pub(super) enum TlaAction {
     Timeout,
@@ -127,7 +127,7 @@ impl SpecifiedServer {
         }
     }
 
-    /// What one of so many servers does without a message.
+    /// Applies an action that involves no message, in a cluster of `servers` servers.
     fn act(&mut self, action: TlaAction, own: &str, servers: usize) -> Result<(), TraceReason> {
         match action {
             TlaAction::Restart => (self.role, self.commit) = (Follower, 0),

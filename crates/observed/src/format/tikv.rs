@@ -1,5 +1,5 @@
-//! What tikv/raft-rs logs at the level INFO, in TiKV and elsewhere: elections and restarts, and nothing of replication.
-//! Behind its words a line has fields, as `[term=5]`, `term: 5` or in JSON.
+//! The INFO log of tikv/raft-rs, in TiKV and elsewhere: elections and restarts, but no replication.
+//! A line's text is followed by fields, as `[term=5]`, `term: 5` or in JSON.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ pub(super) struct TikvFormat {
     region: Option<u64>,
 }
 
-/// What a server does in a line, with its state after each.
+/// A server's events in one line, each with its state afterwards.
 type TikvSteps = Vec<(ObservedEvent, ObservedState)>;
 
 /// Whether a line is one of those that are read.
@@ -46,7 +46,7 @@ impl TraceFormat for TikvFormat {
     }
 }
 
-/// Who acts in a line, and how.
+/// Parses a line into the acting server's name and its steps.
 fn steps(line: &str) -> Option<(String, TikvSteps)> {
     let server = number(line, "raft_id")?.to_string();
     let (term, members) = (number(line, " at term"), members(line));

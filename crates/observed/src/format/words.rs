@@ -35,7 +35,7 @@ pub struct TraceDescription {
 /// Lines that tell of the same event.
 #[derive(Debug)]
 struct DescribedLine {
-    /// What all of them have in common.
+    /// The field values that all matching lines share.
     given: Vec<(TraceField, Value)>,
     pattern: Regex,
 }
@@ -57,7 +57,7 @@ enum TraceFieldKind {
 }
 
 impl TraceFieldKind {
-    /// What such a value looks like, unless somebody says it.
+    /// The default regular expression for a value of this kind.
     fn pattern(self) -> &'static str {
         match self {
             // What stands behind a name is no part of it.
@@ -152,10 +152,10 @@ impl TraceDescription {
         }
     }
 
-    /// What it recognizes in a line; `None` if no pattern fits.
+    /// The fields recognized in a line; `None` if no pattern matches.
     ///
     /// # Errors
-    /// What is wrong with a value.
+    /// If a field's value is invalid.
     pub fn recognize(&self, line: &str) -> Result<Option<RecognizedFields>, TraceReason> {
         let line = beginning(line);
         self.content(line)?;
@@ -163,7 +163,7 @@ impl TraceDescription {
         Ok(self.lines.iter().find_map(fits))
     }
 
-    /// What a line tells: what the first line of the description says that fits.
+    /// Parses a line with the first pattern of the description that matches.
     fn content(&self, line: &str) -> Result<LineContent, TraceReason> {
         let line = beginning(line).trim_end();
         let fits = |it: &DescribedLine| it.pattern.captures(line).map(|found| it.object(&found));
@@ -211,7 +211,7 @@ impl DescribedLine {
         places
     }
 
-    /// The same as a line of `docs/trace-format.md`.
+    /// Converts a match to a JSON line as in `docs/trace-format.md`.
     fn object(&self, found: &Captures) -> Result<Value, TraceReason> {
         let (mut own, mut message) = (Map::new(), Map::new());
         let mut put = |&(name, _, is_in_message): TraceField, value: Value| {

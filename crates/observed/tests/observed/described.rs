@@ -10,7 +10,7 @@ fn described(text: &str) -> TraceDescription {
     TraceDescription::of(text).unwrap_or_else(|mistake| panic!("{mistake:?}"))
 }
 
-/// What is wrong with a description.
+/// The error message for an invalid description.
 pub fn refused(text: &str) -> String {
     TraceDescription::of(text).expect_err("it is wrong").sentence(&Texts::english())
 }
@@ -63,7 +63,7 @@ fn a_pattern_may_begin_with_a_field_of_its_own() {
     assert_eq!(read(r"leader term=3 server={server} leads", log).len(), 1, "the rest fits, too");
 }
 
-/// What goes back in a text would try more ways here than there are atoms.
+/// A backtracking regex engine would try more paths here than there are atoms.
 #[test]
 fn no_pattern_takes_forever() {
     let description = r"state (?<server>(a*)*)*(a|aa)+(.*a.*)*b$";

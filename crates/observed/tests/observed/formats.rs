@@ -1,4 +1,4 @@
-//! What is read, and what is said of the rest.
+//! The formats that are read, and the error messages for other input.
 
 use observed::{MAX_LINE_BYTES, TraceDescription, TraceReader, check, check_read_by};
 use text::Texts;
@@ -57,7 +57,7 @@ fn what_a_test_prints_between_the_lines_is_left_alone() {
     assert_eq!(super::by_hand::broken(trace), [(5, "commit-never-falls")]);
 }
 
-/// What etcd logs before and after, with one of its messages between.
+/// An election as etcd logs it: the states before and after, with one message between.
 #[test]
 fn the_state_trace_of_etcd_is_read() {
     let line = |name: &str, term: u64, role: &str, msg: &str| {
@@ -84,7 +84,7 @@ fn the_state_trace_of_etcd_is_read() {
     assert_eq!(super::by_hand::broken(&election(true)), [(3, "majority-elects")]);
 }
 
-/// What CCF logs: of a received message with the state before it.
+/// CCF logs a received message with the state before it.
 #[test]
 fn the_trace_of_ccf_is_read() {
     let line = |function: &str, node: u8, role: &str, rest: &str| {

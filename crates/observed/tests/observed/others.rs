@@ -1,4 +1,4 @@
-//! What the real logs and the sources of other systems have shown, in lines of the same shape.
+//! Cases found in the real logs and sources of other systems, in lines of the same shape.
 
 use observed::{ObservedRun, is_known};
 use text::Texts;

@@ -20,7 +20,7 @@ use script::{Played, Runner};
 use support::schedule::{RandomAct, Schedule, churns, duels, readings};
 use text::Texts;
 
-/// What is found in a run with these rules broken: their names, and how many lines there were.
+/// Checks a run with these rules broken; returns the names of breached rules and the line count.
 fn found(schedule: &Schedule, broken: BrokenRules) -> (BTreeSet<&'static str>, usize) {
     let mut settings = schedule.settings;
     (settings.raft.broken, settings.raft.snapshot_at) = (broken, None);
@@ -41,7 +41,7 @@ fn found(schedule: &Schedule, broken: BrokenRules) -> (BTreeSet<&'static str>, u
     (names, lines)
 }
 
-/// What the servers tell after a command: who received something first.
+/// The servers' observations after a command: first those of events, then each running server's state.
 fn observations(cluster: &Cluster, events: &[Event]) -> Vec<Observation> {
     let answered = |server, request| {
         let applied = state(cluster.node(server)?).applied?;

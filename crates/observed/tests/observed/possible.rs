@@ -1,4 +1,4 @@
-//! What no line tells is left open: the states that fit, and their bound.
+//! Unreported state is left open: the possible states, and the bound on their number.
 
 use observed::{MAX_STATES, ObservedRun};
 use text::Texts;

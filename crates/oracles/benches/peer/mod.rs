@@ -91,7 +91,7 @@ impl Ord for Envelope {
 struct Peer {
     servers: Vec<Server>,
     notes: BinaryHeap<Reverse<Envelope>>,
-    /// What the server at hand has just sent.
+    /// The messages that the current server has just sent.
     sent: Vec<Message>,
     notes_sent: u64,
     now: u64,

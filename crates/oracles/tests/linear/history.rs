@@ -1,4 +1,4 @@
-//! What clients asked and were answered, and whether a single server could have said so.
+//! Histories of client requests and replies, and whether a single server could have produced them.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -10,14 +10,14 @@ use stateright::semantics::{ConsistencyTester, LinearizabilityTester, Sequential
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sequence(String);
 
-/// What a client asks.
+/// A client's request.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Ask {
     Append(String),
     Read,
 }
 
-/// What it is answered.
+/// The reply to a client's request.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Answer {
     Done,

@@ -1,4 +1,4 @@
-//! What happens to a cluster while clients ask.
+//! Schedules: the things that happen to a cluster while clients send requests.
 
 use cluster::{Cluster, Command, Property, Settings, Violation};
 use proptest::collection::vec;
@@ -89,8 +89,8 @@ impl Plan {
         self.play(cluster.without_checks()).history
     }
 
-    /// The same where nobody confirms who leads, with our own checks: what clients saw up to the end or
-    /// up to where a property fell, and which one did.
+    /// Runs the plan without leadership confirmation for reads, and with our own checks. Returns
+    /// the history up to the end or the first violation, and the violated property.
     pub fn run_checked(&self) -> (History, Option<Property>) {
         let broken = BrokenRules::default().with(BreakableRule::ReadConfirmation);
         let raft = Config { no_op: true, broken, ..Config::default() };

@@ -6,13 +6,13 @@ use super::schedule::{Act, Order};
 use super::table::Table;
 use super::theirs::Theirs;
 
-/// The same cluster twice.
+/// One cluster in both implementations, side by side.
 pub struct Pair {
     ours: Table<Ours>,
     theirs: Table<Theirs>,
     /// The terms before the act.
     terms: Vec<u64>,
-    /// What has been compared.
+    /// Counts of the cases compared so far.
     pub seen: Seen,
 }
 
@@ -75,7 +75,7 @@ impl Pair {
         self.ours.views().iter().max_by_key(|view| (view.term, view.leads)).is_some_and(|v| v.leads)
     }
 
-    /// What must be the same whenever no note is under way.
+    /// Compares the state of a server that must be equal whenever no message is under way.
     fn compare_server(&mut self, id: usize, ours: &View, theirs: &View) {
         let always =
             |view: &View| (view.leads, view.term, view.vote, view.leader, view.log.clone());
@@ -135,8 +135,8 @@ fn last(view: &View) -> (u64, usize) {
     (view.log.last().map_or(0, |entry| entry.0), view.log.len())
 }
 
-/// What a leader has committed. Before the first entry of its own term it is what it knew as a
-/// follower, and theirs have heard of commits earlier.
+/// Compares a leader's commit index. Until an entry of its own term is committed, it is the one it
+/// knew as a follower, and their followers learn of commits earlier.
 fn compare_commit(id: usize, ours: &View, theirs: &View) {
     if has_committed(ours) || has_committed(theirs) {
         assert_eq!(ours.commit, theirs.commit, "S{id}: commit index of a leader");

@@ -1,8 +1,8 @@
 //! A server of either implementation, as the table of the oracle sees it.
 
-/// What a server is told, and what it shows.
+/// A server of either implementation: its inputs and its observable state.
 pub trait Node: Sized {
-    /// What the servers of this implementation write to each other.
+    /// The message type of this implementation.
     type Message: Clone;
 
     /// Server `id` of the servers 1 to `count`, with an empty log. It sends one entry at a time,
@@ -24,7 +24,7 @@ pub trait Node: Sized {
     /// A letter arrives.
     fn receive(&mut self, envelope: &Envelope<Self::Message>) -> Vec<Envelope<Self::Message>>;
 
-    /// What there is to see.
+    /// The server's observable state.
     fn view(&self) -> View;
 
     /// Forgets that the election timer started anew.
@@ -48,7 +48,7 @@ pub struct Envelope<M> {
     pub message: M,
 }
 
-/// What kind of message it is: only elections have the same messages in both implementations.
+/// The kind of a message: only elections have the same messages in both implementations.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
     Call { term: u64 },
@@ -63,7 +63,7 @@ pub struct View {
     pub stands: bool,
     pub term: u64,
     pub vote: Option<usize>,
-    /// Who leads its term, as far as it knows.
+    /// The leader of its term, as far as it knows.
     pub leader: Option<usize>,
     /// Terms and values; an empty value is the leader's own entry.
     pub log: Vec<(u64, String)>,

@@ -1,4 +1,4 @@
-//! What can happen to both clusters, drawn at random.
+//! Random schedules, applied to both clusters.
 
 use proptest::collection::vec;
 use proptest::prelude::*;

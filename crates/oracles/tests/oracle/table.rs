@@ -27,7 +27,7 @@ pub struct Table<N: Node> {
     under_way: Vec<Envelope<N::Message>>,
     /// Calls for votes and votes that were not handed over in their time.
     late: Vec<Envelope<N::Message>>,
-    /// What leaders and followers told each other last.
+    /// Copies of the latest replication messages between leaders and followers.
     copies: Vec<Envelope<N::Message>>,
     /// How many requests there have been.
     requests: usize,
@@ -163,7 +163,7 @@ impl<N: Node> Table<N> {
         self.under_way.push(envelope);
     }
 
-    /// What is in its head is lost at once; it hears nothing until it is restarted.
+    /// Crashes a server: its volatile state is lost at once; it gets nothing until restarted.
     fn crash(&mut self, id: usize) {
         if self.is_up(id) {
             self.up[id - 1] = false;

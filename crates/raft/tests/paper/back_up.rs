@@ -5,7 +5,7 @@ use support::lone::Lone;
 use support::table::Table;
 use support::{append_entries, at, request, sheet};
 
-/// What a follower with this log says of it when it refuses entries behind this place.
+/// The hint that a follower with this log gives when it refuses entries after this index and term.
 fn hint(log: &[u64], (index, term): (u64, u64)) -> Option<BackUpHint> {
     let mut follower = Lone::configured(3, by_terms(), sheet(8, None, log));
     let sent = follower.receive(2, append_entries(8, at(index, term), &[8], 0));

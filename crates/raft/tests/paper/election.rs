@@ -188,7 +188,7 @@ fn a_server_votes_again_in_the_next_term() {
     assert_eq!((server.term(), server.voted_for()), (2, Some(s(3))));
 }
 
-/// Whoever wins tells everybody at once, so that no other election begins. §5.2
+/// The winner tells all servers at once, so that no other election begins. §5.2
 #[test]
 fn a_new_leader_announces_itself_to_everybody() {
     let mut server = Lone::candidate(5, 1, &[]);
@@ -224,7 +224,7 @@ fn a_candidate_refuses_the_leader_of_an_earlier_term() {
     assert_eq!((server.role(), server.term()), ("candidate", 2));
 }
 
-/// What stepped down from the lead must stand again like everybody else. §5.2
+/// A deposed leader must campaign again like any other server. §5.2
 #[test]
 fn a_deposed_leader_waits_for_an_election_timeout_again() {
     let mut server = Lone::leader(3, 1, &[]);

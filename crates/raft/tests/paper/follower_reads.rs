@@ -105,7 +105,7 @@ fn a_lost_question_is_asked_again_while_the_clock_stands() {
     assert_eq!(table.cluster.clients().last_read(), Some("a"));
 }
 
-/// Who stands for election has nobody to ask.
+/// A server that campaigns has no leader to ask.
 #[test]
 fn who_loses_its_leader_gives_its_reads_up() {
     let mut follower = follower();

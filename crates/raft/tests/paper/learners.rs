@@ -19,7 +19,7 @@ fn change(leader: &mut Lone, change: LearnerChange, server: usize) {
     leader.step(Input::ChangeLearner(change, s(server)));
 }
 
-/// The same servers vote as before: there is one majority, and no C-old,new. diss. §4.2.1
+/// The voters are unchanged: there is one majority, and no C-old,new. diss. §4.2.1
 #[test]
 fn a_learner_comes_with_one_entry() {
     let leader = with_learner();
@@ -48,7 +48,7 @@ fn a_learner_confirms_no_read() {
     assert_eq!(asked, [2, 3]);
 }
 
-/// Who has no vote waits to be asked, however long it hears nothing. diss. §4.2.1
+/// A learner never campaigns, however long it hears nothing. diss. §4.2.1
 #[test]
 fn a_learner_does_not_stand() {
     let mut learner = Lone::stranger();
@@ -84,7 +84,7 @@ fn a_voter_becomes_a_learner_by_a_change_of_members() {
     assert_eq!(leader.server.receivers(), servers(&[2, 3]), "it goes on getting the log");
 }
 
-/// What can't be done is refused, and says why. diss. §4.2.1
+/// An impossible learner change is refused, with the reason. diss. §4.2.1
 #[test]
 fn what_does_not_fit_a_learner_is_refused() {
     let mut table = Table::held(3);

@@ -47,7 +47,8 @@ fn a_leader_that_was_confirmed_does_not_ask_until_its_lease_ends() {
     assert!(asks(&mut leader, 3));
 }
 
-/// Who tells another server to stand can't know when it does: there is no lease in this term any more.
+/// A leader that tells another server to campaign can't know when it will: it has no lease for the
+/// rest of the term.
 #[test]
 fn a_leader_that_hands_over_asks_again() {
     let mut leader = confirmed();

@@ -92,7 +92,7 @@ fn elections_need_both_majorities() {
     }
 }
 
-/// What a vote brings is counted in either configuration. §6
+/// Votes are tallied separately for the old and the new configuration. §6
 #[test]
 fn votes_are_counted_in_both_configurations() {
     let mut candidate = Lone::with(3, sheet_with(joint(&[1, 2, 3], &[1, 4, 5, 6])));
@@ -151,7 +151,7 @@ fn c_new_is_committed_by_the_new_members_alone() {
     assert!(leader.server.is_configuration_committed());
 }
 
-/// Who is not in C-new gets nothing any more, not even what was never acknowledged. §6, §5.5
+/// A server that is not in C-new gets nothing more, not even unacknowledged entries. §6, §5.5
 #[test]
 fn nothing_is_repeated_to_a_server_that_was_removed() {
     let mut leader = changing(&[1, 2]);
@@ -246,7 +246,7 @@ fn one_change_at_a_time() {
     assert_eq!(refusal(&waiting), Some(catching_up));
 }
 
-/// What can't be a change is refused, and says why. §6
+/// An invalid membership change is refused, with the reason. §6
 #[test]
 fn what_is_no_change_is_refused() {
     let mut table = Table::of(3);
@@ -347,7 +347,7 @@ fn the_next_leader_brings_a_change_to_its_end() {
     assert_eq!(leader.entries()[3..], ["members:S1,S2@2"]);
 }
 
-/// The same where the next leader knows already that C-old,new is committed. §6
+/// The next leader also completes a change if it already knows that C-old,new is committed. §6
 #[test]
 fn the_next_leader_leaves_a_joint_configuration_that_is_committed() {
     let mut follower = Lone::of(3);

@@ -109,7 +109,7 @@ fn a_read_that_is_asked_for_again_is_the_same_read() {
     assert_eq!(answered(&leader), [(1, 2)]);
 }
 
-/// What is lost is asked again with the next heartbeat. §8, §5.5
+/// A lost request to confirm the leadership is repeated with the next heartbeat. §8, §5.5
 #[test]
 fn a_lost_question_is_repeated_with_the_next_heartbeat() {
     let mut leader = leader();
@@ -178,7 +178,7 @@ fn a_read_index_note_is_a_word_from_the_leader() {
     assert!(follower.ends_at(Timer::Election).is_some_and(|at| at >= 250_000));
 }
 
-/// Who doesn't lead names the leader. §8
+/// A server that is not the leader redirects a read to the leader. §8
 #[test]
 fn who_does_not_lead_takes_no_read() {
     let mut follower = Lone::with(3, sheet(2, None, &[1]));

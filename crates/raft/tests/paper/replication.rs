@@ -77,7 +77,7 @@ fn an_acknowledgment_counts_once() {
     assert_eq!(server.commit(), 0);
 }
 
-/// What is committed includes all entries before it, those of earlier leaders too. §5.3
+/// Committing an entry commits all entries before it, those of earlier leaders too. §5.3
 #[test]
 fn a_committed_entry_commits_all_before_it() {
     for log in [&[][..], &[2], &[1, 2], &[1]] {
@@ -424,8 +424,8 @@ fn figure_7_the_leader_brings_every_log_into_line() {
     assert_eq!(table.cluster.violation(), None);
 }
 
-/// The same with each follower alone and one entry in a message, over a network that doubles,
-/// reorders and loses. §5.3
+/// Figure 7 again, with each follower alone and one entry per message, over a network that
+/// duplicates, reorders and loses messages. §5.3
 #[test]
 fn figure_7_holds_on_a_bad_network() {
     let [leader, followers @ ..] = FIGURE_7;

@@ -36,8 +36,8 @@ fn a_restart_forgets_all_else() {
     assert_eq!(server.server.applied().count(), 0);
 }
 
-/// What was applied before the crash is applied again, in the same order, once the leader tells
-/// how far it is committed. §5.3
+/// Entries applied before the crash are applied again, in the same order, once the leader sends its
+/// commit index. §5.3
 #[test]
 fn what_is_committed_is_applied_again_after_a_restart() {
     let mut server = Lone::with(3, sheet(2, None, &[1, 1, 2]));

@@ -17,7 +17,7 @@ fn just_elected(config: Config) -> Lone {
     leader
 }
 
-/// The same once its first entry is committed.
+/// The leader of `just_elected`, once its first entry is committed.
 fn settled() -> Lone {
     let mut leader = just_elected(by_one());
     leader.match_all(2);
@@ -96,7 +96,7 @@ fn a_leader_that_is_removed_steps_down_when_that_is_committed() {
     assert_eq!((leader.role(), leader.commit()), ("follower", 2));
 }
 
-/// What was asked for while changes were large goes by way of both majorities.
+/// A larger change requested before the switch to single-server changes uses joint consensus.
 #[test]
 fn a_larger_change_that_waits_is_made_by_joint_consensus() {
     let mut table = Table::with(Settings { servers: 3, ..Settings::default() });

@@ -121,7 +121,7 @@ fn the_target_stands_without_waiting_and_without_pre_vote() {
     assert!(target.server.is_leader());
 }
 
-/// Who is told so in an old term, or leads, takes no notice. diss. §3.10, §5.1
+/// `TimeoutNow` is ignored if it is from an old term or reaches a leader. diss. §3.10, §5.1
 #[test]
 fn an_old_note_to_stand_is_ignored() {
     let mut server = Lone::with(3, sheet(2, None, &[1]));
@@ -136,7 +136,7 @@ fn an_old_note_to_stand_is_ignored() {
     assert!(leader.step_events.iter().any(ignored));
 }
 
-/// What can't be handed over, and why. diss. §3.10
+/// An impossible leadership transfer is refused, with the reason. diss. §3.10
 #[test]
 fn what_can_not_be_handed_over_is_refused() {
     let mut table = Table::held(3);

@@ -1,6 +1,6 @@
 //! How much somebody may do in a time.
 
-/// What somebody can spend, in milliseconds: it comes back by itself, one a millisecond.
+/// A rate-limiting budget in milliseconds, which refills at one per millisecond.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Allowance {
     /// When all of it is there again.

@@ -14,7 +14,7 @@ use crate::refusal::RoomRefusal;
 use crate::room::Room;
 use crate::token::RoomToken;
 
-/// Who is at a page; `None` for the one that opened the room.
+/// The participant at a page; `None` for the page that opened the room.
 pub type Who = Option<ParticipantId>;
 
 /// The number of the entry that came of an act, or why none did.
@@ -39,7 +39,7 @@ pub struct HostedRoom {
     last_ms: u64,
     room: Room,
     presenter: Badge,
-    /// What lets another page of the presenter in, once.
+    /// The single-use secret that admits another page of the presenter.
     #[serde(default)]
     invitation: Option<RoomToken>,
     /// Of everybody who has come, up to [`MAX_BADGES`]: who was sent out is still known.
@@ -55,19 +55,19 @@ pub struct HostedRoom {
     /// How many bytes the last short form had.
     #[serde(skip)]
     short_bytes: usize,
-    /// What pages are told that have seen so many entries, and no more.
+    /// Cached updates for pages, by the number of entries a page has seen.
     #[serde(skip)]
     news: BTreeMap<u64, Arc<str>>,
 }
 
-/// What the host knows of somebody in a room.
+/// The host's private record of someone in a room.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Badge {
     token: RoomToken,
     /// Of the last act that was dealt with; 0 for none.
     last_id: u64,
-    /// What came of it.
+    /// The outcome of that act.
     outcome: ActOutcome,
     #[serde(skip)]
     allowance: Allowance,
@@ -109,7 +109,7 @@ impl HostedRoom {
         self.push(entry, bytes);
     }
 
-    /// What an entry means for who may come in, and as whom. Nobody else learns of the token.
+    /// Records an entry's token as the invitation or as a newcomer's badge. Nobody else learns it.
     fn learn_token(&mut self, entry: &RoomEntry, token: Option<RoomToken>) {
         match (&entry.act, entry.by, token) {
             (RoomAct::Invite(_), ..) => self.invitation = token,
@@ -124,7 +124,7 @@ impl HostedRoom {
         }
     }
 
-    /// What everybody knows.
+    /// The room's state, which all pages share.
     pub fn room(&self) -> &Room {
         &self.room
     }
@@ -134,7 +134,7 @@ impl HostedRoom {
         self.last_ms
     }
 
-    /// Who has this token.
+    /// Looks up the holder of a token.
     pub fn who_has(&self, token: RoomToken) -> Option<Who> {
         if self.presenter.token == token {
             return Some(None);
@@ -240,13 +240,13 @@ impl HostedRoom {
         }
     }
 
-    /// What was written for pages to read is not kept: each could have seen another number of entries.
+    /// Clears the cached updates, which could pile up: each page may have seen a different number of entries.
     pub fn forget_news(&mut self) {
         self.news.clear();
     }
 
-    /// What a page is told that has seen so many entries, as text: the entries behind them, or all of
-    /// the room where that is shorter.
+    /// The update, as text, for a page that has seen `seen` entries: the later entries, or the
+    /// whole room where that is shorter.
     pub fn news_after(&mut self, seen: u64) -> Arc<str> {
         let (room, recent) = (&self.room, &self.recent);
         let news = self.news.entry(seen).or_insert_with(|| {

@@ -1,4 +1,4 @@
-//! What a host keeps on a disk.
+//! The records that a host persists to disk.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,8 +1,9 @@
 //! The host of rooms as a pure value: time, chance and connections come from outside, and it says what
 //! is to be kept and what is to be said to whom.
 //!
-//! Whoever runs it does this over and over: lets it [hear](RoomHost::hear) what has come, as much as there
-//! is, [keeps](RoomHost::take_unkept) what has to be kept, and only then lets it [tell](RoomHost::tell).
+//! The caller loops: it lets the host [hear](RoomHost::hear) all messages that have arrived,
+//! [persists](RoomHost::take_unkept) the changes, and only then lets it [tell](RoomHost::tell) the
+//! pages.
 //!
 //! Several hosts can have the same rooms, if what they keep has one order. A host that is overtaken goes back
 //! to the copy of itself from before it heard, [goes on](RoomHost::go_on) by what the other one has kept, and
@@ -42,22 +43,22 @@ use crate::refusal::RoomRefusal;
 use crate::room::Room;
 use crate::token::RoomToken;
 
-/// What has come from a page, and what the host can't know by itself.
+/// A message from a page, with the inputs that the host can't obtain itself.
 #[derive(Clone, Debug)]
 pub struct PageMessage {
     /// Milliseconds since 1970.
     pub now_ms: u64,
-    /// Who says it.
+    /// The sending page.
     pub page: PageId,
     /// Where the page is.
     pub from: IpAddr,
-    /// What it says, as [`ToHost::read`] reads it.
+    /// The message, as parsed by [`ToHost::read`].
     pub message: Result<ToHost, HostTrouble>,
     /// Anything, unforeseeable.
     pub chance: u64,
 }
 
-/// What a host tells everybody who comes in.
+/// Facts about a host, sent to every page that enters a room.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct HostFacts {
     /// Where others reach it; empty if a page knows as well.
@@ -73,7 +74,7 @@ pub struct RoomHost {
     rooms: BTreeMap<String, OpenRoom>,
     /// The room of each page that is in one.
     places: BTreeMap<PageId, String>,
-    /// What each address may still try.
+    /// The remaining allowance of tries for each IP address.
     tries: BTreeMap<IpAddr, Allowance>,
     unkept: Vec<ToKeep>,
     answers: Vec<(PageId, FromHost)>,
@@ -89,7 +90,7 @@ impl RoomHost {
     }
 
     /// Takes up a room that was kept, here or by another host: all of it, and the entries behind that.
-    /// Whoever was in it has an hour at least to come back.
+    /// Its members have at least an hour to come back.
     ///
     /// # Errors
     /// When this was written by another version, or is damaged.
@@ -137,7 +138,7 @@ impl RoomHost {
         }
     }
 
-    /// Who has a page open here, for [`RoomHost::hear_host`] at the others.
+    /// Serializes who has a page open at this host, for [`RoomHost::hear_host`] at the others.
     pub fn pages_here(&self) -> String {
         let pages = |room: &OpenRoom| -> Vec<(Who, u64)> {
             room.pages.values().map(|page| (page.who, page.since_ms)).collect()
@@ -226,7 +227,7 @@ impl RoomHost {
         }
     }
 
-    /// What has to be kept before [`RoomHost::tell`] is called.
+    /// Takes the records that must be persisted before [`RoomHost::tell`] is called.
     pub fn take_unkept(&mut self) -> Vec<ToKeep> {
         mem::take(&mut self.unkept)
     }
@@ -384,7 +385,7 @@ impl RoomHost {
     }
 }
 
-/// Whom an act sends out.
+/// The participant that an act removes, if any.
 fn sent_out_by(act: &RoomAct) -> Option<ParticipantId> {
     if let RoomAct::Remove(id) = act { Some(*id) } else { None }
 }
@@ -396,7 +397,7 @@ fn shorten(code: &str, hosted: &mut HostedRoom) -> ToKeep {
     ToKeep::Room { code: code.to_owned(), text }
 }
 
-/// What is taken for one address: who has an IPv6 address has all that begin like it.
+/// The address that limits apply to: all IPv6 addresses of a /64 network count as one.
 fn network_of(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
         IpAddr::V6(address) => IpAddr::V6((u128::from(address) >> 64 << 64).into()),

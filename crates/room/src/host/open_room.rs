@@ -24,11 +24,11 @@ pub struct RoomPage {
     pub seen: u64,
 }
 
-/// What another host has said of a room.
+/// Another host's report on a room.
 #[derive(Clone, Debug)]
 struct HostWord {
     at_ms: u64,
-    /// Who has a page open there, and since when.
+    /// The people with a page open at that host, and since when.
     pages: BTreeMap<Who, u64>,
 }
 
@@ -38,7 +38,7 @@ pub struct OpenRoom {
     /// Shared with a copy of the host, where there is one.
     hosted: Arc<HostedRoom>,
     pub pages: BTreeMap<PageId, RoomPage>,
-    /// What each other host has said last.
+    /// The latest report of each other host.
     elsewhere: BTreeMap<u64, HostWord>,
     /// Since when there is no page, in milliseconds since 1970.
     pub left_ms: u64,

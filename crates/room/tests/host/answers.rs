@@ -1,4 +1,4 @@
-//! What pages are told.
+//! Helpers that pick out the host's messages to pages.
 
 use room::{FromHost, HostTrouble, RoomAct, RoomRefusal, ToHost};
 

@@ -1,4 +1,4 @@
-//! What lies round hosts: queues, a disk, a clock, and the order of what they keep.
+//! The simulated environment of hosts: queues, a disk, a clock, and the order of their writes.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
@@ -16,7 +16,7 @@ const QUEUE: usize = 6;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Seated(pub PageId);
 
-/// What each page has not taken yet; `None` behind that when it is to be disconnected.
+/// Each page's unread messages, and whether the page is to be disconnected after them.
 #[derive(Default)]
 pub struct Queues(BTreeMap<PageId, (VecDeque<Arc<str>>, bool)>);
 
@@ -38,7 +38,7 @@ impl PageQueues for Queues {
     }
 }
 
-/// What is kept of a room.
+/// A room on disk: its full state, and the later entries by number.
 type KeptRoom = (String, BTreeMap<u64, String>);
 
 /// Something that comes to a host.
@@ -52,7 +52,7 @@ enum HostEvent {
 /// A host that runs.
 struct Running {
     host: RoomHost,
-    /// What it has heard and not kept yet, and the host before that, if there are other ones.
+    /// The events not persisted yet, and a copy of the host before them if there are other hosts.
     unsaved: Vec<HostEvent>,
     before: Option<RoomHost>,
     /// How much it knows of what all hosts have kept.
@@ -228,7 +228,7 @@ impl Hall {
         (0..self.hosts.len()).for_each(|host| self.keep_at(host));
     }
 
-    /// What a host has heard counts if it knew all that was kept before. Otherwise it hears it again.
+    /// Persists a host's changes. A host that had missed earlier writes catches up and replays its events.
     fn keep_at(&mut self, host: usize) {
         let it = &mut self.hosts[host];
         let mut unkept = it.host.take_unkept();

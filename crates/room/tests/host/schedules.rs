@@ -16,10 +16,10 @@ const SCHEDULES: u32 = 10_000;
 const PEOPLE: usize = 5;
 const PRESENTERS: usize = 2;
 
-/// What lets the second one in.
+/// The invitation secret that admits the second one.
 const SECRET: u128 = 100;
 
-/// What can happen.
+/// A random step of a schedule.
 #[derive(Clone, Debug)]
 enum Chance {
     /// Somebody comes, or comes back.
@@ -28,7 +28,7 @@ enum Chance {
     Break(usize),
     /// Somebody wants something done.
     Want(usize),
-    /// What was said to the host arrives there.
+    /// Somebody's message arrives at the host.
     Arrive(usize),
     /// Somebody takes so many messages.
     Take(usize, u8),
@@ -61,11 +61,11 @@ struct Page {
     line: Option<PageId>,
     /// Said, and not at the host yet.
     on_the_way: VecDeque<ToHost>,
-    /// What has no answer yet.
+    /// The acts that have no reply yet.
     wanted: VecDeque<RoomAct>,
     /// The numbers of the acts that were acknowledged.
     acknowledged: Vec<(u64, RoomAct)>,
-    /// What the other page of the presenter was ahead of.
+    /// The acts refused because the presenter's other page was conducting.
     refused: Vec<RoomAct>,
 }
 

@@ -1,5 +1,5 @@
-//! What strangers may send: any text, and messages of pages that went wrong somewhere. They get an error,
-//! and nothing else happens; what can still be read does no more than a page may do.
+//! Untrusted input: arbitrary text, and corrupted messages of pages. It gets an error and has no
+//! other effect; input that still parses does no more than a page may do.
 
 use proptest::prelude::*;
 use proptest::sample::Index;

@@ -1,4 +1,4 @@
-//! What the room is asked: everybody counts once, with what they chose last before the answer was shown.
+//! Polls: everybody counts once, with their last choice before the answer was shown.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -59,7 +59,7 @@ fn an_answer_to_the_last_question_does_not_count_for_the_next() {
     assert_eq!(act(&mut room, Some(1), vote(&[0])), Err(RoomRefusal::TooLate));
 }
 
-/// Who chooses what; `None` for the presenter, who shows that this is right.
+/// A voter and their choices; `None` for the presenter, who reveals them as the right answer.
 type Said = (Option<u32>, BTreeSet<u8>);
 
 fn said(people: u32) -> impl Strategy<Value = Vec<Said>> {

@@ -19,7 +19,7 @@ pub struct Arrow {
     /// The row in which it was put on the table; `None` if that is more than [`REACH`] rows before
     /// its end.
     pub start: Option<u64>,
-    /// What became of it.
+    /// How the message's way ended.
     pub end: End,
 }
 

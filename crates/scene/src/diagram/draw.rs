@@ -18,12 +18,12 @@ use crate::client::{ClientSpeech, said};
 /// From this much virtual time between two rows on, a rule says that the clock jumped.
 const JUMP_US: Micros = 20_000;
 
-/// What is to be drawn.
+/// The input for drawing a range of the diagram's rows.
 #[derive(Clone, Debug)]
 pub struct Drawing<'a> {
     /// Its rows, and [`REACH`](super::REACH) more at either side.
     pub rows: &'a [Row],
-    /// Which of them.
+    /// The range of rows to draw.
     pub range: Range<u64>,
     /// How many rows the run has.
     pub len: u64,
@@ -93,7 +93,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// What is so from the middle of one row to the middle of another.
+    /// The stretches over which `of` keeps its value, from the middle of one row to that of another.
     fn stretches<T: PartialEq>(&self, of: impl Fn(&Cluster) -> T) -> Vec<Stretch<T>> {
         let sides = |row: &Row| (row.place(), of(&row.moment.before), of(&row.after));
         self.grid().stretches(self.rows_within().map(sides))
@@ -184,7 +184,7 @@ impl Drawing<'_> {
         Shape::Note(arrow.note.id, parts)
     }
 
-    /// What a note says, beside its head; why it was lost, beside the cross.
+    /// An arrow's label: the message, beside the head, or why it was lost, beside the cross.
     fn arrow_words(&self, arrow: &Arrow) -> Option<Shape> {
         arrow.end.row().filter(|row| self.range.contains(row))?;
         let Geometry { font, pitch, .. } = *self.geometry;
@@ -239,7 +239,7 @@ impl Drawing<'_> {
         self.texts.with(key!("diagram-loss"), &[("loss", loss.into())])
     }
 
-    /// What clients and servers say to each other takes no time.
+    /// Draws client requests and replies; they take no time.
     fn draw_clients(&self, row: &Row, shapes: &mut Vec<Shape>, words: &mut Vec<Shape>) {
         let Geometry { font, row: height, pitch, .. } = *self.geometry;
         let y = self.grid().y(row.place()) + height * 0.3;
@@ -331,7 +331,7 @@ impl Drawing<'_> {
         self.grid().lane_words(place, side, forms, sign <= Sign::Wakes)
     }
 
-    /// What happens to all: a line across, with words.
+    /// Draws an event that concerns the whole cluster: a labeled line across all lanes.
     fn draw_world(&self, row: &Row, shapes: &mut Vec<Shape>, words: &mut Vec<Shape>) {
         let events = &row.moment.events;
         if !events.iter().any(|event| is_of_the_world(&event.kind)) {

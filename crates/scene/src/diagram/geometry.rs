@@ -12,7 +12,7 @@ const FONT_REM: f64 = 0.9;
 /// The smallest lettering, in pixels.
 const MIN_FONT_PX: f64 = 12.0;
 
-/// What lies between two lanes at most, likewise.
+/// The largest distance between two lanes, in multiples of the page's font size.
 const MAX_PITCH_REM: f64 = 15.0;
 
 /// From this width on the times have room for a whole number; likewise.

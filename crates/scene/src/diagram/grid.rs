@@ -16,7 +16,7 @@ pub(super) struct Grid<'a> {
     pub(super) first: u64,
 }
 
-/// What is so for a while, and where that begins and ends.
+/// A value that holds for a while, with the y coordinates where it begins and ends.
 pub(super) type Stretch<T> = (T, f64, f64);
 
 impl Grid<'_> {
@@ -44,8 +44,8 @@ impl Grid<'_> {
         texts.into_iter().find(fits)
     }
 
-    /// What is so from the middle of one row to the middle of another. Of each row its place is given, and what is so
-    /// before and after it.
+    /// The stretches over which a value stays the same, from the middle of one row to that of
+    /// another. `rows` gives each row's place and the value before and after it.
     pub(super) fn stretches<T: PartialEq>(
         &self,
         rows: impl Iterator<Item = (u64, T, T)>,

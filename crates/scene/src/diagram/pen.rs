@@ -7,7 +7,7 @@ use super::shape::{Ink, Shape, Stroke};
 use super::sign::Sign;
 use crate::Point;
 
-/// What the signs are drawn with.
+/// The sizes that signs are drawn with.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pen {
     /// The size of the lettering.

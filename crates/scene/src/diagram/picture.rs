@@ -12,16 +12,16 @@ pub const MAX_PICTURE_ROWS: u64 = 500;
 /// The lettering of a picture, with what to take where that is not to be had.
 const FONTS: &str = "'Source Sans 3', system-ui, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
 
-/// What stands over a picture.
+/// The title and the column labels above a picture.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Heading {
-    /// What it is.
+    /// The picture's title.
     pub title: String,
     /// The heading for screen readers, in more words.
     pub description: String,
-    /// What stands over the times.
+    /// The label of the time column.
     pub time: String,
-    /// What stands over the lanes: the servers', then the clients'.
+    /// The labels of the lanes: the servers', then the clients'.
     pub lanes: Vec<String>,
 }
 

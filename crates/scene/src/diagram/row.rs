@@ -13,7 +13,7 @@ pub const REACH: u64 = 128;
 /// A moment, and what it left.
 #[derive(Clone, Debug)]
 pub struct Row {
-    /// What happened, and the cluster just before.
+    /// The moment: its events, and the cluster just before.
     pub moment: Rc<Moment>,
     /// The cluster just after.
     pub after: Rc<Cluster>,

@@ -7,20 +7,20 @@ use raft::Term;
 
 use crate::Point;
 
-/// What something is drawn with.
+/// A color, named by its purpose.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ink {
     /// The ground.
     Ground,
-    /// What is written.
+    /// Ordinary text.
     Ink,
-    /// What is less important.
+    /// Less important text and lines.
     Soft,
     /// Rules.
     Line,
-    /// What went wrong.
+    /// Failures and refusals.
     No,
-    /// What was agreed.
+    /// Consent and success.
     Ok,
     /// The color of a term.
     Term(Term),
@@ -37,7 +37,7 @@ pub struct Palette {
     live: bool,
 }
 
-/// Whatever look the page has.
+/// The palette that follows the page's current look, through CSS variables.
 pub const PAGE: Palette = Palette {
     inks: ["var(--table)", "var(--ink)", "var(--soft)", "var(--line)", "var(--no)", "var(--ok)"],
     terms: [
@@ -124,7 +124,7 @@ pub enum Side {
 pub enum Shape {
     /// A line through these points.
     Line(Vec<Point>, Stroke),
-    /// What lies between these points, filled, with a rim.
+    /// A filled polygon with an outline.
     Area(Vec<Point>, Ink, Stroke),
     /// A disk with a rim.
     Disk(Point, f64, Ink, Stroke),
@@ -134,7 +134,7 @@ pub enum Shape {
         at: Point,
         /// Which of the two.
         side: Side,
-        /// What they say.
+        /// The text.
         text: String,
         /// The size of the lettering.
         size: f64,
@@ -145,7 +145,7 @@ pub enum Shape {
     },
     /// Where a line can be pointed at.
     Touch(Vec<Point>),
-    /// What belongs to a note.
+    /// The group of shapes that belong to one message.
     Note(EnvelopeId, Vec<Self>),
 }
 

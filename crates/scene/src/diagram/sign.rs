@@ -1,4 +1,4 @@
-//! What a server did that is worth a sign on its lane.
+//! The signs on a server's lane, which mark the notable things it did.
 
 use cluster::{Event, EventKind, OperatorEvent, ServerEvent};
 use raft::{Effect, Index, ServerId, Term, Timer};

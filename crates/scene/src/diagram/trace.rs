@@ -22,9 +22,9 @@ use crate::Point;
 /// Some lines of a trace that are to be drawn.
 #[derive(Clone, Debug)]
 pub struct TraceDrawing<'a> {
-    /// What is known after each of them, after [`REACH`] more behind them, and after some before them.
+    /// The observed moments of those lines, of [`REACH`] more after them, and of some before them.
     pub moments: &'a [ObservedMoment],
-    /// Which of them.
+    /// The range of lines to draw.
     pub range: Range<u64>,
     /// Whose lanes there are, from left to right.
     pub names: &'a [String],
@@ -208,7 +208,8 @@ impl TraceDrawing<'_> {
         senders.iter().filter_map(arrow).collect()
     }
 
-    /// What a log with vector clocks says of an event. Its row is its own: the words may cross other lanes.
+    /// The text of an event from a log with vector clocks. It has its row to itself, so it may
+    /// cross other lanes.
     fn own_words(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
         let ObservedEvent::Noted { words, .. } = &moment.event else {
             return None;
@@ -226,7 +227,7 @@ impl TraceDrawing<'_> {
         Some(self.grid().words(at, side, text::shortened(words, room), Ink::Ink))
     }
 
-    /// What a message says: beside the arrow's head, or beside its sender if nobody is known to have received it.
+    /// A message's label: beside the arrow's head, or beside its sender if no receiver is known.
     fn message_words(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
         let message = moment.message()?;
         let (title, consent) = message.title();
@@ -262,7 +263,7 @@ impl TraceDrawing<'_> {
         self.grid().head_words(edges, place, forms, ink)
     }
 
-    /// What the server did, on its lane.
+    /// Draws the signs for a server's state change on its lane.
     fn draw_signs(
         &self,
         moment: &ObservedMoment,
@@ -289,7 +290,7 @@ impl TraceDrawing<'_> {
         }
     }
 
-    /// What has changed of the server, on the side of its lane where no message arrives.
+    /// The label for a server's state change, on the side of its lane where no message arrives.
     fn sign_words(
         &self,
         moment: &ObservedMoment,
@@ -391,7 +392,7 @@ fn message_kind(rpc: &ObservedRpc) -> Option<MessageKind> {
     }
 }
 
-/// What matters most in a message, besides its kind and term: an entry or an index; empty if nothing is told.
+/// A message's key detail besides its kind and term: an entry or an index; empty if none is known.
 fn gist(rpc: &ObservedRpc) -> String {
     match rpc {
         ObservedRpc::RequestVote { last: Some(last) } if last.index > 0 => {

@@ -12,7 +12,7 @@ pub use self::seats::{PICTURE, Picture, PictureArrow, SEAT, Seat, picture};
 /// A length on paper: tenths of a millimeter, in which every paper is whole.
 pub type Tenths = u32;
 
-/// What a printer may leave white at each edge.
+/// The margin that a printer may leave blank at each edge.
 pub const MARGIN: Tenths = 100;
 
 /// The fewest who can play: fewer have no majority to speak of.
@@ -36,7 +36,7 @@ const MARK: Tenths = 40;
 const MARK_GAP: Tenths = 10;
 const CROSS: Tenths = 15;
 
-/// What pages can be printed on.
+/// A paper size.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Paper {
     /// ISO 216, most of the world.
@@ -99,18 +99,18 @@ pub struct Area {
     pub height: Tenths,
 }
 
-/// What is printed.
+/// A kind of printed prop.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PropKind {
     /// How a game is played: a page a game.
     Rules,
-    /// Who is which server.
+    /// Lots that assign each player a server.
     Lots,
     /// Follower, candidate, leader: to be turned.
     Signs,
-    /// What a server writes down, and what it has in its head.
+    /// Sheets for a server's persistent and volatile state.
     StateSheets,
-    /// What to do with a note.
+    /// Instructions for handling a note.
     Help,
     /// A candidate asks.
     RequestVote,
@@ -274,11 +274,11 @@ pub struct Piece {
 /// A page.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PrintedPage {
-    /// What is on it: one kind only, so that a stack of pages is cut up at once.
+    /// The kind of prop on it: one kind only, so that a stack of pages is cut up at once.
     pub kind: PropKind,
-    /// What it is printed on.
+    /// The paper size.
     pub paper: Paper,
-    /// What lies on it.
+    /// The pieces to cut out of it.
     pub pieces: Vec<Piece>,
 }
 
@@ -290,7 +290,7 @@ struct Portion {
     pages: Option<usize>,
 }
 
-/// What is to be printed.
+/// A print job: the number of players, the paper size, and how much of each kind of prop.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PrintOrder {
     players: usize,
@@ -343,7 +343,7 @@ impl PrintOrder {
         self.players
     }
 
-    /// What it is printed on.
+    /// The paper size.
     #[must_use]
     pub fn paper(&self) -> Paper {
         self.paper
@@ -401,7 +401,7 @@ pub fn rules_points(words: &str) -> f64 {
     (ROOM / letters.max(1.0)).sqrt().clamp(8.5, 13.0)
 }
 
-/// Who plays what in the games.
+/// The assignment of players to parts in the games.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Cast {
     /// How many play.
@@ -415,8 +415,8 @@ impl Cast {
         ServerSet::first(self.players)
     }
 
-    /// Who stands at once in the split vote: as many as share all votes out without a majority. Two
-    /// do that among an even number of players, three among an odd one.
+    /// The simultaneous candidates of the split vote: enough to share all votes out without a
+    /// majority. That takes two among an even number of players, three among an odd one.
     #[must_use]
     pub fn standing(self) -> ServerSet {
         ServerSet::first(2 + self.players % 2)

@@ -1,5 +1,4 @@
-//! What a game looks like, as a small drawing above its rules: who sits where, and who sends notes
-//! to whom.
+//! The small drawing above a game's rules: the players' seats, and the notes sent between them.
 
 use std::f64::consts::TAU;
 
@@ -23,11 +22,11 @@ const WALL: f64 = 27.0;
 /// One server.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Seat {
-    /// Who sits there.
+    /// The server at this seat.
     pub server: ServerId,
     /// The middle of the seat.
     pub center: Point,
-    /// What the sign says.
+    /// The role on the seat's sign.
     pub role: RoleKind,
 }
 

@@ -93,7 +93,7 @@ fn no_note_flies_under_a_sheet() {
     }
 }
 
-/// Whoever is larger than a chip has room for it.
+/// A note shown as a card overlaps no other note and no sheet.
 #[test]
 fn only_chips_touch_something() {
     let texts = Texts::english();

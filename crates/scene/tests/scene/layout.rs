@@ -104,7 +104,7 @@ fn on_a_phone_one_sheet_is_whole_and_its_place_is_kept() {
     }
 }
 
-/// Whoever was looked at may be gone with the cluster.
+/// The selected server may no longer exist once the cluster is replaced.
 #[test]
 fn a_server_that_is_not_there_is_not_shown_whole() {
     let layout = Layout::new(PHONE, 3, s(9), Lettering::Usual);

@@ -1,4 +1,4 @@
-//! What somebody in the last row can read while notes fly.
+//! Notes in flight must be legible from the last row of a room.
 
 use cluster::{Cluster, Command, Settings};
 use raft::Micros;

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 
 const PAGE: &str = include_str!("../../../../static/style/page.css");
 
-/// What ordinary text must have at least, and large letters (1.4.3).
+/// The minimum contrast ratios for ordinary text and for large text (WCAG 1.4.3).
 const TEXT: f64 = 4.5;
 const LARGE: f64 = 3.0;
 

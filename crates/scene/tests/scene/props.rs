@@ -1,4 +1,4 @@
-//! What is printed for the paper game: every piece is there, and fits on its paper.
+//! The printed props of the paper game: every piece is there, and fits on its paper.
 
 use scene::props::{
     Area, Cast, CutMark, GAMES, MARGIN, MAX_PAGES, MAX_PLAYERS, MIN_PLAYERS, PICTURE, Paper,

@@ -1,4 +1,4 @@
-//! What stands on a sheet.
+//! The contents of a server's sheet.
 
 use cluster::{Command, Event, NodeState};
 use raft::{Message, Payload, RoleKind, ServerId, Term};
@@ -15,7 +15,7 @@ fn still(table: &Table, number: usize) -> Sheet {
     after(table, number, &[])
 }
 
-/// What a command changes on a sheet.
+/// Applies a command and returns the changes on a server's sheet.
 fn changes(table: &mut Table, number: usize, command: Command) -> Changes {
     let before = table.events.len();
     table.does(command);
@@ -55,7 +55,7 @@ fn a_log_shows_its_end_and_counts_the_rest() {
     }
 }
 
-/// What stands below each other has the same index.
+/// Log cells in the same column have the same index on all sheets.
 #[test]
 fn all_sheets_show_the_same_part() {
     let table = with_logs([10, 7, 2]);

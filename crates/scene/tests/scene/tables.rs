@@ -50,10 +50,10 @@ fn stage(width: f64, height: f64) -> Space {
     }
 }
 
-/// What moves by itself shows no buttons.
+/// Notes that move by themselves: they show no buttons.
 pub const FLOWING: Showing = Showing { handed: None, selected: None, buttons: false };
 
-/// What lies still does.
+/// Notes that lie still: they show their buttons.
 pub const LYING: Showing = Showing { buttons: true, ..FLOWING };
 
 pub fn layout(space: Space, servers: usize) -> Layout {
@@ -125,7 +125,7 @@ pub fn wander(settings: Settings, hold: bool, steps: usize, mut look: impl FnMut
     }
 }
 
-/// What is refused is left out.
+/// Applies a command, and ignores a refusal.
 fn apply(cluster: &mut Cluster, command: Command) {
     let _ = cluster.apply(&command, &mut Vec::new());
 }

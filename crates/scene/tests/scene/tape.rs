@@ -129,7 +129,7 @@ fn a_split_vote_is_a_term_without_a_leader() {
     assert!(tape.signs.iter().any(|sign| sign.mark.kind == MarkKind::SplittingVote(2)));
 }
 
-/// Whatever begins before the window or ends after it is known all the same.
+/// A term that begins before the window or ends after it is still known in full.
 #[test]
 fn a_term_is_whole_in_every_window() {
     let mut table = Table::new(5, 42);

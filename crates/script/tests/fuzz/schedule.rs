@@ -102,7 +102,7 @@ impl Reader<'_> {
 proptest! {
     #![proptest_config(cases(1_500))]
 
-    /// Whatever is done, the properties hold.
+    /// The safety properties hold under any sequence of commands.
     #[test]
     fn no_schedule_makes_a_property_fall(bytes in vec(any::<u8>(), 0..MAX_BYTES)) {
         let mut reader = Reader(bytes.iter());

@@ -31,7 +31,7 @@ fn every_claim_is_tested_where_the_table_says() {
     assert!(missing.is_empty(), "not there: {missing:?}");
 }
 
-/// What is left out says so, with a dash.
+/// Every claim names the place that covers it, or has a dash if it is left out.
 #[test]
 fn no_claim_of_the_table_is_without_a_place() {
     let table = fs::read_to_string(top().join("tests/CLAIMS.md")).expect("the table can be read");

@@ -1,4 +1,4 @@
-//! What was done on the page, as a script that does it again.
+//! Copying the commands given on the page as a script that repeats them.
 
 use cluster::{Cluster, Command, EnvelopeId, Event, Settings};
 use proptest::collection::vec;
@@ -52,7 +52,7 @@ fn note() -> impl Strategy<Value = EnvelopeId> {
     (1..40_u64).prop_map(EnvelopeId)
 }
 
-/// What a person can do on the page. Times are those that pass.
+/// Any command that a person can give on the page. Times are durations.
 fn any_command() -> impl Strategy<Value = Command> {
     let forged = |term, granted| Message::RequestVoteReply(RequestVoteReply { term, granted });
     prop_oneof![

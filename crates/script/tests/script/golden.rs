@@ -20,9 +20,9 @@
 //! - That a server starts its election timer, and at which random length, is left out, unless the
 //!   case has the line `# With election timers.`
 //!
-//! What is left out happens all the same, and the tests below see to it that every rule, every
-//! reason and every way to start a timer is shown in some case. So `cargo xtask play FILE` runs a
-//! case and prints the whole of its transcript.
+//! Omitted events happen all the same, and the tests below ensure that every rule, every reason and
+//! every way to start a timer is shown in some case. So `cargo xtask play FILE` runs a case and
+//! prints the whole of its transcript.
 //!
 //! To write all of it anew (or to add a case: write the commands, then do this):
 //!
@@ -93,7 +93,7 @@ struct Case {
     failed: bool,
 }
 
-/// What a case comes to.
+/// The result of playing a case.
 struct Played {
     /// The file as it should be.
     text: String,

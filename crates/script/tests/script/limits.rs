@@ -30,7 +30,7 @@ fn too_many_events(line: usize) -> String {
     format!("{line}: the script goes on for too long: it has at most {limit} events")
 }
 
-/// What is said of a script that is wrong.
+/// The error message of a script, if it has an error.
 fn said<T>(script: Result<T, Error>) -> Option<String> {
     script.err().map(|error| error.to_string())
 }

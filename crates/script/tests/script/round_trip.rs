@@ -1,4 +1,4 @@
-//! Whatever can be asked for prints as a line that parses to the same, and has words without holes.
+//! Every instruction prints as a line that parses back to it, and has words with no placeholder left.
 
 use std::sync::Arc;
 
@@ -271,7 +271,7 @@ fn act() -> impl Strategy<Value = Command> {
     ]
 }
 
-/// What can be done to several servers in one line.
+/// Any instruction that gives one command to several servers in one line.
 fn to_each() -> impl Strategy<Value = Instruction> {
     let acts: [fn(ServerId) -> Command; 9] = [
         Command::Timeout,

@@ -1,4 +1,4 @@
-//! What the lines of a script do, where a transcript would not show it well.
+//! The effects of script lines that a transcript would not show well.
 
 use cluster::{Cluster, Event, EventKind, Mode, OperatorEvent, ServerEvent};
 use script::{Error, Runner, parse};

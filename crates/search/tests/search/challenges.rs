@@ -13,7 +13,7 @@ fn pages(slug: &str) -> Vec<Page> {
     lesson::read(slug, &text).expect("it is in order").pages
 }
 
-/// What a reader can do with the servers and notes on this table.
+/// The commands that a reader can give to the servers and messages of this cluster.
 fn acts(table: &Cluster) -> impl Iterator<Item = Command> {
     use Command::{
         Crash, Deliver, Duplicate, Heartbeat, ReadHere, Request, Restart, Timeout, Wipe,

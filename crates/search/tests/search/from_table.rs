@@ -1,4 +1,4 @@
-//! What can come of a table on which a server has answered otherwise than Raft.
+//! Searches that start from a cluster in which a server has deviated from Raft.
 
 use cluster::{Cluster, Property};
 use script::{Runner, lines};

@@ -1,4 +1,4 @@
-//! What is found is as short as it says.
+//! A found schedule is as short as the search claims.
 
 use cluster::Violation;
 use raft::BreakableRule;
@@ -42,7 +42,7 @@ fn nothing_is_found_at_a_smaller_depth() {
     }
 }
 
-/// What a search finds doesn't depend on how it is sliced.
+/// The outcome of a search doesn't depend on how it is sliced.
 #[test]
 fn slices_give_the_same_as_one_go() {
     for model in [model_of(BreakableRule::LogMatchingCheck), small_sound_model()] {

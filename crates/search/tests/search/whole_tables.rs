@@ -133,7 +133,7 @@ fn what_no_table_can_show_is_not_found() {
     }
 }
 
-/// Whatever is reached in the search is reached by its script, too.
+/// Every goal that the search reaches is reached by its script, too.
 #[test]
 fn any_two_kinds_go_together() {
     let kinds = [

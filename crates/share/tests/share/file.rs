@@ -42,7 +42,7 @@ fn opened(file: &Value) -> Result<Saved, String> {
     from_json(file.to_string().as_bytes()).map_err(|error| error.to_string())
 }
 
-/// What is said when something at a place is another.
+/// The error message for a file with `value` put at the JSON pointer.
 fn error_with(pointer: &str, value: Value) -> String {
     let mut file = small();
     let (parent, name) = pointer.rsplit_once('/').expect("a pointer has a slash");

@@ -204,7 +204,7 @@ fn a_link_tells_changes_by_single_servers() {
     assert_eq!(from_fragment(&link), Ok(saved));
 }
 
-/// What came later than the codes goes as a line of the script language.
+/// Commands newer than the byte codes are encoded as a line of the script language.
 #[test]
 fn a_link_tells_a_direction_that_was_healed() {
     let acts = [Command::Cut(s(4), s(1)), Command::HealLink(s(4), s(1))];

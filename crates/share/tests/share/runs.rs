@@ -19,7 +19,7 @@ use share::{Saved, Shown, View};
 use support::schedule::{self, RandomAct};
 use support::{s, servers, value};
 
-/// What happened in a run.
+/// All events of a run.
 pub fn events_of(run: &Run) -> Vec<Event> {
     let mut all = run.stage().expect("a recorded run can begin");
     let played = run.play(|_, events| all.extend_from_slice(events));
@@ -310,7 +310,7 @@ pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
     )
 }
 
-/// What was to be seen at the end.
+/// The display state at the end of a run.
 pub fn shown_at_the_end(run: &Run) -> Shown {
     let end = run.play(|_, _| {}).expect("a recorded run can be carried out");
     Shown { place: run.moments, at: end.now(), mode: end.mode(), view: View::Diagram }

@@ -11,7 +11,7 @@ use support::s;
 use super::cases;
 use super::runs::{Recorder, events_of, runs};
 
-/// What a script does.
+/// Runs a script; returns the cluster and all events.
 fn played(script: &str) -> (Cluster, Vec<Event>) {
     let mut runner = Runner::new();
     let mut events = Vec::new();

@@ -1,4 +1,4 @@
-//! What a browser keeps.
+//! Tests of the state stored in the browser.
 
 use cluster::history::{Act, BranchId, Fork, Run};
 use cluster::{Command, EnvelopeId, Mode, Settings};

@@ -1,5 +1,5 @@
-//! What strangers make of links, files and what a browser keeps: each gives a value that can be
-//! used or an error in a sentence, and none takes long.
+//! Untrusted links, files and browser storage: each gives a usable value or an error in a sentence,
+//! and none takes long.
 
 use std::fmt::Display;
 
@@ -45,7 +45,7 @@ fn crc_32(bytes: &[u8]) -> u32 {
     !sum
 }
 
-/// What is sealed in a text.
+/// The payload of a sealed text.
 fn body(text: &str) -> Vec<u8> {
     let letters = text.split_once('.').expect("a head ends with a dot").1;
     let bytes = URL_SAFE_NO_PAD.decode(letters).expect("the letters are base64");

@@ -168,8 +168,9 @@ impl AppState {
         lines.all(|line| runner.run_line(line, &mut Vec::new()).is_ok())
     }
 
-    /// Whoever does something from which the lesson can't go on is asked whether to play freely; who let time
-    /// pass, or looked at another moment, does so already.
+    /// Notes whether the reader has left the lesson's path. After an act that leaves it they are
+    /// asked whether to play freely; letting time pass or viewing another moment starts free play
+    /// at once.
     pub(crate) fn keep_to_the_path(&mut self, is_act: bool) {
         let Some(aside) = self.reading().map(|reading| reading.aside) else {
             return;

@@ -5,7 +5,7 @@ use script::{ActCounts, ActLimits};
 use super::{AppState, Checkpoint, Reading};
 
 impl Reading {
-    /// What is limited on the way to the goal of this page, until it is reached.
+    /// The limits on the reader's acts, which apply until this page's goal is reached.
     #[must_use]
     pub fn limits(&self) -> Option<&ActLimits> {
         self.goal()?;
@@ -21,8 +21,7 @@ impl Reading {
 }
 
 impl AppState {
-    /// What has been done since the task of the page was set. It follows the run: what is taken back has
-    /// not been done.
+    /// Counts the acts since the page's task was set. It follows the run: undone acts don't count.
     #[must_use]
     pub fn done_for_task(&self) -> ActCounts {
         let mut done = ActCounts::default();

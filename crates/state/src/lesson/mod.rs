@@ -2,7 +2,7 @@
 //!
 //! A step carries out a line of the page, or turns it. What a line did is recorded at once and then
 //! shown as a replay: so it ends at the same place however often it is skipped, and back is a seek.
-//! Whoever does something else leaves the lesson's path, plays freely, and can return to it.
+//! A reader who does something else leaves the lesson's path, plays freely, and can return to it.
 //!
 //! `way` says what leads on and back, `steps` takes the steps of a lesson, `show` shows again what one did,
 //! `story` tells one that goes on by itself, `acts` recognizes what the reader is to do, `progress` is how

@@ -30,18 +30,18 @@ impl PageProgress {
         self.line
     }
 
-    /// The same with this line, and those that come next in their order.
+    /// This progress with `line` carried out too, advanced past all lines that are done.
     pub(super) fn with(&self, line: usize) -> Self {
         let ahead = self.ahead().iter().copied().chain([line]).collect();
         Self { line: self.line, ahead: Some(ahead) }.past_what_is_done()
     }
 
-    /// The same on a way that is the reader's.
+    /// This progress, marked as following the reader's order instead of the written one.
     pub(super) fn on_own_way(&self) -> Self {
         Self { line: self.line, ahead: Some(self.ahead().into()) }
     }
 
-    /// The same with the line that comes next.
+    /// This progress with the next line carried out too.
     pub(super) fn with_next(&self) -> Self {
         Self { line: self.line + 1, ahead: self.ahead.clone() }.past_what_is_done()
     }

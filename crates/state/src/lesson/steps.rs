@@ -97,8 +97,8 @@ impl AppState {
         self.open_page()
     }
 
-    /// What happens on the page before the reader's first act has happened when its text is there. Nobody
-    /// is asked on the way.
+    /// Plays the page's opening lines, those before the reader's first act, so that they have
+    /// happened when its text appears. No seat is asked meanwhile.
     pub(super) fn open_page(&mut self) -> Result<(), Notice> {
         let Some(reading) = self.reading() else {
             return Ok(());
@@ -118,7 +118,8 @@ impl AppState {
         self.play(steps, false)
     }
 
-    /// The same; what the page opens with belongs to the turning of it, and is no step.
+    /// Plays `steps` steps of the page. With `opens` they count as part of turning to the page, not
+    /// as steps of their own.
     fn play(&mut self, steps: usize, opens: bool) -> Result<(), Notice> {
         let Some(reading) = self.reading().cloned() else {
             return Ok(());

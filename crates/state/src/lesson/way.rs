@@ -14,17 +14,17 @@ use crate::{Notice, Panel};
 pub enum Forward {
     /// The plan begins with this lesson.
     StartPlan(Rc<Lesson>),
-    /// What the reader has answered at a seat is held against what Raft does.
+    /// The reader's answer at a seat is checked against what Raft does.
     Answer,
     /// Raft does what is asked at a seat.
     ShowAnswer,
-    /// What a seat has stopped goes on.
+    /// The run continues after it has stopped at a seat.
     GoOn,
     /// The answer to the question of the page is shown.
     Reveal,
-    /// What is being shown comes to its end.
+    /// The step that is being shown skips to its end.
     Skip,
-    /// What was done last does not fit the lesson: it is taken back.
+    /// The last act does not fit the lesson and is undone.
     TakeBack,
     /// The lesson goes on where it was left.
     Return,

@@ -5,8 +5,9 @@ use script::{Instruction, NoteAct, Selector};
 use crate::{Action, AppState, ClusterAction, LessonAction, Reading};
 
 impl AppState {
-    /// What has to be done at this table so that it keeps up with the one on the stage; what its people can do is left
-    /// to them. Where no lesson is read, a server that nobody plays hands over its notes by itself, if it is its turn.
+    /// The next action that keeps this table in step with the one on the stage; acts that its
+    /// people can do are left to them. Outside a lesson, the messages of servers that nobody plays
+    /// are delivered automatically, if `is_turn`.
     #[must_use]
     pub fn next_beside(&self, stage: &Self, is_turn: bool) -> Option<Action> {
         let is_busy = self.asked().is_some() || self.animation().is_some();

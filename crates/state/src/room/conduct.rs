@@ -1,5 +1,5 @@
-//! What the presenter's page does for a table of its room: it carries out what people at the seats want,
-//! and tells the others what came of it.
+//! Conducting a room's table from the presenter's page: it carries out the requests of the people
+//! at the seats and tells the others the results.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -52,7 +52,7 @@ pub struct Conductor {
     away: BTreeMap<RoomSeat, u64>,
 }
 
-/// What has to be done next.
+/// The next step in conducting a table.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct TableStep {
     /// At the table.
@@ -74,8 +74,8 @@ impl Conductor {
         self.unwritable
     }
 
-    /// What has to be done next for the table, which is at the virtual time `now`; `None` if nothing has.
-    /// `here` has a page open just now, and `now_ms` is the time on the wall.
+    /// The next step for the table, which is at the virtual time `now`; `None` if there is nothing
+    /// to do. `here` are the participants with a page open, and `now_ms` is the wall-clock time.
     pub fn next(
         &mut self,
         session: &AppState,
@@ -137,7 +137,8 @@ impl Conductor {
         self.away = away.map(|seat| (seat, *self.away.get(&seat).unwrap_or(&now_ms))).collect();
     }
 
-    /// Whoever has written a note hands it over, one after the other. One that comes before its time in a lesson waits.
+    /// Delivers, one at a time, the messages that people hand over from their own seats. One that
+    /// comes too early for the lesson waits.
     fn hand_over(&mut self, session: &AppState, table: &RoomTable) -> Option<TableStep> {
         if session.animation().is_some() {
             return None;
@@ -163,8 +164,8 @@ impl Conductor {
         Some(TableStep { actions: vec![ClusterAction::Deliver(note).into()], act: None })
     }
 
-    /// What is answered at the seat that is asked, once that is decided. Whoever is late is spared: Raft
-    /// answers.
+    /// The step that gives the asked seat's answer, once that is decided. If no answer comes in
+    /// time, Raft answers instead.
     fn answer(
         &mut self,
         session: &AppState,
@@ -263,7 +264,7 @@ fn is_right(asked: &Asked, answers: &[Answer]) -> bool {
     asked.turn.marks(answers).iter().all(|&is_right| is_right)
 }
 
-/// What is said most often; of what is said equally often, what was said first.
+/// The most frequent text; of equally frequent ones, the first.
 fn most_common<'a>(texts: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let texts: Vec<&str> = texts.collect();
     let count = |text: &str| texts.iter().filter(|other| **other == text).count();

@@ -1,4 +1,4 @@
-//! What a page of a room shows of what its presenter's page tells.
+//! Following a room: a page shows the run that the presenter's page sends.
 
 use std::rc::Rc;
 
@@ -29,7 +29,7 @@ pub struct RunFollower {
     divergence: Option<Divergence>,
 }
 
-/// What tells a question from others: its table, its place, and what has come to which seat.
+/// A question's identity: its table, its place in the run, and the call that waits at a seat.
 type ShownQuestion = (u8, u64, String);
 
 fn question_of(shown: &ShownTable) -> ShownQuestion {
@@ -48,16 +48,16 @@ pub enum Divergence {
 /// Why a page can't show what a room is shown.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum UnreadableRun {
-    /// How it begins.
+    /// The run's beginning can't be read.
     Beginning(LinkError),
-    /// What was done.
+    /// One of its acts can't be read.
     Act(Sentence),
     /// It can't be carried out, or is too long.
     Run(RunError),
 }
 
 impl UnreadableRun {
-    /// What is wrong, in words that can be translated.
+    /// The error as a sentence that can be translated.
     #[must_use]
     pub fn sentence(&self) -> Sentence {
         match self {
@@ -72,7 +72,7 @@ impl RunFollower {
     /// This page as the presenter shows the table. Whoever sits at a server is asked what comes to it.
     ///
     /// # Errors
-    /// What can't be read or carried out.
+    /// The run can't be read or carried out.
     pub fn follow(
         &mut self,
         page: &AppState,
@@ -96,7 +96,7 @@ impl RunFollower {
     /// Another page of the presenter than the one that conducts: it shows all of this table that the other one does.
     ///
     /// # Errors
-    /// What can't be read or carried out.
+    /// The run can't be read or carried out.
     pub fn stand_by(
         &mut self,
         page: &AppState,
@@ -121,11 +121,11 @@ impl RunFollower {
         Ok(page)
     }
 
-    /// The same page, which conducts from now on. It begins where the room is, however far it had come; then all is
-    /// done that was wanted here meanwhile.
+    /// Returns this page as the room's conductor. It starts where the room is, however far it had
+    /// come itself, then carries out the actions that were queued here meanwhile.
     ///
     /// # Errors
-    /// What can't be read or carried out: then it can't conduct.
+    /// The run can't be read or carried out: then the page can't conduct.
     pub fn take_over(
         &mut self,
         page: &AppState,
@@ -142,7 +142,7 @@ impl RunFollower {
         self.answered = Some(question_of(shown));
     }
 
-    /// What has been answered here does not count: if it is still open, it is asked again.
+    /// Forgets the answer given here: if the question is still open, it is asked again.
     pub fn ask_again(&mut self) {
         self.answered = None;
     }
@@ -197,7 +197,7 @@ pub(super) fn seats_at(room: &Room, table: u8) -> ServerSet {
     room.seats_at(table).filter_map(|seat| ServerId::new(seat.server.into())).collect()
 }
 
-/// What has come to one of these seats, if it is the one that is asked.
+/// The command that waits for an answer, if it waits at one of `seats`.
 fn asked(run: &Run, waits: &str, seats: ServerSet) -> Result<Option<Command>, UnreadableRun> {
     let Some((server, call)) = waits.split_once(' ') else {
         return Ok(None);

@@ -1,11 +1,11 @@
-//! Who is ahead of those that play the same game side by side.
+//! Finds which of the tables that play the same game side by side is ahead.
 
 use cluster::{Cluster, Safety};
 
 /// The place of the cluster that has come further than all others; `None` while no single one has.
 ///
-/// More committed entries are further; with as many, who has a leader. Nothing counts where a safety property has
-/// fallen.
+/// More committed entries win; having a leader breaks a tie. A cluster that has violated a safety
+/// property counts as having made no progress.
 pub fn ahead<'a>(clusters: impl IntoIterator<Item = &'a Cluster>) -> Option<usize> {
     let progress: Vec<(usize, bool)> = clusters.into_iter().map(progress).collect();
     let furthest = progress.iter().max()?;

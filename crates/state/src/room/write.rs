@@ -1,4 +1,5 @@
-//! What a presenter's page tells its room of a table: the run, line by line, and what of it is shown.
+//! Sending a table from the presenter's page to its room: the run, line by line, and how much of it
+//! is shown.
 
 use cluster::history::{Act, Branch, Run};
 use cluster::{Cluster, Command};
@@ -11,7 +12,7 @@ use crate::AppState;
 /// The most bytes of acts in one message; the rest comes with the next.
 const MAX_EDIT_BYTES: usize = 40_000;
 
-/// What comes by itself, where it has stopped at a seat.
+/// The word for a `Command::Step` that waits at a seat: the next event, which comes by itself.
 pub(super) const BY_ITSELF: &str = "step";
 
 /// Writes down what a presenter's page shows, for the others in the room: what they know already is not
@@ -41,8 +42,8 @@ pub fn checksum(cluster: &Cluster) -> String {
 }
 
 impl RunWriter {
-    /// What the room has to be told of a table that this page shows at a virtual time; `None` if it
-    /// knows it all.
+    /// The update that the room needs about a table that this page shows at a virtual time; `None`
+    /// if the room is up to date.
     ///
     /// # Errors
     /// Why it can't be told.

@@ -1,8 +1,8 @@
-//! What the address asks for is had, or told.
+//! Options in the page's address are applied, or reported as mistakes.
 
 use state::{AddressMistake, AddressOptions, page_in_address, read_address};
 
-/// What an address such as `servers=3&lang=ru` comes to; the mistakes as `asked: possible`.
+/// Parses an address such as `servers=3&lang=ru`; the mistakes read `asked: possible`.
 fn read(address: &str) -> (AddressOptions, Vec<String>) {
     let (options, mistakes) = read_address(|name| {
         let words = address.split('&').filter_map(|word| word.split_once('='));

@@ -1,4 +1,4 @@
-//! What is chosen on the page and doesn't touch the cluster.
+//! Choices on the page that don't affect the cluster.
 
 use cluster::Command;
 use state::{Action, ClockAction, ClusterAction, Panel, SPEEDS, TravelAction, UiAction};

@@ -231,7 +231,7 @@ fn a_notice_stays_while_the_clock_runs() {
     page.does(ClockAction::Slower);
 }
 
-/// Whoever asks for 1 : 30 gets it, not the step that is nearest.
+/// Asking for 1 : 30 gives exactly that speed, not the nearest preset one.
 #[test]
 fn time_is_as_slow_as_was_asked_for_and_goes_on_in_steps() {
     let page = Page::of(3);
@@ -245,7 +245,7 @@ fn time_is_as_slow_as_was_asked_for_and_goes_on_in_steps() {
     assert_eq!((at(1).at_speed_end(), at(1_000).at_speed_end()), ((false, true), (true, false)));
 }
 
-/// What a troublemaker does are acts like any other: whoever gets the run needs no troublemaker.
+/// A troublemaker's acts are recorded like any other: replaying the run needs no troublemaker.
 #[test]
 fn a_troublemaker_acts_while_the_clock_runs_and_mends_when_it_leaves() {
     let mut page = Page::of(5);

@@ -25,7 +25,7 @@ fn letting_go_leaves_a_clock_that_stood_standing() {
     assert!(!page.0.is_holding() && !page.0.is_playing());
 }
 
-/// Who went step by step meanwhile goes on so.
+/// A reader who stepped during the hold goes on stepping after it.
 #[test]
 fn letting_go_after_steps_leaves_the_clock_standing() {
     for action in [Action::Clock(ClockAction::Step), Action::Travel(TravelAction::Back)] {

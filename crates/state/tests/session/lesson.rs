@@ -62,7 +62,7 @@ fn server(number: usize) -> ServerId {
     ServerId::new(number).expect("a server's number")
 }
 
-/// What can be seen of a session that a step back has to bring back.
+/// The visible state of a session that a step back has to restore.
 fn seen(session: &AppState) -> impl PartialEq + std::fmt::Debug + use<> {
     let reading = session.reading().expect("a lesson is open");
     (reading.page(), reading.steps(), session.place(), session.cluster().clone())
@@ -293,7 +293,7 @@ fn what_a_step_does_is_shown_and_can_be_skipped() {
     assert!(!back.is_off_the_path());
 }
 
-/// What is shown belongs to the run that is left.
+/// The step that is being shown belongs to the old run.
 #[test]
 fn another_run_ends_what_is_shown() {
     let mut session = reader();
@@ -342,7 +342,7 @@ fn a_line_that_fails_is_told_with_its_number() {
     assert!(notice.contains("line: 24"), "{notice}");
 }
 
-/// The same lesson, with the reader at S2's seat from the first page on.
+/// A reader of the test lesson who has S2's seat from the first page on.
 fn seated() -> AppState {
     let text = TEXT.replace("timeout S1\n", "timeout S1\nask S2\n");
     let lesson = Rc::new(lesson::read("t", &text).expect("it is in order"));

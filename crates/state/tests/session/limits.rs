@@ -99,7 +99,7 @@ fn where_events_are_full_the_clock_stops_and_the_past_is_there() {
     assert_eq!(page.0.saved().run.moments, MAX_MOMENTS);
 }
 
-/// What is on the table, without its times.
+/// The state of the nodes and of the messages under way, without times.
 fn table(page: &Page) -> impl PartialEq + std::fmt::Debug + use<> {
     let servers = page.cluster().nodes().iter().map(|node| {
         let role = node.server().map(|server| (server.role().kind().name(), server.known_leader()));

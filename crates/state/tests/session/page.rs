@@ -18,7 +18,7 @@ impl Page {
         Self(session.after(ClockAction::Animate(false)))
     }
 
-    /// The same, with steps shown as motion.
+    /// Like `of`, with animated steps.
     pub fn animated(servers: usize) -> Self {
         let mut page = Self::of(servers);
         page.does(ClockAction::Animate(true));
@@ -109,7 +109,7 @@ impl Page {
     }
 }
 
-/// The same cluster in this mode.
+/// A copy of the cluster, switched to this mode.
 pub fn in_mode(cluster: &Cluster, mode: Mode) -> Cluster {
     let mut cluster = cluster.clone();
     let command = if mode == Mode::Hold { Command::Hold } else { Command::Flow };

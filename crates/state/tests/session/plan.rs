@@ -47,8 +47,8 @@ pub(super) fn following(catalog: &Rc<Catalog>, plan: &str) -> AppState {
 /// Where a lesson is, and the table.
 type Read = ((String, usize, (usize, usize)), u64, Rc<Cluster>);
 
-/// What somebody sees who leads: what comes next and, where the plan does not lie over it, the lesson and
-/// the table.
+/// The presenter's view: the next move forward and, unless the plan covers them, the lesson and the
+/// table.
 fn seen(session: &AppState) -> (Option<Forward>, Option<Read>) {
     let read = session.reading().filter(|_| session.panel != Some(Panel::Plan)).map(|reading| {
         let place = (reading.lesson().slug.clone(), reading.page(), reading.steps());
@@ -139,7 +139,7 @@ fn figure_8_takes_at_most_25_presses() {
     assert!(presses <= 25, "{presses}");
 }
 
-/// Whatever is still being shown when the key is pressed.
+/// This holds even if an animation is still running when the key is pressed.
 #[test]
 fn where_steps_are_shown_as_motion_the_same_two_keys_lead_as_far() {
     let start = on_the_plan(&catalog("en"), ROLE_PLAY).after(ClockAction::Animate(true));
@@ -213,7 +213,7 @@ fn back_from_a_lesson_opened_by_itself_leads_to_the_end_of_the_one_before() {
     assert!(seen(&back.after(TravelAction::Redo)) == seen(&opened));
 }
 
-/// What the page asks at a seat is answered by the key as well, once the reader has chosen.
+/// The forward key also submits the answer at a seat, once the reader has chosen one.
 #[test]
 fn forward_gives_the_answer_that_the_reader_has_chosen() {
     let mut session = on_the_plan(&catalog("en"), "game-1");

@@ -63,7 +63,7 @@ fn who_reads_alone_may_pass_a_question() {
     assert_eq!((seen(&session).0, first_tries(&session)), (2, (0, 0)));
 }
 
-/// Whoever leads a room is never stuck, and what was only shown counts for nobody.
+/// A presenter is never stuck, and an answer that was only revealed scores for nobody.
 #[test]
 fn for_a_room_the_key_that_leads_on_shows_the_answer_first_and_back_hides_it_again() {
     let mut session = reader().after(LessonAction::Present(true));
@@ -152,7 +152,8 @@ fn the_lesson_before_is_left_at_its_end_where_nothing_is_asked() {
     assert_eq!((seen(&back).0, back.forward()), (2, Some(Forward::NextLesson(next))));
 }
 
-/// What is asked once more belongs to a table from before; it is asked anew from the end of the lesson.
+/// A repeated question belongs to an earlier state of the table; after a reload it is asked anew
+/// from the end of the lesson.
 #[test]
 fn a_reload_while_a_question_is_asked_once_more_leaves_the_lesson_open() {
     let mut session = chosen(&reader(), &[0, 1]);

@@ -1,4 +1,4 @@
-//! Whatever is done to a page in whatever order: it goes on, and every step can be taken back.
+//! Random actions in random order: the page keeps working, and every step can be taken back.
 
 use cluster::{Cluster, Command, EnvelopeId, Mode, Settings};
 use lesson::seat::{Answer, SeatResponse};
@@ -14,7 +14,7 @@ use support::{granted, s, servers, value};
 
 use super::page::in_mode;
 
-/// What is done: of which kind, and with two numbers that stand for whatever is there.
+/// A random action: its kind, and two numbers that select its arguments from those available.
 pub type Choice = (u8, u8, u8);
 
 const KINDS: u8 = 54;
@@ -153,7 +153,7 @@ fn any_session() -> impl Strategy<Value = AppState> {
     )
 }
 
-/// The same sequences in every run, unless the environment asks for others.
+/// A fixed seed, so that every test run has the same sequences, unless the environment sets another.
 fn config() -> ProptestConfig {
     let config = ProptestConfig::default();
     let rng_seed = match config.rng_seed {
@@ -174,7 +174,7 @@ fn assert_past_is_a_chain(session: &AppState) {
     }
 }
 
-/// What is at hand of the past is what the run that is looked at gives.
+/// Asserts that the cached recent moments match a replay of the current branch.
 fn assert_past_is_of_the_run(session: &AppState) {
     let past = session.past();
     let first = session.place() - past.len() as u64;

@@ -10,7 +10,7 @@ use state::{Action, AppState, ClusterAction, Forward, LessonAction, SeatAction, 
 
 use super::lesson::{lessons, reader};
 
-/// What somebody does to the cluster who does what a line says; `None` if that is not possible now.
+/// The commands that a reader gives to follow an instruction; `None` if that is not possible now.
 fn acts_of(command: &Instruction, cluster: &Cluster) -> Option<Vec<Command>> {
     let mut runner = Runner::new();
     runner.adopt(cluster.clone());
@@ -67,13 +67,13 @@ fn trouble(mut session: AppState) -> Option<String> {
         .then(|| format!("at {:?}: {:?}", place(&session), session.notice))
 }
 
-/// The same as a line that is typed.
+/// Does an act by typing it as a script line.
 fn typed(session: AppState, act: &Instruction) -> AppState {
     session.after(Action::play_lines(&act.to_string()))
 }
 
-/// The same in the other way that the page has for it, if it has one: a split link by link, a request on
-/// the leader's sheet, its crash by the button that names nobody.
+/// Does an act in the page's other way, if it has one: a split link by link, a request on the
+/// leader's sheet, the leader's crash by the button that names no server.
 fn by_other_hand(session: AppState, act: &Command) -> AppState {
     let leader = session.cluster().leader();
     match act {

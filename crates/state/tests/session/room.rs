@@ -259,7 +259,7 @@ impl Conducted {
         self.room.participants.values().map(|it| (it.right, it.answered)).collect()
     }
 
-    /// Whom S3 has given its vote.
+    /// The candidate that S3 has voted for.
     fn vote(&self) -> Option<ServerId> {
         self.page.cluster().nodes()[2].persistent().voted_for
     }

@@ -190,7 +190,7 @@ fn a_step_back_takes_a_question_back_and_undo_the_delivery() {
     assert!(!is_asked(&page));
 }
 
-/// What comes back when the page is loaded again.
+/// The page after a reload: stored as text and restored.
 fn reloaded(page: &Page) -> Page {
     let text = page.0.stored().to_text().expect("it can be kept").text;
     let stored = Stored::from_text(&text).expect("what is kept can be read");

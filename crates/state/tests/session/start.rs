@@ -11,7 +11,7 @@ use support::s;
 
 use super::page::Page;
 
-/// What a virtual span takes on the wall at the default speed, five seconds at most.
+/// The virtual time that passes in five wall-clock seconds at the default speed.
 const FIVE_SECONDS_AT_1_100_US: Micros = 50_000;
 
 #[test]

@@ -24,8 +24,8 @@ fn story_opened(lang: &str) -> AppState {
     fresh().after(LessonAction::Open(story(lang), 0))
 }
 
-/// What the page does while nobody does anything: it waits, or lets the clock run. How long that takes, in
-/// milliseconds; `None` if nothing comes by itself.
+/// Lets the story go on unattended: the page waits, or runs the clock. Also returns how long that
+/// takes, in milliseconds; `None` if nothing comes by itself.
 fn goes_on(session: AppState) -> (AppState, Option<u64>) {
     if let Some(pause) = session.story_goes_on_in() {
         return (session.after(LessonAction::TellOn), Some(pause.into()));

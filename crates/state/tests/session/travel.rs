@@ -289,7 +289,7 @@ fn what_a_rule_forbade_happens_in_another_future() {
     assert_eq!((page.cluster(), page.0.history().branch().id()), (&before, run.id()));
 }
 
-/// Who acts in the past is told that nothing is lost.
+/// A reader who acts in the past is told that the old branch is kept.
 #[test]
 fn a_new_future_is_told_once() {
     let (mut page, leader) = Page::with_leader(3);

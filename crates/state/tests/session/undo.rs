@@ -16,8 +16,8 @@ use support::{s, servers};
 use super::lesson::TEXT;
 use super::page::Page;
 
-/// What somebody has made: the futures with their names and bookmarks, the script, the lesson, and
-/// what is chosen and prepared.
+/// The reader's work, as text: the branches with their names and bookmarks, the script, the lesson,
+/// and the choices and preparations.
 fn made(page: &Page) -> String {
     let session = &page.0;
     let branches = session.history().branches().into_iter();
@@ -38,7 +38,7 @@ fn made(page: &Page) -> String {
     format!("{branches:?} {reading:?} {program:?} {chosen:?} {typed:?}")
 }
 
-/// The same without the futures that came of what was taken back: they stay.
+/// Like `made`, plus the cluster and the place, but without the branches: undo keeps those.
 fn table(page: &Page) -> (String, u64) {
     let made = made(page);
     let after_branches = made.rsplit_once("] ").map_or(made.as_str(), |(_, rest)| rest);
@@ -118,7 +118,7 @@ fn a_bookmark_costs_one_key() {
     costs_one_key_later(&mut page, Action::Branch(BranchAction::RemoveBookmark(place)));
 }
 
-/// Who gives the name that is there has not done anything.
+/// Giving a branch or a bookmark the name it already has is not an act.
 #[test]
 fn what_changes_no_name_is_no_act() {
     let (mut page, _) = Page::with_leader(5);
@@ -248,7 +248,7 @@ fn steps_of_a_lesson_are_taken_back_and_done_again() {
     }
 }
 
-/// What a lesson asks for is a step of it, and one key takes both back.
+/// An act that a lesson asks for is also a step of it, and one key undoes both.
 #[test]
 fn what_a_lesson_asks_for_costs_one_key() {
     let mut page = Page(Page::of(5).0.after(LessonAction::Open(lesson("terms"), 1)));
@@ -291,7 +291,7 @@ fn another_future_costs_one_key() {
     costs_one_key(&mut page, Action::Branch(BranchAction::LookAt(old)));
 }
 
-/// Who looks at the past and slips finds it as it was: with all that came then.
+/// Undoing a slip made in the past restores the branch with all its later moments.
 #[test]
 fn a_slip_in_the_past_leaves_its_future() {
     let (mut page, _) = Page::with_leader(5);
@@ -310,7 +310,7 @@ fn a_slip_in_the_past_leaves_its_future() {
     }
 }
 
-/// What was taken back doesn't come again by itself, either when only a part is done again.
+/// An undone act is not replayed by the clock, even when only some of the acts are redone.
 #[test]
 fn what_stays_taken_back_does_not_come_by_itself() {
     let (mut page, leader) = Page::with_leader(5);
@@ -376,7 +376,7 @@ fn the_past_of_a_new_future_is_found_again() {
     costs_one_key(&mut page, Action::Branch(BranchAction::LookAt(first)));
 }
 
-/// What is still being shown hasn't happened; it is told all the same.
+/// A delivery that is still being animated hasn't happened yet; undo reports it all the same.
 #[test]
 fn a_note_that_is_being_handed_over_stays() {
     let mut page = Page::held_election();

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use text::{ENGLISH, Key, Texts, key};
 
-/// What a source asks a text with, before the name of the text.
+/// The macro call that precedes a text's key in the source code.
 const ASKS: &str = "key!(";
 
 fn sources(folder: &Path) -> Vec<PathBuf> {

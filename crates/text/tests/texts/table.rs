@@ -45,7 +45,8 @@ fn a_table_knows_its_language_and_two_have_every_text() {
     assert_eq!(missing().count(), 0);
 }
 
-/// What is drawn before the rest of the program is there: all but the parts that `src/deferred/part.rs` names.
+/// The first picture is drawn before the rest of the program is loaded: all but the parts that
+/// `src/deferred/part.rs` names.
 #[test]
 fn the_first_picture_speaks_no_text_that_comes_later() {
     let parts = ["why", "evidence", "script_bar", "keys", "keep", "files"];

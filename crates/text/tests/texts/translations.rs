@@ -19,14 +19,14 @@ const LANGUAGES: [(&str, &str, &[&str]); 2] = [
 /// All plural forms that languages have.
 const FORMS: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
 
-/// What a text names.
+/// The variables that a text uses.
 #[derive(Default)]
 struct Names {
     /// All of it.
     given: BTreeSet<String>,
-    /// What is to be read, and not only chosen by.
+    /// Those that are printed, and not only used to select a variant.
     shown: BTreeSet<String>,
-    /// What choices go by, and the keys of their ways.
+    /// The selector of each choice, and the keys of its variants.
     choices: Vec<(String, BTreeSet<String>)>,
 }
 
@@ -80,7 +80,7 @@ fn names(source: &'static str) -> BTreeMap<String, Names> {
         .collect()
 }
 
-/// What is in the file of English about a text, to be translated.
+/// The source of a text in the English file, to be translated.
 fn english(key: &str) -> String {
     let mut lines = ENGLISH.lines().skip_while(|line| !line.starts_with(&format!("{key} =")));
     let first = lines.next().unwrap_or_default().to_owned();
@@ -132,7 +132,7 @@ fn a_translation_names_what_english_names() {
     }
 }
 
-/// What is wrong with the ways of a choice: some that never come, or a plural form that is not there.
+/// The fault in a choice's variants, if any: one that is never selected, or a missing plural form.
 fn wrong_with(
     ways: &BTreeSet<String>,
     words: &BTreeSet<&String>,

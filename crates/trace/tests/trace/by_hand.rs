@@ -1,4 +1,4 @@
-//! What a step of ours is to `raft.tla`, one by one.
+//! How each of our steps maps to `raft.tla`, one by one.
 
 use serde_json::{Value, json};
 

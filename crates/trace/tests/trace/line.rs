@@ -19,7 +19,7 @@ pub enum Body {
     AppendEntriesReply { success: bool, match_index: usize },
 }
 
-/// What a line says of a server.
+/// A server's state, as a trace line gives it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct State {
     pub term: u64,

@@ -12,7 +12,7 @@ pub fn traced(script: &str) -> Result<Vec<String>, String> {
     Ok(lines.into_iter().map(|(_, line)| line).collect())
 }
 
-/// The same, each with the number of the line of the script that it comes of.
+/// The lines of the trace of a script, each with the number of the script line that caused it.
 pub fn traced_by_line(script: &str) -> Result<Vec<(usize, String)>, String> {
     let mut runner = Runner::new();
     let mut tracer = Tracer::new(runner.cluster().nodes().len());
@@ -29,7 +29,7 @@ pub fn traced_by_line(script: &str) -> Result<Vec<(usize, String)>, String> {
     Ok(trace)
 }
 
-/// The same, as JSON.
+/// The lines of the trace of a script, as JSON.
 pub fn lines(script: &str) -> Vec<Value> {
     let lines = traced(script).unwrap_or_else(|error| panic!("{error}\n{script}"));
     lines.iter().map(|line| serde_json::from_str(line).expect("a line is JSON")).collect()

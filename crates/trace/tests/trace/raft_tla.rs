@@ -376,7 +376,7 @@ impl Model {
 }
 
 impl Server {
-    /// What a line says of it.
+    /// This server's state, as a trace line would give it.
     pub fn shown(&self) -> State {
         let role = match self.state {
             Role::Follower => "follower",

@@ -1,4 +1,4 @@
-//! What can't be traced, and how that is told.
+//! Scripts that can't be traced, and their error messages.
 
 use super::play::traced;
 

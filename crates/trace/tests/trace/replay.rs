@@ -97,7 +97,7 @@ fn kind(line: &Line) -> String {
     format!("{}{}", line.e, mtype.unwrap_or_default())
 }
 
-/// What the specification holds about a server is what the server holds.
+/// Asserts that the specification's state of each server equals the real server's.
 fn compare(model: &Model, cluster: &Cluster) {
     for node in cluster.nodes().iter().filter(|node| !node.is_crashed()) {
         let server = node.server().expect("who is not crashed is there");

@@ -148,7 +148,7 @@ fn check_refuses_a_reply_that_nobody_gave_at_its_line() {
     assert_eq!(first_wrong(&lines), Some((nth + 1, "message-was-sent")));
 }
 
-/// What says that a server acted, and is not only about a message.
+/// The trace actions that say that a server acted, and are not only about a message.
 const ACTS: [&str; 4] = ["Timeout", "BecomeLeader", "Commit", "Propose"];
 
 #[test]
