@@ -4,7 +4,7 @@ use std::{
     env, fmt,
     io::{self, BufRead, BufReader, Write},
     path::PathBuf,
-    process::{Child, Command, ExitStatus, Stdio},
+    process::{self, Child, Command, ExitStatus, Stdio},
 };
 
 use anyhow::{Context, Result, bail};
@@ -106,6 +106,13 @@ pub fn prepend_path(command: &mut Command, folders: &[PathBuf]) {
 /// has no sandbox.
 pub fn is_root() -> bool {
     output(Command::new("id").arg("-u")).is_some_and(|id| id.trim() == "0")
+}
+
+/// From now on neither we nor the programs that we start push a working thread off its core when we wake up:
+/// Linux's policy `SCHED_BATCH`. Where there is none, or it is refused, all stays as it is.
+pub fn prefer_throughput() {
+    let us = process::id().to_string();
+    succeeds(Command::new("chrt").args(["--batch", "--all-tasks", "--pid", "0", &us]));
 }
 
 fn check(command: &Command, status: ExitStatus) -> Result<()> {

@@ -365,6 +365,8 @@ fn release(session: &mut Session) -> Result<()> {
 fn browser(session: &mut Session) -> Result<()> {
     // The host as its own tests have it: `cargo build` would choose other features, and build all again.
     shell::run(&mut session.cargo(&["test", "--workspace", "--test", "program", "--no-run"]))?;
+    // A browser's threads wake each other for every message: that costs a twentieth of the time.
+    shell::prefer_throughput();
     let server = StaticServer::start(project::dist_dir())?;
     let driver = Driver::start()?;
     // The whole workspace, so that what the native tests were built with serves again.
