@@ -38,7 +38,7 @@ fn check(page: &Page, when: &str) {
 fn has_plain_names(page: &Page) -> bool {
     let script = concat!(
         include_str!("scripts/plain.js"),
-        "return [...document.querySelectorAll('button, [role]')]
+        "return [...document.querySelectorAll('button, input, [role]')]
              .filter((it) => it.checkVisibility({ visibilityProperty: true }))
              .map((it) => [plainRole(it), plainName(it)])
              .filter(([role, name]) => role && name);"

@@ -162,8 +162,8 @@ impl Browser {
         understand(&answer, script)
     }
 
-    /// The same for a script that takes and gives no elements, in the window's own page. It is one question to the
-    /// browser, where WebDriver's takes three and brings a library along each time.
+    /// The same for a script that takes and gives no elements, in the window's own page. It takes three questions
+    /// to the browser, where WebDriver's takes five and brings a library along each time.
     ///
     /// # Panics
     /// If it throws, does not answer in time, or answers something else.

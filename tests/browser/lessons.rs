@@ -7,7 +7,7 @@ use lesson::{Catalog, Lesson, read};
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::page::{LAPTOP, PHONE, Page, Screen};
+use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, Screen};
 
 /// Steps are taken at once.
 const STILL: &[(&str, &str)] = &[("prefers-reduced-motion", "reduce")];
@@ -271,11 +271,13 @@ fn the_head_of_the_list_fits_on_every_screen() {
     let cut_off = "return [...document.querySelectorAll('.lessons .panel-top > *')]
         .filter((it) => it.getBoundingClientRect().right > innerWidth || it.scrollWidth > it.clientWidth)
         .map((it) => it.outerHTML);";
-    for screen in [LAPTOP, PHONE] {
-        for lang in ["en", "ru", "zh"] {
-            let page = Page::open_on(screen, &format!("lang={lang}"));
-            page.press(&["e"]);
-            page.find("searchbox", "");
+    for lang in ["en", "ru", "zh"] {
+        let page = Page::open_on(LAPTOP, &format!("lang={lang}"));
+        page.press(&["e"]);
+        page.find("searchbox", "");
+        for screen in [LAPTOP, PHONE] {
+            page.resize(screen);
+            page.state();
             let cut_off: Vec<String> = page.script(cut_off, &[]);
             assert!(cut_off.is_empty(), "{lang} at {screen:?}: {cut_off:#?}");
         }
@@ -325,10 +327,12 @@ fn a_lesson_fits_on_every_screen() {
         return !!lesson && lesson.width > 200 && way.bottom <= lesson.bottom + 1
             && lesson.right <= innerWidth + 1 && lesson.bottom <= innerHeight + 1
             && document.documentElement.scrollWidth <= innerWidth;";
-    for screen in [Screen { width: 1920, height: 1080, touch: false }, LAPTOP, PHONE] {
-        for lang in ["en", "ru", "zh"] {
-            let page = Page::open_with(screen, STILL, &format!("lang={lang}&lesson=game-2"));
-            wait_for(&page, "game-2", 1);
+    for lang in ["en", "ru", "zh"] {
+        let page = Page::open_with(PROJECTOR, STILL, &format!("lang={lang}&lesson=game-2"));
+        wait_for(&page, "game-2", 1);
+        for screen in [PROJECTOR, LAPTOP, PHONE] {
+            page.resize(screen);
+            page.state();
             let fits: bool = page.script(covered, &[]);
             assert!(fits, "{lang} at {screen:?}");
         }

@@ -331,7 +331,8 @@ impl Page {
         self.browser.devtools("Page.addScriptToEvaluateOnNewDocument", script);
     }
 
-    /// From here on the browser asks nobody where to put what is saved.
+    /// From here on the browser asks nobody where to put what is saved. The next test does not inherit the folder:
+    /// the driver resets it whenever it turns to another window.
     pub fn save_into(&self, folder: &Path) {
         self.browser.devtools(
             "Browser.setDownloadBehavior",
@@ -949,7 +950,7 @@ impl<'a> Element<'a> {
 
     /// Runs a script that knows it as `element`; its own arguments begin with the second.
     fn ask<T: DeserializeOwned>(&self, script: &str, arguments: &[Value]) -> T {
-        let stale = json!(format!("{} was drawn anew since it was found", self.name));
+        let stale = json!(self.stale_complaint());
         let script = format!(
             "const element = elementOf(arguments[0]); if (!element) throw Error({stale});\n{script}"
         );
@@ -962,9 +963,12 @@ impl<'a> Element<'a> {
         ElementId::from_json(&self.page.browser.script(&script, &[self.handle.into()]))
     }
 
+    fn stale_complaint(&self) -> String {
+        format!("{} was drawn anew since it was found", self.name)
+    }
+
     fn do_it(&self, command: &str, arguments: &Value) {
-        let id =
-            self.id().unwrap_or_else(|| panic!("{} was drawn anew since it was found", self.name));
+        let id = self.id().unwrap_or_else(|| panic!("{}", self.stale_complaint()));
         let done = self.page.act(&format!("element/{id}/{command}"), arguments);
         done.unwrap_or_else(|failure| panic!("{}: {failure}", self.name));
     }

@@ -82,6 +82,13 @@ fn place_of_stage(page: &Page, stage: &str) -> (Option<(String, String)>, String
 }
 
 #[test]
+fn it_says_that_a_link_leads_nobody_to_a_file() {
+    let page = Page::open_file(LAPTOP, "?seed=42");
+    page.press(&["u"]);
+    page.until("it offers to save", |page| page.body().contains("Save the run instead"));
+}
+
+#[test]
 fn it_asks_nobody() {
     let page = Page::open_file(LAPTOP, "?seed=42");
     let refused: bool =

@@ -1,7 +1,9 @@
 // Role and name of an element where its markup leaves no doubt; else nothing. Before each answer of its own the
 // browser styles the whole page anew. `access.rs` holds these against the browser's.
 const isExposed = (element) => !element.closest("[inert], [aria-hidden=true]");
-const plainRole = (element) => isExposed(element) && (element.role === "img" ? "image" : element.role ?? (element.matches("button") && "button"));
+const ROLES = { button: "button", "input[type=number]": "spinbutton", "input[type=text]:not([list])": "textbox" };
+const ownRole = (element) => ROLES[Object.keys(ROLES).find((kind) => element.matches(kind))];
+const plainRole = (element) => isExposed(element) && (element.role === "img" ? "image" : element.role ?? ownRole(element));
 // The texts in a node that are read out.
 const spoken = (node) => {
   if (node instanceof Text) return [node.data.trim()].filter(Boolean);
@@ -11,6 +13,8 @@ const spoken = (node) => {
 const plainName = (element) => {
   if (!isExposed(element) || element.hasAttribute("aria-labelledby")) return "";
   if (element.ariaLabel) return element.ariaLabel;
-  const texts = element.localName === "button" && !element.querySelector("[aria-label]") ? spoken(element) : [];
+  if (!ownRole(element)) return "";
+  const namesakes = element.labels.length ? [...element.labels] : [element];
+  const texts = namesakes.some((it) => it.querySelector("[aria-label]")) ? [] : namesakes.flatMap(spoken);
   return texts.length === 1 ? texts[0] : "";
 };
