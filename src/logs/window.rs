@@ -7,6 +7,7 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::ui::button::Button;
+use crate::ui::latest::use_latest;
 use crate::ui::shared::use_shared;
 
 /// How far a finger or a wheel goes for one column, in CSS pixels.
@@ -104,8 +105,7 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
     // Where the next move starts from: keys and hands are quicker than what is drawn of them.
-    let window = use_mut_ref(|| props.window);
-    *window.borrow_mut() = props.window;
+    let window = use_latest(&props.window);
     let go = {
         let (window, go) = (window.clone(), props.go.clone());
         move |first: Option<Index>| {

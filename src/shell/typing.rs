@@ -1,9 +1,10 @@
 //! Browser tests that count re-renders during typing, and during actions that don't concern the stage.
 
-use cluster::Settings;
+use cluster::{Command, Settings};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
-use state::{AppState, ClockAction};
+use raft::ServerId;
+use state::{AppState, ClockAction, ClusterAction, SeatAction};
 use text::Texts;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -55,8 +56,8 @@ async fn drawn() {
     panic!("a page whose clock stands is drawn for ever");
 }
 
-/// A page whose clock stands.
-async fn page() -> Element {
+/// A page whose clock stands, after `prepare`.
+async fn page(prepare: fn(AppState) -> AppState) -> Element {
     let document = window().and_then(|window| window.document()).expect("there is a document");
     let style = document.create_element("style").expect("a style can be made");
     style.set_text_content(Some(STYLE));
@@ -64,7 +65,7 @@ async fn page() -> Element {
     let root = document.create_element("div").expect("a div can be made");
     document.body().expect("there is a body").append_child(&root).expect("it takes a div");
     let session = AppState::new(Settings::default()).expect("the defaults are right");
-    let session = session.after(ClockAction::PlayPause).after(ClockAction::Animate(false));
+    let session = prepare(session.after(ClockAction::PlayPause).after(ClockAction::Animate(false)));
     let texts = Texts::english().into();
     let props =
         AppProps { session, embedded: false, texts, late: None, deferred: Source::Here(&DEFERRED) };
@@ -90,7 +91,26 @@ async fn types(field: &HtmlInputElement, text: &str) {
 /// One test: tests run side by side, and all of them count in one place.
 #[wasm_bindgen_test]
 async fn only_what_an_action_concerns_is_drawn() {
-    let root = page().await;
+    typing_a_value_draws_its_field().await;
+    typing_an_answer_draws_no_stage().await;
+}
+
+/// The number is a part of the answer, which the buttons around it depend on.
+async fn typing_an_answer_draws_no_stage() {
+    let root = page(|session| {
+        let server = ServerId::new(3).expect("there are five");
+        session.after(SeatAction::Take(server)).after(ClusterAction::Do(Command::Timeout(server)))
+    })
+    .await;
+    let field: HtmlInputElement = find(&root, ".seat-stepper input");
+    let (before, of_stage) = (renders::so_far(), renders::of_stage());
+    types(&field, "7").await;
+    assert!(renders::so_far() > before, "the answer is taken");
+    assert_eq!((field.value().as_str(), renders::of_stage()), ("7", of_stage));
+}
+
+async fn typing_a_value_draws_its_field() {
+    let root = page(|session| session).await;
     let field: HtmlInputElement = find(&root, ".request-value");
     let notice = || find::<HtmlElement>(&root, ".notice").inner_text();
     assert_eq!(notice(), "");

@@ -1,5 +1,6 @@
 //! A server of a trace, as a sheet: what no line has told is a question mark, and what the line has changed is lit.
 
+use cluster::NodeState;
 use observed::{ObservedLog, ObservedRole, ObservedState, StateChange, role_key, voted};
 use raft::RoleKind;
 use text::{Texts, key};
@@ -39,7 +40,7 @@ impl TraceSheet<'_> {
         let change = self.change.map(|(change, _)| change.clone()).unwrap_or_default();
         let role = state.role.map(role_kind);
         let label = standing(texts, state, self.is_crashed);
-        let alive = if self.is_crashed { "crashed" } else { "up" };
+        let alive = if self.is_crashed { NodeState::Crashed } else { NodeState::Up }.name();
         let number = |known: Option<u64>| known.map_or_else(|| "?".to_owned(), |it| it.to_string());
         let lit = |is_new: bool| is_new.then_some("changed");
         html! {
