@@ -44,7 +44,7 @@ fn network(event: &NetworkEvent) -> (&'static str, Value) {
             ("lost", json!({ "note": message(note), "loss": lost(*loss) }))
         }
         NetworkEvent::Sent(note) => ("sent", sent(note)),
-        NetworkEvent::TableFull(server) => ("table-full", of(*server)),
+        NetworkEvent::NoRoom(server) => ("table-full", of(*server)),
         NetworkEvent::Duplicated(note, copy) => {
             ("duplicated", json!({ "note": note.0, "copy": copy.0 }))
         }

@@ -190,7 +190,7 @@ fn pre_vote_has_a_role_of_its_own() {
         ],
     );
     let asks = session.cluster().nodes().iter().find(|node| {
-        node.server().is_some_and(|server| server.role().kind().name() == "pre-candidate")
+        node.server().is_some_and(|server| server.role().kind() == raft::RoleKind::PreCandidate)
     });
     let drawn = draw(&session, asks.expect("somebody asks first").id());
     assert_eq!(present(&drawn), "◇ pre-candidate");

@@ -29,7 +29,7 @@ impl Cluster {
         }
         self.log_step(events, EventKind::Operator(OperatorEvent::MembersAsked(id, target)));
         for server in added.iter() {
-            self.put_to_the_table(server, events);
+            self.add_node(server, events);
         }
         self.act(id, Input::ChangeMembers(target), events);
         Ok(())
@@ -54,14 +54,14 @@ impl Cluster {
         }
         self.log_step(events, EventKind::Operator(OperatorEvent::LearnerAsked(id, change, server)));
         if is_new {
-            self.put_to_the_table(server, events);
+            self.add_node(server, events);
         }
         self.act(id, Input::ChangeLearner(change, server), events);
         Ok(())
     }
 
     /// A new server knows nobody: it waits to be told who is a member.
-    fn put_to_the_table(&mut self, id: ServerId, events: &mut Vec<Event>) {
+    fn add_node(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let server = Server::start(
             id,
             ServerSet::default(),

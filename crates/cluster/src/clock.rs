@@ -190,7 +190,7 @@ impl Cluster {
         let envelope =
             self.network.put(self.now, &self.settings, (from, to), content, origin).cloned();
         let Some(envelope) = envelope else {
-            return self.log(events, EventKind::Network(NetworkEvent::TableFull(from)));
+            return self.log(events, EventKind::Network(NetworkEvent::NoRoom(from)));
         };
         let id = envelope.id;
         self.log_with(events, || EventKind::Network(NetworkEvent::Sent(envelope)));
@@ -207,7 +207,7 @@ impl Cluster {
         let origin = Origin::CopyOf(id);
         let copy =
             self.network.put(self.now, &self.settings, (from, to), (message, reason), origin);
-        let kind = copy.map_or(EventKind::Network(NetworkEvent::TableFull(from)), |copy| {
+        let kind = copy.map_or(EventKind::Network(NetworkEvent::NoRoom(from)), |copy| {
             EventKind::Network(NetworkEvent::Duplicated(id, copy.id))
         });
         self.log(events, kind);

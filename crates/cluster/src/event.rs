@@ -78,7 +78,7 @@ pub enum NetworkEvent {
     /// A message was sent.
     Sent(Rc<Envelope>),
     /// A server's message found no room in the network, see [`MAX_ENVELOPES`](super::MAX_ENVELOPES).
-    TableFull(ServerId),
+    NoRoom(ServerId),
     /// A message was copied.
     Duplicated(EnvelopeId, EnvelopeId),
 }

@@ -212,7 +212,7 @@ impl<'a> Consequences<'a> {
         match kind {
             EventKind::Server(ServerEvent::Acted(_, event)) => self.take_effect(server, event),
             EventKind::Network(NetworkEvent::Sent(note)) => self.sent.push(note),
-            EventKind::Network(NetworkEvent::TableFull(_)) => self.unsent += 1,
+            EventKind::Network(NetworkEvent::NoRoom(_)) => self.unsent += 1,
             EventKind::Network(NetworkEvent::Duplicated(note, _)) => self.doubled.push(*note),
             EventKind::Client(ClientEvent::SentOn(_, leader, _)) => self.sent_on = Some(*leader),
             EventKind::Client(ClientEvent::NoLeaderKnown(..)) => self.knows_no_leader = true,

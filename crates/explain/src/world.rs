@@ -35,7 +35,7 @@ fn network(teller: &Teller<'_>, event: &NetworkEvent) -> Option<Explanation> {
             Some(Explanation::of(texts.with(key!("tell-forged"), &way(note))).key())
         }
         NetworkEvent::Duplicated(note, _) => Some(copied(teller, *note)),
-        NetworkEvent::Delivered(_) | NetworkEvent::TableFull(_) => None,
+        NetworkEvent::Delivered(_) | NetworkEvent::NoRoom(_) => None,
     }
 }
 

@@ -2,7 +2,8 @@
 //!
 //! The words are those of `static/texts/en.ftl`; here is which of them are said, and what they name.
 //! The page tells a sentence in its language; printed, which takes the feature `english`, it is
-//! English. Both fill it in alike.
+//! English. Both fill it in alike. Errors of `raft` and `cluster`, which know no texts, print by their
+//! own `Display`: transcripts hold those words.
 
 #[cfg(feature = "english")]
 use std::{fmt, sync::OnceLock};

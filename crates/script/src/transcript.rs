@@ -60,7 +60,7 @@ fn network(event: &NetworkEvent) -> String {
             format!("lost {}: {}", note_text(note), loss_text(*loss))
         }
         NetworkEvent::Sent(note) => sent(note),
-        NetworkEvent::TableFull(server) => {
+        NetworkEvent::NoRoom(server) => {
             format!("the table is full: a note of {server} is lost")
         }
         NetworkEvent::Duplicated(note, copy) => {

@@ -1,8 +1,8 @@
 //! One server alone: the test is everybody else.
 
 use raft::{
-    Config, Effect, Index, Input, Leader, Message, Micros, Persistent, Role, Rule, Server,
-    ServerId, ServerSet, StepEvent, Term, Timer,
+    Config, Effect, Index, Input, Leader, Message, Micros, Persistent, Role, RoleKind, Rule,
+    Server, ServerId, ServerSet, StepEvent, Term, Timer,
 };
 use rand_pcg::Pcg32;
 
@@ -63,7 +63,7 @@ impl Lone {
     pub fn candidate(count: usize, term: Term, log: &[Term]) -> Self {
         let mut lone = Self::with(count, super::sheet(term - 1, None, log));
         lone.run_out(Timer::Election);
-        assert_eq!((lone.role(), lone.term()), ("candidate", term));
+        assert_eq!((lone.role(), lone.term()), (RoleKind::Candidate, term));
         lone
     }
 
@@ -173,8 +173,8 @@ impl Lone {
         applied.collect()
     }
 
-    pub fn role(&self) -> &'static str {
-        self.server.role().kind().name()
+    pub fn role(&self) -> RoleKind {
+        self.server.role().kind()
     }
 
     pub fn term(&self) -> Term {

@@ -7,8 +7,8 @@ use cluster::{
     Settings,
 };
 use raft::{
-    Index, Leader, Message, MessageKind, Micros, Persistent, Server, ServerId, ServerSet, Term,
-    Timer,
+    Index, Leader, Message, MessageKind, Micros, Persistent, RoleKind, Server, ServerId, ServerSet,
+    Term, Timer,
 };
 
 use super::{s, terms};
@@ -139,7 +139,7 @@ impl Table {
         };
         self.cluster.nodes().iter().filter_map(|node| node.up()).all(|server| {
             server.current_term() == leader.current_term()
-                && (server.id() == leader.id() || server.role().kind().name() == "follower")
+                && (server.id() == leader.id() || server.role().kind() == RoleKind::Follower)
                 && server.persistent().log == leader.persistent().log
         })
     }
@@ -160,8 +160,8 @@ impl Table {
         self.cluster.node(s(number)).expect("there is such a server")
     }
 
-    pub fn role(&self, number: usize) -> &'static str {
-        self.server(number).role().kind().name()
+    pub fn role(&self, number: usize) -> RoleKind {
+        self.server(number).role().kind()
     }
 
     pub fn term(&self, number: usize) -> Term {

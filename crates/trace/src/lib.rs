@@ -258,7 +258,7 @@ impl Tracer {
             }
             EventKind::Operator(OperatorEvent::Set(settings)) => check_settings(settings)?,
             EventKind::Server(ServerEvent::TimedOut(..))
-            | EventKind::Network(NetworkEvent::TableFull(_))
+            | EventKind::Network(NetworkEvent::NoRoom(_))
             | EventKind::Operator(
                 OperatorEvent::Crashed(_)
                 | OperatorEvent::Paused(_)

@@ -154,7 +154,7 @@ pub fn concerned(event: &Event) -> ServerSet {
             | ServerEvent::Acted(server, _)
             | ServerEvent::Disk(server, _),
         )
-        | EventKind::Network(NetworkEvent::TableFull(server))
+        | EventKind::Network(NetworkEvent::NoRoom(server))
         | EventKind::Operator(
             OperatorEvent::Crashed(server)
             | OperatorEvent::Restarted(server)

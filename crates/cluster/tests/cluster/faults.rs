@@ -1,6 +1,7 @@
 //! Crash, restart, pause and resume; timers by hand.
 
 use cluster::{Command, EventKind, Loss, NetworkEvent, Node, OperatorEvent, ServerEvent};
+use raft::RoleKind::{Candidate, Follower};
 use raft::{Effect, MessageKind, Timer};
 use support::table::Table;
 use support::{request, s, sheet};
@@ -26,7 +27,7 @@ fn a_crash_leaves_what_is_written_down_and_nothing_else() {
             [EventKind::Operator(OperatorEvent::Restarted(s(server)))]
         );
         assert_eq!(*table.server(server).persistent(), written);
-        assert_eq!(table.role(server), "follower");
+        assert_eq!(table.role(server), Follower);
     }
 }
 
@@ -89,7 +90,7 @@ fn a_crashed_leader_is_replaced_in_a_later_term() {
     assert!(table.term(new.number()) > term);
     table.does(Command::Restart(old));
     table.run(200_000);
-    assert_eq!((table.leader(), table.role(old.number())), (new, "follower"));
+    assert_eq!((table.leader(), table.role(old.number())), (new, Follower));
 }
 
 #[test]
@@ -135,7 +136,7 @@ fn a_sleeper_that_wakes_up_gets_its_notes_and_gives_in() {
         );
         assert_eq!(table.cluster.now(), woke_at, "what waited arrives at once");
     }
-    assert_eq!(table.role(old.number()), "follower");
+    assert_eq!(table.role(old.number()), Follower);
     table.elect();
 }
 
@@ -156,7 +157,7 @@ fn a_timeout_by_hand_is_an_election_timeout() {
     let mut table = Table::held(3);
     let happened = table.does(Command::Timeout(s(2)));
     assert_eq!(happened[0], EventKind::Server(ServerEvent::TimedOut(s(2), Timer::Election)));
-    assert_eq!((table.role(2), table.term(2)), ("candidate", 1));
+    assert_eq!((table.role(2), table.term(2)), (Candidate, 1));
     assert_eq!(table.cluster.now(), 0, "the clock stands");
     table.does(Command::Timeout(s(2)));
     assert_eq!(table.term(2), 2);

@@ -28,7 +28,7 @@ fn the_table_holds_so_many_notes() {
     assert_eq!(
         happened
             .iter()
-            .filter(|kind| **kind == EventKind::Network(NetworkEvent::TableFull(s(2))))
+            .filter(|kind| **kind == EventKind::Network(NetworkEvent::NoRoom(s(2))))
             .count(),
         2
     );

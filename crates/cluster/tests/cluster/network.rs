@@ -62,7 +62,7 @@ fn without_loss_and_faults_every_note_arrives_once_and_in_one_piece() {
             }
             EventKind::Network(NetworkEvent::Lost(..))
             | EventKind::Network(NetworkEvent::Duplicated(..))
-            | EventKind::Network(NetworkEvent::TableFull(..)) => {
+            | EventKind::Network(NetworkEvent::NoRoom(..)) => {
                 panic!("nothing is lost or doubled: {event:?}")
             }
             _ => {}

@@ -2,6 +2,7 @@
 //! that don't fit together, and the violation names servers, indexes and terms.
 
 use cluster::{Command, EventKind, Property, Refusal, Violation};
+use raft::RoleKind::Leader;
 use raft::{AppendEntries, Entry, Message, Payload, Persistent};
 use support::table::Table;
 use support::{accepted, append_entries, at, entry, granted, request, s, sheet, value};
@@ -42,7 +43,7 @@ fn election_safety_falls_when_a_vote_is_forged() {
         table.deliver(1, voter);
         table.deliver(voter, 1);
     }
-    assert_eq!(table.role(1), "leader");
+    assert_eq!(table.role(1), Leader);
     table.forge(3, 2, granted(1));
     assert_eq!(table.cluster.violation(), None, "one vote is not enough");
     table.forge(4, 2, granted(1));
@@ -154,7 +155,7 @@ fn leader_completeness_falls_when_an_old_leader_commits_later() {
     table.clear();
     table.does(Command::Timeout(s(5)));
     table.settle_among(&[2, 3, 4, 5]);
-    assert_eq!((table.role(1), table.role(5)), ("leader", "leader"));
+    assert_eq!((table.role(1), table.role(5)), (Leader, Leader));
     table.forge(2, 1, accepted(1, 1));
     table.forge(3, 1, accepted(1, 1));
     let violation = Violation::LeaderLacks { leader: s(5), term: 2, id: at(1, 1), committed_in: 1 };

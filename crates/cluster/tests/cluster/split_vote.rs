@@ -2,6 +2,7 @@
 //! and notes that are late.
 
 use cluster::{Command, EventKind, OperatorEvent, Refusal, ServerEvent, Settings};
+use raft::RoleKind::Leader;
 use raft::{Config, Effect, Message, RequestVote, Term, Timer};
 use support::table::Table;
 use support::{granted, request, s, sheet};
@@ -345,7 +346,7 @@ fn who_is_too_far_behind_cannot_stand() {
         Table::booted(&[sheet(30, None, &[]), sheet(30, None, &[]), sheet(0, None, &[])]);
     table.does(Command::Timeout(s(1)));
     table.settle_among(&[1, 2]);
-    assert_eq!(table.role(1), "leader");
+    assert_eq!(table.role(1), Leader);
     table.crash(&[2]);
     table.refuses(Command::SplitVote, Refusal::SplitVoteNoCandidate);
 }
@@ -371,7 +372,7 @@ fn forged_votes_end_what_they_make_impossible() {
     for voter in [4, 5] {
         table.forge(voter, candidate, granted(split.term));
     }
-    assert_eq!(table.role(candidate), "leader");
+    assert_eq!(table.role(candidate), Leader);
     assert_eq!(table.cluster.split_vote(), None, "the term has a leader now");
     assert!(!table.cluster.is_leaderless(split.term));
     assert!(

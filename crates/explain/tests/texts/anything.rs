@@ -91,7 +91,7 @@ fn is_of_an_act(kind: &EventKind) -> bool {
             | EventKind::Client(ClientEvent::Asked(..))
             | EventKind::Server(ServerEvent::Acted(..))
             | EventKind::Network(NetworkEvent::Sent(_))
-            | EventKind::Network(NetworkEvent::TableFull(_))
+            | EventKind::Network(NetworkEvent::NoRoom(_))
             | EventKind::Client(ClientEvent::SentOn(..))
             | EventKind::Client(ClientEvent::NoLeaderKnown(..))
             | EventKind::Client(ClientEvent::Answered(..))

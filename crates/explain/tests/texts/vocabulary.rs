@@ -505,7 +505,7 @@ fn a_violation_stops_the_story() {
 #[test]
 fn a_full_table_is_told() {
     let timed_out = EventKind::Server(ServerEvent::TimedOut(s(1), raft::Timer::Heartbeat));
-    let full = || EventKind::Network(NetworkEvent::TableFull(s(1)));
+    let full = || EventKind::Network(NetworkEvent::NoRoom(s(1)));
     assert_eq!(
         explained(vec![timed_out.clone(), full()]),
         "The table is full: a note of S1 finds no place."

@@ -1,6 +1,7 @@
 //! Dissertation §6.2: a leader steps down when it can't reach a majority.
 
 use cluster::Settings;
+use raft::RoleKind::{Follower, Leader};
 use raft::{Config, Message, ReadIndexReply, Rule, Timer};
 use support::lone::Lone;
 use support::table::Table;
@@ -18,7 +19,7 @@ fn a_leader_without_answers_from_a_majority_steps_down() {
     leader.receive(2, accepted(2, 0));
     assert_eq!(leader.run_out(Timer::CheckQuorum), []);
     assert_eq!(leader.now, elected_at + 300_000);
-    assert_eq!((leader.role(), leader.term(), leader.voted_for()), ("follower", 2, Some(s(1))));
+    assert_eq!((leader.role(), leader.term(), leader.voted_for()), (Follower, 2, Some(s(1))));
     assert!(leader.fired(Rule::CheckQuorum));
     assert!(leader.ends_at(Timer::Election).is_some(), "and waits like every follower");
 }
@@ -34,7 +35,7 @@ fn answers_of_a_majority_keep_a_leader_for_an_election_timeout() {
     leader.now += 20_000;
     leader.receive(3, refused(2));
     leader.run_out(Timer::CheckQuorum);
-    assert_eq!((leader.now, leader.role()), (elected_at + 300_000, "leader"));
+    assert_eq!((leader.now, leader.role()), (elected_at + 300_000, Leader));
     leader.receive(2, Message::ReadIndexReply(ReadIndexReply { term: 2, round: 7, commit: None }));
     leader.receive(4, refused(1));
     while leader.server.is_leader() {

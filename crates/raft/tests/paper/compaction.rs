@@ -1,6 +1,7 @@
 //! §7: log compaction.
 
 use cluster::{Command, Settings};
+use raft::RoleKind::Follower;
 use raft::{Config, Effect, Message, Reason, Rule, Term, Timer};
 use support::lone::Lone;
 use support::table::Table;
@@ -266,7 +267,7 @@ fn a_snapshot_of_an_old_term_is_refused() {
 
     let mut leader = leader(8);
     leader.receive(3, installed(5, at(4, 2), 0, false));
-    assert_eq!((leader.role(), leader.term()), ("follower", 5), "§5.1");
+    assert_eq!((leader.role(), leader.term()), (Follower, 5), "§5.1");
 }
 
 /// A snapshot comes from the leader: it makes a candidate follow and resets the election timer.
@@ -282,7 +283,7 @@ fn an_install_snapshot_resets_the_election_timer() {
 
     let mut candidate = Lone::candidate(3, 4, &[]);
     candidate.receive(2, part(0, 2));
-    assert_eq!((candidate.role(), candidate.server.known_leader()), ("follower", Some(s(2))));
+    assert_eq!((candidate.role(), candidate.server.known_leader()), (Follower, Some(s(2))));
 }
 
 /// The members are those of the snapshot, unless the log behind it names others. §7, §6

@@ -1,5 +1,6 @@
 //! §5.2: leader election.
 
+use raft::RoleKind::{Candidate, Follower, Leader};
 use std::collections::BTreeSet;
 
 use cluster::{Command, Settings};
@@ -14,8 +15,8 @@ use support::{
 /// A server starts as a follower. §5.2
 #[test]
 fn a_server_starts_as_follower() {
-    assert_eq!(Lone::of(3).role(), "follower");
-    assert_eq!(Lone::with(3, sheet(7, Some(1), &[1, 7])).role(), "follower");
+    assert_eq!(Lone::of(3).role(), Follower);
+    assert_eq!(Lone::with(3, sheet(7, Some(1), &[1, 7])).role(), Follower);
 }
 
 /// A server stays a follower as long as it hears from a leader, or gives a vote, before its
@@ -37,7 +38,7 @@ fn a_follower_stays_one_while_it_hears_from_a_leader_or_votes() {
             let wait = ends_at - server.now;
             assert!((150_000..=300_000).contains(&wait), "the timer starts anew");
             assert!(server.fired(rule));
-            assert_eq!(server.role(), "follower");
+            assert_eq!(server.role(), Follower);
         }
     }
 }
@@ -89,7 +90,7 @@ fn a_follower_without_word_from_a_leader_begins_an_election() {
     let ask = request_vote(4, at(2, 3));
     let to_all: Vec<_> = (2..=5).map(|voter| (voter, ask.clone())).collect();
     assert_eq!(server.run_out(Timer::Election), to_all);
-    assert_eq!((server.role(), server.term()), ("candidate", 4));
+    assert_eq!((server.role(), server.term()), (Candidate, 4));
     assert_eq!(server.voted_for(), Some(s(1)));
     let votes = server.server.role().as_candidate().map(|candidate| candidate.votes);
     assert_eq!(votes, Some(servers(&[1])));
@@ -104,12 +105,12 @@ fn a_candidate_without_a_result_begins_the_next_election() {
     server.receive(3, denied(1));
     for term in 2..=4 {
         assert_eq!(server.run_out(Timer::Election).len(), 4, "everybody is asked");
-        assert_eq!((server.role(), server.term()), ("candidate", term));
+        assert_eq!((server.role(), server.term()), (Candidate, term));
         let candidate = server.server.role().as_candidate().expect("a candidate");
         assert_eq!((candidate.votes, candidate.refusals), (servers(&[1]), servers(&[])));
     }
     server.receive(2, granted(4));
-    assert_eq!(server.role(), "candidate", "the vote of an earlier term does not count");
+    assert_eq!(server.role(), Candidate, "the vote of an earlier term does not count");
 }
 
 /// A candidate wins with the votes of a majority of the whole cluster, itself included, and with
@@ -121,10 +122,10 @@ fn a_candidate_with_the_votes_of_a_majority_leads() {
         let mut server = Lone::of(count);
         server.run_out(Timer::Election);
         for voter in 2..=needed {
-            assert_eq!(server.role(), "candidate", "{} votes of {count}", voter - 1);
+            assert_eq!(server.role(), Candidate, "{} votes of {count}", voter - 1);
             server.receive(voter, granted(1));
         }
-        assert_eq!(server.role(), "leader", "{needed} votes of {count}");
+        assert_eq!(server.role(), Leader, "{needed} votes of {count}");
     }
 }
 
@@ -134,7 +135,7 @@ fn a_candidate_whom_a_majority_refuses_does_not_lead() {
     let mut server = Lone::candidate(5, 1, &[]);
     for voter in 2..=5 {
         assert_eq!(server.receive(voter, denied(1)), []);
-        assert_eq!(server.role(), "candidate");
+        assert_eq!(server.role(), Candidate);
     }
 }
 
@@ -145,7 +146,7 @@ fn a_vote_counts_once() {
     for _ in 0..5 {
         server.receive(2, granted(1));
     }
-    assert_eq!(server.role(), "candidate");
+    assert_eq!(server.role(), Candidate);
 }
 
 /// A vote that arrives after the election is won or lost changes nothing. §5.2
@@ -210,7 +211,7 @@ fn a_candidate_follows_the_leader_of_its_term() {
     ] {
         let mut server = Lone::candidate(3, 2, &[1]);
         assert_eq!(server.receive(3, append_entries(term, prev, &[], 0)), [(3, answer)]);
-        assert_eq!((server.role(), server.term()), ("follower", term));
+        assert_eq!((server.role(), server.term()), (Follower, term));
         let found = Effect::FoundLeader { leader: s(3) };
         assert!(server.step_events.iter().any(|event| event.effect == found));
     }
@@ -221,7 +222,7 @@ fn a_candidate_follows_the_leader_of_its_term() {
 fn a_candidate_refuses_the_leader_of_an_earlier_term() {
     let mut server = Lone::candidate(3, 2, &[1]);
     assert_eq!(server.receive(3, append_entries(1, at(1, 1), &[], 0)), [(3, refused(2))]);
-    assert_eq!((server.role(), server.term()), ("candidate", 2));
+    assert_eq!((server.role(), server.term()), (Candidate, 2));
 }
 
 /// A deposed leader must campaign again like any other server. §5.2
@@ -302,7 +303,7 @@ fn a_split_vote_is_resolved_in_a_later_term() {
 fn a_server_alone_elects_itself() {
     let mut server = Lone::of(1);
     assert_eq!(server.run_out(Timer::Election), []);
-    assert_eq!((server.role(), server.term()), ("leader", 1));
+    assert_eq!((server.role(), server.term()), (Leader, 1));
 }
 
 /// A leader neither votes for another in its term nor follows one. §5.2
@@ -311,7 +312,7 @@ fn a_leader_keeps_its_term_to_itself() {
     let mut server = Lone::leader(3, 2, &[1]);
     assert_eq!(server.receive(2, request_vote(2, at(9, 2))), [(2, denied(2))]);
     assert_eq!(server.receive(2, append_entries(2, at(0, 0), &[], 0)), []);
-    assert_eq!((server.role(), server.log()), ("leader", vec![1]));
+    assert_eq!((server.role(), server.log()), (Leader, vec![1]));
 }
 
 /// An answer names the term in which it was given. §5.2

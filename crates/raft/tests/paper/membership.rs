@@ -1,6 +1,7 @@
 //! §6: cluster membership changes.
 
 use cluster::{ClientEvent, Command, EventKind, Refusal, Settings};
+use raft::RoleKind::{Candidate, Follower};
 use raft::{
     ChangeRefusal, Config, Effect, Persistent, Reason, Role, Rule, Server, Tally, TimeoutNow, Timer,
 };
@@ -191,7 +192,7 @@ fn a_server_without_a_vote_does_not_stand() {
     server.receive(1, append_entries(1, at(0, 0), &[1, 1], 0));
     assert_eq!((server.log(), server.server.next_timer()), (vec![1, 1], None));
     assert_eq!(server.step(raft::Input::Timer(Timer::Election)), []);
-    assert_eq!((server.role(), server.term()), ("follower", 1));
+    assert_eq!((server.role(), server.term()), (Follower, 1));
     server.receive(2, raft::Message::TimeoutNow(TimeoutNow { term: 1 }));
     assert!(
         server
@@ -199,7 +200,7 @@ fn a_server_without_a_vote_does_not_stand() {
             .iter()
             .any(|event| matches!(event.effect, Effect::Ignored { reason: Reason::NotAVoter, .. }))
     );
-    assert_eq!(server.role(), "follower");
+    assert_eq!(server.role(), Follower);
 }
 
 /// The leader finds out what a new server lacks as with any other. §6, §5.3
@@ -281,7 +282,7 @@ fn a_leader_that_is_not_in_c_new_steps_down_when_it_is_committed() {
     leader.match_all(3);
     leader.match_all(2);
     let sent = leader.match_all(3);
-    assert_eq!(leader.role(), "follower");
+    assert_eq!(leader.role(), Follower);
     assert!(leader.fired(Rule::LeaveCluster));
     assert_eq!(sent.len(), 2, "the new members hear that it is committed");
     assert!(!leader.server.may_campaign());
@@ -308,7 +309,7 @@ fn a_server_that_is_not_in_c_new_stands_until_c_new_is_committed() {
     assert!(server.server.is_leader(), "with the vote of S2, the only one of C-new");
     assert_eq!(server.entries()[3..], ["no-op@2"]);
     server.match_all(2);
-    assert_eq!(server.role(), "follower", "it has brought the change to its end");
+    assert_eq!(server.role(), Follower, "it has brought the change to its end");
     assert!(!server.server.may_campaign());
 }
 
@@ -481,7 +482,7 @@ fn neither_side_decides_alone_in_the_middle_of_a_change() {
     table.clear();
     table.does(Command::Timeout(s(4)));
     table.settle_among(&[4, 5]);
-    assert_eq!(table.role(4), "candidate", "S4 needs a majority of the old ones too");
+    assert_eq!(table.role(4), Candidate, "S4 needs a majority of the old ones too");
 }
 
 /// A server that is removed is told once that it is: it does not stand, disturbs nobody who

@@ -1,6 +1,7 @@
 //! Dissertation §9.6: preventing disruptions when a server rejoins the cluster.
 
 use cluster::{Command, Settings};
+use raft::RoleKind::{Candidate, Follower, Leader, PreCandidate};
 use raft::{Config, Effect, EntryId, Message, PreVote, PreVoteReply, Reason, Rule, Term, Timer};
 use support::lone::Lone;
 use support::table::Table;
@@ -33,10 +34,7 @@ fn pre_candidate() -> Lone {
 #[test]
 fn asking_for_votes_beforehand_changes_no_term_and_no_vote() {
     let mut server = pre_candidate();
-    assert_eq!(
-        (server.role(), server.term(), server.voted_for()),
-        ("pre-candidate", 3, Some(s(2)))
-    );
+    assert_eq!((server.role(), server.term(), server.voted_for()), (PreCandidate, 3, Some(s(2))));
     let ask = pre_vote(4, at(2, 3));
     assert_eq!(server.sent(), [(2, ask.clone()), (3, ask.clone())]);
     assert_eq!(server.run_out(Timer::Retry), [(2, ask.clone()), (3, ask)], "§5.5");
@@ -48,12 +46,12 @@ fn asking_for_votes_beforehand_changes_no_term_and_no_vote() {
 fn only_the_promises_of_a_majority_make_a_candidate() {
     let mut server = pre_candidate();
     server.receive(2, not_promised(3));
-    assert_eq!(server.role(), "pre-candidate");
+    assert_eq!(server.role(), PreCandidate);
     assert_eq!(
         server.receive(3, promised(4)),
         [(2, request_vote(4, at(2, 3))), (3, request_vote(4, at(2, 3)))]
     );
-    assert_eq!((server.role(), server.term(), server.voted_for()), ("candidate", 4, Some(s(1))));
+    assert_eq!((server.role(), server.term(), server.voted_for()), (Candidate, 4, Some(s(1))));
 }
 
 /// Promises are not votes: a candidate begins with its own vote alone. diss. §9.6
@@ -114,7 +112,7 @@ fn a_refusal_brings_the_newer_term() {
 
     let mut server = pre_candidate();
     server.receive(2, not_promised(7));
-    assert_eq!((server.role(), server.term()), ("follower", 7));
+    assert_eq!((server.role(), server.term()), (Follower, 7));
 }
 
 /// The leader of the term takes a pre-candidate back. diss. §9.6, §5.2
@@ -122,9 +120,9 @@ fn a_refusal_brings_the_newer_term() {
 fn a_pre_candidate_follows_the_leader_of_its_term() {
     let mut server = pre_candidate();
     server.receive(2, append_entries(3, at(2, 3), &[], 0));
-    assert_eq!((server.role(), server.server.known_leader()), ("follower", Some(s(2))));
+    assert_eq!((server.role(), server.server.known_leader()), (Follower, Some(s(2))));
     server.receive(3, promised(4));
-    assert_eq!((server.role(), server.term()), ("follower", 3), "a late promise is of no use");
+    assert_eq!((server.role(), server.term()), (Follower, 3), "a late promise is of no use");
 }
 
 /// Late promises, for another term, don't count. diss. §9.6
@@ -137,7 +135,7 @@ fn promises_count_in_their_term_only() {
     ] {
         let mut server = pre_candidate();
         server.receive(3, message);
-        assert_eq!(server.role(), "pre-candidate");
+        assert_eq!(server.role(), PreCandidate);
         assert!(server.fired(rule));
     }
 }
@@ -147,7 +145,7 @@ fn promises_count_in_their_term_only() {
 fn a_single_server_elects_itself_with_pre_vote_too() {
     let mut server = Lone::configured(1, asking(), sheet(0, None, &[]));
     server.run_out(Timer::Election);
-    assert_eq!((server.role(), server.term()), ("leader", 1));
+    assert_eq!((server.role(), server.term()), (Leader, 1));
 }
 
 /// A server that was cut off does not depose the leader when it is back: its term has not grown.

@@ -1,6 +1,7 @@
 //! §8 and dissertation §6.4: reads that write nothing into the log.
 
 use cluster::{ClientEvent, Command, EventKind, Refusal};
+use raft::RoleKind::Follower;
 use raft::{Config, Effect, Input, Message, ReadIndex, ReadIndexReply, Rule, Term, Timer};
 use support::lone::Lone;
 use support::table::Table;
@@ -145,7 +146,7 @@ fn a_deposed_leader_does_not_answer() {
     leader.step(Input::Read(1));
     leader.receive(2, confirm(3, 1));
     leader.receive(3, confirm(3, 1));
-    assert_eq!((leader.role(), answered(&leader)), ("follower", vec![]));
+    assert_eq!((leader.role(), answered(&leader)), (Follower, vec![]));
 }
 
 /// A leader in the minority answers no read, whatever the other side has written. §8

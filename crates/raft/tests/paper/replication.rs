@@ -1,6 +1,7 @@
 //! §5.3: log replication.
 
 use cluster::{ClientEvent, Command, EventKind};
+use raft::RoleKind::Leader;
 use raft::{AppendEntries, Config, Effect, Message, MessageKind, Reason, Rule, Timer};
 use support::lone::Lone;
 use support::table::Table;
@@ -452,7 +453,7 @@ fn figure_7_holds_on_a_bad_network() {
         table.does(Command::Heartbeat(s(1)));
         table.does(Command::Flow);
         table.until("equal logs", |table| table.log(2) == table.log(1) && table.commit(2) == 11);
-        assert_eq!((table.term(1), table.role(1)), (8, "leader"));
+        assert_eq!((table.term(1), table.role(1)), (8, Leader));
     }
 }
 

@@ -1,6 +1,7 @@
 //! Figure 2 and §5.5: what survives a crash, and what does not.
 
 use cluster::{Command, Node};
+use raft::RoleKind::Follower;
 use raft::{Role, Timer, Volatile};
 use support::lone::Lone;
 use support::table::Table;
@@ -18,7 +19,7 @@ fn a_restart_keeps_exactly_term_vote_and_log() {
         let written = server.server.persistent().clone();
         server.restart();
         assert_eq!(*server.server.persistent(), written);
-        assert_eq!(server.role(), "follower");
+        assert_eq!(server.role(), Follower);
     }
 }
 
@@ -66,7 +67,7 @@ fn a_restarted_candidate_has_used_its_own_vote() {
     server.restart();
     assert_eq!(server.receive(2, request_vote(2, at(1, 1))), [(2, denied(2))]);
     server.receive(3, granted(2));
-    assert_eq!(server.role(), "follower", "votes for the old candidacy are of no use");
+    assert_eq!(server.role(), Follower, "votes for the old candidacy are of no use");
     server.run_out(Timer::Election);
     assert_eq!(server.term(), 3);
 }

@@ -1,6 +1,7 @@
 //! §5.4: who may be elected, and what counts as committed.
 
 use cluster::Command;
+use raft::RoleKind::{Candidate, Leader};
 use raft::{AppendEntries, Config, Effect, Message, Rule, Timer, is_up_to_date};
 use support::lone::Lone;
 use support::table::Table;
@@ -65,11 +66,11 @@ fn a_candidate_that_lacks_a_committed_entry_is_not_elected() {
     for _ in 0..3 {
         table.does(Command::Timeout(s(1)));
         table.settle();
-        assert_eq!(table.role(1), "candidate");
+        assert_eq!(table.role(1), Candidate);
     }
     table.does(Command::Timeout(s(2)));
     table.settle();
-    assert_eq!(table.role(2), "leader");
+    assert_eq!(table.role(2), Leader);
 }
 
 /// A leader commits by counting only entries of its own term. §5.4.2
@@ -124,7 +125,7 @@ fn figure_8() -> Table {
     table.does(Command::Timeout(s(1)));
     table.settle_among(&[1, 2, 3]);
     table.clear();
-    assert_eq!((table.role(1), table.term(1)), ("leader", 4));
+    assert_eq!((table.role(1), table.term(1)), (Leader, 4));
     assert_eq!([table.log(1), table.log(2), table.log(3)], [[1, 2], [1, 2], [1, 2]]);
     assert_eq!(table.log(4), [1]);
     table
@@ -142,7 +143,7 @@ fn figure_8_an_old_entry_on_a_majority_can_still_be_overwritten() {
     table.clear();
     table.does(Command::Timeout(s(5)));
     table.settle();
-    assert_eq!((table.role(5), table.term(5)), ("leader", 5));
+    assert_eq!((table.role(5), table.term(5)), (Leader, 5));
     assert_eq!([table.log(2), table.log(3), table.log(4)], [[1, 3], [1, 3], [1, 3]]);
     assert_eq!(table.cluster.violation(), None);
 }
@@ -160,7 +161,7 @@ fn figure_8_an_entry_of_the_current_term_on_top_makes_the_old_one_safe() {
     for _ in 0..5 {
         table.does(Command::Timeout(s(5)));
         table.settle();
-        assert_ne!(table.role(5), "leader", "in term {}", table.term(5));
+        assert_ne!(table.role(5), Leader, "in term {}", table.term(5));
     }
     assert_eq!(table.cluster.violation(), None);
 }

@@ -1,6 +1,7 @@
 //! Members that change one server at a time (dissertation §4.1), with the repair of 2015.
 
 use cluster::{Command, Settings};
+use raft::RoleKind::Follower;
 use raft::{BreakableRule, BrokenRules, ChangeRefusal, Config, Input, LearnerChange};
 use support::lone::Lone;
 use support::table::Table;
@@ -93,7 +94,7 @@ fn a_leader_that_is_removed_steps_down_when_that_is_committed() {
     leader.match_all(2);
     assert!(leader.server.is_leader(), "one of three is no majority");
     leader.match_all(3);
-    assert_eq!((leader.role(), leader.commit()), ("follower", 2));
+    assert_eq!((leader.role(), leader.commit()), (Follower, 2));
 }
 
 /// A larger change requested before the switch to single-server changes uses joint consensus.

@@ -1,5 +1,6 @@
 //! §5.1: terms, and how servers talk.
 
+use raft::RoleKind::Follower;
 use raft::{
     AppendEntries, AppendEntriesReply, EntryId, Message, MessageKind, RequestVote,
     RequestVoteReply, Rule, Timer,
@@ -63,7 +64,7 @@ fn a_candidate_or_leader_whose_term_is_out_of_date_becomes_a_follower() {
         for message in each_kind(5) {
             let mut server = server.clone();
             server.receive(2, message.clone());
-            assert_eq!(server.role(), "follower", "after {message:?}");
+            assert_eq!(server.role(), Follower, "after {message:?}");
             let gave_its_vote = message.kind() == MessageKind::RequestVote;
             assert_eq!(server.voted_for().is_some(), gave_its_vote, "after {message:?}");
         }

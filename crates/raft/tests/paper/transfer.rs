@@ -1,6 +1,7 @@
 //! Dissertation §3.10: leadership transfer.
 
 use cluster::{ClientEvent, Command, EventKind, Refusal};
+use raft::RoleKind::{Candidate, Follower};
 use raft::{
     ChangeRefusal, Effect, Input, Message, Reason, Rule, Term, TimeoutNow, Timer, TransferRefusal,
 };
@@ -26,7 +27,7 @@ fn an_up_to_date_target_is_told_to_stand_at_once() {
     assert_eq!(hand_over(&mut leader, 2), [(2, timeout_now(2))]);
     assert!(leader.server.is_leader(), "it leads until it hears of the new term");
     leader.receive(2, forced_request_vote(3, at(1, 1)));
-    assert_eq!((leader.role(), leader.voted_for()), ("follower", Some(s(2))));
+    assert_eq!((leader.role(), leader.voted_for()), (Follower, Some(s(2))));
 }
 
 /// The leader first makes the target's log as its own. diss. §3.10
@@ -116,7 +117,7 @@ fn the_target_stands_without_waiting_and_without_pre_vote() {
     target.receive(2, append_entries(2, at(1, 1), &[], 0));
     let ask = forced_request_vote(3, at(1, 1));
     assert_eq!(target.receive(2, timeout_now(2)), [(2, ask.clone()), (3, ask)]);
-    assert_eq!((target.role(), target.term()), ("candidate", 3));
+    assert_eq!((target.role(), target.term()), (Candidate, 3));
     target.receive(3, granted(3));
     assert!(target.server.is_leader());
 }
@@ -127,7 +128,7 @@ fn an_old_note_to_stand_is_ignored() {
     let mut server = Lone::with(3, sheet(2, None, &[1]));
     assert_eq!(server.receive(2, timeout_now(1)), []);
     assert!(server.fired(Rule::StaleTerm));
-    assert_eq!(server.role(), "follower");
+    assert_eq!(server.role(), Follower);
     let mut leader = Lone::leader(3, 2, &[1]);
     assert_eq!(leader.receive(2, timeout_now(2)), []);
     let ignored = |event: &raft::StepEvent| {

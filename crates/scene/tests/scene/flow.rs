@@ -95,7 +95,7 @@ fn no_note_flies_under_a_sheet() {
 
 /// A note shown as a card overlaps no other note and no sheet.
 #[test]
-fn only_chips_touch_something() {
+fn a_card_touches_nothing() {
     let texts = Texts::english();
     for servers in [3, 5, 9] {
         let layout = layout(PROJECTOR, servers);
