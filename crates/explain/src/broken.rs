@@ -1,6 +1,6 @@
-//! Explains acts that a rule forbids and that happen because the rule is broken in this run.
+//! Explains reactions that a rule forbids and that happen because the rule is broken in this run.
 //!
-//! The rule's usual reason would be false there. The text names the act instead, and the fact that
+//! The rule's usual reason would be false there. The text names the reaction instead, and the fact that
 //! should have prevented it: "though S3's log is behind: rule broken".
 
 use cluster::{DiskNews, Envelope, Node, Unwritten};
@@ -11,8 +11,8 @@ use raft::{
 };
 use text::{Arg, Key, key};
 
-use super::act::{Cause, MembersNow, Reaction};
 use super::explanation::Explanation;
+use super::reaction::{Cause, MembersNow, Reaction};
 use super::teller::Teller;
 use super::words::list;
 
@@ -20,12 +20,12 @@ use super::words::list;
 #[derive(Debug)]
 pub(super) struct Breach {
     pub(super) rule: BreakableRule,
-    /// The fact that should have prevented the act, as a clause.
+    /// The fact that should have prevented the reaction, as a clause.
     why: String,
 }
 
 impl Teller<'_> {
-    /// Explains an act that happened though these rules forbid it. `args` fill in the text `behavior`.
+    /// Explains a reaction that happened though these rules forbid it. `args` fill in the text `behavior`.
     pub(super) fn though(
         &self,
         rule: Rule,
@@ -46,72 +46,73 @@ impl Teller<'_> {
         self.before.is_some_and(|before| before.settings().raft.broken.contains(rule))
     }
 
-    /// Whether an act could not have been if all rules held. What is told of it says so too, but takes
+    /// Whether a reaction could not have been if all rules held. What is told of it says so too, but takes
     /// all the sentences there are.
-    pub(super) fn breaks_rule(&self, act: &Reaction<'_>) -> bool {
-        let effects = &act.effects;
-        let by_note = match act.cause {
+    pub(super) fn breaks_rule(&self, reaction: &Reaction<'_>) -> bool {
+        let effects = &reaction.effects;
+        let by_note = match reaction.cause {
             Cause::Envelope(note) if effects.refused.is_none() && effects.ignored.is_none() => {
-                self.breaks_rule_after(act, note)
+                self.breaks_rule_after(reaction, note)
             }
             Cause::Timer(Timer::CheckQuorum) if effects.stepped_down.is_none() => {
-                self.breach_of_leadership(act).is_some()
+                self.breach_of_leadership(reaction).is_some()
             }
             _ => false,
         };
         let taken = effects.appended.iter().any(|(_, payload)| match payload {
             Payload::Command(session, _) => {
-                !matches!(act.cause, Cause::Envelope(_))
-                    && self.taken_twice(act.server, *session).is_some()
+                !matches!(reaction.cause, Cause::Envelope(_))
+                    && self.taken_twice(reaction.server, *session).is_some()
             }
             _ => false,
         });
         by_note
             || taken
-            || self.keeps_role(act).is_some()
-            || self.breach_of_election(act).is_some()
-            || effects.held_back.is_some_and(|(id, _)| self.too_few_copies(act, id).is_some())
-            || self.applied_twice(act).is_some()
+            || self.keeps_role(reaction).is_some()
+            || self.breach_of_election(reaction).is_some()
+            || effects.held_back.is_some_and(|(id, _)| self.too_few_copies(reaction, id).is_some())
+            || self.applied_twice(reaction).is_some()
             || effects.latest_members().is_some_and(MembersNow::go_past_both)
-            || self.early_change(act).is_some()
-            || (effects.read_ready && self.breach_of_leadership(act).is_some())
-            || self.unconfirmed_read(act).is_some()
-            || self.early_read(act).is_some()
-            || self.breaks_rule_by_commit(act)
+            || self.early_change(reaction).is_some()
+            || (effects.read_ready && self.breach_of_leadership(reaction).is_some())
+            || self.unconfirmed_read(reaction).is_some()
+            || self.early_read(reaction).is_some()
+            || self.breaks_rule_by_commit(reaction)
     }
 
-    fn breaks_rule_after(&self, act: &Reaction<'_>, note: &Envelope) -> bool {
-        let effects = &act.effects;
+    fn breaks_rule_after(&self, reaction: &Reaction<'_>, note: &Envelope) -> bool {
+        let effects = &reaction.effects;
         match &note.message {
             Message::RequestVote(_) | Message::PreVote(_) => {
-                !self.breaches_of_vote(act.server, note).is_empty()
+                !self.breaches_of_vote(reaction.server, note).is_empty()
             }
             Message::PreVoteReply(_) => {
-                effects.stood_in.is_some() && self.breach_of_promises(act, note.from).is_some()
+                effects.stood_in.is_some() && self.breach_of_promises(reaction, note.from).is_some()
             }
             Message::AppendEntries(AppendEntries { prev, entries, .. }) => {
                 let needless =
                     |(first, _)| self.needless_removal(first, (*prev, entries)).is_some();
-                self.unchecked(act.server, *prev).is_some() || effects.removed.is_some_and(needless)
+                self.unchecked(reaction.server, *prev).is_some()
+                    || effects.removed.is_some_and(needless)
             }
             Message::AppendEntriesReply(_) => effects.progress.is_some_and(|progress| {
                 progress.rule != Rule::BackUp
                     && effects.commit.is_none()
-                    && self.false_copy(act, note.from, progress.match_index).is_some()
+                    && self.false_copy(reaction, note.from, progress.match_index).is_some()
             }),
             _ => false,
         }
     }
 
-    fn breaks_rule_by_commit(&self, act: &Reaction<'_>) -> bool {
-        if act.effects.commit.is_none() {
+    fn breaks_rule_by_commit(&self, reaction: &Reaction<'_>) -> bool {
+        if reaction.effects.commit.is_none() {
             return false;
         }
-        match act.cause {
+        match reaction.cause {
             Cause::Envelope(note) if !note.message.kind().is_reply() => {
-                self.other_than_leaders(act, note.from).is_some()
+                self.other_than_leaders(reaction, note.from).is_some()
             }
-            _ => !self.breaches_of_commit(act).is_empty(),
+            _ => !self.breaches_of_commit(reaction).is_empty(),
         }
     }
 
@@ -181,10 +182,10 @@ impl Teller<'_> {
     }
 
     /// A newer term that a leader or candidate has taken without stepping down.
-    pub(super) fn keeps_role(&self, act: &Reaction<'_>) -> Option<Breach> {
-        let role = self.node(act.server)?.server()?.role();
-        let stays = act.effects.newer_term.is_some()
-            && act.effects.stepped_down.is_none()
+    pub(super) fn keeps_role(&self, reaction: &Reaction<'_>) -> Option<Breach> {
+        let role = self.node(reaction.server)?.server()?.role();
+        let stays = reaction.effects.newer_term.is_some()
+            && reaction.effects.stepped_down.is_none()
             && !matches!(role, Role::Follower { .. });
         stays.then(|| self.breach(BreakableRule::StepDownOnNewerTerm, key!("why-newer-term"), &[]))
     }
@@ -206,74 +207,79 @@ impl Teller<'_> {
     }
 
     /// The breach, if the election that was just won had no majority.
-    pub(super) fn breach_of_election(&self, act: &Reaction<'_>) -> Option<Breach> {
-        let (_, votes) = act.effects.won?;
-        self.no_majority(act.server, votes, key!("why-no-majority"))
+    pub(super) fn breach_of_election(&self, reaction: &Reaction<'_>) -> Option<Breach> {
+        let (_, votes) = reaction.effects.won?;
+        self.no_majority(reaction.server, votes, key!("why-no-majority"))
     }
 
     /// The breach, if the pre-votes so far, with `voter`'s, are no majority.
-    pub(super) fn breach_of_promises(&self, act: &Reaction<'_>, voter: ServerId) -> Option<Breach> {
-        let role = self.node(act.server)?.server()?.role();
+    pub(super) fn breach_of_promises(
+        &self,
+        reaction: &Reaction<'_>,
+        voter: ServerId,
+    ) -> Option<Breach> {
+        let role = self.node(reaction.server)?.server()?.role();
         let mut promised = role.as_campaigning()?.votes;
         promised.insert(voter);
-        self.no_majority(act.server, promised, key!("why-no-majority"))
+        self.no_majority(reaction.server, promised, key!("why-no-majority"))
     }
 
     /// A leader that goes by the answers of less than a majority: it need not lead any more.
-    pub(super) fn breach_of_leadership(&self, act: &Reaction<'_>) -> Option<Breach> {
-        let leader = self.node(act.server)?.server()?.role().as_leader()?;
+    pub(super) fn breach_of_leadership(&self, reaction: &Reaction<'_>) -> Option<Breach> {
+        let leader = self.node(reaction.server)?.server()?.role().as_leader()?;
         let of_read = |from: ServerId| {
             let confirmed =
                 leader.reads.iter().filter(|read| read.round > 0).map(|read| read.confirmed_by);
-            confirmed.fold(ServerSet::from_iter([act.server, from]), ServerSet::union)
+            confirmed.fold(ServerSet::from_iter([reaction.server, from]), ServerSet::union)
         };
-        let answered = match act.cause {
-            Cause::Envelope(note) if act.effects.read_taken.is_none() => of_read(note.from),
+        let answered = match reaction.cause {
+            Cause::Envelope(note) if reaction.effects.read_taken.is_none() => of_read(note.from),
             Cause::Timer(_) => {
                 let timeout = self.before?.settings().raft.election_timeout_max_us;
-                let since = act.at.saturating_sub(timeout);
-                leader.quorum_watch?.answered_after(since).with(act.server)
+                let since = reaction.at.saturating_sub(timeout);
+                leader.quorum_watch?.answered_after(since).with(reaction.server)
             }
-            _ => ServerSet::from_iter([act.server]),
+            _ => ServerSet::from_iter([reaction.server]),
         };
-        self.no_majority(act.server, answered, key!("why-no-answers"))
+        self.no_majority(reaction.server, answered, key!("why-no-answers"))
     }
 
     /// The rules breached by the commits that a leader has just made. One commit can bring another:
     /// a membership change is committed step by step, each step by the members that count then.
-    pub(super) fn breaches_of_commit(&self, act: &Reaction<'_>) -> Vec<Breach> {
-        let Some(node) = self.node(act.server) else { return Vec::new() };
+    pub(super) fn breaches_of_commit(&self, reaction: &Reaction<'_>) -> Vec<Breach> {
+        let Some(node) = self.node(reaction.server) else { return Vec::new() };
         let persistent = node.persistent();
         let entry_at = |&index: &Index| {
-            let appended = act.effects.appended.iter().find(|(id, _)| id.index == index);
+            let appended = reaction.effects.appended.iter().find(|(id, _)| id.index == index);
             let term = appended.map(|(id, _)| id.term).or_else(|| persistent.log.term_at(index));
             term.map(|term| EntryId { index, term })
         };
-        let counted: Vec<EntryId> = act.effects.commit_steps.iter().filter_map(entry_at).collect();
-        let entered = act.effects.stood_in.or(act.effects.newer_term);
+        let counted: Vec<EntryId> =
+            reaction.effects.commit_steps.iter().filter_map(entry_at).collect();
+        let entered = reaction.effects.stood_in.or(reaction.effects.newer_term);
         let ours = entered.unwrap_or(persistent.current_term);
         let of_older_term = counted.iter().find(|id| id.term != ours).map(|&id| {
             let args = [("id", id.into())];
             self.breach(BreakableRule::CurrentTermCommit, key!("why-older-term"), &args)
         });
-        let few = counted.iter().find_map(|&id| self.too_few_copies(act, id));
+        let few = counted.iter().find_map(|&id| self.too_few_copies(reaction, id));
         of_older_term.into_iter().chain(few).collect()
     }
 
     /// Too few have answered that they hold an entry, or too few of those who have do hold it.
-    pub(super) fn too_few_copies(&self, act: &Reaction<'_>, id: EntryId) -> Option<Breach> {
+    pub(super) fn too_few_copies(&self, reaction: &Reaction<'_>, id: EntryId) -> Option<Breach> {
         let few = key!("why-few-copies");
         // Members count from the entry on that names them.
-        let named = act.effects.appended.iter().filter(|(at, _)| at.index <= id.index);
+        let named = reaction.effects.appended.iter().filter(|(at, _)| at.index <= id.index);
         let members = match named.filter_map(|(_, payload)| payload.members()).next_back() {
             Some(members) => members,
-            None => self.node(act.server)?.configuration(),
+            None => self.node(reaction.server)?.configuration(),
         };
-        let claimed = self.no_majority_of(members, self.acknowledged(act, id.index), few);
+        let claimed = self.no_majority_of(members, self.acknowledged(reaction, id.index), few);
         claimed.or_else(|| {
             let rule = self.broken_check()?;
             let nodes = self.before?.nodes().iter();
-            let holds = |node: &&Node| node.id() == act.server || holds(node, id);
+            let holds = |node: &&Node| node.id() == reaction.server || holds(node, id);
             let holders: ServerSet = nodes.filter(holds).map(Node::id).collect();
             let is_majority = members.has_quorum(holders, BrokenRules::default());
             (!is_majority).then(|| self.breach(rule, few, &[]))
@@ -287,16 +293,16 @@ impl Teller<'_> {
     }
 
     /// The servers that have acknowledged the leader's log up to `index`, and the leader itself.
-    pub(super) fn acknowledged(&self, act: &Reaction<'_>, index: Index) -> ServerSet {
+    pub(super) fn acknowledged(&self, reaction: &Reaction<'_>, index: Index) -> ServerSet {
         let leader =
-            self.node(act.server).and_then(Node::server).and_then(|it| it.role().as_leader());
+            self.node(reaction.server).and_then(Node::server).and_then(|it| it.role().as_leader());
         let known = |server: &ServerId| {
             leader.is_some_and(|leader| leader.progress[server.slot()].match_index >= index)
         };
         let servers = self.before.map(|before| before.servers()).unwrap_or_default();
         let mut acknowledged: ServerSet = servers.iter().filter(known).collect();
-        acknowledged.insert(act.server);
-        if let (Cause::Envelope(note), Some(progress)) = (act.cause, act.effects.progress)
+        acknowledged.insert(reaction.server);
+        if let (Cause::Envelope(note), Some(progress)) = (reaction.cause, reaction.effects.progress)
             && progress.match_index >= index
         {
             acknowledged.insert(note.from);
@@ -307,12 +313,12 @@ impl Teller<'_> {
     /// The breach, if a follower has just applied an entry that its leader does not have there.
     pub(super) fn other_than_leaders(
         &self,
-        act: &Reaction<'_>,
+        reaction: &Reaction<'_>,
         leader: ServerId,
     ) -> Option<Breach> {
         let rule = self.broken_check()?;
         let node = self.node(leader)?;
-        let differs = act.effects.applied.iter().any(|(id, _)| !holds(node, *id));
+        let differs = reaction.effects.applied.iter().any(|(id, _)| !holds(node, *id));
         let args = [("leader", leader.into())];
         differs.then(|| self.breach(rule, key!("why-other-entry"), &args))
     }
@@ -320,12 +326,12 @@ impl Teller<'_> {
     /// A leader takes a follower for one that holds its log up to here, which does not.
     pub(super) fn false_copy(
         &self,
-        act: &Reaction<'_>,
+        reaction: &Reaction<'_>,
         follower: ServerId,
         index: Index,
     ) -> Option<Breach> {
         let rule = self.broken_check()?;
-        let term = self.node(act.server)?.persistent().log.term_at(index)?;
+        let term = self.node(reaction.server)?.persistent().log.term_at(index)?;
         let lacks = !holds(self.node(follower)?, EntryId { index, term });
         let args = [("follower", follower.into())];
         lacks.then(|| self.breach(rule, key!("why-lacks-it"), &args))
@@ -365,37 +371,40 @@ impl Teller<'_> {
     }
 
     /// The first of the entries applied just now whose command had been applied before.
-    pub(super) fn applied_twice(&self, act: &Reaction<'_>) -> Option<(EntryId, Payload, Breach)> {
+    pub(super) fn applied_twice(
+        &self,
+        reaction: &Reaction<'_>,
+    ) -> Option<(EntryId, Payload, Breach)> {
         let mut seen = Vec::new();
-        act.effects.applied.iter().find_map(|&(id, payload)| {
+        reaction.effects.applied.iter().find_map(|&(id, payload)| {
             let Payload::Command(session, _) = payload else { return None };
             let args = [("session", session.to_string().into())];
             let here = seen
                 .contains(&session)
                 .then(|| self.breach(BreakableRule::SessionDedup, key!("why-applied"), &args));
             seen.push(session);
-            let breach = here.or_else(|| self.taken_twice(act.server, session))?;
+            let breach = here.or_else(|| self.taken_twice(reaction.server, session))?;
             Some((id, payload, breach))
         })
     }
 
     /// A read was answered though nobody had been asked who leads.
-    pub(super) fn unconfirmed_read(&self, act: &Reaction<'_>) -> Option<Breach> {
+    pub(super) fn unconfirmed_read(&self, reaction: &Reaction<'_>) -> Option<Breach> {
         let rule = BreakableRule::ReadConfirmation;
-        let (own, node) = (ServerSet::from_iter([act.server]), self.node(act.server)?);
+        let (own, node) = (ServerSet::from_iter([reaction.server]), self.node(reaction.server)?);
         let is_alone =
             node.is_leader() && node.configuration().has_quorum(own, BrokenRules::default());
         let why =
             if node.is_leader() { key!("why-asked-nobody") } else { key!("why-asked-no-leader") };
-        (self.is_broken(rule) && act.effects.read_ready && !is_alone)
+        (self.is_broken(rule) && reaction.effects.read_ready && !is_alone)
             .then(|| self.breach(rule, why, &[]))
     }
 
     /// A leader goes by a commit index that it has from before its term.
-    pub(super) fn early_read(&self, act: &Reaction<'_>) -> Option<Breach> {
+    pub(super) fn early_read(&self, reaction: &Reaction<'_>) -> Option<Breach> {
         let rule = BreakableRule::CommitBeforeRead;
-        let index = act.effects.read_taken??;
-        let persistent = self.node(act.server)?.persistent();
+        let index = reaction.effects.read_taken??;
+        let persistent = self.node(reaction.server)?.persistent();
         let is_older = persistent.log.term_at(index)? != persistent.current_term;
         (self.is_broken(rule) && is_older)
             .then(|| self.breach(rule, key!("why-nothing-of-term"), &[]))
@@ -407,17 +416,17 @@ impl Teller<'_> {
     }
 
     /// A leader began to change the members by one entry, and had committed nothing of its term.
-    pub(super) fn early_change(&self, act: &Reaction<'_>) -> Option<Breach> {
+    pub(super) fn early_change(&self, reaction: &Reaction<'_>) -> Option<Breach> {
         let rule = BreakableRule::CommitBeforeChange;
         let is_by_one = self.before?.settings().raft.single_server_changes;
-        let written = act.effects.latest_members().map(|members| members.rule);
-        let begins = act.effects.catch_up.is_some() || written == Some(Rule::ChangeOneServer);
+        let written = reaction.effects.latest_members().map(|members| members.rule);
+        let begins = reaction.effects.catch_up.is_some() || written == Some(Rule::ChangeOneServer);
         if !(self.is_broken(rule) && is_by_one && begins) {
             return None;
         }
-        let node = self.node(act.server)?;
+        let node = self.node(reaction.server)?;
         let (commit_index, sheet) = (node.server()?.volatile().commit_index, node.persistent());
-        let committed = act.effects.commit_before_change.unwrap_or(commit_index);
+        let committed = reaction.effects.commit_before_change.unwrap_or(commit_index);
         let args = [("term", sheet.current_term.into())];
         (sheet.log.term_at(committed) != Some(sheet.current_term))
             .then(|| self.breach(rule, key!("why-nothing-committed"), &args))

@@ -7,8 +7,8 @@ use raft::{
 };
 use text::{Key, Texts, key};
 
-use super::act::{self, Cause, Reaction, StepPart};
 use super::disk;
+use super::reaction::{self, Cause, Reaction, StepPart};
 use super::reason;
 use super::teller::Teller;
 use super::words::{payloads, servers};
@@ -19,7 +19,7 @@ pub const MAX_CAPTION_CHARS: usize = 60;
 /// How many of them values can take.
 const VALUES_IN_A_CAPTION: usize = 16;
 
-/// The separator between an act and its reason, in the captions of all languages.
+/// The separator between a reaction and its reason, in the captions of all languages.
 const REASON: &str = " · ";
 
 /// The captions of a step: one for each server that did something, in the order of their numbers,
@@ -28,9 +28,9 @@ const REASON: &str = " · ";
 pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(ServerId, String)> {
     let mut captions = std::collections::BTreeMap::new();
     let mut teller = Teller { texts, before: Some(before), acted: ServerSet::default() };
-    for part in act::parts(events) {
+    for part in reaction::parts(events) {
         let said = match &part {
-            StepPart::Act(act) => Some((act.server, of_act(texts, act))),
+            StepPart::Act(reaction) => Some((reaction.server, of_reaction(texts, reaction))),
             StepPart::World(event) => of_world(texts, event),
         };
         let against_rule = !teller.is_raft() && breaks_rule(&teller, &part);
@@ -38,8 +38,8 @@ pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(Server
             let caption = if against_rule { caption.against_rule(texts) } else { caption };
             (server, caption.fit())
         }));
-        if let StepPart::Act(act) = part {
-            teller.acted.insert(act.server);
+        if let StepPart::Act(reaction) = part {
+            teller.acted.insert(reaction.server);
         }
     }
     captions.into_iter().collect()
@@ -48,7 +48,7 @@ pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(Server
 /// Whether a part of a step could not have been if all rules held.
 fn breaks_rule(teller: &Teller<'_>, part: &StepPart<'_>) -> bool {
     match part {
-        StepPart::Act(act) => teller.breaks_rule(act),
+        StepPart::Act(reaction) => teller.breaks_rule(reaction),
         StepPart::World(event) => match event.kind {
             EventKind::Operator(OperatorEvent::Crashed(server)) => teller.wiped(server).is_some(),
             EventKind::Server(ServerEvent::Disk(_, news)) => teller.lost_log(news).is_some(),
@@ -74,7 +74,7 @@ impl Caption {
         Self { words, section: "" }
     }
 
-    /// Keeps the act and replaces its reason, which would be false, with "rule broken".
+    /// Keeps the reaction and replaces its reason, which would be false, with "rule broken".
     fn against_rule(self, texts: &Texts) -> Self {
         let behavior = self.words.split(REASON).next().unwrap_or_default();
         Self { words: format!("{behavior}{REASON}{}", texts.get(key!("cap-rule-broken"))), ..self }
@@ -95,14 +95,14 @@ impl Caption {
     }
 }
 
-fn of_act(texts: &Texts, act: &Reaction<'_>) -> Caption {
-    if let Some(caption) = change(texts, act) {
+fn of_reaction(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
+    if let Some(caption) = change(texts, reaction) {
         return caption;
     }
-    match act.cause {
-        Cause::Timer(timer) => of_timer(texts, act, timer),
-        Cause::Client(value) | Cause::ClientAgain(_, value) => of_request(texts, act, value),
-        Cause::Read => of_read(texts, act),
+    match reaction.cause {
+        Cause::Timer(timer) => of_timer(texts, reaction, timer),
+        Cause::Client(value) | Cause::ClientAgain(_, value) => of_request(texts, reaction, value),
+        Cause::Read => of_read(texts, reaction),
         Cause::Members(_) | Cause::Learner(..) => {
             Caption::by(Rule::CatchUp, texts.get(key!("cap-catches-up")))
         }
@@ -111,17 +111,19 @@ fn of_act(texts: &Texts, act: &Reaction<'_>) -> Caption {
             Caption::by(Rule::TransferLeadership, words)
         }
         Cause::Snapshot => Caption::of(String::new()),
-        Cause::Disk(what) => committed(texts, act, Rule::AdvanceCommitIndex).unwrap_or_else(|| {
-            Caption::of(disk::caption(texts, DiskNews::Wrote(what)).unwrap_or_default())
-        }),
-        Cause::Envelope(note) => of_note(texts, act, note),
+        Cause::Disk(what) => {
+            committed(texts, reaction, Rule::AdvanceCommitIndex).unwrap_or_else(|| {
+                Caption::of(disk::caption(texts, DiskNews::Wrote(what)).unwrap_or_default())
+            })
+        }
+        Cause::Envelope(note) => of_note(texts, reaction, note),
     }
 }
 
-/// The caption for a side effect that outranks the act itself: a membership change, a snapshot,
+/// The caption for a side effect that outranks the reaction itself: a membership change, a snapshot,
 /// the end of a leadership, an answered read, a skipped duplicate.
-fn change(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
-    let effects = &act.effects;
+fn change(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
+    let effects = &reaction.effects;
     if effects.stepped_down == Some(Rule::LeaveCluster) {
         return Some(Caption::by(Rule::LeaveCluster, texts.get(key!("cap-leaves-cluster"))));
     }
@@ -153,7 +155,7 @@ fn change(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
     if !effects.reads_answered.is_empty() {
         let key = if effects.lease_ends_at.is_some() {
             key!("cap-read-by-lease")
-        } else if super::client::is_answered_by_follower(act) {
+        } else if super::client::is_answered_by_follower(reaction) {
             key!("cap-read-answered-here")
         } else {
             key!("cap-read-answered")
@@ -165,145 +167,147 @@ fn change(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
     Some(Caption::by(Rule::Deduplicate, words))
 }
 
-fn of_read(texts: &Texts, act: &Reaction<'_>) -> Caption {
-    match (act.effects.read_taken, act.effects.sent_on) {
+fn of_read(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
+    match (reaction.effects.read_taken, reaction.effects.sent_on) {
         (Some(Some(_)), _) => Caption::by(Rule::ReadIndex, texts.get(key!("cap-reads"))),
         (Some(None), _) => Caption::by(Rule::ReadIndex, texts.get(key!("cap-reads-later"))),
         (None, Some(leader)) => {
             let words = texts.with(key!("cap-sends-on"), &[("leader", leader.into())]);
             Caption::by(Rule::RedirectClient, words)
         }
-        (None, None) if let Some(leader) = act.effects.index_asked => {
+        (None, None) if let Some(leader) = reaction.effects.index_asked => {
             let words = texts.with(key!("cap-asks-index"), &[("leader", leader.into())]);
             Caption::by(Rule::ReadIndex, words)
         }
-        (None, None) => no_leader_for_client(texts, act),
+        (None, None) => no_leader_for_client(texts, reaction),
     }
 }
 
 /// A client that gets nothing from this server.
-fn no_leader_for_client(texts: &Texts, act: &Reaction<'_>) -> Caption {
+fn no_leader_for_client(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
     let key = match () {
-        () if act.effects.knows_no_leader => key!("cap-knows-no-leader"),
+        () if reaction.effects.knows_no_leader => key!("cap-knows-no-leader"),
         () => key!("cap-client-in-vain"),
     };
     Caption::by(Rule::RedirectClient, texts.get(key))
 }
 
-fn of_timer(texts: &Texts, act: &Reaction<'_>, timer: Timer) -> Caption {
-    let asked = || [("servers", servers(texts, act.effects.receivers()).into())];
+fn of_timer(texts: &Texts, reaction: &Reaction<'_>, timer: Timer) -> Caption {
+    let asked = || [("servers", servers(texts, reaction.effects.receivers()).into())];
     match timer {
-        Timer::Election if act.effects.asked_first.is_some() && act.effects.stood_in.is_none() => {
-            let term = ("term", act.effects.asked_first.unwrap_or_default().into());
+        Timer::Election
+            if reaction.effects.asked_first.is_some() && reaction.effects.stood_in.is_none() =>
+        {
+            let term = ("term", reaction.effects.asked_first.unwrap_or_default().into());
             Caption::by(Rule::PreVote, texts.with(key!("cap-asks-first"), &[term]))
         }
-        Timer::Election if act.effects.stood_in.is_none() => {
+        Timer::Election if reaction.effects.stood_in.is_none() => {
             Caption::by(Rule::ElectionTimeout, texts.get(key!("cap-may-not-stand")))
         }
         Timer::CheckQuorum => {
-            let lost = act.effects.stepped_down.is_some();
+            let lost = reaction.effects.stepped_down.is_some();
             let key = if lost { key!("cap-loses-quorum") } else { key!("cap-keeps-quorum") };
             Caption::by(Rule::CheckQuorum, texts.get(key))
         }
         Timer::Transfer => {
             Caption::by(Rule::TransferLeadership, texts.get(key!("cap-transfer-ended")))
         }
-        Timer::Election => won(texts, act).unwrap_or_else(|| {
-            let term = act.effects.stood_in.unwrap_or_default();
+        Timer::Election => won(texts, reaction).unwrap_or_else(|| {
+            let term = reaction.effects.stood_in.unwrap_or_default();
             let words = texts.with(key!("cap-stands"), &[("term", term.into())]);
             Caption::by(Rule::ElectionTimeout, words)
         }),
-        Timer::Heartbeat | Timer::Retry if act.effects.is_silenced() => {
+        Timer::Heartbeat | Timer::Retry if reaction.effects.is_silenced() => {
             Caption::of(texts.get(key!("cap-table-full")))
         }
-        Timer::Heartbeat if act.effects.sent.is_empty() => {
+        Timer::Heartbeat if reaction.effects.sent.is_empty() => {
             Caption::by(Rule::Heartbeat, texts.get(key!("cap-heartbeat-nobody")))
         }
         Timer::Heartbeat => Caption::by(Rule::Heartbeat, texts.get(key!("cap-heartbeat"))),
-        Timer::Retry if act.effects.sent.is_empty() => {
+        Timer::Retry if reaction.effects.sent.is_empty() => {
             Caption::by(Rule::Retry, texts.get(key!("cap-retry-nobody")))
         }
         Timer::Retry => Caption::by(Rule::Retry, texts.with(key!("cap-retry"), &asked())),
     }
 }
 
-fn won(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
-    let (term, votes) = act.effects.won?;
+fn won(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
+    let (term, votes) = reaction.effects.won?;
     let args = [
         ("term", term.into()),
         ("votes", votes.len().into()),
-        ("members", act.effects.members().into()),
+        ("members", reaction.effects.members().into()),
     ];
     Some(Caption::by(Rule::CountVotes, texts.with(key!("cap-leads"), &args)))
 }
 
-fn of_request(texts: &Texts, act: &Reaction<'_>, value: Value) -> Caption {
-    if let Some(committed) = committed(texts, act, Rule::AdvanceCommitIndex) {
+fn of_request(texts: &Texts, reaction: &Reaction<'_>, value: Value) -> Caption {
+    if let Some(committed) = committed(texts, reaction, Rule::AdvanceCommitIndex) {
         return committed;
     }
     let values = ("values", value.to_string().into());
-    if let Some((id, _)) = act.effects.appended.first() {
+    if let Some((id, _)) = reaction.effects.appended.first() {
         let words = texts.with(key!("cap-takes"), &[values, ("index", id.index.into())]);
         return Caption::by(Rule::ClientRequest, words);
     }
-    if act.effects.knows_answer {
+    if reaction.effects.knows_answer {
         return Caption::by(Rule::Deduplicate, texts.get(key!("cap-knows-answer")));
     }
-    if act.effects.is_handing_over {
+    if reaction.effects.is_handing_over {
         return Caption::by(Rule::TransferLeadership, texts.get(key!("cap-is-handing-over")));
     }
-    let Some(leader) = act.effects.sent_on else {
-        return no_leader_for_client(texts, act);
+    let Some(leader) = reaction.effects.sent_on else {
+        return no_leader_for_client(texts, reaction);
     };
     let words = texts.with(key!("cap-sends-on"), &[("leader", leader.into())]);
     Caption::by(Rule::RedirectClient, words)
 }
 
-fn of_note(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
-    let refusal = act.effects.refused.map(|reason| (reason, true));
-    let ignored = act.effects.ignored.map(|reason| (reason, false));
+fn of_note(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+    let refusal = reaction.effects.refused.map(|reason| (reason, true));
+    let ignored = reaction.effects.ignored.map(|reason| (reason, false));
     if let Some((reason, refused)) = refusal.or(ignored)
-        && (refused || act.effects.newer_term.is_none())
+        && (refused || reaction.effects.newer_term.is_none())
     {
-        let words = reason::caption(texts, act.server, note, reason);
+        let words = reason::caption(texts, reaction.server, note, reason);
         return Caption { words, section: reason::section(reason) };
     }
     match note.message {
-        Message::RequestVote(_) => voted(texts, act, note),
-        Message::RequestVoteReply(_) => counted(texts, act, note),
-        Message::AppendEntries(_) => followed(texts, act, note),
+        Message::RequestVote(_) => voted(texts, reaction, note),
+        Message::RequestVoteReply(_) => counted(texts, reaction, note),
+        Message::AppendEntries(_) => followed(texts, reaction, note),
         Message::AppendEntriesReply(_)
         | Message::InstallSnapshotReply(InstallSnapshotReply { done: true, .. }) => {
-            replicated(texts, act, note)
+            replicated(texts, reaction, note)
         }
         Message::PreVote(_) => {
             let words = texts.with(key!("cap-promises"), &[("candidate", note.from.into())]);
             Caption::by(Rule::GrantPreVote, words)
         }
-        Message::PreVoteReply(_) => promised(texts, act, note),
+        Message::PreVoteReply(_) => promised(texts, reaction, note),
         Message::InstallSnapshot(_) => {
-            let key = if act.effects.chunk.is_some() {
+            let key = if reaction.effects.chunk.is_some() {
                 key!("cap-stores-chunk")
             } else {
                 key!("cap-snapshot-known")
             };
-            let received = act.effects.chunk.map_or(0, |(_, received)| received).into();
+            let received = reaction.effects.chunk.map_or(0, |(_, received)| received).into();
             let args = [("leader", note.from.into()), ("received", received)];
             Caption::by(Rule::InstallSnapshot, texts.with(key, &args))
         }
         Message::InstallSnapshotReply(InstallSnapshotReply { received, done: false, .. }) => {
-            newer_term(texts, act).unwrap_or_else(|| {
+            newer_term(texts, reaction).unwrap_or_else(|| {
                 let args = [("follower", note.from.into()), ("received", received.into())];
                 Caption::by(Rule::InstallSnapshot, texts.with(key!("cap-next-chunk"), &args))
             })
         }
         Message::TimeoutNow(_) => {
-            let term = ("term", act.effects.stood_in.unwrap_or_default().into());
+            let term = ("term", reaction.effects.stood_in.unwrap_or_default().into());
             let words = texts.with(key!("cap-stands-told"), &[("leader", note.from.into()), term]);
             Caption::by(Rule::TimeoutNow, words)
         }
         Message::ReadIndex(ReadIndex { follower: true, .. }) => {
-            newer_term(texts, act).unwrap_or_else(|| of_read(texts, act))
+            newer_term(texts, reaction).unwrap_or_else(|| of_read(texts, reaction))
         }
         Message::ReadIndex(_) => {
             let words = texts.with(key!("cap-confirms"), &[("leader", note.from.into())]);
@@ -313,22 +317,22 @@ fn of_note(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
             let words = texts.with(key!("cap-index-told"), &[("index", index.into())]);
             Caption::by(Rule::ReadIndex, words)
         }
-        Message::ReadIndexReply(_) => newer_term(texts, act).unwrap_or_else(|| {
+        Message::ReadIndexReply(_) => newer_term(texts, reaction).unwrap_or_else(|| {
             let words = texts.with(key!("cap-confirmed"), &[("follower", note.from.into())]);
             Caption::by(Rule::ReadIndex, words)
         }),
     }
 }
 
-fn promised(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
-    if let Some(caption) = newer_term(texts, act) {
+fn promised(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+    if let Some(caption) = newer_term(texts, reaction) {
         return caption;
     }
-    if let Some(term) = act.effects.stood_in {
+    if let Some(term) = reaction.effects.stood_in {
         let words = texts.with(key!("cap-stands-promised"), &[("term", term.into())]);
         return Caption::by(Rule::CountPreVotes, words);
     }
-    let words = match &act.effects.counted {
+    let words = match &reaction.effects.counted {
         Some(count) => {
             counts(texts, &count.tallies, [key!("cap-counts-promise"), key!("cap-counts-joint")])
         }
@@ -343,18 +347,21 @@ fn counts(texts: &Texts, tallies: &Tallies, [one, two]: [Key; 2]) -> String {
     texts.with(key, &super::words::tallies(tallies))
 }
 
-fn voted(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
-    let key =
-        if act.effects.voted_for.is_some() { key!("cap-votes") } else { key!("cap-votes-again") };
+fn voted(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+    let key = if reaction.effects.voted_for.is_some() {
+        key!("cap-votes")
+    } else {
+        key!("cap-votes-again")
+    };
     let words = texts.with(key, &[("candidate", note.from.into())]);
     Caption::by(Rule::GrantVote, words)
 }
 
-fn counted(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
-    if let Some(caption) = newer_term(texts, act).or_else(|| won(texts, act)) {
+fn counted(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+    if let Some(caption) = newer_term(texts, reaction).or_else(|| won(texts, reaction)) {
         return caption;
     }
-    let words = match &act.effects.counted {
+    let words = match &reaction.effects.counted {
         Some(count) => {
             counts(texts, &count.tallies, [key!("cap-counts"), key!("cap-counts-joint")])
         }
@@ -363,15 +370,15 @@ fn counted(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
     Caption::by(Rule::CountVotes, words)
 }
 
-fn newer_term(texts: &Texts, act: &Reaction<'_>) -> Option<Caption> {
-    let term = ("term", act.effects.newer_term?.into());
-    let down = act.effects.stepped_down.is_some();
+fn newer_term(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
+    let term = ("term", reaction.effects.newer_term?.into());
+    let down = reaction.effects.stepped_down.is_some();
     let key = if down { key!("cap-steps-down") } else { key!("cap-adopts") };
     Some(Caption::by(Rule::NewerTerm, texts.with(key, &[term])))
 }
 
-fn followed(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
-    let effects = &act.effects;
+fn followed(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+    let effects = &reaction.effects;
     let leader = ("leader", note.from.into());
     if let Some((first, _)) = effects.removed {
         let words = texts.with(key!("cap-removes"), &[leader, ("first", first.into())]);
@@ -383,7 +390,7 @@ fn followed(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
         let words = texts.with(key!("cap-writes"), &[leader, ("values", values)]);
         return Caption::by(Rule::AppendEntries, words);
     }
-    if let Some(committed) = committed(texts, act, Rule::FollowCommitIndex) {
+    if let Some(committed) = committed(texts, reaction, Rule::FollowCommitIndex) {
         return committed;
     }
     if effects.found_leader.is_some() {
@@ -394,8 +401,8 @@ fn followed(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
     Caption::by(Rule::Heartbeat, texts.with(key!("cap-hears"), &[leader]))
 }
 
-fn committed(texts: &Texts, act: &Reaction<'_>, rule: Rule) -> Option<Caption> {
-    let (_, to) = act.effects.commit?;
+fn committed(texts: &Texts, reaction: &Reaction<'_>, rule: Rule) -> Option<Caption> {
+    let (_, to) = reaction.effects.commit?;
     let key = if rule == Rule::FollowCommitIndex {
         key!("cap-learns-commit")
     } else {
@@ -404,18 +411,18 @@ fn committed(texts: &Texts, act: &Reaction<'_>, rule: Rule) -> Option<Caption> {
     Some(Caption::by(rule, texts.with(key, &[("last", to.into())])))
 }
 
-fn replicated(texts: &Texts, act: &Reaction<'_>, note: &Envelope) -> Caption {
-    let special =
-        newer_term(texts, act).or_else(|| committed(texts, act, Rule::AdvanceCommitIndex));
+fn replicated(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+    let special = newer_term(texts, reaction)
+        .or_else(|| committed(texts, reaction, Rule::AdvanceCommitIndex));
     if let Some(caption) = special {
         return caption;
     }
-    if let Some((id, _)) = act.effects.held_back {
+    if let Some((id, _)) = reaction.effects.held_back {
         let words = texts.with(key!("cap-holds-back"), &[("id", id.into())]);
         return Caption::by(Rule::CurrentTermOnly, words);
     }
     let follower = ("follower", note.from.into());
-    match act.effects.progress {
+    match reaction.effects.progress {
         Some(progress) if progress.rule == Rule::BackUp => {
             let args = [follower, ("next", progress.next_index.into())];
             let refused = match note.message {

@@ -4,8 +4,8 @@ use cluster::{DiskNews, Unwritten};
 use raft::{Rule, ServerId};
 use text::{Arg, Texts, key};
 
-use super::act::Reaction;
 use super::explanation::Explanation;
+use super::reaction::Reaction;
 use super::teller::Teller;
 use super::{commit, election};
 
@@ -60,12 +60,14 @@ fn tell(texts: &Texts, server: ServerId, news: DiskNews) -> Explanation {
 /// A server has written, and goes on with what waited for it: a leader may commit.
 pub(super) fn written(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     what: Unwritten,
 ) -> Vec<Explanation> {
-    let wrote = tell(teller.texts, act.server, DiskNews::Wrote(what));
-    let won = act.effects.won.as_ref().map(|(term, _)| election::won_alone(teller, act, *term));
-    let then = won.unwrap_or_else(|| commit::committed(teller, act, None).into_iter().collect());
+    let wrote = tell(teller.texts, reaction.server, DiskNews::Wrote(what));
+    let won =
+        reaction.effects.won.as_ref().map(|(term, _)| election::won_alone(teller, reaction, *term));
+    let then =
+        won.unwrap_or_else(|| commit::committed(teller, reaction, None).into_iter().collect());
     [wrote].into_iter().chain(then).collect()
 }
 

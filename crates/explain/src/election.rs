@@ -4,31 +4,32 @@ use cluster::Envelope;
 use raft::{BreakableRule, Message, RoleKind, Rule, Term};
 use text::{Arg, key};
 
-use super::act::{Count, Reaction};
 use super::explanation::Explanation;
+use super::reaction::{Count, Reaction};
 use super::reason;
 use super::teller::Teller;
 use super::words::{ms, servers, tallies};
 
 /// A server's election timer ran out.
-pub(super) fn timeout(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanation> {
-    if let Some(term) = act.effects.asked_first {
-        let mut lines = vec![asked_first(teller, act, term)];
-        if act.effects.won.is_some() {
-            lines.extend(won_alone(teller, act, term));
+pub(super) fn timeout(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+    if let Some(term) = reaction.effects.asked_first {
+        let mut lines = vec![asked_first(teller, reaction, term)];
+        if reaction.effects.won.is_some() {
+            lines.extend(won_alone(teller, reaction, term));
         }
         return lines;
     }
-    let Some(term) = act.effects.stood_in else {
-        let text = teller.texts.with(key!("tell-may-not-stand"), &[("server", act.server.into())]);
+    let Some(term) = reaction.effects.stood_in else {
+        let text =
+            teller.texts.with(key!("tell-may-not-stand"), &[("server", reaction.server.into())]);
         return vec![Explanation::by(Rule::ElectionTimeout, text)];
     };
-    let args = [("server", act.server.into()), ("term", term.into())];
-    if act.effects.won.is_some() {
-        return won_alone(teller, act, term);
+    let args = [("server", reaction.server.into()), ("term", term.into())];
+    if reaction.effects.won.is_some() {
+        return won_alone(teller, reaction, term);
     }
-    let stood_before = teller.role_of(act.server) == Some(RoleKind::Candidate);
-    let waited = waited_ms(teller, act);
+    let stood_before = teller.role_of(reaction.server) == Some(RoleKind::Candidate);
+    let waited = waited_ms(teller, reaction);
     let text = match waited {
         None => teller.texts.with(key!("tell-stands-untimed"), &args),
         Some(waited) => {
@@ -41,9 +42,13 @@ pub(super) fn timeout(teller: &Teller<'_>, act: &Reaction<'_>) -> Vec<Explanatio
 }
 
 /// A server whose own vote is enough.
-pub(super) fn won_alone(teller: &Teller<'_>, act: &Reaction<'_>, term: Term) -> Vec<Explanation> {
-    let args = [("server", act.server.into()), ("term", term.into())];
-    let won = match teller.breach_of_election(act) {
+pub(super) fn won_alone(
+    teller: &Teller<'_>,
+    reaction: &Reaction<'_>,
+    term: Term,
+) -> Vec<Explanation> {
+    let args = [("server", reaction.server.into()), ("term", term.into())];
+    let won = match teller.breach_of_election(reaction) {
         Some(breach) => {
             teller.though(Rule::CountVotes, key!("deed-wins-alone"), &args, vec![breach])
         }
@@ -52,20 +57,20 @@ pub(super) fn won_alone(teller: &Teller<'_>, act: &Reaction<'_>, term: Term) -> 
             Explanation::by(Rule::CountVotes, text).key()
         }
     };
-    [won].into_iter().chain(super::commit::committed(teller, act, None)).collect()
+    [won].into_iter().chain(super::commit::committed(teller, reaction, None)).collect()
 }
 
 /// How long a server waited, in whole milliseconds: nobody reads more.
-fn waited_ms(teller: &Teller<'_>, act: &Reaction<'_>) -> Option<Arg> {
-    let waited = teller.waited_us(act).filter(|&waited_us| waited_us >= 1_000);
+fn waited_ms(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Option<Arg> {
+    let waited = teller.waited_us(reaction).filter(|&waited_us| waited_us >= 1_000);
     waited.map(|waited_us| ms(teller.texts, waited_us / 1_000 * 1_000))
 }
 
 /// Before a server stands, it asks whether it would win.
-fn asked_first(teller: &Teller<'_>, act: &Reaction<'_>, term: Term) -> Explanation {
-    let asked_before = teller.role_of(act.server) == Some(RoleKind::PreCandidate);
-    let server = ("server", act.server.into());
-    let text = match waited_ms(teller, act) {
+fn asked_first(teller: &Teller<'_>, reaction: &Reaction<'_>, term: Term) -> Explanation {
+    let asked_before = teller.role_of(reaction.server) == Some(RoleKind::PreCandidate);
+    let server = ("server", reaction.server.into());
+    let text = match waited_ms(teller, reaction) {
         None => {
             teller.texts.with(key!("tell-asks-first-untimed"), &[server, ("term", term.into())])
         }
@@ -81,16 +86,19 @@ fn asked_first(teller: &Teller<'_>, act: &Reaction<'_>, term: Term) -> Explanati
 /// A server was asked whether it would vote for somebody.
 pub(super) fn pre_vote(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     note: &Envelope,
     term: Term,
 ) -> Explanation {
-    if let Some(reason) = act.effects.refused {
-        return reason::sentence(teller, act.server, note, reason).key();
+    if let Some(reason) = reaction.effects.refused {
+        return reason::sentence(teller, reaction.server, note, reason).key();
     }
-    let args =
-        [("server", act.server.into()), ("candidate", note.from.into()), ("term", term.into())];
-    let breaches = teller.breaches_of_vote(act.server, note);
+    let args = [
+        ("server", reaction.server.into()),
+        ("candidate", note.from.into()),
+        ("term", term.into()),
+    ];
+    let breaches = teller.breaches_of_vote(reaction.server, note);
     if !breaches.is_empty() {
         return teller.though(Rule::GrantPreVote, key!("deed-promises"), &args, breaches);
     }
@@ -100,30 +108,30 @@ pub(super) fn pre_vote(
 /// A server that asked whether it would win got an answer.
 pub(super) fn pre_vote_reply(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     note: &Envelope,
 ) -> Vec<Explanation> {
-    let mut lines = Vec::from_iter(newer_term(teller, act, note));
+    let mut lines = Vec::from_iter(newer_term(teller, reaction, note));
     if is_all(&lines) {
         return lines;
     }
-    lines.push(promise_counted(teller, act, note));
+    lines.push(promise_counted(teller, reaction, note));
     lines
 }
 
-fn promise_counted(teller: &Teller<'_>, act: &Reaction<'_>, note: &Envelope) -> Explanation {
-    if let Some(reason) = act.effects.ignored {
-        return reason::sentence(teller, act.server, note, reason);
+fn promise_counted(teller: &Teller<'_>, reaction: &Reaction<'_>, note: &Envelope) -> Explanation {
+    if let Some(reason) = reaction.effects.ignored {
+        return reason::sentence(teller, reaction.server, note, reason);
     }
-    let args = [("server", act.server.into()), ("voter", note.from.into())];
-    let Some(count) = &act.effects.counted else {
+    let args = [("server", reaction.server.into()), ("voter", note.from.into())];
+    let Some(count) = &reaction.effects.counted else {
         let text = teller.texts.with(key!("tell-promise-refused"), &args);
         return Explanation::by(Rule::CountPreVotes, text);
     };
     let [server, voter] = args;
-    if let Some(term) = act.effects.stood_in {
+    if let Some(term) = reaction.effects.stood_in {
         let args = [server, voter, ("term", term.into())];
-        if let Some(breach) = teller.breach_of_promises(act, note.from) {
+        if let Some(breach) = teller.breach_of_promises(reaction, note.from) {
             let behavior = key!("deed-stands-promised");
             return teller.though(Rule::CountPreVotes, behavior, &args, vec![breach]);
         }
@@ -138,9 +146,9 @@ fn promise_counted(teller: &Teller<'_>, act: &Reaction<'_>, note: &Envelope) -> 
 }
 
 /// A candidate asks those again who haven't answered.
-pub(super) fn retry(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
-    let asked = act.effects.receivers();
-    let server = ("server", act.server.into());
+pub(super) fn retry(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Explanation {
+    let asked = reaction.effects.receivers();
+    let server = ("server", reaction.server.into());
     if asked.is_empty() {
         return Explanation::by(
             Rule::Retry,
@@ -150,7 +158,7 @@ pub(super) fn retry(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
     let silent = servers(teller.texts, asked).into();
     let args = [server, ("silent", silent), ("count", asked.len().into())];
     let is_pre_vote = |note: &&Envelope| matches!(note.message, Message::PreVote(_));
-    let promises = act.effects.sent.iter().any(is_pre_vote);
+    let promises = reaction.effects.sent.iter().any(is_pre_vote);
     let key = if promises { key!("tell-retry-promises") } else { key!("tell-retry-votes") };
     Explanation::by(Rule::Retry, teller.texts.with(key, &args))
 }
@@ -158,24 +166,27 @@ pub(super) fn retry(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
 /// A server was asked for its vote.
 pub(super) fn request_vote(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     note: &Envelope,
     term: Term,
 ) -> Vec<Explanation> {
     let mut lines = Vec::new();
-    let effects = &act.effects;
+    let effects = &reaction.effects;
     // A follower's new term is told with its vote.
-    let stays = teller.keeps_role(act).is_some();
+    let stays = teller.keeps_role(reaction).is_some();
     if effects.stepped_down.is_some() || effects.refused.is_some() || stays {
-        lines.extend(newer_term(teller, act, note));
+        lines.extend(newer_term(teller, reaction, note));
     }
     if let Some(reason) = effects.refused.or(effects.ignored) {
-        lines.push(reason::sentence(teller, act.server, note, reason).key());
+        lines.push(reason::sentence(teller, reaction.server, note, reason).key());
         return lines;
     }
-    let args =
-        [("server", act.server.into()), ("candidate", note.from.into()), ("term", term.into())];
-    let breaches = teller.breaches_of_vote(act.server, note);
+    let args = [
+        ("server", reaction.server.into()),
+        ("candidate", note.from.into()),
+        ("term", term.into()),
+    ];
+    let breaches = teller.breaches_of_vote(reaction.server, note);
     if !breaches.is_empty() {
         lines.push(teller.though(Rule::GrantVote, key!("deed-votes"), &args, breaches));
         return lines;
@@ -194,24 +205,27 @@ pub(super) fn request_vote(
 /// A candidate, or who was one, got an answer.
 pub(super) fn request_vote_reply(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     note: &Envelope,
     term: Term,
 ) -> Vec<Explanation> {
-    let mut lines = Vec::from_iter(newer_term(teller, act, note));
+    let mut lines = Vec::from_iter(newer_term(teller, reaction, note));
     if is_all(&lines) {
         return lines;
     }
-    if let Some(reason) = act.effects.ignored {
-        lines.push(reason::sentence(teller, act.server, note, reason));
+    if let Some(reason) = reaction.effects.ignored {
+        lines.push(reason::sentence(teller, reaction.server, note, reason));
         return lines;
     }
-    match (&act.effects.counted, act.effects.won) {
-        (Some(count), Some((term, _))) => lines.extend(won(teller, act, count, term)),
-        (Some(count), None) => lines.push(counted(teller, act, count)),
+    match (&reaction.effects.counted, reaction.effects.won) {
+        (Some(count), Some((term, _))) => lines.extend(won(teller, reaction, count, term)),
+        (Some(count), None) => lines.push(counted(teller, reaction, count)),
         (None, _) => {
-            let args =
-                [("server", act.server.into()), ("voter", note.from.into()), ("term", term.into())];
+            let args = [
+                ("server", reaction.server.into()),
+                ("voter", note.from.into()),
+                ("term", term.into()),
+            ];
             let text = teller.texts.with(key!("tell-counts-refusal"), &args);
             lines.push(Explanation::by(Rule::CountVotes, text));
         }
@@ -219,32 +233,37 @@ pub(super) fn request_vote_reply(
     lines
 }
 
-fn counted(teller: &Teller<'_>, act: &Reaction<'_>, count: &Count) -> Explanation {
-    let key = match teller.had_vote_of(act.server, count.voter) {
+fn counted(teller: &Teller<'_>, reaction: &Reaction<'_>, count: &Count) -> Explanation {
+    let key = match teller.had_vote_of(reaction.server, count.voter) {
         true => key!("tell-counts-again"),
         false if count.tallies.len() > 1 => key!("tell-counts-joint"),
         false => key!("tell-counts"),
     };
-    let names = [("server", act.server.into()), ("voter", count.voter.into())];
+    let names = [("server", reaction.server.into()), ("voter", count.voter.into())];
     let args: Vec<_> = names.into_iter().chain(tallies(&count.tallies)).collect();
     Explanation::by(Rule::CountVotes, teller.texts.with(key, &args))
 }
 
-fn won(teller: &Teller<'_>, act: &Reaction<'_>, count: &Count, term: Term) -> Vec<Explanation> {
+fn won(
+    teller: &Teller<'_>,
+    reaction: &Reaction<'_>,
+    count: &Count,
+    term: Term,
+) -> Vec<Explanation> {
     let names = [
-        ("server", act.server.into()),
+        ("server", reaction.server.into()),
         ("voter", count.voter.into()),
-        ("members", act.effects.members().into()),
+        ("members", reaction.effects.members().into()),
         ("term", term.into()),
     ];
     let args: Vec<_> = names.into_iter().chain(tallies(&count.tallies)).collect();
     let key = if count.tallies.len() > 1 { key!("tell-wins-joint") } else { key!("tell-wins") };
-    let won = match teller.breach_of_election(act) {
+    let won = match teller.breach_of_election(reaction) {
         Some(breach) => teller.though(Rule::CountVotes, key!("deed-wins"), &args, vec![breach]),
         None => Explanation::by(Rule::CountVotes, teller.texts.with(key, &args)).key(),
     };
-    let server = ("server", act.server.into());
-    let text = match act.effects.appended.first() {
+    let server = ("server", reaction.server.into());
+    let text = match reaction.effects.appended.first() {
         None => teller.texts.with(key!("tell-announces"), &[server]),
         Some((id, _)) => teller.texts.with(key!("tell-opens"), &[server, ("id", (*id).into())]),
     };
@@ -260,20 +279,20 @@ pub(super) fn is_all(newer_term: &[Explanation]) -> bool {
 /// A note told a server of a newer term.
 pub(super) fn newer_term(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     note: &Envelope,
 ) -> Option<Explanation> {
-    let term = act.effects.newer_term?;
+    let term = reaction.effects.newer_term?;
     let args = [
-        ("server", act.server.into()),
+        ("server", reaction.server.into()),
         ("from", note.from.into()),
         ("term", term.into()),
-        teller.role_arg(act.server),
+        teller.role_arg(reaction.server),
     ];
-    if let Some(breach) = teller.keeps_role(act) {
+    if let Some(breach) = teller.keeps_role(reaction) {
         return Some(teller.though(Rule::NewerTerm, key!("deed-keeps-role"), &args, vec![breach]));
     }
-    Some(if act.effects.stepped_down.is_some() {
+    Some(if reaction.effects.stepped_down.is_some() {
         Explanation::by(Rule::NewerTerm, teller.texts.with(key!("tell-steps-down"), &args)).key()
     } else {
         Explanation::by(Rule::NewerTerm, teller.texts.with(key!("tell-adopts"), &args))

@@ -9,8 +9,8 @@ use raft::{
 };
 use text::{Arg, Key, Texts, key};
 
-use super::act::{self, Cause, Reaction, StepPart};
 use super::explanation::Explanation;
+use super::reaction::{self, Cause, Reaction, StepPart};
 use super::reason;
 use super::teller::Teller;
 use super::words::ms;
@@ -31,12 +31,12 @@ pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence 
         return Evidence::default();
     };
     let teller = Teller { texts, before: Some(&moment.before), acted: ServerSet::default() };
-    let of_server = act::parts(&moment.events).into_iter().find_map(|part| match part {
-        StepPart::Act(act) if act.server == server => Some(act),
+    let of_server = reaction::parts(&moment.events).into_iter().find_map(|part| match part {
+        StepPart::Act(reaction) if reaction.server == server => Some(reaction),
         _ => None,
     });
-    let found = of_server.zip(line.rule).and_then(|(act, rule)| {
-        let search = EvidenceSearch { teller: &teller, act: &act };
+    let found = of_server.zip(line.rule).and_then(|(reaction, rule)| {
+        let search = EvidenceSearch { teller: &teller, reaction: &reaction };
         search.of_refusal(rule).or_else(|| search.of_rule(rule, !line.broken.is_empty()))
     });
     found.unwrap_or_else(|| Evidence {
@@ -45,10 +45,10 @@ pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence 
     })
 }
 
-/// Looks for what decided an act.
+/// Looks for what decided a reaction.
 struct EvidenceSearch<'a> {
     teller: &'a Teller<'a>,
-    act: &'a Reaction<'a>,
+    reaction: &'a Reaction<'a>,
 }
 
 impl EvidenceSearch<'_> {
@@ -57,23 +57,23 @@ impl EvidenceSearch<'_> {
     }
 
     fn here(&self, part: SheetPart) -> Target {
-        Target::Server(self.act.server, Some(part))
+        Target::Server(self.reaction.server, Some(part))
     }
 
     /// The note that set the server off.
     fn note(&self) -> Option<&Envelope> {
-        match self.act.cause {
+        match self.reaction.cause {
             Cause::Envelope(note) => Some(note),
             _ => None,
         }
     }
 
     fn before(&self) -> Option<&Node> {
-        self.teller.node(self.act.server)
+        self.teller.node(self.reaction.server)
     }
 
     fn of_refusal(&self, rule: Rule) -> Option<Evidence> {
-        let reason = self.act.effects.refused.or(self.act.effects.ignored)?;
+        let reason = self.reaction.effects.refused.or(self.reaction.effects.ignored)?;
         (reason::rule(reason) == rule).then(|| self.of_reason(reason))?
     }
 
@@ -127,19 +127,19 @@ impl EvidenceSearch<'_> {
             Rule::TruncateConflict => self.removed(),
             Rule::AdvanceCommitIndex => self.committed(is_broken),
             Rule::CurrentTermOnly => {
-                let (id, _) = self.act.effects.held_back?;
+                let (id, _) = self.reaction.effects.held_back?;
                 Some(self.not_committed(id))
             }
             Rule::FollowCommitIndex => self.learned_commit(),
             Rule::BackUp => {
-                let progress = self.act.effects.progress?;
+                let progress = self.reaction.effects.progress?;
                 let follower = Target::Server(self.note()?.from, Some(SheetPart::Log));
                 let args = [("index", progress.next_index.into())];
                 let condition = self.say(key!("figure-back-up"), &args);
                 Some(Evidence { deciding: vec![self.here(SheetPart::Log), follower], condition })
             }
             Rule::ClientRequest => {
-                let (id, _) = self.act.effects.appended.first()?;
+                let (id, _) = self.reaction.effects.appended.first()?;
                 let deciding = vec![self.here(SheetPart::Entry(id.index))];
                 Some(Evidence { deciding, condition: None })
             }
@@ -151,7 +151,7 @@ impl EvidenceSearch<'_> {
         let deciding = vec![self.here(SheetPart::Role), self.here(SheetPart::Timer)];
         let timer = self.before().and_then(Node::server).and_then(|it| it.role().election_timer());
         // One that is made to run out by hand has not.
-        let ran_out = timer.filter(|timer| timer.ends_at <= self.act.at);
+        let ran_out = timer.filter(|timer| timer.ends_at <= self.reaction.at);
         let condition = ran_out.and_then(|timer| {
             let waited_us = (timer.ends_at - timer.started_at) / 1_000 * 1_000;
             self.say(key!("figure-timeout"), &[("ms", ms(self.teller.texts, waited_us))])
@@ -191,10 +191,12 @@ impl EvidenceSearch<'_> {
     fn votes(&self) -> Option<Evidence> {
         let role = self.before()?.server()?.role();
         let earlier = role.as_campaigning().map(|candidate| candidate.votes).unwrap_or_default();
-        let voters = earlier.with(self.act.server).iter().chain(self.note().map(|note| note.from));
+        let voters =
+            earlier.with(self.reaction.server).iter().chain(self.note().map(|note| note.from));
         let deciding = voters.map(|it| Target::Server(it, Some(SheetPart::Vote))).collect();
         // During a change of members there are two counts, which the sentence tells.
-        let condition = match self.act.effects.counted.as_ref().map(|count| &count.tallies[..]) {
+        let condition = match self.reaction.effects.counted.as_ref().map(|count| &count.tallies[..])
+        {
             Some([tally]) => {
                 let enough = tally.have >= tally.needed;
                 let key = if enough { key!("figure-votes") } else { key!("figure-votes-few") };
@@ -206,7 +208,7 @@ impl EvidenceSearch<'_> {
     }
 
     fn newer_term(&self) -> Option<Evidence> {
-        let theirs = self.act.effects.newer_term?;
+        let theirs = self.reaction.effects.newer_term?;
         let ours = self.before()?.persistent().current_term;
         let args = [("theirs", theirs.into()), ("ours", ours.into())];
         let deciding = vec![self.here(SheetPart::Term), self.here(SheetPart::Role)];
@@ -218,9 +220,9 @@ impl EvidenceSearch<'_> {
         let Message::AppendEntries(AppendEntries { prev, .. }) = note.message else {
             return None;
         };
-        let written = self.act.effects.appended.iter();
+        let written = self.reaction.effects.appended.iter();
         let written = written.map(|(id, _)| self.here(SheetPart::Entry(id.index)));
-        let before = [note.from, self.act.server].map(|server| entry_of(server, prev.index));
+        let before = [note.from, self.reaction.server].map(|server| entry_of(server, prev.index));
         let args = [("index", prev.index.into()), ("theirs", prev.term.into())];
         let deciding = written.chain(before.into_iter().flatten()).collect();
         Some(Evidence { deciding, condition: self.say(key!("figure-append"), &args) })
@@ -231,7 +233,7 @@ impl EvidenceSearch<'_> {
         let Message::AppendEntries(AppendEntries { prev, ref entries, .. }) = note.message else {
             return None;
         };
-        let (first, _) = self.act.effects.removed?;
+        let (first, _) = self.reaction.effects.removed?;
         let theirs =
             (prev.index + 1..).zip(entries.iter()).find(|(index, _)| *index == first.index);
         let condition =
@@ -249,14 +251,14 @@ impl EvidenceSearch<'_> {
     }
 
     fn committed(&self, is_broken: bool) -> Option<Evidence> {
-        let (_, to) = self.act.effects.commit?;
+        let (_, to) = self.reaction.effects.commit?;
         let log = &self.before()?.persistent().log;
-        let written = self.act.effects.appended.iter().find(|(id, _)| id.index == to);
+        let written = self.reaction.effects.appended.iter().find(|(id, _)| id.index == to);
         let term = written.map(|(id, _)| id.term).or_else(|| log.term_at(to))?;
         if is_broken && term != self.before()?.persistent().current_term {
             return Some(self.though_broken(self.not_committed(EntryId { index: to, term })));
         }
-        let holders = self.teller.acknowledged(self.act, to);
+        let holders = self.teller.acknowledged(self.reaction, to);
         let deciding = holders.iter().filter_map(|server| entry_of(server, to)).collect();
         let members = self.before()?.configuration().voters();
         let args = [
@@ -277,7 +279,7 @@ impl EvidenceSearch<'_> {
     }
 
     fn learned_commit(&self) -> Option<Evidence> {
-        let (from, to) = self.act.effects.commit?;
+        let (from, to) = self.reaction.effects.commit?;
         let commit = match self.note()?.message {
             Message::AppendEntries(AppendEntries { commit, .. }) => commit,
             _ => return None,

@@ -1,10 +1,9 @@
 //! Explains events in words: every text that is made from typed events.
 //!
-//! A step's events are sorted into acts, each of one server because of one thing. An act becomes
+//! A step's events are sorted into reactions, each of one server because of one thing. A reaction becomes
 //! one to three sentences for the column that says why, and a few words for the server's sheet.
 //! The texts themselves are in `static/texts`; here is which of them is said when.
 
-mod act;
 mod branch;
 mod broken;
 mod caption;
@@ -17,6 +16,7 @@ mod evidence;
 mod explanation;
 mod mark;
 mod note;
+mod reaction;
 mod reason;
 mod reasons;
 mod received;

@@ -7,24 +7,25 @@ use raft::{
 };
 use text::{Arg, key};
 
-use super::act::{Progressed, Reaction};
 use super::commit;
 use super::election::{is_all, newer_term};
 use super::explanation::Explanation;
+use super::reaction::{Progressed, Reaction};
 use super::reason;
 use super::teller::Teller;
 use super::words::{both, entry_or_none, named, servers, values};
 
 /// A leader's heartbeat is due.
-pub(super) fn heartbeat(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
-    let server = ("server", act.server.into());
-    let Some(note) = act.effects.sent.first() else {
+pub(super) fn heartbeat(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Explanation {
+    let server = ("server", reaction.server.into());
+    let Some(note) = reaction.effects.sent.first() else {
         let text = teller.texts.with(key!("tell-heartbeat-nobody"), &[server]);
         return Explanation::by(Rule::Heartbeat, text);
     };
     let term = ("term", note.message.term().into());
     let carries = |note: &&&Envelope| matches!(&note.message, Message::AppendEntries(AppendEntries { entries, .. }) if !entries.is_empty());
-    let lacking: ServerSet = act.effects.sent.iter().filter(carries).map(|note| note.to).collect();
+    let lacking: ServerSet =
+        reaction.effects.sent.iter().filter(carries).map(|note| note.to).collect();
     let text = if lacking.is_empty() {
         teller.texts.with(key!("tell-heartbeat"), &[server, term])
     } else {
@@ -35,10 +36,10 @@ pub(super) fn heartbeat(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation 
 }
 
 /// A leader sends entries again that nobody acknowledged.
-pub(super) fn retry(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
-    let silent = act.effects.receivers();
+pub(super) fn retry(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Explanation {
+    let silent = reaction.effects.receivers();
     let args = [
-        ("server", act.server.into()),
+        ("server", reaction.server.into()),
         ("silent", servers(teller.texts, silent).into()),
         ("count", silent.len().into()),
     ];
@@ -48,43 +49,43 @@ pub(super) fn retry(teller: &Teller<'_>, act: &Reaction<'_>) -> Explanation {
 /// A note from a leader arrived.
 pub(super) fn append_entries(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     note: &Envelope,
     (term, prev, entries): (Term, EntryId, &[Entry]),
 ) -> Vec<Explanation> {
-    let effects = &act.effects;
-    let mut lines = leader_contact(teller, act, note, term);
+    let effects = &reaction.effects;
+    let mut lines = leader_contact(teller, reaction, note, term);
     if let Some(reason) = effects.refused.or(effects.ignored) {
-        lines.push(reason::sentence(teller, act.server, note, reason).key());
+        lines.push(reason::sentence(teller, reaction.server, note, reason).key());
         return lines;
     }
     if let Some(removed) = effects.removed {
         match teller.needless_removal(removed.0, (prev, entries)) {
             Some(breach) => {
-                let args = removal_args(act, note.from, removed);
+                let args = removal_args(reaction, note.from, removed);
                 let behavior = key!("deed-removes");
                 lines.push(teller.though(Rule::TruncateConflict, behavior, &args, vec![breach]));
                 if !effects.appended.is_empty() {
-                    lines.push(written(teller, act, note.from, (prev, entries)));
+                    lines.push(written(teller, reaction, note.from, (prev, entries)));
                 }
             }
-            None => lines.push(removed_entries(teller, act, note, removed)),
+            None => lines.push(removed_entries(teller, reaction, note, removed)),
         }
     } else if !effects.appended.is_empty() {
-        lines.push(written(teller, act, note.from, (prev, entries)));
+        lines.push(written(teller, reaction, note.from, (prev, entries)));
     } else if !entries.is_empty() {
-        let args = [("server", act.server.into()), ("count", entries.len().into())];
+        let args = [("server", reaction.server.into()), ("count", entries.len().into())];
         let text = teller.texts.with(key!("tell-holds-already"), &args);
         lines.push(Explanation::by(Rule::AppendEntries, text));
     }
-    if let Some(breach) = teller.unchecked(act.server, prev) {
-        let args = [("server", act.server.into()), ("leader", note.from.into())];
+    if let Some(breach) = teller.unchecked(reaction.server, prev) {
+        let args = [("server", reaction.server.into()), ("leader", note.from.into())];
         let behavior = key!("deed-accepts");
         lines.push(teller.though(Rule::ConsistencyCheck, behavior, &args, vec![breach]));
     }
-    lines.extend(commit::learned(teller, act, note.from));
+    lines.extend(commit::learned(teller, reaction, note.from));
     if lines.is_empty() {
-        let args = [("server", act.server.into()), ("leader", note.from.into())];
+        let args = [("server", reaction.server.into()), ("leader", note.from.into())];
         lines.push(Explanation::by(Rule::Heartbeat, teller.texts.with(key!("tell-hears"), &args)));
     }
     lines
@@ -93,30 +94,30 @@ pub(super) fn append_entries(
 /// Explains the effects that any message from a leader can have: a new leader, or a newer term.
 pub(super) fn leader_contact(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     note: &Envelope,
     term: Term,
 ) -> Vec<Explanation> {
-    match act.effects.found_leader {
-        Some(leader) => vec![found_leader(teller, act, leader, term)],
+    match reaction.effects.found_leader {
+        Some(leader) => vec![found_leader(teller, reaction, leader, term)],
         // Whoever leads the newer term itself, as only a forged note can have it, has no leader.
-        None => newer_term(teller, act, note).into_iter().collect(),
+        None => newer_term(teller, reaction, note).into_iter().collect(),
     }
 }
 
 fn found_leader(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     leader: ServerId,
     term: Term,
 ) -> Explanation {
     let args = [
-        ("server", act.server.into()),
+        ("server", reaction.server.into()),
         ("leader", leader.into()),
         ("term", term.into()),
-        teller.role_arg(act.server),
+        teller.role_arg(reaction.server),
     ];
-    match act.effects.stepped_down {
+    match reaction.effects.stepped_down {
         Some(rule) => Explanation::by(rule, teller.texts.with(key!("tell-gives-way"), &args)).key(),
         None => {
             Explanation::by(Rule::RecognizeLeader, teller.texts.with(key!("tell-follows"), &args))
@@ -126,28 +127,28 @@ fn found_leader(
 
 /// The text arguments that describe the removed entries.
 fn removal_args(
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     leader: ServerId,
     (first, last): (EntryId, EntryId),
 ) -> [(&'static str, Arg); 6] {
     [
-        ("server", act.server.into()),
+        ("server", reaction.server.into()),
         ("leader", leader.into()),
         ("first", first.into()),
         ("last", last.into()),
         ("count", (last.index + 1 - first.index).into()),
-        ("values", named(&act.effects.appended).into()),
+        ("values", named(&reaction.effects.appended).into()),
     ]
 }
 
 fn removed_entries(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     note: &Envelope,
     (first, last): (EntryId, EntryId),
 ) -> Explanation {
     let count = last.index + 1 - first.index;
-    let args = removal_args(act, note.from, (first, last));
+    let args = removal_args(reaction, note.from, (first, last));
     let mut text = teller.texts.with(key!("tell-removes"), &args);
     if teller.speaks_for_all(note) {
         let remark =
@@ -159,20 +160,20 @@ fn removed_entries(
 
 fn written(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     leader: ServerId,
     (prev, entries): (EntryId, &[Entry]),
 ) -> Explanation {
-    let appended = &act.effects.appended;
+    let appended = &reaction.effects.appended;
     let index_of = |entry: Option<&(EntryId, Payload)>| entry.map_or(0, |(id, _)| id.index);
     let first = index_of(appended.first());
-    let before = match teller.unchecked(act.server, prev) {
+    let before = match teller.unchecked(reaction.server, prev) {
         // That the logs agree there is not so; it is told by itself.
         Some(_) => "unchecked".into(),
         None => entry_or_none(place_before(first, prev, entries)),
     };
     let args = [
-        ("server", act.server.into()),
+        ("server", reaction.server.into()),
         ("leader", leader.into()),
         ("before", before),
         ("first", first.into()),
@@ -192,29 +193,29 @@ fn place_before(index: Index, prev: EntryId, entries: &[Entry]) -> EntryId {
 /// A leader got an answer.
 pub(super) fn append_entries_reply(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     note: &Envelope,
     accepted: bool,
 ) -> Vec<Explanation> {
-    let mut lines = Vec::from_iter(newer_term(teller, act, note));
+    let mut lines = Vec::from_iter(newer_term(teller, reaction, note));
     if is_all(&lines) {
         return lines;
     }
-    if let Some(reason) = act.effects.ignored {
-        lines.push(reason::sentence(teller, act.server, note, reason));
+    if let Some(reason) = reaction.effects.ignored {
+        lines.push(reason::sentence(teller, reaction.server, note, reason));
         return lines;
     }
-    match (commit::committed(teller, act, Some(note.from)), act.effects.progress) {
+    match (commit::committed(teller, reaction, Some(note.from)), reaction.effects.progress) {
         (Some(line), _) => lines.push(line),
-        (None, Some(progress)) => lines.push(progressed(teller, act, note, progress)),
-        (None, None) if accepted => lines.push(nothing_new(teller, act, note.from)),
+        (None, Some(progress)) => lines.push(progressed(teller, reaction, note, progress)),
+        (None, None) if accepted => lines.push(nothing_new(teller, reaction, note.from)),
         (None, None) => {}
     }
-    if let Some((id, term)) = act.effects.held_back {
-        let few = teller.too_few_copies(act, id);
+    if let Some((id, term)) = reaction.effects.held_back {
+        let few = teller.too_few_copies(reaction, id);
         let held = if few.is_some() { "few" } else { "most" };
         let args = [
-            ("server", act.server.into()),
+            ("server", reaction.server.into()),
             ("id", id.into()),
             ("term", term.into()),
             ("held", held.into()),
@@ -223,7 +224,7 @@ pub(super) fn append_entries_reply(
         let broken = few.iter().map(|breach| breach.rule).collect();
         lines.push(Explanation { broken, ..Explanation::by(Rule::CurrentTermOnly, text).key() });
     }
-    lines.extend(answered(teller, act));
+    lines.extend(answered(teller, reaction));
     lines
 }
 
@@ -281,14 +282,14 @@ fn backed_up_far(
 
 fn progressed(
     teller: &Teller<'_>,
-    act: &Reaction<'_>,
+    reaction: &Reaction<'_>,
     note: &Envelope,
     progress: Progressed,
 ) -> Explanation {
     let follower = note.from;
-    let sends_on = if act.effects.sent.is_empty() { "no" } else { "yes" };
+    let sends_on = if reaction.effects.sent.is_empty() { "no" } else { "yes" };
     let args = [
-        ("server", act.server.into()),
+        ("server", reaction.server.into()),
         ("follower", follower.into()),
         ("next", progress.next_index.into()),
         ("match", progress.match_index.into()),
@@ -296,7 +297,7 @@ fn progressed(
     ];
     if progress.rule == Rule::BackUp && was_sent_ahead(teller, note) {
         let args = [
-            ("server", act.server.into()),
+            ("server", reaction.server.into()),
             ("follower", follower.into()),
             ("next", progress.next_index.into()),
         ];
@@ -310,24 +311,24 @@ fn progressed(
         return Explanation::by(Rule::BackUp, teller.texts.with(key!("tell-backs-up"), &args))
             .key();
     }
-    if let Some(breach) = teller.false_copy(act, follower, progress.match_index) {
+    if let Some(breach) = teller.false_copy(reaction, follower, progress.match_index) {
         return teller.though(Rule::CountReplica, key!("deed-counts-copy"), &args, vec![breach]);
     }
     Explanation::by(Rule::CountReplica, teller.texts.with(key!("tell-replica"), &args))
 }
 
-fn nothing_new(teller: &Teller<'_>, act: &Reaction<'_>, follower: ServerId) -> Explanation {
-    let args = [("server", act.server.into()), ("follower", follower.into())];
+fn nothing_new(teller: &Teller<'_>, reaction: &Reaction<'_>, follower: ServerId) -> Explanation {
+    let args = [("server", reaction.server.into()), ("follower", follower.into())];
     Explanation::by(Rule::CountReplica, teller.texts.with(key!("tell-answer"), &args))
 }
 
-pub(super) fn answered(teller: &Teller<'_>, act: &Reaction<'_>) -> Option<Explanation> {
-    let answered = &act.effects.answered;
+pub(super) fn answered(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Option<Explanation> {
+    let answered = &reaction.effects.answered;
     if answered.is_empty() {
         return None;
     }
     let args = [
-        ("server", act.server.into()),
+        ("server", reaction.server.into()),
         ("count", answered.len().into()),
         ("values", values(answered).into()),
     ];

@@ -1,4 +1,4 @@
-//! The events of one step, told act by act.
+//! The events of one step, told reaction by reaction.
 
 use cluster::{Cluster, Envelope, Event};
 use raft::{
@@ -7,8 +7,8 @@ use raft::{
 };
 use text::{Texts, key};
 
-use super::act::{self, Cause, Reaction, StepPart};
 use super::explanation::Explanation;
+use super::reaction::{self, Cause, Reaction, StepPart};
 use super::teller::Teller;
 use super::words::{self, both};
 use super::{changes, client, disk, election, replication, world};
@@ -28,11 +28,11 @@ pub fn tell_step_after(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec
 
 fn tell(mut teller: Teller<'_>, events: &[Event]) -> Vec<Explanation> {
     let mut lines = Vec::new();
-    for part in act::parts(events) {
+    for part in reaction::parts(events) {
         match part {
-            StepPart::Act(act) => {
-                lines.extend(teller.tell_act(&act));
-                teller.acted.insert(act.server);
+            StepPart::Act(reaction) => {
+                lines.extend(teller.tell_reaction(&reaction));
+                teller.acted.insert(reaction.server);
             }
             StepPart::World(event) => {
                 let line =
@@ -46,77 +46,86 @@ fn tell(mut teller: Teller<'_>, events: &[Event]) -> Vec<Explanation> {
 }
 
 impl Teller<'_> {
-    fn tell_act(&self, act: &Reaction<'_>) -> Vec<Explanation> {
-        let mut lines = match act.cause {
-            Cause::Timer(timer) => self.tell_timer(act, timer),
-            Cause::Client(value) => client::request(self, act, value),
-            Cause::ClientAgain(session, value) => client::request_again(self, act, session, value),
-            Cause::Read => client::read(self, act),
-            Cause::Members(target) => changes::asked_for_members(self, act, target),
-            Cause::Learner(change, target) => changes::asked_for_learner(self, act, change, target),
-            Cause::Transfer(target) => vec![changes::asked_to_transfer(self, act, target)],
+    fn tell_reaction(&self, reaction: &Reaction<'_>) -> Vec<Explanation> {
+        let mut lines = match reaction.cause {
+            Cause::Timer(timer) => self.tell_timer(reaction, timer),
+            Cause::Client(value) => client::request(self, reaction, value),
+            Cause::ClientAgain(session, value) => {
+                client::request_again(self, reaction, session, value)
+            }
+            Cause::Read => client::read(self, reaction),
+            Cause::Members(target) => changes::asked_for_members(self, reaction, target),
+            Cause::Learner(change, target) => {
+                changes::asked_for_learner(self, reaction, change, target)
+            }
+            Cause::Transfer(target) => vec![changes::asked_to_transfer(self, reaction, target)],
             Cause::Snapshot => Vec::new(),
-            Cause::Disk(what) => disk::written(self, act, what),
-            Cause::Envelope(note) => self.tell_note(act, note),
+            Cause::Disk(what) => disk::written(self, reaction, what),
+            Cause::Envelope(note) => self.tell_note(reaction, note),
         };
-        lines.extend(changes::tell(self, act));
-        lines.extend(client::reads(self, act, matches!(act.cause, Cause::Read)));
-        lines.extend(self.tell_table(act));
-        lines.into_iter().map(|line| Explanation { at: act.at, ..line.whose(act.server) }).collect()
+        lines.extend(changes::tell(self, reaction));
+        lines.extend(client::reads(self, reaction, matches!(reaction.cause, Cause::Read)));
+        lines.extend(self.tell_table(reaction));
+        lines
+            .into_iter()
+            .map(|line| Explanation { at: reaction.at, ..line.whose(reaction.server) })
+            .collect()
     }
 
-    fn tell_timer(&self, act: &Reaction<'_>, timer: Timer) -> Vec<Explanation> {
+    fn tell_timer(&self, reaction: &Reaction<'_>, timer: Timer) -> Vec<Explanation> {
         match timer {
-            Timer::Election => election::timeout(self, act),
+            Timer::Election => election::timeout(self, reaction),
             // That the table was full is told anyway.
-            Timer::Heartbeat | Timer::Retry if act.effects.is_silenced() => Vec::new(),
-            Timer::Heartbeat => vec![replication::heartbeat(self, act)],
-            Timer::CheckQuorum => vec![changes::quorum_checked(self, act)],
-            Timer::Transfer => changes::transfer_ended(self, act),
+            Timer::Heartbeat | Timer::Retry if reaction.effects.is_silenced() => Vec::new(),
+            Timer::Heartbeat => vec![replication::heartbeat(self, reaction)],
+            Timer::CheckQuorum => vec![changes::quorum_checked(self, reaction)],
+            Timer::Transfer => changes::transfer_ended(self, reaction),
             Timer::Retry => {
                 let is_leaders = |note: &&Envelope| {
                     let message = &note.message;
                     matches!(message, Message::AppendEntries(_) | Message::InstallSnapshot(_))
                 };
-                let is_leader = act.effects.sent.first().is_some_and(is_leaders);
+                let is_leader = reaction.effects.sent.first().is_some_and(is_leaders);
                 let retry = if is_leader { replication::retry } else { election::retry };
-                vec![retry(self, act)]
+                vec![retry(self, reaction)]
             }
         }
     }
 
-    fn tell_note(&self, act: &Reaction<'_>, note: &Envelope) -> Vec<Explanation> {
+    fn tell_note(&self, reaction: &Reaction<'_>, note: &Envelope) -> Vec<Explanation> {
         let mut lines = match note.message {
             Message::RequestVote(RequestVote { term, .. }) => {
-                election::request_vote(self, act, note, term)
+                election::request_vote(self, reaction, note, term)
             }
             Message::RequestVoteReply(RequestVoteReply { term, .. }) => {
-                election::request_vote_reply(self, act, note, term)
+                election::request_vote_reply(self, reaction, note, term)
             }
             Message::AppendEntries(AppendEntries { term, prev, ref entries, .. }) => {
-                replication::append_entries(self, act, note, (term, prev, entries))
+                replication::append_entries(self, reaction, note, (term, prev, entries))
             }
             Message::AppendEntriesReply(AppendEntriesReply { accepted, .. }) => {
-                replication::append_entries_reply(self, act, note, accepted)
+                replication::append_entries_reply(self, reaction, note, accepted)
             }
             Message::PreVote(PreVote { term, .. }) => {
-                vec![election::pre_vote(self, act, note, term)]
+                vec![election::pre_vote(self, reaction, note, term)]
             }
-            Message::PreVoteReply(_) => election::pre_vote_reply(self, act, note),
+            Message::PreVoteReply(_) => election::pre_vote_reply(self, reaction, note),
             Message::InstallSnapshot(InstallSnapshot { term, last, .. }) => {
-                changes::install_snapshot(self, act, note, (term, last))
+                changes::install_snapshot(self, reaction, note, (term, last))
             }
             Message::InstallSnapshotReply(InstallSnapshotReply {
                 done: false, received, ..
-            }) if let Some(line) = changes::next_chunk(self, act, note, received) => {
+            }) if let Some(line) = changes::next_chunk(self, reaction, note, received) => {
                 vec![line]
             }
             Message::InstallSnapshotReply(InstallSnapshotReply { done, .. }) => {
-                replication::append_entries_reply(self, act, note, done)
+                replication::append_entries_reply(self, reaction, note, done)
             }
-            Message::TimeoutNow(_) => changes::timeout_now(self, act, note),
-            Message::ReadIndex(ReadIndex { term, .. }) => client::read_index(self, act, note, term),
-            Message::ReadIndexReply(_) => client::read_index_reply(self, act, note),
+            Message::TimeoutNow(_) => changes::timeout_now(self, reaction, note),
+            Message::ReadIndex(ReadIndex { term, .. }) => {
+                client::read_index(self, reaction, note, term)
+            }
+            Message::ReadIndexReply(_) => client::read_index_reply(self, reaction, note),
         };
         if let (Some(remark), Some(first)) = (self.remark(note), lines.first_mut()) {
             first.text = both(self.texts, std::mem::take(&mut first.text), remark);
@@ -124,17 +133,17 @@ impl Teller<'_> {
         lines
     }
 
-    /// Explains an act's further results: unanswered clients, and messages that were duplicated or
+    /// Explains a reaction's further results: unanswered clients, and messages that were duplicated or
     /// found no room in the network.
-    fn tell_table(&self, act: &Reaction<'_>) -> Vec<Explanation> {
-        let effects = &act.effects;
+    fn tell_table(&self, reaction: &Reaction<'_>) -> Vec<Explanation> {
+        let effects = &reaction.effects;
         let mut lines = Vec::new();
-        let own = |server: &&(ServerId, raft::Value)| server.0 == act.server;
+        let own = |server: &&(ServerId, raft::Value)| server.0 == reaction.server;
         let ours = effects.unanswered.iter().filter(own);
         let unanswered: Vec<_> = ours.map(|(_, value)| *value).collect();
         if !unanswered.is_empty() {
             let args = [
-                ("server", act.server.into()),
+                ("server", reaction.server.into()),
                 ("values", words::values(&unanswered).into()),
                 ("count", unanswered.len().into()),
             ];
@@ -146,7 +155,7 @@ impl Teller<'_> {
             lines.push(Explanation::of(self.texts.with(key!("tell-doubled"), &args)));
         }
         if effects.unsent > 0 {
-            let args = [("server", act.server.into()), ("count", effects.unsent.into())];
+            let args = [("server", reaction.server.into()), ("count", effects.unsent.into())];
             lines.push(Explanation::of(self.texts.with(key!("tell-table-full"), &args)).key());
         }
         lines

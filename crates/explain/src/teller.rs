@@ -4,7 +4,7 @@ use cluster::{Cluster, Envelope, Node, Origin};
 use raft::{Micros, Role, RoleKind, ServerId, ServerSet};
 use text::{Arg, Texts, key};
 
-use super::act::Reaction;
+use super::reaction::Reaction;
 
 /// The context in which a step is explained.
 pub(crate) struct Teller<'a> {
@@ -45,9 +45,9 @@ impl<'a> Teller<'a> {
     }
 
     /// How long an election timer has run.
-    pub(crate) fn waited_us(&self, act: &Reaction<'_>) -> Option<Micros> {
-        let timer = self.node(act.server)?.server()?.role().election_timer()?;
-        act.at.checked_sub(timer.started_at)
+    pub(crate) fn waited_us(&self, reaction: &Reaction<'_>) -> Option<Micros> {
+        let timer = self.node(reaction.server)?.server()?.role().election_timer()?;
+        reaction.at.checked_sub(timer.started_at)
     }
 
     /// Whether a candidate had this vote already.

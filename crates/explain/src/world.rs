@@ -13,7 +13,7 @@ use super::teller::Teller;
 use super::words::{both, ms, server_or_nobody, servers, values, way};
 use super::{disk, refusal};
 
-/// Explains an event; `None` for one that is explained with the act it belongs to.
+/// Explains an event; `None` for one that is explained with the reaction it belongs to.
 pub(super) fn tell(teller: &Teller<'_>, event: &Event) -> Option<Explanation> {
     match &event.kind {
         EventKind::Network(event) => network(teller, event),

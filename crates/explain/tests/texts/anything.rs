@@ -69,7 +69,7 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
         )
     });
     let acts = causes.count();
-    let others = events.len() - events.iter().filter(|event| is_of_an_act(&event.kind)).count();
+    let others = events.len() - events.iter().filter(|event| is_of_a_reaction(&event.kind)).count();
     assert!(lines.len() <= acts * MAX_SENTENCES_AN_ACT + others, "{lines:#?}");
     for line in lines {
         assert_sentence(&line.text);
@@ -79,7 +79,7 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
     }
 }
 
-fn is_of_an_act(kind: &EventKind) -> bool {
+fn is_of_a_reaction(kind: &EventKind) -> bool {
     // A crash leaves clients without answers, and that is told of it.
     if matches!(kind, EventKind::Client(ClientEvent::Read(_, _, ReadNews::Unanswered))) {
         return false;

@@ -1,4 +1,4 @@
-//! Sorts a step's events into acts: the server that acted, the cause, and the effects.
+//! Sorts a step's events into reactions: the server that acted, the cause, and the effects.
 
 use cluster::{
     ClientEvent, DiskNews, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, OperatorEvent,
@@ -154,7 +154,7 @@ pub(super) fn parts(events: &[Event]) -> Vec<StepPart<'_>> {
     let mut parts: Vec<StepPart<'_>> = Vec::new();
     for event in events {
         let belongs = match parts.last_mut() {
-            Some(StepPart::Act(act)) => act.effects.take(act.server, &event.kind),
+            Some(StepPart::Act(reaction)) => reaction.effects.take(reaction.server, &event.kind),
             _ => false,
         };
         if !belongs {
@@ -165,7 +165,7 @@ pub(super) fn parts(events: &[Event]) -> Vec<StepPart<'_>> {
 }
 
 fn start(event: &Event) -> StepPart<'_> {
-    let act = |server, cause| {
+    let reaction = |server, cause| {
         StepPart::Act(Box::new(Reaction {
             at: event.at,
             server,
@@ -174,29 +174,35 @@ fn start(event: &Event) -> StepPart<'_> {
         }))
     };
     match &event.kind {
-        EventKind::Network(NetworkEvent::Delivered(note)) => act(note.to, Cause::Envelope(note)),
-        EventKind::Server(ServerEvent::TimedOut(server, timer)) => {
-            act(*server, Cause::Timer(*timer))
+        EventKind::Network(NetworkEvent::Delivered(note)) => {
+            reaction(note.to, Cause::Envelope(note))
         }
-        EventKind::Client(ClientEvent::Asked(server, value)) => act(*server, Cause::Client(*value)),
+        EventKind::Server(ServerEvent::TimedOut(server, timer)) => {
+            reaction(*server, Cause::Timer(*timer))
+        }
+        EventKind::Client(ClientEvent::Asked(server, value)) => {
+            reaction(*server, Cause::Client(*value))
+        }
         EventKind::Client(ClientEvent::AskedAgain(server, session, value)) => {
-            act(*server, Cause::ClientAgain(*session, *value))
+            reaction(*server, Cause::ClientAgain(*session, *value))
         }
         EventKind::Client(ClientEvent::Read(_, server, ReadNews::Asked)) => {
-            act(*server, Cause::Read)
+            reaction(*server, Cause::Read)
         }
         EventKind::Operator(OperatorEvent::MembersAsked(server, target)) => {
-            act(*server, Cause::Members(*target))
+            reaction(*server, Cause::Members(*target))
         }
         EventKind::Operator(OperatorEvent::LearnerAsked(leader, change, server)) => {
-            act(*leader, Cause::Learner(*change, *server))
+            reaction(*leader, Cause::Learner(*change, *server))
         }
         EventKind::Operator(OperatorEvent::TransferAsked(server, target)) => {
-            act(*server, Cause::Transfer(*target))
+            reaction(*server, Cause::Transfer(*target))
         }
-        EventKind::Operator(OperatorEvent::SnapshotAsked(server)) => act(*server, Cause::Snapshot),
+        EventKind::Operator(OperatorEvent::SnapshotAsked(server)) => {
+            reaction(*server, Cause::Snapshot)
+        }
         EventKind::Server(ServerEvent::Disk(server, DiskNews::Wrote(what))) => {
-            act(*server, Cause::Disk(*what))
+            reaction(*server, Cause::Disk(*what))
         }
         EventKind::Network(_)
         | EventKind::Server(_)
@@ -207,7 +213,7 @@ fn start(event: &Event) -> StepPart<'_> {
 }
 
 impl<'a> Consequences<'a> {
-    /// Takes what belongs to an act of this server; `false` if the event does not.
+    /// Takes what belongs to a reaction of this server; `false` if the event does not.
     fn take(&mut self, server: ServerId, kind: &'a EventKind) -> bool {
         match kind {
             EventKind::Server(ServerEvent::Acted(_, event)) => self.take_effect(server, event),
