@@ -343,7 +343,7 @@ fn wasm(session: &mut Session) -> Result<()> {
     let target = ["--package", PACKAGE, "--package", WASM_TESTED, "--target", tools::WASM_TARGET];
     let tests = ["--no-fail-fast", "--lib", "--test", WASM_TESTS];
     // These tests run for seconds; to optimize all crates once more for them takes a minute.
-    let test = ["test", "--config", "profile.test.opt-level=0"];
+    let test = ["test", "--profile", "dev", "--config", "profile.dev.opt-level=0"];
     let mut command = session.cargo(&[&test[..], &target[..], &tests[..]].concat());
     command
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner")
