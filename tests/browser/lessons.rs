@@ -272,10 +272,10 @@ fn the_head_of_the_list_fits_on_every_screen() {
         .filter((it) => it.getBoundingClientRect().right > innerWidth || it.scrollWidth > it.clientWidth)
         .map((it) => it.outerHTML);";
     for lang in ["en", "ru", "zh"] {
-        let page = Page::open_on(LAPTOP, &format!("lang={lang}"));
+        let page = Page::open_on(PHONE, &format!("lang={lang}"));
         page.press(&["e"]);
         page.find("searchbox", "");
-        for screen in [LAPTOP, PHONE] {
+        for screen in [PHONE, LAPTOP] {
             page.resize(screen);
             page.state();
             let cut_off: Vec<String> = page.script(cut_off, &[]);
@@ -328,9 +328,9 @@ fn a_lesson_fits_on_every_screen() {
             && lesson.right <= innerWidth + 1 && lesson.bottom <= innerHeight + 1
             && document.documentElement.scrollWidth <= innerWidth;";
     for lang in ["en", "ru", "zh"] {
-        let page = Page::open_with(PROJECTOR, STILL, &format!("lang={lang}&lesson=game-2"));
+        let page = Page::open_with(PHONE, STILL, &format!("lang={lang}&lesson=game-2"));
         wait_for(&page, "game-2", 1);
-        for screen in [PROJECTOR, LAPTOP, PHONE] {
+        for screen in [PHONE, LAPTOP, PROJECTOR] {
             page.resize(screen);
             page.state();
             let fits: bool = page.script(covered, &[]);

@@ -74,7 +74,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Forces an election. It is meant to be held, so even servers that hear a leader heed it (§6).
+    /// Forces an election. It is meant to be held, so even servers that hear a leader heed it,
+    /// unless the server was removed: then it is an ordinary timeout (§6).
     fn force_election(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let broken = self.settings.raft.broken;
         let is_heeded = is_forced_election_heeded(self.nodes.iter(), id, broken);
