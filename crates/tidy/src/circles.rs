@@ -6,7 +6,8 @@ use super::graph::Files;
 use super::paths::Segments;
 
 /// The circles of a crate's files, each as the paths of its modules, without those that have a
-/// comment `// Circle: …` in one of their files, which says why they are one.
+/// comment `// Circle of 2 files: …` in one of their files, which says why they are one. The number
+/// has to be right: else any file could join a circle unseen.
 #[must_use]
 pub fn circles(files: &Files) -> Vec<Vec<String>> {
     let reached: BTreeMap<&Segments, BTreeSet<&Segments>> =
@@ -20,7 +21,7 @@ pub fn circles(files: &Files) -> Vec<Vec<String>> {
         if !all.contains(module) || !seen.insert(circle.clone()) {
             continue;
         }
-        if !circle.iter().any(|module| files.is_excused(module)) {
+        if !circle.iter().any(|module| files.excuses(module, circle.len())) {
             circles.push(circle.into_iter().map(name).collect());
         }
     }

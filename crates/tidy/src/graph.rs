@@ -18,8 +18,8 @@ pub struct Files(BTreeMap<Segments, File>);
 #[derive(Default, Debug)]
 struct File {
     named: Named,
-    /// Whether a comment says why this file stands in a circle.
-    is_excused: bool,
+    /// The number of files in the circle for which a comment in this one gives the reason.
+    excused: Option<usize>,
 }
 
 impl Files {
@@ -49,7 +49,6 @@ impl Files {
         let tokens: TokenStream = code
             .parse()
             .map_err(|error: proc_macro2::LexError| io::Error::other(format!("{error}")))?;
-        let is_excused = code.lines().any(|line| line.trim_start().starts_with("// Circle: "));
         // The library and the binary of a package share the module path of the root.
         let file = self.0.entry(module).or_default();
         let named = Named::in_tokens(tokens);
@@ -57,7 +56,7 @@ impl Files {
         file.named.passed_on.extend(named.passed_on);
         file.named.words.extend(named.words);
         file.named.inner.extend(named.inner);
-        file.is_excused |= is_excused;
+        file.excused = file.excused.or(code.lines().find_map(size_of_circle));
         Ok(())
     }
 
@@ -66,8 +65,9 @@ impl Files {
         self.0.keys()
     }
 
-    pub(crate) fn is_excused(&self, module: &Segments) -> bool {
-        self.0.get(module).is_some_and(|file| file.is_excused)
+    /// Whether a comment in the file of a module gives the reason for a circle of this many files.
+    pub(crate) fn excuses(&self, module: &Segments, size: usize) -> bool {
+        self.0.get(module).is_some_and(|file| file.excused == Some(size))
     }
 
     /// The files that the file of a module uses.
@@ -121,6 +121,11 @@ impl Files {
             _ => Some(module),
         }
     }
+}
+
+/// The number in a line such as `// Circle of 2 files: …`.
+fn size_of_circle(line: &str) -> Option<usize> {
+    line.trim_start().strip_prefix("// Circle of ")?.split_once(" files: ")?.0.parse().ok()
 }
 
 /// All Rust files in a folder and below.

@@ -55,10 +55,21 @@ fn macros_and_modules_inside_a_file_are_looked_into() {
 fn a_comment_that_says_why_excuses_a_circle() {
     let files = crate_of(&[
         ("", "mod a; mod b;"),
-        ("a", "// Circle: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
+        ("a", "// Circle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
         ("b", "use super::a::A; pub struct B(Box<A>);"),
     ]);
     assert!(circles(&files).is_empty());
+}
+
+#[test]
+fn a_circle_that_has_grown_is_not_excused() {
+    let files = crate_of(&[
+        ("", "mod a; mod b; mod c;"),
+        ("a", "// Circle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
+        ("b", "use super::{a::A, c::C}; pub struct B(Box<A>, C);"),
+        ("c", "use super::a::A; pub struct C(Box<A>);"),
+    ]);
+    assert_eq!(circles(&files), [["a", "b", "c"]]);
 }
 
 #[test]
@@ -75,7 +86,7 @@ fn no_crate_has_a_circle_of_files() {
     assert!(
         found.is_empty(),
         "these files use each other in a circle; move what both need into a file of its own, or \
-         say in one of them why it has to be: `// Circle: …`\n{}",
+         say in one of them why it has to be: `// Circle of N files: …`\n{}",
         found.join("\n")
     );
 }
