@@ -1,6 +1,7 @@
 //! Tests the examples in README.md, docs/ and `--help`: every code block is tried, and every
 //! command line is parsed as the program parses it. Blocks of command lines are run in
-//! `cli/tests/program/docs.rs`, and the frame for slides is shown in `tests/browser/embed.rs`.
+//! `cli/tests/program/docs.rs`, the recipes for web servers in `tests/browser/hosting.rs`, and the
+//! frame for slides is shown in `tests/browser/embed.rs`.
 
 use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser};
@@ -25,18 +26,19 @@ fn played(place: &str, script: &str, format: Format) -> String {
 /// A block of a new kind has to be added here.
 #[test]
 fn every_block_of_code_can_be_used_as_it_stands() {
-    let mut counts = [0; 4];
+    let mut counts = [0; 3];
     let mut log = String::new();
-    let blocks = blocks().into_iter().filter(|block| !block.has_calls() && !block.is_frame());
+    let is_recipe = |block: &CodeBlock| {
+        ["nginx", "caddy"].contains(&&*block.language)
+            && ["hosting.md", "room.md"].contains(&block.page())
+    };
+    let blocks =
+        blocks().into_iter().filter(|it| !it.has_calls() && !it.is_frame() && !is_recipe(it));
     for CodeBlock { place, language, text } in blocks {
         let kind = match language.as_str() {
             "json" => {
                 check_json(&place, &text);
                 0
-            }
-            "nginx" | "caddy" => {
-                check_recipe(&place, &language, &text);
-                1
             }
             "log" => {
                 log = text;
@@ -44,12 +46,12 @@ fn every_block_of_code_can_be_used_as_it_stands() {
             }
             "words" => {
                 check_words(&place, &text, &log);
-                2
+                1
             }
             // A lesson, or a script.
             "" | "raft" | "markdown" => {
                 played(&place, &text, Format::Text);
-                3
+                2
             }
             other => panic!("{place}: what is {other}?"),
         };
@@ -98,28 +100,6 @@ fn check_trace(place: &str, reader: TraceReader, (name, trace): (&str, &str)) {
     };
     check_read_by(reader, &mut trace.as_bytes(), find_in_docs)
         .unwrap_or_else(|it| panic!("{place}: {it:?}"));
-}
-
-/// Debian's nginx and Caddy listen to the network once they are installed, so no test asks for them: try a
-/// changed recipe by hand. Here quotes and braces are closed, a statement of nginx ends, and what the recipe
-/// names itself it also says.
-fn check_recipe(place: &str, language: &str, text: &str) {
-    let is_nginx = language == "nginx";
-    let mut depth = 0_i32;
-    let lines = text.lines().map(|line| line.split(" #").next().unwrap_or_default().trim());
-    for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        let unquoted: String = line.split('"').step_by(2).collect();
-        assert_eq!(line.matches('"').count() % 2, 0, "{place}: a quote is open: {line}");
-        depth += unquoted.matches('{').count() as i32 - unquoted.matches('}').count() as i32;
-        assert!(depth >= 0, "{place}: nothing is open here: {line}");
-        assert!(!is_nginx || line.ends_with([';', '{', '}']), "{place}: no end: {line}");
-    }
-    assert_eq!(depth, 0, "{place}: a brace is open");
-    let (sign, definition) = if is_nginx { ("$raft_", "map $uri ") } else { ("@", "\n    ") };
-    for name in text.split_whitespace().filter(|word| word.starts_with(sign)) {
-        let name = name.trim_end_matches(';');
-        assert!(text.contains(&format!("{definition}{name} ")), "{place}: what is {name}?");
-    }
 }
 
 /// Reads a call as the program does. It may ask for help, or only name the program or a command.

@@ -12,7 +12,7 @@ use crate::driver::setting;
 pub struct RoomsHost {
     program: Running,
     /// As `127.0.0.1:40123`.
-    address: String,
+    pub address: String,
     /// Where pages find it.
     pub url: String,
     arguments: Vec<String>,

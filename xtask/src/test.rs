@@ -99,6 +99,10 @@ const STEPS: &[TestStep] = &[
             &[
                 Need::Tool(&tools::AXE),
                 Need::System(&tools::NATS),
+                Need::System(&tools::CURL),
+                Need::System(&tools::OPENSSL),
+                Need::Unpacked(&tools::NGINX),
+                Need::Unpacked(&tools::CADDY),
                 Need::Font(&tools::CHINESE_FONT),
             ],
         ],

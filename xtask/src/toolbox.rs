@@ -27,6 +27,7 @@ impl Toolbox {
                 Need::Target(target) => install::target(target)?,
                 Need::Component(component) => install::component(component)?,
                 Need::System(system) => install::system(system)?,
+                Need::Unpacked(system) => toolbox.folders.extend(install::unpacked(system)?),
                 Need::Font(font) => install::font(font)?,
                 Need::Tool(tool) => toolbox.folders.extend(ensure(tool)?),
             }

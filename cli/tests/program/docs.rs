@@ -44,9 +44,6 @@ const CARGO: &str = r#"cargo() {
     esac
 }"#;
 
-const MAKE_CERTIFICATE: &str = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes \
-    -subj /CN=docs -addext subjectAltName=IP:127.0.0.1 -out fullchain.pem -keyout privkey.pem";
-
 #[test]
 fn every_block_of_calls_runs() {
     let blocks = blocks();
@@ -86,7 +83,7 @@ fn try_host(folder: &Folder, place: &str, line: &str) {
     println!("{place}: {line}");
     let is_secure = line.contains("--cert");
     if is_secure {
-        run(folder, place, MAKE_CERTIFICATE, 0);
+        folder.add_certificate();
     }
     let nats = line.contains("nats://").then(|| Nats::start("docs"));
     let call = format!("exec {}", on_the_loopback(line, nats.as_ref()));

@@ -64,6 +64,11 @@ impl Site {
         Ok(Self::new(files))
     }
 
+    /// The names of all files, compressed copies too.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.files.keys().map(String::as_str)
+    }
+
     /// Whether there is a page at all.
     pub fn has_page(&self) -> bool {
         self.files.contains_key(INDEX)

@@ -1,10 +1,15 @@
-//! Programs that tests start, and that end with them: the host of rooms, and NATS.
+//! Programs that tests start, and that end with them: the host of rooms, NATS, and web servers.
 
 use std::io::{BufRead, BufReader, Read};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::{env, fs, process, thread};
+use std::sync::mpsc;
+use std::time::Duration;
+use std::{env, fs, iter, process, thread};
+
+/// A program that is starting and says nothing for so long will not say what a test waits for.
+const LONGEST_SILENCE: Duration = Duration::from_secs(120);
 
 /// A folder that is removed when the test ends.
 pub struct Folder(pub PathBuf);
@@ -17,6 +22,16 @@ impl Folder {
         let folder = env::temp_dir().join(name);
         fs::create_dir_all(&folder).expect("a folder can be made");
         Self(folder)
+    }
+
+    /// Puts `fullchain.pem` and `privkey.pem` into it, self-signed, for 127.0.0.1 and `raft.example.org`.
+    pub fn add_certificate(&self) {
+        let call = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=docs \
+            -addext subjectAltName=IP:127.0.0.1,DNS:raft.example.org \
+            -out fullchain.pem -keyout privkey.pem";
+        let made = Command::new("openssl").args(call.split(' ')).current_dir(&self.0).output();
+        let made = made.expect("OpenSSL is installed, as by `cargo xtask test`");
+        assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
     }
 }
 
@@ -58,11 +73,24 @@ pub fn start_host(mut command: Command) -> (Running, String) {
     (Running(program), address.split('/').next().unwrap_or_default().to_owned())
 }
 
+/// Starts a command, and waits until it says these words on its standard error. Returns the rest of that
+/// line, too.
+pub fn start_until(command: &mut Command, words: &str) -> (Running, String) {
+    let program = command.stderr(Stdio::piped()).spawn();
+    let mut program = program.unwrap_or_else(|error| panic!("{command:?}: {error}"));
+    let said = program.stderr.take().expect("it is piped");
+    (Running(program), find_line(said, words))
+}
+
 /// The rest of the first line behind these words. What the program says later does not fill the pipe.
 fn find_line(said: impl Read + Send + 'static, words: &str) -> String {
-    let mut lines = BufReader::new(said).lines().map_while(Result::ok);
+    let (sender, lines) = mpsc::channel();
+    let said = BufReader::new(said).lines().map_while(Result::ok);
+    thread::spawn(move || said.for_each(|line| _ = sender.send(line)));
+    let lines = iter::from_fn(|| lines.recv_timeout(LONGEST_SILENCE).ok());
+    // Seen only if the test fails.
+    let mut lines = lines.inspect(|line| println!("{line}"));
     let found = lines.find_map(|line| Some(line.split_once(words)?.1.to_owned()));
-    thread::spawn(move || lines.for_each(drop));
     found.unwrap_or_else(|| panic!("the program has not said {words}"))
 }
 

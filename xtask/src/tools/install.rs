@@ -11,9 +11,9 @@ use std::{
     time::Instant,
 };
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, anyhow, bail};
 
-use super::{Component, Font, NODE, System, Tool, ToolSource};
+use super::{Component, Font, NODE, System, Tool, ToolSource, tool_folder};
 use crate::shell;
 
 /// The advice given when a download fails.
@@ -68,17 +68,66 @@ fn rustup(what: &str, arguments: &[&str]) -> Result<()> {
 /// # Errors
 /// When they are not, and this is not Debian or we may not install packages.
 pub fn system(system: &System) -> Result<()> {
-    if shell::find(system.program).is_some() {
+    // Debian has servers where only root looks for programs; the tests look there, too.
+    if shell::find(system.program).is_some()
+        || Path::new("/usr/sbin").join(system.program).is_file()
+    {
         return Ok(());
     }
     if !is_debian() {
-        bail!(
-            "{system} is missing; install it with your system's package manager, \
-             so that `{}` is on the search path",
-            system.program
-        );
+        return Err(missing(system));
     }
     debian_packages(system.what, system.packages)
+}
+
+/// Makes sure that programs of the operating system can be called, without installing them. Returns
+/// what goes in front of the search path to find them. On Debian they are unpacked even where some are
+/// installed: those may lack a module.
+///
+/// # Errors
+/// When Debian's packages can't be fetched; on other systems, when the programs are missing.
+pub fn unpacked(system: &System) -> Result<Vec<PathBuf>> {
+    if !is_debian() {
+        return shell::find(system.program).map(|_| Vec::new()).ok_or_else(|| missing(system));
+    }
+    let home = tool_folder()?.join(system.packages.join("+"));
+    let scratch = Scratch::of(&home)?;
+    let _lock = scratch.lock()?;
+    if !home.is_dir() {
+        say!("Unpacking Debian's {system} (some seconds, once) into {}.", home.display());
+        unpack(system.packages, &scratch).with_context(|| {
+            format!(
+                "{system} could not be fetched; that takes a network, and `sudo apt-get update`"
+            )
+        })?;
+        scratch.move_to(&home)?;
+    }
+    Ok(vec![home.join("usr/bin"), home.join("usr/sbin")])
+}
+
+fn unpack(packages: &[&str], scratch: &Scratch) -> Result<()> {
+    // Only the administrator may renew the lists, and a new machine has none.
+    if shell::is_root() {
+        apt_get(&["update", "--quiet"])?;
+    }
+    remove(&scratch.part)?;
+    remove(&scratch.build)?;
+    fs::create_dir_all(&scratch.build)?;
+    let mut download = Command::new("apt-get");
+    shell::run(download.args(["download", "--quiet"]).args(packages).current_dir(&scratch.build))?;
+    for package in fs::read_dir(&scratch.build)? {
+        let package = package?.path();
+        shell::run(Command::new("dpkg-deb").arg("--extract").arg(package).arg(&scratch.part))?;
+    }
+    Ok(())
+}
+
+fn missing(system: &System) -> anyhow::Error {
+    anyhow!(
+        "{system} is missing; install it with your system's package manager, \
+         so that `{}` is on the search path",
+        system.program
+    )
 }
 
 /// Makes sure that Debian has this font, or another one for its language. Other systems are left as they
@@ -211,7 +260,7 @@ fn npm_install(name: &str, version: &str, folder: &Path) -> Command {
 struct Scratch {
     /// Where the tool is put together.
     part: PathBuf,
-    /// Where cargo builds; an interrupted build goes on from there.
+    /// Where apt downloads, or cargo builds: an interrupted build goes on from there.
     build: PathBuf,
     lock: PathBuf,
 }

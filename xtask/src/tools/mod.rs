@@ -28,6 +28,9 @@ pub enum Need {
     Tool(&'static Tool),
     /// Programs of the operating system.
     System(&'static System),
+    /// Programs of the operating system that Debian would start as a service, open to the network. They are
+    /// unpacked into the tool folder instead of being installed.
+    Unpacked(&'static System),
     /// A font that Debian has only when it is asked for.
     Font(&'static Font),
 }
@@ -152,6 +155,14 @@ pub static CHINESE_FONT: Font = Font { language: "zh-cn", package: "fonts-wqy-mi
 
 pub static NATS: System =
     System { what: "the NATS server", program: "nats-server", packages: &["nats-server"] };
+
+pub static NGINX: System = System {
+    what: "nginx",
+    program: "nginx",
+    packages: &["nginx", "nginx-common", "libnginx-mod-http-brotli-static"],
+};
+
+pub static CADDY: System = System { what: "Caddy", program: "caddy", packages: &["caddy"] };
 
 pub static CURL: System = System { what: "curl", program: "curl", packages: &["curl"] };
 
