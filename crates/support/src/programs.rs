@@ -118,16 +118,11 @@ impl Nats {
 
     fn call(folder: &Folder, port: &str) -> (Running, String) {
         // Debian has it where only root looks for programs.
-        let start = |program| {
-            let mut command = Command::new(program);
-            command.args(["--addr", "127.0.0.1", "--port", port, "--jetstream", "--store_dir"]);
-            command.arg(&folder.0).stderr(Stdio::piped()).spawn()
-        };
-        let program = start("nats-server").or_else(|_| start("/usr/sbin/nats-server"));
-        let mut program =
-            program.expect("nats-server is installed, as by `cargo xtask test native`");
-        let said = program.stderr.take().expect("it is piped");
-        let address = find_line(said, "Listening for client connections on ");
-        (Running(program), format!("nats://{address}"))
+        let path = env::var("PATH").unwrap_or_default() + ":/usr/sbin";
+        let mut command = Command::new("nats-server");
+        command.args(["--addr", "127.0.0.1", "--port", port, "--jetstream", "--store_dir"]);
+        command.arg(&folder.0).env("PATH", path);
+        let (program, address) = start_until(&mut command, "Listening for client connections on ");
+        (program, format!("nats://{address}"))
     }
 }
