@@ -1126,43 +1126,43 @@ tell-violated = The run stops, for what must never happen has happened: { $viola
 
 ## The column that says why: a rule is broken
 
-tell-though = { $deed }, though { $why }: rule broken.
-deed-votes = { $server } votes for { $candidate } in term { $term }
-deed-promises = { $server } would vote for { $candidate } in term { $term }
-deed-keeps-role =
+tell-though = { $behavior }, though { $why }: rule broken.
+behavior-votes = { $server } votes for { $candidate } in term { $term }
+behavior-promises = { $server } would vote for { $candidate } in term { $term }
+behavior-keeps-role =
     { $role ->
         [leader] { $server } takes over term { $term } from { $from } and goes on leading
        *[other] { $server } takes over term { $term } from { $from } and goes on standing
     }
-deed-wins = With { $voter }’s vote { $server } leads term { $term }
-deed-wins-alone = { $server } stands in term { $term } and leads it by its own vote alone
-deed-stands-promised = With { $voter }’s promise { $server } becomes a candidate in term { $term }
-deed-believes = { $server } assumes that it still leads
-deed-knows-commit = { $server } assumes that it knows what is committed
-deed-answers-read =
+behavior-wins = With { $voter }’s vote { $server } leads term { $term }
+behavior-wins-alone = { $server } stands in term { $term } and leads it by its own vote alone
+behavior-stands-promised = With { $voter }’s promise { $server } becomes a candidate in term { $term }
+behavior-believes = { $server } assumes that it still leads
+behavior-knows-commit = { $server } assumes that it knows what is committed
+behavior-answers-read =
     { $holds ->
         [nothing] { $server } answers that nothing is there yet
        *[something] { $server } answers that “{ $text }” is there
     }
-deed-commits =
+behavior-commits =
     { $applied ->
         [0] { $server } commits all up to entry { $last }
        *[other] { $server } commits all up to entry { $last } and applies “{ $values }”
     }
-deed-accepts = { $server } tells { $leader } that their logs agree
-deed-removes =
+behavior-accepts = { $server } tells { $leader } that their logs agree
+behavior-removes =
     { $count ->
         [one] { $server } removes { $first }
        *[other] { $server } removes { $first } to { $last }
     }
-deed-counts-copy = { $server } assumes that { $follower } holds its log up to entry { $match }
-deed-applies-again = { $server } applies “{ $values }” of entry { $id }
-deed-takes-again = { $server } writes “{ $values }” as entry { $index } and sends it to all others
-deed-members = { $server } goes straight to the members { $old }
-deed-lets-in = { $server } begins to let in { $newcomers }
-deed-one-server = { $server } changes the members to { $new }
-deed-loses-vote = { $server } crashed and has lost its term and its vote
-deed-loses-entries = { $server } crashed and has lost { $what }
+behavior-counts-copy = { $server } assumes that { $follower } holds its log up to entry { $match }
+behavior-applies-again = { $server } applies “{ $values }” of entry { $id }
+behavior-takes-again = { $server } writes “{ $values }” as entry { $index } and sends it to all others
+behavior-members = { $server } goes straight to the members { $old }
+behavior-lets-in = { $server } begins to let in { $newcomers }
+behavior-one-server = { $server } changes the members to { $new }
+behavior-loses-vote = { $server } crashed and has lost its term and its vote
+behavior-loses-entries = { $server } crashed and has lost { $what }
 why-voted = it has voted for { $other }
 why-voted-itself = it has voted for itself
 why-forgot-vote = it had voted for { $other } before it crashed

@@ -1154,43 +1154,43 @@ tell-violated = Прогон останавливается: случилось 
 
 ## Почему: правило отключено
 
-tell-though = { $deed }, хотя { $why }: правило отключено.
-deed-votes = { $server } голосует за { $candidate } в терме { $term }
-deed-promises = { $server } проголосовал бы за { $candidate } в терме { $term }
-deed-keeps-role =
+tell-though = { $behavior }, хотя { $why }: правило отключено.
+behavior-votes = { $server } голосует за { $candidate } в терме { $term }
+behavior-promises = { $server } проголосовал бы за { $candidate } в терме { $term }
+behavior-keeps-role =
     { $role ->
         [leader] { $server } берёт от { $from } терм { $term } и остаётся лидером
        *[other] { $server } берёт от { $from } терм { $term } и остаётся кандидатом
     }
-deed-wins = С голосом { $voter } { $server } становится лидером терма { $term }
-deed-wins-alone = { $server } выдвигается в терме { $term } и становится лидером с одним своим голосом
-deed-stands-promised = С обещанием { $voter } { $server } становится кандидатом в терме { $term }
-deed-believes = { $server } считает, что он ещё лидер
-deed-knows-commit = { $server } считает, что знает, что зафиксировано
-deed-answers-read =
+behavior-wins = С голосом { $voter } { $server } становится лидером терма { $term }
+behavior-wins-alone = { $server } выдвигается в терме { $term } и становится лидером с одним своим голосом
+behavior-stands-promised = С обещанием { $voter } { $server } становится кандидатом в терме { $term }
+behavior-believes = { $server } считает, что он ещё лидер
+behavior-knows-commit = { $server } считает, что знает, что зафиксировано
+behavior-answers-read =
     { $holds ->
         [nothing] { $server } отвечает, что пока ничего не записано
        *[something] { $server } отвечает, что записано «{ $text }»
     }
-deed-commits =
+behavior-commits =
     { $applied ->
         [0] { $server } фиксирует всё до записи { $last }
        *[other] { $server } фиксирует всё до записи { $last } и применяет «{ $values }»
     }
-deed-accepts = { $server } отвечает { $leader }, что журналы совпадают
-deed-removes =
+behavior-accepts = { $server } отвечает { $leader }, что журналы совпадают
+behavior-removes =
     { $count ->
         [1] { $server } удаляет { $first }
        *[other] { $server } удаляет записи с { $first } по { $last }
     }
-deed-counts-copy = { $server } считает, что у { $follower } есть его журнал до записи { $match }
-deed-applies-again = { $server } применяет «{ $values }» из записи { $id }
-deed-takes-again = { $server } вносит «{ $values }» записью { $index } и рассылает всем остальным
-deed-members = { $server } сразу переходит к составу { $old }
-deed-lets-in = { $server } начинает принимать { $newcomers }
-deed-one-server = { $server } меняет состав: теперь это { $new }
-deed-loses-vote = { $server } упал и потерял терм и голос
-deed-loses-entries = { $server } упал и потерял { $what }
+behavior-counts-copy = { $server } считает, что у { $follower } есть его журнал до записи { $match }
+behavior-applies-again = { $server } применяет «{ $values }» из записи { $id }
+behavior-takes-again = { $server } вносит «{ $values }» записью { $index } и рассылает всем остальным
+behavior-members = { $server } сразу переходит к составу { $old }
+behavior-lets-in = { $server } начинает принимать { $newcomers }
+behavior-one-server = { $server } меняет состав: теперь это { $new }
+behavior-loses-vote = { $server } упал и потерял терм и голос
+behavior-loses-entries = { $server } упал и потерял { $what }
 why-voted = уже голосовал за { $other }
 why-voted-itself = уже голосовал за себя
 why-forgot-vote = до падения голосовал за { $other }

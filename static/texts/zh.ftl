@@ -963,43 +963,43 @@ tell-violated = 运行停止，因为绝不该发生的事发生了：{ $violati
 
 ## 为什么：规则被打破
 
-tell-though = { $deed }，尽管{ $why }：规则已打破。
-deed-votes = { $server } 在任期 { $term } 投给 { $candidate }
-deed-promises = { $server } 承诺会在任期 { $term } 投给 { $candidate }
-deed-keeps-role =
+tell-though = { $behavior }，尽管{ $why }：规则已打破。
+behavior-votes = { $server } 在任期 { $term } 投给 { $candidate }
+behavior-promises = { $server } 承诺会在任期 { $term } 投给 { $candidate }
+behavior-keeps-role =
     { $role ->
         [leader] { $server } 从 { $from } 得知任期 { $term }，进入后仍当领导者
        *[other] { $server } 从 { $from } 得知任期 { $term }，进入后仍在参选
     }
-deed-wins = 有了 { $voter } 的一票，{ $server } 成为任期 { $term } 的领导者
-deed-wins-alone = { $server } 在任期 { $term } 参选，只凭自己的一票就成为领导者
-deed-stands-promised = 有了 { $voter } 的承诺，{ $server } 成为任期 { $term } 的候选者
-deed-believes = { $server } 认为自己仍是领导者
-deed-knows-commit = { $server } 自以为知道提交到了哪里
-deed-answers-read =
+behavior-wins = 有了 { $voter } 的一票，{ $server } 成为任期 { $term } 的领导者
+behavior-wins-alone = { $server } 在任期 { $term } 参选，只凭自己的一票就成为领导者
+behavior-stands-promised = 有了 { $voter } 的承诺，{ $server } 成为任期 { $term } 的候选者
+behavior-believes = { $server } 认为自己仍是领导者
+behavior-knows-commit = { $server } 自以为知道提交到了哪里
+behavior-answers-read =
     { $holds ->
         [nothing] { $server } 回答说还什么都没有
        *[something] { $server } 回答说存了“{ $text }”
     }
-deed-commits =
+behavior-commits =
     { $applied ->
         [0] { $server } 提交到条目 { $last }
        *[other] { $server } 提交到条目 { $last }，并应用“{ $values }”
     }
-deed-accepts = { $server } 回复 { $leader } 说两份日志一致
-deed-removes =
+behavior-accepts = { $server } 回复 { $leader } 说两份日志一致
+behavior-removes =
     { $count ->
         [1] { $server } 删除 { $first }
        *[other] { $server } 删除 { $first } 到 { $last }
     }
-deed-counts-copy = { $server } 认为 { $follower } 已有它的日志到条目 { $match }
-deed-applies-again = { $server } 应用条目 { $id } 中的“{ $values }”
-deed-takes-again = { $server } 把“{ $values }”写为条目 { $index }，并发给其他所有服务器
-deed-members = { $server } 直接切换到成员 { $old }
-deed-lets-in = { $server } 开始接纳 { $newcomers }
-deed-one-server = { $server } 把成员变更为 { $new }
-deed-loses-vote = { $server } 崩溃了，丢了任期和投票
-deed-loses-entries = { $server } 崩溃了，丢了{ $what }
+behavior-counts-copy = { $server } 认为 { $follower } 已有它的日志到条目 { $match }
+behavior-applies-again = { $server } 应用条目 { $id } 中的“{ $values }”
+behavior-takes-again = { $server } 把“{ $values }”写为条目 { $index }，并发给其他所有服务器
+behavior-members = { $server } 直接切换到成员 { $old }
+behavior-lets-in = { $server } 开始接纳 { $newcomers }
+behavior-one-server = { $server } 把成员变更为 { $new }
+behavior-loses-vote = { $server } 崩溃了，丢了任期和投票
+behavior-loses-entries = { $server } 崩溃了，丢了{ $what }
 why-voted = 它已经投给 { $other }
 why-voted-itself = 它已经投给自己
 why-forgot-vote = 它崩溃前投给了 { $other }

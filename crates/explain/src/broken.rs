@@ -36,8 +36,9 @@ impl Teller<'_> {
         let broken = breaches.iter().map(|breach| breach.rule).collect();
         let why = list(self.texts, breaches.into_iter().map(|breach| breach.why));
         let behavior = self.texts.with(behavior, args);
-        let text =
-            self.texts.with(key!("tell-though"), &[("deed", behavior.into()), ("why", why.into())]);
+        let text = self
+            .texts
+            .with(key!("tell-though"), &[("behavior", behavior.into()), ("why", why.into())]);
         Explanation { broken, ..Explanation::by(rule, text).key() }
     }
 

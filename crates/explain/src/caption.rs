@@ -30,7 +30,7 @@ pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(Server
     let mut teller = Teller { texts, before: Some(before), acted: ServerSet::default() };
     for part in reaction::parts(events) {
         let said = match &part {
-            StepPart::Act(reaction) => Some((reaction.server, of_reaction(texts, reaction))),
+            StepPart::Reaction(reaction) => Some((reaction.server, of_reaction(texts, reaction))),
             StepPart::World(event) => of_world(texts, event),
         };
         let against_rule = !teller.is_raft() && breaks_rule(&teller, &part);
@@ -38,7 +38,7 @@ pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(Server
             let caption = if against_rule { caption.against_rule(texts) } else { caption };
             (server, caption.fit())
         }));
-        if let StepPart::Act(reaction) = part {
+        if let StepPart::Reaction(reaction) = part {
             teller.acted.insert(reaction.server);
         }
     }
@@ -48,7 +48,7 @@ pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(Server
 /// Whether a part of a step could not have been if all rules held.
 fn breaks_rule(teller: &Teller<'_>, part: &StepPart<'_>) -> bool {
     match part {
-        StepPart::Act(reaction) => teller.breaks_rule(reaction),
+        StepPart::Reaction(reaction) => teller.breaks_rule(reaction),
         StepPart::World(event) => match event.kind {
             EventKind::Operator(OperatorEvent::Crashed(server)) => teller.wiped(server).is_some(),
             EventKind::Server(ServerEvent::Disk(_, news)) => teller.lost_log(news).is_some(),

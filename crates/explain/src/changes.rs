@@ -28,14 +28,19 @@ pub(super) fn tell(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Vec<Explanat
             ("id", id.into()),
             ("values", super::words::payload(&payload).into()),
         ];
-        teller.though(Rule::Apply, key!("deed-applies-again"), &args, vec![breach])
+        teller.though(Rule::Apply, key!("behavior-applies-again"), &args, vec![breach])
     }));
     if let Some(learners) = effects.catch_up.filter(|_| effects.members.is_empty())
         && let Some(breach) = teller.early_change(reaction)
     {
         let learners = servers(teller.texts, learners).into();
         let args = [("server", reaction.server.into()), ("newcomers", learners)];
-        lines.push(teller.though(Rule::ChangeOneServer, key!("deed-lets-in"), &args, vec![breach]));
+        lines.push(teller.though(
+            Rule::ChangeOneServer,
+            key!("behavior-lets-in"),
+            &args,
+            vec![breach],
+        ));
     }
     lines.extend(effects.latest_members().map(|members| members_now(teller, reaction, *members)));
     if effects.stepped_down == Some(Rule::LeaveCluster) {
@@ -86,12 +91,12 @@ fn members_now(teller: &Teller<'_>, reaction: &Reaction<'_>, members: MembersNow
     if members.go_past_both() {
         let args =
             [("server", reaction.server.into()), ("old", servers(teller.texts, to.old()).into())];
-        return teller.though(rule, key!("deed-members"), &args, vec![teller.one_majority()]);
+        return teller.though(rule, key!("behavior-members"), &args, vec![teller.one_majority()]);
     }
     if let Some(breach) = teller.early_change(reaction) {
         let args =
             [("server", reaction.server.into()), ("new", servers(teller.texts, to.old()).into())];
-        return teller.though(rule, key!("deed-one-server"), &args, vec![breach]);
+        return teller.though(rule, key!("behavior-one-server"), &args, vec![breach]);
     }
     if members.keep_votes() {
         let learners = match to.learners() {
@@ -229,7 +234,7 @@ pub(super) fn quorum_checked(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Ex
         say(teller, reaction, Rule::CheckQuorum, key!("tell-loses-quorum")).key()
     } else if let Some(breach) = teller.breach_of_leadership(reaction) {
         let args = [("server", reaction.server.into())];
-        teller.though(Rule::CheckQuorum, key!("deed-believes"), &args, vec![breach])
+        teller.though(Rule::CheckQuorum, key!("behavior-believes"), &args, vec![breach])
     } else {
         say(teller, reaction, Rule::CheckQuorum, key!("tell-keeps-quorum"))
     }

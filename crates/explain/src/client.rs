@@ -96,7 +96,7 @@ fn taken(
     };
     let mut lines = vec![match twice {
         Some(breach) => {
-            teller.though(Rule::ClientRequest, key!("deed-takes-again"), &args, vec![breach])
+            teller.though(Rule::ClientRequest, key!("behavior-takes-again"), &args, vec![breach])
         }
         None => Explanation::by(Rule::ClientRequest, teller.texts.with(key, &args)).key(),
     }];
@@ -156,7 +156,12 @@ pub(super) fn reads(
     let mut lines = Vec::new();
     if let Some(breach) = teller.early_read(reaction) {
         let args = [("server", reaction.server.into())];
-        lines.push(teller.though(Rule::ReadIndex, key!("deed-knows-commit"), &args, vec![breach]));
+        lines.push(teller.though(
+            Rule::ReadIndex,
+            key!("behavior-knows-commit"),
+            &args,
+            vec![breach],
+        ));
     }
     let mut unconfirmed = teller.unconfirmed_read(reaction);
     let was_waiting = !asked_now && !is_about_follower_read(reaction);
@@ -171,7 +176,7 @@ pub(super) fn reads(
     let to_nobody = unconfirmed.take_if(|_| answered.is_empty());
     if let Some(breach) = believes.or(to_nobody) {
         let args = [("server", reaction.server.into())];
-        lines.push(teller.though(Rule::ReadIndex, key!("deed-believes"), &args, vec![breach]));
+        lines.push(teller.though(Rule::ReadIndex, key!("behavior-believes"), &args, vec![breach]));
     }
     if let Some(text) = answered.last() {
         let holds = if text.is_empty() { "nothing" } else { "something" };
@@ -183,7 +188,7 @@ pub(super) fn reads(
         ];
         lines.push(match unconfirmed {
             Some(breach) => {
-                teller.though(Rule::ReadIndex, key!("deed-answers-read"), &args, vec![breach])
+                teller.though(Rule::ReadIndex, key!("behavior-answers-read"), &args, vec![breach])
             }
             None if let Some(until) = reaction.effects.lease_ends_at => {
                 let [server, holds, text, _] = args;

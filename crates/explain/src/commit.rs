@@ -28,7 +28,7 @@ pub(super) fn learned(
 ) -> Option<Explanation> {
     let args = commit_args(reaction, reaction.effects.commit?);
     if let Some(breach) = teller.other_than_leaders(reaction, leader) {
-        let behavior = key!("deed-commits");
+        let behavior = key!("behavior-commits");
         return Some(teller.though(Rule::FollowCommitIndex, behavior, &args, vec![breach]));
     }
     let text = teller.texts.with(key!("tell-learns-commit"), &args);
@@ -45,7 +45,7 @@ pub(super) fn committed(
     let breaches = teller.breaches_of_commit(reaction);
     if !breaches.is_empty() {
         let (rule, args) = (Rule::AdvanceCommitIndex, commit_args(reaction, (from, to)));
-        return Some(teller.though(rule, key!("deed-commits"), &args, breaches));
+        return Some(teller.though(rule, key!("behavior-commits"), &args, breaches));
     }
     let [server, first, last, count, applied, values] = commit_args(reaction, (from, to));
     let Some(follower) = follower else {

@@ -34,7 +34,7 @@ pub(super) fn tell_world(teller: &Teller<'_>, server: ServerId, news: DiskNews) 
     let line = match (teller.lost_log(news), news) {
         (Some(breach), DiskNews::Lost(lost)) => {
             let args = [("server", server.into()), ("what", what(teller.texts, lost))];
-            teller.though(Rule::Start, key!("deed-loses-entries"), &args, vec![breach])
+            teller.though(Rule::Start, key!("behavior-loses-entries"), &args, vec![breach])
         }
         _ => tell(teller.texts, server, news),
     };

@@ -50,7 +50,7 @@ pub(super) fn won_alone(
     let args = [("server", reaction.server.into()), ("term", term.into())];
     let won = match teller.breach_of_election(reaction) {
         Some(breach) => {
-            teller.though(Rule::CountVotes, key!("deed-wins-alone"), &args, vec![breach])
+            teller.though(Rule::CountVotes, key!("behavior-wins-alone"), &args, vec![breach])
         }
         None => {
             let text = teller.texts.with(key!("tell-stands-alone"), &args);
@@ -100,7 +100,7 @@ pub(super) fn pre_vote(
     ];
     let breaches = teller.breaches_of_vote(reaction.server, note);
     if !breaches.is_empty() {
-        return teller.though(Rule::GrantPreVote, key!("deed-promises"), &args, breaches);
+        return teller.though(Rule::GrantPreVote, key!("behavior-promises"), &args, breaches);
     }
     Explanation::by(Rule::GrantPreVote, teller.texts.with(key!("tell-promises"), &args))
 }
@@ -132,7 +132,7 @@ fn promise_counted(teller: &Teller<'_>, reaction: &Reaction<'_>, note: &Envelope
     if let Some(term) = reaction.effects.stood_in {
         let args = [server, voter, ("term", term.into())];
         if let Some(breach) = teller.breach_of_promises(reaction, note.from) {
-            let behavior = key!("deed-stands-promised");
+            let behavior = key!("behavior-stands-promised");
             return teller.though(Rule::CountPreVotes, behavior, &args, vec![breach]);
         }
         let text = teller.texts.with(key!("tell-stands-promised"), &args);
@@ -188,7 +188,7 @@ pub(super) fn request_vote(
     ];
     let breaches = teller.breaches_of_vote(reaction.server, note);
     if !breaches.is_empty() {
-        lines.push(teller.though(Rule::GrantVote, key!("deed-votes"), &args, breaches));
+        lines.push(teller.though(Rule::GrantVote, key!("behavior-votes"), &args, breaches));
         return lines;
     }
     let first = effects.voted_for.is_some();
@@ -259,7 +259,7 @@ fn won(
     let args: Vec<_> = names.into_iter().chain(tallies(&count.tallies)).collect();
     let key = if count.tallies.len() > 1 { key!("tell-wins-joint") } else { key!("tell-wins") };
     let won = match teller.breach_of_election(reaction) {
-        Some(breach) => teller.though(Rule::CountVotes, key!("deed-wins"), &args, vec![breach]),
+        Some(breach) => teller.though(Rule::CountVotes, key!("behavior-wins"), &args, vec![breach]),
         None => Explanation::by(Rule::CountVotes, teller.texts.with(key, &args)).key(),
     };
     let server = ("server", reaction.server.into());
@@ -290,7 +290,12 @@ pub(super) fn newer_term(
         teller.role_arg(reaction.server),
     ];
     if let Some(breach) = teller.keeps_role(reaction) {
-        return Some(teller.though(Rule::NewerTerm, key!("deed-keeps-role"), &args, vec![breach]));
+        return Some(teller.though(
+            Rule::NewerTerm,
+            key!("behavior-keeps-role"),
+            &args,
+            vec![breach],
+        ));
     }
     Some(if reaction.effects.stepped_down.is_some() {
         Explanation::by(Rule::NewerTerm, teller.texts.with(key!("tell-steps-down"), &args)).key()

@@ -32,7 +32,7 @@ pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence 
     };
     let teller = Teller { texts, before: Some(&moment.before), acted: ServerSet::default() };
     let of_server = reaction::parts(&moment.events).into_iter().find_map(|part| match part {
-        StepPart::Act(reaction) if reaction.server == server => Some(reaction),
+        StepPart::Reaction(reaction) if reaction.server == server => Some(reaction),
         _ => None,
     });
     let found = of_server.zip(line.rule).and_then(|(reaction, rule)| {

@@ -13,7 +13,7 @@ use raft::{
 #[derive(Debug)]
 pub(super) enum StepPart<'a> {
     /// A server did something.
-    Act(Box<Reaction<'a>>),
+    Reaction(Box<Reaction<'a>>),
     /// Something happened around the servers.
     World(&'a Event),
 }
@@ -154,7 +154,9 @@ pub(super) fn parts(events: &[Event]) -> Vec<StepPart<'_>> {
     let mut parts: Vec<StepPart<'_>> = Vec::new();
     for event in events {
         let belongs = match parts.last_mut() {
-            Some(StepPart::Act(reaction)) => reaction.effects.take(reaction.server, &event.kind),
+            Some(StepPart::Reaction(reaction)) => {
+                reaction.effects.take(reaction.server, &event.kind)
+            }
             _ => false,
         };
         if !belongs {
@@ -166,7 +168,7 @@ pub(super) fn parts(events: &[Event]) -> Vec<StepPart<'_>> {
 
 fn start(event: &Event) -> StepPart<'_> {
     let reaction = |server, cause| {
-        StepPart::Act(Box::new(Reaction {
+        StepPart::Reaction(Box::new(Reaction {
             at: event.at,
             server,
             cause,

@@ -63,7 +63,7 @@ pub(super) fn append_entries(
         match teller.needless_removal(removed.0, (prev, entries)) {
             Some(breach) => {
                 let args = removal_args(reaction, note.from, removed);
-                let behavior = key!("deed-removes");
+                let behavior = key!("behavior-removes");
                 lines.push(teller.though(Rule::TruncateConflict, behavior, &args, vec![breach]));
                 if !effects.appended.is_empty() {
                     lines.push(written(teller, reaction, note.from, (prev, entries)));
@@ -80,7 +80,7 @@ pub(super) fn append_entries(
     }
     if let Some(breach) = teller.unchecked(reaction.server, prev) {
         let args = [("server", reaction.server.into()), ("leader", note.from.into())];
-        let behavior = key!("deed-accepts");
+        let behavior = key!("behavior-accepts");
         lines.push(teller.though(Rule::ConsistencyCheck, behavior, &args, vec![breach]));
     }
     lines.extend(commit::learned(teller, reaction, note.from));
@@ -312,7 +312,12 @@ fn progressed(
             .key();
     }
     if let Some(breach) = teller.false_copy(reaction, follower, progress.match_index) {
-        return teller.though(Rule::CountReplica, key!("deed-counts-copy"), &args, vec![breach]);
+        return teller.though(
+            Rule::CountReplica,
+            key!("behavior-counts-copy"),
+            &args,
+            vec![breach],
+        );
     }
     Explanation::by(Rule::CountReplica, teller.texts.with(key!("tell-replica"), &args))
 }

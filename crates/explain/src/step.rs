@@ -30,7 +30,7 @@ fn tell(mut teller: Teller<'_>, events: &[Event]) -> Vec<Explanation> {
     let mut lines = Vec::new();
     for part in reaction::parts(events) {
         match part {
-            StepPart::Act(reaction) => {
+            StepPart::Reaction(reaction) => {
                 lines.extend(teller.tell_reaction(&reaction));
                 teller.acted.insert(reaction.server);
             }

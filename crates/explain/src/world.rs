@@ -50,7 +50,8 @@ fn operator(teller: &Teller<'_>, event: &OperatorEvent) -> Option<Explanation> {
                 .unwrap_or_else(|| of(key!("tell-crashed"), *server)),
             Some(breach) => {
                 let args = [("server", (*server).into())];
-                let line = teller.though(Rule::Start, key!("deed-loses-vote"), &args, vec![breach]);
+                let line =
+                    teller.though(Rule::Start, key!("behavior-loses-vote"), &args, vec![breach]);
                 line.whose(*server)
             }
         }),
