@@ -1,4 +1,4 @@
-//! Gives every text of `static/texts/en.ftl` a number: its place among their names in order.
+//! Gives every text of `static/texts/en` a number: its place among their names in order.
 //!
 //! `key!("button-play")` finds that number while the program is compiled; a name that is not in the
 //! file does not compile, and no names travel with the page. The page's tables of texts go by the
@@ -8,12 +8,17 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::{env, fs};
 
-const ENGLISH: &str = "../../static/texts/en.ftl";
+const ENGLISH: &str = "../../static/texts/en";
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rerun-if-changed={ENGLISH}");
-    let source = fs::read_to_string(ENGLISH).expect("static/texts/en.ftl can be read");
+    let files = fs::read_dir(ENGLISH).expect("static/texts/en can be listed").flatten();
+    let files =
+        files.map(|file| file.path()).filter(|path| path.extension() == Some("ftl".as_ref()));
+    let source: String = files
+        .map(|path| fs::read_to_string(path).expect("the catalog can be read") + "\n")
+        .collect();
     let names: BTreeSet<&str> = source.lines().filter_map(name).collect();
     let agreed = names.iter().copied().chain(named_things(&source));
     let mut generated = format!(

@@ -4,8 +4,8 @@ use text::{Texts, key};
 
 use crate::page::{Element, Page};
 
-const RUSSIAN: &str = include_str!("../../static/texts/ru.ftl");
-const CHINESE: &str = include_str!("../../static/texts/zh.ftl");
+use text::CHINESE;
+use text::RUSSIAN;
 
 fn texts(lang: &str) -> Texts {
     let source = match lang {

@@ -3,8 +3,8 @@
 
 use std::fs;
 
-use anyhow::{Context, Result, anyhow};
-use text::Language;
+use anyhow::{Context, Result, anyhow, bail};
+use text::{Language, TextError};
 
 use crate::project;
 
@@ -20,12 +20,34 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     fs::create_dir_all(&folder).with_context(|| format!("no {}", folder.display()))?;
     for language in Language::ALL {
         let lang = language.code();
-        let file = format!("static/texts/{lang}.ftl");
-        let source = fs::read_to_string(project::root().join(&file)).context(file.clone())?;
-        let tables = text::tables(lang, &source).map_err(|error| anyhow!("{file}: {error}"))?;
+        let tables = text::tables(lang, &read_catalog(lang)?)
+            .map_err(|error| anyhow!("static/texts/{lang}: {error}"))?;
         for (name, table) in [lang.to_owned(), format!("{lang}-later")].iter().zip(tables) {
             fs::write(folder.join(name).with_extension("txt"), table)?;
         }
     }
     Ok(())
+}
+
+/// Concatenates a language's Fluent files. Each file is parsed alone first, so that a syntax error
+/// names the right file and line.
+fn read_catalog(lang: &str) -> Result<String> {
+    let folder = project::root().join("static/texts").join(lang);
+    let mut catalog = String::new();
+    for file in
+        fs::read_dir(&folder).with_context(|| format!("cannot list {}", folder.display()))?
+    {
+        let path = file?.path();
+        if path.extension() != Some("ftl".as_ref()) {
+            continue;
+        }
+        let source =
+            fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
+        if let Err(error @ TextError::Syntax { .. }) = text::tables(lang, &source) {
+            bail!("{}: {error}", path.display());
+        }
+        catalog += &source;
+        catalog.push('\n');
+    }
+    Ok(catalog)
 }

@@ -1,6 +1,6 @@
 //! Sentences about what is wrong, and about what there is instead, in words that can be translated.
 //!
-//! The words are those of `static/texts/en.ftl`; here is which of them are said, and what they name.
+//! The words are those of `static/texts/en`; here is which of them are said, and what they name.
 //! The page tells a sentence in its language; printed, which takes the feature `english`, it is
 //! English. Both fill it in alike. Errors of `raft` and `cluster`, which know no texts, print by their
 //! own `Display`: transcripts hold those words.

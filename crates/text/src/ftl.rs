@@ -7,6 +7,7 @@ use fluent_syntax::ast;
 use fluent_syntax::parser::{ParserError, parse_runtime};
 use fluent_syntax::unicode::unescape_unicode_to_string;
 
+use super::catalog::ENGLISH;
 use super::keys::{COUNT, Key};
 use super::later::comes_later;
 use super::pattern::{self, Pattern, PatternPart, PatternSelector};
@@ -16,9 +17,6 @@ use super::texts::Texts;
 
 /// How deep texts can name other texts; deeper is a circle.
 const MAX_DEPTH: usize = 5;
-
-/// The English texts, in Fluent.
-pub const ENGLISH: &str = include_str!("../../../static/texts/en.ftl");
 
 /// Why a file of texts can't be used.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -82,7 +80,7 @@ impl Texts {
     /// The English texts.
     ///
     /// # Panics
-    /// If `static/texts/en.ftl` was broken when the program was compiled; a test reads it.
+    /// If `static/texts/en` was broken when the program was compiled; a test reads it.
     #[must_use]
     pub fn english() -> Self {
         static TABLES: LazyLock<[String; 2]> =
@@ -114,7 +112,7 @@ impl Texts {
 /// Why the file can't be used.
 ///
 /// # Panics
-/// If `static/texts/en.ftl` was broken when the program was compiled; a test reads it.
+/// If `static/texts/en` was broken when the program was compiled; a test reads it.
 pub fn tables(lang: &str, source: &str) -> Result<[String; 2], TextError> {
     if plural::rule(lang).is_none() {
         return Err(TextError::UnknownLanguage(lang.to_owned()));

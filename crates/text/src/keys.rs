@@ -1,4 +1,4 @@
-//! The keys of the texts: numbers for the names in `static/texts/en.ftl`.
+//! The keys of the texts: numbers for the names in `static/texts/en`.
 
 use std::fmt;
 
@@ -8,11 +8,11 @@ include!(concat!(env!("OUT_DIR"), "/names.rs"));
 pub(super) const COUNT: usize = NAMES.len();
 
 /// Which text. Written [`key!("button-play")`](crate::key), with the name that the text has in
-/// `static/texts/en.ftl`.
+/// `static/texts/en`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key(u16);
 
-/// The key of the text with this name. A name that `static/texts/en.ftl` doesn't have does not
+/// The key of the text with this name. A name that `static/texts/en` doesn't have does not
 /// compile.
 ///
 /// ```
@@ -27,7 +27,7 @@ macro_rules! key {
     ($name:literal) => {{
         const KEY: $crate::Key = match $crate::Key::find($name) {
             Some(key) => key,
-            None => panic!(concat!("static/texts/en.ftl has no text ", $name)),
+            None => panic!(concat!("static/texts/en has no text ", $name)),
         };
         KEY
     }};

@@ -12,6 +12,8 @@
 mod arg;
 mod case;
 #[cfg(feature = "ftl")]
+mod catalog;
+#[cfg(feature = "ftl")]
 mod ftl;
 mod keys;
 mod language;
@@ -27,7 +29,9 @@ mod width;
 pub use self::arg::Arg;
 pub use self::case::{in_small_letters, small};
 #[cfg(feature = "ftl")]
-pub use self::ftl::{ENGLISH, TextError, tables};
+pub use self::catalog::{CHINESE, ENGLISH, RUSSIAN};
+#[cfg(feature = "ftl")]
+pub use self::ftl::{TextError, tables};
 pub use self::keys::Key;
 pub use self::language::Language;
 #[cfg(feature = "ftl")]

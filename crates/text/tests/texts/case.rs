@@ -2,8 +2,8 @@
 
 use text::{ENGLISH, in_small_letters, small};
 
-const RUSSIAN: &str = include_str!("../../../../static/texts/ru.ftl");
-const CHINESE: &str = include_str!("../../../../static/texts/zh.ftl");
+use text::CHINESE;
+use text::RUSSIAN;
 
 #[test]
 fn in_all_that_the_page_says_small_letters_are_those_of_unicode() {

@@ -30,11 +30,8 @@ fn by_fluent(bundle: &FluentBundle<FluentResource>, key: Key, args: &FluentArgs<
 }
 
 /// The files of all languages.
-const LANGUAGES: [(&str, &str); 3] = [
-    ("en", ENGLISH),
-    ("ru", include_str!("../../../../static/texts/ru.ftl")),
-    ("zh", include_str!("../../../../static/texts/zh.ftl")),
-];
+const LANGUAGES: [(&str, &str); 3] =
+    [("en", ENGLISH), ("ru", text::RUSSIAN), ("zh", text::CHINESE)];
 
 fn texts_and_fluent((lang, source): (&str, &str)) -> (Texts, FluentBundle<FluentResource>) {
     (Texts::from_ftl(lang, source).expect("the texts are in order"), bundle(lang, source))

@@ -8,7 +8,7 @@ use std::path::Path;
 use proptest::prelude::*;
 use text::{Arg, ENGLISH, Key, TableError, TextError, Texts, comes_later, key, tables};
 
-const RUSSIAN: &str = include_str!("../../../../static/texts/ru.ftl");
+use text::RUSSIAN;
 
 fn english() -> String {
     static TABLES: LazyLock<[String; 2]> =

@@ -11,10 +11,8 @@ use text::ENGLISH;
 use text::Texts;
 
 /// The languages besides English, with the plural forms that whole numbers have in them.
-const LANGUAGES: [(&str, &str, &[&str]); 2] = [
-    ("ru", include_str!("../../../../static/texts/ru.ftl"), &["one", "few", "many"]),
-    ("zh", include_str!("../../../../static/texts/zh.ftl"), &[]),
-];
+const LANGUAGES: [(&str, &str, &[&str]); 2] =
+    [("ru", text::RUSSIAN, &["one", "few", "many"]), ("zh", text::CHINESE, &[])];
 
 /// All plural forms that languages have.
 const FORMS: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
@@ -91,7 +89,7 @@ fn english(key: &str) -> String {
 
 /// Fails with all that is wrong at once: translators have it before them.
 fn assert_none(lang: &str, what: &str, wrong: &str) {
-    assert!(wrong.is_empty(), "static/texts/{lang}.ftl {what}:\n{wrong}");
+    assert!(wrong.is_empty(), "static/texts/{lang} {what}:\n{wrong}");
 }
 
 #[test]
