@@ -19,5 +19,6 @@ pub mod script_bar;
 pub mod start;
 #[cfg(all(test, target_arch = "wasm32"))]
 mod typing;
+mod undo_label;
 pub mod views;
 pub mod why;

@@ -59,7 +59,9 @@ pub fn NoticeLine(props: &NoticeProps) -> Html {
 /// A notice as a sentence.
 #[expect(clippy::too_many_lines, reason = "an arm a kind")]
 pub(crate) fn said(texts: &Texts, notice: &Notice) -> String {
-    let took = |key, label| texts.with(key, &[("what", explain::undo_label(texts, label).into())]);
+    let took = |key, label| {
+        texts.with(key, &[("what", super::undo_label::undo_label(texts, label).into())])
+    };
     let framed = |key, sentence: String| texts.with(key, &[("sentence", sentence.into())]);
     match notice {
         Notice::Refused(refusal) => explain::refusal(texts, refusal),

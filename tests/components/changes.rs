@@ -2,7 +2,7 @@
 
 use cluster::{Command, Settings};
 use raft::{BreakableRule, LearnerChange, ServerSet};
-use state::switches::Switch;
+use script::switches::Switch;
 use state::{Action, AppState, ClockAction, ClusterAction, Panel, UiAction};
 use support::{s, servers};
 use text::Texts;

@@ -3,7 +3,7 @@
 use cluster::Command;
 use raft::ServerId;
 use raft_workshop::panels::panel;
-use state::switches::Switch;
+use script::switches::Switch;
 use state::{Action, AppState, ClockAction, ClusterAction, UiAction};
 use support::s;
 

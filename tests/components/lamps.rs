@@ -2,7 +2,7 @@
 
 use cluster::Property;
 use raft_workshop::shell::lamps;
-use state::switches::Switch;
+use script::switches::Switch;
 use state::{AppState, ClusterAction};
 
 use super::draw::{self, Drawn, name, words};

@@ -27,7 +27,6 @@ mod state;
 mod step;
 pub mod task;
 mod teller;
-mod undo_label;
 mod words;
 mod world;
 
@@ -45,6 +44,5 @@ pub use refusal::{
 pub use sentence::{file_error, sentence};
 pub use state::{FactChange, ServerFact, changes as state_changes, facts, role_key, way_key};
 pub use step::{tell_step, tell_step_after};
-pub use undo_label::undo_label;
 pub use words::servers;
 pub use words::{decimal, in_seconds, seconds, time};

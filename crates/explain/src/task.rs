@@ -3,8 +3,8 @@
 use cluster::{Command, Settings};
 use raft::ServerId;
 use script::commands::{self, ButtonPlace};
+use script::switches::{Switch, Unit};
 use script::{ActCounts, ActKind, ActLimits, Honesty, Instruction, NoteAct, Selector, Setting};
-use state::switches::{Switch, Unit};
 use text::{Key, Texts, key};
 
 /// An instruction, worded as a task for the reader.

@@ -5,7 +5,7 @@ use cluster::{
     OperatorEvent, Property, ReadNews, ServerEvent, Settings, Violation,
 };
 use raft::{BreakableRule, Micros, Rule, ServerId, ServerSet, Term};
-use state::switches::{Switch, Unit};
+use script::switches::{Switch, Unit};
 use text::{Key, key};
 
 use super::explanation::Explanation;

@@ -187,6 +187,7 @@ mod run;
 mod sentence;
 mod sink;
 mod statement;
+pub mod switches;
 pub mod transcript;
 mod verbs;
 mod words;

@@ -12,8 +12,8 @@ use raft::{BreakableRule, Micros, ServerId, ServerSet};
 use script::Script;
 
 use crate::program::Program;
-use crate::switches::Switch;
 use crate::{ActReader, AppState, Goal, Notice, Panel};
+use script::switches::Switch;
 
 /// An action of a person, or of the clock.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -21,7 +21,6 @@ mod runs;
 mod seat;
 mod share;
 mod standby;
-pub mod switches;
 mod travel;
 mod trouble;
 mod ui;

@@ -4,7 +4,7 @@ use script::commands::undo_words;
 use state::UndoLabel;
 use text::{Texts, key};
 
-use super::{branch_name, sentence};
+use explain::{branch_name, sentence};
 
 /// Names an act, as a phrase that can follow a colon.
 #[must_use]
