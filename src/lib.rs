@@ -1,6 +1,6 @@
 //! The page: a table seen from above, and everything that acts on it.
 //!
-//! A [`state::AppState`] is all that the page knows; it changes by [`state::Action`]s only. [`scene`]
+//! A [`app_state::AppState`] is all that the page knows; it changes by [`app_state::Action`]s only. [`scene`]
 //! turns it into shapes, without a browser; the components draw them. Between two events only notes
 //! and timers move: [`table::paint`] moves them, once a frame, without drawing anything anew. No rule
 //! of Raft is in here: the page draws what [`cluster`] says happened.

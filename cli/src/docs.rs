@@ -7,7 +7,7 @@ use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser};
 use observed::{TraceDescription, TraceReader, check_read_by};
 use room::{FromHost, ToHost};
-use support::docs::{CodeBlock, blocks, calls_in, calls_of};
+use test_support::docs::{CodeBlock, blocks, calls_in, calls_of};
 
 use super::Cli;
 use crate::check::in_words;

@@ -1,7 +1,7 @@
 //! Background work: saving the run, opening links and files, loading lessons, and listening to a
 //! presenter.
 
-use state::AppState;
+use app_state::AppState;
 use web_sys::File;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! All that the deferred part of the program can do.
 
-use state::{AppState, Notice};
+use app_state::{AppState, Notice};
 use yew::prelude::*;
 
 use super::background::{Background, BackgroundProps};

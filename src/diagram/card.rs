@@ -1,7 +1,7 @@
 //! The card that describes the row or arrow under the pointer.
 
 use explain::Explanation;
-use scene::diagram::{Arrow, End, REACH, Row, arrows};
+use layout::diagram::{Arrow, End, REACH, Row, arrows};
 use text::key;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cluster::{Cluster, Node};
-use scene::diagram::Geometry;
+use layout::diagram::Geometry;
 use text::key;
 use yew::prelude::*;
 

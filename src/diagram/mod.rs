@@ -16,10 +16,10 @@ mod tools;
 
 use std::rc::Rc;
 
+use app_state::TravelAction;
 use cluster::Cluster;
 use cluster::history::History;
-use scene::diagram::{Book, Difference, Geometry};
-use state::TravelAction;
+use layout::diagram::{Book, Difference, Geometry};
 use text::{Key, key};
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use cluster::history::{Branch, BranchId, History};
-use scene::Space;
-use scene::diagram::{Difference, Geometry, first_difference, shared_rows};
+use layout::Space;
+use layout::diagram::{Difference, Geometry, first_difference, shared_rows};
 use yew::prelude::*;
 
 use super::run::{DrawnRun, RunKey};

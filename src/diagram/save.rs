@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use js_sys::encode_uri_component;
-use scene::diagram::Geometry;
-use scene::diagram::{DARK, Drawing, Heading, LIGHT, MAX_PICTURE_ROWS, REACH, picture};
+use layout::diagram::Geometry;
+use layout::diagram::{DARK, Drawing, Heading, LIGHT, MAX_PICTURE_ROWS, REACH, picture};
 use text::{Key, key};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};

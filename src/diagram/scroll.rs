@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
-use scene::Space;
-use scene::diagram::{Extent, Geometry};
+use layout::Space;
+use layout::diagram::{Extent, Geometry};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

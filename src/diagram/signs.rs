@@ -1,6 +1,6 @@
 //! The legend of the diagram's signs.
 
-use scene::diagram::{Sample, sample};
+use layout::diagram::{Sample, sample};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 

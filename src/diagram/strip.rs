@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use scene::diagram::{Book, Geometry};
-use scene::diagram::{Drawing, REACH, Row, strip};
+use layout::diagram::{Book, Geometry};
+use layout::diagram::{Drawing, REACH, Row, strip};
 use text::key;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use cluster::history::BranchId;
-use scene::diagram::{Difference, Geometry};
+use layout::diagram::{Difference, Geometry};
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use app_state::{Action, UiAction};
 use exam::{ExamQuestion, Task};
-use state::{Action, UiAction};
 use text::key;
 use yew::prelude::*;
 

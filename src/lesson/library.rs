@@ -3,8 +3,8 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use app_state::{Action, AppState, LessonAction, Notice, Panel, UiAction, page_in_address};
 use lesson::{Catalog, Lesson, PackError, ReadLessons};
-use state::{Action, AppState, LessonAction, Notice, Panel, UiAction, page_in_address};
 use text::Language;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use app_state::{LessonAction, Panel, Reading, UiAction};
 use lesson::{AnswerPlace, Catalog, FoundPage, Lesson, LessonIndex, Plan, ReadLessons};
-use state::{LessonAction, Panel, Reading, UiAction};
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};

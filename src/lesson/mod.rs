@@ -17,10 +17,10 @@ pub mod words;
 
 use std::rc::Rc;
 
+use app_state::{AppState, Forward, LessonAction, Panel, Reading, UiAction};
 use gloo_timers::callback::Timeout;
 use lesson::{Block, Page, PlanProgress, Target};
 use script::{ActCounts, Instruction};
-use state::{AppState, Forward, LessonAction, Panel, Reading, UiAction};
 use text::{Key, Texts, key};
 use web_sys::Element;
 use yew::prelude::*;

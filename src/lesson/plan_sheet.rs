@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
+use app_state::{AppState, Forward, LessonAction, Panel, UiAction};
 use lesson::{Curriculum, Lesson, PlanProgress};
-use state::{AppState, Forward, LessonAction, Panel, UiAction};
 use text::key;
 use yew::prelude::*;
 

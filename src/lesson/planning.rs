@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
+use app_state::{ACT_READER, AppState, LessonAction, Panel, UiAction};
 use lesson::{Curriculum, LeftOut, Lesson, MAX_PLAN, Plan};
-use state::{ACT_READER, AppState, LessonAction, Panel, UiAction};
 use text::{Key, Texts, key, shortened};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The answers to choose from on a page: each tells what is true of it once it has been chosen.
 
+use app_state::{LessonAction, Reading};
 use lesson::{Inline, PageAnswer, PageChoice};
-use state::{LessonAction, Reading};
 use text::key;
 use web_sys::Element;
 use yew::prelude::*;

@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use app_state::{AppState, Reading};
 use lesson::ReadLessons;
-use state::{AppState, Reading};
 use yew::prelude::*;
 
 use crate::ui::browser::local_storage;

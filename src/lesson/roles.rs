@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
+use app_state::{AppState, Reading};
 use cluster::history::Moment;
 use cluster::{Cluster, Node};
+use layout::{RoleArrow, Roles, Transition};
 use lesson::{Landmark, Target};
 use raft::{RoleKind, Server};
-use scene::{RoleArrow, Roles, Transition};
-use state::{AppState, Reading};
 use text::key;
 use yew::prelude::*;
 
@@ -40,7 +40,7 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
     let cluster = &props.cluster;
     let latest = || props.latest.iter().map(|moment| (&*moment.before, &*moment.events));
     let taken: Vec<Transition> =
-        cluster.servers().iter().filter_map(|id| scene::last_transition(latest(), id)).collect();
+        cluster.servers().iter().filter_map(|id| layout::last_transition(latest(), id)).collect();
     let asks_first = cluster.nodes().iter().any(|it| role_of(it) == Some(RoleKind::PreCandidate));
     let Roles { nodes, ways, .. } = Roles::new(cluster.settings().raft.pre_vote || asks_first);
     let place = |role: RoleKind| nodes.iter().position(|(it, _)| *it == role).unwrap_or_default();

@@ -4,9 +4,9 @@
 //! for those who come with a habit or a program. The offer lies where the text of lessons lies, and goes
 //! with the first act.
 
+use app_state::{LessonAction, UiAction};
 use gloo_timers::callback::Timeout;
 use lesson::Target;
-use state::{LessonAction, UiAction};
 use text::key;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use app_state::{AppState, LessonAction, Panel, Reading, UiAction};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use state::{AppState, LessonAction, Panel, Reading, UiAction};
 use wasm_bindgen::JsValue;
 use web_sys::{Url, UrlSearchParams};
 use yew::prelude::*;

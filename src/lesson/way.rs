@@ -1,6 +1,6 @@
 //! The way on and back: the black button, which is named after what the key that leads on does.
 
-use state::{Forward, LessonAction};
+use app_state::{Forward, LessonAction};
 use text::{Key, key};
 use yew::prelude::*;
 

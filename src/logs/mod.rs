@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use cluster::Cluster;
 use cluster::history::Moment;
+use layout::{Column, LogRow, Space};
 use raft::Index;
-use scene::{Column, LogRow, Space};
 use text::key;
 use yew::prelude::*;
 
@@ -51,7 +51,7 @@ pub fn Logs(props: &LogsProps) -> Html {
     let space = use_space(&node);
     let wish = use_state_eq(|| None::<Index>);
     let events = props.latest.as_ref().map_or(&[][..], |moment| &moment.events);
-    let logs = scene::Logs::new(&props.cluster, *wish, columns_in(space), events);
+    let logs = layout::Logs::new(&props.cluster, *wish, columns_in(space), events);
     let go = {
         let wish = wish.setter();
         Callback::from(move |first: Option<Index>| wish.set(first))

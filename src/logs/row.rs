@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use app_state::{Action, Panel, UiAction};
+use layout::{CellStatus, ConflictFate, LogEntry, LogRow};
 use raft::{EntryId, Index, Term};
-use scene::{CellStatus, ConflictFate, LogEntry, LogRow};
-use state::{Action, Panel, UiAction};
 use text::{Key, key};
 use yew::prelude::*;
 
@@ -63,7 +63,7 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
 }
 
 /// How far the server knows its log to be committed and applied.
-fn known(shared: &Shared, sheet: &scene::Sheet, applied: Option<Index>) -> AttrValue {
+fn known(shared: &Shared, sheet: &layout::Sheet, applied: Option<Index>) -> AttrValue {
     match (sheet.commit, applied) {
         (Some(commit), Some(applied)) => {
             let args = [("commit", commit.into()), ("applied", applied.into())];
@@ -74,7 +74,7 @@ fn known(shared: &Shared, sheet: &scene::Sheet, applied: Option<Index>) -> AttrV
 }
 
 /// The leader's `matchIndex` and `nextIndex` for this log, as numbers.
-fn marks(shared: &Shared, sheet: &scene::Sheet) -> Html {
+fn marks(shared: &Shared, sheet: &layout::Sheet) -> Html {
     let Some((next_index, match_index, term)) = sheet.marks else {
         return html! {};
     };
@@ -88,7 +88,7 @@ fn marks(shared: &Shared, sheet: &scene::Sheet) -> Html {
 }
 
 /// The markers for the leader's `matchIndex` and `nextIndex`, if they point at `index`.
-fn signs(sheet: &scene::Sheet, index: Index) -> Html {
+fn signs(sheet: &layout::Sheet, index: Index) -> Html {
     let (next_index, match_index, term) = sheet.marks.unwrap_or_default();
     let is_match = sheet.marks.is_some() && match_index == index;
     let is_next = sheet.marks.is_some() && next_index == index;

@@ -1,7 +1,7 @@
 //! The window on the logs: where it lies, and what moves it.
 
+use layout::LogWindow;
 use raft::Index;
-use scene::LogWindow;
 use text::{Key, key};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;

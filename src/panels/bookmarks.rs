@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use app_state::{BranchAction, MAX_NAME_CHARS, TravelAction};
 use cluster::history::{Bookmark, Branch, MAX_BOOKMARKS};
 use raft::Micros;
-use state::{BranchAction, MAX_NAME_CHARS, TravelAction};
 use text::key;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use app_state::{BranchAction, MAX_NAME_CHARS, TravelAction};
 use cluster::history::{Branch, BranchId, History};
-use state::{BranchAction, MAX_NAME_CHARS, TravelAction};
 use text::{Key, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

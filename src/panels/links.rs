@@ -1,8 +1,8 @@
 //! The ways between the servers, one by one: a grid in which each is cut, or healed.
 
+use app_state::{ClusterAction, Ways};
 use cluster::Cluster;
 use raft::{ServerId, ServerSet};
-use state::{ClusterAction, Ways};
 use text::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;

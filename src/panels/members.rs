@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use app_state::{ClusterAction, UiAction};
 use cluster::{Cluster, Command};
 use raft::{LearnerChange, MAX_SERVERS, ServerId, ServerSet};
-use state::{ClusterAction, UiAction};
 use text::{Key, key};
 use yew::prelude::*;
 

@@ -12,8 +12,8 @@ mod share;
 mod split;
 mod trouble;
 
+use app_state::{AppState, Panel as OpenPanel, UiAction};
 use search::LeaseClocks;
-use state::{AppState, Panel as OpenPanel, UiAction};
 use text::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;

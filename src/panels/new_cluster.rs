@@ -1,8 +1,8 @@
 //! The settings of a new cluster, and a run that goes on from what is on the table.
 
+use app_state::RunAction;
 use cluster::{Refusal, Settings, SettingsError};
 use raft::{Config, ConfigError, MAX_SERVERS, Micros};
-use state::RunAction;
 use text::{Key, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

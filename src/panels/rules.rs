@@ -1,8 +1,8 @@
 //! The rules that can be broken, by section of the paper.
 
+use app_state::ClusterAction;
 use raft::{BreakableRule, BrokenRules};
 use search::LeaseClocks;
-use state::ClusterAction;
 use text::key;
 use yew::prelude::*;
 

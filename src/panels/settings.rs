@@ -1,8 +1,8 @@
 //! The options of the algorithm that can be switched on and off while the cluster runs.
 
+use app_state::ClusterAction;
 use cluster::Settings;
 use script::switches::{Switch, Unit};
-use state::ClusterAction;
 use text::{Key, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

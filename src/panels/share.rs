@@ -1,11 +1,11 @@
 //! A run that goes to others: as a link, a QR code, a file, a script, a frame in slides.
 
-use scene::qr::{Code, MAX_QR_CHARS};
+use app_state::{Action, Notice, UiAction};
+use layout::qr::{Code, MAX_QR_CHARS};
 use script::Sentence;
 use share::file::{FileError, to_json};
 use share::link::{LinkError, to_fragment};
 use share::{Saved, to_script};
-use state::{Action, Notice, UiAction};
 use text::{Key, key};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;

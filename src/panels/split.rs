@@ -1,8 +1,8 @@
 //! The form that assigns the servers to the sides of a network split.
 
+use app_state::{ClusterAction, Preset, UiAction};
 use cluster::Refusal;
 use raft::{ServerId, ServerSet};
-use state::{ClusterAction, Preset, UiAction};
 use text::{Key, key};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The troublemaker: a switch, and a dial for how much trouble it makes.
 
+use app_state::ClockAction;
 use cluster::USUAL_TROUBLE;
-use state::ClockAction;
 use text::key;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -5,8 +5,8 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use app_state::AppState;
 use cluster::history::Moment;
-use state::AppState;
 use text::key;
 use yew::prelude::*;
 

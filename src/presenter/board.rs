@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use lesson::{Catalog, Curriculum, Lesson, Page, Plan};
-use presenter::follow::Follower;
-use presenter::message::{LessonPosition, Order, SheetReport, StageReport};
-use presenter::timer::clock_face;
+use presenter_protocol::follow::Follower;
+use presenter_protocol::message::{LessonPosition, Order, SheetReport, StageReport};
+use presenter_protocol::timer::clock_face;
 use share::View;
 use text::{Key, Texts, key};
 use web_sys::HtmlInputElement;

@@ -1,7 +1,7 @@
 //! The way between the windows of this page in one browser.
 
 use gloo_events::EventListener;
-use presenter::message::PresenterMessage;
+use presenter_protocol::message::PresenterMessage;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{BroadcastChannel, MessageEvent};
 

@@ -3,14 +3,16 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use app_state::{AppState, Forward, LessonAction, Notice, Panel, Reading, UiAction};
 use cluster::{Envelope, Node, NodeState};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use presenter::follow::{Audience, HEARTBEAT_MS, RoomScreen};
-use presenter::message::{LessonPosition, Order, PresenterMessage, SheetReport, StageReport};
-use presenter::timer::Timers;
-use scene::Sheet;
-use state::{AppState, Forward, LessonAction, Notice, Panel, Reading, UiAction};
+use layout::Sheet;
+use presenter_protocol::follow::{Audience, HEARTBEAT_MS, RoomScreen};
+use presenter_protocol::message::{
+    LessonPosition, Order, PresenterMessage, SheetReport, StageReport,
+};
+use presenter_protocol::timer::Timers;
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::{KeyboardEvent, Window};

@@ -1,7 +1,7 @@
 //! The props of the paper game: chosen, looked at, and printed.
 //!
 //! They lie over the whole page and know nothing of the run beneath, which stands meanwhile. What
-//! goes where on the paper is decided in [`scene::props`].
+//! goes where on the paper is decided in [`layout::props`].
 
 mod field;
 mod note;
@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use scene::props::{MAX_PAGES, MAX_PLAYERS, MIN_PLAYERS, Paper, PrintOrder, PropKind};
+use layout::props::{MAX_PAGES, MAX_PLAYERS, MIN_PLAYERS, Paper, PrintOrder, PropKind};
 use text::{Key, Texts, key};
 use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use layout::props::{Area, Cast, CutMark, Piece, PrintedPage, PropKind, Tenths};
 use raft::ServerId;
-use scene::props::{Area, Cast, CutMark, Piece, PrintedPage, PropKind, Tenths};
 use text::Texts;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! How the games are played, and what to do with a note that comes.
 
-use raft::RoleKind;
-use scene::props::{
+use layout::props::{
     Cast, GAMES, PICTURE, Picture, PictureArrow, SEAT, Seat, picture, rules_points,
 };
-use scene::{Point, Rect};
+use layout::{Point, Rect};
+use raft::RoleKind;
 use text::{Arg, Key, Texts, key};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The sheet of a server: above the dashed line what is written down, below what is in the head.
 
-use scene::props::Cast;
+use layout::props::Cast;
 use text::{Key, Texts, key};
 use yew::prelude::*;
 

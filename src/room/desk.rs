@@ -6,6 +6,8 @@
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
+use app_state::room::{Divergence, UnreadableRun};
+use app_state::{AppState, RunAction};
 use cluster::Cluster;
 use gloo_events::EventListener;
 use gloo_timers::callback::{Interval, Timeout};
@@ -13,8 +15,6 @@ use room::{
     Client, HostTrouble, ParticipantId, Reception, RoomAct, RoomRefusal, RoomSeat, RoomToken,
 };
 use script::Sentence;
-use state::room::{Divergence, UnreadableRun};
-use state::{AppState, RunAction};
 use text::{Key, key};
 use yew::prelude::*;
 

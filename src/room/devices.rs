@@ -1,7 +1,7 @@
 //! The presenter's other devices: a tablet in the hand, say, while the laptop stands at the projector.
 
+use layout::qr::Code;
 use room::{ParticipantId, RoomAct, RoomToken};
-use scene::qr::Code;
 use text::{Key, key};
 use yew::prelude::*;
 

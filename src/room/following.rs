@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
+use app_state::room::{Divergence, RunFollower, UnreadableRun};
+use app_state::{AppState, LessonAction, Reading, RunAction, Verdict};
 use raft::ServerId;
 use room::{ParticipantId, Room, RoomAct, RoomSeat};
-use state::room::{Divergence, RunFollower, UnreadableRun};
-use state::{AppState, LessonAction, Reading, RunAction, Verdict};
 
 use super::desk::RoomDesk;
 use super::presenting::place_of;

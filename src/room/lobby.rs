@@ -4,14 +4,14 @@
 use std::cmp::Reverse;
 use std::rc::Rc;
 
+use app_state::UiAction;
 use cluster::Cluster;
+use layout::qr::Code;
 use raft::{ServerId, ServerSet};
 use room::limits::MAX_TABLES;
 use room::{
     Answering, Client, Participant, ParticipantId, Room, RoomAct, RoomSeat, SeatedTogether,
 };
-use scene::qr::Code;
-use state::UiAction;
 use text::key;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
+use app_state::AppState;
+use app_state::room::Divergence;
 use cluster::{Cluster, Envelope};
 use raft::ServerId;
 use room::{Client, RoomAct, RoomSeat};
-use state::AppState;
-use state::room::Divergence;
 use text::{Language, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

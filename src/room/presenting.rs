@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use app_state::room::{Conductor, Divergence, RunFollower};
+use app_state::{Action, AppState, ClockAction, Panel, Reading, RunAction, SeatAction, UiAction};
 use cluster::Cluster;
 use room::{Poll, Room, RoomAct, RoomQuestion};
-use state::room::{Conductor, Divergence, RunFollower};
-use state::{Action, AppState, ClockAction, Panel, Reading, RunAction, SeatAction, UiAction};
 
 use super::desk::RoomDesk;
 use crate::ui::shared::Shared;

@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use app_state::LessonAction;
 use lesson::{Block, Catalog, Page, PageChoice};
 use room::{Client, Poll, RoomAct, RoomQuestion};
-use state::LessonAction;
 use text::key;
 use yew::prelude::*;
 

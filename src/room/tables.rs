@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use app_state::room::ahead;
 use cluster::{Cluster, Node};
+use layout::Sheet;
 use room::{Client, Participant, Room};
-use scene::Sheet;
-use state::room::ahead;
 use text::key;
 use yew::prelude::*;
 

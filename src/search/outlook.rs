@@ -1,8 +1,8 @@
 //! Whether harm can come of a server that has answered otherwise than Raft: the search looks on from
 //! there by itself.
 
+use app_state::{Action, Deviated};
 use search::Model;
-use state::{Action, Deviated};
 use text::{Arg, key};
 use yew::prelude::*;
 

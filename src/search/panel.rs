@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use app_state::Action;
 use raft::BrokenRules;
 use search::{DEFAULT_SERVERS, GoalPreset, LeaseClocks, MAX_SEARCH_SERVERS, servers_for};
-use state::Action;
 use text::{Arg, Key, key};
 use yew::prelude::*;
 

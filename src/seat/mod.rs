@@ -8,9 +8,9 @@ mod words;
 
 use std::rc::Rc;
 
+use app_state::{AppState, Asked, SeatAction, Verdict};
 use lesson::seat::Score;
 use raft::{ServerId, ServerSet};
-use state::{AppState, Asked, SeatAction, Verdict};
 use text::key;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use app_state::{Asked, SeatAction};
 use lesson::seat::{Answer, Question, Turn};
-use state::{Asked, SeatAction};
 use text::{Key, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

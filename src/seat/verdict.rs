@@ -1,8 +1,8 @@
 //! The verdict at a seat: Raft's behavior next to the reader's answers.
 
+use app_state::{SeatAction, Verdict};
 use explain::Explanation;
 use lesson::seat::{Answer, Points, Question, Turn};
-use state::{SeatAction, Verdict};
 use text::{Key, key};
 use yew::prelude::*;
 

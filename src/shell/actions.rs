@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use app_state::{AppState, ClockAction, ClusterAction, Notice, Panel, TravelAction, UiAction};
 use cluster::{Cluster, Command, Refusal};
-use state::{AppState, ClockAction, ClusterAction, Notice, Panel, TravelAction, UiAction};
 use text::{Key, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

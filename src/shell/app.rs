@@ -3,9 +3,9 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use scene::Lettering;
+use app_state::{AppState, Panel as OpenPanel, UiAction};
+use layout::Lettering;
 use share::View;
-use state::{AppState, Panel as OpenPanel, UiAction};
 use text::{Language, Texts, key};
 use yew::prelude::*;
 
@@ -102,7 +102,7 @@ pub fn App(props: &AppProps) -> Html {
                 data-lesson={session.open_reading().map(|it| it.lesson().slug.clone())}
                 data-page={session.open_reading().map(|it| (it.page() + 1).to_string())}
                 data-deferred={deferred.name()}
-                data-checksum={room_code.as_ref().map(|_| state::room::checksum(session.cluster()))}
+                data-checksum={room_code.as_ref().map(|_| app_state::room::checksum(session.cluster()))}
                 data-room={room_code.unwrap_or_default()}
                 data-room-role={room_role.map(RoomRole::name)}
                 ondragover={dropping.ondragover} ondragleave={dropping.ondragleave}

@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
+use app_state::{ClusterAction, Panel, UiAction};
 use cluster::Cluster;
-use state::{ClusterAction, Panel, UiAction};
 use text::key;
 use yew::prelude::*;
 

@@ -4,10 +4,10 @@
 
 use std::rc::Rc;
 
+use app_state::TravelAction;
 use cluster::history::Branch;
 use explain::{Evidence as Found, Explanation};
 use raft::BreakableRule;
-use state::TravelAction;
 use text::key;
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ pub fn Evidence(props: &EvidenceProps) -> Html {
     let Found { deciding, condition } =
         explain::evidence(&shared.texts, moment, &props.explanation);
     let broken = moment.before.settings().raft.broken;
-    let rules = state::decisive_rules(&props.branch, moment);
+    let rules = app_state::decisive_rules(&props.branch, moment);
     html! {
         <div class="why-evidence">
             <Points targets={deciding} />

@@ -1,10 +1,10 @@
 //! Files that come and go: what is saved and opened.
 
+use app_state::{Action, Notice, RunAction, UiAction};
 use js_sys::Array;
 use lesson::{LessonError, Mistake};
 use script::Sentence;
 use share::file::{FileError, MAX_FILE_BYTES, from_json, reason_to_refuse};
-use state::{Action, Notice, RunAction, UiAction};
 use text::key;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

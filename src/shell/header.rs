@@ -1,7 +1,7 @@
 //! The upper edge: the name, the views, and what concerns the page as a whole.
 
+use app_state::{Panel, UiAction};
 use share::View;
-use state::{Panel, UiAction};
 use text::{Key, Language, key};
 use yew::prelude::*;
 

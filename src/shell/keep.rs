@@ -5,10 +5,10 @@
 
 use std::cell::RefCell;
 
+use app_state::{Action, AppState, KeptTrouble, Notice, RunAction, UiAction};
 use gloo_events::EventListener;
 use script::Sentence;
 use share::store::{StoreError, Stored};
-use state::{Action, AppState, KeptTrouble, Notice, RunAction, UiAction};
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::{NavigationType, PerformanceNavigationTiming, Storage};

@@ -1,9 +1,9 @@
 //! The keys, each of which does what a visible button does.
 
+use app_state::{Action, ClockAction, ClusterAction, LessonAction, Panel, TravelAction, UiAction};
 use cluster::Command;
 use gloo_events::{EventListener, EventListenerOptions};
 use share::View;
-use state::{Action, ClockAction, ClusterAction, LessonAction, Panel, TravelAction, UiAction};
 use text::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};

@@ -6,10 +6,10 @@
 
 use std::rc::Rc;
 
+use app_state::{Notice, UiAction};
 use futures_util::future::join;
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
-use state::{Notice, UiAction};
 use text::{Language, Texts, key};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};

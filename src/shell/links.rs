@@ -1,9 +1,9 @@
 //! The run in the fragment of the page's address.
 
+use app_state::{Notice, RunAction, UiAction};
 use gloo_events::EventListener;
 use share::Saved;
 use share::link;
-use state::{Notice, RunAction, UiAction};
 use yew::prelude::*;
 
 use crate::ui::shared::Shared;

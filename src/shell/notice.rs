@@ -1,8 +1,8 @@
 //! The notice about the user's last action, and the remedies for a run that is full.
 
+use app_state::{AddressMistake, ClusterAction, Full, KeptTrouble, Notice, RunAction};
 use cluster::Refusal;
 use cluster::history::{Branch, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS};
-use state::{AddressMistake, ClusterAction, Full, KeptTrouble, Notice, RunAction};
 use text::{Texts, key};
 use yew::prelude::*;
 

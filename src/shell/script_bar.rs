@@ -1,7 +1,7 @@
 //! The script that is being played: how far it is, and what the next step does.
 
-use state::RunAction;
-use state::program::Program;
+use app_state::RunAction;
+use app_state::program::Program;
 use text::key;
 use yew::prelude::*;
 

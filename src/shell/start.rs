@@ -1,7 +1,7 @@
 //! How the page begins: as it was before it was loaded again, or as the address asks for it.
 
+use app_state::{AddressOptions, AppState, ClockAction, Notice, Panel, UiAction, read_address};
 use cluster::Settings;
-use state::{AddressOptions, AppState, ClockAction, Notice, Panel, UiAction, read_address};
 use text::Language;
 
 use super::{keep, links};
@@ -75,7 +75,7 @@ fn requested_panel() -> Option<Panel> {
 /// A seed whose first election has a winner: a workshop shouldn't begin with a wait for the second.
 fn opening_seed(settings: Settings) -> u64 {
     let mut seeds = (0..OPENING_TRIES).map(|_| fresh_seed());
-    let elects = |&seed: &u64| state::elects_at_once(Settings { seed, ..settings });
+    let elects = |&seed: &u64| app_state::elects_at_once(Settings { seed, ..settings });
     seeds.find(elects).unwrap_or_else(fresh_seed)
 }
 

@@ -1,10 +1,10 @@
 //! Browser tests that count re-renders during typing, and during actions that don't concern the stage.
 
+use app_state::{AppState, ClockAction, ClusterAction, SeatAction};
 use cluster::{Command, Settings};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
 use raft::ServerId;
-use state::{AppState, ClockAction, ClusterAction, SeatAction};
 use text::Texts;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;

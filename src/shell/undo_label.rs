@@ -1,7 +1,7 @@
 //! Short labels for acts that are undone or redone.
 
+use app_state::UndoLabel;
 use script::commands::undo_words;
-use state::UndoLabel;
 use text::{Texts, key};
 
 use explain::{branch_name, sentence};

@@ -1,7 +1,7 @@
 //! The switch between the views in the middle of the page.
 
+use app_state::UiAction;
 use share::View;
-use state::UiAction;
 use text::{Key, key};
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use app_state::TravelAction;
 use cluster::history::{Branch, Moment};
 use explain::{GivenReason, ReasonLine, ReasonTopic, Reasons, ReasonsOf, Tense};
-use state::TravelAction;
 use text::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlSelectElement};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use scene::{ClientNews, ClientSpeech, Layout, Point, Rect};
+use layout::{ClientNews, ClientSpeech, Layout, Point, Rect};
 use text::{Key, key};
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use cluster::{Cluster, Envelope};
+use layout::{CutLink, Lane, Layout, Pieces, Pip, Point, Ring, Sheet};
 use raft::ServerId;
-use scene::{CutLink, Lane, Layout, Pieces, Pip, Point, Ring, Sheet};
 use text::key;
 use yew::prelude::*;
 
@@ -39,8 +39,8 @@ pub fn Table(props: &TableProps) -> Html {
     let routes = props.cluster.network().envelopes().iter().zip(&props.routes).enumerate();
     // Many notes share a line.
     let routes = routes.filter(|(nth, (_, lane))| !props.routes[..*nth].contains(lane));
-    let rings = scene::rings(&props.cluster);
-    let cuts = scene::cut_links(&props.cluster, &props.layout);
+    let rings = layout::rings(&props.cluster);
+    let cuts = layout::cut_links(&props.cluster, &props.layout);
     html! {
         <svg class="table" width={space.width.to_string()} height={space.height.to_string()}
             role="img" aria-label={label(&shared, &cuts)}>

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cluster::Cluster;
-use scene::{Layout, Point, Ring, RingKind};
+use layout::{Layout, Point, Ring, RingKind};
 use text::key;
 use yew::prelude::*;
 
@@ -23,12 +23,12 @@ pub struct LegendProps {
 #[component]
 pub fn Legend(props: &LegendProps) -> Html {
     let shared = use_shared();
-    let rings = scene::rings(&props.cluster);
+    let rings = layout::rings(&props.cluster);
     if rings.is_empty() {
         return html! {};
     }
     let style = props.layout.as_ref().map(|layout| {
-        let spot = scene::legend_spot(layout);
+        let spot = layout::legend_spot(layout);
         let Point { x, y } = spot.corner();
         format!("left: {x:.1}px; top: {y:.1}px; width: {:.1}px", spot.width)
     });

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use app_state::{ClusterAction, UiAction};
 use cluster::{Command, Origin};
 use explain::NoteText;
+use layout::{NoteView, Widths};
 use raft::Message;
-use scene::{NoteView, Widths};
-use state::{ClusterAction, UiAction};
 use yew::prelude::*;
 
 use crate::ui::button::Button;

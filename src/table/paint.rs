@@ -7,11 +7,11 @@ use std::cell::{Cell, RefCell};
 use std::collections::HashMap;
 use std::rc::Rc;
 
+use app_state::{AppState, StepAnimation};
 use cluster::{Cluster, EnvelopeId};
+use layout::tape::TapeWindow;
+use layout::{Layout, Placed, Showing, Size, Widths};
 use raft::{Countdown, Micros};
-use scene::tape::TapeWindow;
-use scene::{Layout, Placed, Showing, Size, Widths};
-use state::{AppState, StepAnimation};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, HtmlElement};
@@ -220,7 +220,7 @@ impl Canvas {
             return;
         };
         let showing = Showing { handed: self.moment.handed, ..frame.showing };
-        let placed = scene::place(&frame.cluster, now, &frame.layout, &frame.widths, showing);
+        let placed = layout::place(&frame.cluster, now, &frame.layout, &frame.widths, showing);
         for placed in placed {
             if let Some(note) = self.notes.get_mut(&placed.id.0) {
                 let size = note.size(placed.size, frame.is_playing);

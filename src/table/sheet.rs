@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use app_state::{Action, ClusterAction, Panel, SeatAction, UiAction};
 use cluster::{Command, NodeState, Refusal};
+use layout::{Cell, Membership, Point, Rect};
 use raft::{Configuration, EntryId, RoleKind, ServerId, Tallies, Tally};
-use scene::{Cell, Membership, Point, Rect};
-use state::{Action, ClusterAction, Panel, SeatAction, UiAction};
 use text::key;
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ const CELL_CHARS: usize = 2;
 #[derive(Clone, PartialEq, Properties)]
 pub struct SheetProps {
     /// The sheet's contents.
-    pub sheet: Rc<scene::Sheet>,
+    pub sheet: Rc<layout::Sheet>,
     /// Where it lies.
     pub rect: Rect,
     /// Whether it lies right of the middle.
@@ -54,7 +54,7 @@ pub struct SheetProps {
 
 /// The sign of what a server is: a shape, so that hue says nothing alone.
 #[must_use]
-pub fn sign(sheet: &scene::Sheet) -> &'static str {
+pub fn sign(sheet: &layout::Sheet) -> &'static str {
     match (sheet.state, sheet.role) {
         (NodeState::Crashed, _) => "✕",
         (NodeState::Paused, _) => "☾",
@@ -160,7 +160,7 @@ fn label(shared: &Shared, props: &SheetProps) -> String {
 }
 
 /// Says that a server is no member, where it doesn't know it and still campaigns or leads.
-fn misled(shared: &Shared, sheet: &scene::Sheet) -> Option<AttrValue> {
+fn misled(shared: &Shared, sheet: &layout::Sheet) -> Option<AttrValue> {
     let is_misled = sheet.membership == Membership::Outsider && sheet.role != RoleKind::Follower;
     is_misled.then(|| shared.text(key!("state-outsider")))
 }
@@ -197,7 +197,7 @@ fn second_line(shared: &Shared, props: &SheetProps) -> Html {
 }
 
 /// A server's role or condition, in a word or two.
-pub(crate) fn state(shared: &Shared, sheet: &scene::Sheet) -> AttrValue {
+pub(crate) fn state(shared: &Shared, sheet: &layout::Sheet) -> AttrValue {
     match (sheet.state, sheet.membership) {
         (NodeState::Crashed, _) => shared.text(key!("state-crashed")),
         (NodeState::Paused, _) => shared.text(key!("state-paused")),
@@ -212,7 +212,7 @@ pub(crate) fn state(shared: &Shared, sheet: &scene::Sheet) -> AttrValue {
     }
 }
 
-fn voted(shared: &Shared, sheet: &scene::Sheet) -> String {
+fn voted(shared: &Shared, sheet: &layout::Sheet) -> String {
     match sheet.voted_for {
         Some(voted_for) => shared.texts.with(key!("sheet-voted"), &[("server", voted_for.into())]),
         None => shared.texts.get(key!("sheet-voted-nobody")),
@@ -220,7 +220,7 @@ fn voted(shared: &Shared, sheet: &scene::Sheet) -> String {
 }
 
 /// The server's volatile state; after a crash there is none.
-fn head(shared: &Shared, sheet: &scene::Sheet) -> Html {
+fn head(shared: &Shared, sheet: &layout::Sheet) -> Html {
     let Some(commit) = sheet.commit else {
         return html! { <span class="sheet-empty">{ shared.text(key!("sheet-forgotten")) }</span> };
     };
@@ -321,7 +321,7 @@ fn is_crashed(shared: &Shared, id: ServerId) -> AttrValue {
 
 #[derive(Clone, PartialEq, Properties)]
 struct PartProps {
-    sheet: Rc<scene::Sheet>,
+    sheet: Rc<layout::Sheet>,
 }
 
 /// The name, with the election timer as an arc round it that empties.
@@ -410,12 +410,12 @@ fn carried(cell: &Cell) -> String {
 }
 
 /// Whether the first entries are hidden, here or on other sheets.
-fn is_shifted(sheet: &scene::Sheet) -> bool {
+fn is_shifted(sheet: &layout::Sheet) -> bool {
     sheet.shown_from > 1
 }
 
 /// The snapshot, a small stack of sheets, in the place of the entries that it stands for.
-fn snapshot(shared: &Shared, sheet: &scene::Sheet, last: EntryId) -> Html {
+fn snapshot(shared: &Shared, sheet: &layout::Sheet, last: EntryId) -> Html {
     let places = sheet.in_snapshot.min(sheet.places()) + usize::from(is_shifted(sheet));
     let hidden = last.index < sheet.shown_from && sheet.hidden > last.index;
     let more = if hidden { format!("+{}", sheet.hidden - last.index) } else { String::new() };
@@ -429,7 +429,7 @@ fn snapshot(shared: &Shared, sheet: &scene::Sheet, last: EntryId) -> Html {
     }
 }
 
-fn log_cell(sheet: &scene::Sheet, cell: &Cell) -> Html {
+fn log_cell(sheet: &layout::Sheet, cell: &Cell) -> Html {
     let changed = sheet.changed.log_from.is_some_and(|from| cell.index >= from);
     let violated = sheet.violated.flatten() == Some(cell.index);
     let uncommitted = (!cell.committed).then_some("uncommitted");
@@ -469,7 +469,7 @@ pub(crate) fn short_members(members: Configuration) -> String {
 }
 
 /// The leader's markers for this log: `matchIndex` and `nextIndex`.
-fn marks(shared: &Shared, sheet: &scene::Sheet) -> Html {
+fn marks(shared: &Shared, sheet: &layout::Sheet) -> Html {
     let Some((next_index, match_index, term)) = sheet.marks else {
         return html! { <div class="log-marks"></div> };
     };

@@ -4,14 +4,14 @@ use std::cell::RefCell;
 use std::collections::{HashMap, VecDeque};
 use std::rc::Rc;
 
+use app_state::AppState;
 use cluster::history::Moment;
 use cluster::{
     Cluster, Command, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, Node, OperatorEvent,
     ServerEvent,
 };
+use layout::{ClientNews, Layout, Lettering, NoteView, PIECES_US, Pieces, Point, Showing};
 use raft::{Micros, ServerId, ServerSet, Value};
-use scene::{ClientNews, Layout, Lettering, NoteView, PIECES_US, Pieces, Point, Showing};
-use state::AppState;
 use yew::prelude::*;
 
 use crate::table::client::Client;
@@ -115,10 +115,10 @@ pub fn Stage(props: &StageProps) -> Html {
     let frame = props.frame_input(&layout, &notes);
     // Lines that nobody can follow would flicker, and all the table be painted for them.
     let routes =
-        props.readable.then(|| scene::routes(cluster, &layout, &frame.widths, frame.showing));
+        props.readable.then(|| layout::routes(cluster, &layout, &frame.widths, frame.showing));
     use_frame_input(&props.painter, frame);
     let is_slim = props.lettering == Lettering::Largest && !layout.narrow;
-    let sheets: Vec<(Rc<scene::Sheet>, Option<&Moment>)> =
+    let sheets: Vec<(Rc<layout::Sheet>, Option<&Moment>)> =
         cluster.nodes().iter().map(|node| props.sheet(node)).collect();
     html! {
         <main class={classes!("stage", layout.narrow.then_some("narrow"), layout.compact.then_some("compact"),
@@ -157,7 +157,7 @@ impl StageProps {
 
     /// The sign that the clock does not go.
     fn draw_still(&self, layout: &Layout) -> Option<Html> {
-        let Point { x, y } = scene::still_spot(layout).filter(|_| !self.playing)?.corner();
+        let Point { x, y } = layout::still_spot(layout).filter(|_| !self.playing)?.corner();
         let style = format!("left: {x:.1}px; top: {y:.1}px");
         Some(html! { <div class="still" aria-hidden="true" {style}></div> })
     }
@@ -181,16 +181,16 @@ impl StageProps {
     }
 
     /// A server's sheet, and the latest step that did something to the server.
-    fn sheet(&self, node: &Node) -> (Rc<scene::Sheet>, Option<&Moment>) {
+    fn sheet(&self, node: &Node) -> (Rc<layout::Sheet>, Option<&Moment>) {
         let news = self.latest_news(node.id());
-        (Rc::new(scene::Sheet::after(&self.cluster, node, news)), news)
+        (Rc::new(layout::Sheet::after(&self.cluster, node, news)), news)
     }
 
     fn draw_sheet(
         &self,
         shared: &Shared,
         layout: &Layout,
-        sheet: &Rc<scene::Sheet>,
+        sheet: &Rc<layout::Sheet>,
         news: Option<&Moment>,
     ) -> Html {
         let reason = |command: Command| {
@@ -271,7 +271,7 @@ impl StageProps {
     fn client_news(&self) -> Vec<ClientNews> {
         let recent = self.past.range(self.past.len().saturating_sub(CLIENT_STEPS)..);
         let events = recent.flat_map(|moment| moment.events.iter());
-        scene::client_news(events, self.cluster.now(), CLIENT_LINES)
+        layout::client_news(events, self.cluster.now(), CLIENT_LINES)
     }
 
     /// The notes that broke a moment ago.

@@ -3,9 +3,9 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
+use app_state::{Action, BranchAction, TravelAction};
 use cluster::history::MarkKind;
-use scene::tape::{Band, Flag, MarkGroup, Strip, Tape as Shapes};
-use state::{Action, BranchAction, TravelAction};
+use layout::tape::{Band, Flag, MarkGroup, Strip, Tape as Shapes};
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

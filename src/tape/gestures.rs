@@ -4,10 +4,10 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use app_state::{TravelAction, UiAction};
 use gloo_timers::callback::Timeout;
+use layout::tape::{EVENT_US, TapeUnit, TapeView, TapeWindow};
 use raft::Micros;
-use scene::tape::{EVENT_US, TapeUnit, TapeView, TapeWindow};
-use state::{TravelAction, UiAction};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, HtmlElement};

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use app_state::{Goal, TravelAction, goal_from};
 use cluster::history::Branch;
 use raft::ServerId;
-use state::{Goal, TravelAction, goal_from};
 use text::key;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

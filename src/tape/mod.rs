@@ -10,13 +10,13 @@ mod jumps;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use app_state::{Action, AppState, Panel, TravelAction, UiAction};
 use cluster::Cluster;
 use cluster::history::{Branch, History};
-use raft::{Micros, ServerId, Term};
-use scene::tape::{
+use layout::tape::{
     EVENT_US, MIN_SPAN_US, Parting, Strip, Tape as Shapes, TapeRun, TapeUnit, TapeView, TapeWindow,
 };
-use state::{Action, AppState, Panel, TravelAction, UiAction};
+use raft::{Micros, ServerId, Term};
 use text::{Texts, key};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use layout::diagram::{Geometry, REACH, Sample, TraceDrawing, trace_strip};
 use observed::{ObservedMoment, ObservedState, TraceBreach};
-use scene::diagram::{Geometry, REACH, Sample, TraceDrawing, trace_strip};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use layout::{Layout, Lettering, Point, Rect, Space};
 use observed::{ObservedEvent, ObservedMoment, ObservedState};
 use raft::{MAX_SERVERS, ServerId};
-use scene::{Layout, Lettering, Point, Rect, Space};
 use text::Texts;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! A link as a picture, to be scanned.
 
-use scene::qr::Code;
+use layout::qr::Code;
 use yew::prelude::*;
 
 /// A QR code, dark on white in every theme: readers need it so.

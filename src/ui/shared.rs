@@ -4,9 +4,9 @@ use std::cell::Cell;
 use std::ops::Deref;
 use std::rc::Rc;
 
+use app_state::{Action, AppState, ClockAction, UiAction};
 use cluster::Command;
 use raft::Micros;
-use state::{Action, AppState, ClockAction, UiAction};
 use text::{Key, Texts};
 use yew::prelude::*;
 

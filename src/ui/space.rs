@@ -1,6 +1,6 @@
 //! How much room there is for what lies in the middle of the page.
 
-use scene::Space;
+use layout::Space;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{HtmlElement, ResizeObserver};

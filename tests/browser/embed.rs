@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use support::docs::{CodeBlock, blocks};
-use support::programs::Folder;
+use test_support::docs::{CodeBlock, blocks};
+use test_support::programs::Folder;
 
 use crate::page::{Element, Page};
 use crate::share::share;

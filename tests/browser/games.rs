@@ -3,7 +3,7 @@
 use std::sync::{Mutex, PoisonError};
 
 use serde::Deserialize;
-use support::programs::Nats;
+use test_support::programs::Nats;
 
 use crate::host::RoomsHost;
 use crate::page::{LAPTOP, PHONE, Page};

@@ -4,7 +4,7 @@
 use std::net::{Shutdown, TcpListener, TcpStream};
 use std::{io, thread};
 
-use support::programs::{Folder, Nats, Running, serve};
+use test_support::programs::{Folder, Nats, Running, serve};
 
 use crate::driver::setting;
 

@@ -6,7 +6,7 @@ use std::net::TcpListener;
 use std::path::Path;
 use std::thread;
 
-use site::Site;
+use static_site::Site;
 
 use crate::driver::setting;
 use crate::host::RoomsHost;
@@ -42,7 +42,8 @@ fn sends_the_page(start: Start) {
     let dist = setting("RAFT_WORKSHOP_DIST");
     let server = start("hosting.md", ("/srv/raft-workshop", &format!("{dist:?}")));
     let site = Site::read(Path::new(&dist)).expect("the page is built");
-    let is_copy = |name: &&str| site::CODINGS.iter().any(|(_, ending)| name.ends_with(ending));
+    let is_copy =
+        |name: &&str| static_site::CODINGS.iter().any(|(_, ending)| name.ends_with(ending));
     let names: Vec<&str> = site.names().filter(|name| !is_copy(name)).chain([""]).collect();
     assert!(names.len() > 20, "the files were found");
     let all = if server.has_brotli { "gzip, deflate, br" } else { "gzip, deflate" };

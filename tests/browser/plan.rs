@@ -4,9 +4,9 @@ use std::fs;
 use std::path::Path;
 use std::rc::Rc;
 
+use app_state::{ACT_READER, AppState, ClockAction, Forward, LessonAction, Panel, UiAction};
 use cluster::Settings;
 use lesson::{Catalog, Curriculum, Plan, read};
-use state::{ACT_READER, AppState, ClockAction, Forward, LessonAction, Panel, UiAction};
 
 use crate::page::{LAPTOP, PROJECTOR, Page};
 

@@ -3,9 +3,9 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use scene::qr::Code;
+use app_state::AppState;
+use layout::qr::Code;
 use share::file::from_json;
-use state::AppState;
 
 use crate::page::{Page, State};
 

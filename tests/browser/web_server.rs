@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::{env, fs};
 
-use support::docs::blocks;
-use support::programs::{Folder, Running, start_until};
+use test_support::docs::blocks;
+use test_support::programs::{Folder, Running, start_until};
 use tokio::net::TcpSocket;
 
 /// What a machine's own configuration has round a recipe, with all files in the test's folder. Started by

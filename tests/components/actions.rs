@@ -1,9 +1,11 @@
 //! The lower edge: the clock, the interventions, and why they can't be had now.
 
+use app_state::{
+    Action, AppState, ClockAction, ClusterAction, Full, Notice, TravelAction, UiAction,
+};
 use cluster::{Command, Refusal};
 use raft_workshop::shell::actions::actions;
-use state::{Action, AppState, ClockAction, ClusterAction, Full, Notice, TravelAction, UiAction};
-use support::{s, servers};
+use test_support::{s, servers};
 
 use super::draw::{self, Drawn, name};
 use super::sessions::{does, fresh, violated, with_leader};

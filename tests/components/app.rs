@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use app_state::{AppState, ClockAction, Panel, TravelAction, UiAction};
 use raft::ServerId;
-use state::{AppState, ClockAction, Panel, TravelAction, UiAction};
 
 use super::draw::{Drawn, embedded, name, page, reason};
 use super::sessions::{does, fresh, many};

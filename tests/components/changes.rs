@@ -1,10 +1,10 @@
 //! Members, snapshots, transfers, clients, settings and rules, as the page shows them.
 
+use app_state::{Action, AppState, ClockAction, ClusterAction, Panel, UiAction};
 use cluster::{Command, Settings};
 use raft::{BreakableRule, LearnerChange, ServerSet};
 use script::switches::Switch;
-use state::{Action, AppState, ClockAction, ClusterAction, Panel, UiAction};
-use support::{s, servers};
+use test_support::{s, servers};
 use text::Texts;
 
 use super::draw::{name, page, words};

@@ -1,9 +1,9 @@
 //! The diagram's rows and tools, for eyes and ears.
 
+use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
 use cluster::Command;
 use raft_workshop::diagram::Diagram;
-use state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
-use support::s;
+use test_support::s;
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name};

@@ -5,12 +5,12 @@ use std::fmt::Write;
 use std::path::Path;
 use std::rc::Rc;
 
+use app_state::AppState;
 use raft_workshop::deferred::{DEFERRED, Source};
 use raft_workshop::shell::app::{App, AppProps};
 use raft_workshop::ui::draft::Draft;
 use raft_workshop::ui::shared::{Shared, Store};
 use scraper::{ElementRef, Node, Selector};
-use state::AppState;
 use text::Texts;
 use tokio::runtime::Builder;
 use tokio::task::LocalSet;
@@ -150,7 +150,8 @@ impl Drawn {
         for child in self.all(selector) {
             write_element(&mut drawn, child, 0);
         }
-        support::golden::hold(&path, &drawn).unwrap_or_else(|difference| panic!("{difference}"));
+        test_support::golden::hold(&path, &drawn)
+            .unwrap_or_else(|difference| panic!("{difference}"));
     }
 }
 

@@ -1,17 +1,17 @@
 //! One server: what changed of it, its role, all that it holds, and what it heard.
 
+use app_state::{Action, AppState, ClockAction, ClusterAction, UiAction};
 use cluster::Command;
 use raft::ServerId;
 use raft_workshop::panels::panel;
 use script::switches::Switch;
-use state::{Action, AppState, ClockAction, ClusterAction, UiAction};
-use support::s;
+use test_support::s;
 
 use super::draw::{self, Drawn, words};
 use super::sessions::{does, fresh, many, with_leader};
 
 fn draw(session: &AppState, server: ServerId) -> Drawn {
-    let open = Action::Ui(UiAction::TogglePanel(state::Panel::Server(server)));
+    let open = Action::Ui(UiAction::TogglePanel(app_state::Panel::Server(server)));
     let session = does(session.clone(), [open]);
     draw::part(&session, panel(&session))
 }

@@ -1,9 +1,9 @@
 //! The properties are always in sight.
 
+use app_state::{AppState, ClusterAction};
 use cluster::Property;
 use raft_workshop::shell::lamps;
 use script::switches::Switch;
-use state::{AppState, ClusterAction};
 
 use super::draw::{self, Drawn, name, words};
 use super::sessions::{does, fresh, violated};

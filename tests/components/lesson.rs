@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use app_state::{Action, AppState, ClockAction, ClusterAction, LessonAction};
 use cluster::Command;
 use raft_workshop::lesson::lesson_page;
-use state::{Action, AppState, ClockAction, ClusterAction, LessonAction};
-use support::lessons::{QUESTIONS, lesson_file};
-use support::s;
+use test_support::lessons::{QUESTIONS, lesson_file};
+use test_support::s;
 
 use super::draw::{self, Drawn, name};
 use super::sessions::{does, fresh};

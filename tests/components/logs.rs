@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
+use app_state::UiAction;
 use cluster::Command;
 use raft_workshop::logs::Logs;
 use share::View;
-use state::UiAction;
-use support::table::Table;
-use support::{compacted, s, servers, sheet, simple, value};
+use test_support::table::Table;
+use test_support::{compacted, s, servers, sheet, simple, value};
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name, page, words};

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use cluster::{Command, Envelope, EventKind, NetworkEvent};
+use layout::NoteView;
 use raft::{Message, RequestVoteReply};
 use raft_workshop::table::note::Note;
-use scene::NoteView;
-use support::table::Table;
-use support::{append_entries, at, request, s, sheet};
+use test_support::table::Table;
+use test_support::{append_entries, at, request, s, sheet};
 use text::Texts;
 use yew::prelude::*;
 

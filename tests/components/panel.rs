@@ -1,12 +1,14 @@
 //! Tests of the panels that open beside the table.
 
+use app_state::{
+    Action, AppState, BranchAction, ClockAction, ClusterAction, TravelAction, UiAction,
+};
 use cluster::{Command, Refusal, Settings};
 use raft::{Config, MAX_SERVERS};
 use raft_workshop::panels::panel;
 use raft_workshop::shell::keys::KEYS;
 use raft_workshop::ui::names::side_name;
-use state::{Action, AppState, BranchAction, ClockAction, ClusterAction, TravelAction, UiAction};
-use support::{s, servers};
+use test_support::{s, servers};
 use text::Texts;
 
 use super::draw::{self, Drawn, name, words};
@@ -16,7 +18,7 @@ fn draw(session: &AppState) -> Drawn {
     draw::part(session, panel(session))
 }
 
-fn open(panel: state::Panel) -> AppState {
+fn open(panel: app_state::Panel) -> AppState {
     does(fresh(5), [UiAction::TogglePanel(panel)])
 }
 
@@ -28,10 +30,10 @@ fn nothing_is_open_at_first() {
 #[test]
 fn every_panel_has_a_title_and_can_be_closed() {
     let panels = [
-        (state::Panel::Split, "Split the network"),
-        (state::Panel::NewCluster, "New cluster"),
-        (state::Panel::Keys, "Keys"),
-        (state::Panel::Futures, "Futures"),
+        (app_state::Panel::Split, "Split the network"),
+        (app_state::Panel::NewCluster, "New cluster"),
+        (app_state::Panel::Keys, "Keys"),
+        (app_state::Panel::Futures, "Futures"),
     ];
     for (panel, title) in panels {
         let drawn = draw(&open(panel));
@@ -44,7 +46,7 @@ fn every_panel_has_a_title_and_can_be_closed() {
 
 #[test]
 fn a_split_is_prepared_by_name_or_server_by_server() {
-    let session = open(state::Panel::Split);
+    let session = open(app_state::Panel::Split);
     let names = |session: &AppState| -> Vec<String> {
         draw(session).all("button").into_iter().map(name).collect()
     };
@@ -78,7 +80,7 @@ fn a_split_is_prepared_by_name_or_server_by_server() {
 #[test]
 fn each_way_can_be_cut_and_says_whether_it_is() {
     let session = does(
-        open(state::Panel::Split),
+        open(app_state::Panel::Split),
         [Command::Cut(s(1), s(3)), Command::Split(vec![servers(&[5])])].map(ClusterAction::Do),
     );
     let drawn = draw(&session);
@@ -111,7 +113,7 @@ fn a_new_cluster_is_asked_for_with_the_settings_of_the_one_before() {
         ..Settings::default()
     };
     let session = AppState::new(settings).expect("the settings are right");
-    let drawn = draw(&does(session, [UiAction::TogglePanel(state::Panel::NewCluster)]));
+    let drawn = draw(&does(session, [UiAction::TogglePanel(app_state::Panel::NewCluster)]));
     let fields: Vec<(String, &str)> = drawn
         .all("label.field")
         .into_iter()
@@ -143,7 +145,7 @@ fn a_new_cluster_is_asked_for_with_the_settings_of_the_one_before() {
 
 #[test]
 fn all_keys_are_listed_with_what_they_do() {
-    let drawn = draw(&open(state::Panel::Keys));
+    let drawn = draw(&open(app_state::Panel::Keys));
     let rows = drawn.all("tr");
     assert_eq!(rows.len(), KEYS.len());
     let texts = Texts::english();
@@ -175,7 +177,7 @@ fn futures_are_a_tree_with_the_present_one_marked() {
         ],
     );
     let session = does(session, [BranchAction::Rename(old, "<b>crash".to_owned())]);
-    let drawn = draw(&does(session, [UiAction::TogglePanel(state::Panel::Futures)]));
+    let drawn = draw(&does(session, [UiAction::TogglePanel(app_state::Panel::Futures)]));
     let names: Vec<String> = drawn.all(".future-name").into_iter().map(name).collect();
     assert_eq!(names, ["<b>crash", "Future 2"]);
     assert_eq!(drawn.attr("li li [aria-pressed=true]", "aria-pressed"), Some("true"));
@@ -191,8 +193,8 @@ fn futures_are_a_tree_with_the_present_one_marked() {
 #[test]
 fn a_new_cluster_can_go_on_from_here_unless_a_property_has_fallen() {
     let name = "New cluster from here";
-    assert_eq!(draw(&open(state::Panel::NewCluster)).reason(name), None);
-    let session = does(violated(), [UiAction::TogglePanel(state::Panel::NewCluster)]);
+    assert_eq!(draw(&open(app_state::Panel::NewCluster)).reason(name), None);
+    let session = does(violated(), [UiAction::TogglePanel(app_state::Panel::NewCluster)]);
     let drawn = draw(&session);
     let reason = drawn.reason(name).expect("nothing goes on from here");
     assert!(reason.contains("stopped"), "{reason}");
@@ -207,7 +209,7 @@ fn futures_tell_in_words_what_they_began_with() {
     session = does(session, [ClockAction::Step]);
     session = does(session, [TravelAction::Back]);
     session = does(session, [ClusterAction::Do(Command::Drop(answer.id))]);
-    let drawn = draw(&does(session, [UiAction::TogglePanel(state::Panel::Futures)]));
+    let drawn = draw(&does(session, [UiAction::TogglePanel(app_state::Panel::Futures)]));
     let stories = drawn.all_words(".future p");
     let lost = format!("{}’s vote for S1 was dropped.", answer.from);
     assert!(stories.iter().any(|story| story.contains(&lost)), "{stories:?}");

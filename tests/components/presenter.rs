@@ -3,9 +3,11 @@
 use std::rc::Rc;
 
 use lesson::{Catalog, Lesson, read};
-use presenter::follow::Follower;
-use presenter::message::{LessonPosition, Order, PresenterMessage, SheetReport, StageReport};
-use presenter::timer::LessonTimer;
+use presenter_protocol::follow::Follower;
+use presenter_protocol::message::{
+    LessonPosition, Order, PresenterMessage, SheetReport, StageReport,
+};
+use presenter_protocol::timer::LessonTimer;
 use raft_workshop::presenter::{AudienceView, Board};
 use raft_workshop::table::paint::Painter;
 use text::Texts;

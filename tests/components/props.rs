@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use app_state::{Panel, UiAction};
 use raft_workshop::props::PrintView;
-use state::{Panel, UiAction};
 use text::Texts;
 use yew::prelude::*;
 

@@ -1,13 +1,13 @@
 //! The search before it begins, and the script that is played.
 
+use app_state::program::Program;
+use app_state::{Action, AppState, ClockAction};
 use raft::{BrokenRules, EntryId, ServerId};
 use raft_workshop::search::drawing::clicked;
 use raft_workshop::search::goal::GoalField;
 use raft_workshop::search::panel::SearchPanel;
 use raft_workshop::shell::script_bar::ScriptBar;
 use search::{GoalPreset, Model, Outcome, Search, SearchGoal};
-use state::program::Program;
-use state::{Action, AppState, ClockAction};
 use yew::prelude::*;
 
 use super::draw::{self, name};

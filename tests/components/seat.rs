@@ -1,10 +1,10 @@
 //! The reader's seats: what is asked, and what is told after the answer.
 
+use app_state::{Action, AppState, ClockAction, ClusterAction, SeatAction};
 use cluster::Command;
 use lesson::seat::{Answer, SeatResponse};
 use raft_workshop::seat::{seat_bar, seat_panel};
-use state::{Action, AppState, ClockAction, ClusterAction, SeatAction};
-use support::s;
+use test_support::s;
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name};

@@ -1,9 +1,9 @@
 //! Pages in all kinds of states.
 
+use app_state::{Action, AppState, ClockAction, ClusterAction, Notice};
 use cluster::{Command, Settings};
 use raft::ServerId;
-use state::{Action, AppState, ClockAction, ClusterAction, Notice};
-use support::{granted, s};
+use test_support::{granted, s};
 
 /// So many fresh servers, the clock running, and steps that are taken at once.
 pub fn fresh(servers: usize) -> AppState {

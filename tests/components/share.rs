@@ -1,8 +1,8 @@
 //! The panel from which a run goes to others.
 
+use app_state::{AppState, ClockAction, UiAction};
+use layout::qr::{Code, MAX_QR_CHARS};
 use raft_workshop::panels::panel;
-use scene::qr::{Code, MAX_QR_CHARS};
-use state::{AppState, ClockAction, UiAction};
 
 use super::draw::{self, Drawn, name};
 use super::sessions::{does, with_leader};
@@ -13,7 +13,7 @@ fn draw(session: &AppState) -> Drawn {
 
 fn opened() -> AppState {
     let (session, _) = with_leader(5);
-    does(session, [UiAction::TogglePanel(state::Panel::Share)])
+    does(session, [UiAction::TogglePanel(app_state::Panel::Share)])
 }
 
 #[test]

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use cluster::{Command, Event};
+use layout::{Point, Rect};
 use raft_workshop::table::sheet::{Sheet, sign};
 use raft_workshop::ui::names::term_class;
-use scene::{Point, Rect};
-use support::table::Table;
-use support::{request, s, servers, sheet};
+use test_support::table::Table;
+use test_support::{request, s, servers, sheet};
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name};
@@ -15,7 +15,7 @@ use super::sessions::fresh;
 
 const RECT: Rect = Rect { center: Point { x: 400.0, y: 300.0 }, width: 332.0, height: 252.0 };
 
-fn draw(sheet: scene::Sheet, chip: bool) -> Drawn {
+fn draw(sheet: layout::Sheet, chip: bool) -> Drawn {
     let sheet = Rc::new(sheet);
     let inside = html! {
         <Sheet {sheet} rect={RECT} {chip} caption="A caption."
@@ -29,7 +29,7 @@ fn of(table: &Table, number: usize) -> Drawn {
 }
 
 fn after(table: &Table, number: usize, latest: &[Event]) -> Drawn {
-    draw(scene::Sheet::new(&table.cluster, table.node(number), latest), false)
+    draw(layout::Sheet::new(&table.cluster, table.node(number), latest), false)
 }
 
 /// Three servers in hold: S1 leads, `x` is committed, and S3 lacks it.
@@ -147,7 +147,7 @@ fn the_hands_of_a_server_bear_their_names() {
 #[test]
 fn buttons_that_would_change_nothing_say_why() {
     let table = led();
-    let sheet = Rc::new(scene::Sheet::new(&table.cluster, table.node(1), &[]));
+    let sheet = Rc::new(layout::Sheet::new(&table.cluster, table.node(1), &[]));
     let inside = html! {
         <Sheet {sheet} rect={RECT} chip={false} caption=""
             no_timeout={Some(AttrValue::from("It leads."))} no_request={Some(AttrValue::from("No."))} />
@@ -254,7 +254,7 @@ fn the_side_of_a_split_is_told() {
 #[test]
 fn a_chip_has_the_hooks_of_a_sheet() {
     let table = led();
-    let drawn = draw(scene::Sheet::new(&table.cluster, table.node(1), &[]), true);
+    let drawn = draw(layout::Sheet::new(&table.cluster, table.node(1), &[]), true);
     let section = drawn.one("section.chip");
     assert_eq!(
         (section.attr("data-server"), section.attr("data-role")),
@@ -295,7 +295,7 @@ fn every_state_has_a_sign_of_its_own() {
     table.crash(&[3]);
     table.does(Command::Pause(s(4)));
     let signs = [1, 2, 3, 4, 5]
-        .map(|number| sign(&scene::Sheet::new(&table.cluster, table.node(number), &[])));
+        .map(|number| sign(&layout::Sheet::new(&table.cluster, table.node(number), &[])));
     let mut different = signs.to_vec();
     different.sort_unstable();
     different.dedup();

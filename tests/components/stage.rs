@@ -1,8 +1,8 @@
 //! The table: walls, votes at a candidate's edge, notes that broke, captions.
 
+use app_state::{Action, AppState, ClockAction, ClusterAction, UiAction};
 use cluster::{Command, Settings};
-use state::{Action, AppState, ClockAction, ClusterAction, UiAction};
-use support::{s, servers};
+use test_support::{s, servers};
 
 use super::draw::{self, Drawn, name, words};
 use super::sessions::{does, fresh, with_leader};

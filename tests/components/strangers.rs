@@ -1,6 +1,6 @@
 //! Texts from strangers are shown as they are, and never become a part of the page.
 
-use state::{Action, AppState, ClusterAction, UiAction};
+use app_state::{Action, AppState, ClusterAction, UiAction};
 
 use super::draw::{Drawn, name, page, words};
 use super::sessions::{does, with_leader};

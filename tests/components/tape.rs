@@ -1,10 +1,10 @@
 //! The tape along the bottom: a slider, the marks, the jumps, and the bookmarks beside the table.
 
-use cluster::Command;
-use state::{
+use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Panel, TravelAction, UiAction,
 };
-use support::s;
+use cluster::Command;
+use test_support::s;
 
 use super::draw::{Drawn, name, page};
 use super::sessions::{does, fresh, many, violated, with_leader};

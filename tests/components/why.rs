@@ -1,11 +1,11 @@
 //! The column that says why.
 
+use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
 use cluster::Command;
 use cluster::history::MarkKind;
 use raft_workshop::shell::evidence::Evidence;
 use raft_workshop::shell::why::Why;
-use state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
-use support::s;
+use test_support::s;
 use text::Texts;
 use yew::prelude::*;
 

@@ -169,9 +169,9 @@ mod tests {
     /// `play` and `search` are read by the program, and tried by its tests.
     #[test]
     fn what_the_docs_call_is_there() {
-        let calls = support::docs::calls_of("cargo xtask");
+        let calls = test_support::docs::calls_of("cargo xtask");
         assert!(calls.len() > 3, "the calls were found");
-        for support::docs::DocCall { place, arguments } in calls {
+        for test_support::docs::DocCall { place, arguments } in calls {
             let Some((name, arguments)) = arguments.split_first() else { continue };
             let command = COMMANDS.iter().find(|command| command.name == name);
             let command = command.unwrap_or_else(|| panic!("{place}: there is no `{name}`"));

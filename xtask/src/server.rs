@@ -12,7 +12,7 @@ use std::{
 };
 
 use anyhow::{Result, anyhow};
-use site::{CODINGS, accepts, media_type};
+use static_site::{CODINGS, accepts, media_type};
 use tiny_http::{Method, Request, Server};
 
 use crate::dist::policy;

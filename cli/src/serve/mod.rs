@@ -26,7 +26,7 @@ use axum::Router;
 use axum::routing::any;
 use axum::serve::Listener;
 use room::HostFacts;
-use site::Site;
+use static_site::Site;
 use tokio::net::TcpListener;
 use tokio::runtime;
 

@@ -6,7 +6,7 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::http::header::{ACCEPT_ENCODING, CONTENT_TYPE};
 use axum::http::{HeaderMap, HeaderValue, Response, StatusCode, Uri};
-use site::{Site, SiteFile};
+use static_site::{Site, SiteFile};
 
 /// The text shown when the program serves rooms but has no page.
 pub const MISSING: &str = "There is no page in this program, only rooms. `cargo xtask dist` builds one; then \

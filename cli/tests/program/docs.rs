@@ -5,8 +5,8 @@ use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
-use support::docs::{CodeBlock, blocks};
-use support::programs::{Folder, Nats, start_host};
+use test_support::docs::{CodeBlock, blocks};
+use test_support::programs::{Folder, Nats, start_host};
 
 /// The calls that can't run in a test, and why. The tests of `xtask` read the arguments of its own.
 const NOT_RUN: [(&str, &str); 5] = [

@@ -5,7 +5,7 @@ use std::net::TcpStream;
 use std::time::Duration;
 
 use room::{FromHost, PROTOCOL, Poll, Room, RoomAct, RoomQuestion, RoomToken, ToHost};
-use support::programs::{Folder, Nats, Running, serve};
+use test_support::programs::{Folder, Nats, Running, serve};
 use tungstenite::stream::MaybeTlsStream;
 use tungstenite::{Message, WebSocket};
 

@@ -3,7 +3,7 @@
 use std::thread;
 
 use room::{Client, FromHost, RoomAct, RoomEntry};
-use support::programs::Nats;
+use test_support::programs::Nats;
 
 use super::host::{Host, Page, ask, enter, open, room_of, token};
 

@@ -19,7 +19,7 @@ mod snapshot {
     use cluster::{Cluster, Command, MAX_LOG_ENTRIES, Settings};
     use raft::Value;
 
-    use support::host;
+    use test_support::host;
 
     /// How often a time is taken; the median counts.
     const RUNS: usize = 5;

@@ -18,5 +18,5 @@ mod random {
     mod safety;
     mod teeth;
 
-    use support::cases::cases;
+    use test_support::cases::cases;
 }

@@ -8,5 +8,5 @@ wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
 fn fixed_runs_give_the_digests_they_give_natively() {
-    support::transcripts::check();
+    test_support::transcripts::check();
 }

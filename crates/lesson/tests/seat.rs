@@ -11,9 +11,9 @@ use raft::{
     Config, Log, Message, MessageKind, Persistent, PreVote, PreVoteReply, ReadIndex,
     ReadIndexReply, RoleKind, Rule, ServerSet, TimeoutNow,
 };
-use support::cases::cases;
-use support::table::Table;
-use support::{
+use test_support::cases::cases;
+use test_support::table::Table;
+use test_support::{
     accepted, append_entries, at, chunk, compacted, denied, granted, installed, log, refused_at,
     request_vote, s, servers, sheet, simple,
 };
@@ -236,7 +236,7 @@ fn entries_ask_for_the_answer_the_log_and_the_commit_index() {
     let gap = turn(&mut table, 1, 3, append_entries(3, at(5, 2), &[3], 2));
     let [response, log, commit] = gap.questions() else { panic!("three questions: {gap:?}") };
     assert_eq!(response.right, Answer::Response(SeatResponse::No));
-    assert_eq!(log.right, Answer::Log(support::log(&[1, 1, 2])));
+    assert_eq!(log.right, Answer::Log(test_support::log(&[1, 1, 2])));
     assert_eq!((&commit.right, commit.rule), (&Answer::Number(0), Some(Rule::ConsistencyCheck)));
 }
 
@@ -258,7 +258,7 @@ fn a_deposed_leader_is_asked_for_its_term_and_role() {
 #[test]
 fn an_answer_to_a_leader_asks_for_what_it_holds_about_the_follower() {
     let mut table = leads(&three(1, None, &[1]));
-    table.does(support::request("x"));
+    table.does(test_support::request("x"));
     let success = turn(&mut table, 3, 1, accepted(2, 2));
     asks(
         &success,
@@ -417,8 +417,8 @@ fn with_pre_vote_who_would_stand_asks_first() {
 #[test]
 fn a_request_asks_the_leader_for_the_entry_and_what_it_sends() {
     let table = leads(&three(1, None, &[1]));
-    let turn = comes(&table, &support::request("x")).expect("S1 is asked");
-    assert_eq!((turn.server(), turn.call()), (s(1), &Call::Request(support::value("x"))));
+    let turn = comes(&table, &test_support::request("x")).expect("S1 is asked");
+    assert_eq!((turn.server(), turn.call()), (s(1), &Call::Request(test_support::value("x"))));
     let Answer::Log(log) = turn.questions()[1].right.clone() else { panic!("a log is right") };
     assert_eq!((log.last(), log.to_string_of_last()), (at(2, 2), "x@2".to_owned()));
     let rights: Vec<(Topic, Answer, Rule)> = turn
@@ -457,7 +457,7 @@ impl LastEntry for Log {
 #[test]
 fn who_does_not_lead_sends_the_client_on_if_it_knows_to_whom() {
     let mut table = leads(&three(1, None, &[1]));
-    let to_s3 = Command::Request(Some(s(3)), support::value("x"));
+    let to_s3 = Command::Request(Some(s(3)), test_support::value("x"));
     let unknown = comes(&table, &to_s3).expect("S3 is asked");
     assert_eq!(unknown.questions()[0].right, Answer::Client(Service::SendOn(None)));
     hand(&mut table, 1, 3, append_entries(2, at(1, 1), &[], 0));
@@ -490,7 +490,7 @@ fn a_read_asks_whether_the_leader_is_sure() {
         // It can't know how much is committed before it has committed something itself.
         &[service(Service::Take, Rule::ReadIndex), sends_notes(None, Rule::ReadIndex)],
     );
-    table.does(support::request("x"));
+    table.does(test_support::request("x"));
     hand(&mut table, 3, 1, accepted(2, 2));
     asks(
         &comes(&table, &read).expect("S1 is asked"),
@@ -542,7 +542,7 @@ proptest! {
     /// The right answers match what happens; every question can be answered right, and none gives
     /// its answer away by having only one choice.
     #[test]
-    fn what_is_right_is_what_happens(schedule in support::schedule::schedules(1..120)) {
+    fn what_is_right_is_what_happens(schedule in test_support::schedule::schedules(1..120)) {
         let mut cluster = schedule.cluster();
         for act in &schedule.acts {
             if let Some(turn) = next_turn(&cluster) {

@@ -10,7 +10,7 @@ use std::io::{self, BufReader, BufWriter, Write};
 use std::path::{Path, PathBuf};
 
 use observed::{ObservedRun, TraceReader, TraceReading, check};
-use support::host;
+use test_support::host;
 
 /// So many entries stand in each line: with them it has 500 bytes.
 const ENTRIES: u64 = 138;

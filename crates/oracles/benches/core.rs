@@ -8,7 +8,7 @@
 //! 10–15 ms, heartbeat 50 ms, election timeout 100–200 ms. All events are made, and looked
 //! through for deliveries. Natively the crate `raft` does the same work in the same run.
 
-use support::host;
+use test_support::host;
 #[cfg(not(target_arch = "wasm32"))]
 mod peer;
 

@@ -9,5 +9,5 @@ mod fuzz {
     mod schedule;
     mod script;
 
-    use support::cases::cases;
+    use test_support::cases::cases;
 }

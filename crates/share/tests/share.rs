@@ -15,5 +15,5 @@ mod share {
     mod store;
     mod strangers;
 
-    use support::cases::cases;
+    use test_support::cases::cases;
 }

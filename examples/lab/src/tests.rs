@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use observed::{check, mistake_behind};
-use support::golden;
+use test_support::golden;
 
 use super::{MISTAKES, Run, Settings, run};
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use ::state::ClusterAction;
+use app_state::ClusterAction;
 use cluster::{Cluster, Command, Settings};
 use raft::{ServerId, ServerSet};
 use text::key;

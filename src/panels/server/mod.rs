@@ -10,7 +10,7 @@ mod state;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use ::state::{Action, ClusterAction, SeatAction};
+use app_state::{Action, ClusterAction, SeatAction};
 use cluster::history::Moment;
 use cluster::{Cluster, Command, Node, Refusal};
 use raft::{ServerId, ServerSet};

@@ -1,7 +1,7 @@
 //! The roles and the ways between them, with the present role lit and the way taken last drawn.
 
+use layout::{ROLES_WIDTH, Rect, RoleArrow, Roles, Transition};
 use raft::RoleKind;
-use scene::{ROLES_WIDTH, Rect, RoleArrow, Roles, Transition};
 use text::key;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ pub(super) fn RolesDiagram(props: &ServerProps) -> Html {
     let server = cluster.node(id).and_then(|node| node.server());
     let role = server.map(|server| server.role().kind());
     let steps = past.iter().rev().map(|moment| (&*moment.before, &*moment.events));
-    let last = scene::last_transition(steps, id);
+    let last = layout::last_transition(steps, id);
     let roles =
         Roles::new(cluster.settings().raft.pre_vote || role == Some(RoleKind::PreCandidate));
     let way = |way: &RoleArrow| {
@@ -41,7 +41,7 @@ pub(super) fn RolesDiagram(props: &ServerProps) -> Html {
 }
 
 fn points(way: &RoleArrow) -> String {
-    let point = |at: &scene::Point| format!("{:.1},{:.1}", at.x, at.y);
+    let point = |at: &layout::Point| format!("{:.1},{:.1}", at.x, at.y);
     way.line.iter().map(point).collect::<Vec<_>>().join(" ")
 }
 

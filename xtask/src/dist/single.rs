@@ -8,7 +8,7 @@ use std::{fs, path::Path};
 
 use anyhow::{Context, Result, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine};
-use site::media_type;
+use static_site::media_type;
 
 use super::{files::files_in, pack, policy};
 use crate::project;

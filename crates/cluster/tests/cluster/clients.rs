@@ -2,8 +2,8 @@
 
 use cluster::{ClientEvent, Command, EventKind, NetworkEvent, OperatorEvent, Refusal, ServerEvent};
 use raft::{Effect, ServerId};
-use support::table::Table;
-use support::{append_entries, at, request, s, value};
+use test_support::table::Table;
+use test_support::{append_entries, at, request, s, value};
 
 fn ask(table: &mut Table, server: ServerId, text: &str) -> Vec<EventKind> {
     let happened = table.does(Command::Request(Some(server), value(text)));

@@ -4,8 +4,8 @@ use cluster::{
     ClockDrifts, Command, Deviation, EventKind, Mode, NetworkEvent, Next, ServerEvent, Settings,
 };
 use raft::Timer;
-use support::table::Table;
-use support::{request, s};
+use test_support::table::Table;
+use test_support::{request, s};
 
 #[test]
 fn a_step_in_flow_is_what_comes_next_in_time() {

@@ -3,8 +3,8 @@
 use cluster::{Command, EventKind, Loss, NetworkEvent, Node, OperatorEvent, ServerEvent};
 use raft::RoleKind::{Candidate, Follower};
 use raft::{Effect, MessageKind, Timer};
-use support::table::Table;
-use support::{request, s, sheet};
+use test_support::table::Table;
+use test_support::{request, s, sheet};
 
 #[test]
 fn a_crash_leaves_what_is_written_down_and_nothing_else() {

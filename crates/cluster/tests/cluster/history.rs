@@ -8,7 +8,7 @@ use cluster::history::{
 };
 use cluster::{Cluster, Command, Event, EventKind, Refusal, ServerEvent, Settings};
 use raft::{Log, Persistent, ServerId, Timer};
-use support::s;
+use test_support::s;
 
 /// Goes on at a place: what is done there is done to the cluster as it is there.
 fn act(history: &mut History, place: u64, command: &Command) -> u64 {

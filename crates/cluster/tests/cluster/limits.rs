@@ -7,8 +7,8 @@ use cluster::{
     NetworkEvent, Refusal, Settings,
 };
 use raft::{AppendEntriesReply, Config, InstallSnapshot, Message, Value, ValueError};
-use support::table::Table;
-use support::{
+use test_support::table::Table;
+use test_support::{
     accepted, append, append_entries, at, chunk, granted, joint, log, members_entry, refused,
     request, request_vote, s, sheet, simple,
 };

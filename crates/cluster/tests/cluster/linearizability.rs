@@ -3,8 +3,8 @@
 
 use cluster::{ClientEvent, Command, EventKind, Property, ReadNews, Settings, Violation};
 use raft::{BreakableRule, Config};
-use support::table::Table;
-use support::{request, s, value};
+use test_support::table::Table;
+use test_support::{request, s, value};
 
 /// S1 leads, and "a" is committed.
 fn led() -> Table {

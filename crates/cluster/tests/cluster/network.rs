@@ -7,8 +7,8 @@ use cluster::{
     Settings,
 };
 use raft::ServerSet;
-use support::table::Table;
-use support::{request, s, servers};
+use test_support::table::Table;
+use test_support::{request, s, servers};
 
 /// A table that has run for a second of virtual time with these settings.
 fn after_a_second(settings: Settings) -> Table {
@@ -299,7 +299,7 @@ fn the_smaller_side_commits_nothing_and_gives_in_when_the_wall_falls() {
     table.run(200_000);
     let follower = table.members().without(old).iter().next().expect("there are others");
     table.split_off(&[old.number(), follower.number()]);
-    table.does(Command::Request(Some(old), support::value("lost")));
+    table.does(Command::Request(Some(old), test_support::value("lost")));
     table.run(3_000_000);
     assert_eq!(table.cluster.leaders().count(), 2, "the old leader does not know");
     let new = table.leader();
@@ -316,7 +316,7 @@ fn the_smaller_side_commits_nothing_and_gives_in_when_the_wall_falls() {
     for server in 1..=5 {
         assert_eq!(applied(server), ["before", "kept"]);
     }
-    let unanswered = EventKind::Client(ClientEvent::Unanswered(old, support::value("lost")));
+    let unanswered = EventKind::Client(ClientEvent::Unanswered(old, test_support::value("lost")));
     assert!(table.events.iter().any(|event| event.kind == unanswered));
 }
 

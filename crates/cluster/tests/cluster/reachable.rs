@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use cluster::{Cluster, Command, Settings, Unreachable};
 use raft::{Persistent, ServerId, Term, is_up_to_date};
-use support::{FIGURE_7, at, s, sheet};
+use test_support::{FIGURE_7, at, s, sheet};
 
 /// A table of so many servers with these sheets: the term, the vote, the terms of the log.
 fn reason(sheets: &[(Term, Option<usize>, &[Term])]) -> Option<Unreachable> {

@@ -2,8 +2,8 @@
 
 use cluster::{Cluster, Command, EnvelopeId, Refusal, Settings, SettingsError};
 use raft::{BreakableRule, ChangeRefusal, Config, ConfigError, MAX_PIPELINE, TransferRefusal};
-use support::table::Table;
-use support::{granted, joint, request, s, servers, sheet, value};
+use test_support::table::Table;
+use test_support::{granted, joint, request, s, servers, sheet, value};
 
 #[test]
 fn a_server_that_is_not_there() {

@@ -4,8 +4,8 @@
 use cluster::{Command, EventKind, Property, Refusal, Violation};
 use raft::RoleKind::Leader;
 use raft::{AppendEntries, Entry, Message, Payload, Persistent};
-use support::table::Table;
-use support::{accepted, append_entries, at, entry, granted, request, s, sheet, value};
+use test_support::table::Table;
+use test_support::{accepted, append_entries, at, entry, granted, request, s, sheet, value};
 
 /// The run has stopped with this violation, which names these things.
 #[track_caller]

@@ -4,8 +4,8 @@
 use cluster::{Command, EventKind, OperatorEvent, Refusal, ServerEvent, Settings};
 use raft::RoleKind::Leader;
 use raft::{Config, Effect, Message, RequestVote, Term, Timer};
-use support::table::Table;
-use support::{granted, request, s, sheet};
+use test_support::table::Table;
+use test_support::{granted, request, s, sheet};
 
 /// How a table is brought to where the vote is to be split.
 type Preparation = (&'static str, fn(usize) -> Table);
@@ -434,7 +434,7 @@ fn with_pre_vote_a_vote_splits_once_there_is_no_leader() {
 fn who_does_not_know_that_it_is_a_member_is_no_candidate() {
     let mut table = Table::held(1);
     table.does(Command::Timeout(s(1)));
-    table.does(Command::ChangeMembers(support::servers(&[1, 2, 3])));
+    table.does(Command::ChangeMembers(test_support::servers(&[1, 2, 3])));
     for _ in 0..20 {
         table.settle_among(&[1, 2]);
         if let Some(&envelope) = table.notes_between(1, 3).first() {
@@ -446,7 +446,7 @@ fn who_does_not_know_that_it_is_a_member_is_no_candidate() {
             table.does(Command::Deliver(envelope));
         }
     }
-    assert_eq!(table.server(1).configuration(), support::simple(&[1, 2, 3]));
+    assert_eq!(table.server(1).configuration(), test_support::simple(&[1, 2, 3]));
     assert!(!table.server(3).may_campaign());
     table.crash(&[2]);
     table.refuses(Command::SplitVote, Refusal::SplitVoteNoCandidate);

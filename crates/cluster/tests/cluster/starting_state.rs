@@ -7,8 +7,8 @@ use cluster::{
 use raft::{
     BreakableRule, Log, MAX_TIMER_US, Persistent, Role, ServerId, ServerSet, Unsound, Volatile,
 };
-use support::table::Table;
-use support::{at, entry, granted, request, s, servers};
+use test_support::table::Table;
+use test_support::{at, entry, granted, request, s, servers};
 
 /// A cluster with a leader, an entry everywhere and one on its way.
 fn state() -> (Settings, StartingState) {

@@ -12,8 +12,8 @@ use raft::{
     PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply, ServerId,
     ServerSet, StateMachine, Term, TimeoutNow,
 };
-use support::schedule::{RandomAct, schedules};
-use support::{s, value};
+use test_support::schedule::{RandomAct, schedules};
+use test_support::{s, value};
 
 use super::cases;
 

@@ -1,8 +1,8 @@
 //! Equal seeds and equal commands make equal runs.
 
 use proptest::prelude::*;
-use support::schedule::schedules;
-use support::transcripts;
+use test_support::schedule::schedules;
+use test_support::transcripts;
 
 use super::cases;
 

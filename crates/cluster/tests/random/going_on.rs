@@ -5,7 +5,7 @@ use std::rc::Rc;
 use cluster::{Cluster, Command, Envelope, Settings};
 use proptest::prelude::*;
 use raft::{BreakableRule, BrokenRules, Config};
-use support::schedule::{RandomAct, Schedule, churns, duels, gaps, moves, schedules};
+use test_support::schedule::{RandomAct, Schedule, churns, duels, gaps, moves, schedules};
 
 use super::cases;
 

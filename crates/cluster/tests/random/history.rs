@@ -5,7 +5,7 @@ use std::rc::Rc;
 use cluster::history::{History, Run};
 use cluster::{Cluster, Command, Event};
 use proptest::prelude::*;
-use support::schedule::{RandomAct, Schedule, schedules};
+use test_support::schedule::{RandomAct, Schedule, schedules};
 
 use super::cases;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use cluster::{ClientEvent, Cluster, Command, Event, EventKind, Node, Settings};
 use raft::{Config, Micros, ServerId, ServerSet, Value};
-use support::{s, servers, value};
+use test_support::{s, servers, value};
 
 use super::audit::{Audit, has_agreed};
 

@@ -6,9 +6,9 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::Config;
-use support::schedule::{Schedule, readings};
-use support::table::Table;
-use support::{s, value};
+use test_support::schedule::{Schedule, readings};
+use test_support::table::Table;
+use test_support::{s, value};
 
 use super::cases;
 

@@ -3,8 +3,8 @@
 use cluster::{ClientEvent, Cluster, Command, EventKind, Node, Settings};
 use proptest::prelude::*;
 use raft::{Config, Configuration, Micros};
-use support::request;
-use support::schedule::{Schedule, gaps, learnings, moves, readings, schedules};
+use test_support::request;
+use test_support::schedule::{Schedule, gaps, learnings, moves, readings, schedules};
 
 use super::audit::{has_agreed, has_one_leader};
 use super::cases;

@@ -8,7 +8,7 @@ use raft::{
     Countdown, Effect, Input, InstallSnapshotReply, Message, Micros, Role, Rule, Server, ServerId,
     StepEvent, Volatile,
 };
-use support::schedule::{Schedule, churns, duels, gaps, moves, readings, schedules};
+use test_support::schedule::{Schedule, churns, duels, gaps, moves, readings, schedules};
 
 use super::cases;
 

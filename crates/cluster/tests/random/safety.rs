@@ -1,7 +1,7 @@
 //! The properties, and what holds besides, after every single event.
 
 use proptest::prelude::*;
-use support::schedule::{
+use test_support::schedule::{
     Schedule, churns, duels, gaps, learnings, moves, schedules, single_moves, slow_disks,
 };
 

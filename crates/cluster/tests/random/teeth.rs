@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, BrokenRules, Config, Micros};
-use support::schedule::{RandomAct, Schedule, churns, duels, moves, readings};
+use test_support::schedule::{RandomAct, Schedule, churns, duels, moves, readings};
 
 use super::cases;
 

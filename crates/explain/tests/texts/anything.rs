@@ -10,8 +10,8 @@ use explain::{Explanation, MAX_CAPTION_CHARS};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{Config as RaftConfig, Rule, ServerId, ServerSet};
-use support::cases::cases;
-use support::schedule::{Schedule, schedules};
+use test_support::cases::cases;
+use test_support::schedule::{Schedule, schedules};
 use text::Texts;
 
 use super::vocabulary::{assert_filled, assert_sentence};

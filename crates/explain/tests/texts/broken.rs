@@ -6,8 +6,8 @@ use cluster::{Command, Settings};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, Config as RaftConfig, ServerId};
-use support::cases::cases;
-use support::schedule::{Schedule, churns, duels, moves, readings, schedules};
+use test_support::cases::cases;
+use test_support::schedule::{Schedule, churns, duels, moves, readings, schedules};
 use text::Texts;
 
 use super::stories::{captions, story, where_s1_leads};
@@ -304,7 +304,7 @@ fn tell_breaches(schedule: &Schedule, rule: BreakableRule) -> usize {
             if cluster.apply(&command, &mut events).is_err() {
                 continue;
             }
-            if matches!(command, Command::Run(_)) || !state::decides(rule, &before, &command) {
+            if matches!(command, Command::Run(_)) || !app_state::decides(rule, &before, &command) {
                 continue;
             }
             breaches += 1;

@@ -1,11 +1,13 @@
 //! Which reasons the column keeps, and what folds between them.
 
+use app_state::{
+    Action, AppState, BranchAction, ClockAction, ClusterAction, RunAction, TravelAction,
+};
 use cluster::history::{BranchId, Mark, MarkKind};
 use cluster::{Command, EventKind, ServerEvent, Settings};
 use explain::{ReasonLine, ReasonTopic, Reasons, ReasonsOf, Tense};
 use raft::{Micros, Timer};
-use state::{Action, AppState, BranchAction, ClockAction, ClusterAction, RunAction, TravelAction};
-use support::s;
+use test_support::s;
 use text::Texts;
 
 fn fresh(servers: usize) -> AppState {

@@ -12,7 +12,7 @@ use raft::{
     TimeoutNow, TransferRefusal,
 };
 use script::Instruction;
-use support::{at, refused, request_vote, s, servers, value};
+use test_support::{at, refused, request_vote, s, servers, value};
 use text::Texts;
 
 /// A sentence: it begins with a capital letter or a name, ends with a full stop, and nothing in it
@@ -413,7 +413,7 @@ fn notes_with_entries_name_as_many_as_there_is_room_for() {
     let detail = |prev, values: &[&str]| {
         let entry = |text: &&str| raft::Entry {
             term: 3,
-            payload: raft::Payload::Value(support::value(text)),
+            payload: raft::Payload::Value(test_support::value(text)),
         };
         let entries = values.iter().map(entry).collect();
         let message = Message::AppendEntries(AppendEntries { term: 3, prev, entries, commit: 0 });
@@ -443,7 +443,7 @@ fn notes_with_entries_name_as_many_as_there_is_room_for() {
 #[test]
 fn answers_and_origins_of_notes_are_said() {
     let texts = Texts::english();
-    let accepted = |match_index| support::accepted(3, match_index);
+    let accepted = |match_index| test_support::accepted(3, match_index);
     let text = explain::note(&texts, &note(accepted(4), None));
     assert_eq!((text.title.as_str(), text.detail.as_str()), ("✓ accepted", "matches up to 4"));
     assert_eq!(explain::note(&texts, &note(accepted(0), None)).detail, "nothing to match yet");
@@ -559,7 +559,7 @@ fn notes_about_an_election_to_come_say_for_which_term() {
 
 #[test]
 fn notes_with_a_snapshot_say_which_part_of_it_they_carry() {
-    let values = |count: usize| (0..count).map(|_| support::value("a")).collect();
+    let values = |count: usize| (0..count).map(|_| test_support::value("a")).collect();
     let chunk = |offset, count, done| {
         Message::InstallSnapshot(InstallSnapshot {
             term: 2,

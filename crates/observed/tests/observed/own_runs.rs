@@ -17,7 +17,7 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, BrokenRules, Effect, EntryId, Message, Payload, Role, ServerSet, Timer};
 use script::{Played, Runner};
-use support::schedule::{RandomAct, Schedule, churns, duels, readings};
+use test_support::schedule::{RandomAct, Schedule, churns, duels, readings};
 use text::Texts;
 
 /// Checks a run with these rules broken; returns the names of breached rules and the line count.
@@ -147,7 +147,7 @@ fn runs() -> impl Strategy<Value = Schedule> {
 }
 
 proptest! {
-    #![proptest_config(support::cases::cases(300))]
+    #![proptest_config(test_support::cases::cases(300))]
 
     #[test]
     fn our_own_cluster_breaks_no_rule(schedule in runs()) {

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
-use support::cases::cases;
+use test_support::cases::cases;
 
 use super::compare::{Pair, Seen};
 use super::schedule::{Schedule, schedules};

@@ -8,7 +8,7 @@ use observed::{
     ObservedState, Place, TraceChecker, TraceOptions,
 };
 use proptest::prelude::*;
-use support::cases::cases;
+use test_support::cases::cases;
 use tikv_raft::eraftpb::{Message, MessageType};
 
 use super::node::{Envelope, Node, View};

@@ -1,9 +1,9 @@
 //! Backing up by whole terms (§5.3, end).
 
 use raft::{AppendEntriesReply, BackUpHint, Config, Message, refusals_until_logs_meet};
-use support::lone::Lone;
-use support::table::Table;
-use support::{append_entries, at, request, sheet};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{append_entries, at, request, sheet};
 
 /// The hint that a follower with this log gives when it refuses entries after this index and term.
 fn hint(log: &[u64], (index, term): (u64, u64)) -> Option<BackUpHint> {

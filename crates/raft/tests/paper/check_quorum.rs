@@ -3,9 +3,9 @@
 use cluster::Settings;
 use raft::RoleKind::{Follower, Leader};
 use raft::{Config, Message, ReadIndexReply, Rule, Timer};
-use support::lone::Lone;
-use support::table::Table;
-use support::{accepted, refused, s};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{accepted, refused, s};
 
 fn watching() -> Config {
     Config { check_quorum: true, ..Config::default() }

@@ -3,9 +3,9 @@
 use cluster::{Command, Settings};
 use raft::RoleKind::Follower;
 use raft::{Config, Effect, Message, Reason, Rule, Term, Timer};
-use support::lone::Lone;
-use support::table::Table;
-use support::{
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{
     accepted, append, append_entries, at, chunk, compacted, entry, granted, installed, joint,
     members_entry, refused_at, request, request_vote, s, sheet, simple, values,
 };
@@ -327,7 +327,7 @@ fn a_snapshot_keeps_the_sessions() {
     table.does(Command::Heal);
     table.does(Command::Heartbeat(s(1)));
     table.settle();
-    let session = support::session(1, 1);
+    let session = test_support::session(1, 1);
     assert_eq!(table.node(3).persistent().log.start(), at(1, 1));
     assert!(table.server(3).volatile().state_machine.has_applied(session));
 }

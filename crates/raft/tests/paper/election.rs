@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use cluster::{Command, Settings};
 use raft::{Config, Effect, Message, Micros, RequestVoteReply, Rule, Term, Timer};
-use support::lone::Lone;
-use support::table::Table;
-use support::{
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{
     accepted, append_entries, at, denied, granted, refused, refused_at, request_vote, s, servers,
     sheet,
 };

@@ -2,9 +2,9 @@
 
 use cluster::{ClientEvent, Command, EventKind, ReadNews};
 use raft::{Effect, Input, Message, ReadIndex, ReadIndexReply, Timer};
-use support::lone::Lone;
-use support::table::Table;
-use support::{append_entries, at, request, s, sheet};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{append_entries, at, request, s, sheet};
 
 fn ask(term: u64, id: u64) -> Message {
     Message::ReadIndex(ReadIndex { term, round: id, follower: true })

@@ -2,9 +2,9 @@
 
 use cluster::{Command, Refusal};
 use raft::{ChangeRefusal, Input, LearnerChange, TransferRefusal};
-use support::lone::Lone;
-use support::table::Table;
-use support::{append, at, joint, members_entry, request, s, servers, simple};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{append, at, joint, members_entry, request, s, servers, simple};
 
 /// `S1` of three, leading term 2, with the learner `S4`; all of it is committed.
 fn with_learner() -> Lone {

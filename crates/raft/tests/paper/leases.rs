@@ -2,9 +2,9 @@
 
 use cluster::{Command, Property, Settings, Violation};
 use raft::{Config, Effect, Input, Message, Micros, ReadIndex, ReadIndexReply, Reason, Timer};
-use support::lone::Lone;
-use support::table::Table;
-use support::{at, request, request_vote, s, sheet, value};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{at, request, request_vote, s, sheet, value};
 
 fn with_lease() -> Config {
     Config { lease: true, no_op: true, ..Config::default() }

@@ -5,9 +5,9 @@ use raft::RoleKind::{Candidate, Follower};
 use raft::{
     ChangeRefusal, Config, Effect, Persistent, Reason, Role, Rule, Server, Tally, TimeoutNow, Timer,
 };
-use support::lone::Lone;
-use support::table::Table;
-use support::{
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{
     accepted, append, append_entries, at, entry, forced_request_vote, granted, joint,
     members_entry, refused, request, request_vote, s, servers, sheet, simple,
 };
@@ -435,7 +435,7 @@ fn all_members_can_be_replaced_under_load() {
     }
     table.does(Command::ChangeMembers(servers(&[4, 5, 6])));
     for nth in 10..100 {
-        table.does(Command::Request(None, support::value(&format!("v{nth}"))));
+        table.does(Command::Request(None, test_support::value(&format!("v{nth}"))));
         table.run(20_000);
     }
     table.run(2_000_000);

@@ -1,8 +1,8 @@
 //! Sending on without waiting for answers (dissertation §10.2.2).
 
 use raft::{AppendEntries, Config, Message, Reason, Rule, Timer};
-use support::lone::Lone;
-use support::{accepted, refused_at, s};
+use test_support::lone::Lone;
+use test_support::{accepted, refused_at, s};
 
 fn leader(notes: usize) -> Lone {
     let config = Config { pipeline: notes, max_entries: 1, ..Config::default() };

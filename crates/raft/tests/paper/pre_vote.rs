@@ -3,9 +3,9 @@
 use cluster::{Command, Settings};
 use raft::RoleKind::{Candidate, Follower, Leader, PreCandidate};
 use raft::{Config, Effect, EntryId, Message, PreVote, PreVoteReply, Reason, Rule, Term, Timer};
-use support::lone::Lone;
-use support::table::Table;
-use support::{append_entries, at, request_vote, s, sheet};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{append_entries, at, request_vote, s, sheet};
 
 fn asking() -> Config {
     Config { pre_vote: true, ..Config::default() }

@@ -3,9 +3,9 @@
 use cluster::{ClientEvent, Command, EventKind, Refusal};
 use raft::RoleKind::Follower;
 use raft::{Config, Effect, Input, Message, ReadIndex, ReadIndexReply, Rule, Term, Timer};
-use support::lone::Lone;
-use support::table::Table;
-use support::{accepted, append_entries, at, request, s, sheet};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{accepted, append_entries, at, request, s, sheet};
 
 fn ask(term: Term, round: u64) -> Message {
     Message::ReadIndex(ReadIndex { term, round, follower: false })
@@ -206,7 +206,7 @@ fn a_read_does_not_wait_for_who_is_no_member_any_more() {
     leader.change(&[1]);
     assert_eq!(answered(&leader), []);
     leader.match_all(2);
-    assert_eq!(leader.server.configuration(), support::simple(&[1]));
+    assert_eq!(leader.server.configuration(), test_support::simple(&[1]));
     assert_eq!(answered(&leader), [(1, 1)]);
 }
 

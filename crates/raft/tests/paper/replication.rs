@@ -3,9 +3,9 @@
 use cluster::{ClientEvent, Command, EventKind};
 use raft::RoleKind::Leader;
 use raft::{AppendEntries, Config, Effect, Message, MessageKind, Reason, Rule, Timer};
-use support::lone::Lone;
-use support::table::Table;
-use support::{
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{
     FIGURE_7, accepted, append_entries, at, entry, refused, refused_at, request, request_vote, s,
     sheet, terms, value,
 };

@@ -3,9 +3,9 @@
 use cluster::{Command, Node};
 use raft::RoleKind::Follower;
 use raft::{Role, Timer, Volatile};
-use support::lone::Lone;
-use support::table::Table;
-use support::{append_entries, at, denied, granted, request, request_vote, s, sheet};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{append_entries, at, denied, granted, request, request_vote, s, sheet};
 
 /// The current term, the vote and the log are on stable storage: a restart finds them as they
 /// were. Figure 2

@@ -3,9 +3,11 @@
 use cluster::Command;
 use raft::RoleKind::{Candidate, Leader};
 use raft::{AppendEntries, Config, Effect, Message, Rule, Timer, is_up_to_date};
-use support::lone::Lone;
-use support::table::Table;
-use support::{accepted, append_entries, at, denied, granted, request, request_vote, s, sheet};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{
+    accepted, append_entries, at, denied, granted, request, request_vote, s, sheet,
+};
 
 /// The call for votes tells about the candidate's log. §5.4.1
 #[test]

@@ -2,9 +2,9 @@
 
 use cluster::{ClientEvent, Command, EventKind, Property, Settings, Violation};
 use raft::{BreakableRule, Effect, Input, Rule};
-use support::lone::Lone;
-use support::table::Table;
-use support::{append_entries, at, request, s, session, value};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{append_entries, at, request, s, session, value};
 
 /// Clients that ask again after so many milliseconds; three servers.
 fn patient(retry_ms: u64) -> Table {

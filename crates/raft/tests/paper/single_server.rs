@@ -3,9 +3,9 @@
 use cluster::{Command, Settings};
 use raft::RoleKind::Follower;
 use raft::{BreakableRule, BrokenRules, ChangeRefusal, Config, Input, LearnerChange};
-use support::lone::Lone;
-use support::table::Table;
-use support::{joint, s, servers, simple};
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{joint, s, servers, simple};
 
 fn by_one() -> Config {
     Config { single_server_changes: true, ..Config::default() }

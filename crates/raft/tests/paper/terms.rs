@@ -5,8 +5,8 @@ use raft::{
     AppendEntries, AppendEntriesReply, EntryId, Message, MessageKind, RequestVote,
     RequestVoteReply, Rule, Timer,
 };
-use support::lone::Lone;
-use support::{
+use test_support::lone::Lone;
+use test_support::{
     accepted, append_entries, at, denied, entry, forced_request_vote, granted, refused,
     request_vote, sheet, terms,
 };

@@ -5,9 +5,9 @@ use raft::RoleKind::{Candidate, Follower};
 use raft::{
     ChangeRefusal, Effect, Input, Message, Reason, Rule, Term, TimeoutNow, Timer, TransferRefusal,
 };
-use support::lone::Lone;
-use support::table::Table;
-use support::{
+use test_support::lone::Lone;
+use test_support::table::Table;
+use test_support::{
     accepted, append_entries, at, forced_request_vote, granted, refused, request, s, sheet, value,
 };
 
@@ -53,7 +53,7 @@ fn nothing_is_appended_while_the_leader_hands_over() {
     leader.match_all(2);
     let mut asked_later = leader.clone();
     hand_over(&mut asked_later, 2);
-    let target = support::servers(&[1, 2]);
+    let target = test_support::servers(&[1, 2]);
     let refusal = Some(ChangeRefusal::HandingOver(s(2)));
     assert_eq!(asked_later.server.reason_to_refuse_change(target), refusal);
     asked_later.change(&[1, 2]);
@@ -152,7 +152,7 @@ fn what_can_not_be_handed_over_is_refused() {
     table.elect_by_hand(1);
     table.does(request("a"));
     table.settle();
-    table.does(Command::ChangeMembers(support::servers(&[1, 2])));
+    table.does(Command::ChangeMembers(test_support::servers(&[1, 2])));
     table.refuses(Command::Transfer(s(1), s(3)), refused(1, TransferRefusal::NotAVoter(s(3))));
 }
 

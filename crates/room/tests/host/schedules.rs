@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use proptest::prelude::*;
 use room::{Client, FromHost, PageId, Reception, RoomAct, RoomRefusal, ToHost};
-use support::cases::cases;
+use test_support::cases::cases;
 
 use crate::answers::act;
 use crate::line::{Hall, token};

@@ -7,7 +7,7 @@ use room::{
     Answering, Client, FromHost, HostTrouble, PROTOCOL, ParticipantId, Poll, RoomAct, RoomQuestion,
     RoomSeat, RunEdit, ShownTable, ToHost,
 };
-use support::cases::cases;
+use test_support::cases::cases;
 
 use crate::line::{Hall, Seated, token};
 

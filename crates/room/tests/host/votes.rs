@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
 use room::{ParticipantId, Poll, Room, RoomAct, RoomEntry, RoomQuestion, RoomRefusal};
-use support::cases::cases;
+use test_support::cases::cases;
 
 const CHOICES: u8 = 4;
 

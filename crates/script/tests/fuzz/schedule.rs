@@ -4,7 +4,7 @@ use cluster::{Cluster, Command, EnvelopeId, MAX_ENVELOPES, Refusal, Settings};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use raft::{Config, MAX_SERVERS, ServerId, ServerSet};
-use support::value;
+use test_support::value;
 
 use super::cases;
 

@@ -41,7 +41,7 @@ fn scripts() -> &'static [String] {
             .iter()
             .filter(|path| path.extension().is_some_and(|ending| ending == "raft"))
             .map(|path| std::fs::read_to_string(path).expect("a golden script can be read"))
-            .map(|golden| support::golden::with_output(&golden, |_, _| Vec::new()))
+            .map(|golden| test_support::golden::with_output(&golden, |_, _| Vec::new()))
             .collect();
         assert!(texts.len() > 20, "the golden scripts are there");
         texts

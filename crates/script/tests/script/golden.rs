@@ -39,7 +39,7 @@ use std::path::{Path, PathBuf};
 use cluster::{Event, EventKind, NetworkEvent, OperatorEvent, ServerEvent};
 use raft::{Effect, Reason, Rule};
 use script::{Runner, Statement, transcript};
-use support::golden::{ERROR, OUTPUT, hold, with_output};
+use test_support::golden::{ERROR, OUTPUT, hold, with_output};
 
 /// The topic whose scripts end with an error.
 const ERRORS: &str = "errors";

@@ -7,7 +7,7 @@ use serde_json::Value;
 use share::file::{MAX_FILE_BYTES, from_json, to_json};
 use share::link::{MAX_LINK_CHARS, MAX_LINK_MOMENTS};
 use share::{MAX_NAME_BYTES, Saved};
-use support::s;
+use test_support::s;
 
 const PAGE: &str = include_str!("../../../../docs/run-format.md");
 

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use serde_json::{Value, json};
 use share::file::{MAX_FILE_BYTES, from_json, reason_to_refuse, to_json};
 use share::{MAX_NAME_BYTES, Saved, Shown, View};
-use support::s;
+use test_support::s;
 
 use super::cases;
 use super::runs::{events_of, presented, saved, shown_at_the_end};

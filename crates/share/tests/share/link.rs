@@ -9,7 +9,7 @@ use raft::{
 };
 use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_MOMENTS, from_fragment, to_fragment};
 use share::{Saved, Shown, View};
-use support::{at, granted, s, servers, sheet, value};
+use test_support::{at, granted, s, servers, sheet, value};
 
 use super::cases;
 use super::runs::{Recorder, events_of, presented, saved, shown_at_the_end};

@@ -16,8 +16,8 @@ use raft::{
     StateMachine, TimeoutNow,
 };
 use share::{Saved, Shown, View};
-use support::schedule::{self, RandomAct};
-use support::{s, servers, value};
+use test_support::schedule::{self, RandomAct};
+use test_support::{s, servers, value};
 
 /// All events of a run.
 pub fn events_of(run: &Run) -> Vec<Event> {

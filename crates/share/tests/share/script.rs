@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use raft::{BreakableRule, BrokenRules, Config};
 use script::{MAX_STEPS_PER_LINE, Runner, parse, transcript};
 use share::to_script;
-use support::s;
+use test_support::s;
 
 use super::cases;
 use super::runs::{Recorder, events_of, runs};

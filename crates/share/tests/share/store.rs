@@ -13,7 +13,7 @@ use share::store::{
     MAX_STORE_BYTES, StoreError, Stored, StoredBranch, StoredReading, StoredSeats, StoredTurn,
 };
 use share::{Saved, Shown, View};
-use support::{append_entries, at, request, s, servers};
+use test_support::{append_entries, at, request, s, servers};
 
 use super::cases;
 use super::runs::saved;

@@ -6,7 +6,7 @@
 use std::fs;
 use std::path::Path;
 
-use support::golden::{OUTPUT, hold, with_output};
+use test_support::golden::{OUTPUT, hold, with_output};
 
 use super::play::{lines, traced_by_line};
 use super::raft_tla::check;

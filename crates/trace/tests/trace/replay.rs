@@ -8,8 +8,8 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use serde_json::Value;
-use support::cases::cases;
-use support::schedule::{RandomAct, Schedule, churns, schedules};
+use test_support::cases::cases;
+use test_support::schedule::{RandomAct, Schedule, churns, schedules};
 use trace::{Record, Tracer};
 
 use super::line::{Line, State};

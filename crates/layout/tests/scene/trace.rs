@@ -1,0 +1,143 @@
+//! The lines of a trace as rows of the diagram: what no line tells is drawn as unknown.
+
+use std::ops::Range;
+
+use cluster::EnvelopeId;
+use layout::diagram::{Geometry, Ink, Shape, Side, Stroke, TraceDrawing, draw_trace, trace_strip};
+use observed::ObservedRun;
+use text::Texts;
+
+/// Server 1 asks for two votes and gets one; nobody says when that one was sent, or what became of the other request.
+const TRACE: &str = r#"{"server":1,"event":"candidate","term":1,"votedFor":1,"log":[],"commit":0}
+{"server":1,"event":"send","to":3,"message":{"type":"RequestVote","term":1}}
+{"server":1,"event":"send","to":2,"message":{"type":"RequestVote","term":1}}
+{"server":2,"event":"receive","from":1,"message":{"type":"RequestVote","term":1},"term":1,"votedFor":1}
+{"server":1,"event":"receive","from":2,"message":{"type":"RequestVoteReply","term":1,"voteGranted":true}}
+"#;
+
+fn geometry() -> Geometry {
+    Geometry::of_trace(1_000.0, 20.0, 3, 5)
+}
+
+fn drawn<T>(trace: &str, range: Range<u64>, draw: impl Fn(&TraceDrawing<'_>) -> T) -> T {
+    drawn_in(&geometry(), trace, range, draw)
+}
+
+fn drawn_in<T>(
+    geometry: &Geometry,
+    trace: &str,
+    range: Range<u64>,
+    draw: impl Fn(&TraceDrawing<'_>) -> T,
+) -> T {
+    let run = ObservedRun::of(trace);
+    draw(&TraceDrawing {
+        moments: &run.between(0..run.len()),
+        range,
+        names: run.names(),
+        wrong: &[4],
+        geometry,
+        texts: &Texts::english(),
+    })
+}
+
+/// Where an arrow begins and ends, in lanes and rows, how it is drawn, and whether it has a head.
+type DrawnArrow = ([(usize, f64); 2], Stroke, bool);
+
+/// The arrow of a line.
+fn arrow(shapes: &[Shape], line: u64) -> Option<DrawnArrow> {
+    let parts = shapes.iter().find_map(|shape| match shape {
+        Shape::Note(note, parts) if *note == EnvelopeId(line) => Some(parts),
+        _ => None,
+    })?;
+    let geometry = geometry();
+    let Some(Shape::Line(points, stroke)) = parts.get(1) else {
+        panic!("an arrow has a line: {parts:?}");
+    };
+    let place = |at: usize| {
+        let nearest = (0..3).min_by_key(|slot| (geometry.slot(*slot) - points[at].x).abs() as u64);
+        (nearest.expect("there are lanes"), points[at].y / geometry.row - 0.5)
+    };
+    Some(([place(0), place(1)], *stroke, parts.len() > 2))
+}
+
+#[test]
+fn an_arrow_joins_two_lines_and_dashes_say_that_one_is_not_told() {
+    let shapes = drawn(TRACE, 0..5, draw_trace);
+    let (ends, stroke, has_head) = arrow(&shapes, 3).expect("it was received");
+    assert_eq!((ends, stroke.dash, has_head), ([(0, 2.0), (1, 3.0)], None, true));
+    assert_eq!(arrow(&shapes, 2), None, "it is drawn once");
+    let ([start, end], stroke, has_head) = arrow(&shapes, 1).expect("it was sent");
+    assert!(start == (0, 1.0) && end.0 < 2 && !has_head, "nobody says that it arrived");
+    assert!(stroke.dash.is_some());
+    let ([start, end], stroke, has_head) = arrow(&shapes, 4).expect("it was received");
+    assert_eq!((start.0, end, has_head), (1, (0, 4.0), true));
+    assert!(stroke.dash.is_some(), "nobody says when it was sent");
+}
+
+#[test]
+fn a_part_has_the_arrows_that_reach_into_it() {
+    let shapes = drawn(TRACE, 3..4, draw_trace);
+    let (ends, ..) = arrow(&shapes, 3).expect("it ends here");
+    assert_eq!(ends, [(0, -1.0), (1, 0.0)]);
+    assert!(arrow(&shapes, 1).is_some(), "its dashes reach as far");
+}
+
+#[test]
+fn a_lane_of_which_nothing_is_told_is_dotted_and_a_wrong_line_is_marked() {
+    let shapes = drawn(TRACE, 0..5, draw_trace);
+    let x = geometry().slot(2);
+    let lanes: Vec<&Stroke> = shapes
+        .iter()
+        .filter_map(|shape| match shape {
+            Shape::Line(points, stroke) if points.iter().all(|point| point.x == x) => Some(stroke),
+            _ => None,
+        })
+        .collect();
+    assert!(lanes.len() == 1 && lanes[0].dash.is_some(), "{lanes:?}");
+    let wrong = |shape: &&Shape| matches!(shape, Shape::Words { text, ink: Ink::No, .. } if text.contains("✗ 5"));
+    assert_eq!(shapes.iter().filter(wrong).count(), 1);
+}
+
+#[test]
+fn words_end_where_the_diagram_does() {
+    let trace = ["candidate", "leader", "restart"].map(|event| {
+        format!("{{\"server\":3,\"event\":\"{event}\",\"term\":1,\"votedFor\":3,\"log\":[]}}\n")
+    });
+    let trace = TRACE.to_owned() + &trace.concat();
+    for width in [320.0, 360.0, 390.0, 844.0] {
+        let geometry = Geometry::of_trace(width, 16.0, 3, 8);
+        for shape in drawn_in(&geometry, &trace, 0..8, draw_trace) {
+            if let Shape::Words { at, side: Side::Right, text, size, .. } = shape {
+                let end = at.x + text::letters(&text) as f64 * size * 0.5;
+                assert!(end <= width - size * 0.5, "“{text}” ends at {end} of {width}");
+            }
+        }
+    }
+}
+
+#[test]
+fn names_of_strangers_are_no_markup() {
+    let trace = r#"{"server":"<u>&","event":"restart"}"#;
+    let svg = drawn(trace, 0..1, trace_strip);
+    assert!(svg.contains("&lt;u&gt;&amp;") && !svg.contains("<u>"), "{svg}");
+}
+
+#[test]
+fn a_lost_message_ends_in_a_cross_before_its_receiver() {
+    let lost = r#"{"server":1,"event":"drop","to":3,"message":{"type":"RequestVote","term":1}}"#;
+    let shapes = drawn(&(TRACE.to_owned() + lost), 0..6, draw_trace);
+    let ([start, end], stroke, _) = arrow(&shapes, 5).expect("it was lost");
+    assert_eq!((start, end.1, stroke.dash, arrow(&shapes, 1)), ((0, 1.0), 5.0, None, None));
+    let is_cross = |part: &Shape| matches!(part, Shape::Line(points, stroke) if stroke.ink == Ink::No && points[1].x < geometry().slot(2));
+    assert!(
+        shapes.iter().any(|it| matches!(it, Shape::Note(_, parts) if parts.iter().any(is_cross)))
+    );
+}
+
+#[test]
+fn events_with_vector_clocks_have_their_words_and_arrows() {
+    let log = "b {\"a\":1,\"b\":1} gets <it>\na {\"a\":1} sends\n";
+    let (ends, _, has_head) = arrow(&drawn(log, 0..2, draw_trace), 1).expect("b hears of a");
+    assert_eq!((ends, has_head), ([(0, 0.0), (1, 1.0)], true));
+    assert!(drawn(log, 0..2, trace_strip).contains("gets &lt;it&gt;"));
+}
