@@ -1,6 +1,6 @@
 //! The page's place in a room, and what ties it to the rest of the page.
 
-// Circle of 4 files: the page's place in a room is one struct; what a presenter's page does with it,
+// Cycle of 4 files: the page's place in a room is one struct; what a presenter's page does with it,
 // and what others do, stands in files of their own, and so do its words.
 
 use std::cell::{Ref, RefCell};

@@ -26,7 +26,7 @@ mod trouble;
 mod ui;
 mod undo;
 mod what_if;
-// Circle of 17 files: the state of the page is one struct; its methods stand in a file a concern, and
+// Cycle of 17 files: the state of the page is one struct; its methods stand in a file a concern, and
 // each concern may ask for what another one holds.
 
 use std::collections::VecDeque;

@@ -29,7 +29,7 @@ pub struct Statement {
 }
 
 /// The functions that carry out a line and check that the booted cluster is reachable.
-// Circle of 2 files: a runner carries out statements, and a statement knows who does.
+// Cycle of 2 files: a runner carries out statements, and a statement knows who does.
 #[derive(Clone, Copy)]
 pub(super) struct LinePlayer {
     pub(super) run: fn(&mut Runner, &Instruction, &mut Vec<Event>) -> Result<(), Sentence>,

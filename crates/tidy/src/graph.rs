@@ -123,9 +123,9 @@ impl Files {
     }
 }
 
-/// The number in a line such as `// Circle of 2 files: …`.
+/// The number in a line such as `// Cycle of 2 files: …`.
 fn size_of_circle(line: &str) -> Option<usize> {
-    line.trim_start().strip_prefix("// Circle of ")?.split_once(" files: ")?.0.parse().ok()
+    line.trim_start().strip_prefix("// Cycle of ")?.split_once(" files: ")?.0.parse().ok()
 }
 
 /// All Rust files in a folder and below.

@@ -1,10 +1,10 @@
 //! Structural checks of the code itself, which keep it easy to work in.
 //!
-//! Cargo keeps the arrows between crates. Inside a crate nothing does: [`circles()`] finds the files
+//! Cargo keeps the arrows between crates. Inside a crate nothing does: [`file_cycles`] finds the files
 //! that use each other in a circle, which nobody can read one after the other. [`Items`] are the types
 //! and functions of some files. The tests of this crate look at all crates of the project.
 
-mod circles;
+mod cycles;
 mod graph;
 mod items;
 mod paths;
@@ -12,7 +12,7 @@ mod paths;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-pub use circles::circles;
+pub use cycles::{file_cycles, folder_cycles};
 pub use graph::Files;
 pub use items::{Function, Item, Items};
 

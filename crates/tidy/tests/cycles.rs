@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use tidy::{Files, circles};
+use tidy::{Files, file_cycles, folder_cycles};
 
 /// A crate with these files: module path and code.
 fn crate_of(files: &[(&str, &str)]) -> Files {
@@ -21,7 +21,7 @@ fn two_files_that_use_each_other_are_a_circle() {
         ("a", "use super::b::B; pub struct A(B);"),
         ("b", "pub struct B; impl B { fn a(&self) -> crate::a::A { todo() } }"),
     ]);
-    assert_eq!(circles(&files), [["a", "b"]]);
+    assert_eq!(file_cycles(&files), [["a", "b"]]);
 }
 
 #[test]
@@ -31,9 +31,9 @@ fn what_is_passed_on_counts_where_it_stands() {
         ("a", "use crate::Bee; pub struct A(Bee);"),
     ];
     let one_way = crate_of(&[through_the_root[0], through_the_root[1], ("b", "pub struct B;")]);
-    assert!(circles(&one_way).is_empty());
+    assert!(file_cycles(&one_way).is_empty());
     let both = [through_the_root[0], through_the_root[1], ("b", "use super::A; struct B(A);")];
-    assert_eq!(circles(&crate_of(&both)), [["a", "b"]]);
+    assert_eq!(file_cycles(&crate_of(&both)), [["a", "b"]]);
 }
 
 #[test]
@@ -43,50 +43,77 @@ fn macros_and_modules_inside_a_file_are_looked_into() {
         ("a", "fn a() { html! { <p>{ crate::b::word() }</p> } }"),
         ("b", "pub fn word() {} mod inner { use super::super::a::a; }"),
     ]);
-    assert_eq!(circles(&files), [["a", "b"]]);
+    assert_eq!(file_cycles(&files), [["a", "b"]]);
     let alone = crate_of(&[
         ("", "mod a;"),
         ("a", "fn a() {} mod inner { use super::a; } mod tests { use crate::*; }"),
     ]);
-    assert!(circles(&alone).is_empty());
+    assert!(file_cycles(&alone).is_empty());
 }
 
 #[test]
 fn a_comment_that_says_why_excuses_a_circle() {
     let files = crate_of(&[
         ("", "mod a; mod b;"),
-        ("a", "// Circle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
+        ("a", "// Cycle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
         ("b", "use super::a::A; pub struct B(Box<A>);"),
     ]);
-    assert!(circles(&files).is_empty());
+    assert!(file_cycles(&files).is_empty());
 }
 
 #[test]
 fn a_circle_that_has_grown_is_not_excused() {
     let files = crate_of(&[
         ("", "mod a; mod b; mod c;"),
-        ("a", "// Circle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
+        ("a", "// Cycle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
         ("b", "use super::{a::A, c::C}; pub struct B(Box<A>, C);"),
         ("c", "use super::a::A; pub struct C(Box<A>);"),
     ]);
-    assert_eq!(circles(&files), [["a", "b", "c"]]);
+    assert_eq!(file_cycles(&files), [["a", "b", "c"]]);
 }
 
 #[test]
-fn no_crate_has_a_circle_of_files() {
+fn folders_form_a_cycle_even_if_their_files_do_not() {
+    let mut modules = vec![
+        ("", "mod app; mod room;"),
+        ("app", "mod root; mod keys;"),
+        ("app::root", "use crate::room::Lobby;"),
+        ("app::keys", "pub fn key() {}"),
+        ("room", "use crate::app::keys::key; pub struct Lobby;"),
+    ];
+    assert!(file_cycles(&crate_of(&modules)).is_empty());
+    assert_eq!(folder_cycles(&crate_of(&modules)), [["app", "room"]]);
+    modules[4].1 = "pub struct Lobby;";
+    assert!(folder_cycles(&crate_of(&modules)).is_empty());
+}
+
+/// Runs a cycle check on every package and returns one line per cycle.
+fn cycles_in_workspace(check: fn(&Files) -> Vec<Vec<String>>) -> String {
     let sources = tidy::packages().into_iter().map(|package| package.join("src"));
     let packages: Vec<PathBuf> = sources.filter(|src| src.is_dir()).collect();
     assert!(packages.len() > 12, "the packages were found");
-    let mut found = Vec::new();
+    let mut found = String::new();
     for src in packages {
         let files = Files::read(&src).unwrap_or_else(|error| panic!("{}: {error}", src.display()));
-        let circles = circles(&files).into_iter();
-        found.extend(circles.map(|circle| format!("{}: {}", src.display(), circle.join(", "))));
+        for cycle in check(&files) {
+            found += &format!("{}: {}\n", src.display(), cycle.join(", "));
+        }
     }
+    found
+}
+
+#[test]
+fn no_crate_has_a_cycle_of_files() {
+    let found = cycles_in_workspace(file_cycles);
     assert!(
         found.is_empty(),
-        "these files use each other in a circle; move what both need into a file of its own, or \
-         say in one of them why it has to be: `// Circle of N files: …`\n{}",
-        found.join("\n")
+        "these files form a cycle; move the shared code to a new file, or justify the cycle with \
+         `// Cycle of N files: …` in one of them\n{found}"
     );
+}
+
+#[test]
+fn no_crate_has_a_cycle_of_folders() {
+    let found = cycles_in_workspace(folder_cycles);
+    assert!(found.is_empty(), "these modules form a cycle; move the shared code out\n{found}");
 }
