@@ -31,6 +31,7 @@ impl Cluster {
         for server in added.iter() {
             self.add_node(server, events);
         }
+        self.observe_join(id, target);
         self.act(id, Input::ChangeMembers(target), events);
         Ok(())
     }
@@ -56,8 +57,15 @@ impl Cluster {
         if is_new {
             self.add_node(server, events);
         }
+        self.observe_join(id, ServerSet::from_iter([server]));
         self.act(id, Input::ChangeLearner(change, server), events);
         Ok(())
+    }
+
+    fn observe_join(&mut self, leader: ServerId, servers: ServerSet) {
+        if let Some(leader) = self.nodes[leader.slot()].server() {
+            self.corrections.observe_join(leader, servers);
+        }
     }
 
     /// A new server knows nobody: it waits to be told who is a member.
@@ -138,6 +146,10 @@ impl Cluster {
     pub(super) fn reconfigure_servers(&mut self) {
         let (now, settings) = (self.now, self.settings);
         let servers = self.nodes.iter_mut().filter_map(Node::server_mut);
-        servers.for_each(|server| server.reconfigure(now, settings.config_of(server.id())));
+        for server in servers {
+            let config = settings.config_of(server.id());
+            self.corrections.observe_settings(server, &config);
+            server.reconfigure(now, config);
+        }
     }
 }

@@ -119,6 +119,7 @@ impl Cluster {
             return;
         };
         actor.step(self.now, input, &mut self.step_events);
+        self.corrections.observe_step(self.now, actor, input, &self.step_events);
         if let Some(safety) = &mut self.safety
             && Safety::is_moved_by(actor, &self.step_events)
             && let Err(violation) = safety.observe(actor, &self.step_events)

@@ -105,6 +105,9 @@ pub enum Command {
     FailWrite(ServerId),
     /// The write of this server that is under way is done now.
     FinishWrite(ServerId),
+    /// Sets the shortest and longest write latency of one server's disk. `None` returns it to
+    /// [`Settings::disk_us`].
+    SetDisk(ServerId, Option<(Micros, Micros)>),
 }
 
 impl Command {

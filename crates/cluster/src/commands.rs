@@ -24,11 +24,36 @@ impl Cluster {
         // Rules have commands of their own.
         settings.raft.broken = raft.broken;
         settings.validate()?;
+        if settings.raft.protects_leases() && !raft.protects_leases() {
+            self.unforce_elections();
+        }
         self.settings = settings;
         self.reconfigure_servers();
         self.set_up_disks();
         self.log(events, EventKind::Operator(OperatorEvent::Set(Box::new(settings))));
         Ok(())
+    }
+
+    /// Turns forced elections that are in progress into ordinary ones. Leases are about to be
+    /// switched on, and voters could not honor them otherwise.
+    fn unforce_elections(&mut self) {
+        let mut unforce = |from: ServerId, message: &mut Message| {
+            if let Message::RequestVote(request) = message
+                && std::mem::take(&mut request.forced)
+            {
+                self.corrections.record_unforced(from, request.term);
+            }
+        };
+        self.network.messages_mut().for_each(|(from, message)| unforce(from, message));
+        let disks = self.disks.iter_mut().flat_map(|disks| &mut disks.disks);
+        for (node, disk) in self.nodes.iter().zip(disks) {
+            disk.waiting.iter_mut().for_each(|it| unforce(node.id(), &mut it.content.0));
+        }
+        for server in self.nodes.iter().filter_map(Node::server) {
+            if server.role().as_campaigning().is_some_and(|candidate| candidate.forced) {
+                self.corrections.record_unforced(server.id(), server.current_term() + 1);
+            }
+        }
     }
 
     pub(super) fn boot(
@@ -79,6 +104,10 @@ impl Cluster {
     fn force_election(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let broken = self.settings.raft.broken;
         let is_heeded = is_forced_election_heeded(self.nodes.iter(), id, broken);
+        if is_heeded && self.settings.raft.protects_leases() {
+            let term = self.nodes[id.slot()].persistent().current_term;
+            self.corrections.record_unforced(id, term + 1);
+        }
         let input = if is_heeded { Input::ForceElection } else { Input::Timer(Timer::Election) };
         self.fire_as(id, Timer::Election, input, events);
     }

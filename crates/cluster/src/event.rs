@@ -148,6 +148,8 @@ pub enum OperatorEvent {
     Wiped(ServerId),
     /// A server's next write was made to fail.
     WriteWillFail(ServerId),
+    /// One server's write latency was set, or (`None`) returned to the cluster's setting.
+    DiskSet(ServerId, Option<(Micros, Micros)>),
     /// The vote of this term is being split between these candidates.
     SplittingVote(Term, ServerSet),
     /// The term ended without a leader, as intended.

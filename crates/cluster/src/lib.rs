@@ -16,6 +16,7 @@ mod client_requests;
 mod clock;
 mod command;
 mod commands;
+mod corrections;
 mod deviate;
 mod deviation;
 mod disk;
@@ -102,7 +103,10 @@ pub struct Cluster {
     split_vote: Option<SplitVote>,
     /// None where no disk makes a difference.
     disks: Option<Box<disk::Disks>>,
+    /// Per server, the range of write latencies that overrides [`Settings::disk_us`].
+    disk_latencies: Vec<(ServerId, (Micros, Micros))>,
     deviations: deviation::Deviations,
+    corrections: corrections::Corrections,
     safety: Option<Safety>,
     violation: Option<Violation>,
     /// The server's events of the step under way. Empty between steps; kept for its allocation.
@@ -132,7 +136,9 @@ impl Cluster {
             clients: Clients::default(),
             split_vote: None,
             disks: None,
+            disk_latencies: Vec::new(),
             deviations: deviation::Deviations::default(),
+            corrections: corrections::Corrections::default(),
             safety: Some(Safety::default()),
             violation: None,
             step_events: Vec::new(),
@@ -168,7 +174,9 @@ impl Cluster {
             clients: Clients::default(),
             split_vote: None,
             disks: None,
+            disk_latencies: Vec::new(),
             deviations: deviation::Deviations::default(),
+            corrections: corrections::Corrections::default(),
             safety: Some(safety),
             violation,
             step_events: Vec::new(),
@@ -218,6 +226,7 @@ impl Cluster {
             Command::Wipe(server) => self.wipe(*server, events)?,
             Command::Deviate(server, deviation) => self.deviate(*server, *deviation, events)?,
             Command::FailWrite(server) => self.fail_write(*server, events)?,
+            Command::SetDisk(server, latency) => self.set_disk(*server, *latency, events)?,
             Command::FinishWrite(server) => self.finish_write_now(*server, events)?,
         }
         Ok(())
@@ -381,6 +390,13 @@ impl Cluster {
     #[must_use]
     pub fn violation(&self) -> Option<&Violation> {
         self.violation.as_ref()
+    }
+
+    /// Returns whether this run has passed a point where rules version 2 may have behaved
+    /// differently; see `docs/compatibility.md`.
+    #[must_use]
+    pub fn met_corrected_rule(&self) -> bool {
+        self.corrections.were_met()
     }
 
     /// The split vote that is under way.

@@ -249,6 +249,11 @@ impl Network {
         }
     }
 
+    /// Returns the messages in flight for editing, each with its sender.
+    pub(super) fn messages_mut(&mut self) -> impl Iterator<Item = (ServerId, &mut Message)> {
+        self.envelopes.iter_mut().map(Rc::make_mut).map(|it| (it.from, &mut it.message))
+    }
+
     /// Takes a message out of the network.
     pub(super) fn take(&mut self, id: EnvelopeId) -> Option<Rc<Envelope>> {
         self.place(id).map(|place| self.envelopes.remove(place))

@@ -7,6 +7,9 @@
 //! is set back, so far that all that is remembered is still in the past. And the checks know of the past
 //! only what they can still need: who was elected in a term in which somebody may still stand, and what
 //! was committed and applied, as far as logs hold it.
+//!
+//! In addition, a transfer of a snapshot that the leader has since replaced starts over with the newest
+//! one, and per-server disk latencies are left out: repeat [`Cluster::disk_commands`] in the new run.
 
 use std::fmt;
 use std::rc::Rc;
@@ -20,6 +23,7 @@ use rand_pcg::rand_core::Rng;
 use super::client::{Clients, MAX_CLIENTS};
 use super::command::{MAX_INDEX, MAX_TERM, Refusal};
 use super::commands::check_forgery;
+use super::corrections::Corrections;
 use super::deviation::Deviations;
 use super::network::{Envelope, EnvelopeId, MAX_ENVELOPES, Network, Origin};
 use super::safety::{Property, Safety};
@@ -182,6 +186,8 @@ impl Cluster {
             steps: _,
             deliveries: _,
             disks: _,
+            disk_latencies: _,
+            corrections: _,
             violation: _,
             step_events: _,
         } = self;
@@ -237,6 +243,8 @@ impl Cluster {
             clients: Clients { requests, serials: serials.clone(), furthest, ..Clients::default() },
             split_vote: state.split_vote.clone(),
             disks: None,
+            disk_latencies: Vec::new(),
+            corrections: Corrections::default(),
             deviations: Deviations { past: state.deviators, ..Deviations::default() },
             safety: Some(safety),
             violation: None,

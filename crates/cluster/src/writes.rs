@@ -1,13 +1,13 @@
 //! The servers' writes: they wait for their disks before they promise anything.
 
-use raft::{Index, Input, Message, Persistent, Reason, Rule, ServerId, Written};
+use raft::{Index, Input, Message, Micros, Persistent, Reason, Rule, ServerId, Written};
 use rand_pcg::rand_core::Rng;
 
 use super::disk::{
     Disk, Disks, PromisedMessage, Unwritten, common_index, has_promised, written_of,
 };
 use super::event::{DiskNews, OperatorEvent, ServerEvent};
-use super::{Cluster, Event, EventKind, Node, Origin, Refusal, random};
+use super::{Cluster, Command, Event, EventKind, Node, Origin, Refusal, Settings, random};
 
 /// From which stream the times of writes are drawn: no server's, not the network's, and not that of
 /// new seeds.
@@ -27,6 +27,19 @@ impl Cluster {
     pub fn written_index(&self, server: ServerId) -> Option<Index> {
         let log = &self.node(server)?.persistent().log;
         Some(self.disk(server).map_or(log.last_index(), |disk| common_index(log, &disk.log)))
+    }
+
+    /// Returns the shortest and longest write latency of a server's disk, or `None` if its writes are
+    /// instant.
+    #[must_use]
+    pub fn disk_latency(&self, server: ServerId) -> Option<(Micros, Micros)> {
+        let own = self.disk_latencies.iter().find(|(id, _)| *id == server);
+        own.map(|(_, latency)| *latency).or(self.settings.disk_us)
+    }
+
+    /// Returns the commands that give another cluster the same per-server disk latencies.
+    pub fn disk_commands(&self) -> impl Iterator<Item = Command> {
+        self.disk_latencies.iter().map(|&(id, latency)| Command::SetDisk(id, Some(latency)))
     }
 
     /// Which servers are writing.
@@ -49,13 +62,20 @@ impl Cluster {
     /// Whether a server has to wait for its disk.
     fn is_slow(&self, id: ServerId) -> bool {
         let is_honest = !self.settings.disk_lies.contains(id);
-        is_honest && (self.settings.disk_us.is_some() || self.will_fail_to_write(id))
+        is_honest && (self.disk_latency(id).is_some() || self.will_fail_to_write(id))
+    }
+
+    /// Returns whether any disk is configured to be slow or to lie.
+    fn needs_disks(&self) -> bool {
+        self.settings.disk_us.is_some()
+            || !self.disk_latencies.is_empty()
+            || !self.settings.disk_lies.is_empty()
     }
 
     /// The settings are new, or the whole cluster is. What is being written is done soon where writes
     /// take no time any more; and a disk that has become honest writes what it has kept back.
     pub(super) fn set_up_disks(&mut self) {
-        let needed = self.settings.disk_us.is_some() || !self.settings.disk_lies.is_empty();
+        let needed = self.needs_disks();
         if needed && self.disks.is_none() {
             self.disks = Some(Box::new(Disks::new(&self.nodes, random(&self.settings, STREAM))));
         }
@@ -78,7 +98,7 @@ impl Cluster {
     /// Where no disk makes a difference any more, nobody has to look at them.
     fn put_disks_away(&mut self) {
         let is_idle = |disk: &Disk| disk.write.is_none() && !disk.will_fail;
-        let needed = self.settings.disk_us.is_some() || !self.settings.disk_lies.is_empty();
+        let needed = self.needs_disks();
         if !needed && self.disks.as_ref().is_some_and(|disks| disks.disks.iter().all(is_idle)) {
             self.disks = None;
         }
@@ -149,6 +169,7 @@ impl Cluster {
         if self.settings.disk_lies.contains(id) {
             return;
         }
+        let (min, max) = self.disk_latency(id).unwrap_or_default();
         let own = self.nodes[id.slot()].persistent();
         let Some(disks) = &mut self.disks else { return };
         let disk = &mut disks.disks[id.slot()];
@@ -159,7 +180,6 @@ impl Cluster {
         if disk.will_fail {
             return self.fail(id, events);
         }
-        let (min, max) = self.settings.disk_us.unwrap_or_default();
         let done_at = self.now + min + disks.random.next_u64() % (max - min + 1);
         disk.write = Some((own.clone(), done_at));
         disk.waiting.iter_mut().for_each(|waiting| waiting.is_being_written = true);
@@ -244,6 +264,21 @@ impl Cluster {
 
 /// Faults of disks, made from outside.
 impl Cluster {
+    pub(super) fn set_disk(
+        &mut self,
+        id: ServerId,
+        latency: Option<(Micros, Micros)>,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        self.existing(id)?;
+        Settings { disk_us: latency, ..self.settings }.validate()?;
+        self.disk_latencies.retain(|(server, _)| *server != id);
+        self.disk_latencies.extend(latency.map(|latency| (id, latency)));
+        self.set_up_disks();
+        self.log(events, EventKind::Operator(OperatorEvent::DiskSet(id, latency)));
+        Ok(())
+    }
+
     /// The write that is under way fails, or, if there is none, the next one.
     pub(super) fn fail_write(
         &mut self,

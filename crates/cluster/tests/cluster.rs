@@ -4,6 +4,7 @@
 mod cluster {
     mod clients;
     mod clock;
+    mod corrections;
     mod faults;
     mod history;
     mod limits;

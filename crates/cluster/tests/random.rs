@@ -16,6 +16,7 @@ mod random {
     mod liveness;
     mod repeated;
     mod safety;
+    mod stragglers;
     mod teeth;
 
     use test_support::cases::cases;

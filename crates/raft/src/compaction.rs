@@ -6,8 +6,7 @@ use super::event::{Effect, Reason, Rule};
 use super::message::{InstallSnapshot, InstallSnapshotReply, MessageKind};
 use super::server::{Server, Step};
 use super::state::{Incoming, Snapshot};
-use super::state_machine::StateMachine;
-use super::types::{EntryId, Index, ServerId, Value};
+use super::types::{EntryId, Index, ServerId};
 
 impl Server {
     /// §7: every server takes its snapshots by itself, when its log has grown to the set length.
@@ -26,6 +25,7 @@ impl Server {
         let (configuration, _) = self.configuration_at(last.index);
         let state = self.volatile.state_machine.clone();
         self.persistent.snapshot = Some(Arc::new(Snapshot { last, configuration, state }));
+        self.pinned.keep_entries(&self.persistent.log, last.index);
         self.persistent.log.compact(last);
         step.emit(Rule::TakeSnapshot, Effect::SnapshotTaken { last });
     }
@@ -42,42 +42,6 @@ impl Server {
         (index > log.start().index && knows_members()).then_some(EntryId { index, term })
     }
 
-    /// §7: the next chunk of the snapshot for a follower whose next entry is no longer there.
-    pub(super) fn send_snapshot_chunk(
-        &mut self,
-        step: &mut Step<'_>,
-        rule: Rule,
-        follower: ServerId,
-    ) {
-        let Some(snapshot) = self.persistent.snapshot.clone() else {
-            return;
-        };
-        let Some(leader) = self.volatile.role.as_leader_mut() else {
-            return;
-        };
-        let progress = &mut leader.progress[follower.slot()];
-        let offset = match progress.snapshot {
-            Some((last, arrived)) if last == snapshot.last => arrived,
-            // A newer snapshot starts from its beginning.
-            _ => 0,
-        };
-        progress.snapshot = Some((snapshot.last, offset));
-        progress.retry_at = Some(step.now + self.config.retry_us);
-        let left = snapshot.state.values_from(offset as usize);
-        let chunk: Vec<Value> = left.clone().take(self.config.snapshot_chunk).copied().collect();
-        let done = chunk.len() == left.len();
-        let carrier = if done { &snapshot.state } else { &StateMachine::default() };
-        let call = InstallSnapshot {
-            term: self.persistent.current_term,
-            last: snapshot.last,
-            configuration: snapshot.configuration,
-            offset,
-            chunk: Arc::new(carrier.with_values(chunk)),
-            done,
-        };
-        self.send(step, rule, follower, call, None);
-    }
-
     /// §7: the follower's side.
     pub(super) fn handle_install_snapshot(
         &mut self,
@@ -89,7 +53,7 @@ impl Server {
         let ours = self.persistent.current_term;
         if call.term < ours {
             let reason = Reason::StaleTerm { theirs: call.term, ours };
-            return self.refuse_chunk(step, Rule::StaleTerm, leader, call.last, reason);
+            return self.refuse_chunk(step, Rule::StaleTerm, leader, EntryId::default(), reason);
         }
         if self.is_leader() {
             return self.ignore(step, leader, kind, Reason::LeadsItself);
@@ -192,40 +156,5 @@ impl Server {
         let term = self.persistent.current_term;
         let reply = InstallSnapshotReply { term, last, received: 0, done: false };
         self.send(step, rule, leader, reply, Some(reason));
-    }
-
-    /// §7: the leader's side: the next chunk, or the entries behind the snapshot. A late answer
-    /// moves nothing back and sends nothing.
-    pub(super) fn handle_install_snapshot_reply(
-        &mut self,
-        step: &mut Step<'_>,
-        follower: ServerId,
-        InstallSnapshotReply { term, last, received, done }: InstallSnapshotReply,
-    ) {
-        let kind = MessageKind::InstallSnapshotReply;
-        if let Some(reason) = self.reason_to_ignore_answer(follower, term) {
-            return self.ignore(step, follower, kind, reason);
-        }
-        self.record_answer(step, follower);
-        if done {
-            return self.count_success(step, follower, last.index);
-        }
-        let Some(leader) = self.volatile.role.as_leader_mut() else {
-            return;
-        };
-        let values = self.persistent.snapshot.as_ref().map_or(0, |it| it.state.values().len());
-        let progress = &mut leader.progress[follower.slot()];
-        match &mut progress.snapshot {
-            // Nothing has arrived, or all is lost: a follower that crashed starts anew.
-            Some((sent, arrived))
-                if *sent == last
-                    && received <= values as u64
-                    && (received > *arrived || (received == 0 && *arrived > 0)) =>
-            {
-                *arrived = received;
-            }
-            _ => return self.ignore(step, follower, kind, Reason::OtherSnapshot(last)),
-        }
-        self.send_append_entries(step, Rule::InstallSnapshot, follower);
     }
 }

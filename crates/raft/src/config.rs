@@ -122,6 +122,25 @@ impl fmt::Display for ConfigError {
 impl std::error::Error for ConfigError {}
 
 impl Config {
+    /// Returns whether lease reads are on and voters honor leases (dissertation §6.4.1).
+    #[must_use]
+    pub fn protects_leases(&self) -> bool {
+        self.lease && self.leader_stickiness
+    }
+
+    /// Returns how long voters honor a lease, or `None` if they do not.
+    #[must_use]
+    pub fn lease_duration(&self) -> Option<Micros> {
+        self.protects_leases().then_some(self.election_timeout_min_us)
+    }
+
+    /// Returns whether lease reads are on without leader stickiness. This is unsafe: voters can
+    /// elect a new leader while the old one still answers reads from its lease.
+    #[must_use]
+    pub fn has_unsafe_leases(&self) -> bool {
+        self.lease && !self.leader_stickiness
+    }
+
     /// Says what can't be right.
     ///
     /// # Errors

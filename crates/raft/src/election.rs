@@ -19,7 +19,9 @@ impl Server {
         if self.is_leader() || self.never_stands() {
             return;
         }
-        self.volatile.leader_contact_at = None;
+        if self.owes_lease_until(step.now).is_none() {
+            self.volatile.leader_contact_at = None;
+        }
         if self.config.pre_vote {
             self.ask_for_pre_votes(step, forced);
         } else {
@@ -146,6 +148,11 @@ impl Server {
         if !matches!(self.volatile.role, Role::Candidate(_)) {
             return self.ignore(step, voter, kind, Reason::NotCandidate);
         }
+        if granted && self.waits_for_lease(step.now) {
+            // The voter counts as silent, so it is asked again until the lease has expired.
+            let reason = Reason::LeaseMayHold;
+            return step.emit(Rule::StickToLeader, Effect::Ignored { from: voter, kind, reason });
+        }
         self.count_vote(step, Rule::CountVotes, voter, granted);
         self.become_leader_if_elected(step);
     }
@@ -182,6 +189,7 @@ impl Server {
         if let Role::Candidate(Candidate { votes, .. }) = self.volatile.role
             && self.persistent.current_term <= self.written.term
             && self.configuration.has_quorum(votes, self.config.broken)
+            && !self.waits_for_lease(step.now)
         {
             self.become_leader(step, votes);
         }

@@ -498,7 +498,8 @@ impl Rule {
 /// Why a server refused or ignored something.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Reason {
-    /// The message is of an older term (§5.1).
+    /// The message is from an earlier term (§5.1). The two terms are equal for a `PreVote`, or a
+    /// granted reply to one, that is about a term which has already begun.
     StaleTerm {
         /// The term in the message.
         theirs: Term,
@@ -555,4 +556,6 @@ pub enum Reason {
     /// The receiver may have confirmed a leader that still answers reads by that (dissertation §6.4.1);
     /// it doesn't remember which one.
     LeaseMayHold,
+    /// The reply is from the current term, but rejects a request from an earlier one (§5.1).
+    StaleRequest,
 }

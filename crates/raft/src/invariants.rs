@@ -12,6 +12,7 @@ use rand_pcg::Pcg32;
 use super::config::Config;
 use super::configuration::Configuration;
 use super::server::Server;
+use super::snapshot_transfer::PinnedSnapshots;
 use super::state::{Candidate, Leader, Persistent, Role, Volatile, Written};
 use super::types::{EntryId, Index, MAX_SERVERS, ServerId, ServerSet};
 
@@ -95,6 +96,8 @@ impl Server {
             persistent,
             volatile,
             written: Written::EVERYTHING,
+            pinned: PinnedSnapshots::default(),
+            outdated_round: 0,
             next_timer: None,
         };
         server.find_configuration();

@@ -52,6 +52,7 @@ impl Server {
             return;
         }
         let (voters, learners) = self.members_after(change, server);
+        self.admit(learners);
         if change == LearnerChange::Promote {
             self.handle_change_members(step, voters);
         } else {

@@ -1,8 +1,10 @@
 //! Reads by the clock (dissertation §6.4.1): a leader that a majority has confirmed a moment ago need not
 //! ask again, as nobody else is elected so soon.
 //!
-//! That holds as long as all clocks run at the same speed, no election is forced, and servers that hear a
-//! leader take no notice of candidates (§6).
+//! This holds as long as all clocks run at the same speed and no server that recently heard from a
+//! leader helps to elect another. Such a server ignores candidates (leader stickiness, §6), and does
+//! not win an election itself, because its own vote counts too. The only exception is a leadership
+//! transfer, for which the leader gives up its lease first.
 
 use super::server::Server;
 use super::state::Lease;
@@ -41,5 +43,15 @@ impl Server {
     pub fn owes_lease_until(&self, now: Micros) -> Option<Micros> {
         let ends_at = self.volatile.leader_contact_at? + self.config.election_timeout_min_us;
         (self.config.lease && now < ends_at).then_some(ends_at)
+    }
+
+    /// Returns whether this is a candidate that must not win yet, because a leader may still hold a
+    /// lease that this server confirmed (dissertation §6.4.1). That happens if its election timer was
+    /// cut short.
+    #[must_use]
+    pub fn waits_for_lease(&self, now: Micros) -> bool {
+        self.config.protects_leases()
+            && self.volatile.role.as_candidate().is_some_and(|candidate| !candidate.forced)
+            && self.owes_lease_until(now).is_some()
     }
 }

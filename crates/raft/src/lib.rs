@@ -28,6 +28,7 @@
 //! | --- | --- | --- |
 //! | §5.1 | a newer term makes everybody a follower | `adopt_term`, `become_follower` |
 //! | §5.1 | an old term's reply is ignored | `ignore` |
+//! | §5.1 | the rejection of an earlier term's request confirms nothing | `reason_to_ignore_reply` |
 //! | §5.2 | a server starts as follower | `start` |
 //! | §5.2 | no word from a leader: stand for election | `handle_election_timeout`, `become_candidate` |
 //! | §5.2 | timeouts are drawn at random | `draw_election_timer` |
@@ -51,7 +52,7 @@
 //! | §5.5 | unanswered calls are made again | `handle_retry_due`, `retry_request_votes` |
 //! | §5.5 | what comes twice gets the same answer, and has no other effect | `vote_for`, `back_up`, `count_replica` |
 //! | §6 | one change of members at a time | `handle_change_members`, `reason_to_refuse_change` |
-//! | §6 | new servers get the log before a vote | `begin_change_if_caught_up` |
+//! | §6 | new servers get the log before a vote | `admit`, `begin_change_if_caught_up` |
 //! | §6 | C-old,new, and once that is committed C-new; those who leave are told once | `begin_change`, `go_on_with_change`, `leaving` |
 //! | §4.1 of the dissertation | or one server at a time, by one entry, once something of the term is committed | `reason_against_one_entry`, `begin_change_to` |
 //! | §6 | the latest members in the log hold, committed or not | `adopt_configuration`, `roll_back_configuration` |
@@ -59,13 +60,13 @@
 //! | §6 | who has no vote does not stand | `may_campaign` |
 //! | §6 | who hears a leader takes no notice of candidates, unless their election was forced | `is_disturbance` |
 //! | §7 | a snapshot takes the place of what was applied | `take_snapshot`, `take_snapshot_if_due` |
-//! | §7 | who is too far behind gets the snapshot, in chunks | `send_snapshot_chunk`, `handle_install_snapshot_reply` |
+//! | §7 | who is too far behind gets the snapshot, in chunks | `send_snapshot_chunk`, `pin_snapshot`, `handle_install_snapshot_reply` |
 //! | §7 | it replaces the log, or a beginning of it | `handle_install_snapshot`, `store_chunk`, `install_snapshot` |
 //! | §8 | the term may begin with an empty entry | `become_leader` |
 //! | §8 | a repeated command is applied once | `take_command`, `apply` |
 //! | §8 | a read waits until the leader is sure that it leads | `handle_read`, `release_reads`, `confirm_leadership`, `answer_reads` |
 //! | §8 | the others tell it | `handle_read_index`, `handle_read_index_reply` |
-//! | §6.4.1 of the dissertation | who was confirmed a moment ago need not ask again | `lease_ends_at`, `owes_lease_until` |
+//! | §6.4.1 of the dissertation | who was confirmed a moment ago need not ask again | `lease_ends_at`, `owes_lease_until`, `waits_for_lease` |
 //! | §6.4 of the dissertation | a follower answers once it has applied what its leader says is committed | `handle_read_here`, `take_index`, `answer_own_reads`, `ask_again_for_index`, `give_up_own_reads` |
 //! | §3.10 of the dissertation | the leadership is handed over | `handle_transfer`, `transfer_if_caught_up`, `give_up_transfer` |
 //! | §3.10 of the dissertation | meanwhile the end of the log stands still | `append_as_leader`, `hands_over_to` |
@@ -102,7 +103,9 @@ mod pipeline;
 mod pre_vote;
 mod read;
 mod replication;
+mod reply;
 mod server;
+mod snapshot_transfer;
 mod state;
 mod state_machine;
 mod transfer;

@@ -135,6 +135,7 @@ impl Server {
             return;
         }
         let learners = target.difference(self.configuration.voters());
+        self.admit(learners);
         let Some(leader) = self.volatile.role.as_leader_mut() else {
             return;
         };
@@ -150,6 +151,18 @@ impl Server {
             self.send_append_entries(step, Rule::CatchUp, learner);
         }
         self.begin_change_if_caught_up(step);
+    }
+
+    /// Resets the leader's replication state for those of these servers that do not receive the log
+    /// yet. A server that was removed earlier may come back in any state, and messages to it were no
+    /// longer retried. Every server joins through here.
+    pub(super) fn admit(&mut self, servers: ServerSet) {
+        for server in servers.difference(self.receivers()).without(self.id).iter() {
+            self.pinned.release(server);
+            if let Some(leader) = self.volatile.role.as_leader_mut() {
+                leader.reset_follower(server);
+            }
+        }
     }
 
     /// A change that waits for new servers is in no log yet: it ends with the leadership.

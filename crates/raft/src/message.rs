@@ -82,7 +82,7 @@ pub struct AppendEntriesReply {
     /// Whether the follower's log held the place just before the entries.
     pub accepted: bool,
     /// Up to where the follower's log is known to equal the leader's; in a refusal the place
-    /// before the entries, where it does not, or 0 if the refusal doesn't say.
+    /// before the entries, where it does not, or 0 if the request was from an earlier term.
     ///
     /// Figure 2 lets the leader infer it from its request; on a network that reorders and
     /// doubles messages the reply has to say it.
@@ -132,7 +132,7 @@ pub struct InstallSnapshot {
 pub struct InstallSnapshotReply {
     /// The follower's term, for the leader to update itself.
     pub term: Term,
-    /// Which snapshot it answers.
+    /// The snapshot that this reply is about; `0@0` if the request was from an earlier term.
     pub last: EntryId,
     /// How many of its values the follower has.
     pub received: u64,
@@ -167,7 +167,7 @@ pub struct ReadIndex {
 pub struct ReadIndexReply {
     /// The follower's term.
     pub term: Term,
-    /// The round that it answers.
+    /// The round that this reply answers; 0 if the request was from an earlier term.
     pub round: u64,
     /// How much is committed, where a follower asked and the sender led.
     pub commit: Option<Index>,

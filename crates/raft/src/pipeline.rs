@@ -39,6 +39,18 @@ impl Leader {
         is_waiting
     }
 
+    /// Forgets everything that was sent to a follower or acknowledged by it. `next_index` remains as
+    /// the first guess, and `doubted` because acknowledgments from before may still be in flight.
+    pub(super) fn reset_follower(&mut self, follower: ServerId) {
+        if self.under_way_to(follower) > 0 {
+            self.fall_back(follower);
+        }
+        let progress = &mut self.progress[follower.slot()];
+        let Progress { next_index, doubted, .. } = *progress;
+        *progress =
+            Progress { next_index, doubted, match_index: 0, retry_at: None, snapshot: None };
+    }
+
     /// Back to what the follower is known to hold.
     fn fall_back(&mut self, follower: ServerId) {
         self.under_way.retain(|it| it.follower != follower);

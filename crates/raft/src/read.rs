@@ -6,7 +6,7 @@ use super::event::{Effect, Reason, Rule};
 use super::message::{Message, MessageKind, ReadIndex, ReadIndexReply};
 use super::server::{Server, Step};
 use super::state::PendingRead;
-use super::types::{Index, ServerId, ServerSet, Term};
+use super::types::{Index, ServerId, ServerSet};
 
 impl Server {
     /// §8: who doesn't lead names the leader.
@@ -110,22 +110,22 @@ impl Server {
     ) {
         let kind = MessageKind::ReadIndex;
         let ours = self.persistent.current_term;
-        let mut refusal = None;
+        let reply = |round| ReadIndexReply { term: ours, round, commit: None };
         if term < ours {
             let reason = Reason::StaleTerm { theirs: term, ours };
             step.emit(Rule::StaleTerm, Effect::Refused { from: leader, kind, reason });
-            refusal = Some(reason);
+            // Round numbers restart in every term, so echoing this one could confirm a later read.
+            self.send(step, Rule::StaleTerm, leader, reply(0), Some(reason));
         } else if follower && self.is_leader() {
-            return self.take_read(step, round, Some(leader));
+            self.take_read(step, round, Some(leader));
         } else if follower {
-            return self.ignore(step, leader, kind, Reason::NotLeader);
+            self.ignore(step, leader, kind, Reason::NotLeader);
         } else if self.is_leader() {
-            return self.ignore(step, leader, kind, Reason::LeadsItself);
+            self.ignore(step, leader, kind, Reason::LeadsItself);
         } else {
             self.recognize_leader(step, leader);
+            self.send(step, Rule::ReadIndex, leader, reply(round), None);
         }
-        let rule = if refusal.is_some() { Rule::StaleTerm } else { Rule::ReadIndex };
-        self.send(step, rule, leader, ReadIndexReply { term: ours, round, commit: None }, refusal);
     }
 
     /// The leader's side: who answers in this term has no later one.
@@ -133,13 +133,13 @@ impl Server {
         &mut self,
         step: &mut Step<'_>,
         follower: ServerId,
-        ReadIndexReply { term, round, commit }: ReadIndexReply,
+        reply @ ReadIndexReply { term, round, commit }: ReadIndexReply,
     ) {
         if let Some(index) = commit {
             return self.take_index(step, follower, (term, round), index);
         }
         let kind = MessageKind::ReadIndexReply;
-        if let Some(reason) = self.reason_to_ignore_answer(follower, term) {
+        if let Some(reason) = self.reason_to_ignore_reply(follower, &reply.into()) {
             return self.ignore(step, follower, kind, reason);
         }
         self.record_answer(step, follower);
@@ -179,7 +179,8 @@ impl Server {
         leader.reads = waiting;
         let ready: Vec<PendingRead> = ready;
         // A round that a majority has answered serves the reads to come as well.
-        let confirmed = ready.iter().filter(|read| read.round > 0 && is_confirmed(read));
+        let confirmed =
+            ready.iter().filter(|read| read.round > self.outdated_round && is_confirmed(read));
         if let Some(began_at) = confirmed.map(|read| read.asked_at).max() {
             self.extend_lease(began_at);
         }
@@ -201,19 +202,6 @@ impl Server {
                     self.send(step, Rule::ReadIndex, follower, reply, None);
                 }
             }
-        }
-    }
-
-    /// Why a leader takes no notice of an answer; `None` if it concerns it.
-    pub(super) fn reason_to_ignore_answer(&self, follower: ServerId, term: Term) -> Option<Reason> {
-        let ours = self.persistent.current_term;
-        if term < ours {
-            Some(Reason::StaleTerm { theirs: term, ours })
-        } else if !self.is_leader() {
-            Some(Reason::NotLeader)
-        } else {
-            // Only a message that nobody wrote comes from the leader itself.
-            (follower == self.id).then_some(Reason::LeadsItself)
         }
     }
 }

@@ -77,7 +77,13 @@ impl Server {
     pub(super) fn handle_retry_due(&mut self, step: &mut Step<'_>) {
         match &self.volatile.role {
             Role::Follower { .. } => {}
-            Role::PreCandidate(_) | Role::Candidate(_) => self.retry_request_votes(step),
+            Role::PreCandidate(_) | Role::Candidate(_) => {
+                self.retry_request_votes(step);
+                // A sole voter gets no reply that would end its wait for a lease to expire.
+                if self.config.lease {
+                    self.become_leader_if_elected(step);
+                }
+            }
             Role::Leader(leader) => {
                 let overdue = |server: &ServerId| {
                     leader.progress[server.slot()].retry_at.is_some_and(|at| at <= step.now)
@@ -101,6 +107,7 @@ impl Server {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
             leader.progress[server.slot()].retry_at = None;
         }
+        self.pinned.release(server);
     }
 
     pub(super) fn broadcast_append_entries(&mut self, step: &mut Step<'_>, rule: Rule) {
@@ -127,9 +134,12 @@ impl Server {
             return;
         };
         let progress = &mut leader.progress[follower.slot()];
-        let log = &self.persistent.log;
+        let mut log = &self.persistent.log;
         if progress.next_index <= log.start().index {
-            return self.send_snapshot_chunk(step, rule, follower);
+            match self.pinned.entries_for(follower, progress.next_index) {
+                Some(compacted) => log = compacted,
+                None => return self.send_snapshot_chunk(step, rule, follower),
+            }
         }
         let entries = log.entries_from(progress.next_index, self.config.max_entries);
         progress.retry_at = (!entries.is_empty()).then_some(step.now + self.config.retry_us);
@@ -275,9 +285,9 @@ impl Server {
         &mut self,
         step: &mut Step<'_>,
         follower: ServerId,
-        AppendEntriesReply { term, accepted, match_index, hint }: AppendEntriesReply,
+        reply @ AppendEntriesReply { accepted, match_index, hint, .. }: AppendEntriesReply,
     ) {
-        if let Some(reason) = self.reason_to_ignore_answer(follower, term) {
+        if let Some(reason) = self.reason_to_ignore_reply(follower, &reply.into()) {
             return self.ignore(step, follower, MessageKind::AppendEntriesReply, reason);
         }
         self.record_answer(step, follower);
@@ -330,6 +340,9 @@ impl Server {
         if (before.next_index, before.match_index) == (next_index, match_index) {
             return false;
         }
+        if match_index >= self.persistent.log.start().index {
+            self.pinned.release(follower);
+        }
         step.emit(Rule::CountReplica, Effect::Progressed { follower, next_index, match_index });
         if match_index > self.volatile.commit_index {
             self.advance_commit_index(step);
@@ -359,7 +372,6 @@ impl Server {
         let late = if next_index <= match_index + 1 {
             Some(Reason::AlreadyMatched(match_index))
         } else {
-            // Whoever refuses the term of a message says nothing of its log, and names no place.
             (refused != next_index - 1).then_some(Reason::AlreadyBackedUp(refused))
         };
         if let Some(reason) = late {

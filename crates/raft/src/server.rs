@@ -9,6 +9,7 @@ use super::configuration::{Configuration, LearnerChange};
 use super::entry::{Entry, Payload};
 use super::event::{Effect, Reason, Rule, StepEvent};
 use super::message::{Message, MessageKind};
+use super::snapshot_transfer::PinnedSnapshots;
 use super::state::{Countdown, Lease, Persistent, Role, Volatile, Written};
 use super::state_machine::{ClientSession, StateMachine};
 use super::types::{EntryId, Index, Micros, ServerId, ServerSet, Term, Value};
@@ -29,6 +30,10 @@ pub struct Server {
     pub(super) persistent: Persistent,
     pub(super) volatile: Volatile,
     pub(super) written: Written,
+    /// Compacted data kept for followers that are catching up; empty unless this is a leader.
+    pub(super) pinned: PinnedSnapshots,
+    /// The last round of `ReadIndex` that began under different lease settings. It grants no lease.
+    pub(super) outdated_round: u64,
     /// Looked for once a step, asked for far more often.
     pub(super) next_timer: Option<(Micros, Timer)>,
 }
@@ -45,8 +50,8 @@ pub enum Input<'a> {
     },
     /// A timer runs out.
     Timer(Timer),
-    /// Somebody makes the election timer run out: who hears a leader hears this candidate all the
-    /// same (§6).
+    /// An operator triggers an election. Voters answer it even if they have a live leader (§6),
+    /// unless leases are on: then it is an ordinary timeout.
     ForceElection,
     /// A client asks for a command to be replicated.
     Request(Value),
@@ -141,6 +146,8 @@ impl Server {
                 },
             },
             written: Written::EVERYTHING,
+            pinned: PinnedSnapshots::default(),
+            outdated_round: 0,
             next_timer: None,
         };
         server.find_configuration();
@@ -156,7 +163,9 @@ impl Server {
         match input {
             Input::Receive { from, message } => self.receive(step, from, message),
             Input::Timer(Timer::Election) => self.handle_election_timeout(step, false),
-            Input::ForceElection => self.handle_election_timeout(step, true),
+            Input::ForceElection => {
+                self.handle_election_timeout(step, !self.config.protects_leases());
+            }
             Input::Timer(Timer::Heartbeat) => self.handle_heartbeat_due(step),
             Input::Timer(Timer::Retry) => self.handle_retry_due(step),
             Input::Timer(Timer::CheckQuorum) => self.check_quorum(step),
@@ -288,6 +297,8 @@ impl Server {
         if stepped_down {
             step.emit(rule, Effect::SteppedDown { term: self.persistent.current_term });
             self.give_up_catch_up(step);
+            self.pinned = PinnedSnapshots::default();
+            self.outdated_round = 0;
         }
         self.volatile.role = Role::Follower { leader, election_timer };
         if running.is_none() {
@@ -485,6 +496,18 @@ impl Server {
     pub fn reconfigure(&mut self, now: Micros, config: Config) {
         if config.lease && !self.config.lease && self.persistent.current_term > 0 {
             self.volatile.leader_contact_at = Some(now);
+        }
+        if config.protects_leases()
+            && !self.config.protects_leases()
+            && let Role::PreCandidate(candidate) | Role::Candidate(candidate) =
+                &mut self.volatile.role
+        {
+            candidate.forced = false;
+        }
+        if let Some(leader) = self.volatile.role.as_leader()
+            && config.lease_duration() != self.config.lease_duration()
+        {
+            self.outdated_round = leader.read_round;
         }
         self.config = config;
         if config.pipeline == 1 {

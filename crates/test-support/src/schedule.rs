@@ -72,6 +72,15 @@ pub enum RandomAct {
     Disk(Option<(Micros, Micros)>),
     FinishWrite(usize),
     FailWrite(usize),
+    /// Drops every message in flight.
+    DropAll,
+    /// Cancels a membership change whose new servers are still catching up.
+    CancelChange,
+    Lease(bool),
+    /// Sets the write latency of one server.
+    DiskOf(usize, Option<(Micros, Micros)>),
+    /// Sets the minimum election timeout, and the maximum to twice that.
+    ElectionTimeout(Micros),
 }
 
 /// How a cluster is set up, and what happens to it.
@@ -266,6 +275,66 @@ pub fn gaps(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     (settings, vec(act, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
 }
 
+/// Schedules that combine every optional feature with every kind of fault.
+pub fn all_features(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
+    let number = || 0..1_000_usize;
+    let act = prop_oneof![
+        20 => any_act(),
+        8 => Just(RandomAct::Request),
+        6 => (0..120_000_u64).prop_map(RandomAct::Run),
+        3 => number().prop_map(RandomAct::Add),
+        2 => number().prop_map(RandomAct::Remove),
+        2 => Just(RandomAct::CancelChange),
+        3 => number().prop_map(RandomAct::Learner),
+        2 => Just(RandomAct::DropAll),
+        1 => (number(), prop::option::of(Just((20_000, 40_000))))
+            .prop_map(|(server, latency)| RandomAct::DiskOf(server, latency)),
+        1 => number().prop_map(RandomAct::ReadHere),
+        1 => number().prop_map(RandomAct::FailWrite),
+        2 => number().prop_map(RandomAct::Restart),
+        2 => Just(RandomAct::Heal),
+    ];
+    let disk = prop::option::weighted(0.3, Just((1_000, 10_000)));
+    (any_settings(), 1..=4_usize, 1..=4_usize, any::<[bool; 3]>(), disk, vec(act, acts)).prop_map(
+        |(settings, servers, pipeline, switches, disk_us, acts)| {
+            let [back_up_by_terms, single_server_changes, lease] = switches;
+            let raft = Config {
+                pipeline,
+                back_up_by_terms,
+                single_server_changes,
+                lease,
+                ..settings.raft
+            };
+            Schedule { settings: Settings { servers, raft, disk_us, ..settings }, acts }
+        },
+    )
+}
+
+/// Schedules in which an operator starts elections and changes the timing while leaders hold
+/// leases.
+pub fn lease_hazards(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
+    let number = || 0..1_000_usize;
+    let act = prop_oneof![
+        8 => Just(RandomAct::Request),
+        12 => number().prop_map(RandomAct::ReadFrom),
+        14 => (1..=12_u8).prop_map(RandomAct::Steps),
+        2 => (0..400_000_u64).prop_map(RandomAct::Run),
+        4 => number().prop_map(RandomAct::Timeout),
+        2 => (number(), 0..20_000_u64).prop_map(|(server, in_us)| RandomAct::SetTimer(server, in_us)),
+        4 => prop::array::uniform9(0..2_u8).prop_map(RandomAct::Split),
+        1 => Just(RandomAct::Heal),
+        1 => Just(RandomAct::SplitVote),
+        1 => number().prop_map(RandomAct::Transfer),
+        1 => prop::bool::weighted(0.8).prop_map(RandomAct::Lease),
+        1 => (100_000..600_000_u64).prop_map(RandomAct::ElectionTimeout),
+    ];
+    (any_settings(), vec(act, acts)).prop_map(|(settings, acts)| {
+        let raft = Config { lease: true, no_op: true, ..settings.raft };
+        let settings = Settings { servers: 3, seed: settings.seed, raft, ..Settings::default() };
+        Schedule { settings, acts }
+    })
+}
+
 /// Settings under which leaders are elected now and then.
 fn any_settings() -> impl Strategy<Value = Settings> {
     let raft = (1..=5_usize, any::<bool>(), 20_000..80_000_u64, 10_000..100_000_u64);
@@ -386,6 +455,9 @@ impl RandomAct {
                 | Self::Disk(_)
                 | Self::FinishWrite(_)
                 | Self::FailWrite(_)
+                | Self::CancelChange
+                | Self::Lease(_)
+                | Self::DiskOf(..)
         )
     }
 
@@ -417,7 +489,7 @@ impl RandomAct {
                 carry_out(cluster, &Command::Run(until.max(cluster.now())));
             }
             _ => {
-                if let Some(command) = self.command(cluster) {
+                for command in self.commands(cluster) {
                     carry_out(cluster, &command);
                 }
             }
@@ -439,6 +511,9 @@ impl RandomAct {
                 let flowing = ahead.mode() == Mode::Flow;
                 commands.extend(flowing.then(|| Command::Run(until.max(ahead.now()))));
                 commands
+            }
+            Self::DropAll => {
+                cluster.network().envelopes().iter().map(|it| Command::Drop(it.id)).collect()
             }
             _ => self.command(cluster).into_iter().collect(),
         }
@@ -495,6 +570,8 @@ impl RandomAct {
                 let named = |server: &ServerId| bits & (1 << server.slot()) != 0;
                 Command::ChangeMembers(known.iter().filter(named).collect())
             }
+            Self::DiskOf(number, latency) => Command::SetDisk(server(number), latency),
+            Self::CancelChange => Command::ChangeMembers(members(cluster)),
             Self::Learner(number) => learner_change(cluster, number)?,
             Self::Snapshot(number) => Command::TakeSnapshot(server(number)),
             Self::Transfer(number) => Command::Transfer(cluster.leader()?, server(number)),
@@ -513,6 +590,10 @@ impl RandomAct {
     fn config(&self, raft: Config) -> Option<Config> {
         Some(match *self {
             Self::MaxEntries(max_entries) => Config { max_entries, ..raft },
+            Self::Lease(lease) => Config { lease, ..raft },
+            Self::ElectionTimeout(min) => {
+                Config { election_timeout_min_us: min, election_timeout_max_us: 2 * min, ..raft }
+            }
             Self::NoOp(no_op) => Config { no_op, ..raft },
             Self::PreVote(pre_vote) => Config { pre_vote, ..raft },
             Self::CheckQuorum(check_quorum) => Config { check_quorum, ..raft },

@@ -168,6 +168,7 @@ pub fn concerned(event: &Event) -> ServerSet {
             | OperatorEvent::SnapshotAsked(server)
             | OperatorEvent::Wiped(server)
             | OperatorEvent::Deviates(server, _)
+            | OperatorEvent::DiskSet(server, _)
             | OperatorEvent::WriteWillFail(server),
         )
         | EventKind::Client(

@@ -135,6 +135,14 @@ proptest! {
         let Some(mut going_on) = gone_on(&cluster) else {
             return Ok(());
         };
+        // The new run restarts such a transfer with the newest snapshot.
+        let has_transfer = |server: &raft::Server| {
+            let leader = server.role().as_leader();
+            leader.is_some_and(|it| it.progress.iter().any(|progress| progress.snapshot.is_some()))
+        };
+        if cluster.leaders().any(has_transfer) {
+            return Ok(());
+        }
         prop_assert_eq!(seen(&cluster), seen(&going_on));
         for cluster in [&mut cluster, &mut going_on] {
             cluster.apply(&Command::Hold, &mut Vec::new()).expect("the mode can always change");

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::Config;
-use test_support::schedule::{Schedule, readings};
+use test_support::schedule::{Schedule, lease_hazards, readings};
 use test_support::table::Table;
 use test_support::{s, value};
 
@@ -41,6 +41,11 @@ proptest! {
 
     #[test]
     fn with_equal_clocks_no_read_is_from_the_past(schedule in readings(60..200)) {
+        prop_assert_eq!(played(&schedule, ClockDrifts::default()).0, None);
+    }
+
+    #[test]
+    fn manual_elections_and_new_settings_cause_no_stale_read(schedule in lease_hazards(150..300)) {
         prop_assert_eq!(played(&schedule, ClockDrifts::default()).0, None);
     }
 }

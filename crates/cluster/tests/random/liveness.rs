@@ -4,7 +4,7 @@ use cluster::{ClientEvent, Cluster, Command, EventKind, Node, Settings};
 use proptest::prelude::*;
 use raft::{Config, Configuration, Micros};
 use test_support::request;
-use test_support::schedule::{Schedule, gaps, learnings, moves, readings, schedules};
+use test_support::schedule::{Schedule, all_features, gaps, learnings, moves, readings, schedules};
 
 use super::audit::{has_agreed, has_one_leader};
 use super::cases;
@@ -22,7 +22,7 @@ const REPLICATION_US: Micros = 20_000_000;
 /// Takes all faults away; what is not a fault stays as it was set.
 fn repair(cluster: &mut Cluster) {
     let ids: Vec<_> = cluster.nodes().iter().map(Node::id).collect();
-    let Settings { raft, servers, seed, client_retry_us, .. } = *cluster.settings();
+    let Settings { raft, servers, seed, client_retry_us, disk_us, .. } = *cluster.settings();
     let usual = Config::default();
     // A server that was removed and doesn't know it stands for ever: without §6's rule only pre-vote
     // keeps it from deposing everybody (dissertation §4.2.3).
@@ -37,12 +37,17 @@ fn repair(cluster: &mut Cluster) {
         },
         servers,
         seed,
+        disk_us,
         // Clients that ask again faster than logs are replicated never come to an end.
         client_retry_us: client_retry_us.map(|retry| retry.max(300_000)),
         ..Settings::default()
     };
     let restarts = ids.iter().flat_map(|&id| [Command::Restart(id), Command::Resume(id)]);
-    let commands = [Command::Heal, Command::Flow, Command::Set(whole)].into_iter().chain(restarts);
+    // A restart clears a write failure that has not happened yet.
+    let doomed = ids.iter().filter(|&&id| cluster.will_fail_to_write(id));
+    let crashes: Vec<Command> = doomed.map(|&id| Command::Crash(id)).collect();
+    let commands = [Command::Heal, Command::Flow, Command::Set(whole)];
+    let commands = commands.into_iter().chain(crashes).chain(restarts);
     for command in commands {
         // Who is not crashed is not restarted, and so on.
         let _ = cluster.apply(&command, &mut Vec::new());
@@ -77,6 +82,18 @@ fn run_until(
     events.into_iter().map(|event| event.kind).collect()
 }
 
+/// Returns whether the learners have applied the leader's whole log and no new server is still
+/// catching up.
+fn has_caught_up(cluster: &Cluster) -> bool {
+    let Some(leader) = cluster.leaders().next() else { return false };
+    let last = leader.persistent().log.last_index();
+    let has_applied_all = |id| {
+        cluster.node(id).and_then(Node::up).is_some_and(|it| it.volatile().last_applied == last)
+    };
+    leader.role().as_leader().is_some_and(|it| it.catch_up.is_none())
+        && leader.receivers().iter().all(has_applied_all)
+}
+
 /// After the last fault a leader is elected, all members agree, no change of members stays half
 /// done, and everybody who waits is answered.
 fn check_recovery(schedule: &Schedule) {
@@ -101,14 +118,24 @@ fn check_recovery(schedule: &Schedule) {
         cluster.apply(&request(value), &mut events).expect("somebody leads");
         happened.extend(events.into_iter().map(|event| event.kind));
         happened.extend(run_until(&mut cluster, REPLICATION_US, |cluster| {
-            has_agreed(cluster) && cluster.clients().waiting() == 0
+            has_agreed(cluster) && has_caught_up(cluster) && cluster.clients().waiting() == 0
         }));
     }
     assert!(has_agreed(&cluster), "no agreement: {}", describe(&cluster));
+    assert!(has_caught_up(&cluster), "a server lags behind: {}", describe(&cluster));
     assert_eq!(cluster.clients().waiting(), 0, "somebody waits: {}", describe(&cluster));
     assert!(
         happened.iter().any(|kind| matches!(kind, EventKind::Client(ClientEvent::Answered(_, value)) if value.as_str() == "last"))
     );
+}
+
+proptest! {
+    #![proptest_config(cases(1_500))]
+
+    #[test]
+    fn the_cluster_recovers_with_any_combination_of_features(schedule in all_features(20..200)) {
+        check_recovery(&schedule);
+    }
 }
 
 proptest! {

@@ -2,7 +2,8 @@
 
 use proptest::prelude::*;
 use test_support::schedule::{
-    Schedule, churns, duels, gaps, learnings, moves, schedules, single_moves, slow_disks,
+    Schedule, all_features, churns, duels, gaps, learnings, moves, schedules, single_moves,
+    slow_disks,
 };
 
 use super::audit::{Audit, Seen};
@@ -26,6 +27,11 @@ proptest! {
 
     #[test]
     fn every_property_holds_after_every_event(schedule in schedules(100..250)) {
+        audited(&schedule);
+    }
+
+    #[test]
+    fn every_property_holds_with_all_features_combined(schedule in all_features(100..250)) {
         audited(&schedule);
     }
 

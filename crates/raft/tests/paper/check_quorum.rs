@@ -5,7 +5,7 @@ use raft::RoleKind::{Follower, Leader};
 use raft::{Config, Message, ReadIndexReply, Rule, Timer};
 use test_support::lone::Lone;
 use test_support::table::Table;
-use test_support::{accepted, refused, s};
+use test_support::{accepted, refused, refused_at, s};
 
 fn watching() -> Config {
     Config { check_quorum: true, ..Config::default() }
@@ -33,15 +33,20 @@ fn answers_of_a_majority_keep_a_leader_for_an_election_timeout() {
     leader.now += 100_000;
     leader.receive(2, accepted(2, 0));
     leader.now += 20_000;
-    leader.receive(3, refused(2));
+    leader.receive(3, refused_at(2, 1));
     leader.run_out(Timer::CheckQuorum);
     assert_eq!((leader.now, leader.role()), (elected_at + 300_000, Leader));
     leader.receive(2, Message::ReadIndexReply(ReadIndexReply { term: 2, round: 7, commit: None }));
     leader.receive(4, refused(1));
+    leader.receive(5, refused(2));
     while leader.server.is_leader() {
         leader.run_out(Timer::CheckQuorum);
     }
-    assert_eq!(leader.now, elected_at + 420_000, "S3 was heard 300 ms before, S4 in an old term");
+    assert_eq!(
+        leader.now,
+        elected_at + 420_000,
+        "S3 was heard 300 ms before, S4 and S5 answered an old term"
+    );
 }
 
 /// A single server is a majority. diss. §6.2

@@ -261,7 +261,7 @@ fn an_old_snapshot_is_of_no_use() {
 fn a_snapshot_of_an_old_term_is_refused() {
     let mut follower = follower(5, &[]);
     let ends_at = follower.ends_at(Timer::Election);
-    assert_eq!(follower.receive(1, part(0, 4)), [(1, installed(5, at(4, 2), 0, false))]);
+    assert_eq!(follower.receive(1, part(0, 4)), [(1, installed(5, at(0, 0), 0, false))]);
     assert!(follower.fired(Rule::StaleTerm));
     assert_eq!((follower.snapshot(), follower.ends_at(Timer::Election)), (0, ends_at));
 

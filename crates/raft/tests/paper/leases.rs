@@ -73,10 +73,16 @@ fn who_starts_again_votes_for_nobody_for_an_election_timeout() {
     assert_eq!(restarted.receive(3, request_vote(2, at(1, 1))).len(), 1);
 }
 
-/// An election that somebody forces is heard by who has confirmed the leader: no clock helps.
 #[test]
-fn a_forced_election_makes_a_lease_worthless_and_the_lamp_says_so() {
-    let mut table = Table::with(Settings { servers: 3, raft: with_lease(), ..Settings::default() });
+fn a_manual_election_breaks_a_lease_only_without_leader_stickiness() {
+    assert_eq!(violation_after_manual_election(with_lease()), None);
+    let unsafe_config = Config { leader_stickiness: false, ..with_lease() };
+    assert!(unsafe_config.has_unsafe_leases());
+    assert_eq!(violation_after_manual_election(unsafe_config), Some(Property::Linearizability));
+}
+
+fn violation_after_manual_election(raft: Config) -> Option<Property> {
+    let mut table = Table::with(Settings { servers: 3, raft, ..Settings::default() });
     table.does(Command::Hold);
     table.elect_by_hand(1);
     table.does(request("a"));
@@ -89,6 +95,5 @@ fn a_forced_election_makes_a_lease_worthless_and_the_lamp_says_so() {
     table.does(Command::Request(Some(s(2)), value("b")));
     table.settle();
     table.does(Command::Read(Some(s(1))));
-    let fallen = table.cluster.violation().map(Violation::property);
-    assert_eq!(fallen, Some(Property::Linearizability));
+    table.cluster.violation().map(Violation::property)
 }

@@ -139,7 +139,7 @@ fn a_leader_alone_answers_at_once() {
 #[test]
 fn a_deposed_leader_does_not_answer() {
     let mut follower = Lone::with(3, sheet(3, None, &[1]));
-    assert_eq!(follower.receive(2, ask(2, 1)), [(2, confirm(3, 1))]);
+    assert_eq!(follower.receive(2, ask(2, 1)), [(2, confirm(3, 0))]);
     assert!(follower.fired(Rule::StaleTerm));
 
     let mut leader = leader();
