@@ -1,4 +1,4 @@
-//! One future: a run, with keyframes that make every moment of it reachable.
+//! A branch: a run with keyframes for fast seeking.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -11,89 +11,89 @@ use super::run::{
 };
 use crate::{Cluster, Command, Event, Mode};
 
-/// The most keyframes that a branch keeps. Where there would be more, every second one goes.
+/// The maximum number of keyframes in a branch. At the limit, every second one is dropped.
 pub const MAX_KEYFRAMES: usize = 512;
 
-/// How many moments lie between two keyframes at first.
+/// The initial number of moments between two keyframes.
 const FIRST_SPACING: u64 = 128;
 
-/// The number of a branch.
+/// The id of a branch.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct BranchId(pub u32);
 
-/// Something that happened at one moment, and the cluster just before.
+/// One step of a run: its events and the cluster just before them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Moment {
-    /// How many moments came before it.
+    /// The number of moments before this one.
     pub place: u64,
-    /// The cluster just before.
+    /// The cluster just before this moment.
     pub before: Rc<Cluster>,
-    /// The events.
+    /// The events of this moment.
     pub events: Rc<[Event]>,
 }
 
-/// A place that was given a name.
+/// A named place in a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Bookmark {
-    /// How many moments came before it.
+    /// The number of moments before the bookmark.
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
-    /// The name that a person gave it.
+    /// The name given by the user.
     pub name: Rc<str>,
 }
 
-/// Where a branch left another one.
+/// The point where a branch forked from its parent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Fork {
-    /// The other one.
+    /// The parent branch.
     pub branch: BranchId,
-    /// How many moments they share.
+    /// The number of moments that the two branches share.
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
 }
 
-/// The moments from one keyframe to the next.
+/// A keyframe and a summary of the moments up to the next one.
 #[derive(Clone, PartialEq, Eq, Debug)]
-struct Chapter {
-    /// The place of its first moment.
+struct Segment {
+    /// The place of the keyframe.
     first: u64,
-    /// The cluster there.
+    /// The keyframe.
     cluster: Rc<Cluster>,
     marks: Vec<Mark>,
-    /// The servers that its events concern.
+    /// The servers involved in the segment's events.
     concerned: ServerSet,
-    /// How many heartbeats were due before it.
+    /// The number of heartbeats before the segment.
     heartbeats: u64,
 }
 
-/// A run from its beginning to its end.
+/// A complete run, with its keyframes, marks and bookmarks.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Branch {
     pub(super) id: BranchId,
     len: u64,
     pub(super) name: Option<Rc<str>>,
     pub(super) fork: Option<Fork>,
-    /// In the order of their places.
+    /// Sorted by place.
     pub(super) bookmarks: Vec<Bookmark>,
-    /// Whether somebody has named it, or a place of it.
-    pub(super) is_kept: bool,
+    /// Whether the user has named or bookmarked the branch.
+    pub(super) is_pinned: bool,
     beginning: Beginning,
     acts: Rc<Vec<Act>>,
-    chapters: Vec<Rc<Chapter>>,
+    segments: Vec<Rc<Segment>>,
     spacing: u64,
     /// The highest term so far.
     term: Term,
-    /// How many heartbeats were due.
+    /// The number of heartbeats so far.
     heartbeats: u64,
     /// The cluster just after the last moment.
     tip: Rc<Cluster>,
 }
 
 impl Branch {
-    /// A run in which nothing has happened: its servers start from these states, each given by a
-    /// [`Command::Boot`].
+    /// Creates an empty branch. `boots` holds a [`Command::Boot`] for each server that starts with
+    /// persistent state.
     pub(super) fn new(
         id: BranchId,
         beginning: Beginning,
@@ -102,7 +102,7 @@ impl Branch {
         let boot = |command: &Command| Act { after: 0, at: 0, command: command.clone() };
         let boots: Vec<Act> = boots.iter().map(boot).collect();
         let start = Rc::new(Player::new(beginning.clone(), &boots, &mut Vec::new())?.cluster);
-        let first = Chapter {
+        let first = Segment {
             first: 0,
             cluster: start.clone(),
             marks: Vec::new(),
@@ -114,10 +114,10 @@ impl Branch {
             name: None,
             fork: None,
             bookmarks: Vec::new(),
-            is_kept: false,
+            is_pinned: false,
             beginning,
             acts: Rc::new(boots),
-            chapters: vec![Rc::new(first)],
+            segments: vec![Rc::new(first)],
             spacing: FIRST_SPACING,
             len: 0,
             term: highest_term(&start),
@@ -126,23 +126,24 @@ impl Branch {
         })
     }
 
-    /// Carries a run out.
+    /// Creates a branch by replaying a run.
     ///
     /// # Errors
-    /// The first act or moment that can't be carried out.
+    /// Returns the first act or moment that cannot be replayed.
     pub(super) fn of_run(id: BranchId, run: &Run) -> Result<Self, RunError> {
         run.check_limits()?;
         let boots: Vec<Command> = run.boots().cloned().collect();
         let mut branch = Self::new(id, run.beginning(), &boots)?;
-        branch.go_on_as(run)?;
+        branch.extend_to(run)?;
         Ok(branch)
     }
 
-    /// This branch turned into `run`: the moments that both share are not carried out again.
+    /// Returns a branch with this id that holds `run`. The first `shared` moments are reused rather
+    /// than replayed.
     ///
     /// # Errors
-    /// If a part of the run can't be carried out.
-    pub(super) fn turned_into(&self, run: &Run, shared: u64) -> Result<Self, RunError> {
+    /// Fails if the run cannot be replayed.
+    pub(super) fn replaced_by(&self, run: &Run, shared: u64) -> Result<Self, RunError> {
         run.check_limits()?;
         if shared == 0 {
             return Self::of_run(self.id, run);
@@ -152,12 +153,12 @@ impl Branch {
         }
         let mut branch = self.until(self.id, shared, self.seek(shared));
         branch.fork = self.fork;
-        branch.go_on_as(run)?;
+        branch.extend_to(run)?;
         Ok(branch)
     }
 
-    /// How many moments come of the same acts, from the same beginning.
-    pub(super) fn shared_with(&self, run: &Run) -> u64 {
+    /// Returns the number of leading moments that this branch and `run` have in common.
+    pub(super) fn common_prefix_len(&self, run: &Run) -> u64 {
         if self.beginning != run.beginning() {
             return 0;
         }
@@ -168,21 +169,21 @@ impl Branch {
         other.chain([self.len, run.moments]).min().unwrap_or(0)
     }
 
-    /// Whether this run goes on from here, and has all that is here.
-    pub(super) fn is_beginning_of(&self, run: &Run) -> bool {
-        self.beginning == run.beginning() && self.shared_with(run) == self.len
+    /// Returns whether `run` contains all of this branch.
+    pub(super) fn is_prefix_of(&self, run: &Run) -> bool {
+        self.beginning == run.beginning() && self.common_prefix_len(run) == self.len
     }
 
-    /// Carries out what this run has behind the moments that are there.
-    fn go_on_as(&mut self, run: &Run) -> Result<(), RunError> {
+    /// Replays the part of `run` that lies beyond the end of this branch.
+    fn extend_to(&mut self, run: &Run) -> Result<(), RunError> {
         self.acts = Rc::new(run.acts.clone());
         let mut player = Player::at(Cluster::clone(&self.tip), self.len, &run.acts);
         let mut events = Vec::new();
         while player.place < run.moments {
             player.play(&run.acts, &mut events)?;
             self.index(&player.cluster, &events);
-            if self.is_chapter_full() {
-                self.begin_chapter(Rc::new(player.cluster.clone()));
+            if self.is_segment_full() {
+                self.begin_segment(Rc::new(player.cluster.clone()));
             }
             events.clear();
         }
@@ -193,37 +194,36 @@ impl Branch {
         }
     }
 
-    /// A copy of this branch up to `place`, to continue differently. `at` is the cluster there.
+    /// Returns a child branch that shares the first `place` moments. `at` is the cluster at that
+    /// place.
     pub(super) fn until(&self, id: BranchId, place: u64, at: Rc<Cluster>) -> Self {
         let place = place.min(self.len);
         let mut branch = Self { heartbeats: self.heartbeats_before(place), ..self.clone() };
         let mut acts = Vec::clone(&self.acts);
         acts.truncate(acts_before(&self.acts, place));
         branch.acts = Rc::new(acts);
-        branch.chapters.truncate(self.chapter_of(place) + 1);
-        if let Some(last) = branch.chapters.last_mut() {
+        branch.segments.truncate(self.segment_of(place) + 1);
+        if let Some(last) = branch.segments.last_mut() {
             let marks = last.marks.partition_point(|mark| mark.place <= place);
             Rc::make_mut(last).marks.truncate(marks);
         }
         branch.bookmarks.retain(|bookmark| bookmark.place <= place);
         let fork = Fork { branch: self.id, place, at: at.now() };
         let term = highest_term(&at);
-        let (name, is_kept) = (None, false);
-        Self { id, name, is_kept, fork: Some(fork), len: place, term, tip: at, ..branch }
+        let (name, is_pinned) = (None, false);
+        Self { id, name, is_pinned, fork: Some(fork), len: place, term, tip: at, ..branch }
     }
 
-    /// This branch with another id and another fork point.
-    pub(super) fn known_as(self, id: BranchId, fork: Option<Fork>) -> Self {
+    pub(super) fn with_identity(self, id: BranchId, fork: Option<Fork>) -> Self {
         Self { id, fork, ..self }
     }
 
-    /// This branch with this name and these bookmarks.
-    pub(super) fn called(self, name: Option<Rc<str>>, bookmarks: Vec<Bookmark>) -> Self {
-        let is_kept = name.is_some() || !bookmarks.is_empty();
-        Self { name, bookmarks, is_kept, ..self }
+    pub(super) fn with_labels(self, name: Option<Rc<str>>, bookmarks: Vec<Bookmark>) -> Self {
+        let is_pinned = name.is_some() || !bookmarks.is_empty();
+        Self { name, bookmarks, is_pinned, ..self }
     }
 
-    /// Adds a moment at the end.
+    /// Appends a moment.
     pub(super) fn record(
         &mut self,
         before: &Rc<Cluster>,
@@ -231,9 +231,9 @@ impl Branch {
         after: Rc<Cluster>,
         events: &[Event],
     ) {
-        debug_assert!(!matches!(command, Command::Run(_)), "a run is told moment by moment");
+        debug_assert!(!matches!(command, Command::Run(_)), "moments are recorded one at a time");
         if self.len == 0 && matches!(command, Command::Boot(..)) {
-            return self.set_the_stage(command, after);
+            return self.record_boot(command, after);
         }
         let act = (*command != Command::Step).then(|| Act {
             after: self.len,
@@ -246,89 +246,88 @@ impl Branch {
         }
         self.index(&after, events);
         self.tip = after;
-        if self.is_chapter_full() {
-            self.begin_chapter(self.tip.clone());
+        if self.is_segment_full() {
+            self.begin_segment(self.tip.clone());
         }
     }
 
-    /// A server starts from a given state, before the first moment.
-    fn set_the_stage(&mut self, boot: &Command, after: Rc<Cluster>) {
+    /// Records a server's initial state, before the first moment.
+    fn record_boot(&mut self, boot: &Command, after: Rc<Cluster>) {
         Rc::make_mut(&mut self.acts).push(Act { after: 0, at: 0, command: boot.clone() });
-        if let Some(first) = self.chapters.first_mut() {
+        if let Some(first) = self.segments.first_mut() {
             Rc::make_mut(first).cluster = after.clone();
         }
         self.term = highest_term(&after);
         self.tip = after;
     }
 
-    /// Counts a moment, and keeps what is worth a mark.
+    /// Counts a moment and records its marks.
     fn index(&mut self, after: &Cluster, events: &[Event]) {
         self.len += 1;
         self.heartbeats += events.iter().filter(|event| is_heartbeat(event)).count() as u64;
-        let Some(chapter) = self.chapters.last_mut() else {
+        let Some(segment) = self.segments.last_mut() else {
             return;
         };
-        let concerned = events.iter().map(concerned).fold(chapter.concerned, ServerSet::union);
+        let concerned = events.iter().map(concerned).fold(segment.concerned, ServerSet::union);
         let marks = marks(self.len, &mut self.term, after, events);
-        if !marks.is_empty() || concerned != chapter.concerned {
-            let chapter = Rc::make_mut(chapter);
-            chapter.marks.extend(marks);
-            chapter.concerned = concerned;
+        if !marks.is_empty() || concerned != segment.concerned {
+            let segment = Rc::make_mut(segment);
+            segment.marks.extend(marks);
+            segment.concerned = concerned;
         }
     }
 
-    fn is_chapter_full(&self) -> bool {
-        self.chapters.last().is_some_and(|last| self.len - last.first >= self.spacing)
+    fn is_segment_full(&self) -> bool {
+        self.segments.last().is_some_and(|last| self.len - last.first >= self.spacing)
     }
 
-    fn begin_chapter(&mut self, cluster: Rc<Cluster>) {
-        if self.chapters.len() == MAX_KEYFRAMES {
-            self.chapters = self.chapters.chunks(2).map(merged).collect();
+    fn begin_segment(&mut self, cluster: Rc<Cluster>) {
+        if self.segments.len() == MAX_KEYFRAMES {
+            self.segments = self.segments.chunks(2).map(merged).collect();
             self.spacing *= 2;
         }
         let (first, concerned, heartbeats) = (self.len, ServerSet::default(), self.heartbeats);
         let marks = Vec::new();
-        self.chapters.push(Rc::new(Chapter { first, cluster, marks, concerned, heartbeats }));
+        self.segments.push(Rc::new(Segment { first, cluster, marks, concerned, heartbeats }));
     }
 
-    /// Forgets the keyframes: to reach its moments takes longer then.
-    pub(super) fn sleep(&mut self) {
-        let chapters = std::mem::take(&mut self.chapters);
-        let all = chapters.chunks(chapters.len().max(1)).map(merged);
-        self.chapters = all.collect();
+    /// Drops all keyframes but the first, which saves memory and makes seeking slower.
+    pub(super) fn drop_keyframes(&mut self) {
+        let segments = std::mem::take(&mut self.segments);
+        let all = segments.chunks(segments.len().max(1)).map(merged);
+        self.segments = all.collect();
     }
 
-    /// Whether it has more keyframes than its beginning.
+    /// Returns whether the branch has any keyframe besides its initial state.
     #[must_use]
     pub fn has_keyframes(&self) -> bool {
-        self.chapters.len() > 1
+        self.segments.len() > 1
     }
 
-    /// Whether the keyframes are forgotten.
-    pub(super) fn sleeps(&self) -> bool {
+    /// Returns whether the keyframes were dropped from a branch that is long enough to need them.
+    pub(super) fn needs_keyframes(&self) -> bool {
         !self.has_keyframes() && self.len > self.spacing
     }
 
-    /// Makes the keyframes anew.
-    pub(super) fn wake(&mut self) {
-        // What has been carried out once can be carried out again.
-        if let Ok(awake) = Self::of_run(self.id, &self.run()) {
-            let Self { chapters, spacing, .. } = awake;
-            *self = Self { chapters, spacing, ..self.clone() };
+    pub(super) fn rebuild_keyframes(&mut self) {
+        // A run that was recorded always replays.
+        if let Ok(rebuilt) = Self::of_run(self.id, &self.run()) {
+            let Self { segments, spacing, .. } = rebuilt;
+            *self = Self { segments, spacing, ..self.clone() };
         }
     }
 
-    /// The place among the chapters of that with this place.
-    fn chapter_of(&self, place: u64) -> usize {
-        self.chapters.partition_point(|chapter| chapter.first <= place).saturating_sub(1)
+    /// Returns the index of the segment that contains `place`.
+    fn segment_of(&self, place: u64) -> usize {
+        self.segments.partition_point(|segment| segment.first <= place).saturating_sub(1)
     }
 
     fn player_at(&self, place: u64) -> Player {
-        let chapter = &self.chapters[self.chapter_of(place)];
-        Player::at(Cluster::clone(&chapter.cluster), chapter.first, &self.acts)
+        let segment = &self.segments[self.segment_of(place)];
+        Player::at(Cluster::clone(&segment.cluster), segment.first, &self.acts)
     }
 
-    /// So many moments have been played.
+    /// Returns a player that has replayed the first `place` moments.
     fn player_after(&self, place: u64) -> Player {
         let mut player = self.player_at(place);
         let mut discarded = Vec::new();
@@ -339,69 +338,70 @@ impl Branch {
     }
 }
 
-/// Questions that change nothing.
+/// Queries.
 impl Branch {
-    /// Its number.
+    /// Returns the branch's id.
     #[must_use]
     pub fn id(&self) -> BranchId {
         self.id
     }
 
-    /// The name that somebody gave it.
+    /// Returns the name given by the user.
     #[must_use]
     pub fn name(&self) -> Option<&str> {
         self.name.as_deref()
     }
 
-    /// Where it left another branch; `None` if it began with a fresh cluster.
+    /// Returns the point where this branch forked from its parent, or `None` if it has no parent.
     #[must_use]
     pub fn fork(&self) -> Option<Fork> {
         self.fork
     }
 
-    /// The places with a name, in their order.
+    /// Returns the bookmarks, sorted by place.
     #[must_use]
     pub fn bookmarks(&self) -> &[Bookmark] {
         &self.bookmarks
     }
 
-    /// How many moments it has.
+    /// Returns the number of moments.
     #[must_use]
     pub fn len(&self) -> u64 {
         self.len
     }
 
-    /// Whether nothing has happened.
+    /// Returns whether the branch has no moments.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// The cluster before the first moment. Another run has another one, even under the same number.
+    /// Returns the cluster before the first moment. A different run has a different `Rc`, even if
+    /// it reuses the branch id.
     #[must_use]
     pub fn start(&self) -> &Rc<Cluster> {
-        &self.chapters[0].cluster
+        &self.segments[0].cluster
     }
 
-    /// The cluster just after the last moment.
+    /// Returns the cluster just after the last moment.
     #[must_use]
     pub fn tip(&self) -> &Rc<Cluster> {
         &self.tip
     }
 
-    /// Whether it goes on from a moment of another run, which it does not share.
+    /// Returns whether the run starts from a state captured in another run.
     #[must_use]
     pub fn goes_on(&self) -> bool {
         self.beginning.start.is_some()
     }
 
-    /// The acts, in order.
+    /// Returns the acts, in order.
     #[must_use]
     pub fn acts(&self) -> &[Act] {
         &self.acts
     }
 
-    /// Whether the clock ran or stood where this place was left.
+    /// Returns whether the clock was running or paused on reaching `place`.
     #[must_use]
     pub fn mode_at(&self, place: u64) -> Mode {
         let before = self.acts.partition_point(|act| act.after < place);
@@ -410,11 +410,12 @@ impl Branch {
             Command::Flow => Some(Mode::Flow),
             _ => None,
         });
-        let at_first = || self.beginning.start.as_ref().map_or(Mode::default(), |it| it.mode);
-        chosen.unwrap_or_else(at_first)
+        let initial = || self.beginning.start.as_ref().map_or(Mode::default(), |it| it.mode);
+        chosen.unwrap_or_else(initial)
     }
 
-    /// Whether somebody did the moment at this place: it did not come by itself.
+    /// Returns whether the moment at `place` was caused by an act rather than by the passage of
+    /// time.
     #[must_use]
     pub fn is_act(&self, place: u64) -> bool {
         let first = self.acts.partition_point(|act| act.after < place);
@@ -423,60 +424,60 @@ impl Branch {
         moments.next().is_some()
     }
 
-    /// All that makes it.
+    /// Returns the run that this branch holds.
     #[must_use]
     pub fn run(&self) -> Run {
         let Beginning { settings, start } = self.beginning.clone();
         Run { settings, start, acts: Vec::clone(&self.acts), moments: self.len }
     }
 
-    /// All that it began with: a run in which nothing has been done.
+    /// Returns an empty run with the same settings and starting state.
     #[must_use]
     pub fn unplayed(&self) -> Run {
         let Beginning { settings, start } = self.beginning.clone();
         Run { settings, start, acts: Vec::new(), moments: 0 }
     }
 
-    /// The marks, in order.
+    /// Returns the marks, in order.
     pub fn marks(&self) -> impl DoubleEndedIterator<Item = &Mark> {
-        self.chapters.iter().flat_map(|chapter| &chapter.marks)
+        self.segments.iter().flat_map(|segment| &segment.marks)
     }
 
-    /// The marks of this span of time, in order; both ends belong to it.
+    /// Returns the marks from time `from` to time `to` inclusive, in order.
     pub fn marks_between(
         &self,
         from: Micros,
         to: Micros,
     ) -> impl DoubleEndedIterator<Item = &Mark> {
-        self.chapters.iter().flat_map(move |chapter| {
-            let from = chapter.marks.partition_point(|mark| mark.at < from);
-            let to = chapter.marks.partition_point(|mark| mark.at <= to).max(from);
-            &chapter.marks[from..to]
+        self.segments.iter().flat_map(move |segment| {
+            let from = segment.marks.partition_point(|mark| mark.at < from);
+            let to = segment.marks.partition_point(|mark| mark.at <= to).max(from);
+            &segment.marks[from..to]
         })
     }
 
-    /// The marks before this place, in order.
+    /// Returns the marks before `place`, in order.
     pub fn marks_before(&self, place: u64) -> impl DoubleEndedIterator<Item = &Mark> {
-        self.chapters.iter().flat_map(move |chapter| {
-            &chapter.marks[..chapter.marks.partition_point(|mark| mark.place < place)]
+        self.segments.iter().flat_map(move |segment| {
+            &segment.marks[..segment.marks.partition_point(|mark| mark.place < place)]
         })
     }
 
-    /// The marks after this place, in order.
+    /// Returns the marks after `place`, in order.
     pub fn marks_after(&self, place: u64) -> impl DoubleEndedIterator<Item = &Mark> {
-        self.chapters.iter().flat_map(move |chapter| {
-            &chapter.marks[chapter.marks.partition_point(|mark| mark.place <= place)..]
+        self.segments.iter().flat_map(move |segment| {
+            &segment.marks[segment.marks.partition_point(|mark| mark.place <= place)..]
         })
     }
 
-    /// How many heartbeats were due in so many moments.
+    /// Returns the number of heartbeats in the first `place` moments.
     #[must_use]
     pub fn heartbeats_before(&self, place: u64) -> u64 {
         if place >= self.len {
             return self.heartbeats;
         }
         let mut player = self.player_at(place);
-        let mut heartbeats = self.chapters[self.chapter_of(place)].heartbeats;
+        let mut heartbeats = self.segments[self.segment_of(place)].heartbeats;
         let mut events = Vec::new();
         while player.place < place && player.play(&self.acts, &mut events).is_ok() {
             heartbeats += events.drain(..).filter(is_heartbeat).count() as u64;
@@ -484,7 +485,7 @@ impl Branch {
         heartbeats
     }
 
-    /// The cluster just after so many moments; after the last one if there are fewer.
+    /// Returns the cluster after `place` moments, or after the last one if there are fewer.
     #[must_use]
     pub fn seek(&self, place: u64) -> Rc<Cluster> {
         if place >= self.len {
@@ -493,15 +494,17 @@ impl Branch {
         Rc::new(self.player_after(place).cluster)
     }
 
-    /// The moments in this range of places.
+    /// Returns the moments in a range of places.
     #[must_use]
     pub fn moments(&self, range: Range<u64>) -> Vec<Rc<Moment>> {
         self.replay(range, |_| None).0
     }
 
-    /// The moments in this range of places, and the cluster just after them, all from one replay.
-    /// A moment of this branch that `known` has is taken, where the clock stood the same before it:
-    /// making one copies the cluster.
+    /// Returns the moments in a range of places and the cluster just after them, using a single
+    /// replay.
+    ///
+    /// Creating a moment clones the cluster, so a moment cached in `known` is reused if its time
+    /// and mode still match.
     #[must_use]
     pub fn replay(
         &self,
@@ -521,7 +524,7 @@ impl Branch {
             let is_same = |it: &Rc<Moment>| clock(&it.before) == clock(&player.cluster);
             let known = known(place).filter(is_same);
             let before = known.is_none().then(|| Rc::new(player.cluster.clone()));
-            if player.carry_out(&command, &mut events).is_err() {
+            if player.execute(&command, &mut events).is_err() {
                 break;
             }
             let made = before.map(|it| Moment { place, before: it, events: events.into() });
@@ -531,17 +534,17 @@ impl Branch {
         (moments, after)
     }
 
-    /// How many moments have been at a virtual time.
+    /// Returns the number of moments that have happened by a given virtual time.
     #[must_use]
     pub fn place_at(&self, time: Micros) -> u64 {
         if self.tip.now() <= time {
             return self.len;
         }
-        let begun = self.chapters.partition_point(|chapter| chapter.cluster.now() <= time);
-        let Some(chapter) = begun.checked_sub(1).map(|at| &self.chapters[at]) else {
+        let begun = self.segments.partition_point(|segment| segment.cluster.now() <= time);
+        let Some(segment) = begun.checked_sub(1).map(|at| &self.segments[at]) else {
             return 0;
         };
-        let mut player = self.player_at(chapter.first);
+        let mut player = self.player_at(segment.first);
         let mut discarded = Vec::new();
         loop {
             let place = player.place;
@@ -552,9 +555,12 @@ impl Branch {
         }
     }
 
-    /// The next moment at this place if nobody does anything else: the cluster, ready for it, and
-    /// the command that makes it, a [`Command::Step`] where it comes by itself. `None` at the end, and where
-    /// the cluster is neither as it was left here, or a while later, nor as it went on.
+    /// Returns the recorded continuation at `place`: the cluster, advanced to the time of the next
+    /// moment, and the command that causes that moment ([`Command::Step`] if it is not an act).
+    ///
+    /// Returns `None` at the end of the branch, or if `cluster` has left the recording. In flow
+    /// mode it may have idled since the previous moment. Otherwise its time and mode must match
+    /// those just after the previous moment or just before the next one.
     #[must_use]
     pub fn follow(&self, place: u64, cluster: &Cluster) -> Option<(Cluster, Command)> {
         if place >= self.len {
@@ -566,9 +572,9 @@ impl Branch {
         }
         let left = self.seek(place);
         let (ready, command) = self.next(place, &left)?;
-        let is_as =
+        let matches_clock =
             |known: &Cluster| (known.mode(), known.now()) == (cluster.mode(), cluster.now());
-        (is_as(&left) || is_as(&ready)).then_some((ready, command))
+        (matches_clock(&left) || matches_clock(&ready)).then_some((ready, command))
     }
 
     fn next(&self, place: u64, cluster: &Cluster) -> Option<(Cluster, Command)> {
@@ -580,21 +586,21 @@ impl Branch {
         Some((player.cluster, command))
     }
 
-    /// Whether the moment at this place comes of this command, given to the cluster as it is.
-    pub(super) fn does(&self, place: u64, before: &Cluster, command: &Command) -> bool {
+    /// Returns whether applying `command` to `before` yields the moment recorded at `place`.
+    pub(super) fn is_recorded(&self, place: u64, before: &Cluster, command: &Command) -> bool {
         let next = self.next(place, &self.seek(place));
         next.is_some_and(|(ready, known)| {
             let same_time = ready.now() == before.now();
-            let comes_in_time = known == Command::Step && ready.mode() == Mode::Flow;
-            known == *command && ready.mode() == before.mode() && (same_time || comes_in_time)
+            let is_timed_step = known == Command::Step && ready.mode() == Mode::Flow;
+            known == *command && ready.mode() == before.mode() && (same_time || is_timed_step)
         })
     }
 
-    /// Whether this command, given to this cluster at this place, has room: a step by itself is no
-    /// act, and where something else is done in the past, what came behind it does not count.
+    /// Checks that the run has room for `command` at `place`. A step does not count as an act, and
+    /// neither do the acts after `place`, which a new branch would not share.
     ///
     /// # Errors
-    /// The limit that is met.
+    /// Returns the limit that the run would exceed.
     pub(super) fn check_limits(
         &self,
         place: u64,
@@ -605,38 +611,38 @@ impl Branch {
             return Err(RunError::TooLong);
         }
         let acts = acts_before(&self.acts, place);
-        // An act can come with another one that says how. Mostly there is room for both.
+        // A command may need a second act for a change of mode. Usually there is room for both.
         if acts + 2 <= MAX_ACTS {
             return Ok(());
         }
-        let says_how = mode_act(place, &self.seek(place), before).is_some();
-        let needed = usize::from(says_how) + usize::from(*command != Command::Step);
+        let changes_mode = mode_act(place, &self.seek(place), before).is_some();
+        let needed = usize::from(changes_mode) + usize::from(*command != Command::Step);
         if acts + needed > MAX_ACTS { Err(RunError::TooManyActs) } else { Ok(()) }
     }
 
-    /// The nearest place after `place`, or before it, right behind a moment that is about this
-    /// server.
+    /// Returns the nearest place after `place` (or before it, if `forward` is false) that directly
+    /// follows a moment involving `server`.
     #[must_use]
     pub fn event_of(&self, server: ServerId, place: u64, forward: bool) -> Option<u64> {
         let is_about = |moment: &Rc<Moment>| {
             moment.events.iter().any(|event| concerned(event).contains(server))
         };
-        let of_it = |chapter: &usize| self.chapters[*chapter].concerned.contains(server);
-        let moments = |chapter: usize| {
-            let end = self.chapters.get(chapter + 1).map_or(self.len, |next| next.first);
-            self.moments(self.chapters[chapter].first..end)
+        let involves_server = |segment: &usize| self.segments[*segment].concerned.contains(server);
+        let moments = |segment: usize| {
+            let end = self.segments.get(segment + 1).map_or(self.len, |next| next.first);
+            self.moments(self.segments[segment].first..end)
         };
         if forward {
-            let chapters = (self.chapter_of(place)..self.chapters.len()).filter(of_it);
-            chapters
+            let segments = (self.segment_of(place)..self.segments.len()).filter(involves_server);
+            segments
                 .flat_map(moments)
                 .filter(is_about)
                 .map(|moment| moment.place + 1)
                 .find(|&found| found > place)
         } else {
-            let chapters = (0..=self.chapter_of(place)).rev().filter(of_it);
-            chapters
-                .flat_map(|chapter| moments(chapter).into_iter().rev())
+            let segments = (0..=self.segment_of(place)).rev().filter(involves_server);
+            segments
+                .flat_map(|segment| moments(segment).into_iter().rev())
                 .filter(is_about)
                 .map(|moment| moment.place + 1)
                 .find(|&found| found < place)
@@ -644,11 +650,11 @@ impl Branch {
     }
 }
 
-fn merged(chapters: &[Rc<Chapter>]) -> Rc<Chapter> {
-    let [first, others @ ..] = chapters else {
+fn merged(segments: &[Rc<Segment>]) -> Rc<Segment> {
+    let [first, others @ ..] = segments else {
         unreachable!("chunks are never empty");
     };
-    let mut merged = Chapter::clone(first);
+    let mut merged = Segment::clone(first);
     for other in others {
         merged.marks.extend_from_slice(&other.marks);
         merged.concerned = merged.concerned.union(other.concerned);

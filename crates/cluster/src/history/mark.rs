@@ -1,65 +1,66 @@
-//! The marks on the tape.
+//! Timeline marks: the notable events of a run.
 
 use raft::{Effect, Index, Micros, Rule, ServerId, ServerSet, Term, Timer};
 
 use crate::event::{ClientEvent, NetworkEvent, OperatorEvent, ServerEvent};
 use crate::{Cluster, Event, EventKind, Property};
 
-/// Something worth finding again.
+/// A notable event on the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mark {
-    /// The moment it belongs to, counted from 1: the place just after it.
+    /// The place just after the moment that caused the mark.
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
-    /// Its kind.
+    /// The kind of event.
     pub kind: MarkKind,
 }
 
-/// The kind of a mark.
+/// The kind of event that a [`Mark`] represents.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MarkKind {
-    /// A term begins: no server had come to it before.
+    /// A server reached this term for the first time in the run.
     Term(Term),
-    /// A server stands for election.
+    /// A server started an election.
     Stood(ServerId, Term),
-    /// A server was elected.
+    /// A server became leader.
     Elected(ServerId, Term),
-    /// A split vote was asked for.
+    /// A split vote was requested.
     SplittingVote(Term),
     /// A server crashed.
     Crashed(ServerId),
-    /// A server started from what it had written down.
+    /// A server restarted from its persistent state.
     Restarted(ServerId),
-    /// A server fell asleep.
+    /// A server was paused.
     Paused(ServerId),
-    /// A server woke up.
+    /// A server was resumed.
     Resumed(ServerId),
-    /// The network fell apart into this many sides.
+    /// The network was partitioned into this many groups.
     Split(usize),
-    /// One direction was cut.
+    /// A link was cut in one direction.
     Cut(ServerId, ServerId),
-    /// All walls and cuts are gone.
+    /// All partitions and cut links were healed.
     Healed,
-    /// One direction is not cut any more.
+    /// A link was healed in one direction.
     LinkHealed(ServerId, ServerId),
-    /// A client asked this server.
+    /// A client sent a request to this server.
     Asked(ServerId),
     /// A leader committed everything up to this index.
     Committed(ServerId, Index),
-    /// This server refused a vote, the promise of one, or entries.
+    /// This server denied a vote or a pre-vote, or rejected entries.
     Refused(ServerId),
-    /// A leader was asked for other members.
+    /// A leader was asked to change the membership.
     Members(ServerId),
-    /// A leader was asked to hand over.
+    /// A leader was asked to transfer leadership.
     Transfer(ServerId, ServerId),
-    /// Settings changed, or a rule was broken or mended.
+    /// The settings changed, or a rule was disabled or restored.
     Settings,
-    /// A property fell.
+    /// A safety property was violated.
     Violated(Property),
 }
 
-/// The marks of a moment. `highest` is the highest term so far, `after` the cluster just after it.
+/// Returns the marks of one moment and updates `highest`, the highest term so far. `after` is the
+/// cluster just after the moment.
 pub(super) fn marks(
     place: u64,
     highest: &mut Term,
@@ -78,7 +79,7 @@ pub(super) fn marks(
     marks
 }
 
-/// The highest term that any server has come to.
+/// Returns the highest `currentTerm` of any server.
 pub(super) fn highest_term(cluster: &Cluster) -> Term {
     cluster.nodes().iter().map(|node| node.persistent().current_term).max().unwrap_or(0)
 }
@@ -136,12 +137,13 @@ fn mark_kind(event: &Event) -> Option<MarkKind> {
     })
 }
 
-/// Whether a leader's heartbeat was due.
+/// Returns whether the event is a leader's heartbeat timer firing.
 pub(super) fn is_heartbeat(event: &Event) -> bool {
     matches!(event.kind, EventKind::Server(ServerEvent::TimedOut(_, Timer::Heartbeat)))
 }
 
-/// The servers that an event concerns: those that received, lost or did something.
+/// Returns the servers involved in an event, for example the receiver of a delivered or lost
+/// message, or the server that acted.
 #[must_use]
 pub fn concerned(event: &Event) -> ServerSet {
     let servers: &[ServerId] = match &event.kind {

@@ -1,12 +1,17 @@
-//! Every future that there has been: a forest of runs, in which nothing is lost.
+//! The history of a session: a forest of branches, each of which is a complete run.
 //!
-//! A run is its settings and acts ([`Run`]). A [`Branch`] adds keyframes, clones of the cluster
-//! that share what is equal, so that every moment can be reached by carrying out only what lies
-//! behind the keyframe before it. Whoever acts in the past begins a new branch; the old one stays.
+//! A run consists of its settings and its timed commands ([`Run`]). A [`Branch`] adds keyframes,
+//! which are clones of the cluster that share their unchanged parts. Any point of the run can then
+//! be reached by replaying from the preceding keyframe. A command issued in the past starts a new
+//! branch and leaves the old one intact.
 //!
-//! Memory: a branch has at most [`MAX_KEYFRAMES`] keyframes, only the [`MAX_AWAKE`] branches that
-//! were used last have any, there are at most [`MAX_BRANCHES`] branches, and a run has at most
-//! [`MAX_MOMENTS`] moments and [`MAX_ACTS`] acts.
+//! Three terms recur in this module. An *act* is a command together with its time. A *moment* is
+//! one step of the simulation, caused either by an act or by the passage of time. A *place* is a
+//! position in a run, expressed as the number of moments before it.
+//!
+//! Memory use is bounded. A branch has at most [`MAX_KEYFRAMES`] keyframes, only the [`MAX_AWAKE`]
+//! most recently used branches have any, there are at most [`MAX_BRANCHES`] branches, and a run has
+//! at most [`MAX_MOMENTS`] moments and [`MAX_ACTS`] acts.
 
 mod branch;
 mod mark;
@@ -20,42 +25,42 @@ pub use mark::{Mark, MarkKind, concerned};
 use run::Beginning;
 pub use run::{Act, MAX_ACTS, MAX_MOMENTS, Run, RunError};
 
-/// The most branches there can be. Where there would be more, the one that was left longest ago
-/// goes, unless it has a name.
+/// The maximum number of branches. Beyond it, the least recently used branch is evicted, preferably
+/// one that has neither a name nor a bookmark.
 pub const MAX_BRANCHES: usize = 100;
 
-/// How many branches keep their keyframes.
+/// The number of branches that keep their keyframes.
 pub const MAX_AWAKE: usize = 4;
 
-/// The most bookmarks that a branch can have.
+/// The maximum number of bookmarks in a branch.
 pub const MAX_BOOKMARKS: usize = 100;
 
-/// All runs, and which of them is looked at.
+/// All branches of a session, one of which is the current branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct History {
-    /// The one that was used last at the end.
+    /// Ordered by last use. The last one is the current branch.
     branches: Vec<Rc<Branch>>,
-    /// How many there have been.
-    numbers: u32,
+    /// The highest branch id assigned so far.
+    last_id: u32,
 }
 
 impl History {
-    /// One run, in which nothing has happened.
+    /// Creates a history with a single, empty run.
     ///
     /// # Errors
-    /// If the settings are off.
+    /// Fails if the settings are invalid.
     pub fn new(settings: Settings) -> Result<Self, RunError> {
         let first = Branch::new(BranchId(1), Beginning::fresh(settings), &[])?;
-        Ok(Self { branches: vec![Rc::new(first)], numbers: 1 })
+        Ok(Self { branches: vec![Rc::new(first)], last_id: 1 })
     }
 
-    /// The branch that is looked at.
+    /// Returns the current branch.
     #[must_use]
     pub fn branch(&self) -> &Rc<Branch> {
         self.branches.last().expect("there is always a branch")
     }
 
-    /// All branches, in the order in which they came about.
+    /// Returns all branches in order of creation.
     #[must_use]
     pub fn branches(&self) -> Vec<&Rc<Branch>> {
         let mut branches: Vec<_> = self.branches.iter().collect();
@@ -63,26 +68,28 @@ impl History {
         branches
     }
 
-    /// A branch; `None` if it is gone.
+    /// Returns the branch with this id, or `None` if it no longer exists.
     #[must_use]
     pub fn get(&self, id: BranchId) -> Option<&Rc<Branch>> {
         self.branches.iter().find(|branch| branch.id() == id)
     }
 
-    /// Whether the branch that is looked at has only what it shares with the one it left, and
-    /// nobody has named it or a place of it: then it goes when another one is looked at.
+    /// Returns whether the current branch is an unmodified prefix of its parent, with no name or
+    /// bookmark of its own. Such a branch is discarded when another one becomes current.
     #[must_use]
     pub fn is_detached(&self) -> bool {
         let branch = self.branch();
-        !branch.is_kept && branch.fork().is_some_and(|fork| fork.place == branch.len())
+        !branch.is_pinned && branch.fork().is_some_and(|fork| fork.place == branch.len())
     }
 
-    /// Adds what was done at a place of the branch that is looked at, and the moment that came of
-    /// it. Where other moments follow there, a new branch begins; where the same follows, nothing
-    /// has to be added. Returns how many moments have been then.
+    /// Records a command issued at `place` in the current branch, with the moment that it caused,
+    /// and returns the place after that moment.
+    ///
+    /// If the branch already continues with the same moment, nothing is added. If it continues
+    /// differently, a new branch starts.
     ///
     /// # Errors
-    /// The limit that is passed. Nothing has changed then.
+    /// Fails, leaving the history unchanged, if the run would exceed a limit.
     pub fn record(
         &mut self,
         place: u64,
@@ -91,21 +98,21 @@ impl History {
         after: &Rc<Cluster>,
         events: &[Event],
     ) -> Result<u64, RunError> {
-        if self.follows(place, before, command) {
+        if self.find_recorded(place, before, command) {
             return Ok(place + 1);
         }
         self.branch().check_limits(place, before, command)?;
         if place < self.branch().len() {
             self.fork(place);
         }
-        self.here().record(before, command, after.clone(), events);
+        self.current_mut().record(before, command, after.clone(), events);
         Ok(self.branch().len())
     }
 
-    /// Whether [`History::record`] would have room for this.
+    /// Checks that [`History::record`] has room for this command.
     ///
     /// # Errors
-    /// The limit that is met.
+    /// Returns the limit that the run would exceed.
     pub fn check_room(
         &self,
         place: u64,
@@ -114,38 +121,41 @@ impl History {
     ) -> Result<(), RunError> {
         let branch = self.branch();
         match branch.check_limits(place, before, command) {
-            Err(_) if branch.does(place, before, command) => Ok(()),
+            Err(_) if branch.is_recorded(place, before, command) => Ok(()),
             checked => checked,
         }
     }
 
-    /// Whether what is done here is what was done here before, on this branch or the one that it
-    /// has just left; that one is looked at again then.
-    fn follows(&mut self, place: u64, before: &Cluster, command: &Command) -> bool {
-        if self.branch().does(place, before, command) {
+    /// Returns whether this command is already recorded at `place`, either in the current branch or
+    /// in the parent that it has just forked from. In the latter case, switches back to the parent.
+    fn find_recorded(&mut self, place: u64, before: &Cluster, command: &Command) -> bool {
+        if self.branch().is_recorded(place, before, command) {
             return true;
         }
         let left = self.branch().fork().filter(|fork| fork.place == place && self.is_detached());
         let origin = left.and_then(|fork| self.get(fork.branch));
-        match origin.filter(|origin| origin.does(place, before, command)).map(|origin| origin.id) {
+        match origin
+            .filter(|origin| origin.is_recorded(place, before, command))
+            .map(|origin| origin.id)
+        {
             Some(id) => self.look_at(id),
             None => false,
         }
     }
 
-    /// Begins a run with a fresh cluster whose servers start from these states, each given by a
-    /// [`Command::Boot`]; the other runs stay.
+    /// Starts a new branch with a fresh cluster. `boots` holds a [`Command::Boot`] for each server
+    /// that starts with persistent state. Existing branches are kept.
     ///
     /// # Errors
-    /// If the settings or a server's given state are off.
+    /// Fails if the settings or a server's initial state are invalid.
     pub fn start_over(&mut self, settings: Settings, boots: &[Command]) -> Result<(), RunError> {
         self.begin(Beginning::fresh(settings), boots)
     }
 
-    /// Begins a run that goes on from a moment of another one; the other runs stay.
+    /// Starts a new branch from a state captured in another run. Existing branches are kept.
     ///
     /// # Errors
-    /// The contradiction in the state.
+    /// Fails if the state is inconsistent.
     pub fn go_on_from(&mut self, settings: Settings, start: StartingState) -> Result<(), RunError> {
         self.begin(Beginning { settings, start: Some(Rc::new(start)) }, &[])
     }
@@ -156,10 +166,10 @@ impl History {
         Ok(())
     }
 
-    /// Adds a run that was made elsewhere, with its name and its bookmarks.
+    /// Imports a run as a new branch, with its name and bookmarks.
     ///
     /// # Errors
-    /// The first act or moment that can't be carried out. Nothing has changed then.
+    /// Returns the first act or moment that cannot be replayed. The history is unchanged.
     pub fn open(
         &mut self,
         run: &Run,
@@ -167,63 +177,63 @@ impl History {
         bookmarks: Vec<Bookmark>,
     ) -> Result<(), RunError> {
         let branch = Branch::of_run(self.next_id(), run)?;
-        self.add(branch.called(name, bookmarks));
+        self.add(branch.with_labels(name, bookmarks));
         Ok(())
     }
 
-    /// A history with one branch, which was kept outside.
+    /// Creates a history from a single stored branch.
     ///
     /// # Errors
-    /// The first act or moment that can't be carried out.
+    /// Returns the first act or moment that cannot be replayed.
     pub fn of_kept(
         (id, fork): (BranchId, Option<Fork>),
         run: &Run,
         name: Option<Rc<str>>,
         bookmarks: Vec<Bookmark>,
     ) -> Result<Self, RunError> {
-        let branch = Branch::of_run(id, run)?.known_as(id, fork).called(name, bookmarks);
-        Ok(Self { branches: vec![Rc::new(branch)], numbers: id.0 })
+        let branch = Branch::of_run(id, run)?.with_identity(id, fork).with_labels(name, bookmarks);
+        Ok(Self { branches: vec![Rc::new(branch)], last_id: id.0 })
     }
 
-    /// The branch that is looked at turns into this run, which goes on elsewhere: only what differs is
-    /// carried out. Returns how many of its moments have stayed.
+    /// Replaces the current branch with `run`, which is being recorded elsewhere, and replays only
+    /// the part that differs. Returns the number of moments that were reused.
     ///
     /// # Errors
-    /// If a part of the run can't be carried out. The history is unchanged then.
+    /// Fails, leaving the history unchanged, if the run cannot be replayed.
     pub fn follow(&mut self, run: &Run) -> Result<u64, RunError> {
-        let shared = self.branch().shared_with(run);
-        *self.here() = self.branch().turned_into(run, shared)?;
+        let shared = self.branch().common_prefix_len(run);
+        *self.current_mut() = self.branch().replaced_by(run, shared)?;
         Ok(shared)
     }
 
-    /// Like [`History::follow`], but discards nothing: if the run does not continue the current
-    /// branch, switches to a branch that it does continue, or adds a new one.
+    /// Works like [`History::follow`], but discards nothing. If `run` does not extend the current
+    /// branch, switches to a branch that it does extend, or adds a new one.
     ///
     /// # Errors
-    /// As [`History::follow`].
+    /// See [`History::follow`].
     pub fn follow_beside(&mut self, run: &Run) -> Result<u64, RunError> {
-        let stayed = self.branch().shared_with(run);
-        if !self.branch().is_beginning_of(run) {
-            let known = self.branches.iter().filter(|branch| branch.is_beginning_of(run));
+        let reused = self.branch().common_prefix_len(run);
+        if !self.branch().is_prefix_of(run) {
+            let known = self.branches.iter().filter(|branch| branch.is_prefix_of(run));
             match known.max_by_key(|branch| branch.len()).map(|branch| branch.id()) {
                 Some(id) => drop(self.look_at(id)),
-                None if stayed == 0 => return self.open(run, None, Vec::new()).map(|()| 0),
-                None => self.fork(stayed),
+                None if reused == 0 => return self.open(run, None, Vec::new()).map(|()| 0),
+                None => self.fork(reused),
             }
         }
         self.follow(run)?;
-        Ok(stayed)
+        Ok(reused)
     }
 
-    /// The branches of another history come to this one, those that are not here.
+    /// Adds the branches of `other` whose ids this history does not have yet.
     pub fn take_in(&mut self, other: &Self) {
         for branch in other.branches() {
-            self.numbers = self.numbers.max(branch.id().0);
+            self.last_id = self.last_id.max(branch.id().0);
             self.restore(branch.clone());
         }
     }
 
-    /// Goes its own way from this place on.
+    /// Starts a new branch at `place` in the current one.
     pub fn fork(&mut self, place: u64) {
         let id = self.next_id();
         let at = self.branch().seek(place);
@@ -231,15 +241,14 @@ impl History {
         if !self.is_detached() {
             return self.add(branch);
         }
-        // Nothing of its own is lost: the branch is only shorter.
+        // A detached branch has no moments of its own, so it can simply be shortened.
         let (id, fork) = (self.branch().id(), self.branch().fork());
         let fork = fork.map(|fork| Fork { place, at: branch.tip().now(), ..fork });
-        *self.here() = branch.known_as(id, fork);
+        *self.current_mut() = branch.with_identity(id, fork);
     }
 
-    /// Looks at another branch. What was forked off and never gone on with goes.
-    ///
-    /// Whether there is such a branch.
+    /// Makes another branch current, and discards the previous one if it is detached. Returns
+    /// `false` if there is no such branch.
     pub fn look_at(&mut self, id: BranchId) -> bool {
         if self.get(id).is_none() {
             return false;
@@ -251,40 +260,40 @@ impl History {
             let branch = self.branches.remove(at);
             self.branches.push(branch);
         }
-        if self.branch().sleeps() {
-            self.here().wake();
+        if self.branch().needs_keyframes() {
+            self.current_mut().rebuild_keyframes();
         }
-        self.send_to_sleep();
+        self.drop_unused_keyframes();
         true
     }
 
-    /// Gives a branch a name, or takes it away. Returns the name before; `None` if there is no such
-    /// branch.
+    /// Sets or clears the name of a branch. Returns the previous name, or `None` if there is no
+    /// such branch.
     pub fn rename(&mut self, id: BranchId, name: Option<Rc<str>>) -> Option<Option<Rc<str>>> {
-        let branch = self.keep(id)?;
+        let branch = self.pin(id)?;
         Some(std::mem::replace(&mut branch.name, name))
     }
 
-    /// Takes a branch out that is not looked at, without its keyframes; `None` if there is no such
-    /// one.
+    /// Removes a branch and returns it without its keyframes. Returns `None` if there is no such
+    /// branch or if it is the current one.
     pub fn delete(&mut self, id: BranchId) -> Option<Rc<Branch>> {
         let others = &self.branches[..self.branches.len() - 1];
         let at = others.iter().position(|branch| branch.id() == id)?;
         let mut branch = self.branches.remove(at);
-        Rc::make_mut(&mut branch).sleep();
+        Rc::make_mut(&mut branch).drop_keyframes();
         Some(branch)
     }
 
-    /// Puts a branch back that was taken out.
+    /// Puts a deleted branch back.
     pub fn restore(&mut self, branch: Rc<Branch>) {
         if self.get(branch.id()).is_none() {
             self.branches.insert(0, branch);
-            self.send_to_sleep();
+            self.drop_unused_keyframes();
         }
     }
 
-    /// Gives a place of a branch this bookmark, or takes the one away that is there. Returns the one
-    /// before; `None` if there is no such branch, or no room.
+    /// Sets or removes the bookmark at `place`. Returns the previous bookmark, or `None` if there
+    /// is no such branch or it already has [`MAX_BOOKMARKS`] bookmarks.
     pub fn bookmark(
         &mut self,
         id: BranchId,
@@ -298,32 +307,32 @@ impl History {
             return None;
         }
         let end = at + usize::from(is_there);
-        Some(self.keep(id)?.bookmarks.splice(at..end, bookmark).next())
+        Some(self.pin(id)?.bookmarks.splice(at..end, bookmark).next())
     }
 
-    /// All runs without their keyframes.
+    /// Returns a copy of this history without keyframes.
     #[must_use]
     pub fn without_keyframes(&self) -> Self {
         let mut history = self.clone();
-        history.branches.iter_mut().for_each(|branch| Rc::make_mut(branch).sleep());
+        history.branches.iter_mut().for_each(|branch| Rc::make_mut(branch).drop_keyframes());
         history
     }
 
-    /// A branch that gets a name, or whose place does: it stays, whatever it has of its own.
-    fn keep(&mut self, id: BranchId) -> Option<&mut Branch> {
+    /// Marks a branch as named or bookmarked, so that it is not discarded, and returns it.
+    fn pin(&mut self, id: BranchId) -> Option<&mut Branch> {
         let branch = self.branches.iter_mut().find(|branch| branch.id() == id)?;
         let branch = Rc::make_mut(branch);
-        branch.is_kept = true;
+        branch.is_pinned = true;
         Some(branch)
     }
 
-    fn here(&mut self) -> &mut Branch {
+    fn current_mut(&mut self) -> &mut Branch {
         Rc::make_mut(self.branches.last_mut().expect("there is always a branch"))
     }
 
     fn next_id(&mut self) -> BranchId {
-        self.numbers += 1;
-        BranchId(self.numbers)
+        self.last_id += 1;
+        BranchId(self.last_id)
     }
 
     fn add(&mut self, branch: Branch) {
@@ -332,17 +341,19 @@ impl History {
         }
         self.branches.push(Rc::new(branch));
         if self.branches.len() > MAX_BRANCHES {
-            // Not the one that has just begun.
+            // Never evict the branch that was just added.
             let others = &self.branches[..MAX_BRANCHES];
-            let oldest = others.iter().position(|branch| !branch.is_kept);
+            let oldest = others.iter().position(|branch| !branch.is_pinned);
             self.branches.remove(oldest.unwrap_or(0));
         }
-        self.send_to_sleep();
+        self.drop_unused_keyframes();
     }
 
-    fn send_to_sleep(&mut self) {
-        let awake_from = self.branches.len().saturating_sub(MAX_AWAKE);
-        let others = self.branches[..awake_from].iter_mut();
-        others.filter(|branch| branch.has_keyframes()).for_each(|it| Rc::make_mut(it).sleep());
+    fn drop_unused_keyframes(&mut self) {
+        let recent_from = self.branches.len().saturating_sub(MAX_AWAKE);
+        let others = self.branches[..recent_from].iter_mut();
+        others
+            .filter(|branch| branch.has_keyframes())
+            .for_each(|it| Rc::make_mut(it).drop_keyframes());
     }
 }

@@ -1,4 +1,4 @@
-//! A run as what makes it: settings with their seed, and what was done when.
+//! The definition of a run (settings, seed and timed commands), and the player that replays it.
 
 use std::fmt;
 use std::rc::Rc;
@@ -10,66 +10,67 @@ use crate::{
     StartingState,
 };
 
-/// The most moments that a run can have.
+/// The maximum number of moments in a run.
 pub const MAX_MOMENTS: u64 = 2_000_000;
 
-/// The most acts that a run can have.
+/// The maximum number of acts in a run.
 pub const MAX_ACTS: usize = 10_000;
 
-/// Something that was done, and when. All else in a run happens by itself: each other moment is
-/// one [`Command::Step`].
+/// A command and the point in the run at which it was issued. Every moment that is not caused by an
+/// act is one [`Command::Step`].
 ///
-/// States that servers start from ([`Command::Boot`]) before the first moment are part of how the
-/// run begins, and no moments.
+/// A [`Command::Boot`] before the first moment is part of the initial state and does not count as a
+/// moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Act {
-    /// How many moments came before.
+    /// The number of moments before the act.
     pub after: u64,
     /// The virtual time.
     pub at: Micros,
-    /// The command. [`Command::Hold`] and [`Command::Flow`] make no moment of their own: they
-    /// say how the next one comes about.
+    /// The command. [`Command::Hold`] and [`Command::Flow`] are not moments: they set the mode in
+    /// which the next moment happens.
     pub command: Command,
 }
 
 impl Act {
-    /// Whether it is a moment of its own.
+    /// Returns whether the act counts as a moment.
     #[must_use]
     pub fn is_moment(&self) -> bool {
-        let sets_the_stage = self.after == 0 && matches!(self.command, Command::Boot(..));
-        !sets_the_stage && !matches!(self.command, Command::Hold | Command::Flow)
+        let is_initial_boot = self.after == 0 && matches!(self.command, Command::Boot(..));
+        !is_initial_boot && !matches!(self.command, Command::Hold | Command::Flow)
     }
 }
 
-/// Settings and acts: carried out again, they give the same events, bit for bit.
+/// The settings and acts that define a run. Replay is deterministic: it yields the same events, bit
+/// for bit.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Run {
-    /// The settings that the cluster began with.
+    /// The cluster's initial settings.
     pub settings: Settings,
-    /// The moment of another run from which it goes on; `None` if it began with a fresh cluster.
+    /// The initial state, captured in another run, or `None` for a fresh cluster.
     pub start: Option<Rc<StartingState>>,
     /// The acts, in order.
     pub acts: Vec<Act>,
-    /// How many moments there are.
+    /// The number of moments.
     pub moments: u64,
 }
 
-/// Why a run can't be carried out.
+/// The reason why a run cannot be replayed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RunError {
-    /// The settings are off.
+    /// The settings are invalid.
     Settings(SettingsError),
-    /// It can't begin like this.
+    /// The starting state is invalid.
     Start(StartError),
-    /// It has more than [`MAX_MOMENTS`] moments.
+    /// The run has more than [`MAX_MOMENTS`] moments.
     TooLong,
-    /// It has more than [`MAX_ACTS`] acts.
+    /// The run has more than [`MAX_ACTS`] acts.
     TooManyActs,
-    /// The acts, counted from 1, are not in order from this one on, or it comes after the end.
+    /// This act, counted from 1, is out of order or lies beyond the end of the run.
     OutOfOrder(usize),
-    /// An act, counted from 1, can't be carried out.
+    /// The cluster rejected this act, counted from 1.
     Act(usize, Refusal),
-    /// Nothing that happens by itself makes this moment.
+    /// This moment, counted from 1, is not an act, and the cluster cannot take a step.
     Moment(u64, Refusal),
 }
 
@@ -77,11 +78,11 @@ impl fmt::Display for RunError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Settings(error) => error.fmt(f),
-            Self::Start(error) => write!(f, "a run can't begin like this: {error}"),
-            Self::TooLong => write!(f, "a run has at most {MAX_MOMENTS} events"),
-            Self::TooManyActs => write!(f, "a run has at most {MAX_ACTS} acts"),
-            Self::OutOfOrder(number) => write!(f, "act {number} is not in its place"),
-            Self::Act(number, refusal) => write!(f, "act {number}: {refusal}"),
+            Self::Start(error) => write!(f, "invalid starting state: {error}"),
+            Self::TooLong => write!(f, "a run can have at most {MAX_MOMENTS} events"),
+            Self::TooManyActs => write!(f, "a run can have at most {MAX_ACTS} commands"),
+            Self::OutOfOrder(number) => write!(f, "command {number} is out of order"),
+            Self::Act(number, refusal) => write!(f, "command {number}: {refusal}"),
             Self::Moment(number, refusal) => write!(f, "event {number}: {refusal}"),
         }
     }
@@ -90,10 +91,12 @@ impl fmt::Display for RunError {
 impl std::error::Error for RunError {}
 
 impl Run {
-    /// Carries the run out, and shows each moment's events and the cluster just after it.
+    /// Replays the run and returns the final cluster. Calls `show` after each moment with the
+    /// cluster and that moment's events.
     ///
     /// # Errors
-    /// The first thing that can't be carried out; what came before has been shown.
+    /// Returns the first act or moment that cannot be replayed. `show` has seen everything before
+    /// it.
     pub fn play(&self, mut show: impl FnMut(&Cluster, &[Event])) -> Result<Cluster, RunError> {
         self.play_while(|cluster, events| {
             show(cluster, events);
@@ -101,10 +104,10 @@ impl Run {
         })
     }
 
-    /// Like [`Run::play`], but stops when `show` returns `false`; returns the cluster as it is then.
+    /// Works like [`Run::play`], but stops early when `show` returns `false`.
     ///
     /// # Errors
-    /// Those of [`Run::play`].
+    /// See [`Run::play`].
     pub fn play_while(
         &self,
         mut show: impl FnMut(&Cluster, &[Event]) -> bool,
@@ -125,16 +128,16 @@ impl Run {
         }
     }
 
-    /// The events before the first moment: servers start from given states.
+    /// Returns the events before the first moment, in which servers boot from their initial states.
     ///
     /// # Errors
-    /// If the settings or a server's given state are off.
+    /// Fails if the settings or a server's initial state are invalid.
     pub fn stage(&self) -> Result<Vec<Event>, RunError> {
         let mut events = Vec::new();
         Player::new(self.beginning(), &self.acts, &mut events).map(|_| events)
     }
 
-    /// This run with only its settings and starting state: nothing has been done yet.
+    /// Returns an empty run with the same settings and starting state.
     #[must_use]
     pub fn unplayed(&self) -> Self {
         Self { settings: self.settings, start: self.start.clone(), acts: Vec::new(), moments: 0 }
@@ -144,14 +147,13 @@ impl Run {
         Beginning { settings: self.settings, start: self.start.clone() }
     }
 
-    /// The states that its servers start from.
+    /// Returns the commands that give servers their initial states.
     pub(super) fn boots(&self) -> impl Iterator<Item = &Command> {
         let is_boot = |act: &&Act| act.after == 0 && matches!(act.command, Command::Boot(..));
         self.acts.iter().take_while(is_boot).map(|act| &act.command)
     }
 
-    /// # Errors
-    /// The limit that is passed.
+    /// Checks the number of moments and acts against their limits.
     pub(super) fn check_limits(&self) -> Result<(), RunError> {
         if self.moments > MAX_MOMENTS {
             return Err(RunError::TooLong);
@@ -160,14 +162,13 @@ impl Run {
     }
 }
 
-/// How many acts belong to what came before this place. The states that servers start from come
-/// before everything.
+/// Returns the number of acts before `place`. Boot commands precede every place.
 pub(super) fn acts_before(acts: &[Act], place: u64) -> usize {
     let is_boot = |act: &Act| act.after == 0 && matches!(act.command, Command::Boot(..));
     acts.partition_point(|act| act.after < place || is_boot(act))
 }
 
-/// How a run begins.
+/// The initial conditions of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Beginning {
     pub(super) settings: Settings,
@@ -175,13 +176,11 @@ pub(super) struct Beginning {
 }
 
 impl Beginning {
-    /// With a fresh cluster.
     pub(super) fn fresh(settings: Settings) -> Self {
         Self { settings, start: None }
     }
 
-    /// # Errors
-    /// If the settings, or the starting state, can't be.
+    /// Creates the initial cluster, which fails if the settings or the starting state are invalid.
     fn cluster(&self) -> Result<Cluster, RunError> {
         match &self.start {
             None => Cluster::new(self.settings).map_err(RunError::Settings),
@@ -190,17 +189,17 @@ impl Beginning {
     }
 }
 
-/// Carries out a run, a moment at a time.
+/// A cursor that replays a run one moment at a time.
 #[derive(Clone, Debug)]
 pub(super) struct Player {
     pub(super) cluster: Cluster,
-    /// How many moments have been.
+    /// The number of moments replayed so far.
     pub(super) place: u64,
     pub(super) acts_done: usize,
 }
 
 impl Player {
-    /// At the beginning of a run.
+    /// Creates a player at the start of a run.
     pub(super) fn new(
         beginning: Beginning,
         acts: &[Act],
@@ -218,19 +217,19 @@ impl Player {
         Ok(Self { cluster, place: 0, acts_done })
     }
 
-    /// At this place of a run whose acts these are.
+    /// Creates a player at `place`, given the cluster at that place.
     pub(super) fn at(cluster: Cluster, place: u64, acts: &[Act]) -> Self {
         Self { cluster, place, acts_done: acts_before(acts, place) }
     }
 
-    /// The next moment.
+    /// Replays the next moment.
     pub(super) fn play(&mut self, acts: &[Act], events: &mut Vec<Event>) -> Result<(), RunError> {
         let command = self.prepare(acts)?;
-        self.carry_out(&command, events)
+        self.execute(&command, events)
     }
 
-    /// Makes the next moment, after [`Player::prepare`].
-    pub(super) fn carry_out(
+    /// Executes the command returned by [`Player::prepare`].
+    pub(super) fn execute(
         &mut self,
         command: &Command,
         events: &mut Vec<Event>,
@@ -244,8 +243,8 @@ impl Player {
         Ok(())
     }
 
-    /// Everything up to the next moment: how it comes about, and its time if it is an act. What
-    /// makes the moment is left to be carried out.
+    /// Applies any change of mode before the next moment and, if that moment is an act, advances
+    /// the clock to its time. Returns the command that causes the moment, without executing it.
     pub(super) fn prepare(&mut self, acts: &[Act]) -> Result<Command, RunError> {
         while let Some(act) = acts.get(self.acts_done).filter(|act| act.after <= self.place) {
             self.acts_done += 1;
@@ -254,12 +253,12 @@ impl Player {
             }
             self.wait_for(act.at).map_err(|refusal| RunError::Act(self.acts_done, refusal))?;
             match &act.command {
-                // A run is told moment by moment.
+                // Steps are implied by the event counts and are never recorded as acts.
                 Command::Run(_) | Command::Step => {
                     return Err(RunError::OutOfOrder(self.acts_done));
                 }
                 command @ (Command::Hold | Command::Flow) => {
-                    // Neither is ever refused.
+                    // A change of mode is never rejected.
                     let _ = self.cluster.apply(command, &mut Vec::new());
                 }
                 command => return Ok(command.clone()),
@@ -268,7 +267,7 @@ impl Player {
         Ok(Command::Step)
     }
 
-    /// Lets time go by in which nothing happens.
+    /// Advances the clock to `at`, provided that no event is due by then.
     fn wait_for(&mut self, at: Micros) -> Result<(), Refusal> {
         let now = self.cluster.now();
         if at == now {
@@ -285,14 +284,14 @@ impl Player {
     }
 }
 
-/// The act that says how the next moment comes about, where the cluster is not as the moment
-/// before left it.
+/// Returns the act that records a change of mode between the previous moment (`left`) and the next
+/// one (`before`), if one is needed.
 pub(super) fn mode_act(after: u64, left: &Cluster, before: &Cluster) -> Option<Act> {
     let command = match before.mode() {
         Mode::Hold => Command::Hold,
         Mode::Flow => Command::Flow,
     };
-    // While the clock stands, what happens happens now: the time has to be known.
+    // In hold mode a step happens at the current time, so that time must be recorded too.
     let waited = before.mode() == Mode::Hold && before.now() > left.now();
     let differs = before.mode() != left.mode() || waited;
     differs.then(|| Act { after, at: before.now(), command })

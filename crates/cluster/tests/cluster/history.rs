@@ -1,4 +1,4 @@
-//! Runs, branches, bookmarks: what is kept, and what goes when there is too much.
+//! Tests of runs, branches and bookmarks, and of eviction at the limits.
 
 use std::rc::Rc;
 
@@ -10,18 +10,18 @@ use cluster::{Cluster, Command, Event, EventKind, Refusal, ServerEvent, Settings
 use raft::{Log, Persistent, ServerId, Timer};
 use test_support::s;
 
-/// Goes on at a place: what is done there is done to the cluster as it is there.
+/// Applies a command to the cluster at `place` and records it.
 fn act(history: &mut History, place: u64, command: &Command) -> u64 {
     let before = history.branch().seek(place);
     let mut after = Cluster::clone(&before);
     let mut events = Vec::new();
-    after.apply(command, &mut events).expect("a test's commands can be carried out");
+    after.apply(command, &mut events).expect("the command is valid");
     let recorded = history.record(place, &before, command, &Rc::new(after), &events);
-    recorded.expect("no limit is met")
+    recorded.expect("the run is within its limits")
 }
 
 fn with_steps(steps: u64) -> History {
-    let mut history = History::new(Settings::default()).expect("the defaults are right");
+    let mut history = History::new(Settings::default()).expect("the default settings are valid");
     for place in 0..steps {
         act(&mut history, place, &Command::Step);
     }
@@ -37,7 +37,7 @@ fn marks(branch: &Branch) -> Vec<(u64, MarkKind)> {
 }
 
 #[test]
-fn what_is_done_again_makes_no_new_branch() {
+fn repeating_a_recorded_command_does_not_fork() {
     let mut history = with_steps(20);
     act(&mut history, 20, &crash(1));
     let branch = history.branch().id();
@@ -48,9 +48,9 @@ fn what_is_done_again_makes_no_new_branch() {
     assert_eq!(history.branches().len(), 2);
 }
 
-/// Something is taken back, and then done again: the old branch goes on.
+/// Undoing a command and issuing it again returns to the original branch.
 #[test]
-fn a_branch_that_was_left_is_found_again() {
+fn redoing_a_command_returns_to_the_parent_branch() {
     let mut history = with_steps(20);
     act(&mut history, 20, &crash(1));
     let branch = history.branch().id();
@@ -62,7 +62,7 @@ fn a_branch_that_was_left_is_found_again() {
 }
 
 #[test]
-fn what_is_forked_off_and_never_gone_on_with_goes() {
+fn an_unused_fork_is_discarded() {
     let mut history = with_steps(20);
     let branch = history.branch().id();
     for place in [15, 12, 10] {
@@ -81,88 +81,95 @@ fn a_branch_is_a_whole_run() {
     let run = history.branch().run();
     let acts = [Act { after: 10, at: history.branch().seek(10).now(), command: crash(3) }];
     assert_eq!((&run.acts[..], run.moments), (&acts[..], 11));
-    let mut other = History::new(Settings::default()).expect("the defaults are right");
-    other.open(&run, None, Vec::new()).expect("a run can be carried out again");
+    let mut other = History::new(Settings::default()).expect("the default settings are valid");
+    other.open(&run, None, Vec::new()).expect("a recorded run replays");
     assert_eq!(other.branch().tip(), history.branch().tip());
     assert_eq!(marks(other.branch()), marks(history.branch()));
     assert_eq!(marks(other.branch()).last(), Some(&(11, MarkKind::Crashed(s(3)))));
 }
 
 #[test]
-fn a_branch_can_be_named_taken_out_and_put_back() {
+fn a_branch_can_be_renamed_deleted_and_restored() {
     let mut history = with_steps(10);
     let old = history.branch().id();
     act(&mut history, 5, &crash(1));
     history.rename(old, Some("before".into()));
     assert_eq!(history.branches()[0].name(), Some("before"));
-    assert!(history.delete(history.branch().id()).is_none(), "the one that is looked at stays");
-    let deleted = history.delete(old).expect("it is there");
+    assert!(
+        history.delete(history.branch().id()).is_none(),
+        "the current branch cannot be deleted"
+    );
+    let deleted = history.delete(old).expect("the branch exists");
     assert!(history.get(old).is_none() && !history.look_at(old));
     history.restore(deleted);
     assert!(history.look_at(old));
     assert_eq!(history.branch().len(), 10);
 }
 
-/// Only so many branches keep their keyframes; the others take longer, and lose nothing.
+/// Dropping keyframes makes seeking slower but does not change its results.
 #[test]
-fn branches_that_sleep_wake_up() {
+fn dropped_keyframes_are_rebuilt() {
     let mut history = with_steps(400);
     let (old, seen) = (history.branch().id(), history.branch().seek(390));
     let known = marks(history.branch());
     for _ in 0..=MAX_AWAKE {
-        history.start_over(Settings::default(), &[]).expect("the defaults are right");
+        history.start_over(Settings::default(), &[]).expect("the default settings are valid");
         act(&mut history, 0, &Command::Step);
     }
-    let asleep = history.get(old).expect("it is kept");
-    assert_eq!((asleep.seek(390), marks(asleep)), (seen.clone(), known.clone()));
+    let without_keyframes = history.get(old).expect("the branch still exists");
+    assert_eq!(
+        (without_keyframes.seek(390), marks(without_keyframes)),
+        (seen.clone(), known.clone())
+    );
     assert!(history.look_at(old));
     assert_eq!((history.branch().seek(390), marks(history.branch())), (seen, known));
     assert_eq!(history.branch().len(), 400);
 }
 
 #[test]
-fn where_there_are_too_many_branches_the_oldest_without_a_name_or_a_bookmark_goes() {
+fn eviction_spares_named_and_bookmarked_branches() {
     let mut history = with_steps(3);
     let named = history.branch().id();
     history.rename(named, Some("kept".into()));
-    history.start_over(Settings::default(), &[]).expect("the defaults are right");
+    history.start_over(Settings::default(), &[]).expect("the default settings are valid");
     let marked = history.branch().id();
     let bookmark = Bookmark { place: 0, at: 0, name: "here".into() };
     assert!(history.bookmark(marked, 0, Some(bookmark)).is_some());
     for _ in 0..2 * MAX_BRANCHES {
-        history.start_over(Settings::default(), &[]).expect("the defaults are right");
+        history.start_over(Settings::default(), &[]).expect("the default settings are valid");
     }
     assert_eq!(history.branches().len(), MAX_BRANCHES);
     assert!([named, marked].iter().all(|&id| history.get(id).is_some()));
 }
 
 #[test]
-fn the_branch_that_begins_stays_even_if_all_others_have_names() {
+fn a_new_branch_survives_even_if_all_others_are_named() {
     let mut history = with_steps(3);
     for number in 0..2 * MAX_BRANCHES {
         history.rename(history.branch().id(), Some(number.to_string().into()));
         let before = history.branch().id();
-        history.start_over(Settings::default(), &[]).expect("the defaults are right");
+        history.start_over(Settings::default(), &[]).expect("the default settings are valid");
         assert!(history.branch().id() > before);
     }
     assert_eq!(history.branches().len(), MAX_BRANCHES);
 }
 
-/// Also where many come at once, only so many have keyframes.
+/// The limit on branches with keyframes also holds when many are imported at once.
 #[test]
-fn branches_that_are_taken_in_sleep() {
+fn imported_branches_drop_their_keyframes() {
     let run = with_steps(300).branch().run();
     let kept = |id| {
-        History::of_kept((BranchId(id), None), &run, None, Vec::new()).expect("it was carried out")
+        History::of_kept((BranchId(id), None), &run, None, Vec::new())
+            .expect("a recorded run replays")
     };
     let mut history = kept(1);
     (2..20).for_each(|id| history.take_in(&kept(id)));
-    let awake = history.branches().iter().filter(|branch| branch.has_keyframes()).count();
-    assert_eq!((history.branches().len(), awake), (19, MAX_AWAKE));
+    let with_keyframes = history.branches().iter().filter(|branch| branch.has_keyframes()).count();
+    assert_eq!((history.branches().len(), with_keyframes), (19, MAX_AWAKE));
 }
 
 #[test]
-fn places_can_be_named() {
+fn bookmarks_can_be_set_replaced_and_removed() {
     let mut history = with_steps(10);
     let bookmark = |place: u64, name: &str| Bookmark { place, at: place, name: name.into() };
     let put = |history: &mut History, place: u64, name: Option<&str>| {
@@ -175,7 +182,11 @@ fn places_can_be_named() {
     assert_eq!(put(&mut history, 7, Some("again")), Some(Some("seven".to_owned())));
     assert_eq!(history.branch().bookmarks(), [bookmark(3, "three"), bookmark(7, "again")]);
     act(&mut history, 5, &crash(1));
-    assert_eq!(history.branch().bookmarks(), [bookmark(3, "three")], "those that are shared");
+    assert_eq!(
+        history.branch().bookmarks(),
+        [bookmark(3, "three")],
+        "a fork inherits earlier bookmarks"
+    );
     assert_eq!(put(&mut history, 3, None), Some(Some("three".to_owned())));
     assert_eq!(history.branch().bookmarks(), []);
     assert!((0..MAX_BOOKMARKS as u64).all(|at| put(&mut history, at, Some("x")) == Some(None)));
@@ -212,12 +223,13 @@ fn events_of_a_server_are_found_in_both_directions() {
 }
 
 #[test]
-fn sheets_that_servers_start_from_are_part_of_the_beginning() {
-    let sheet = |term| Persistent { current_term: term, log: Log::default(), ..Default::default() };
-    let boots = [Command::Boot(s(1), sheet(7)), Command::Boot(s(2), sheet(5))];
-    let mut history = History::new(Settings::default()).expect("the defaults are right");
-    history.start_over(Settings::default(), &boots).expect("the sheets are right");
-    act(&mut history, 0, &Command::Boot(s(3), sheet(2)));
+fn boot_commands_are_part_of_the_initial_state() {
+    let persistent =
+        |term| Persistent { current_term: term, log: Log::default(), ..Default::default() };
+    let boots = [Command::Boot(s(1), persistent(7)), Command::Boot(s(2), persistent(5))];
+    let mut history = History::new(Settings::default()).expect("the default settings are valid");
+    history.start_over(Settings::default(), &boots).expect("the initial states are valid");
+    act(&mut history, 0, &Command::Boot(s(3), persistent(2)));
     assert_eq!(history.branch().len(), 0);
     act(&mut history, 0, &crash(1));
     let run = history.branch().run();
@@ -229,11 +241,11 @@ fn sheets_that_servers_start_from_are_part_of_the_beginning() {
 }
 
 #[test]
-fn a_future_from_the_very_beginning_keeps_the_sheets() {
-    let sheet = Persistent { current_term: 7, log: Log::default(), ..Default::default() };
-    let mut history = History::new(Settings::default()).expect("the defaults are right");
-    let boots = [Command::Boot(s(1), sheet)];
-    history.start_over(Settings::default(), &boots).expect("the sheet is right");
+fn a_fork_at_the_start_keeps_the_boot_commands() {
+    let persistent = Persistent { current_term: 7, log: Log::default(), ..Default::default() };
+    let mut history = History::new(Settings::default()).expect("the default settings are valid");
+    let boots = [Command::Boot(s(1), persistent)];
+    history.start_over(Settings::default(), &boots).expect("the initial state is valid");
     act(&mut history, 0, &crash(1));
     act(&mut history, 0, &crash(2));
     assert_eq!(history.branches().len(), 3);
@@ -242,7 +254,7 @@ fn a_future_from_the_very_beginning_keeps_the_sheets() {
 }
 
 #[test]
-fn a_run_that_can_not_be_says_where() {
+fn an_invalid_run_reports_the_failing_act_or_moment() {
     let settings = Settings::default();
     let act = |after, at, command| Act { after, at, command };
     let play = |acts: Vec<Act>, moments| {
@@ -259,7 +271,7 @@ fn a_run_that_can_not_be_says_where() {
     let backward = vec![act(1, 0, crash(1)), act(0, 0, crash(2))];
     assert!(matches!(play(backward, 5), Some(RunError::Act(1, _) | RunError::OutOfOrder(2))));
     let steps = vec![act(0, 0, Command::Step)];
-    assert_eq!(play(steps, 5), Some(RunError::OutOfOrder(1)), "steps come by themselves");
+    assert_eq!(play(steps, 5), Some(RunError::OutOfOrder(1)), "a step is not an act");
     let all_crash = (0..5).map(|nth| act(nth, 0, crash(nth as usize + 1))).collect();
     assert_eq!(play(all_crash, 6), Some(RunError::Moment(6, Refusal::NothingCanHappen)));
     let many = vec![act(0, 0, Command::Hold); MAX_ACTS + 1];
@@ -270,7 +282,7 @@ fn a_run_that_can_not_be_says_where() {
     assert!(matches!(none, Err(RunError::Settings(_))));
 }
 
-/// Without keyframes each would take a run; with them it takes a chapter.
+/// The count starts from the nearest keyframe, so this checks places in several segments.
 #[test]
 fn heartbeats_are_counted_up_to_every_place() {
     let is_heartbeat = |event: &Event| {
@@ -291,7 +303,7 @@ fn heartbeats_are_counted_up_to_every_place() {
 }
 
 #[test]
-fn refusals_have_marks() {
+fn rejections_have_marks() {
     let mut history = with_steps(0);
     let mut act = |command: &Command| {
         let end = history.branch().len();
