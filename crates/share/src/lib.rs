@@ -1,34 +1,41 @@
-//! A run that goes from one to another: as a link, as a file, as a script, and as what a browser
-//! keeps until the page is opened again.
+//! Saves and opens runs as links, files, scripts and browser storage.
 //!
-//! All of them hold what makes a [`Run`](cluster::history::Run) and nothing that comes of it. What is read may come from
-//! a stranger: it gives a value or an error in a sentence, in bounded time and memory. The forms
-//! have versions, and what one version has written it reads for ever, so that nothing in them goes
-//! by the order of a type or by a default that may change: see `settings::base`.
+//! Every format holds the inputs of a [`Run`](cluster::history::Run), not its events, so opening a
+//! run replays it. A replay depends on the simulator's rules, which a later release may correct.
+//! Saved runs therefore record the [`RULES_VERSION`] and an [`outcome_checksum`], and the `open`
+//! functions return a [`ReplayWarning`] if the replay may differ from the recording.
 //!
-//! - [`link`]: in the fragment of the page's address, as short as can be.
-//! - [`mod@file`]: JSON that a person can read and write, described in `docs/run-format.md`.
-//! - [`lines`]: line by line, for pages that follow a run while it grows.
-//! - [`to_script`]: in the words of the script language.
-//! - [`store`]: several runs that belong together, for the browser's memory.
+//! - [`link`]: a compact encoding for the fragment of the page's URL.
+//! - [`mod@file`]: human-readable JSON, described in `docs/run-format.md`.
+//! - [`store`]: all branches of a session, for browser storage.
+//! - [`lines`]: one line per act, for streaming a run to a room.
+//! - [`to_script`]: the script language.
+//!
+//! All input is untrusted. A reader returns a value or a translatable error, in bounded time and
+//! memory. Every format is versioned and old versions stay readable, so no encoding depends on the
+//! order of an enum or on a default that may change. `docs/compatibility.md` lists the versions.
+//!
+//! ```
+//! let json = r#"{"format": "raft-workshop-run", "version": 1, "settings": {"servers": 3},
+//!     "acts": [{"after": 0, "at_us": 0, "do": "crash S2"}], "events": 20}"#;
+//! let opened = share::file::open(json.as_bytes()).unwrap();
+//! assert_eq!(opened.warning, None);
+//!
+//! let fragment = share::link::to_fragment(&opened.saved).unwrap();
+//! assert_eq!(share::link::open(&fragment), Ok(opened));
+//! ```
 
-mod act;
-mod bytes;
-mod compact;
+mod codec;
+mod export;
 pub mod file;
 pub mod lines;
 pub mod link;
-mod note;
-mod parts;
-mod reading;
+mod replay;
 mod saved;
-mod script;
-mod seats;
-mod settings;
-mod start;
 pub mod store;
-mod try_out;
-mod words;
 
+pub use export::to_script;
+pub use replay::{
+    Cause, Fidelity, Opened, RULES_VERSION, ReplayWarning, SkippedCommand, outcome_checksum,
+};
 pub use saved::{MAX_NAME_BYTES, Saved, Shown, View};
-pub use script::to_script;

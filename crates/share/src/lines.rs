@@ -1,70 +1,75 @@
-//! A run as lines of text, for pages that follow it while it grows: how it begins, and a line an act.
+//! The line format in which a room streams a growing run: a header, then one line per act.
+//!
+//! The format is part of room protocol 1. It has no rules version, because the room sends its own
+//! checksum with every update.
 
 use cluster::history::{Act, Run};
 use cluster::{Command, Mode, Settings};
 use script::Sentence;
 use text::key;
 
-use super::link::{LinkError, from_fragment, to_fragment};
-use super::saved::{Saved, Shown, View};
-use super::settings::settings_after;
-use super::words;
+use crate::codec::script_line;
+use crate::codec::settings::settings_after;
+use crate::link::{LinkError, from_fragment, to_unstamped_fragment};
+use crate::saved::{Saved, Shown, View};
 
-/// Parts the lines of an act that takes several: those of an act that sets several things, which have no
-/// such sign in them.
-const NEXT: &str = "; ";
+/// The separator between the `set` lines of an act that changes several settings. No `set` line
+/// contains it.
+const SEPARATOR: &str = "; ";
 
-/// How a run begins: a link to it in which nothing has been done yet.
+/// Returns the header of a run: a link fragment with its settings and starting state.
 ///
 /// # Errors
-/// If the link would be too long.
+/// Fails if the link would be too long.
 pub fn write_beginning(run: &Run) -> Result<String, LinkError> {
     let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::default() };
-    to_fragment(&Saved { run: run.unplayed(), shown, bookmarks: Vec::new(), name: None })
+    to_unstamped_fragment(&Saved { run: run.unplayed(), shown, bookmarks: Vec::new(), name: None })
 }
 
-/// The run that begins so, in which nothing has been done yet.
+/// Returns the empty run that a header describes.
 ///
 /// # Errors
-/// If the link is invalid.
+/// Fails if the header is not a valid link.
 pub fn read_beginning(text: &str) -> Result<Run, LinkError> {
     Ok(from_fragment(text)?.run.unplayed())
 }
 
-/// Writes and reads acts, one behind the other: what some of them say depends on the settings that
-/// those before them have left.
+/// An encoder and decoder for a sequence of acts. It tracks the settings, because a `set` line only
+/// holds what changed.
 #[derive(Clone, Debug)]
 pub struct ActLines {
     settings: Settings,
 }
 
 impl ActLines {
-    /// Goes on behind these acts of a run that began with these settings.
+    /// Continues after `acts` in a run whose initial settings are `settings`.
     #[must_use]
     pub fn behind(settings: Settings, acts: &[Act]) -> Self {
         let settings = acts.iter().fold(settings, |it, act| settings_after(it, &act.command));
         Self { settings }
     }
 
-    /// The next act as a line: how many moments came before it, the virtual time in microseconds, and
-    /// what was done. `None` where the script language has no words for it.
+    /// Returns the next act as a line: the number of moments before it, its virtual time in
+    /// microseconds, and its command. Returns `None` if the script language cannot express the
+    /// command.
     pub fn write(&mut self, act: &Act) -> Option<String> {
-        let done = self.write_command(&act.command)?;
+        let command = self.write_command(&act.command)?;
         self.settings = settings_after(self.settings, &act.command);
-        Some(format!("{} {} {done}", act.after, act.at))
+        Some(format!("{} {} {command}", act.after, act.at))
     }
 
-    /// A command that could come next, in words. `None` where there are none for it.
+    /// Returns the text of a possible next command, or `None` if the script language cannot express
+    /// it.
     #[must_use]
     pub fn write_command(&self, command: &Command) -> Option<String> {
-        let lines = words::to_lines(command, &self.settings)?;
-        Some(lines.iter().map(ToString::to_string).collect::<Vec<_>>().join(NEXT))
+        let lines = script_line::to_lines(command, &self.settings)?;
+        Some(lines.iter().map(ToString::to_string).collect::<Vec<_>>().join(SEPARATOR))
     }
 
-    /// The act in the next line.
+    /// Parses the next line into an act.
     ///
     /// # Errors
-    /// If the line is not a valid act.
+    /// Fails if the line is not a valid act.
     pub fn read(&mut self, line: &str) -> Result<Act, Sentence> {
         let no_act = || Sentence::of(key!("error-no-command"));
         let mut parts = line.splitn(3, ' ');
@@ -75,12 +80,13 @@ impl ActLines {
         Ok(Act { after, at, command })
     }
 
-    /// The command in these words, if it came next.
+    /// Parses the text of a possible next command.
     ///
     /// # Errors
-    /// If the words are not a valid command.
+    /// Fails if the text is not a valid command.
     pub fn read_command(&self, text: &str) -> Result<Command, Sentence> {
-        let lines = if text.starts_with("set ") { text.split(NEXT).collect() } else { vec![text] };
-        words::from_lines(lines.into_iter(), &self.settings)
+        let lines =
+            if text.starts_with("set ") { text.split(SEPARATOR).collect() } else { vec![text] };
+        script_line::from_lines(lines.into_iter(), &self.settings)
     }
 }

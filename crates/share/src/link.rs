@@ -1,66 +1,71 @@
-//! A run as a link: `#r1.` and letters, to stand behind the page's address.
+//! Share links: a run encoded in the fragment of the page's URL.
 //!
-//! `r1` is the form and its version; a run that goes on from a moment of another one has `r2`, and says
-//! behind its settings how it begins. The letters are base64url without padding: the number of
-//! bytes that follow, the run, what was to be seen, the bookmarks and the name as in `compact`, and a
-//! CRC-32 over everything from the `r` on. It finds what a messenger does to a link; it is no
-//! protection against somebody who writes one.
+//! A fragment is `#r`, the format version, a dot and unpadded base64url. The encoded bytes are the
+//! length of the body, the body, and a CRC-32 of everything from the `r` on. The CRC detects a link
+//! that was damaged in transit; it does not protect against a crafted one.
+//!
+//! The body holds the run, its display state, its bookmarks and its name. Version 2 added the
+//! starting state. Version 3 appends the rules version and the outcome checksum.
 
 #[cfg(feature = "english")]
 use std::fmt;
 
-use cluster::history::RunError;
+use cluster::Cluster;
+use cluster::history::{Run, RunError};
 use script::Sentence;
 use text::key;
 
-use super::bytes::{ByteReader, ByteWriter, Damage, seal, unseal};
-use super::compact::{self, Starts};
-use super::saved::Saved;
-use super::try_out::{Rejection, try_out};
+use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
+use crate::codec::run::{self as codec, Starts};
+use crate::replay::{self, Opened, Rejection, Stamp};
+use crate::saved::Saved;
 
-/// The letter and the version of the form.
+/// The letter that identifies a link, and the current format version.
 const KIND: char = 'r';
-const VERSION: u64 = 2;
+const VERSION: u64 = 3;
 
-/// The last version that had no runs but those with a fresh cluster. They still have it, so that who
-/// gets a link can open it with an older page.
+/// The last version without a rules version and an outcome checksum.
+const UNSTAMPED: u64 = 2;
+
+/// The last version without a starting state.
 const FRESH_ONLY: u64 = 1;
 
-/// The most characters of a link's fragment.
+/// The maximum length of a fragment.
 pub const MAX_LINK_CHARS: usize = 32_000;
 
-/// The most moments of a run in a link: who clicks on it waits until they are carried out.
+/// The maximum number of moments in a linked run. The page replays them all before it shows
+/// anything.
 pub const MAX_LINK_MOMENTS: u64 = 200_000;
 
-/// The most work, counted in events, that the run in a link can make. An event counts for more
-/// where it keeps much in memory.
+/// The maximum work of replaying a linked run, measured in events. Events that hold a lot of memory
+/// count as several.
 pub const MAX_LINK_WORK: usize = 2_000_000;
 
-/// Why there is no link, or why one can't be opened.
+/// The reason why a link cannot be created or opened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkError {
-    /// The address has a fragment that is no run.
+    /// The fragment is not a link to a run.
     NotALink,
-    /// It has a version that is not known here.
+    /// The format version is newer than this release supports.
     FromTheFuture(u64),
     /// The end of the link is missing.
     Cut,
-    /// Its checksum is wrong, or it has values that are impossible.
+    /// The checksum is wrong, or the link contains invalid values.
     Altered,
-    /// It has more than [`MAX_LINK_CHARS`].
+    /// The link is longer than [`MAX_LINK_CHARS`].
     TooLong,
     /// The run has more than [`MAX_LINK_MOMENTS`].
     TooManyMoments,
-    /// The run makes more than [`MAX_LINK_WORK`].
+    /// Replaying the run takes more than [`MAX_LINK_WORK`].
     TooMuchWork,
-    /// An act or a setting of the run is refused.
+    /// The run cannot be replayed.
     Run(RunError),
-    /// An act, counted from 1, that there is no way to tell.
+    /// This act, counted from 1, has no encoding.
     Unsayable(usize),
 }
 
 impl LinkError {
-    /// The error as a translatable sentence.
+    /// Returns the error as a translatable sentence.
     #[must_use]
     pub fn sentence(self) -> Sentence {
         match self {
@@ -99,72 +104,105 @@ impl fmt::Display for LinkError {
 impl std::error::Error for LinkError {}
 
 impl From<Rejection> for LinkError {
-    fn from(unfit: Rejection) -> Self {
-        match unfit {
+    fn from(rejection: Rejection) -> Self {
+        match rejection {
             Rejection::Run(error) => Self::Run(error),
             Rejection::TooMuchWork => Self::TooMuchWork,
         }
     }
 }
 
-impl From<Damage> for LinkError {
-    fn from(damage: Damage) -> Self {
-        match damage {
-            Damage::Foreign => Self::NotALink,
-            Damage::Version(version) => Self::FromTheFuture(version),
-            Damage::Cut => Self::Cut,
-            Damage::Altered => Self::Altered,
+impl From<FrameError> for LinkError {
+    fn from(error: FrameError) -> Self {
+        match error {
+            FrameError::WrongKind => Self::NotALink,
+            FrameError::Version(version) => Self::FromTheFuture(version),
+            FrameError::Cut => Self::Cut,
+            FrameError::Altered => Self::Altered,
         }
     }
 }
 
-/// The fragment of a link, `#` included.
+/// Encodes a run as a URL fragment, including the `#`.
 ///
 /// # Errors
-/// The limit that the run is over, or the act for which links have no form.
+/// Fails if the run exceeds a limit, cannot be replayed, or has an act that links cannot encode.
 pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
-    check(saved)?;
-    let version = if saved.run.start.is_some() { VERSION } else { FRESH_ONLY };
+    let end = validate(&saved.run)?;
+    encode(saved, VERSION, Some(&end))
+}
+
+/// Encodes a run in the oldest version that can hold it, without a rules version. Room protocol 1
+/// requires this.
+pub(crate) fn to_unstamped_fragment(saved: &Saved) -> Result<String, LinkError> {
+    validate(&saved.run)?;
+    encode(saved, if saved.run.start.is_some() { UNSTAMPED } else { FRESH_ONLY }, None)
+}
+
+fn encode(saved: &Saved, version: u64, end: Option<&Cluster>) -> Result<String, LinkError> {
     let mut out = ByteWriter::default();
-    compact::write_run(&mut out, &saved.run, starts(version)).map_err(LinkError::Unsayable)?;
-    compact::write_shown(&mut out, &saved.shown);
-    compact::write_bookmarks(&mut out, &saved.bookmarks);
-    compact::write_name(&mut out, saved.name.as_deref());
-    let fragment = format!("#{}", seal(KIND, version, &out.into_bytes()));
+    codec::write_run(&mut out, &saved.run, starts(version)).map_err(LinkError::Unsayable)?;
+    codec::write_shown(&mut out, &saved.shown);
+    codec::write_bookmarks(&mut out, &saved.bookmarks);
+    codec::write_name(&mut out, saved.name.as_deref());
+    if version > UNSTAMPED {
+        Stamp::write(&mut out, end);
+    }
+    let fragment = format!("#{}", encode_frame(KIND, version, &out.into_bytes()));
     if fragment.len() > MAX_LINK_CHARS { Err(LinkError::TooLong) } else { Ok(fragment) }
 }
 
-/// Reads the saved run in a URL fragment, with or without the leading `#`.
+/// Opens the run in a URL fragment, with or without the leading `#`, and checks its replay against
+/// the recording. Show [`Opened::warning`] to the user.
 ///
 /// # Errors
-/// If the link is damaged or unreadable, exceeds a limit, or holds a run that can't be carried out.
-pub fn from_fragment(fragment: &str) -> Result<Saved, LinkError> {
+/// Fails if the link is damaged, exceeds a limit, or holds a run that no release could have
+/// recorded.
+pub fn open(fragment: &str) -> Result<Opened, LinkError> {
     let fragment = fragment.trim();
     if fragment.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
     }
-    let (version, body) = unseal(KIND, VERSION, fragment.strip_prefix('#').unwrap_or(fragment))?;
-    let saved = read(version, &mut ByteReader::new(&body)).ok_or(LinkError::Altered)?;
-    check(&saved)?;
-    Ok(saved)
+    let frame = fragment.strip_prefix('#').unwrap_or(fragment);
+    let (version, body) = decode_frame(KIND, VERSION, frame)?;
+    let (saved, stamp) = read(version, &mut ByteReader::new(&body)).ok_or(LinkError::Altered)?;
+    check_length(&saved.run)?;
+    Ok(replay::open(saved, stamp, MAX_LINK_WORK)?)
+}
+
+/// Works like [`open`], but discards the warning.
+///
+/// # Errors
+/// Fails where [`open`] does, and also if a command would have to be skipped.
+pub fn from_fragment(fragment: &str) -> Result<Saved, LinkError> {
+    open(fragment)?.into_complete().map_err(LinkError::Run)
 }
 
 fn starts(version: u64) -> Starts {
-    if version <= FRESH_ONLY { Starts::Fresh } else { Starts::Stated }
+    if version <= FRESH_ONLY { Starts::Fresh } else { Starts::Optional }
 }
 
-fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<Saved> {
-    let run = compact::read_run(bytes, starts(version))?;
-    let shown = compact::read_shown(bytes, run.moments)?;
-    let bookmarks = compact::read_bookmarks(bytes, run.moments)?;
-    let name = compact::read_name(bytes)?.map(Into::into);
+fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
+    let run = codec::read_run(bytes, starts(version))?;
+    let shown = codec::read_shown(bytes, run.moments)?;
+    let bookmarks = codec::read_bookmarks(bytes, run.moments)?;
+    let name = codec::read_name(bytes)?.map(Into::into);
+    let stamp = match version {
+        // Rules versions 1 and 2 both wrote `r1`.
+        FRESH_ONLY => Stamp::UNKNOWN,
+        UNSTAMPED => Stamp::RULES_2,
+        _ => Stamp::read(bytes)?,
+    };
     bytes.end()?;
-    Some(Saved { run, shown, bookmarks, name })
+    Some((Saved { run, shown, bookmarks, name }, stamp))
 }
 
-fn check(saved: &Saved) -> Result<(), LinkError> {
-    if saved.run.moments > MAX_LINK_MOMENTS {
-        return Err(LinkError::TooManyMoments);
-    }
-    Ok(try_out(&saved.run, MAX_LINK_WORK)?)
+fn check_length(run: &Run) -> Result<(), LinkError> {
+    if run.moments > MAX_LINK_MOMENTS { Err(LinkError::TooManyMoments) } else { Ok(()) }
+}
+
+/// Checks that a link to the run would open, and returns the final cluster.
+fn validate(run: &Run) -> Result<Cluster, LinkError> {
+    check_length(run)?;
+    Ok(replay::play(run, MAX_LINK_WORK)?)
 }

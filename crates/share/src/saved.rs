@@ -6,31 +6,33 @@ use cluster::Mode;
 use cluster::history::{Bookmark, Run};
 use raft::Micros;
 
-/// The most bytes of a name; what is longer is written without its end.
+/// The maximum length of a name, in bytes. Longer names are truncated when saved.
 pub const MAX_NAME_BYTES: usize = 200;
 
-/// A run, with the moment that was shown and its bookmarks.
+/// A run with its display state, bookmarks and name.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Saved {
     /// The run.
     pub run: Run,
     /// The moment and the view that were shown.
     pub shown: Shown,
-    /// The places with a name, in their order.
+    /// The bookmarks, sorted by place.
     pub bookmarks: Vec<Bookmark>,
-    /// The name that the run was given.
+    /// The name given by the user.
     pub name: Option<Rc<str>>,
 }
 
-/// The display state of a run: the place shown, and how. The time is not checked against the place:
-/// the code that shows it lets no moment pass on the way there.
+/// The position and view in which a run was shown.
+///
+/// The time need not be consistent with the place. The page goes to the place and then advances the
+/// clock only as far as it can without another moment happening.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Shown {
-    /// How many moments had been; at most as many as there are.
+    /// The number of moments that had happened, at most the length of the run.
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
-    /// Whether the clock ran.
+    /// Whether the clock was running or paused.
     pub mode: Mode,
     /// The view in which the cluster was shown.
     pub view: View,
@@ -39,20 +41,20 @@ pub struct Shown {
 /// A view of the cluster on the page.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum View {
-    /// Sheets round a table, and notes between them.
+    /// The stage: server cards with messages between them.
     #[default]
     Table,
-    /// A line a server, and arrows between them.
+    /// A sequence diagram: a line per server and an arrow per message.
     Diagram,
-    /// The logs, one below the other.
+    /// The servers' logs, aligned by index.
     Logs,
 }
 
 impl View {
-    /// All of them. In links they are told by their place here, which never changes.
+    /// All views. Links identify a view by its position here, so the order must never change.
     pub const ALL: [Self; 3] = [Self::Table, Self::Diagram, Self::Logs];
 
-    /// The name that files use.
+    /// Returns the view's name in run files.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -63,8 +65,8 @@ impl View {
     }
 }
 
-/// The beginning of a name, if all of it is too long.
-pub(super) fn short(name: &str) -> String {
+/// Truncates a name to [`MAX_NAME_BYTES`], ending it with an ellipsis if it was longer.
+pub(crate) fn truncate_name(name: &str) -> String {
     const DOTS: &str = "…";
     if name.len() <= MAX_NAME_BYTES {
         return name.to_string();
@@ -73,8 +75,8 @@ pub(super) fn short(name: &str) -> String {
     name[..end].to_string() + DOTS
 }
 
-/// The bookmarks as a branch keeps them: in order, one a place.
-pub(super) fn in_order(bookmarks: Vec<Bookmark>) -> Vec<Bookmark> {
+/// Sorts bookmarks by place and keeps only the first one at each place, as a branch requires.
+pub(crate) fn sort_bookmarks(bookmarks: Vec<Bookmark>) -> Vec<Bookmark> {
     let mut ordered: Vec<Bookmark> = Vec::new();
     for bookmark in bookmarks {
         let place = ordered.binary_search_by_key(&bookmark.place, |other| other.place);

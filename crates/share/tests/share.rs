@@ -1,19 +1,30 @@
-//! A run as a link, a file, a script and what a browser keeps: what comes back is what was saved,
-//! it does the same again, and whatever strangers make of it is an error in a sentence.
+//! Tests of links, files, scripts and browser storage: runs round-trip and replay identically, data
+//! from earlier releases opens, and malformed input is rejected cleanly.
 //!
-//! The runs here are the same every time; `cargo xtask fuzz --minutes N` tries others.
+//! The random runs are the same every time. `cargo xtask fuzz --minutes N` tries other seeds.
 
 mod share {
     mod runs;
 
+    mod compatibility;
     mod doc;
     mod file;
     mod lines;
     mod link;
+    mod replay;
     mod script;
     mod start;
     mod store;
-    mod strangers;
+    mod untrusted;
 
+    use ::script::Sentence;
     use test_support::cases::cases;
+
+    /// Returns the catalog key of a sentence.
+    fn key_of(sentence: &Sentence) -> text::Key {
+        match sentence {
+            Sentence::Text(key, _) => *key,
+            other => panic!("{other:?} is not a catalog message"),
+        }
+    }
 }

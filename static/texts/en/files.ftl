@@ -1,64 +1,85 @@
-## Errors in saved runs, links and browser storage. The rules at the top of scripts.ftl apply.
+## Errors and warnings about saved runs, links and browser storage. The rules at the top of
+## scripts.ftl apply.
 
-# Why a run can't be carried out; $refusal is why something can't be done.
-run-too-long = a run has at most { $most } events
-run-too-many-acts = a run has at most { $most } acts
-run-out-of-order = act { $number } is not in its place
-run-act = act { $number }: { $refusal }
+# A run that cannot be replayed. $refusal is the reason why the cluster rejected a command.
+run-too-long = a run can have at most { $most } events
+run-too-many-acts = a run can have at most { $most } commands
+run-out-of-order = command { $number } is out of order
+run-act = command { $number }: { $refusal }
 run-moment = event { $number }: { $refusal }
-run-start = the run can't begin like this: { $why }
-start-servers = there are more or fewer servers than the settings say
+run-start = invalid starting state: { $why }
+start-servers = the number of servers does not match the settings
 start-time = a time is out of range
-start-walls = the walls of the network make no sense
-start-note = note #{ $note } can't be on this table
-start-too-many = there are too many notes or clients
-start-unsound = { $server } is in a state that no step of Raft leads to
-start-too-high = a term is at most { $term }, an index at most { $index }
-start-account = what is committed or applied is in no log
-start-violates = the property { $property } does not hold
-file-too-large = a file has at most { $most } bytes
-file-too-many-megabytes = a file has at most { $most } MB
-file-unreadable = the browser can't read it
-file-empty = the file is empty: a script, a lesson or a saved run can be opened
-file-no-text = this is no text in UTF-8: a script, a lesson or a saved run can be opened
-file-not-json = this is not JSON: { $mistake }
-file-object = this has to be an object, in braces
-file-list = this has to be a list, in brackets
-file-text = this has to be a text, in quotes
-file-number = this has to be a whole number
-file-quoted-number = this has to be a whole number, in quotes
-file-one-of = this has to be one of { $known }
-file-missing = `{ $name }` is missing
-file-most = this is at most { $most }
-file-most-items = there are at most { $most }
-file-long-name = a name has at most { $most } bytes
-file-format = this has to be `{ $format }`
-file-from-the-future = only version { $known } is known here: a file of version { $version } was made by a later version
-file-no-setting = this is no setting
-file-out-of-order = the acts are not in order, or go on after the end
-file-too-much-work = the run would take too long
-file-no-words = there are no words for this
-file-start = this has to be the letters of a starting state, as they were written
-link-not-a-link = this is no link to a run
-link-from-the-future = this link has form { $version }, but only form { $known } is known here: it was made by a later version
-link-cut = the end of this link is missing: it was cut on its way
-link-altered = this link is not as it was made: it changed on its way
-link-too-long = a link has at most { $most } characters; a longer run goes into a file
-link-too-many-moments = a link holds at most { $most } events; a longer run goes into a file
-link-too-much-work = the run would take too long to open from a link; such a run goes into a file
-link-run = this run can't be carried out: { $why }
-link-unsayable = act { $number } can't be told in a link
-store-from-the-future = what was kept has form { $version }, but only form { $known } is known here: it was written by a later version
-store-damaged = what was kept is damaged
-store-too-large = this run is too long to be kept: at most { $most } bytes are
-store-unsayable = run { $run } can't be kept: there is no way to tell act { $act }
-store-no-room = the browser has no room for it
+start-walls = the network partition is invalid
+start-note = message #{ $note } cannot be in flight in this cluster
+start-too-many = there are too many messages or clients
+start-unsound = { $server } is in a state that Raft cannot reach
+start-too-high = terms are limited to { $term } and indexes to { $index }
+start-account = a committed or applied entry is missing from every log
+start-violates = the { $property } property is violated
+
+# A run that opens but may differ from its recording. $cause is one of the first three messages, and
+# $warning is one of the messages that follow them.
+replay-earlier-rules = this run was recorded under earlier rules
+replay-later-rules = this run was recorded under the rules of a later release
+replay-modified = this run appears to have been edited after it was saved
+replay-may-differ = { $cause }, so the replay may differ from the original
+replay-differs = { $cause }, and the replay differs from the original
+replay-retimed = { $cause } and cannot be replayed exactly; all commands were kept, but their timing, the messages they select and the outcome may differ
+replay-skipped = { $cause } and cannot be replayed exactly; { $count } of its commands had to be skipped: { $commands }
+replay-stickiness-off = { $warning }; it was opened with `leader-stickiness off` to match the recording more closely
+replay-in-branch = in branch { $branch }, { $warning }
+replay-other-branches = { $warning } (other branches affected: { $count }; commands skipped in them: { $skipped })
+
+# Files. Most of these messages follow the path of a JSON value, such as `acts[3].do`.
+file-too-large = the file is larger than the limit of { $most } bytes
+file-too-many-megabytes = the file is larger than the limit of { $most } MB
+file-unreadable = the browser cannot read the file
+file-empty = the file is empty; expected a script, a lesson or a saved run
+file-no-text = the file is not UTF-8 text; expected a script, a lesson or a saved run
+file-not-json = invalid JSON: { $mistake }
+file-object = expected an object
+file-list = expected an array
+file-text = expected a string
+file-number = expected a non-negative integer
+file-quoted-number = expected a non-negative integer in quotes
+file-checksum = expected eight hexadecimal digits
+file-one-of = expected one of { $known }
+file-missing = missing field `{ $name }`
+file-most = must be at most { $most }
+file-most-items = must have at most { $most } items
+file-long-name = a name can be at most { $most } bytes long
+file-format = expected `{ $format }`
+file-from-the-future = this release reads versions up to { $known }, but the file has version { $version }; update Raft Workshop to open it
+file-no-setting = unknown setting
+file-out-of-order = the command is out of order or comes after the last event
+file-too-much-work = the run would take too long to replay
+file-no-words = this command cannot be written in the script language
+file-start = the encoded starting state is damaged or does not match the settings
+
+# Links.
+link-not-a-link = it does not contain a run
+link-from-the-future = this release reads link versions up to { $known }, but the link has version { $version }; update Raft Workshop to open it
+link-cut = the link is truncated; check that all of it was copied
+link-altered = the link is damaged; copy it again from its source
+link-too-long = a link can have at most { $most } characters; save a longer run as a file
+link-too-many-moments = a link can hold at most { $most } events; save a longer run as a file
+link-too-much-work = the run would take too long to open from a link; save it as a file
+link-run = the run cannot be replayed: { $why }
+link-unsayable = command { $number } cannot be encoded in a link
+
+# Browser storage.
+store-from-the-future = this release reads storage versions up to { $known }, but the session has version { $version }; update Raft Workshop to restore it
+store-damaged = the saved data is damaged
+store-too-large = the run exceeds the storage limit of { $most } bytes
+store-unsayable = command { $act } of branch { $run } cannot be encoded
+store-no-room = the browser's storage is full or unavailable
 store-shown-left-out = { $others ->
-    [0] the run that is shown is too long to be kept (at most { $most } bytes are); your other runs come back
-    [one] the run that is shown is too long to be kept (at most { $most } bytes are), and one more has no room; your other runs come back
-   *[other] the run that is shown is too long to be kept (at most { $most } bytes are), and { $others } more have no room; your other runs come back
+    [0] the current branch exceeds the storage limit of { $most } bytes; your other branches are saved
+    [one] the current branch exceeds the storage limit of { $most } bytes, and one more does not fit; the rest are saved
+   *[other] the current branch exceeds the storage limit of { $most } bytes, and { $others } more do not fit; the rest are saved
 }
 store-left-out = { $others ->
-    [one] there is no room for one of your other runs
-   *[other] there is no room for { $others } of your other runs
+    [one] one of your other branches does not fit in the browser's storage
+   *[other] { $others } of your other branches do not fit in the browser's storage
 }

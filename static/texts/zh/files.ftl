@@ -1,60 +1,74 @@
-## Errors in saved runs, links and browser storage.
+## Errors and warnings about saved runs, links and browser storage. See the English file for notes.
 
-# 一次运行为何不能执行；$refusal 是某个操作不能执行的原因。
-run-too-long = 一次运行最多 { $most } 个事件
-run-too-many-acts = 一次运行最多 { $most } 步操作
-run-out-of-order = 第 { $number } 步操作的顺序不对
-run-act = 第 { $number } 步操作：{ $refusal }
-run-moment = 事件 { $number }：{ $refusal }
-run-start = 运行不能这样开始：{ $why }
+run-too-long = 一次运行最多包含 { $most } 个事件
+run-too-many-acts = 一次运行最多包含 { $most } 条命令
+run-out-of-order = 第 { $number } 条命令的顺序有误
+run-act = 第 { $number } 条命令：{ $refusal }
+run-moment = 第 { $number } 个事件：{ $refusal }
+run-start = 初始状态无效：{ $why }
 start-servers = 服务器数量与设置不符
-start-time = 有时间超出范围
-start-walls = 网络的隔墙没有意义
-start-note = 纸条 #{ $note } 不可能在这张桌上
-start-too-many = 纸条或客户端太多
-start-unsound = { $server } 的状态不是 Raft 的任何一步会留下的
-start-too-high = 任期最大 { $term }，索引最大 { $index }
-start-account = 已提交或已应用的内容不在任何日志里
-start-violates = 性质 { $property } 不成立
-file-too-large = 文件最大 { $most } 字节
-file-too-many-megabytes = 文件最大 { $most } MB
-file-unreadable = 浏览器读不了它
-file-empty = 文件是空的：可以打开脚本、课程或已保存的运行
-file-no-text = 这不是 UTF-8 文本：可以打开脚本、课程或已保存的运行
-file-not-json = 这不是 JSON：{ $mistake }
-file-object = 这里应是对象，用花括号括起
-file-list = 这里应是列表，用方括号括起
-file-text = 这里应是文本，用引号括起
-file-number = 这里应是整数
-file-quoted-number = 这里应是整数，用引号括起
-file-one-of = 这里应是以下之一：{ $known }
-file-missing = 缺少 `{ $name }`
-file-most = 这里最大为 { $most }
-file-most-items = 最多 { $most } 项
-file-long-name = 名称最长 { $most } 字节
-file-format = 这里应是 `{ $format }`
-file-from-the-future = 这里只认识版本 { $known }：版本 { $version } 的文件来自更高版本
-file-no-setting = 没有这项设置
-file-out-of-order = 操作的顺序不对，或者结束之后还有操作
-file-too-much-work = 运行要花太长时间
-file-no-words = 它没有对应的写法
-file-start = 这里应是起始状态的字母，与写入时一样
-link-not-a-link = 这不是运行的链接
-link-from-the-future = 链接的格式是 { $version }，这里只认识格式 { $known }：它来自更高版本
-link-cut = 链接缺了结尾：途中被截断了
-link-altered = 链接与生成时不同：途中被改动了
-link-too-long = 链接最多 { $most } 个字符；更长的运行请保存为文件
+start-time = 时间超出范围
+start-walls = 网络分区无效
+start-note = 此集群中不可能有传输中的消息 #{ $note }
+start-too-many = 消息或客户端过多
+start-unsound = { $server } 处于 Raft 不可达的状态
+start-too-high = 任期不能超过 { $term }，索引不能超过 { $index }
+start-account = 某个已提交或已应用的条目不在任何日志中
+start-violates = 性质 { $property } 被违反
+
+replay-earlier-rules = 此运行是按旧版规则记录的
+replay-later-rules = 此运行是按更新版本的规则记录的
+replay-modified = 此运行在保存后似乎被修改过
+replay-may-differ = { $cause }，因此重放结果可能与原始运行不同
+replay-differs = { $cause }，重放结果与原始运行不同
+replay-retimed = { $cause }，无法精确重放；所有命令均已保留，但执行时间、所选消息和结果可能不同
+replay-skipped = { $cause }，无法精确重放；已跳过 { $count } 条命令：{ $commands }
+replay-stickiness-off = { $warning }；为了更接近原始记录，已使用 `leader-stickiness off` 打开
+replay-in-branch = 分支 { $branch }：{ $warning }
+replay-other-branches = { $warning }（另有 { $count } 个分支受影响，其中共跳过 { $skipped } 条命令）
+
+file-too-large = 文件超过 { $most } 字节的上限
+file-too-many-megabytes = 文件超过 { $most } MB 的上限
+file-unreadable = 浏览器无法读取该文件
+file-empty = 文件为空；应为脚本、课程或已保存的运行
+file-no-text = 文件不是 UTF-8 文本；应为脚本、课程或已保存的运行
+file-not-json = JSON 无效：{ $mistake }
+file-object = 应为对象
+file-list = 应为数组
+file-text = 应为字符串
+file-number = 应为非负整数
+file-quoted-number = 应为带引号的非负整数
+file-checksum = 应为八位十六进制数
+file-one-of = 应为以下值之一：{ $known }
+file-missing = 缺少字段 `{ $name }`
+file-most = 不能大于 { $most }
+file-most-items = 不能超过 { $most } 项
+file-long-name = 名称不能超过 { $most } 字节
+file-format = 应为 `{ $format }`
+file-from-the-future = 当前最高支持格式版本 { $known }，而该文件的版本为 { $version }；请升级 Raft Workshop 后再打开
+file-no-setting = 未知的设置
+file-out-of-order = 命令顺序有误，或位于最后一个事件之后
+file-too-much-work = 重放此运行耗时过长
+file-no-words = 此命令无法用脚本语言表示
+file-start = 编码的初始状态已损坏或与设置不符
+
+link-not-a-link = 链接中不包含运行
+link-from-the-future = 当前最高支持格式版本 { $known }，而该链接的版本为 { $version }；请升级 Raft Workshop 后再打开
+link-cut = 链接被截断；请确认已完整复制
+link-altered = 链接已损坏；请从来源处重新复制
+link-too-long = 链接最多包含 { $most } 个字符；更长的运行请保存为文件
 link-too-many-moments = 链接最多容纳 { $most } 个事件；更长的运行请保存为文件
-link-too-much-work = 从链接打开这次运行要花太长时间；请保存为文件
-link-run = 这次运行不能执行：{ $why }
-link-unsayable = 第 { $number } 步操作无法写进链接
-store-from-the-future = 保存内容的格式是 { $version }，这里只认识格式 { $known }：它由更高版本写入
-store-damaged = 保存的内容已损坏
-store-too-large = 这次运行太长，无法保存：最多 { $most } 字节
-store-unsayable = 运行 { $run } 无法保存：第 { $act } 步操作没有对应的写法
-store-no-room = 浏览器没有空间存放它
+link-too-much-work = 通过链接打开此运行耗时过长；请保存为文件
+link-run = 无法重放此运行：{ $why }
+link-unsayable = 第 { $number } 条命令无法编码到链接中
+
+store-from-the-future = 当前最高支持格式版本 { $known }，而该会话的版本为 { $version }；请升级 Raft Workshop 后再恢复
+store-damaged = 保存的数据已损坏
+store-too-large = 此运行超过 { $most } 字节的存储上限
+store-unsayable = 分支 { $run } 的第 { $act } 条命令无法编码
+store-no-room = 浏览器存储已满或不可用
 store-shown-left-out = { $others ->
-    [0] 当前显示的运行太长，无法保存（最多 { $most } 字节）；其他运行会回来
-   *[other] 当前显示的运行太长，无法保存（最多 { $most } 字节），另有 { $others } 次运行也放不下；其余的会回来
+    [0] 当前分支超过 { $most } 字节的存储上限；其他分支已保存
+   *[other] 当前分支超过 { $most } 字节的存储上限，另有 { $others } 个分支因空间不足未保存；其余分支已保存
 }
-store-left-out = 其他运行中有 { $others } 次放不下
+store-left-out = 浏览器存储空间不足，另有 { $others } 个分支未保存

@@ -1,10 +1,10 @@
-//! The page about the format of files is true.
+//! Checks `docs/run-format.md` against the implementation.
 
-use cluster::Settings;
-use cluster::history::{MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS};
+use cluster::history::{Act, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS};
+use cluster::{Command, Settings};
 use raft::ServerSet;
 use serde_json::Value;
-use share::file::{MAX_FILE_BYTES, from_json, to_json};
+use share::file::{MAX_FILE_BYTES, from_json, open, to_json};
 use share::link::{MAX_LINK_CHARS, MAX_LINK_MOMENTS};
 use share::{MAX_NAME_BYTES, Saved};
 use test_support::s;
@@ -16,9 +16,9 @@ fn examples() -> impl Iterator<Item = &'static str> {
     blocks.map(|block| block.split("```").next().unwrap_or_default())
 }
 
-/// The first cells of the table under this heading, each with the next ones.
+/// Returns the cells of each row of the table under a heading.
 fn rows(heading: &str) -> Vec<Vec<&'static str>> {
-    let section = PAGE.split(heading).nth(1).expect("there is such a heading");
+    let section = PAGE.split(heading).nth(1).expect("the heading exists");
     let section = section.split("\n#").next().unwrap_or_default();
     let rows = section.lines().filter(|line| line.starts_with("| `"));
     rows.map(|row| {
@@ -47,31 +47,36 @@ fn sorted(mut names: Vec<String>) -> Vec<String> {
 }
 
 fn example() -> Saved {
-    from_json(examples().next().expect("there is an example").as_bytes()).expect("it can be opened")
+    from_json(examples().next().expect("there is an example").as_bytes())
+        .expect("the example opens")
 }
 
 #[test]
-fn every_example_opens_and_comes_back() {
+fn every_example_opens_and_round_trips() {
     assert!(examples().count() > 0);
     for example in examples() {
-        let saved = from_json(example.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
-        let again = to_json(&saved).expect("what was opened can be saved");
+        let opened = open(example.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
+        assert_eq!(opened.warning, None);
+        let saved = opened.saved;
+        let again = to_json(&saved).expect("an opened run can be saved");
         assert_eq!(from_json(again.as_bytes()), Ok(saved));
     }
 }
 
 #[test]
-fn every_field_that_is_written_is_described_and_no_other() {
+fn the_documented_fields_are_exactly_the_written_ones() {
     let mut saved = example();
-    // What is off and new is left out.
+    // Settings added since the first release are only written when they are in use.
     saved.run.settings.disk_us = Some((0, 0));
     saved.run.settings.disk_lies = ServerSet::first(1);
     saved.run.settings.raft.lease = true;
     saved.run.settings.raft.back_up_by_terms = true;
     saved.run.settings.raft.pipeline = 2;
     saved.run.settings.raft.single_server_changes = true;
+    saved.run.acts.truncate(1);
+    saved.run.acts[0] = Act { after: 0, at: 0, command: Command::Crash(s(1)) };
     saved.run.settings.clocks = saved.run.settings.clocks.with(s(1), 10);
-    let text = to_json(&saved).expect("what was opened can be saved");
+    let text = to_json(&saved).expect("an opened run can be saved");
     let file: Value = serde_json::from_str(&text).expect("a file is JSON");
     let sections = [
         ("## Fields\n", &file),
@@ -86,8 +91,8 @@ fn every_field_that_is_written_is_described_and_no_other() {
 }
 
 #[test]
-fn what_is_needed_is_needed_and_nothing_else() {
-    let text = to_json(&example()).expect("what was opened can be saved");
+fn exactly_the_required_fields_are_required() {
+    let text = to_json(&example()).expect("an opened run can be saved");
     let whole: Value = serde_json::from_str(&text).expect("a file is JSON");
     let sections = [
         ("## Fields\n", ""),
@@ -100,31 +105,31 @@ fn what_is_needed_is_needed_and_nothing_else() {
             let name = row[0].trim_matches('`');
             let mut file = whole.clone();
             let parent = file.pointer_mut(pointer).and_then(Value::as_object_mut);
-            parent.expect("there is such a part").remove(name);
+            parent.expect("the JSON pointer is valid").remove(name);
             let opened = from_json(file.to_string().as_bytes());
-            assert_eq!(opened.is_err(), row[1] == "needed", "{heading}{name}: {opened:?}");
+            assert_eq!(opened.is_err(), row[1] == "yes", "{heading}{name}: {opened:?}");
         }
     }
 }
 
 #[test]
-fn a_setting_that_is_missing_is_as_described() {
-    let text = to_json(&example()).expect("what was opened can be saved");
+fn missing_settings_have_the_documented_defaults() {
+    let text = to_json(&example()).expect("an opened run can be saved");
     let mut file: Value = serde_json::from_str(&text).expect("a file is JSON");
     file["settings"] = Value::Object(Default::default());
     file["acts"] = Value::Array(Vec::new());
-    let plain = from_json(file.to_string().as_bytes()).expect("no setting is needed");
+    let plain = from_json(file.to_string().as_bytes()).expect("all settings are optional");
     assert_eq!(plain.run.settings, Settings::default());
-    let text = to_json(&plain).expect("what was opened can be saved");
+    let text = to_json(&plain).expect("an opened run can be saved");
     let again: Value = serde_json::from_str(&text).expect("a file is JSON");
     for row in rows("### `settings`\n") {
         let (name, value) = (row[0].trim_matches('`'), row[1].trim_matches('`'));
-        let unsaid = match name {
+        let omitted = match name {
             "backup" => "\"entries\"",
             "membership" => "\"joint\"",
             _ => "\"off\"",
         };
-        let written = again["settings"].get(name).map_or(unsaid.to_owned(), Value::to_string);
+        let written = again["settings"].get(name).map_or(omitted.to_owned(), Value::to_string);
         assert_eq!(written, value, "{name}");
     }
 }
@@ -140,14 +145,14 @@ fn the_limits_are_as_described() {
     let limits = [
         (MAX_FILE_BYTES as u64, "bytes"),
         (MAX_NAME_BYTES as u64, "bytes"),
-        (MAX_ACTS as u64, "acts"),
-        (MAX_MOMENTS, "|"),
-        (MAX_BOOKMARKS as u64, "|"),
+        (MAX_ACTS as u64, "commands"),
+        (MAX_MOMENTS, "events"),
+        (MAX_BOOKMARKS as u64, "bookmarks"),
         (MAX_LINK_CHARS as u64, "characters"),
         (MAX_LINK_MOMENTS, "events"),
     ];
-    for (limit, of_what) in limits {
-        let phrase = format!("{} {of_what}", with_commas(limit));
+    for (limit, unit) in limits {
+        let phrase = format!("{} {unit}", with_commas(limit));
         assert!(PAGE.contains(&phrase), "{phrase}");
     }
 }

@@ -1,21 +1,24 @@
-//! A run as a file.
+//! Tests of run files.
 
-use cluster::history::{Act, Run};
-use cluster::{Command, Mode, Settings};
+use cluster::history::{Act, Run, RunError};
+use cluster::{Command, Mode, Refusal, Settings};
+use expect_test::expect;
 use proptest::prelude::*;
+use script::{Sentence, parse_line};
 use serde_json::{Value, json};
-use share::file::{MAX_FILE_BYTES, from_json, reason_to_refuse, to_json};
+use share::file::{FileError, MAX_FILE_BYTES, from_json, reason_to_refuse, to_json};
 use share::{MAX_NAME_BYTES, Saved, Shown, View};
 use test_support::s;
+use text::key;
 
-use super::cases;
 use super::runs::{events_of, presented, saved, shown_at_the_end};
+use super::{cases, key_of};
 
 proptest! {
     #![proptest_config(cases(150))]
 
     #[test]
-    fn what_is_saved_comes_back(saved in saved(0..80)) {
+    fn files_round_trip(saved in saved(0..80)) {
         let text = to_json(&saved).expect("a short run can be saved");
         let opened = from_json(text.as_bytes());
         let opened = opened.unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -24,7 +27,7 @@ proptest! {
     }
 }
 
-/// One server that crashes and starts again.
+/// Returns a file in which a single server crashes and restarts.
 fn small() -> Value {
     json!({
         "format": "raft-workshop-run",
@@ -38,23 +41,23 @@ fn small() -> Value {
     })
 }
 
-fn opened(file: &Value) -> Result<Saved, String> {
-    from_json(file.to_string().as_bytes()).map_err(|error| error.to_string())
+fn opened(file: &Value) -> Result<Saved, FileError> {
+    from_json(file.to_string().as_bytes())
 }
 
-/// The error message for a file with `value` put at the JSON pointer.
-fn error_with(pointer: &str, value: Value) -> String {
+/// Returns the error for a file that has `value` at this JSON pointer.
+fn error_with(pointer: &str, value: Value) -> FileError {
     let mut file = small();
     let (parent, name) = pointer.rsplit_once('/').expect("a pointer has a slash");
-    match file.pointer_mut(parent).expect("there is such a part") {
+    match file.pointer_mut(parent).expect("the JSON pointer is valid") {
         Value::Object(fields) => drop(fields.insert(name.to_string(), value)),
-        part => part[name.parse::<usize>().expect("a list has numbers")] = value,
+        part => part[name.parse::<usize>().expect("an array index is a number")] = value,
     }
-    opened(&file).expect_err("that can't be right")
+    opened(&file).expect_err("the file is invalid")
 }
 
 #[test]
-fn what_is_small_opens() {
+fn a_minimal_file_opens() {
     let act = |after, at, command| Act { after, at, command };
     let acts = vec![act(0, 10, Command::Crash(s(1))), act(1, 20, Command::Restart(s(1)))];
     let settings = Settings { servers: 1, ..Settings::default() };
@@ -65,7 +68,7 @@ fn what_is_small_opens() {
 }
 
 #[test]
-fn a_file_can_be_read_by_a_person() {
+fn a_file_has_one_setting_or_act_per_line() {
     let run = presented(4, 3);
     let shown = shown_at_the_end(&run);
     let saved = Saved { run, shown, bookmarks: Vec::new(), name: Some("a \"b\"".into()) };
@@ -78,96 +81,127 @@ fn a_file_can_be_read_by_a_person() {
 }
 
 #[test]
-fn what_is_wrong_is_told_with_its_place() {
+fn a_malformed_value_is_reported_with_its_path() {
     let cases = [
-        ("/format", json!("other"), "format: this has to be `raft-workshop-run`"),
-        (
-            "/version",
-            json!(3),
-            "version: only version 2 is known here: a file of version 3 was made by a later version",
-        ),
-        ("/version", json!("1"), "version: this has to be a whole number"),
-        ("/settings", json!([]), "settings: this has to be an object, in braces"),
-        ("/settings/servers", json!(0), "settings: a cluster has 1 to 9 servers"),
-        ("/settings/servers", json!(4_294_967_297_u64), "settings.servers: this is at most 9"),
-        ("/settings/seed", json!(1), "settings.seed: this has to be a text, in quotes"),
-        ("/settings/seed", json!("-1"), "settings.seed: this has to be a whole number, in quotes"),
-        ("/settings/heartbeat", json!(50), "settings.heartbeat: this has to be a text, in quotes"),
+        ("/format", json!("other")),
+        ("/version", json!(3)),
+        ("/version", json!("1")),
+        ("/rules_version", json!("3")),
+        ("/outcome_checksum", json!(7)),
+        ("/outcome_checksum", json!("not hex!")),
+        ("/settings", json!([])),
+        ("/settings/servers", json!(4_294_967_297_u64)),
+        ("/settings/seed", json!(1)),
+        ("/settings/seed", json!("-1")),
+        ("/settings/heartbeat", json!(50)),
+        ("/acts", json!({})),
+        ("/acts/1", json!(7)),
+        ("/acts/1", json!({"after": 1, "at_us": 2})),
+        ("/acts/1/after", json!(1.5)),
+        ("/acts/1/after", json!(0)),
+        ("/acts/0/after", json!(3)),
+        ("/acts/1/at_us", json!(u64::MAX)),
+        ("/acts/0/do", json!(7)),
+        ("/acts/0/do", json!(["set loss 1%", 2])),
+        ("/events", json!(2_000_001)),
+        ("/events", json!(u64::MAX)),
+        ("/shown", json!({"event": 3, "at_us": 0})),
+        ("/shown", json!({"event": 0, "at_us": 0, "view": "tabel"})),
+        ("/bookmarks", json!([{"event": 0, "at_us": 0}])),
+        ("/name", json!("x".repeat(201))),
+    ];
+    let errors = cases.map(|(pointer, value)| format!("{}\n", error_with(pointer, value)));
+    expect![[r#"
+        format: expected `raft-workshop-run`
+        version: this release reads versions up to 2, but the file has version 3; update Raft Workshop to open it
+        version: expected a non-negative integer
+        rules_version: expected a non-negative integer
+        outcome_checksum: expected a string
+        outcome_checksum: expected eight hexadecimal digits
+        settings: expected an object
+        settings.servers: must be at most 9
+        settings.seed: expected a string
+        settings.seed: expected a non-negative integer in quotes
+        settings.heartbeat: expected a string
+        acts: expected an array
+        acts[1]: expected an object
+        acts[1]: missing field `do`
+        acts[1].after: expected a non-negative integer
+        acts[1].after: the command is out of order or comes after the last event
+        acts[0].after: the command is out of order or comes after the last event
+        acts[1].at_us: must be at most 86400000000
+        acts[0].do: expected a string
+        acts[0].do[1]: expected a string
+        events: must be at most 2000000
+        events: must be at most 2000000
+        shown.event: must be at most 2
+        shown.view: expected one of table, diagram, logs
+        bookmarks[0]: missing field `name`
+        name: a name can be at most 200 bytes long
+    "#]].assert_eq(&errors.concat());
+}
+
+#[test]
+fn an_invalid_setting_or_command_is_reported_with_its_path() {
+    let parse_error = |line| parse_line(line).expect_err("the line is invalid");
+    let not_one_act =
+        |line: &str| Sentence::with(key!("error-not-one-act"), [("command", line.into())]);
+    let no_servers = Settings { servers: 0, ..Settings::default() }.validate();
+    let no_servers = no_servers.expect_err("a cluster needs a server");
+    let (no_command, only_set) = (key!("error-no-command"), key!("error-only-set"));
+    let backward = || Sentence::from(Refusal::TimeGoesOnlyForward);
+    let cases = [
+        ("/settings/servers", json!(0), "settings", no_servers.into()),
         (
             "/settings/heartbeat",
             json!("fast"),
-            "settings.heartbeat: expected a time with its unit, such as 150ms, 2s or 800us, found \
-             `fast`",
+            "settings.heartbeat",
+            parse_error("set heartbeat fast"),
         ),
         (
             "/settings/hartbeat",
             json!("50ms"),
-            "settings.hartbeat: there is no setting `hartbeat`; did you mean `heartbeat`?",
+            "settings.hartbeat",
+            parse_error("set hartbeat 50ms"),
         ),
-        ("/settings/# heartbeat", json!("50ms"), "settings.# heartbeat: expected a setting"),
-        ("/acts", json!({}), "acts: this has to be a list, in brackets"),
-        ("/acts/1", json!(7), "acts[1]: this has to be an object, in braces"),
-        ("/acts/1", json!({"after": 1, "at_us": 2}), "acts[1]: `do` is missing"),
-        ("/acts/1/after", json!(1.5), "acts[1].after: this has to be a whole number"),
-        ("/acts/1/after", json!(0), "acts[1].after: the acts are not in order"),
-        ("/acts/0/after", json!(3), "acts[0].after: the acts are not in order"),
-        ("/acts/1/at_us", json!(5), "acts[1].at_us: the clock goes only forward"),
-        ("/acts/1/at_us", json!(u64::MAX), "acts[1].at_us: this is at most 86400000000"),
-        ("/acts/0/at_us", json!(900_000_000), "acts[0].at_us: the clock goes only forward"),
-        ("/acts/0/do", json!(7), "acts[0].do: this has to be a text, in quotes"),
-        ("/acts/0/do", json!("restart S1"), "acts[0].do: S1 is not crashed"),
-        ("/acts/0/do", json!("crash S1 S2"), "acts[0].do: `crash S1 S2` is not one act of a run"),
-        ("/acts/0/do", json!("step 1"), "acts[0].do: `step 1` is not one act of a run"),
-        ("/acts/0/do", json!("# nothing"), "acts[0].do: there is no command here"),
-        ("/acts/0/do", json!([]), "acts[0].do: there is no command here"),
-        (
-            "/acts/0/do",
-            json!(["crash S1", "restart S1"]),
-            "acts[0].do: only `set` has several lines",
-        ),
-        ("/acts/0/do", json!(["set loss 1%", "heal"]), "acts[0].do: only `set` has several lines"),
-        ("/acts/0/do", json!(["set loss 1%", 2]), "acts[0].do[1]: this has to be a text"),
-        ("/events", json!(2_000_001), "events: this is at most 2000000"),
-        ("/events", json!(u64::MAX), "events: this is at most 2000000"),
-        ("/shown", json!({"event": 3, "at_us": 0}), "shown.event: this is at most 2"),
-        (
-            "/shown",
-            json!({"event": 0, "at_us": 0, "view": "tabel"}),
-            "shown.view: this has to be one of table, diagram, logs",
-        ),
-        ("/bookmarks", json!([{"event": 0, "at_us": 0}]), "bookmarks[0]: `name` is missing"),
-        ("/name", json!("x".repeat(201)), "name: a name has at most 200 bytes"),
+        ("/settings/# heartbeat", json!("50ms"), "settings.# heartbeat", parse_error("set")),
+        ("/acts/1/at_us", json!(5), "acts[1].at_us", backward()),
+        ("/acts/0/at_us", json!(900_000_000), "acts[0].at_us", backward()),
+        ("/acts/0/do", json!("restart S1"), "acts[0].do", Refusal::IsNotCrashed(s(1)).into()),
+        ("/acts/0/do", json!("crash S1 S2"), "acts[0].do", not_one_act("crash S1 S2")),
+        ("/acts/0/do", json!("step 1"), "acts[0].do", not_one_act("step 1")),
+        ("/acts/0/do", json!("# nothing"), "acts[0].do", Sentence::of(no_command)),
+        ("/acts/0/do", json!([]), "acts[0].do", Sentence::of(no_command)),
+        ("/acts/0/do", json!(["crash S1", "restart S1"]), "acts[0].do", Sentence::of(only_set)),
+        ("/acts/0/do", json!(["set loss 1%", "heal"]), "acts[0].do", Sentence::of(only_set)),
     ];
-    for (pointer, value, expected) in cases {
-        let message = error_with(pointer, value);
-        assert!(message.starts_with(expected), "{pointer}: {message}");
+    for (pointer, value, place, sentence) in cases {
+        assert_eq!(error_with(pointer, value), FileError { place: place.into(), sentence });
     }
 }
 
 #[test]
-fn what_never_happens_is_told_with_its_event() {
+fn an_event_that_cannot_happen_is_reported_with_its_number() {
     let mut file = small();
     file["acts"] = json!([{"after": 0, "at_us": 10, "do": "crash S1"}]);
-    let message = opened(&file).expect_err("nothing happens after the crash");
-    assert_eq!(
-        message,
-        "events: event 2: nothing can happen: no note is under way and no timer is running"
-    );
+    let sentence = RunError::Moment(2, Refusal::NothingCanHappen).into();
+    assert_eq!(opened(&file), Err(FileError { place: "events".into(), sentence }));
 }
 
 #[test]
-fn what_is_no_json_is_told_so() {
+fn invalid_json_and_oversized_files_are_rejected() {
     for text in ["", "{", "{\"format\": }", "\u{feff}[", &"[".repeat(100_000)] {
-        let message = from_json(text.as_bytes()).expect_err("that is no JSON").to_string();
-        assert!(message.starts_with("this is not JSON: "), "{message}");
+        let error = from_json(text.as_bytes()).expect_err("the text is not JSON");
+        assert_eq!(key_of(&error.sentence), key!("file-not-json"));
     }
     assert!(from_json(b"\xff{}").is_err());
-    let error = from_json(&vec![b' '; MAX_FILE_BYTES + 1]).expect_err("that is too long");
-    assert_eq!(error.to_string(), "a file has at most 4194304 bytes");
+    let error = from_json(&vec![b' '; MAX_FILE_BYTES + 1]).expect_err("the file is too large");
+    let too_large = Sentence::with(key!("file-too-large"), [("most", MAX_FILE_BYTES.into())]);
+    assert_eq!(error.sentence, too_large);
 }
 
 #[test]
-fn a_mark_before_the_text_and_unknown_fields_do_not_matter() {
+fn a_byte_order_mark_and_unknown_fields_are_ignored() {
     let mut file = small();
     file["remark"] = json!("made by hand");
     file["acts"][0]["why"] = json!(["for fun"]);
@@ -176,7 +210,7 @@ fn a_mark_before_the_text_and_unknown_fields_do_not_matter() {
 }
 
 #[test]
-fn a_long_name_loses_its_end() {
+fn a_long_name_is_truncated() {
     let mut saved = opened(&small()).expect("it opens");
     saved.name = Some("é".repeat(150).into());
     let text = to_json(&saved).expect("a short run can be saved");
@@ -185,15 +219,13 @@ fn a_long_name_loses_its_end() {
 }
 
 #[test]
-fn a_picture_and_an_empty_file_are_told_in_one_sentence() {
+fn binary_and_empty_files_are_rejected() {
     let png = String::from_utf8_lossy(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").into_owned();
-    let refusal_of = |text: &str| reason_to_refuse(text).map(|sentence| sentence.to_string());
-    let no_text = "this is no text in UTF-8: a script, a lesson or a saved run can be opened";
-    assert_eq!(refusal_of(&png).as_deref(), Some(no_text));
-    let empty = "the file is empty: a script, a lesson or a saved run can be opened";
-    assert_eq!(refusal_of("").as_deref(), Some(empty));
-    assert_eq!(refusal_of(" \r\n\t").as_deref(), Some(empty));
+    assert_eq!(reason_to_refuse(&png), Some(Sentence::of(key!("file-no-text"))));
+    for text in ["", " \r\n\t"] {
+        assert_eq!(reason_to_refuse(text), Some(Sentence::of(key!("file-empty"))));
+    }
     for text in ["cluster 3\n", "{", "---\ntitle: A\n", "# 日本語\n"] {
-        assert_eq!(refusal_of(text), None, "{text}");
+        assert_eq!(reason_to_refuse(text), None, "{text}");
     }
 }

@@ -1,5 +1,6 @@
-//! A run line by line.
+//! Tests of the line format that rooms use.
 
+use cluster::Settings;
 use cluster::history::Run;
 use proptest::prelude::*;
 use share::lines::{ActLines, read_beginning, write_beginning};
@@ -11,23 +12,30 @@ proptest! {
     #![proptest_config(cases(150))]
 
     #[test]
-    fn what_is_written_line_by_line_comes_back(run in runs(0..80)) {
-        let beginning = write_beginning(&run).expect("it begins shortly");
-        let mut read_back = read_beginning(&beginning).expect("it was just written");
+    fn lines_round_trip(run in runs(0..80)) {
+        let beginning = write_beginning(&run).expect("the header fits in a link");
+        prop_assert!(beginning.starts_with("#r1."), "room protocol 1 has no stamp");
+        let mut read_back = read_beginning(&beginning).expect("the output parses");
         let mut writer = ActLines::behind(run.settings, &[]);
         let mut reader = ActLines::behind(read_back.settings, &[]);
         for act in &run.acts {
-            let line = writer.write(act).expect("there are words for it");
+            let line = writer.write(act).expect("the act has a script line");
             prop_assert!(!line.contains('\n'), "{}", line);
-            read_back.acts.push(reader.read(&line).expect("it was just written"));
+            read_back.acts.push(reader.read(&line).expect("the output parses"));
         }
         prop_assert_eq!(Run { moments: run.moments, ..read_back }, run);
     }
 
     #[test]
-    fn strangers_lines_are_errors_in_a_sentence(line in ".{0,40}") {
-        let run = Run { settings: cluster::Settings::default(), start: None, acts: Vec::new(), moments: 0 };
-        let _ = ActLines::behind(run.settings, &[]).read(&line);
-        let _ = read_beginning(&line);
+    fn arbitrary_lines_are_rejected(line in "[^0-9+r#].{0,40}") {
+        prop_assert!(ActLines::behind(Settings::default(), &[]).read(&line).is_err());
+        prop_assert!(read_beginning(&line).is_err());
+    }
+
+    #[test]
+    fn a_line_with_arbitrary_text_keeps_its_position_or_is_rejected(command in ".{0,40}") {
+        if let Ok(act) = ActLines::behind(Settings::default(), &[]).read(&format!("3 7 {command}")) {
+            prop_assert_eq!((act.after, act.at), (3, 7));
+        }
     }
 }

@@ -1,20 +1,24 @@
-//! A run as a link.
+//! Tests of share links.
 
 use cluster::history::{Act, Bookmark, Run, RunError};
 use cluster::{ClockDrifts, Command, EnvelopeId, Mode, Refusal, Settings};
+use expect_test::expect;
 use proptest::prelude::*;
 use proptest::sample::Index;
 use raft::{
     BreakableRule, BrokenRules, Config, Micros, Persistent, ServerSet, Snapshot, StateMachine,
 };
-use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_MOMENTS, from_fragment, to_fragment};
-use share::{Saved, Shown, View};
+use script::Sentence;
+use share::lines::write_beginning;
+use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_MOMENTS, from_fragment, open, to_fragment};
+use share::{Opened, Saved, Shown, View};
 use test_support::{at, granted, s, servers, sheet, value};
+use text::key;
 
-use super::cases;
 use super::runs::{Recorder, events_of, presented, saved, shown_at_the_end};
+use super::{cases, key_of};
 
-/// A run with nothing around it.
+/// Wraps a run with no name, no bookmarks and the default display state.
 fn bare(run: Run) -> Saved {
     let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::Table };
     Saved { run, shown, bookmarks: Vec::new(), name: None }
@@ -29,27 +33,28 @@ proptest! {
     #![proptest_config(cases(150))]
 
     #[test]
-    fn what_is_linked_comes_back(saved in saved(0..80)) {
+    fn links_round_trip(saved in saved(0..80)) {
         let fragment = to_fragment(&saved);
         let fragment = fragment.expect("a short run has a link");
-        prop_assert!(fragment.starts_with("#r1."));
+        prop_assert!(fragment.starts_with("#r3."));
         let safe = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
         prop_assert!(fragment[1..].chars().all(safe), "{}", fragment);
-        let opened = from_fragment(&fragment).expect("a link opens");
+        let Opened { saved: opened, warning } = open(&fragment).expect("a link opens");
+        prop_assert_eq!(warning, None);
         prop_assert_eq!(&opened, &saved);
         prop_assert_eq!(events_of(&opened.run), events_of(&saved.run));
     }
 
     #[test]
-    fn a_link_that_was_cut_is_told_so(saved in saved(0..20), at in any::<Index>()) {
+    fn a_truncated_link_is_reported(saved in saved(0..20), at in any::<Index>()) {
         let fragment = to_fragment(&saved).expect("a short run has a link");
-        let head = "#r1.".len();
+        let head = "#r3.".len();
         let cut = &fragment[..head + at.index(fragment.len() - head)];
         prop_assert_eq!(from_fragment(cut), Err(LinkError::Cut), "{}", cut);
     }
 
     #[test]
-    fn a_link_that_was_altered_is_not_opened_as_another(
+    fn a_damaged_link_never_opens_as_another_run(
         saved in saved(0..20),
         place in any::<Index>(),
         letter in proptest::char::range('!', 'z'),
@@ -57,24 +62,24 @@ proptest! {
         let mut fragment = to_fragment(&saved).expect("a short run has a link").into_bytes();
         let place = place.index(fragment.len());
         fragment[place] = letter as u8;
-        let fragment = String::from_utf8(fragment).expect("all are letters");
+        let fragment = String::from_utf8(fragment).expect("the fragment is ASCII");
         if let Ok(opened) = from_fragment(&fragment) {
             prop_assert_eq!(opened, saved);
         }
     }
 }
 
-/// A link, and what it holds.
+/// A link and a function that builds its content.
 type Link = (&'static str, fn() -> Saved);
 
-/// Links that were made once, and have to open for ever: none of them is ever changed.
+/// Links written in version 1. They must always open, so never change them.
 const LINKS_OF_VERSION_1: [Link; 3] = [
     ("#r1.CwUBAAAAAAAAAAAAL-lP6Q", || {
         bare(Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: 0 })
     }),
     (
         "#r1.owID0qfNCQsAoI0GwZoMAcC4AgKowAIDiCfwLgUBBgMHAQkBCgHIAQsCDAGAtRgCGRwAACdib290IFMxIHRlcm0gMiB2b3RlZCBTMyBsb2cgMS4xQDEgMi4yQDIBAeoBAwHhCgMB6goDAQkDBwAKAAwAAwESAQG_AwFKBWVhcmx5AwEvgI7OHAMBJAMBUQIDAVEEAwE2AwE_A3g9MQMBtAMBYwIDAVoDAwEbAQEALGZvcmdlIFMyLT5TMyBSZXF1ZXN0Vm90ZVJlcGx5IHRlcm0gOSBncmFudGVkAwHGDwMBgQMBigMBbQMBdgMBkAIJAgMBnAEDAaIDAdgCGWQCAgICBm1lbmRlZAkJDTxiPnN0YW5kczwvYj4LbGVkIGJ5IGhhbmTNaa2H",
-        led_by_hand,
+        every_command,
     ),
     ("#r1.IgH___________8BAAAEBAAkAwFIAsOpAwHPAwG9AwMFAAC8t1np", || {
         let settings = Settings { servers: 1, seed: u64::MAX, ..Settings::default() };
@@ -84,14 +89,14 @@ const LINKS_OF_VERSION_1: [Link; 3] = [
             Command::TakeSnapshot(s(1)),
             Command::Read(Some(s(1))),
         ];
-        let run = one_after_the_other(settings, &acts);
+        let run = in_sequence(settings, &acts);
         let shown = Shown { place: 3, at: 3, mode: Mode::Hold, view: View::Logs };
         Saved { shown, ..bare(run) }
     }),
 ];
 
-/// Acts a microsecond apart.
-fn one_after_the_other(settings: Settings, commands: &[Command]) -> Run {
+/// Returns a run that issues the commands one microsecond apart.
+fn in_sequence(settings: Settings, commands: &[Command]) -> Run {
     let mut moments = 0;
     let act = |(at, command): (Micros, &Command)| {
         let act = Act { after: moments, at, command: command.clone() };
@@ -102,8 +107,8 @@ fn one_after_the_other(settings: Settings, commands: &[Command]) -> Run {
     Run { settings, start: None, acts, moments }
 }
 
-/// Nearly every act that a link can tell, and every setting.
-fn led_by_hand() -> Saved {
+/// Returns a run with every setting of version 1 and nearly every kind of command.
+fn every_command() -> Saved {
     let raft = Config {
         election_timeout_min_us: 100_000,
         election_timeout_max_us: 200_001,
@@ -167,7 +172,7 @@ fn led_by_hand() -> Saved {
         Command::Heal,
         Command::Transfer(s(1), s(2)),
     ];
-    let run = one_after_the_other(settings, &acts);
+    let run = in_sequence(settings, &acts);
     let shown = Shown { place: run.moments, at: 100, mode: Mode::Flow, view: View::Diagram };
     let bookmark = |place, name: &str| Bookmark { place, at: place, name: name.into() };
     let bookmarks = vec![bookmark(2, "mended"), bookmark(9, "<b>stands</b>")];
@@ -175,41 +180,54 @@ fn led_by_hand() -> Saved {
 }
 
 #[test]
-fn links_of_version_1_open_for_ever() {
+fn version_1_links_still_open() {
     for (link, saved) in LINKS_OF_VERSION_1 {
-        assert_eq!(to_fragment(&saved()).as_deref(), Ok(link));
         assert_eq!(from_fragment(link), Ok(saved()));
+        assert_eq!(to_fragment(&saved()).and_then(|link| from_fragment(&link)), Ok(saved()));
     }
+    let (empty, saved) = LINKS_OF_VERSION_1[0];
+    assert_eq!(write_beginning(&saved().run).as_deref(), Ok(empty), "rooms still write version 1");
+}
+
+/// The encoding is frozen: a new version gets a new test, and these links must keep opening.
+#[test]
+fn version_3_links_are_encoded_as_specified() {
+    let links =
+        LINKS_OF_VERSION_1.map(|(_, saved)| to_fragment(&saved()).expect("the run is short"));
+    expect![[r#"
+        #r3.EwUBAAAAAAAAAAAAAAMBgN6c3g3vhxFD
+        #r3.qwID0qfNCQsAoI0GwZoMAcC4AgKowAIDiCfwLgUBBgMHAQkBCgHIAQsCDAGAtRgCABkcAAAnYm9vdCBTMSB0ZXJtIDIgdm90ZWQgUzMgbG9nIDEuMUAxIDIuMkAyAQHqAQMB4QoDAeoKAwEJAwcACgAMAAMBEgEBvwMBSgVlYXJseQMBL4COzhwDASQDAVECAwFRBAMBNgMBPwN4PTEDAbQDAWMCAwFaAwMBGwEBACxmb3JnZSBTMi0-UzMgUmVxdWVzdFZvdGVSZXBseSB0ZXJtIDkgZ3JhbnRlZAMBxg8DAYEDAYoDAW0DAXYDAZACCQIDAZwBAwGiAwHYAhlkAgICAgZtZW5kZWQJCQ08Yj5zdGFuZHM8L2I-C2xlZCBieSBoYW5kAwHc85vHCCFBN-o
+        #r3.KgH___________8BAAAABAQAJAMBSALDqQMBzwMBvQMDBQAAAwHjjcLKCqnU7pc"#]].assert_eq(&links.join("\n"));
 }
 
 #[test]
-fn a_link_tells_leases_and_clocks() {
+fn leases_and_clock_drift_round_trip() {
     let raft = Config { lease: true, ..Config::default() };
     let clocks = ClockDrifts::default().with(s(2), 10).with(s(3), -20);
     let settings = Settings { raft, clocks, ..Settings::default() };
     let changed = Settings { clocks: ClockDrifts::default().with(s(3), 5), ..settings };
-    let saved = bare(one_after_the_other(settings, &[Command::Set(changed)]));
-    let link = to_fragment(&saved).expect("it is short");
+    let saved = bare(in_sequence(settings, &[Command::Set(changed)]));
+    let link = to_fragment(&saved).expect("a short run has a link");
     assert_eq!(from_fragment(&link), Ok(saved));
 }
 
 #[test]
-fn a_link_tells_changes_by_single_servers() {
+fn single_server_membership_changes_round_trip() {
     let broken = BrokenRules::default().with(BreakableRule::CommitBeforeChange);
     let raft = Config { single_server_changes: true, broken, ..Config::default() };
     let settings = Settings { raft, ..Settings::default() };
     let acts = [Command::Mend(BreakableRule::CommitBeforeChange)];
-    let saved = bare(one_after_the_other(settings, &acts));
-    let link = to_fragment(&saved).expect("it is short");
+    let saved = bare(in_sequence(settings, &acts));
+    let link = to_fragment(&saved).expect("a short run has a link");
     assert_eq!(from_fragment(&link), Ok(saved));
 }
 
-/// Commands newer than the byte codes are encoded as a line of the script language.
+/// Commands that have no byte code are encoded as script lines.
 #[test]
-fn a_link_tells_a_direction_that_was_healed() {
+fn a_command_without_a_byte_code_round_trips() {
     let acts = [Command::Cut(s(4), s(1)), Command::HealLink(s(4), s(1))];
-    let saved = bare(one_after_the_other(Settings::default(), &acts));
-    let link = to_fragment(&saved).expect("it is short");
+    let saved = bare(in_sequence(Settings::default(), &acts));
+    let link = to_fragment(&saved).expect("a short run has a link");
     assert_eq!(from_fragment(&link), Ok(saved));
 }
 
@@ -230,31 +248,30 @@ fn a_presenters_links_are_short() {
 }
 
 #[test]
-fn what_is_no_link_to_a_run_is_told_so() {
+fn other_fragments_are_not_links() {
     for fragment in ["", "#", "#about", "r1", "r.", "r01.", "x1.AAAA", "é.", "#r-1.AAAA"] {
         assert_eq!(from_fragment(fragment), Err(LinkError::NotALink), "{fragment}");
     }
 }
 
 #[test]
-fn a_link_from_the_future_is_told_so() {
-    assert_eq!(from_fragment("#r3.anything"), Err(LinkError::FromTheFuture(3)));
-    let message = LinkError::FromTheFuture(3).to_string();
-    assert!(message.contains("later version"), "{message}");
+fn a_newer_link_version_is_reported() {
+    assert_eq!(from_fragment("#r4.anything"), Err(LinkError::FromTheFuture(4)));
+    assert_eq!(key_of(&LinkError::FromTheFuture(4).sentence()), key!("link-from-the-future"));
 }
 
 #[test]
-fn a_link_that_is_too_long_is_not_even_read() {
+fn an_oversized_link_is_rejected_before_decoding() {
     let fragment = format!("#r1.{}", "A".repeat(MAX_LINK_CHARS));
     assert_eq!(from_fragment(&fragment), Err(LinkError::TooLong));
 }
 
 #[test]
-fn a_run_that_is_too_long_for_a_link_is_told_so() {
+fn a_run_that_is_too_long_has_no_link() {
     let mut recorder = Recorder::new(Settings { servers: 1, ..Settings::default() });
     let acts = (0..9_999).map(|nth| {
         let text = format!("{nth:0>16}");
-        recorder.does(&Command::Request(Some(s(1)), value(&text)));
+        recorder.apply(&Command::Request(Some(s(1)), value(&text)));
     });
     acts.for_each(drop);
     assert_eq!(to_fragment(&bare(recorder.run())), Err(LinkError::TooLong));
@@ -269,18 +286,18 @@ fn a_run_that_is_too_long_for_a_link_is_told_so() {
 }
 
 #[test]
-fn a_run_that_takes_too_long_for_a_link_is_told_so() {
-    // Whoever is asked sends all of its log again and again, to servers that never answer.
+fn a_run_that_is_too_expensive_has_no_link() {
+    // The leader keeps resending its whole log to followers that never reply.
     let raft =
         Config { heartbeat_us: 1_000, retry_us: 1_000, max_entries: 10_000, ..Config::default() };
     let settings = Settings { servers: 3, raft, latency_max_us: 10_000, ..Settings::default() };
     let mut recorder = Recorder::new(settings);
-    recorder.does(&Command::Timeout(s(1)));
+    recorder.apply(&Command::Timeout(s(1)));
     recorder.runs(40_000);
-    recorder.does(&Command::Crash(s(2)));
-    recorder.does(&Command::Crash(s(3)));
+    recorder.apply(&Command::Crash(s(2)));
+    recorder.apply(&Command::Crash(s(3)));
     for _ in 0..2_000 {
-        recorder.does(&Command::Request(Some(s(1)), value("x")));
+        recorder.apply(&Command::Request(Some(s(1)), value("x")));
     }
     let run = recorder.run();
     let run = Run { moments: run.moments + 20_000, ..run };
@@ -288,15 +305,16 @@ fn a_run_that_takes_too_long_for_a_link_is_told_so() {
 }
 
 #[test]
-fn what_cannot_be_carried_out_is_told_with_its_act() {
+fn a_rejected_command_is_reported_with_its_number() {
     let refused = RunError::Act(1, Refusal::IsNotCrashed(s(2)));
     let error = to_fragment(&one_act(Command::Restart(s(2)))).expect_err("S2 is up");
     assert_eq!(error, LinkError::Run(refused));
-    assert_eq!(error.to_string(), "this run can't be carried out: act 1: S2 is not crashed");
+    let why = [("why", Sentence::from(refused).into())];
+    assert_eq!(error.sentence(), Sentence::with(key!("link-run"), why));
 }
 
 #[test]
-fn what_there_is_no_way_to_tell_is_told_with_its_act() {
+fn an_unencodable_command_is_reported_with_its_number() {
     let snapshot = Snapshot {
         last: at(0, 0),
         configuration: raft::Configuration::simple(servers(&[1])),

@@ -1,4 +1,4 @@
-//! Runs to be saved: at random, and as a person in front of others makes them.
+//! Generators of test runs: random ones, and ones that resemble a presentation.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -19,15 +19,15 @@ use share::{Saved, Shown, View};
 use test_support::schedule::{self, RandomAct};
 use test_support::{s, servers, value};
 
-/// All events of a run.
+/// Returns all events of a run.
 pub fn events_of(run: &Run) -> Vec<Event> {
-    let mut all = run.stage().expect("a recorded run can begin");
+    let mut all = run.stage().expect("the initial state is valid");
     let played = run.play(|_, events| all.extend_from_slice(events));
-    played.expect("a recorded run can be carried out");
+    played.expect("a recorded run replays");
     all
 }
 
-/// A cluster, and the history of what is done to it.
+/// A cluster that records its history.
 pub struct Recorder {
     pub cluster: Rc<Cluster>,
     history: History,
@@ -35,12 +35,12 @@ pub struct Recorder {
 
 impl Recorder {
     pub fn new(settings: Settings) -> Self {
-        let history = History::new(settings).expect("the settings are right");
+        let history = History::new(settings).expect("the settings are valid");
         Self { cluster: history.branch().tip().clone(), history }
     }
 
-    /// Whether the command was not refused.
-    pub fn does(&mut self, command: &Command) -> bool {
+    /// Applies and records a command. Returns `false` if the cluster rejects it.
+    pub fn apply(&mut self, command: &Command) -> bool {
         let before = self.cluster.clone();
         let mut after = Cluster::clone(&before);
         let mut events = Vec::new();
@@ -48,32 +48,33 @@ impl Recorder {
             return false;
         }
         self.cluster = Rc::new(after);
-        // How the next moment comes about, and when, is seen by what it is recorded with.
+        // These are not moments. The history infers them when it records the next moment.
         if matches!(command, Command::Hold | Command::Flow | Command::Run(_)) {
             assert!(events.is_empty(), "nothing happens between two moments");
         } else {
             let place = self.history.branch().len();
             let recorded = self.history.record(place, &before, command, &self.cluster, &events);
-            recorded.expect("no limit is met");
+            recorded.expect("the run is within its limits");
         }
         true
     }
 
-    /// Lets everything happen that does in this time.
+    /// Runs the clock for `span_us`, recording each moment.
     pub fn runs(&mut self, span_us: Micros) {
         let until = self.cluster.now() + span_us;
-        while self.cluster.next().is_some_and(|(at, _)| at <= until) && self.does(&Command::Step) {}
+        while self.cluster.next().is_some_and(|(at, _)| at <= until) && self.apply(&Command::Step) {
+        }
         if until > self.cluster.now() {
-            self.does(&Command::Run(until));
+            self.apply(&Command::Run(until));
         }
     }
 
-    /// Begins a run that goes on from here. Whether no property has fallen.
-    pub fn goes_on(&mut self) -> bool {
+    /// Starts a new run from the current state. Returns `false` if a property has been violated.
+    pub fn restart_from_here(&mut self) -> bool {
         let Ok((settings, start)) = self.cluster.starting_state() else {
             return false;
         };
-        self.history.go_on_from(settings, start).expect("what is there can be gone on from");
+        self.history.go_on_from(settings, start).expect("a captured state is valid");
         self.cluster = self.history.branch().tip().clone();
         true
     }
@@ -83,81 +84,81 @@ impl Recorder {
     }
 }
 
-/// One thing in a random run.
+/// One step of a random run.
 #[derive(Clone, Debug)]
 enum RunStep {
     Act(RandomAct),
     Command(Command),
-    /// The run goes on as another one.
-    GoOn,
-    /// Several settings at once.
+    /// Starts a new run from the current state.
+    RestartFromHere,
+    /// Changes several settings at once.
     Set(u8, bool, Option<Micros>),
 }
 
-/// Random runs, with everything in them that can be done.
+/// Generates runs that use every kind of command.
 pub fn runs(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Run> {
     recorded(lengths, Vec::new())
 }
 
-/// Random runs that go on from another one, those after which no property has fallen.
-pub fn runs_going_on(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Run> {
-    let runs = recorded(lengths, vec![RunStep::GoOn]);
-    runs.prop_filter("a property has fallen", |run| run.start.is_some())
+/// Generates runs that start from a state captured in another run.
+pub fn continued_runs(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Run> {
+    let runs = recorded(lengths, vec![RunStep::RestartFromHere]);
+    runs.prop_filter("a property was violated", |run| run.start.is_some())
 }
 
-/// Random runs, with these among what is done.
+/// Generates runs with the steps in `with` inserted at random positions.
 fn recorded(lengths: std::ops::Range<usize>, with: Vec<RunStep>) -> impl Strategy<Value = Run> {
     let acts = schedule::schedules(lengths);
     let others = vec((any::<proptest::sample::Index>(), other()), 0..12);
     let places = vec(any::<proptest::sample::Index>(), with.len());
     let broken = vec(rule(), 0..2).prop_map(|rules| rules.into_iter().collect());
-    (acts, others, broken, option::of(sheet()), 0..3_u8, places).prop_map(
-        move |(schedule, others, broken, sheet, first, places)| {
+    (acts, others, broken, option::of(persistent()), 0..3_u8, places).prop_map(
+        move |(schedule, others, broken, persistent, first, places)| {
             let raft = Config { broken, ..schedule.settings.raft };
             let mut recorder = Recorder::new(Settings { raft, ..schedule.settings });
             let mut steps: Vec<RunStep> = schedule.acts.into_iter().map(RunStep::Act).collect();
             for (at, step) in others.into_iter().chain(places.into_iter().zip(with.clone())) {
                 steps.insert(at.index(steps.len() + 1), step);
             }
-            if let Some(sheet) = sheet {
-                steps.insert(0, RunStep::Command(Command::Boot(s(1), sheet)));
+            if let Some(persistent) = persistent {
+                steps.insert(0, RunStep::Command(Command::Boot(s(1), persistent)));
             }
-            // Sometimes what is done comes after a while, as on the page.
+            // As on the page, the first command sometimes comes after a delay.
             if first == 0 {
                 recorder.runs(10_000);
             }
-            steps.iter().for_each(|step| step.carry_out(&mut recorder));
+            steps.iter().for_each(|step| step.execute(&mut recorder));
             recorder.run()
         },
     )
 }
 
 impl RunStep {
-    fn carry_out(&self, recorder: &mut Recorder) {
+    fn execute(&self, recorder: &mut Recorder) {
         match self {
             Self::Act(RandomAct::Steps(count)) => {
                 for _ in 0..*count {
-                    recorder.does(&Command::Step);
+                    recorder.apply(&Command::Step);
                 }
             }
             Self::Act(RandomAct::Run(span_us)) => recorder.runs(*span_us),
             Self::Act(act) => {
                 if let Some(command) = act.command(&recorder.cluster) {
-                    recorder.does(&command);
+                    recorder.apply(&command);
                 }
             }
             Self::Command(command) => {
-                recorder.does(command);
+                recorder.apply(command);
             }
-            Self::GoOn => {
-                recorder.goes_on();
+            Self::RestartFromHere => {
+                recorder.restart_from_here();
             }
             Self::Set(loss_percent, no_op, client_retry_us) => {
                 let settings = *recorder.cluster.settings();
                 let raft = Config { no_op: *no_op, ..settings.raft };
                 let (loss_percent, client_retry_us) = (*loss_percent, *client_retry_us);
                 let settings = Settings { loss_percent, client_retry_us, raft, ..settings };
-                recorder.does(&Command::Set(settings));
+                recorder.apply(&Command::Set(settings));
             }
         }
     }
@@ -206,7 +207,6 @@ fn place() -> impl Strategy<Value = EntryId> {
     (0..6_u64, 0..4_u64).prop_map(|(index, term)| EntryId { index, term })
 }
 
-/// Every kind of message.
 fn hint() -> impl Strategy<Value = Option<BackUpHint>> {
     prop_oneof![
         Just(None),
@@ -274,8 +274,8 @@ fn message() -> impl Strategy<Value = Message> {
     ]
 }
 
-/// A sheet that a server can be started from.
-fn sheet() -> impl Strategy<Value = Persistent> {
+/// Generates a persistent state that a server can boot from.
+fn persistent() -> impl Strategy<Value = Persistent> {
     (option::of(1..=9_usize), vec(entry(1..4), 0..4)).prop_map(|(voted_for, mut entries)| {
         entries.sort_by_key(|entry| entry.term);
         Persistent {
@@ -287,7 +287,7 @@ fn sheet() -> impl Strategy<Value = Persistent> {
     })
 }
 
-/// Random runs with what belongs to them.
+/// Generates runs with a display state, bookmarks and a name.
 pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
     let name = || option::of("[a-zäöü \"<>&\\\\]{1,20}");
     let bookmarks = vec((any::<proptest::sample::Index>(), 0..9_000_000_u64, name()), 0..4);
@@ -310,16 +310,16 @@ pub fn saved(lengths: std::ops::Range<usize>) -> impl Strategy<Value = Saved> {
     )
 }
 
-/// The display state at the end of a run.
+/// Returns the display state at the end of a run.
 pub fn shown_at_the_end(run: &Run) -> Shown {
-    let end = run.play(|_, _| {}).expect("a recorded run can be carried out");
+    let end = run.play(|_, _| {}).expect("a recorded run replays");
     Shown { place: run.moments, at: end.now(), mode: end.mode(), view: View::Diagram }
 }
 
-/// Just enough chance for a presenter, the same every time.
-struct Dice(u64);
+/// A small deterministic random number generator.
+struct Lcg(u64);
 
-impl Dice {
+impl Lcg {
     fn roll(&mut self, below: u64) -> u64 {
         self.0 =
             self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -327,24 +327,24 @@ impl Dice {
     }
 }
 
-/// A run of so many acts, as somebody makes it who explains Raft: mostly the clock goes, and now and
-/// then it stands while notes are handed over by hand.
+/// Returns a run of `acts` acts that resembles a presentation: the clock mostly runs, and is
+/// sometimes paused while messages are delivered by hand.
 pub fn presented(acts: usize, seed: u64) -> Run {
-    let mut dice = Dice(seed);
+    let mut random = Lcg(seed);
     let mut recorder =
-        Recorder::new(Settings { seed: dice.roll(1_000_000), ..Settings::default() });
+        Recorder::new(Settings { seed: random.roll(1_000_000), ..Settings::default() });
     let mut letters = ('a'..='z').cycle();
     while recorder.run().acts.len() < acts {
-        recorder.runs(20_000 + dice.roll(400_000));
-        if dice.roll(8) == 0 {
-            present_by_hand(&mut recorder, &mut dice);
+        recorder.runs(20_000 + random.roll(400_000));
+        if random.roll(8) == 0 {
+            present_by_hand(&mut recorder, &mut random);
             continue;
         }
         let cluster = &recorder.cluster;
-        let any = s(1 + dice.roll(cluster.nodes().len() as u64) as usize);
-        let target = cluster.leader().filter(|_| dice.roll(2) == 0).unwrap_or(any);
-        let letter = letters.next().expect("there are letters for ever").to_string();
-        let command = match dice.roll(36) {
+        let any = s(1 + random.roll(cluster.nodes().len() as u64) as usize);
+        let target = cluster.leader().filter(|_| random.roll(2) == 0).unwrap_or(any);
+        let letter = letters.next().expect("the cycle is endless").to_string();
+        let command = match random.roll(36) {
             0..=11 => Command::Request(None, value(&letter)),
             12..=15 => Command::Crash(target),
             16..=21 => match cluster.nodes().iter().find(|node| node.is_crashed()) {
@@ -360,11 +360,12 @@ pub fn presented(acts: usize, seed: u64) -> Run {
             32 => Command::Read(None),
             33 => Command::TakeSnapshot(any),
             34 => Command::Transfer(target, any),
-            _ => {
-                Command::Set(Settings { loss_percent: dice.roll(20) as u8, ..*cluster.settings() })
-            }
+            _ => Command::Set(Settings {
+                loss_percent: random.roll(20) as u8,
+                ..*cluster.settings()
+            }),
         };
-        recorder.does(&command);
+        recorder.apply(&command);
     }
     let mut run = recorder.run();
     run.acts.truncate(acts);
@@ -372,21 +373,21 @@ pub fn presented(acts: usize, seed: u64) -> Run {
     run
 }
 
-fn present_by_hand(recorder: &mut Recorder, dice: &mut Dice) {
-    recorder.does(&Command::Hold);
-    for _ in 0..3 + dice.roll(8) {
-        let notes = recorder.cluster.network().envelopes();
-        if notes.is_empty() {
+fn present_by_hand(recorder: &mut Recorder, random: &mut Lcg) {
+    recorder.apply(&Command::Hold);
+    for _ in 0..3 + random.roll(8) {
+        let messages = recorder.cluster.network().envelopes();
+        if messages.is_empty() {
             break;
         }
-        let note = notes[dice.roll(notes.len() as u64) as usize].id;
-        let command = match dice.roll(8) {
-            0 => Command::Drop(note),
-            1 => Command::Duplicate(note),
+        let message = messages[random.roll(messages.len() as u64) as usize].id;
+        let command = match random.roll(8) {
+            0 => Command::Drop(message),
+            1 => Command::Duplicate(message),
             2 => Command::Step,
-            _ => Command::Deliver(note),
+            _ => Command::Deliver(message),
         };
-        recorder.does(&command);
+        recorder.apply(&command);
     }
-    recorder.does(&Command::Flow);
+    recorder.apply(&Command::Flow);
 }

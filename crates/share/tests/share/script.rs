@@ -1,21 +1,22 @@
-//! A run as a script.
+//! Tests of exporting a run as a script.
 
 use cluster::history::{Act, Run};
-use cluster::{Cluster, Command, Event, EventKind, OperatorEvent, Settings};
+use cluster::{Cluster, Command, Event, EventKind, OperatorEvent, Refusal, Settings};
 use proptest::prelude::*;
 use raft::{BreakableRule, BrokenRules, Config};
 use script::{MAX_STEPS_PER_LINE, Runner, parse, transcript};
 use share::to_script;
 use test_support::s;
+use text::key;
 
-use super::cases;
 use super::runs::{Recorder, events_of, runs};
+use super::{cases, key_of};
 
-/// Runs a script; returns the cluster and all events.
+/// Runs a script and returns the final cluster and all events.
 fn played(script: &str) -> (Cluster, Vec<Event>) {
     let mut runner = Runner::new();
     let mut events = Vec::new();
-    for line in &parse(script).expect("a copy parses").lines {
+    for line in &parse(script).expect("the exported script parses").lines {
         let done = runner.run_line(line, &mut events);
         done.unwrap_or_else(|error| panic!("{error}\n{script}"));
     }
@@ -33,32 +34,31 @@ proptest! {
     #![proptest_config(cases(150))]
 
     #[test]
-    fn the_script_does_the_same(run in runs(0..80)) {
-        let script = to_script(&run).expect("a short run can be copied");
+    fn the_script_reproduces_the_run(run in runs(0..80)) {
+        let script = to_script(&run).expect("a short run can be exported");
         let (cluster, events) = played(&script);
-        // The script says what is broken from the beginning.
+        // Unlike the run, the script reports the rules that are disabled from the start.
         let broken = run.settings.raft.broken.iter().count();
         prop_assert!(events[..broken].iter().all(|event| matches!(event.kind, EventKind::Operator(OperatorEvent::Broken(_)))));
         let expected = events_of(&run);
         prop_assert_eq!(
             without_settings(&events[broken..]), without_settings(&expected), "{}", script
         );
-        let end = run.play(|_, _| {}).expect("a recorded run can be carried out");
-        // A run that ends in another mode than its last moment was made in doesn't tell of it.
+        let end = run.play(|_, _| {}).expect("a recorded run replays");
         prop_assert_eq!(cluster, end, "{}", script);
     }
 }
 
 #[test]
-fn what_is_set_before_the_first_event_is_no_preamble() {
+fn changes_before_the_first_event_stay_out_of_the_preamble() {
     let mut recorder = Recorder::new(Settings::default());
     let raft = Config { check_quorum: true, ..Config::default() };
-    recorder.does(&Command::Set(Settings { raft, ..Settings::default() }));
-    recorder.does(&Command::Break(BreakableRule::RandomTimeouts));
-    recorder.does(&Command::Set(*recorder.cluster.settings()));
+    recorder.apply(&Command::Set(Settings { raft, ..Settings::default() }));
+    recorder.apply(&Command::Break(BreakableRule::RandomTimeouts));
+    recorder.apply(&Command::Set(*recorder.cluster.settings()));
     recorder.runs(400_000);
     let run = recorder.run();
-    let script = to_script(&run).expect("a short run can be copied");
+    let script = to_script(&run).expect("a short run can be exported");
     let begins =
         "cluster 5\nseed 1\nrun 0ms\nset check-quorum on\nrun 0ms\nbreak random-timeouts\n";
     assert!(script.starts_with(begins), "{script}");
@@ -67,7 +67,7 @@ fn what_is_set_before_the_first_event_is_no_preamble() {
 }
 
 #[test]
-fn what_is_broken_from_the_beginning_stands_in_the_preamble() {
+fn initially_disabled_rules_are_in_the_preamble() {
     let broken = BrokenRules::default().with(BreakableRule::VoteOnce);
     let settings = Settings { raft: Config { broken, ..Config::default() }, ..Settings::default() };
     let run = Run { settings, start: None, acts: Vec::new(), moments: 2 };
@@ -79,17 +79,17 @@ fn what_is_broken_from_the_beginning_stands_in_the_preamble() {
 fn many_steps_and_long_waits_are_several_lines() {
     let mut run =
         Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: 250_000 };
-    let script = to_script(&run).expect("so many steps can be copied");
+    let script = to_script(&run).expect("the steps fit in a script");
     let steps = "\nstep 100000\nstep 100000\nstep 50000\n";
     assert_eq!(MAX_STEPS_PER_LINE, 100_000);
     assert!(script.ends_with(steps), "{script}");
 
     let mut recorder = Recorder::new(Settings { servers: 1, ..Settings::default() });
-    recorder.does(&Command::Crash(s(1)));
+    recorder.apply(&Command::Crash(s(1)));
     recorder.runs(9_000_000_000);
-    recorder.does(&Command::Restart(s(1)));
+    recorder.apply(&Command::Restart(s(1)));
     run = recorder.run();
-    let script = to_script(&run).expect("a long wait can be copied");
+    let script = to_script(&run).expect("a long wait can be exported");
     assert!(
         script.ends_with("crash S1\nrun 3600s\nrun 3600s\nrun 1800s\nrestart S1\n"),
         "{script}"
@@ -97,11 +97,11 @@ fn many_steps_and_long_waits_are_several_lines() {
 }
 
 #[test]
-fn what_is_too_long_for_a_script_is_told_so() {
+fn a_run_over_the_script_limits_is_rejected() {
     let run =
         Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: 1_000_000 };
-    let error = to_script(&run).expect_err("that is too much");
-    assert!(error.to_string().contains("at most 1000000 events"), "{error}");
+    let error = to_script(&run).expect_err("the run has too many events");
+    assert_eq!(key_of(&error.sentence), key!("error-too-much-work"));
 
     let settings = Settings { servers: 1, ..Settings::default() };
     let switch = |nth: u64| match nth % 2 {
@@ -110,14 +110,14 @@ fn what_is_too_long_for_a_script_is_told_so() {
     };
     let act = |nth| Act { after: nth, at: nth, command: switch(nth) };
     let run = Run { settings, start: None, acts: (0..6_000).map(act).collect(), moments: 6_000 };
-    let error = to_script(&run).expect_err("that is too many lines");
-    assert!(error.to_string().contains("at most 10000 lines"), "{error}");
+    let error = to_script(&run).expect_err("the script has too many lines");
+    assert_eq!(key_of(&error.sentence), key!("error-too-many-lines"));
 }
 
 #[test]
-fn what_cannot_be_carried_out_is_told_with_its_line() {
+fn a_rejected_command_is_reported_with_its_line() {
     let acts = vec![Act { after: 0, at: 0, command: Command::Restart(s(2)) }];
     let run = Run { settings: Settings::default(), start: None, acts, moments: 1 };
     let error = to_script(&run).expect_err("S2 is up");
-    assert_eq!(error.to_string(), "3: S2 is not crashed");
+    assert_eq!((error.line, error.sentence), (3, Refusal::IsNotCrashed(s(2)).into()));
 }

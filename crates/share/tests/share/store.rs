@@ -1,4 +1,4 @@
-//! Tests of the state stored in the browser.
+//! Tests of browser storage.
 
 use cluster::history::{Act, BranchId, Fork, Run};
 use cluster::{Command, EnvelopeId, Mode, Settings};
@@ -14,9 +14,10 @@ use share::store::{
 };
 use share::{Saved, Shown, View};
 use test_support::{append_entries, at, request, s, servers};
+use text::key;
 
-use super::cases;
 use super::runs::saved;
+use super::{cases, key_of};
 
 fn branch(id: u32, fork: Option<u64>, saved: Saved) -> StoredBranch {
     let Saved { run, bookmarks, name, .. } = saved;
@@ -30,7 +31,7 @@ fn seats() -> impl Strategy<Value = StoredSeats> {
         Just(Command::Read(None)),
         Just(request("xyz")),
         (1..10_usize).prop_map(|server| Command::Timeout(s(server))),
-        any::<u64>().prop_map(|note| Command::Deliver(EnvelopeId(note))),
+        any::<u64>().prop_map(|message| Command::Deliver(EnvelopeId(message))),
     ];
     let points = btree_map((1..10_usize).prop_map(s), (0..900_usize, 0..900_usize), 0..9);
     let counted = vec(any::<u64>(), 0..20);
@@ -91,15 +92,15 @@ proptest! {
     #![proptest_config(cases(60))]
 
     #[test]
-    fn what_is_kept_comes_back(stored in stored()) {
-        let kept = stored.to_text().expect("short runs can be kept");
-        prop_assert!(kept.left_out.is_empty());
-        prop_assert_eq!(Stored::from_text(&kept.text), Ok(stored));
+    fn sessions_round_trip(stored in stored()) {
+        let encoded = stored.to_text().expect("short runs can be stored");
+        prop_assert!(encoded.left_out.is_empty());
+        prop_assert_eq!(Stored::from_text(&encoded.text), Ok(stored));
     }
 
     #[test]
-    fn what_was_damaged_is_told_so(stored in stored(), at in any::<Index>(), letter in "[A-Za-z.]") {
-        let mut text = stored.to_text().expect("short runs can be kept").text;
+    fn a_damaged_session_never_opens_as_another(stored in stored(), at in any::<Index>(), letter in "[A-Za-z.]") {
+        let mut text = stored.to_text().expect("short runs can be stored").text;
         let at = at.index(text.len());
         prop_assert!(Stored::from_text(&text[..at]).is_err());
         text.replace_range(at..=at, &letter);
@@ -109,8 +110,8 @@ proptest! {
     }
 }
 
-/// A run that takes a good part of what can be kept: so many notes that nobody wrote.
-fn large(notes: u64) -> Run {
+/// Returns a run that takes a lot of space because it forges this many large messages.
+fn large(messages: u64) -> Run {
     let terms: Vec<u64> = vec![1; 250];
     let Message::AppendEntries(AppendEntries { entries, .. }) =
         append_entries(1, at(0, 0), &terms, 0)
@@ -129,8 +130,8 @@ fn large(notes: u64) -> Run {
     Run {
         settings: Settings::default(),
         start: None,
-        acts: (0..notes).map(forge).collect(),
-        moments: notes,
+        acts: (0..messages).map(forge).collect(),
+        moments: messages,
     }
 }
 
@@ -150,7 +151,7 @@ fn plain(id: u32, name: Option<&str>, run: Run) -> StoredBranch {
 }
 
 #[test]
-fn where_there_is_no_room_the_oldest_without_a_name_go_first() {
+fn the_oldest_unnamed_branches_are_left_out_first() {
     let run = large(200);
     let branches = vec![
         plain(1, Some("first"), run.clone()),
@@ -158,80 +159,80 @@ fn where_there_is_no_room_the_oldest_without_a_name_go_first() {
         plain(3, None, run.clone()),
         plain(4, None, run.clone()),
     ];
-    let kept = stored_of(branches.clone(), 2).to_text().expect("some can be kept");
-    assert!(kept.text.len() <= MAX_STORE_BYTES);
-    assert_eq!(kept.left_out, [BranchId(3)]);
-    let again = Stored::from_text(&kept.text).expect("what is kept can be read");
+    let encoded = stored_of(branches.clone(), 2).to_text().expect("some branches fit");
+    assert!(encoded.text.len() <= MAX_STORE_BYTES);
+    assert_eq!(encoded.left_out, [BranchId(3)]);
+    let again = Stored::from_text(&encoded.text).expect("the stored text decodes");
     let [first, second, _, fourth] = branches.try_into().expect("there are four");
     assert_eq!(again, stored_of(vec![first, second, fourth], 2));
 }
 
 #[test]
-fn short_futures_are_kept_where_the_run_that_is_looked_at_has_no_room() {
+fn small_branches_are_saved_when_the_current_one_is_too_large() {
     let fork = |branch, place| Some(Fork { branch: BranchId(branch), place, at: 0 });
     let mut long = plain(3, None, large(900));
     long.fork = fork(1, 1);
     let branches = vec![plain(1, Some("small"), large(2)), plain(2, None, large(1)), long];
-    let kept = stored_of(branches.clone(), 3).to_text().expect("the others can be kept");
-    assert_eq!(kept.left_out, [BranchId(3)]);
-    let again = Stored::from_text(&kept.text).expect("what is kept can be read");
-    assert_eq!((again.here, again.shown.place), (BranchId(1), 1), "where it left the first one");
+    let encoded = stored_of(branches.clone(), 3).to_text().expect("the other branches fit");
+    assert_eq!(encoded.left_out, [BranchId(3)]);
+    let again = Stored::from_text(&encoded.text).expect("the stored text decodes");
+    assert_eq!((again.here, again.shown.place), (BranchId(1), 1), "the fork point");
     assert_eq!(again.branches, branches[..2]);
-    let message = kept.trouble(BranchId(3)).expect("it is told").to_string();
-    assert!(message.starts_with("the run that is shown is too long to be kept"), "{message}");
+    let warning = encoded.trouble(BranchId(3)).expect("there is a warning");
+    assert_eq!(key_of(&warning), key!("store-shown-left-out"));
 
     let orphan = plain(3, None, large(900));
     let branches = vec![branches[0].clone(), branches[1].clone(), orphan];
-    let kept = stored_of(branches.clone(), 3).to_text().expect("the others can be kept");
-    let again = Stored::from_text(&kept.text).expect("what is kept can be read");
-    assert_eq!((again.here, again.shown.place), (BranchId(2), 1), "the end of the latest one");
+    let encoded = stored_of(branches.clone(), 3).to_text().expect("the other branches fit");
+    let again = Stored::from_text(&encoded.text).expect("the stored text decodes");
+    assert_eq!((again.here, again.shown.place), (BranchId(2), 1), "the end of the newest branch");
 
-    let kept = stored_of(branches.clone(), 2).to_text().expect("the small ones can be kept");
-    assert_eq!(kept.left_out, [BranchId(3)]);
-    assert_eq!(Stored::from_text(&kept.text).map(|it| it.here), Ok(BranchId(2)));
+    let encoded = stored_of(branches.clone(), 2).to_text().expect("the small branches fit");
+    assert_eq!(encoded.left_out, [BranchId(3)]);
+    assert_eq!(Stored::from_text(&encoded.text).map(|it| it.here), Ok(BranchId(2)));
     assert_eq!(stored_of(vec![branches[2].clone()], 3).to_text(), Err(StoreError::TooLarge));
 }
 
 #[test]
-fn what_a_later_version_kept_is_told_so() {
-    assert_eq!(Stored::from_text("s5.AAAA"), Err(StoreError::FromTheFuture(5)));
+fn newer_foreign_and_oversized_texts_are_rejected() {
+    assert_eq!(Stored::from_text("s6.AAAA"), Err(StoreError::FromTheFuture(6)));
     assert_eq!(Stored::from_text("r1.AAAA"), Err(StoreError::Damaged));
     assert_eq!(Stored::from_text(""), Err(StoreError::Damaged));
     let long = "s1.".to_string() + &"A".repeat(MAX_STORE_BYTES);
     assert_eq!(Stored::from_text(&long), Err(StoreError::TooLarge));
 }
 
-/// Three servers with seed 42 at 7 us in hold, as version 1 kept them.
+/// Three servers with seed 42, paused at 7 µs, in storage version 1.
 const VERSION_1: &str = "s1.EAEABwEBCgEAAAMqAAAAAAAx0oTJ";
 
 #[test]
-fn what_version_1_kept_comes_back_without_seats_or_a_lesson() {
-    let stored = Stored::from_text(VERSION_1).expect("it is read for ever");
+fn version_1_opens_without_seats_or_a_lesson() {
+    let stored = Stored::from_text(VERSION_1).expect("old versions stay readable");
     let settings = stored.branches[0].run.settings;
     assert_eq!((stored.branches.len(), settings.servers, settings.seed), (1, 3, 42));
     assert_eq!((stored.shown.at, stored.shown.mode), (7, Mode::Hold));
     assert_eq!((stored.seats, stored.reading), (StoredSeats::default(), None));
 }
 
-/// The second step of the lesson `two-notes`, as version 3 kept it.
+/// The second step of the lesson `two-notes`, in storage version 3.
 const VERSION_3: &str = "s3.hwECAQABAgsBAAADKgAAAAAAAFgCAAADAQAAAAEEAAAWYm9vdCBTMSB0ZXJtIDEgbG9nIGFAMQAAFmJvb3QgUzIgdGVybSAxIGxvZyBhQDEAABZib290IFMzIHRlcm0gMSBsb2cgYUAxACQAAAAAAAEJdHdvLW5vdGVzAAIABgIAAAEACgIBAAH2cUrM";
 
 #[test]
-fn a_lesson_that_version_3_kept_comes_back_without_answers() {
-    let reading = Stored::from_text(VERSION_3).expect("it is read for ever").reading;
-    let reading = reading.expect("a lesson was read");
+fn version_3_opens_without_answers() {
+    let reading = Stored::from_text(VERSION_3).expect("old versions stay readable").reading;
+    let reading = reading.expect("a lesson was open");
     assert_eq!((&*reading.slug, reading.turns.len()), ("two-notes", 2));
     assert_eq!(reading.answers, Answers::default());
 }
 
 #[test]
-fn a_reader_at_many_seats_for_a_long_time_takes_little_room() {
+fn the_largest_score_takes_little_space() {
     let points = (1..=9).map(|seat| (s(seat), Points { right: 4_000, asked: 9_000 })).collect();
     let score = Score::of_kept(points, vec![u64::MAX; MAX_COUNTED]);
     let branches = vec![plain(1, None, large(1))];
     let alone = stored_of(branches, 1);
     let seats = StoredSeats { taken: servers(&[1, 9]), score, asked: Some(Command::Step) };
     let seated = Stored { seats, ..alone.clone() };
-    let len = |stored: &Stored| stored.to_text().expect("it can be kept").text.len();
+    let len = |stored: &Stored| stored.to_text().expect("the session can be stored").text.len();
     assert!(len(&seated) < len(&alone) + 20_000, "{}", len(&seated));
 }

@@ -1,4 +1,4 @@
-//! The small parts of a cluster's state, in as few bytes as can be.
+//! The binary encoding of Raft values: ids, log entries, configurations and state machines.
 
 use cluster::{MAX_COUNTED, MAX_INDEX, Mode};
 use raft::{
@@ -8,46 +8,50 @@ use raft::{
 
 use super::bytes::{ByteReader, ByteWriter};
 
-/// The most items of a log, a state machine or the like.
-pub(super) const MAX_ITEMS: usize = MAX_INDEX as usize;
+/// The maximum number of items in a log, a state machine or a similar list.
+pub(crate) const MAX_ITEMS: usize = MAX_INDEX as usize;
 
-/// The modes by their numbers, which never change.
-pub(super) const MODES: [Mode; 2] = [Mode::Flow, Mode::Hold];
+/// The modes, indexed by their codes. The order must never change.
+pub(crate) const MODES: [Mode; 2] = [Mode::Flow, Mode::Hold];
 
-pub(super) fn write_mode(out: &mut ByteWriter, mode: Mode) {
+pub(crate) fn write_mode(out: &mut ByteWriter, mode: Mode) {
     out.byte((mode == Mode::Hold).into());
 }
 
-pub(super) fn read_mode(bytes: &mut ByteReader<'_>) -> Option<Mode> {
+pub(crate) fn read_mode(bytes: &mut ByteReader<'_>) -> Option<Mode> {
     MODES.get(usize::from(bytes.byte()?)).copied()
 }
 
-pub(super) fn read_small(bytes: &mut ByteReader<'_>) -> Option<u32> {
+pub(crate) fn read_small(bytes: &mut ByteReader<'_>) -> Option<u32> {
     bytes.number_up_to(MAX_COUNTED)?.try_into().ok()
 }
 
-pub(super) fn write_server(out: &mut ByteWriter, server: ServerId) {
+pub(crate) fn write_server(out: &mut ByteWriter, server: ServerId) {
     out.byte(server.number() as u8);
 }
 
-pub(super) fn read_server(bytes: &mut ByteReader<'_>) -> Option<ServerId> {
+pub(crate) fn read_server(bytes: &mut ByteReader<'_>) -> Option<ServerId> {
     ServerId::new(usize::from(bytes.byte()?))
 }
 
-pub(super) fn write_id(out: &mut ByteWriter, id: EntryId) {
+pub(crate) fn write_id(out: &mut ByteWriter, id: EntryId) {
     out.number(id.index);
     out.number(id.term);
 }
 
-pub(super) fn read_id(bytes: &mut ByteReader<'_>) -> Option<EntryId> {
+pub(crate) fn read_id(bytes: &mut ByteReader<'_>) -> Option<EntryId> {
     Some(EntryId { index: bytes.number()?, term: bytes.number()? })
 }
 
-/// An entry behind one of this term.
-pub(super) fn write_entry(out: &mut ByteWriter, term: &mut Term, entry: &Entry) {
+/// Writes an entry, with its term as a delta from `term`, the term of the previous entry.
+pub(crate) fn write_entry(out: &mut ByteWriter, term: &mut Term, entry: &Entry) {
     out.near(*term, entry.term);
     *term = entry.term;
-    match &entry.payload {
+    write_payload(out, &entry.payload);
+}
+
+pub(crate) fn write_payload(out: &mut ByteWriter, payload: &Payload) {
+    match payload {
         Payload::NoOp => out.byte(0),
         Payload::Value(value) => {
             out.byte(1);
@@ -65,7 +69,7 @@ pub(super) fn write_entry(out: &mut ByteWriter, term: &mut Term, entry: &Entry) 
     }
 }
 
-pub(super) fn read_entry(bytes: &mut ByteReader<'_>, term: &mut Term) -> Option<Entry> {
+pub(crate) fn read_entry(bytes: &mut ByteReader<'_>, term: &mut Term) -> Option<Entry> {
     *term = bytes.near(*term)?;
     let payload = match bytes.byte()? {
         0 => Payload::NoOp,
@@ -77,21 +81,21 @@ pub(super) fn read_entry(bytes: &mut ByteReader<'_>, term: &mut Term) -> Option<
     Some(Entry { term: *term, payload })
 }
 
-pub(super) fn write_session(out: &mut ByteWriter, session: ClientSession) {
+pub(crate) fn write_session(out: &mut ByteWriter, session: ClientSession) {
     out.number(session.client.0.into());
     out.number(session.serial.into());
 }
 
-pub(super) fn read_session(bytes: &mut ByteReader<'_>) -> Option<ClientSession> {
+pub(crate) fn read_session(bytes: &mut ByteReader<'_>) -> Option<ClientSession> {
     let client = ClientId(bytes.number()?.try_into().ok()?);
     Some(ClientSession { client, serial: read_small(bytes)? })
 }
 
-pub(super) fn read_value(bytes: &mut ByteReader<'_>) -> Option<Value> {
+pub(crate) fn read_value(bytes: &mut ByteReader<'_>) -> Option<Value> {
     Value::new(bytes.text(MAX_VALUE_BYTES)?).ok()
 }
 
-pub(super) fn write_configuration(out: &mut ByteWriter, configuration: Configuration) {
+pub(crate) fn write_configuration(out: &mut ByteWriter, configuration: Configuration) {
     out.servers(configuration.old());
     let (new, learners) = (configuration.new_members(), configuration.learners());
     out.byte(u8::from(new.is_some()) | u8::from(!learners.is_empty()) << 1);
@@ -101,7 +105,7 @@ pub(super) fn write_configuration(out: &mut ByteWriter, configuration: Configura
     }
 }
 
-pub(super) fn read_configuration(bytes: &mut ByteReader<'_>) -> Option<Configuration> {
+pub(crate) fn read_configuration(bytes: &mut ByteReader<'_>) -> Option<Configuration> {
     let old = bytes.servers()?;
     let parts = bytes.byte().filter(|&parts| parts <= 3)?;
     let voters = if parts & 1 == 1 {
@@ -113,8 +117,9 @@ pub(super) fn read_configuration(bytes: &mut ByteReader<'_>) -> Option<Configura
     Some(voters.with_learners(learners))
 }
 
-/// How many values are as in the state machine before, the others, and the sessions.
-pub(super) fn write_machine(
+/// Writes a state machine: the length of the prefix that it shares with `before`, the remaining
+/// values, and the client sessions.
+pub(crate) fn write_machine(
     out: &mut ByteWriter,
     before: &mut StateMachine,
     machine: &StateMachine,
@@ -128,7 +133,7 @@ pub(super) fn write_machine(
     *before = machine.clone();
 }
 
-pub(super) fn read_machine(
+pub(crate) fn read_machine(
     bytes: &mut ByteReader<'_>,
     before: &mut StateMachine,
 ) -> Option<StateMachine> {
@@ -142,12 +147,12 @@ pub(super) fn read_machine(
     Some(before.clone())
 }
 
-pub(super) fn write_sessions(out: &mut ByteWriter, machine: &StateMachine) {
+pub(crate) fn write_sessions(out: &mut ByteWriter, machine: &StateMachine) {
     out.number(machine.sessions().len() as u64);
     machine.sessions().for_each(|session| write_session(out, session));
 }
 
-pub(super) fn read_sessions(bytes: &mut ByteReader<'_>) -> Option<Vec<ClientSession>> {
+pub(crate) fn read_sessions(bytes: &mut ByteReader<'_>) -> Option<Vec<ClientSession>> {
     let count = bytes.count(usize::from(u16::MAX))?;
     (0..count).map(|_| read_session(bytes)).collect()
 }

@@ -1,4 +1,4 @@
-//! How far a lesson has been read, as a browser keeps it.
+//! The learner's progress through a lesson, as saved in browser storage.
 
 use std::rc::Rc;
 
@@ -7,57 +7,56 @@ use cluster::history::BranchId;
 use lesson::{Answers, MAX_PAGES, PageAnswer};
 use raft::Micros;
 
-use super::bytes::{ByteReader, ByteWriter};
-use super::compact::{read_place, write_place};
-use super::parts::{read_mode, write_mode};
+use crate::codec::bytes::{ByteReader, ByteWriter};
+use crate::codec::run::{read_place, write_place};
+use crate::codec::values::{read_mode, write_mode};
 
-/// The most steps of a lesson that are kept: more than any lesson has that fits into its limits and
-/// is read by a person.
+/// The maximum number of saved steps, which is more than any realistic lesson has.
 const MAX_TURNS: usize = 2_000;
 
-/// The most answers: each page can ask twice.
+/// The maximum number of answers. Each page can ask its question twice.
 const MAX_ANSWERS: usize = 2 * MAX_PAGES;
 
-/// The most bytes of a lesson's name.
+/// The maximum length of a lesson id, in bytes.
 const MAX_SLUG_BYTES: usize = 200;
 
-/// The lesson that is read, and where it stood after each step.
+/// The open lesson and the learner's progress through it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StoredReading {
-    /// The lesson's name in a URL.
+    /// The lesson's id, as used in URLs.
     pub slug: Rc<str>,
-    /// Whether the reader has left the lesson to play freely.
+    /// Whether the learner has left the lesson to experiment freely.
     pub shut: bool,
-    /// Where it stood, step by step; the last one is where it stands.
+    /// The position after each step. The last one is the current position.
     pub turns: Vec<StoredTurn>,
-    /// The answers given to its questions.
+    /// The answers to the lesson's questions.
     pub answers: Answers,
 }
 
-/// Where a lesson stood, in numbers: page, line, and the place of the table.
+/// A position in a lesson, with the corresponding position in the run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StoredTurn {
-    /// The page, from 0.
+    /// The page, counted from 0.
     pub page: usize,
-    /// How many lines of it had been carried out.
+    /// The number of script lines on that page that had been executed.
     pub line: usize,
-    /// The number of the branch that was shown.
+    /// The branch that was shown.
     pub branch: BranchId,
-    /// How many moments had been.
+    /// The number of moments that had happened.
     pub place: u64,
     /// The virtual time, in microseconds.
     pub at: Micros,
-    /// Whether the notes were held.
+    /// Whether the clock was running or paused.
     pub mode: Mode,
 }
 
 impl StoredReading {
-    /// Whether it can be kept: its name is short and its steps are few.
+    /// Returns whether the progress is within the format's limits.
     fn fits(&self) -> bool {
         self.turns.len() <= MAX_TURNS && self.slug.len() <= MAX_SLUG_BYTES
     }
 
-    /// Writes the reading; one that does not fit the limits is left out.
+    /// Writes the progress, or nothing but an absence marker if it exceeds the limits.
     pub(super) fn write(reading: Option<&Self>, out: &mut ByteWriter) {
         let reading = reading.filter(|reading| reading.fits());
         out.byte(reading.is_some().into());
@@ -71,7 +70,7 @@ impl StoredReading {
         }
     }
 
-    /// Reads a stored reading; older versions stored no answers.
+    /// Reads the progress. Storage versions before 4 have no answers.
     pub(super) fn read(bytes: &mut ByteReader<'_>, has_answers: bool) -> Option<Option<Self>> {
         if bytes.byte()? == 0 {
             return Some(None);
@@ -86,7 +85,7 @@ impl StoredReading {
     }
 }
 
-/// Writes an answer. A choice that was only marked is not stored, so it is open again.
+/// Writes an answer. A choice that was selected but not submitted is not saved.
 fn write_answer(answer: &PageAnswer, out: &mut ByteWriter) {
     out.number(answer.page as u64);
     out.byte(u8::from(answer.is_repeated) | u8::from(answer.is_shown) << 1);
@@ -94,8 +93,8 @@ fn write_answer(answer: &PageAnswer, out: &mut ByteWriter) {
 }
 
 fn read_answer(bytes: &mut ByteReader<'_>) -> Option<PageAnswer> {
-    let (page, signs, judged) = (bytes.count(usize::MAX)?, bytes.byte()?, bytes.byte()?);
-    let (is_repeated, is_shown) = (signs & 1 != 0, signs & 2 != 0);
+    let (page, flags, judged) = (bytes.count(usize::MAX)?, bytes.byte()?, bytes.byte()?);
+    let (is_repeated, is_shown) = (flags & 1 != 0, flags & 2 != 0);
     Some(PageAnswer { page, is_repeated, judged, marked: None, is_shown })
 }
 

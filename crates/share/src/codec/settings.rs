@@ -1,4 +1,4 @@
-//! Settings in as few bytes as can be: only what differs from those of version 1.
+//! The binary encoding of settings, as differences from a fixed baseline.
 
 use cluster::{ClockDrifts, Command, Settings};
 use raft::{BreakableRule, BrokenRules, Config, MAX_SERVERS, ServerId, ServerSet};
@@ -6,8 +6,8 @@ use script::{ClockRates, Setting};
 
 use super::bytes::{ByteReader, ByteWriter};
 
-/// The rules by their numbers, which never change; new ones come last.
-pub(super) const RULES: [BreakableRule; 15] = [
+/// The breakable rules, indexed by their codes. The order must never change: append new rules.
+pub(crate) const RULES: [BreakableRule; 15] = [
     BreakableRule::StepDownOnNewerTerm,
     BreakableRule::VoteOnce,
     BreakableRule::PersistVote,
@@ -25,9 +25,9 @@ pub(super) const RULES: [BreakableRule; 15] = [
     BreakableRule::CommitBeforeChange,
 ];
 
-/// The settings from which version 1 of the forms tells differences. They are not
-/// [`Settings::default`], and stay as they are whatever becomes of that.
-pub(super) fn base() -> Settings {
+/// Returns the baseline that all formats store differences from. Unlike [`Settings::default`], it
+/// must never change.
+pub(crate) fn base() -> Settings {
     Settings {
         servers: 5,
         seed: 1,
@@ -60,8 +60,8 @@ pub(super) fn base() -> Settings {
     }
 }
 
-/// The settings once a command has been carried out.
-pub(super) fn settings_after(before: Settings, command: &Command) -> Settings {
+/// Returns the settings in effect after `command`.
+pub(crate) fn settings_after(before: Settings, command: &Command) -> Settings {
     let broken = before.raft.broken;
     let with_broken = |settings: Settings, broken| Settings {
         raft: Config { broken, ..settings.raft },
@@ -77,7 +77,7 @@ pub(super) fn settings_after(before: Settings, command: &Command) -> Settings {
     }
 }
 
-pub(super) fn write_settings(out: &mut ByteWriter, settings: &Settings) {
+pub(crate) fn write_settings(out: &mut ByteWriter, settings: &Settings) {
     out.number(settings.servers as u64);
     out.number(settings.seed);
     write_changes(out, &base(), settings);
@@ -86,7 +86,7 @@ pub(super) fn write_settings(out: &mut ByteWriter, settings: &Settings) {
     out.number(broken.map(|(number, _)| 1 << number).sum());
 }
 
-pub(super) fn read_settings(bytes: &mut ByteReader<'_>) -> Option<Settings> {
+pub(crate) fn read_settings(bytes: &mut ByteReader<'_>) -> Option<Settings> {
     let servers = bytes.count(usize::MAX)?;
     let seed = bytes.number()?;
     let settings = read_changes(bytes, Settings { servers, seed, ..base() })?;
@@ -96,60 +96,60 @@ pub(super) fn read_settings(bytes: &mut ByteReader<'_>) -> Option<Settings> {
     Some(Settings { raft: Config { broken, ..settings.raft }, ..settings })
 }
 
-/// The settings that differ.
-pub(super) fn write_changes(out: &mut ByteWriter, before: &Settings, after: &Settings) {
+/// Writes the settings that differ between `before` and `after`.
+pub(crate) fn write_changes(out: &mut ByteWriter, before: &Settings, after: &Settings) {
     let changed = Setting::changes(before, after);
     out.number(changed.len() as u64);
     changed.into_iter().for_each(|setting| write_setting(out, setting));
 }
 
-pub(super) fn read_changes(bytes: &mut ByteReader<'_>, before: Settings) -> Option<Settings> {
+pub(crate) fn read_changes(bytes: &mut ByteReader<'_>, before: Settings) -> Option<Settings> {
     let count = bytes.count(Setting::all_of(&before).len())?;
     (0..count).try_fold(before, |settings, _| Some(read_setting(bytes)?.applied_to(settings)))
 }
 
-/// A setting by its number, which never changes, and its values.
+/// Writes a setting's tag and values. Existing tags must never change.
 fn write_setting(out: &mut ByteWriter, setting: Setting) {
-    let mut say = |number: u8, values: &[u64]| {
+    let mut tag = |number: u8, values: &[u64]| {
         out.byte(number);
         values.iter().for_each(|value| out.number(*value));
     };
     match setting {
-        Setting::ElectionTimeout(min, max) => say(0, &[min, max]),
-        Setting::Heartbeat(time) => say(1, &[time]),
-        Setting::Retry(time) => say(2, &[time]),
-        Setting::Latency(min, max) => say(3, &[min, max]),
-        Setting::Loss(percent) => say(4, &[percent.into()]),
-        Setting::Duplication(percent) => say(5, &[percent.into()]),
-        Setting::MaxEntries(count) => say(6, &[count as u64]),
-        Setting::NoOp(on) => say(7, &[on.into()]),
-        Setting::PreVote(on) => say(8, &[on.into()]),
-        Setting::CheckQuorum(on) => say(9, &[on.into()]),
-        Setting::SnapshotAt(None) => say(10, &[0]),
-        Setting::SnapshotAt(Some(length)) => say(10, &[1, length as u64]),
-        Setting::SnapshotChunk(count) => say(11, &[count as u64]),
-        Setting::ClientRetry(None) => say(12, &[0]),
-        Setting::ClientRetry(Some(time)) => say(12, &[1, time]),
-        Setting::LeaderStickiness(on) => say(13, &[on.into()]),
-        Setting::Disk(None) => say(14, &[0]),
-        Setting::Disk(Some((min, max))) => say(14, &[1, min, max]),
+        Setting::ElectionTimeout(min, max) => tag(0, &[min, max]),
+        Setting::Heartbeat(time) => tag(1, &[time]),
+        Setting::Retry(time) => tag(2, &[time]),
+        Setting::Latency(min, max) => tag(3, &[min, max]),
+        Setting::Loss(percent) => tag(4, &[percent.into()]),
+        Setting::Duplication(percent) => tag(5, &[percent.into()]),
+        Setting::MaxEntries(count) => tag(6, &[count as u64]),
+        Setting::NoOp(on) => tag(7, &[on.into()]),
+        Setting::PreVote(on) => tag(8, &[on.into()]),
+        Setting::CheckQuorum(on) => tag(9, &[on.into()]),
+        Setting::SnapshotAt(None) => tag(10, &[0]),
+        Setting::SnapshotAt(Some(length)) => tag(10, &[1, length as u64]),
+        Setting::SnapshotChunk(count) => tag(11, &[count as u64]),
+        Setting::ClientRetry(None) => tag(12, &[0]),
+        Setting::ClientRetry(Some(time)) => tag(12, &[1, time]),
+        Setting::LeaderStickiness(on) => tag(13, &[on.into()]),
+        Setting::Disk(None) => tag(14, &[0]),
+        Setting::Disk(Some((min, max))) => tag(14, &[1, min, max]),
         Setting::DiskLies(servers) => {
             out.byte(15);
             out.servers(servers);
         }
-        Setting::DiskOf(..) => unreachable!("`Setting::all_of` has none"),
-        Setting::Lease(on) => say(16, &[on.into()]),
+        Setting::DiskOf(..) => unreachable!("`Setting::all_of` never yields `DiskOf`"),
+        Setting::Lease(on) => tag(16, &[on.into()]),
         Setting::Clock(rates) => {
             let rates = rates.iter();
-            let said = rates.flat_map(|(server, percent)| {
+            let values = rates.flat_map(|(server, percent)| {
                 [server.number() as u64, (i64::from(percent) + 128).unsigned_abs()]
             });
-            let said: Vec<u64> = said.collect();
-            say(17, &[&[said.len() as u64 / 2], &said[..]].concat());
+            let values: Vec<u64> = values.collect();
+            tag(17, &[&[values.len() as u64 / 2], &values[..]].concat());
         }
-        Setting::BackUpByTerms(on) => say(20, &[on.into()]),
-        Setting::Pipeline(notes) => say(21, &[notes as u64]),
-        Setting::SingleServerChanges(on) => say(22, &[on.into()]),
+        Setting::BackUpByTerms(on) => tag(20, &[on.into()]),
+        Setting::Pipeline(depth) => tag(21, &[depth as u64]),
+        Setting::SingleServerChanges(on) => tag(22, &[on.into()]),
     }
 }
 
@@ -162,19 +162,19 @@ fn read_setting(bytes: &mut ByteReader<'_>) -> Option<Setting> {
         4 => Setting::Loss(bytes.byte()?),
         5 => Setting::Duplication(bytes.byte()?),
         6 => Setting::MaxEntries(bytes.count(usize::MAX)?),
-        7 => Setting::NoOp(switch(bytes)?),
-        8 => Setting::PreVote(switch(bytes)?),
-        9 => Setting::CheckQuorum(switch(bytes)?),
-        10 if switch(bytes)? => Setting::SnapshotAt(Some(bytes.count(usize::MAX)?)),
+        7 => Setting::NoOp(read_switch(bytes)?),
+        8 => Setting::PreVote(read_switch(bytes)?),
+        9 => Setting::CheckQuorum(read_switch(bytes)?),
+        10 if read_switch(bytes)? => Setting::SnapshotAt(Some(bytes.count(usize::MAX)?)),
         10 => Setting::SnapshotAt(None),
         11 => Setting::SnapshotChunk(bytes.count(usize::MAX)?),
-        12 if switch(bytes)? => Setting::ClientRetry(Some(bytes.number()?)),
+        12 if read_switch(bytes)? => Setting::ClientRetry(Some(bytes.number()?)),
         12 => Setting::ClientRetry(None),
-        13 => Setting::LeaderStickiness(switch(bytes)?),
-        14 if switch(bytes)? => Setting::Disk(Some((bytes.number()?, bytes.number()?))),
+        13 => Setting::LeaderStickiness(read_switch(bytes)?),
+        14 if read_switch(bytes)? => Setting::Disk(Some((bytes.number()?, bytes.number()?))),
         14 => Setting::Disk(None),
         15 => Setting::DiskLies(bytes.servers()?),
-        16 => Setting::Lease(switch(bytes)?),
+        16 => Setting::Lease(read_switch(bytes)?),
         17 => {
             let count = bytes.count(MAX_SERVERS)?;
             let rate = |_| {
@@ -183,13 +183,13 @@ fn read_setting(bytes: &mut ByteReader<'_>) -> Option<Setting> {
             };
             Setting::Clock((0..count).map(rate).collect::<Option<ClockRates>>()?)
         }
-        20 => Setting::BackUpByTerms(switch(bytes)?),
+        20 => Setting::BackUpByTerms(read_switch(bytes)?),
         21 => Setting::Pipeline(bytes.count(usize::MAX)?),
-        22 => Setting::SingleServerChanges(switch(bytes)?),
+        22 => Setting::SingleServerChanges(read_switch(bytes)?),
         _ => return None,
     })
 }
 
-fn switch(bytes: &mut ByteReader<'_>) -> Option<bool> {
+fn read_switch(bytes: &mut ByteReader<'_>) -> Option<bool> {
     bytes.number_up_to(1).map(|on| on == 1)
 }

@@ -1,4 +1,4 @@
-//! The encoding of a message under way, and of its reason, in as few bytes as possible.
+//! The binary encoding of a message in flight and of the reason attached to a rejection.
 
 use std::sync::Arc;
 
@@ -9,28 +9,28 @@ use raft::{
 };
 
 use super::bytes::{ByteReader, ByteWriter};
-use super::parts::{
+use super::values::{
     MAX_ITEMS, read_configuration, read_entry, read_id, read_machine, read_server,
     write_configuration, write_entry, write_id, write_machine, write_server,
 };
 
-/// The kinds are told by numbers that never change; new ones come last.
-pub(super) fn write_message(out: &mut ByteWriter, message: &Message) {
-    let mut say = |kind: u8| {
+/// Encodes a message. Existing tags must never change: give a new variant the next free tag.
+pub(crate) fn write_message(out: &mut ByteWriter, message: &Message) {
+    let mut tag = |kind: u8| {
         out.byte(kind);
         out.number(message.term());
     };
     match message {
         Message::RequestVote(RequestVote { last, forced, .. }) => {
-            say(if *forced { 11 } else { 0 });
+            tag(if *forced { 11 } else { 0 });
             write_id(out, *last);
         }
         Message::RequestVoteReply(RequestVoteReply { granted, .. }) => {
-            say(1);
+            tag(1);
             out.byte((*granted).into());
         }
         Message::AppendEntries(AppendEntries { prev, entries, commit, .. }) => {
-            say(2);
+            tag(2);
             write_id(out, *prev);
             out.number(*commit);
             out.number(entries.len() as u64);
@@ -38,7 +38,7 @@ pub(super) fn write_message(out: &mut ByteWriter, message: &Message) {
             entries.iter().for_each(|entry| write_entry(out, &mut term, entry));
         }
         Message::AppendEntriesReply(AppendEntriesReply { accepted, match_index, hint, .. }) => {
-            say(match hint {
+            tag(match hint {
                 None => 3,
                 Some(BackUpHint::End(_)) => 20,
                 Some(BackUpHint::Conflict(_)) => 21,
@@ -52,16 +52,16 @@ pub(super) fn write_message(out: &mut ByteWriter, message: &Message) {
             }
         }
         Message::PreVote(PreVote { last, .. }) => {
-            say(4);
+            tag(4);
             write_id(out, *last);
         }
         Message::PreVoteReply(PreVoteReply { granted, .. }) => {
-            say(5);
+            tag(5);
             out.byte((*granted).into());
         }
         Message::InstallSnapshot(call) => {
             let InstallSnapshot { last, configuration, offset, chunk, done, .. } = call;
-            say(6);
+            tag(6);
             write_id(out, *last);
             write_configuration(out, *configuration);
             out.number(*offset);
@@ -69,25 +69,25 @@ pub(super) fn write_message(out: &mut ByteWriter, message: &Message) {
             out.byte((*done).into());
         }
         Message::InstallSnapshotReply(InstallSnapshotReply { last, received, done, .. }) => {
-            say(7);
+            tag(7);
             write_id(out, *last);
             out.number(*received);
             out.byte((*done).into());
         }
-        Message::TimeoutNow(_) => say(8),
+        Message::TimeoutNow(_) => tag(8),
         Message::ReadIndex(ReadIndex { round, follower, .. }) => {
-            say(if *follower { 12 } else { 9 });
+            tag(if *follower { 12 } else { 9 });
             out.number(*round);
         }
         Message::ReadIndexReply(ReadIndexReply { round, commit, .. }) => {
-            say(if commit.is_some() { 13 } else { 10 });
+            tag(if commit.is_some() { 13 } else { 10 });
             out.number(*round);
             commit.iter().for_each(|index| out.number(*index));
         }
     }
 }
 
-pub(super) fn read_message(bytes: &mut ByteReader<'_>) -> Option<Message> {
+pub(crate) fn read_message(bytes: &mut ByteReader<'_>) -> Option<Message> {
     let (kind, term) = (bytes.byte()?, bytes.number()?);
     Some(match kind {
         0 => RequestVote { term, last: read_id(bytes)?, forced: false }.into(),
@@ -139,8 +139,8 @@ pub(super) fn read_message(bytes: &mut ByteReader<'_>) -> Option<Message> {
     })
 }
 
-/// The kinds are told by numbers that never change; new ones come last.
-pub(super) fn write_reason(out: &mut ByteWriter, reason: &Reason) {
+/// Encodes a reason. Existing tags must never change: give a new variant the next free tag.
+pub(crate) fn write_reason(out: &mut ByteWriter, reason: &Reason) {
     match *reason {
         Reason::StaleTerm { theirs, ours } => numbers(out, 0, &[theirs, ours]),
         Reason::AlreadyVoted(server) => {
@@ -178,7 +178,7 @@ fn numbers(out: &mut ByteWriter, kind: u8, numbers: &[u64]) {
     numbers.iter().for_each(|number| out.number(*number));
 }
 
-pub(super) fn read_reason(bytes: &mut ByteReader<'_>) -> Option<Reason> {
+pub(crate) fn read_reason(bytes: &mut ByteReader<'_>) -> Option<Reason> {
     Some(match bytes.byte()? {
         0 => Reason::StaleTerm { theirs: bytes.number()?, ours: bytes.number()? },
         1 => Reason::AlreadyVoted(read_server(bytes)?),

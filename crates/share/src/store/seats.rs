@@ -1,5 +1,5 @@
-//! The seats that a reader has taken, as a browser keeps them: which, how that has gone, and the
-//! question that is open.
+//! The seats (servers played by the learner), their scores and the open question, as saved in
+//! browser storage.
 
 use std::collections::BTreeMap;
 
@@ -7,28 +7,27 @@ use cluster::Command;
 use lesson::seat::{MAX_COUNTED, Points, Score};
 use raft::{ServerId, ServerSet};
 
-use super::act::Trail;
-use super::bytes::{ByteReader, ByteWriter};
-use super::settings::base;
+use crate::codec::act::ActCodec;
+use crate::codec::bytes::{ByteReader, ByteWriter};
+use crate::codec::settings::base;
 
-/// The most bytes of what a question is about.
+/// The maximum size of the encoded command that a question is about.
 const MAX_ASKED_BYTES: usize = 1_000;
 
-/// The most points that are believed.
+/// The highest score accepted from storage.
 const MAX_POINTS: usize = 1_000_000;
 
-/// The code of `Command::Step`. It is no act, so it has a byte of its own, which no act begins
-/// with.
+/// The code of `Command::Step`. A step is not an act, so it gets a byte that starts no act.
 const STEP: u8 = 0xff;
 
-/// Which servers the reader plays, and how that has gone.
+/// The servers that the learner plays, and their scores.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct StoredSeats {
-    /// The servers whose seats are taken.
+    /// The servers that the learner plays.
     pub taken: ServerSet,
-    /// The points of each seat.
+    /// The score of each seat.
     pub score: Score,
-    /// The command that waits for the reader's answer, and is carried out after it.
+    /// The command that is executed once the learner has answered the open question.
     pub asked: Option<Command>,
 }
 
@@ -43,7 +42,7 @@ impl StoredSeats {
         }
         out.number(self.score.counted().len() as u64);
         self.score.counted().iter().for_each(|turn| out.number(*turn));
-        // What there is no way to tell is asked when it comes again.
+        // If the command has no encoding, the question is asked again when it next comes up.
         let asked = self.asked.as_ref().and_then(bytes_of);
         out.bytes(&asked.unwrap_or_default());
     }
@@ -70,7 +69,7 @@ fn bytes_of(command: &Command) -> Option<Vec<u8>> {
     let mut out = ByteWriter::default();
     match command {
         Command::Step => out.byte(STEP),
-        act => Trail::new(base()).write_command(&mut out, act)?,
+        act => ActCodec::new(base()).write_command(&mut out, act)?,
     }
     Some(out.into_bytes()).filter(|bytes| bytes.len() <= MAX_ASKED_BYTES)
 }
@@ -80,7 +79,7 @@ fn command_of(bytes: &[u8]) -> Option<Command> {
         return Some(Command::Step);
     }
     let mut reader = ByteReader::new(bytes);
-    let command = Trail::new(base()).read_command(&mut reader)?;
+    let command = ActCodec::new(base()).read_command(&mut reader)?;
     reader.end()?;
     Some(command)
 }

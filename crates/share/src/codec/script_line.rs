@@ -1,4 +1,4 @@
-//! Commands written in the script language.
+//! Conversion between commands and lines of the script language.
 
 use cluster::{Command, Settings};
 use script::{Selector, Sentence, copy, parse_line};
@@ -6,24 +6,24 @@ use text::key;
 
 use super::settings::settings_after;
 
-/// The lines for a command, one or, where several settings change, more; `None` where the language
-/// has no words for it.
-pub(super) fn to_lines(command: &Command, before: &Settings) -> Option<Vec<script::Instruction>> {
+/// Returns the script lines for a command, or `None` if the language cannot express it. There is
+/// one line, unless several settings change together.
+pub(crate) fn to_lines(command: &Command, before: &Settings) -> Option<Vec<script::Instruction>> {
     let lines = copy::lines_with_settings(command, before, 0);
     let printed: Vec<String> = lines.iter().map(script::Instruction::to_string).collect();
-    let meant = match command {
+    let expected = match command {
         Command::Set(_) => Command::Set(settings_after(*before, command)),
         command => command.clone(),
     };
     let read_back = from_lines(printed.iter().map(String::as_str), before);
-    (read_back.ok()? == meant).then_some(lines)
+    (read_back.ok()? == expected).then_some(lines)
 }
 
-/// The command that these lines of a script stand for.
+/// Parses script lines into a single command.
 ///
 /// # Errors
-/// Why they stand for no single command.
-pub(super) fn from_lines<'a>(
+/// Fails if the lines do not parse or do not amount to exactly one command.
+pub(crate) fn from_lines<'a>(
     lines: impl Iterator<Item = &'a str>,
     before: &Settings,
 ) -> Result<Command, Sentence> {
@@ -48,16 +48,17 @@ pub(super) fn from_lines<'a>(
     settings.map(Command::Set).ok_or_else(no_command)
 }
 
-/// A line's command, if it has exactly one and does nothing that happens by itself.
+/// Returns the command of a line that issues exactly one command and does not advance the
+/// simulation.
 fn command_of(line: &script::Instruction) -> Option<Command> {
     match line {
         script::Instruction::Apply { commands: acts, .. } => {
             <&[Command; 1]>::try_from(acts.as_slice()).ok().map(|[act]| act.clone())
         }
-        script::Instruction::BootAnyway(server, sheet) => {
-            Some(Command::Boot(*server, sheet.clone()))
+        script::Instruction::BootAnyway(server, persistent) => {
+            Some(Command::Boot(*server, persistent.clone()))
         }
-        script::Instruction::Notes(act, Selector::Number(note)) => Some(act.to(*note)),
+        script::Instruction::Notes(act, Selector::Number(id)) => Some(act.to(*id)),
         _ => None,
     }
 }

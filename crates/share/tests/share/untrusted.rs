@@ -1,5 +1,4 @@
-//! Untrusted links, files and browser storage: each gives a usable value or an error in a sentence,
-//! and none takes long.
+//! Fuzz tests: any link, file or stored session yields either a usable run or a readable error.
 
 use std::fmt::Display;
 
@@ -12,15 +11,14 @@ use proptest::prelude::*;
 use proptest::sample::Index;
 use share::file::{from_json, to_json};
 use share::link::{from_fragment, to_fragment};
-use share::store::Stored;
+use share::store::{self, Stored};
 use share::{Saved, Shown, View, to_script};
 
 use super::cases;
-use super::runs::{presented, runs_going_on, saved, shown_at_the_end};
+use super::runs::{continued_runs, presented, saved, shown_at_the_end};
 
-/// The bytes of a text with the right length and the right checksum, as somebody makes them who
-/// knows how.
-fn sealed(head: &str, body: &[u8]) -> String {
+/// Frames `body` with a valid length and checksum, independently of the code under test.
+pub fn framed(prefix: &str, body: &[u8]) -> String {
     let mut bytes = Vec::new();
     let mut len = body.len();
     while len > 0x7f {
@@ -29,12 +27,12 @@ fn sealed(head: &str, body: &[u8]) -> String {
     }
     bytes.push(len as u8);
     bytes.extend_from_slice(body);
-    let sum = crc_32(&[head.as_bytes(), &bytes].concat());
+    let sum = crc_32(&[prefix.as_bytes(), &bytes].concat());
     bytes.extend(sum.to_le_bytes());
-    format!("{head}{}", URL_SAFE_NO_PAD.encode(bytes))
+    format!("{prefix}{}", URL_SAFE_NO_PAD.encode(bytes))
 }
 
-fn crc_32(bytes: &[u8]) -> u32 {
+pub fn crc_32(bytes: &[u8]) -> u32 {
     let mut sum = u32::MAX;
     for byte in bytes {
         sum ^= u32::from(*byte);
@@ -45,15 +43,15 @@ fn crc_32(bytes: &[u8]) -> u32 {
     !sum
 }
 
-/// The payload of a sealed text.
-fn body(text: &str) -> Vec<u8> {
-    let letters = text.split_once('.').expect("a head ends with a dot").1;
-    let bytes = URL_SAFE_NO_PAD.decode(letters).expect("the letters are base64");
+/// Returns the body of a frame.
+pub fn body(text: &str) -> Vec<u8> {
+    let encoded = text.split_once('.').expect("the prefix ends with a dot").1;
+    let bytes = URL_SAFE_NO_PAD.decode(encoded).expect("the frame is base64url");
     let len_bytes = 1 + bytes.iter().take_while(|byte| **byte > 0x7f).count();
     bytes[len_bytes..bytes.len() - 4].to_vec()
 }
 
-/// A value can be shared again, and an error is a sentence.
+/// Checks that an opened run can be shared again, or that its error is readable.
 fn check<E: Display>(opened: Result<Saved, E>) -> Result<(), TestCaseError> {
     match opened {
         Ok(saved) => {
@@ -63,7 +61,7 @@ fn check<E: Display>(opened: Result<Saved, E>) -> Result<(), TestCaseError> {
             if let Ok(text) = to_json(&saved) {
                 prop_assert_eq!(from_json(text.as_bytes()), Ok(saved.clone()));
             }
-            // Too long for a script, perhaps.
+            // The run may be too long for a script, but exporting it must not panic.
             let _ = to_script(&saved.run);
         }
         Err(error) => prop_assert!(error.to_string().contains(' '), "{}", error),
@@ -71,9 +69,9 @@ fn check<E: Display>(opened: Result<Saved, E>) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// One thing that goes wrong with bytes.
+/// A random corruption of a byte string.
 #[derive(Clone, Debug)]
-enum Slip {
+enum Mutation {
     Byte(Index, u8),
     Bit(Index, u8),
     Cut(Index, u8),
@@ -81,20 +79,20 @@ enum Slip {
     End(Index),
 }
 
-fn slips() -> impl Strategy<Value = Vec<Slip>> {
+fn mutations() -> impl Strategy<Value = Vec<Mutation>> {
     let at = any::<Index>;
-    let slip = prop_oneof![
-        (at(), any::<u8>()).prop_map(|(at, byte)| Slip::Byte(at, byte)),
-        (at(), 0..8_u8).prop_map(|(at, bit)| Slip::Bit(at, bit)),
-        (at(), 1..9_u8).prop_map(|(at, count)| Slip::Cut(at, count)),
-        (at(), vec(any::<u8>(), 1..5)).prop_map(|(at, bytes)| Slip::Insert(at, bytes)),
-        at().prop_map(Slip::End),
+    let mutation = prop_oneof![
+        (at(), any::<u8>()).prop_map(|(at, byte)| Mutation::Byte(at, byte)),
+        (at(), 0..8_u8).prop_map(|(at, bit)| Mutation::Bit(at, bit)),
+        (at(), 1..9_u8).prop_map(|(at, count)| Mutation::Cut(at, count)),
+        (at(), vec(any::<u8>(), 1..5)).prop_map(|(at, bytes)| Mutation::Insert(at, bytes)),
+        at().prop_map(Mutation::End),
     ];
-    vec(slip, 1..5)
+    vec(mutation, 1..5)
 }
 
-impl Slip {
-    fn happen(&self, bytes: &mut Vec<u8>) {
+impl Mutation {
+    fn apply(&self, bytes: &mut Vec<u8>) {
         let len = bytes.len();
         match self {
             Self::Insert(at, more) => {
@@ -113,8 +111,8 @@ impl Slip {
     }
 }
 
-fn with_slips(mut bytes: Vec<u8>, slips: &[Slip]) -> Vec<u8> {
-    slips.iter().for_each(|slip| slip.happen(&mut bytes));
+fn mutated(mut bytes: Vec<u8>, mutations: &[Mutation]) -> Vec<u8> {
+    mutations.iter().for_each(|mutation| mutation.apply(&mut bytes));
     bytes
 }
 
@@ -122,69 +120,70 @@ proptest! {
     #![proptest_config(cases(300))]
 
     #[test]
-    fn any_text_is_a_link_or_a_mistake(text in "#?r?[0-9]{0,2}\\.?\\PC{0,60}") {
+    fn arbitrary_text_is_handled(text in "#?r?[0-9]{0,2}\\.?\\PC{0,60}") {
         check(from_fragment(&text))?;
         prop_assert!(Stored::from_text(&text).is_err());
     }
 
     #[test]
-    fn any_sealed_bytes_are_a_run_or_a_mistake(bytes in vec(any::<u8>(), 0..200)) {
-        for head in ["r1.", "r2."] {
-            check(from_fragment(&sealed(head, &bytes)))?;
+    fn arbitrary_bodies_are_handled(bytes in vec(any::<u8>(), 0..200)) {
+        for prefix in ["r1.", "r2.", "r3."] {
+            check(from_fragment(&framed(prefix, &bytes)))?;
         }
-        for head in ["s1.", "s2.", "s3."] {
-            let _ = Stored::from_text(&sealed(head, &bytes));
+        for prefix in ["s1.", "s2.", "s3.", "s4.", "s5."] {
+            let text = framed(prefix, &bytes);
+            prop_assert_eq!(store::open(&text).err(), Stored::from_text(&text).err());
         }
     }
 
     #[test]
-    fn a_link_with_slips_is_a_run_or_a_mistake(saved in saved(0..30), slips in slips()) {
+    fn corrupted_links_are_handled(saved in saved(0..30), mutations in mutations()) {
         let link = to_fragment(&saved).expect("a short run has a link");
-        let bytes = with_slips(link.into_bytes(), &slips);
+        let bytes = mutated(link.into_bytes(), &mutations);
         check(from_fragment(&String::from_utf8_lossy(&bytes)))?;
     }
 
     #[test]
-    fn sealed_bytes_with_slips_are_a_run_or_a_mistake(saved in saved(0..30), slips in slips()) {
+    fn corrupted_bodies_are_handled(saved in saved(0..30), mutations in mutations()) {
         let link = to_fragment(&saved).expect("a short run has a link");
-        let bytes = with_slips(body(&link), &slips);
-        check(from_fragment(&sealed("r1.", &bytes)))?;
+        let bytes = mutated(body(&link), &mutations);
+        check(from_fragment(&framed("r3.", &bytes)))?;
     }
 
     #[test]
-    fn a_beginning_with_slips_is_one_or_a_mistake(run in runs_going_on(0..60), slips in slips()) {
+    fn corrupted_starting_states_are_handled(run in continued_runs(0..60), mutations in mutations()) {
         let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::Table };
         let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
         let Ok(link) = to_fragment(&saved) else {
-            // A table full of notes takes more room than a link has.
+            // Many messages in flight can exceed the size limit of a link.
             return Ok(());
         };
-        let bytes = with_slips(body(&link), &slips);
-        check(from_fragment(&sealed("r2.", &bytes)))?;
-        // Whatever it begins with can be gone on with.
-        if let Ok(opened) = from_fragment(&sealed("r2.", &bytes)) {
+        let bytes = mutated(body(&link), &mutations);
+        check(from_fragment(&framed("r3.", &bytes)))?;
+        // Any accepted starting state must be safe to simulate further.
+        if let Ok(opened) = from_fragment(&framed("r3.", &bytes)) {
             let more = Run { moments: opened.run.moments + 300, ..opened.run };
             let _ = more.play(|_, _| {});
         }
     }
 
     #[test]
-    fn a_file_with_slips_is_a_run_or_a_mistake(saved in saved(0..30), slips in slips()) {
+    fn corrupted_files_are_handled(saved in saved(0..30), mutations in mutations()) {
         let text = to_json(&saved).expect("a short run can be saved");
-        check(from_json(&with_slips(text.into_bytes(), &slips)))?;
+        check(from_json(&mutated(text.into_bytes(), &mutations)))?;
     }
 
     #[test]
-    fn any_bytes_are_a_file_or_a_mistake(bytes in vec(any::<u8>(), 0..200)) {
+    fn arbitrary_files_are_handled(bytes in vec(any::<u8>(), 0..200)) {
         check(from_json(&bytes))?;
     }
 }
 
 #[test]
-fn the_seal_is_as_described() {
+fn the_frame_matches_its_specification() {
     let run = presented(20, 1);
     let shown = shown_at_the_end(&run);
     let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
     let link = to_fragment(&saved).expect("a short run has a link");
-    assert_eq!(link, format!("#{}", sealed("r1.", &body(&link))));
+    assert_eq!(link, format!("#{}", framed("r3.", &body(&link))));
 }

@@ -1,8 +1,9 @@
-//! The encoding of a starting state, in as few bytes as possible.
+//! The binary encoding of a starting state.
 //!
-//! Logs and state machines are written as the part they share with the previous one, then the rest.
-//! Rules are written by name, all else by numbers that never change. Every writer names all the
-//! fields of its type, so that a new one can't be forgotten.
+//! A log or state machine is stored as the length of the prefix that it shares with the previous
+//! one, followed by the rest. Rules are stored by name, and everything else by tags that must never
+//! change. Every writer destructures its type in full, so a new field does not compile until it is
+//! handled here.
 
 use cluster::{
     Envelope, EnvelopeId, Fate, Head, Held, MAX_CLIENTS, MAX_COUNTED, MAX_ELECTED, MAX_ENVELOPES,
@@ -16,37 +17,37 @@ use raft::{
 };
 
 use super::bytes::{ByteReader, ByteWriter};
-use super::note::{read_message, read_reason, write_message, write_reason};
-use super::parts::{
+use super::message::{read_message, read_reason, write_message, write_reason};
+use super::values::{
     MAX_ITEMS, read_configuration, read_entry, read_id, read_machine, read_server, read_small,
     read_value, write_configuration, write_entry, write_id, write_machine, write_server,
 };
 
-/// Beside the mode: that servers follow which have answered otherwise than Raft.
+/// A flag in the mode byte: the set of servers that have deviated from Raft follows.
 const DEVIATORS: u8 = 2;
 
-/// From this number of a leader's role on, it is told which entries are sent ahead of the answers.
+/// Leader tags from this one up are followed by the pipelined entries in flight.
 const SENDS_AHEAD: u8 = 7;
 
-/// From this one on, it is told as well whom the leader doubts.
+/// Leader tags from this one up are also followed by the set of doubted followers.
 const DOUBTS: u8 = 9;
 
-/// With this one, it is told as well since when its lease holds.
+/// This leader tag is also followed by the start time of the lease.
 const LEASED: u8 = 11;
 
 /// The most bytes of a rule's name.
 const MAX_RULE_BYTES: usize = 40;
 
-/// The values written last: of the next ones only the differences are written.
+/// The most recently encoded values, which the next ones are stored relative to.
 #[derive(Default)]
 struct DeltaBase {
     log: Log,
     machine: StateMachine,
-    /// The number of a note, when it was sent, and the rule that did so.
-    note: (u64, Micros, Option<Rule>),
+    /// The previous message's id, its send time and the rule that sent it.
+    message: (u64, Micros, Option<Rule>),
 }
 
-pub(super) fn write_start(out: &mut ByteWriter, state: &StartingState) {
+pub(crate) fn write_start(out: &mut ByteWriter, state: &StartingState) {
     let StartingState {
         now,
         mode,
@@ -62,7 +63,7 @@ pub(super) fn write_start(out: &mut ByteWriter, state: &StartingState) {
         account,
     } = state;
     out.number(*now);
-    // Where nobody deviated, pages from before there was such a thing can read it.
+    // The set is omitted when it is empty, which keeps the encoding readable by older releases.
     let has_deviators = !deviators.is_empty();
     out.byte(u8::from(*mode == Mode::Hold) | if has_deviators { DEVIATORS } else { 0 });
     if has_deviators {
@@ -83,8 +84,8 @@ pub(super) fn write_start(out: &mut ByteWriter, state: &StartingState) {
     write_account(out, account);
 }
 
-/// The state of a run with these settings.
-pub(super) fn read_start(bytes: &mut ByteReader<'_>, settings: &Settings) -> Option<StartingState> {
+/// Reads the starting state of a run that has these settings.
+pub(crate) fn read_start(bytes: &mut ByteReader<'_>, settings: &Settings) -> Option<StartingState> {
     let now = read_time(bytes)?;
     let first = bytes.byte()?;
     let mode = match first & !DEVIATORS {
@@ -131,7 +132,7 @@ fn read_time(bytes: &mut ByteReader<'_>) -> Option<Micros> {
     bytes.number_up_to(MAX_TIME_US)
 }
 
-/// Writes a server with its place in the world.
+/// Writes a server's initial membership, persistent state and volatile state.
 fn write_node(out: &mut ByteWriter, before: &mut DeltaBase, node: &StartingNode) {
     let StartingNode { first_members, persistent, head } = node;
     let Persistent { current_term, voted_for, log, snapshot } = persistent;
@@ -177,8 +178,8 @@ fn read_node(bytes: &mut ByteReader<'_>, before: &mut DeltaBase) -> Option<Start
     Some(StartingNode { first_members, persistent, head })
 }
 
-/// Where a log begins, how many of its entries stand in the log before at the same place, and the
-/// others.
+/// Writes a log: its start, the number of leading entries that equal those of the previous log at
+/// the same indexes, and the remaining entries.
 fn write_log(out: &mut ByteWriter, before: &mut DeltaBase, log: &Log) {
     write_id(out, log.start());
     let is_known = |(id, entry): &(EntryId, &Entry)| before.log.get(id.index) == Some(*entry);
@@ -206,7 +207,7 @@ fn read_log(bytes: &mut ByteReader<'_>, before: &mut DeltaBase) -> Option<Log> {
     Some(before.log.clone())
 }
 
-/// Reads don't go over: their clients have given up.
+/// Writes a server's volatile state. Pending reads are dropped because their clients have given up.
 fn write_volatile(out: &mut ByteWriter, before: &mut DeltaBase, volatile: &Volatile) {
     let Volatile {
         commit_index,
@@ -285,7 +286,7 @@ fn read_countdown(bytes: &mut ByteReader<'_>) -> Option<Countdown> {
     Some(Countdown { started_at: read_time(bytes)?, ends_at: read_time(bytes)? })
 }
 
-/// That it was forced stands in the number of its role.
+/// Writes a candidate without `forced`, which is part of the role's tag.
 fn write_candidate(out: &mut ByteWriter, candidate: &Candidate) {
     let Candidate { votes, refusals, election_timer, retry_at, forced: _ } = candidate;
     out.servers(*votes);
@@ -309,9 +310,8 @@ fn read_under_way(bytes: &mut ByteReader<'_>) -> Option<EntriesUnderWay> {
     Some(EntriesUnderWay { follower, prev: bytes.number()?, last: bytes.number()? })
 }
 
-/// Writes a leader. Its role number tells which optional parts follow, so that pages older than
-/// such a part can read all leaders without it. Pending reads are dropped: their clients have given
-/// up.
+/// Writes a leader. Its tag says which optional parts follow, so older releases can read any leader
+/// that has none of the newer parts. Pending reads are dropped because their clients have given up.
 fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     let Leader {
         votes,
@@ -426,8 +426,10 @@ fn read_leader(bytes: &mut ByteReader<'_>, kind: u8) -> Option<Leader> {
     Some(leader)
 }
 
-/// The outer `None` is an error. What is told by 1 was written when a leader kept in mind only who
-/// had answered since its last look: they count as heard until the next one.
+/// Reads the check-quorum state. The outer `None` means that the input is malformed.
+///
+/// Tag 1 is an older encoding that records only which followers had replied since the last check.
+/// They count as responsive until the next check.
 fn read_quorum_watch(bytes: &mut ByteReader<'_>) -> Option<Option<QuorumWatch>> {
     let mut answered_at = [0; MAX_SERVERS];
     let watch = match bytes.byte()? {
@@ -448,12 +450,12 @@ fn read_quorum_watch(bytes: &mut ByteReader<'_>) -> Option<Option<QuorumWatch>> 
     Some(Some(watch))
 }
 
-/// The fates by their numbers, which never change.
+/// The fates of a message, indexed by their codes. The order must never change.
 const FATES: [Fate; 3] = [Fate::Arrives, Fate::LostByChance, Fate::LostAtWall];
 
 fn write_envelope(out: &mut ByteWriter, before: &mut DeltaBase, envelope: &Envelope) {
     let Envelope { id, from, to, message, reason, origin, sent_at, arrives_at, fate } = envelope;
-    let (id_before, sent_before, rule) = &mut before.note;
+    let (id_before, sent_before, rule) = &mut before.message;
     out.near(*id_before, id.0);
     out.near(*sent_before, *sent_at);
     out.near(*sent_at, *arrives_at);
@@ -480,7 +482,7 @@ fn write_envelope(out: &mut ByteWriter, before: &mut DeltaBase, envelope: &Envel
 }
 
 fn read_envelope(bytes: &mut ByteReader<'_>, before: &mut DeltaBase) -> Option<Envelope> {
-    let (id, sent_at, rule) = &mut before.note;
+    let (id, sent_at, rule) = &mut before.message;
     *id = bytes.near(*id)?;
     *sent_at = bytes.near(*sent_at).filter(|&at| at <= MAX_TIME_US)?;
     let arrives_at = bytes.near(*sent_at).filter(|&at| at <= MAX_TIME_US)?;

@@ -1,0 +1,12 @@
+//! The encodings that links, files and browser storage are built from.
+//!
+//! Saved data must stay readable, so these encodings can be extended but never changed.
+
+pub(crate) mod act;
+pub(crate) mod bytes;
+mod message;
+pub(crate) mod run;
+pub(crate) mod script_line;
+pub(crate) mod settings;
+pub(crate) mod start;
+pub(crate) mod values;

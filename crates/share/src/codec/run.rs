@@ -1,0 +1,106 @@
+//! The binary encoding of a run, its display state, its bookmarks and its name.
+
+use std::rc::Rc;
+
+use cluster::MAX_TIME_US;
+use cluster::history::{Bookmark, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS, Run};
+use raft::Micros;
+
+use super::act::ActCodec;
+use super::bytes::{ByteReader, ByteWriter};
+use super::settings::{read_settings, write_settings};
+use super::start::{read_start, write_start};
+use super::values::MODES;
+use crate::saved::{MAX_NAME_BYTES, Shown, View, sort_bookmarks, truncate_name};
+
+/// Whether a format version can hold a starting state.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Starts {
+    /// Every run starts with a fresh cluster.
+    Fresh,
+    /// Each run has an optional starting state.
+    Optional,
+}
+
+/// Encodes a run.
+///
+/// # Errors
+/// Returns the number, counted from 1, of the first act that has no encoding.
+pub(crate) fn write_run(out: &mut ByteWriter, run: &Run, starts: Starts) -> Result<(), usize> {
+    write_settings(out, &run.settings);
+    if starts == Starts::Optional {
+        out.maybe(run.start.as_deref(), write_start);
+    }
+    out.number(run.moments);
+    out.number(run.acts.len() as u64);
+    let mut acts_codec = ActCodec::new(run.settings);
+    for (number, act) in (1_usize..).zip(&run.acts) {
+        acts_codec.write(out, act).ok_or(number)?;
+    }
+    Ok(())
+}
+
+pub(crate) fn read_run(bytes: &mut ByteReader<'_>, starts: Starts) -> Option<Run> {
+    let settings = read_settings(bytes)?;
+    let start = match starts {
+        Starts::Fresh => None,
+        Starts::Optional => bytes.maybe(|bytes| read_start(bytes, &settings).map(Rc::new))?,
+    };
+    let moments = bytes.number_up_to(MAX_MOMENTS)?;
+    let count = bytes.count(MAX_ACTS)?;
+    let mut acts_codec = ActCodec::new(settings);
+    let acts = (0..count).map(|_| acts_codec.read(bytes)).collect::<Option<_>>()?;
+    Some(Run { settings, start, acts, moments })
+}
+
+pub(crate) fn write_shown(out: &mut ByteWriter, shown: &Shown) {
+    write_place(out, shown.place, shown.at);
+    let view = View::ALL.iter().position(|view| *view == shown.view).unwrap_or(0);
+    let mode = MODES.iter().position(|mode| *mode == shown.mode).unwrap_or(0);
+    out.byte((view * MODES.len() + mode) as u8);
+}
+
+/// Reads the display state of a run that has `moments` moments.
+pub(crate) fn read_shown(bytes: &mut ByteReader<'_>, moments: u64) -> Option<Shown> {
+    let (place, at) = read_place(bytes, moments)?;
+    let view_and_mode = usize::from(bytes.byte()?);
+    let (view, mode) =
+        (*View::ALL.get(view_and_mode / MODES.len())?, MODES[view_and_mode % MODES.len()]);
+    Some(Shown { place, at, mode, view })
+}
+
+pub(crate) fn write_place(out: &mut ByteWriter, place: u64, at: Micros) {
+    out.number(place);
+    out.number(at);
+}
+
+pub(crate) fn read_place(bytes: &mut ByteReader<'_>, moments: u64) -> Option<(u64, Micros)> {
+    Some((bytes.number_up_to(moments)?, bytes.number_up_to(MAX_TIME_US)?))
+}
+
+pub(crate) fn write_bookmarks(out: &mut ByteWriter, bookmarks: &[Bookmark]) {
+    let bookmarks = &bookmarks[..bookmarks.len().min(MAX_BOOKMARKS)];
+    out.number(bookmarks.len() as u64);
+    for bookmark in bookmarks {
+        write_place(out, bookmark.place, bookmark.at);
+        write_name(out, Some(&bookmark.name));
+    }
+}
+
+pub(crate) fn read_bookmarks(bytes: &mut ByteReader<'_>, moments: u64) -> Option<Vec<Bookmark>> {
+    let count = bytes.count(MAX_BOOKMARKS)?;
+    let bookmark = |_| {
+        let (place, at) = read_place(bytes, moments)?;
+        Some(Bookmark { place, at, name: read_name(bytes)??.into() })
+    };
+    (0..count).map(bookmark).collect::<Option<_>>().map(sort_bookmarks)
+}
+
+/// Writes a name. A missing name is written as an empty one.
+pub(crate) fn write_name(out: &mut ByteWriter, name: Option<&str>) {
+    out.bytes(truncate_name(name.unwrap_or_default()).as_bytes());
+}
+
+pub(crate) fn read_name<'a>(bytes: &mut ByteReader<'a>) -> Option<Option<&'a str>> {
+    bytes.text(MAX_NAME_BYTES).map(|name| Some(name).filter(|name| !name.is_empty()))
+}

@@ -1,0 +1,71 @@
+//! Errors in run files.
+
+#[cfg(feature = "english")]
+use std::fmt;
+
+use cluster::Refusal;
+use cluster::history::RunError;
+use script::Sentence;
+use text::key;
+
+use super::schema::MAX_FILE_BYTES;
+use crate::replay::Rejection;
+
+/// An error in a file, printed as `place: sentence`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FileError {
+    /// The path of the offending value, such as `acts[3].do`. It is empty for the whole file.
+    pub place: String,
+    /// The description of the error.
+    pub sentence: Sentence,
+}
+
+impl FileError {
+    pub(super) fn too_large() -> Self {
+        Self::new("", Sentence::with(key!("file-too-large"), [("most", MAX_FILE_BYTES.into())]))
+    }
+
+    pub(super) fn new(place: impl Into<String>, sentence: Sentence) -> Self {
+        Self { place: place.into(), sentence }
+    }
+
+    pub(super) fn of_run(error: RunError) -> Self {
+        let place = match error {
+            RunError::Settings(_) => "settings".to_string(),
+            RunError::Start(_) => "start".to_string(),
+            RunError::TooLong | RunError::Moment(..) => "events".to_string(),
+            RunError::TooManyActs => "acts".to_string(),
+            RunError::OutOfOrder(number) => format!("acts[{}].after", number - 1),
+            RunError::Act(number, Refusal::TimeGoesOnlyForward | Refusal::TimeTooLong) => {
+                format!("acts[{}].at_us", number - 1)
+            }
+            RunError::Act(number, _) => format!("acts[{}].do", number - 1),
+        };
+        let sentence = match error {
+            RunError::Act(_, refusal) => refusal.into(),
+            RunError::OutOfOrder(_) => Sentence::of(key!("file-out-of-order")),
+            error => error.into(),
+        };
+        Self { place, sentence }
+    }
+}
+
+impl From<Rejection> for FileError {
+    fn from(rejection: Rejection) -> Self {
+        match rejection {
+            Rejection::Run(error) => Self::of_run(error),
+            Rejection::TooMuchWork => Self::new("events", Sentence::of(key!("file-too-much-work"))),
+        }
+    }
+}
+
+#[cfg(feature = "english")]
+impl fmt::Display for FileError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let colon = if self.place.is_empty() { "" } else { ": " };
+        write!(f, "{}{colon}{}", self.place, self.sentence)
+    }
+}
+
+#[cfg(feature = "english")]
+impl std::error::Error for FileError {}

@@ -1,0 +1,13 @@
+//! Run files: JSON that people and other programs can read and write.
+//!
+//! `docs/run-format.md` describes the format. Commands are lines of the script language.
+
+mod error;
+mod read;
+mod schema;
+mod write;
+
+pub use error::FileError;
+pub use read::{from_json, open, reason_to_refuse};
+pub use schema::{MAX_FILE_BYTES, MAX_FILE_WORK};
+pub use write::to_json;

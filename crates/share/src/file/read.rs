@@ -1,0 +1,304 @@
+//! Reads and validates run files.
+
+use std::rc::Rc;
+
+use cluster::history::{Act, Bookmark, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS, Run};
+use cluster::{MAX_TIME_US, Mode, Settings, StartingState};
+use raft::{BreakableRule, Config, MAX_SERVERS};
+use script::{Instruction, Sentence, Setting, parse_line};
+use serde_json::{Map, Value};
+use text::{Key, key};
+
+use super::error::FileError;
+use super::schema::{
+    FORMAT, FRESH_ONLY, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, START_KIND, START_VERSION, VERSION,
+};
+use crate::codec::bytes::{ByteReader, decode_frame};
+use crate::codec::script_line;
+use crate::codec::settings::{base, settings_after};
+use crate::codec::start::read_start;
+use crate::replay::{self, Opened, Stamp};
+use crate::saved::{MAX_NAME_BYTES, Saved, Shown, View, sort_bookmarks};
+
+/// Rarely used settings that files saved under rules version 1 always list.
+const RULES_1_SETTINGS: [&str; 4] = ["max-entries", "snapshot-chunk", "client-retry", "broken"];
+
+/// Returns an error if a file is empty or is not UTF-8 text, and so cannot be a script, a lesson or
+/// a saved run. `text` is the lossily decoded file, in which invalid bytes are replacement
+/// characters.
+#[must_use]
+pub fn reason_to_refuse(text: &str) -> Option<Sentence> {
+    if text.trim().is_empty() {
+        return Some(Sentence::of(key!("file-empty")));
+    }
+    let is_binary = text.contains(['\0', char::REPLACEMENT_CHARACTER]);
+    is_binary.then(|| Sentence::of(key!("file-no-text")))
+}
+
+/// Opens the run in a file and checks its replay against the recording. Show [`Opened::warning`] to
+/// the user.
+///
+/// # Errors
+/// Returns the first error in the file, with its path. A run that no release could have recorded is
+/// an error too.
+pub fn open(bytes: &[u8]) -> Result<Opened, FileError> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(FileError::too_large());
+    }
+    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
+    let json: Value =
+        serde_json::from_slice(bytes).map_err(|error| FileError::new("", not_json(&error)))?;
+    let file = JsonNode { place: String::new(), value: &json };
+    Ok(replay::open(file.saved()?, file.stamp()?, MAX_FILE_WORK)?)
+}
+
+/// Works like [`open`], but discards the warning.
+///
+/// # Errors
+/// Fails where [`open`] does, and also if a command would have to be skipped.
+pub fn from_json(bytes: &[u8]) -> Result<Saved, FileError> {
+    open(bytes)?.into_complete().map_err(FileError::of_run)
+}
+
+/// Wraps an error from the JSON parser. The parser's own message is always in English.
+fn not_json(error: &serde_json::Error) -> Sentence {
+    Sentence::with(key!("file-not-json"), [("mistake", error.to_string().into())])
+}
+
+/// A JSON value and its path, for error messages.
+struct JsonNode<'a> {
+    place: String,
+    value: &'a Value,
+}
+
+/// Accessors that check a value's type and range.
+impl<'a> JsonNode<'a> {
+    fn error(&self, sentence: impl Into<Sentence>) -> FileError {
+        FileError::new(self.place.clone(), sentence.into())
+    }
+
+    fn invalid(&self, key: Key) -> FileError {
+        self.error(Sentence::of(key))
+    }
+
+    fn fields(&self) -> Result<&'a Map<String, Value>, FileError> {
+        self.value.as_object().ok_or_else(|| self.invalid(key!("file-object")))
+    }
+
+    /// Returns the field with this name, if there is one.
+    fn field(&self, name: &str) -> Result<Option<Self>, FileError> {
+        let dot = if self.place.is_empty() { "" } else { "." };
+        let place = format!("{}{dot}{name}", self.place);
+        Ok(self.fields()?.get(name).map(|value| JsonNode { place, value }))
+    }
+
+    fn required(&self, name: &str) -> Result<Self, FileError> {
+        let missing = || self.error(Sentence::with(key!("file-missing"), [("name", name.into())]));
+        self.field(name)?.ok_or_else(missing)
+    }
+
+    fn items(&self, max: usize) -> Result<Vec<Self>, FileError> {
+        let list = self.value.as_array();
+        let list = list.ok_or_else(|| self.invalid(key!("file-list")))?;
+        if list.len() > max {
+            return Err(self.error(Sentence::with(key!("file-most-items"), [("most", max.into())])));
+        }
+        let items = list.iter().enumerate();
+        Ok(items
+            .map(|(nth, value)| JsonNode { place: format!("{}[{nth}]", self.place), value })
+            .collect())
+    }
+
+    fn text(&self) -> Result<&'a str, FileError> {
+        self.value.as_str().ok_or_else(|| self.invalid(key!("file-text")))
+    }
+
+    fn number(&self, max: u64) -> Result<u64, FileError> {
+        let number = self.value.as_u64();
+        let number = number.ok_or_else(|| self.invalid(key!("file-number")))?;
+        if number <= max {
+            return Ok(number);
+        }
+        Err(self.error(Sentence::with(key!("file-most"), [("most", max.into())])))
+    }
+
+    fn one_of<T: Copy>(&self, known: &[(&str, T)]) -> Result<T, FileError> {
+        let text = self.text()?;
+        let found = known.iter().find(|(name, _)| *name == text);
+        let names: Vec<&str> = known.iter().map(|(name, _)| *name).collect();
+        let known = || Sentence::with(key!("file-one-of"), [("known", names.join(", ").into())]);
+        found.map(|(_, value)| *value).ok_or_else(|| self.error(known()))
+    }
+
+    fn name(&self) -> Result<&'a str, FileError> {
+        let text = self.text()?;
+        if text.len() > MAX_NAME_BYTES {
+            return Err(self
+                .error(Sentence::with(key!("file-long-name"), [("most", MAX_NAME_BYTES.into())])));
+        }
+        Ok(text)
+    }
+}
+
+/// Readers for the parts of a run.
+impl JsonNode<'_> {
+    fn saved(&self) -> Result<Saved, FileError> {
+        let version = self.check_format()?;
+        let settings = self.required("settings")?.settings()?;
+        // Version 1 ignores `start`, like any other unknown field.
+        let start = self.field("start")?.filter(|_| version > FRESH_ONLY);
+        let start = start.map(|start| start.start(&settings)).transpose()?.map(Rc::new);
+        let moments = self.required("events")?.number(MAX_MOMENTS)?;
+        let acts = self.required("acts")?.acts(settings)?;
+        let shown = match self.field("shown")? {
+            Some(shown) => shown.shown(moments)?,
+            None => Shown { place: 0, at: 0, mode: Mode::Flow, view: View::default() },
+        };
+        let bookmarks = match self.field("bookmarks")? {
+            Some(bookmarks) => bookmarks.bookmarks(moments)?,
+            None => Vec::new(),
+        };
+        let name = self.field("name")?.map(|name| name.name()).transpose()?;
+        let name = name.filter(|name| !name.is_empty()).map(Into::into);
+        Ok(Saved { run: Run { settings, start, acts, moments }, shown, bookmarks, name })
+    }
+
+    /// Reads the rules version and the outcome checksum. If the version is missing, infers it from
+    /// the settings.
+    fn stamp(&self) -> Result<Stamp, FileError> {
+        let checksum = self.field("outcome_checksum")?.map(|node| node.checksum()).transpose()?;
+        let settings = self.required("settings")?.fields()?;
+        let has = |name| settings.contains_key(name);
+        // Every release writes out all the settings of rules version 1, and only later ones add
+        // `leader-stickiness`. A hand-written file usually leaves most settings out.
+        let rules = match self.field("rules_version")? {
+            Some(version) => Some(version.number(u32::MAX.into())?),
+            None if has("leader-stickiness") => Stamp::RULES_2.rules,
+            None if RULES_1_SETTINGS.into_iter().all(has) => Stamp::RULES_1.rules,
+            None => None,
+        };
+        Ok(Stamp { rules, checksum })
+    }
+
+    fn checksum(&self) -> Result<u32, FileError> {
+        let digits = Some(self.text()?).filter(|digits| digits.len() == 8);
+        let checksum = digits.and_then(|digits| u32::from_str_radix(digits, 16).ok());
+        checksum.ok_or_else(|| self.invalid(key!("file-checksum")))
+    }
+
+    /// Checks the `format` field and returns the format version.
+    fn check_format(&self) -> Result<u64, FileError> {
+        let format = self.required("format")?;
+        if format.text()? != FORMAT {
+            return Err(
+                format.error(Sentence::with(key!("file-format"), [("format", FORMAT.into())]))
+            );
+        }
+        let version = self.required("version")?;
+        match version.number(u64::MAX)? {
+            known @ FRESH_ONLY..=VERSION => Ok(known),
+            other => {
+                let versions = [("known", VERSION.into()), ("version", other.into())];
+                Err(version.error(Sentence::with(key!("file-from-the-future"), versions)))
+            }
+        }
+    }
+
+    /// Reads the starting state of a run that has these settings. The state itself is validated
+    /// when the run is replayed.
+    fn start(&self, settings: &Settings) -> Result<StartingState, FileError> {
+        let frame = decode_frame(START_KIND, START_VERSION, self.text()?);
+        let read = |body: Vec<u8>| {
+            let mut bytes = ByteReader::new(&body);
+            let start = read_start(&mut bytes, settings)?;
+            bytes.end().map(|()| start)
+        };
+        let start = frame.ok().and_then(|(_, body)| read(body));
+        start.ok_or_else(|| self.invalid(key!("file-start")))
+    }
+
+    /// Reads the settings. Missing ones take their values from [`base`].
+    fn settings(&self) -> Result<Settings, FileError> {
+        let mut settings = base();
+        for name in self.fields()?.keys() {
+            let value = self.required(name)?;
+            settings = value.setting(name, settings)?;
+        }
+        settings.validate().map_err(|error| self.error(error))?;
+        Ok(settings)
+    }
+
+    /// Returns `settings` with the setting called `name` set to this value.
+    fn setting(&self, name: &str, settings: Settings) -> Result<Settings, FileError> {
+        match name {
+            "servers" => {
+                let servers = self.number(MAX_SERVERS as u64)? as usize;
+                Ok(Settings { servers, ..settings })
+            }
+            "seed" => {
+                let seed = self.text()?.parse();
+                let seed = seed.map_err(|_| self.invalid(key!("file-quoted-number")))?;
+                Ok(Settings { seed, ..settings })
+            }
+            "broken" => {
+                let known = BreakableRule::ALL.map(|rule| (rule.name(), rule));
+                let rules = self.items(known.len())?;
+                let broken =
+                    rules.iter().map(|rule| rule.one_of(&known)).collect::<Result<_, _>>()?;
+                Ok(Settings { raft: Config { broken, ..settings.raft }, ..settings })
+            }
+            _ => match parse_line(&format!("set {name} {}", self.text()?)) {
+                Ok(Some(Instruction::Set(setting))) => Ok(setting.applied_to(settings)),
+                Ok(_) => Err(self.invalid(key!("file-no-setting"))),
+                Err(sentence) => Err(self.error(sentence)),
+            },
+        }
+    }
+
+    fn acts(&self, mut settings: Settings) -> Result<Vec<Act>, FileError> {
+        let mut acts = Vec::new();
+        for item in self.items(MAX_ACTS)? {
+            let act = item.act(&settings)?;
+            settings = settings_after(settings, &act.command);
+            acts.push(act);
+        }
+        Ok(acts)
+    }
+
+    fn act(&self, settings: &Settings) -> Result<Act, FileError> {
+        let after = self.required("after")?.number(MAX_MOMENTS)?;
+        let at = self.required("at_us")?.number(MAX_TIME_US)?;
+        let command_json = self.required("do")?;
+        let lines = match command_json.value {
+            Value::Array(_) => command_json.items(Setting::all_of(settings).len())?,
+            _ => vec![JsonNode { place: command_json.place.clone(), value: command_json.value }],
+        };
+        let lines = lines.iter().map(JsonNode::text).collect::<Result<Vec<_>, _>>()?;
+        let command = script_line::from_lines(lines.into_iter(), settings);
+        Ok(Act { after, at, command: command.map_err(|sentence| command_json.error(sentence))? })
+    }
+
+    fn shown(&self, moments: u64) -> Result<Shown, FileError> {
+        let known = View::ALL.map(|view| (view.name(), view));
+        Ok(Shown {
+            place: self.required("event")?.number(moments)?,
+            at: self.required("at_us")?.number(MAX_TIME_US)?,
+            mode: self.field("mode")?.map_or(Ok(Mode::Flow), |mode| mode.one_of(&MODES))?,
+            view: self.field("view")?.map_or(Ok(View::Table), |view| view.one_of(&known))?,
+        })
+    }
+
+    fn bookmarks(&self, moments: u64) -> Result<Vec<Bookmark>, FileError> {
+        let bookmark = |item: JsonNode<'_>| {
+            let (place, at) = (item.required("event")?, item.required("at_us")?);
+            let name = item.required("name")?;
+            Ok(Bookmark {
+                place: place.number(moments)?,
+                at: at.number(MAX_TIME_US)?,
+                name: name.name().map(Into::into)?,
+            })
+        };
+        let items = self.items(MAX_BOOKMARKS)?.into_iter();
+        items.map(bookmark).collect::<Result<_, _>>().map(sort_bookmarks)
+    }
+}

@@ -1,0 +1,122 @@
+//! Writes run files.
+
+use cluster::Settings;
+use cluster::history::{Bookmark, MAX_BOOKMARKS, Run};
+use script::{Sentence, Setting};
+use serde_json::Value;
+use text::key;
+
+use super::error::FileError;
+use super::schema::{
+    FORMAT, FRESH_ONLY, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, START_KIND, START_VERSION, VERSION,
+};
+use crate::codec::bytes::{ByteWriter, encode_frame};
+use crate::codec::script_line;
+use crate::codec::settings::settings_after;
+use crate::codec::start::write_start;
+use crate::replay::{self, RULES_VERSION, outcome_checksum};
+use crate::saved::{Saved, Shown, truncate_name};
+
+/// Encodes a run as JSON. Replays the run to compute its outcome checksum, which is omitted if the
+/// run cannot be replayed.
+///
+/// # Errors
+/// Fails if the file would be too large, or if the script language cannot express an act.
+pub fn to_json(saved: &Saved) -> Result<String, FileError> {
+    let Saved { run, shown, bookmarks, name } = saved;
+    let mut fields = vec![
+        format!("\"format\": {}", quoted(FORMAT)),
+        format!("\"version\": {}", if run.start.is_some() { VERSION } else { FRESH_ONLY }),
+        format!("\"settings\": {{\n    {}\n  }}", settings_fields(&run.settings).join(",\n    ")),
+        format!("\"acts\": {}", list(&act_fields(run)?)),
+        format!("\"events\": {}", run.moments),
+        format!("\"shown\": {}", shown_fields(shown)),
+    ];
+    if let Some(start) = &run.start {
+        let mut encoded = ByteWriter::default();
+        write_start(&mut encoded, start);
+        let encoded = encode_frame(START_KIND, START_VERSION, &encoded.into_bytes());
+        fields.insert(3, format!("\"start\": {}", quoted(&encoded)));
+    }
+    if let Some(name) = name {
+        fields.insert(2, format!("\"name\": {}", quoted(&truncate_name(name))));
+    }
+    if !bookmarks.is_empty() {
+        let bookmarks = bookmarks.iter().take(MAX_BOOKMARKS).map(bookmark_fields);
+        fields.push(format!("\"bookmarks\": {}", list(&bookmarks.collect::<Vec<_>>())));
+    }
+    fields.push(format!("\"rules_version\": {RULES_VERSION}"));
+    if let Ok(end) = replay::play(run, MAX_FILE_WORK) {
+        fields.push(format!("\"outcome_checksum\": \"{:08x}\"", outcome_checksum(&end)));
+    }
+    let text = format!("{{\n  {}\n}}\n", fields.join(",\n  "));
+    if text.len() > MAX_FILE_BYTES { Err(FileError::too_large()) } else { Ok(text) }
+}
+
+/// Formats a JSON array with one item per line.
+fn list(items: &[String]) -> String {
+    if items.is_empty() {
+        return "[]".to_string();
+    }
+    format!("[\n    {}\n  ]", items.join(",\n    "))
+}
+
+fn quoted(text: &str) -> String {
+    Value::from(text).to_string()
+}
+
+fn settings_fields(settings: &Settings) -> Vec<String> {
+    // The seed is quoted because many JSON parsers cannot represent every 64-bit integer.
+    let mut fields = vec![
+        format!("\"servers\": {}", settings.servers),
+        format!("\"seed\": \"{}\"", settings.seed),
+    ];
+    let explicit = Setting::all_of(settings).into_iter().filter(|it| !it.goes_without_saying());
+    for setting in explicit {
+        let (name, value) = name_and_value(setting);
+        fields.push(format!("{}: {}", quoted(&name), quoted(&value)));
+    }
+    let broken: Vec<String> = settings.raft.broken.iter().map(|rule| quoted(rule.name())).collect();
+    fields.push(format!("\"broken\": [{}]", broken.join(", ")));
+    fields
+}
+
+/// Splits a setting's script notation into its name and its value.
+fn name_and_value(setting: Setting) -> (String, String) {
+    let text = setting.to_string();
+    let (name, value) = text.split_once(' ').unwrap_or((&text, ""));
+    (name.to_string(), value.to_string())
+}
+
+fn act_fields(run: &Run) -> Result<Vec<String>, FileError> {
+    let mut settings = run.settings;
+    let mut fields = Vec::new();
+    for (nth, act) in run.acts.iter().enumerate() {
+        let inexpressible =
+            || FileError::new(format!("acts[{nth}].do"), Sentence::of(key!("file-no-words")));
+        let lines = script_line::to_lines(&act.command, &settings).ok_or_else(inexpressible)?;
+        let lines: Vec<String> = lines.iter().map(|line| quoted(&line.to_string())).collect();
+        let command_json = match &lines[..] {
+            [line] => line.clone(),
+            lines => format!("[{}]", lines.join(", ")),
+        };
+        fields.push(format!(
+            "{{\"after\": {}, \"at_us\": {}, \"do\": {command_json}}}",
+            act.after, act.at
+        ));
+        settings = settings_after(settings, &act.command);
+    }
+    Ok(fields)
+}
+
+fn shown_fields(shown: &Shown) -> String {
+    let Shown { place, at, mode, view } = shown;
+    let mode = MODES.iter().find(|(_, known)| known == mode).map_or("flow", |(name, _)| name);
+    let view = view.name();
+    format!("{{\"event\": {place}, \"at_us\": {at}, \"mode\": \"{mode}\", \"view\": \"{view}\"}}")
+}
+
+fn bookmark_fields(bookmark: &Bookmark) -> String {
+    let Bookmark { place, at, name } = bookmark;
+    format!("{{\"event\": {place}, \"at_us\": {at}, \"name\": {}}}", quoted(&truncate_name(name)))
+}

@@ -1,0 +1,170 @@
+//! Checks a saved run against its recording, and adapts it if the rules have changed since.
+//!
+//! A run with an outcome checksum is replayed and compared with it. An older run has only its event
+//! counts and times as evidence, and is also tried with the settings that imitate earlier rules. If
+//! no exact replay is possible, [`retime`](mod@retime) keeps as many commands as it can.
+//!
+//! Opening a run replays it at most four times, each time within the caller's work limit.
+
+mod outcome;
+mod retime;
+mod stamp;
+mod trial;
+mod warning;
+
+use cluster::history::{Bookmark, Run, RunError};
+use cluster::{Command, Refusal};
+use script::Sentence;
+
+pub use outcome::outcome_checksum;
+use retime::retime;
+pub use stamp::RULES_VERSION;
+pub(crate) use stamp::Stamp;
+use trial::Trial;
+pub(crate) use trial::{Rejection, Waypoint, play};
+pub use warning::{Cause, Fidelity, ReplayWarning, SkippedCommand};
+
+use crate::saved::Saved;
+
+/// A run from a file or a link that is ready to be shown.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Opened {
+    /// The run, adapted to the current rules if necessary. It replays without errors.
+    pub saved: Saved,
+    /// A warning if the replay may differ from the run that was saved.
+    pub warning: Option<ReplayWarning>,
+}
+
+impl Opened {
+    /// Returns the notice to show to the user, if any.
+    #[must_use]
+    pub fn notice(&self) -> Option<Sentence> {
+        self.warning.as_ref().map(ReplayWarning::sentence)
+    }
+
+    /// Returns the run if it has all its commands, or else the error of the first skipped one.
+    pub(crate) fn into_complete(self) -> Result<Saved, RunError> {
+        match self.warning.as_ref().and_then(|warning| warning.skipped.first()) {
+            Some(skipped) => Err(RunError::Act(skipped.number, skipped.refusal)),
+            None => Ok(self.saved),
+        }
+    }
+}
+
+/// Runs [`reconcile`] on the content of a file or a link.
+pub(crate) fn open(mut saved: Saved, stamp: Stamp, max_work: usize) -> Result<Opened, Rejection> {
+    let Saved { run, shown, bookmarks, .. } = &mut saved;
+    let mut waypoints = bookmarks.iter_mut().map(Waypoint::from).collect();
+    Waypoint::from(shown).insert_into(&mut waypoints);
+    let warning = reconcile(run, &mut waypoints, stamp, max_work)?;
+    merge_bookmarks(bookmarks);
+    Ok(Opened { saved, warning })
+}
+
+/// Merges bookmarks that retiming has moved to the same place, since a branch allows only one.
+pub(crate) fn merge_bookmarks(bookmarks: &mut Vec<Bookmark>) {
+    bookmarks.dedup_by(|later, earlier| {
+        let is_same_place = later.place == earlier.place;
+        if is_same_place {
+            earlier.name = [&*earlier.name, &*later.name].join(" / ").into();
+        }
+        is_same_place
+    });
+}
+
+/// Makes `run` replayable under the current rules, and returns a warning if the replay may differ
+/// from the recording. `waypoints` is sorted by place.
+///
+/// # Errors
+/// Fails if the run takes too much work, or if it has an error that no change of rules explains.
+pub(crate) fn reconcile(
+    run: &mut Run,
+    waypoints: &mut [Waypoint<'_>],
+    stamp: Stamp,
+    max_work: usize,
+) -> Result<Option<ReplayWarning>, Rejection> {
+    // Waypoints are only needed as evidence where the stamp provides none.
+    let evidence = if stamp.is_legacy() { &*waypoints } else { &[] };
+    let mut trial = Trial::of(run, evidence, max_work);
+    if let Err(rejection) = trial.end
+        && !is_recoverable(rejection, &trial, stamp)
+    {
+        return Err(rejection);
+    }
+    let mut may_differ = match stamp.checksum {
+        Some(_) => false,
+        None if stamp.rules.is_none_or(|rules| rules == 2) => trial.met_corrected_rule,
+        None => stamp.rules != Some(RULES_VERSION),
+    };
+
+    // Under rules version 1, servers granted votes to members even while they had a leader.
+    let mut adapted = run.clone();
+    let mut stickiness_off = false;
+    if stamp.is_legacy() && (!trial.fits() || stamp.rules != Stamp::RULES_2.rules) {
+        let candidate = without_stickiness(run);
+        let other = Trial::of(&candidate, evidence, max_work);
+        let is_tie = other.fits_until == trial.fits_until && checksum(&other) != checksum(&trial);
+        may_differ |= is_tie;
+        let is_likelier = stamp.rules == Stamp::RULES_1.rules && (is_tie || !trial.fits());
+        if other.fits_until > trial.fits_until
+            || (is_likelier && other.fits_until == trial.fits_until)
+        {
+            (adapted, trial, stickiness_off, may_differ) = (candidate, other, true, true);
+        }
+    }
+
+    let mut skipped = Vec::new();
+    let fidelity = if trial.end.is_err() {
+        (adapted, skipped) = retime(&adapted, waypoints, max_work)?;
+        Fidelity::Retimed
+    } else if !trial.fits() || (stamp.checksum.is_some() && stamp.checksum != checksum(&trial)) {
+        Fidelity::Differs
+    } else if may_differ {
+        Fidelity::MayDiffer
+    } else {
+        return Ok(None);
+    };
+    *run = adapted;
+    Ok(Some(ReplayWarning { stickiness_off, skipped, ..stamp.warning(fidelity) }))
+}
+
+fn checksum(trial: &Trial) -> Option<u32> {
+    trial.end.as_ref().ok().map(outcome_checksum)
+}
+
+/// Returns whether a run that failed to replay may have been valid when it was saved. Otherwise the
+/// failure is a mistake in a hand-written file, and is better reported as an error.
+fn is_recoverable(rejection: Rejection, trial: &Trial, stamp: Stamp) -> bool {
+    let Rejection::Run(RunError::Act(_, refusal) | RunError::Moment(_, refusal)) = rejection else {
+        return false;
+    };
+    if stamp.checksum.is_some() {
+        return true;
+    }
+    // These depend on earlier commands alone, except that a failed write also crashes a server.
+    let is_mistake = matches!(
+        refusal,
+        Refusal::Settings(_)
+            | Refusal::NoSuchServer(_)
+            | Refusal::IsCrashed(_)
+            | Refusal::IsNotCrashed(_)
+            | Refusal::IsPaused(_)
+            | Refusal::IsNotPaused(_)
+            | Refusal::NothingToHeal
+            | Refusal::IsBroken(_)
+            | Refusal::IsNotBroken(_)
+    );
+    let depends_on_rules = trial.met_corrected_rule || (trial.has_deliveries && !is_mistake);
+    stamp.rules != Some(RULES_VERSION) && depends_on_rules
+}
+
+fn without_stickiness(run: &Run) -> Run {
+    let mut run = run.clone();
+    run.settings.raft.leader_stickiness = false;
+    for act in &mut run.acts {
+        if let Command::Set(settings) = &mut act.command {
+            settings.raft.leader_stickiness = false;
+        }
+    }
+    run
+}

@@ -1,0 +1,59 @@
+//! The rules version and outcome checksum that are saved with a run.
+
+use cluster::Cluster;
+
+use super::outcome::outcome_checksum;
+use super::warning::{Cause, Fidelity, ReplayWarning};
+use crate::codec::bytes::{ByteReader, ByteWriter};
+
+/// The version of the simulator's behavior.
+///
+/// Raise it whenever the same settings and commands can produce different events than in the last
+/// release, and describe the change in `docs/compatibility.md`.
+pub const RULES_VERSION: u64 = 3;
+
+/// The evidence in a saved run about how it was recorded.
+#[derive(Clone, Copy)]
+pub(crate) struct Stamp {
+    /// The rules version, or `None` if it could be either 1 or 2.
+    pub(crate) rules: Option<u64>,
+    /// The outcome checksum. Runs saved before rules version 3 have none.
+    pub(crate) checksum: Option<u32>,
+}
+
+impl Stamp {
+    pub(crate) const UNKNOWN: Self = Self { rules: None, checksum: None };
+    pub(crate) const RULES_1: Self = Self { rules: Some(1), checksum: None };
+    pub(crate) const RULES_2: Self = Self { rules: Some(2), checksum: None };
+
+    /// Writes the current rules version and, if the final cluster is given, its checksum.
+    pub(crate) fn write(out: &mut ByteWriter, end: Option<&Cluster>) {
+        out.number(RULES_VERSION);
+        out.maybe(end, |out, end| out.number(outcome_checksum(end).into()));
+    }
+
+    pub(crate) fn read(bytes: &mut ByteReader<'_>) -> Option<Self> {
+        let rules = Some(bytes.number()?);
+        let checksum = bytes.maybe(|bytes| bytes.number()?.try_into().ok())?;
+        Some(Self { rules, checksum })
+    }
+
+    /// Returns whether the run is from before rules versions and checksums were recorded.
+    pub(super) fn is_legacy(self) -> bool {
+        self.checksum.is_none() && self.rules <= Self::RULES_2.rules
+    }
+
+    /// Returns the warning for a run that cannot be checked, unless it has the current rules.
+    pub(crate) fn unverified(self) -> Option<ReplayWarning> {
+        (self.rules != Some(RULES_VERSION)).then(|| self.warning(Fidelity::MayDiffer))
+    }
+
+    pub(super) fn warning(self, fidelity: Fidelity) -> ReplayWarning {
+        let cause = match self.rules {
+            Some(RULES_VERSION) => Cause::Modified,
+            Some(RULES_VERSION..) => Cause::LaterRules,
+            _ => Cause::EarlierRules,
+        };
+        ReplayWarning { cause, fidelity, stickiness_off: false, skipped: Vec::new() }
+    }
+}

@@ -1,0 +1,124 @@
+//! Exact replay within a work limit, compared with the times that a saved run records.
+
+use cluster::history::{Bookmark, Run, RunError};
+use cluster::{Cluster, Command, Mode};
+use raft::Micros;
+use script::work;
+
+use crate::saved::Shown;
+
+/// The reason why a saved run cannot be opened.
+#[derive(Clone, Copy)]
+pub(crate) enum Rejection {
+    /// The run cannot be replayed.
+    Run(RunError),
+    /// Replaying the run takes more work than is allowed.
+    TooMuchWork,
+}
+
+/// A recorded place and time other than an act: a bookmark, a fork or the position that was shown.
+///
+/// A waypoint is evidence of how the original run went, and it has to move if the run is retimed.
+/// A time of 0 means that the time is unknown.
+pub(crate) struct Waypoint<'a> {
+    pub(crate) place: &'a mut u64,
+    pub(crate) at: &'a mut Micros,
+}
+
+impl<'a> Waypoint<'a> {
+    /// Adds the waypoint to a list that is sorted by place.
+    pub(crate) fn insert_into(self, waypoints: &mut Vec<Self>) {
+        let index = waypoints.iter().take_while(|other| *other.place <= *self.place).count();
+        waypoints.insert(index, self);
+    }
+
+    /// Returns whether the clock can show this time before the cluster's next event.
+    fn fits(&self, cluster: &Cluster) -> bool {
+        let at = *self.at;
+        at == 0 || at == cluster.now() || (at > cluster.now() && is_idle_until(cluster, at))
+    }
+}
+
+impl<'a> From<&'a mut Bookmark> for Waypoint<'a> {
+    fn from(bookmark: &'a mut Bookmark) -> Self {
+        Self { place: &mut bookmark.place, at: &mut bookmark.at }
+    }
+}
+
+impl<'a> From<&'a mut Shown> for Waypoint<'a> {
+    fn from(shown: &'a mut Shown) -> Self {
+        Self { place: &mut shown.place, at: &mut shown.at }
+    }
+}
+
+/// Returns whether the clock could run to `at` without any event happening.
+pub(super) fn is_idle_until(cluster: &Cluster, at: Micros) -> bool {
+    let next = if cluster.mode() == Mode::Flow {
+        cluster.next()
+    } else {
+        let mut flowing = cluster.clone();
+        // A change of mode is never rejected.
+        let _ = flowing.apply(&Command::Flow, &mut Vec::new());
+        flowing.next()
+    };
+    next.is_none_or(|(due, _)| due > at)
+}
+
+/// The result of replaying a run exactly as it was recorded.
+pub(super) struct Trial {
+    /// The final cluster, or the reason why the replay stopped.
+    pub(super) end: Result<Cluster, Rejection>,
+    /// The place of the first disagreement with the recording, or `u64::MAX` if there is none.
+    pub(super) fits_until: u64,
+    /// Whether any message was delivered. Until then, all rules versions behave alike.
+    pub(super) has_deliveries: bool,
+    /// Whether the replay reached a point where rules versions 2 and 3 behave differently.
+    pub(super) met_corrected_rule: bool,
+}
+
+impl Trial {
+    /// Replays `run` with at most `max_work`, measured in events. `waypoints` is sorted by place.
+    pub(super) fn of(run: &Run, mut waypoints: &[Waypoint<'_>], max_work: usize) -> Self {
+        let (mut place, mut fits_until, mut work_left) = (0, u64::MAX, Some(max_work));
+        let (mut has_deliveries, mut met) = (false, false);
+        let end = run.play_while(|cluster, events| {
+            place += 1;
+            has_deliveries |= cluster.deliveries() > 0;
+            met |= met_corrected_rule(cluster);
+            while let [next, rest @ ..] = waypoints
+                && *next.place <= place
+            {
+                if has_deliveries && *next.place == place && !next.fits(cluster) {
+                    fits_until = fits_until.min(place);
+                }
+                waypoints = rest;
+            }
+            work_left = work_left.and_then(|left| left.checked_sub(work(cluster, events)));
+            work_left.is_some()
+        });
+        let end = match work_left {
+            Some(_) => end.map_err(Rejection::Run),
+            None => Err(Rejection::TooMuchWork),
+        };
+        if end.is_err() {
+            fits_until = fits_until.min(place);
+        }
+        Self { end, fits_until, has_deliveries, met_corrected_rule: met }
+    }
+
+    /// Returns whether the replay agrees with every recorded event count and time.
+    pub(super) fn fits(&self) -> bool {
+        self.fits_until == u64::MAX
+    }
+}
+
+/// Returns whether the run has passed a point where rules version 3 behaves differently from
+/// version 2.
+fn met_corrected_rule(_cluster: &Cluster) -> bool {
+    false
+}
+
+/// Replays a run with at most `max_work`, measured in events, and returns the final cluster.
+pub(crate) fn play(run: &Run, max_work: usize) -> Result<Cluster, Rejection> {
+    Trial::of(run, &[], max_work).end
+}

@@ -1,0 +1,107 @@
+//! The warning for a replay that may differ from its recording.
+
+#[cfg(feature = "english")]
+use std::fmt;
+
+use cluster::Refusal;
+use script::Sentence;
+use text::key;
+
+/// The number of skipped commands that a warning quotes. It always gives their total.
+const MAX_QUOTED: usize = 10;
+
+/// A description of how and why a replay may differ from the run that was saved.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct ReplayWarning {
+    /// The likely reason for the difference.
+    pub cause: Cause,
+    /// How close the replay is to the recording.
+    pub fidelity: Fidelity,
+    /// Whether the run was opened with `leader-stickiness off` to match its recording better.
+    pub stickiness_off: bool,
+    /// The commands that had to be left out, in order.
+    pub skipped: Vec<SkippedCommand>,
+}
+
+/// The likely reason why a replay differs from its recording.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Cause {
+    /// The run was recorded under an earlier rules version.
+    EarlierRules,
+    /// The run was recorded under a later rules version.
+    LaterRules,
+    /// The run was recorded under the current rules, so it was probably edited afterwards.
+    Modified,
+}
+
+/// How close a replay is to its recording.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Fidelity {
+    /// The recorded event counts and times match, but they do not prove that the outcome does.
+    MayDiffer,
+    /// Every command runs as recorded, but the checksum or a recorded time does not match.
+    Differs,
+    /// The commands do not fit their recorded event counts, so they were replayed by time.
+    Retimed,
+}
+
+/// A recorded command that the cluster rejected during a best-effort replay.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct SkippedCommand {
+    /// The position of the command among the recorded acts, counted from 1.
+    pub number: usize,
+    /// The command in the script language.
+    pub line: String,
+    /// The reason why the cluster rejected it.
+    pub refusal: Refusal,
+}
+
+impl ReplayWarning {
+    /// Returns the warning as a translatable sentence.
+    #[must_use]
+    pub fn sentence(&self) -> Sentence {
+        let cause = Sentence::of(match self.cause {
+            Cause::EarlierRules => key!("replay-earlier-rules"),
+            Cause::LaterRules => key!("replay-later-rules"),
+            Cause::Modified => key!("replay-modified"),
+        });
+        let key = match self.fidelity {
+            Fidelity::MayDiffer => key!("replay-may-differ"),
+            Fidelity::Differs => key!("replay-differs"),
+            Fidelity::Retimed if self.skipped.is_empty() => key!("replay-retimed"),
+            Fidelity::Retimed => key!("replay-skipped"),
+        };
+        let parts = [
+            ("cause", cause.into()),
+            ("count", self.skipped.len().into()),
+            ("commands", self.quote_skipped().into()),
+        ];
+        let sentence = Sentence::with(key, parts);
+        if self.stickiness_off {
+            return Sentence::with(key!("replay-stickiness-off"), [("warning", sentence.into())]);
+        }
+        sentence
+    }
+
+    fn quote_skipped(&self) -> String {
+        let mut quoted = String::new();
+        for (index, skipped) in self.skipped.iter().enumerate() {
+            if index == MAX_QUOTED {
+                return quoted + ", …";
+            }
+            quoted += if index == 0 { "`" } else { ", `" };
+            quoted += &skipped.line;
+            quoted += "`";
+        }
+        quoted
+    }
+}
+
+#[cfg(feature = "english")]
+impl fmt::Display for ReplayWarning {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.sentence().fmt(f)
+    }
+}

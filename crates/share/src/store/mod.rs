@@ -1,0 +1,406 @@
+//! Browser storage: all branches of a session, encoded as one string.
+//!
+//! The page saves often, so the encoding is compact and saving never replays a run.
+
+mod progress;
+mod seats;
+
+#[cfg(feature = "english")]
+use std::fmt;
+use std::rc::Rc;
+
+use cluster::history::{Bookmark, BranchId, Fork, History, MAX_BRANCHES, Run};
+use cluster::{Cluster, Mode};
+use script::Sentence;
+use text::key;
+
+pub use self::progress::{StoredReading, StoredTurn};
+pub use self::seats::StoredSeats;
+use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
+use crate::codec::run::{self as codec, Starts};
+use crate::replay::{self, ReplayWarning, Stamp, Waypoint};
+use crate::saved::Shown;
+
+/// The letter that identifies a stored session, and the current format version.
+const KIND: char = 's';
+const VERSION: u64 = 5;
+
+/// The last version without rules versions and outcome checksums.
+const UNSTAMPED: u64 = 4;
+
+/// The last version without the answers to lesson questions.
+const WITHOUT_ANSWERS: u64 = 3;
+
+/// The last version without starting states, and the last one written under rules version 1.
+const FRESH_ONLY: u64 = 2;
+
+/// The last version without seats and lesson progress.
+const RUNS_ONLY: u64 = 1;
+
+/// The maximum size of the text: less than half of a site's usual storage quota.
+pub const MAX_STORE_BYTES: usize = 2_000_000;
+
+/// The space available for branches, after allowing for base64 overhead and the other fields.
+const MAX_BRANCHES_BYTES: usize = MAX_STORE_BYTES / 4 * 3 - 80_000;
+
+/// The total number of moments that [`open`] replays in branches other than the current one. The
+/// page restores no more than this.
+const MAX_OTHER_MOMENTS: u64 = 500_000;
+
+/// The work that [`open`] allows per moment of a branch, several times what a typical moment takes.
+const WORK_PER_MOMENT: u64 = 20;
+
+/// The work that [`open`] allows for the current branch, whatever its length.
+const MAX_CURRENT_WORK: usize = 20_000_000;
+
+/// The work that [`open`] allows for any other branch on top of [`WORK_PER_MOMENT`].
+const BASE_WORK: u64 = 20_000;
+
+/// A saved session.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Stored {
+    /// The branches.
+    pub branches: Vec<StoredBranch>,
+    /// The current branch.
+    pub here: BranchId,
+    /// The position and view in which the current branch was shown.
+    pub shown: Shown,
+    /// The servers that the learner was playing.
+    pub seats: StoredSeats,
+    /// The progress through the open lesson.
+    pub reading: Option<StoredReading>,
+}
+
+/// A saved branch.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct StoredBranch {
+    /// The branch's id.
+    pub id: BranchId,
+    /// The name given by the user.
+    pub name: Option<Rc<str>>,
+    /// The point where it forked from its parent, which may no longer exist.
+    pub fork: Option<Fork>,
+    /// The complete run, including the part shared with the parent.
+    pub run: Run,
+    /// The bookmarks, sorted by place.
+    pub bookmarks: Vec<Bookmark>,
+}
+
+/// An encoded session.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct StoreText {
+    /// The text to store.
+    pub text: String,
+    /// The branches that were left out for lack of space.
+    pub left_out: Vec<BranchId>,
+}
+
+impl StoreText {
+    /// Returns a warning if any branch was left out. `here` is the current branch.
+    #[must_use]
+    pub fn trouble(&self, here: BranchId) -> Option<Sentence> {
+        let others = self.left_out.iter().filter(|id| **id != here).count();
+        if self.left_out.contains(&here) {
+            let parts = [("most", MAX_STORE_BYTES.into()), ("others", others.into())];
+            return Some(Sentence::with(key!("store-shown-left-out"), parts));
+        }
+        let left_out = || Sentence::with(key!("store-left-out"), [("others", others.into())]);
+        (others > 0).then(left_out)
+    }
+}
+
+/// The reason why a session cannot be saved or restored.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StoreError {
+    /// The format version is newer than this release supports.
+    FromTheFuture(u64),
+    /// The text is truncated, or its checksum or content is invalid.
+    Damaged,
+    /// The text would be larger than [`MAX_STORE_BYTES`].
+    TooLarge,
+    /// This act of this branch, counted from 1, has no encoding.
+    Unsayable(BranchId, usize),
+}
+
+impl StoreError {
+    /// Returns the error as a translatable sentence.
+    #[must_use]
+    pub fn sentence(self) -> Sentence {
+        match self {
+            Self::FromTheFuture(version) => {
+                let versions = [("version", version.into()), ("known", VERSION.into())];
+                Sentence::with(key!("store-from-the-future"), versions)
+            }
+            Self::Damaged => Sentence::of(key!("store-damaged")),
+            Self::TooLarge => {
+                Sentence::with(key!("store-too-large"), [("most", MAX_STORE_BYTES.into())])
+            }
+            Self::Unsayable(branch, act) => {
+                let parts = [("run", u64::from(branch.0).into()), ("act", act.into())];
+                Sentence::with(key!("store-unsayable"), parts)
+            }
+        }
+    }
+}
+
+#[cfg(feature = "english")]
+impl fmt::Display for StoreError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.sentence().fmt(f)
+    }
+}
+
+#[cfg(feature = "english")]
+impl std::error::Error for StoreError {}
+
+impl From<FrameError> for StoreError {
+    fn from(error: FrameError) -> Self {
+        match error {
+            FrameError::Version(version) => Self::FromTheFuture(version),
+            FrameError::WrongKind | FrameError::Cut | FrameError::Altered => Self::Damaged,
+        }
+    }
+}
+
+/// A session that is ready to be restored.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct OpenedStore {
+    /// The session, with its runs adapted to the current rules where necessary.
+    pub stored: Stored,
+    /// The branches whose replay may differ from the recording, with the current branch first.
+    pub warnings: Vec<(BranchId, ReplayWarning)>,
+}
+
+impl OpenedStore {
+    /// Returns the notice to show to the user, if any. It describes the first warning in full and
+    /// summarizes the others.
+    #[must_use]
+    pub fn notice(&self) -> Option<Sentence> {
+        let ((id, first), others) = self.warnings.split_first()?;
+        let mut notice = first.sentence();
+        if *id != self.stored.here {
+            let parts = [("branch", u64::from(id.0).into()), ("warning", notice.into())];
+            notice = Sentence::with(key!("replay-in-branch"), parts);
+        }
+        if others.is_empty() {
+            return Some(notice);
+        }
+        let skipped: usize = others.iter().map(|(_, warning)| warning.skipped.len()).sum();
+        let parts = [
+            ("warning", notice.into()),
+            ("count", others.len().into()),
+            ("skipped", skipped.into()),
+        ];
+        Some(Sentence::with(key!("replay-other-branches"), parts))
+    }
+}
+
+/// Decodes a session and checks the replay of its branches against their recordings. Show
+/// [`OpenedStore::notice`] to the user.
+///
+/// A branch that is invalid or too expensive to check is returned as it was saved, with a warning
+/// if it was recorded under other rules. Restoring an invalid branch reports its error.
+///
+/// # Errors
+/// Fails if the text is too large, damaged or from a newer release.
+pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
+    let (mut stored, stamps) = Stored::decode(text)?;
+    let (mut warnings, mut moments_left) = (Vec::new(), MAX_OTHER_MOMENTS);
+    // Newest first, which is the order in which the page restores them.
+    for (branch, stamp) in stored.branches.iter_mut().zip(stamps).rev() {
+        let StoredBranch { id, fork, run, bookmarks, .. } = branch;
+        let is_current = *id == stored.here;
+        let mut waypoints: Vec<Waypoint<'_>> = bookmarks.iter_mut().map(Waypoint::from).collect();
+        if let Some(Fork { place, at, .. }) = fork {
+            Waypoint { place, at }.insert_into(&mut waypoints);
+        }
+        let max_work = if is_current {
+            Waypoint::from(&mut stored.shown).insert_into(&mut waypoints);
+            MAX_CURRENT_WORK
+        } else if let Some(left) = moments_left.checked_sub(run.moments) {
+            moments_left = left;
+            (BASE_WORK + WORK_PER_MOMENT * run.moments) as usize
+        } else {
+            0
+        };
+        let checked = replay::reconcile(run, &mut waypoints, stamp, max_work);
+        replay::merge_bookmarks(bookmarks);
+        if let Some(warning) = checked.unwrap_or_else(|_| stamp.unverified()) {
+            warnings.insert(if is_current { 0 } else { warnings.len() }, (*id, warning));
+        }
+    }
+    Ok(OpenedStore { stored, warnings })
+}
+
+impl Stored {
+    /// Encodes the session. `history` is the history that it was taken from, and supplies the final
+    /// state of each branch for its outcome checksum.
+    ///
+    /// If space runs out, the oldest unnamed branches are left out first, then the oldest named
+    /// ones. A branch that is too large by itself is always left out. If that is the current
+    /// branch, the session reopens at the point where it forked.
+    ///
+    /// # Errors
+    /// Fails if no branch fits, or if an act has no encoding.
+    pub fn to_checked_text(&self, history: &History) -> Result<StoreText, StoreError> {
+        self.encode(Some(history))
+    }
+
+    /// Works like [`Stored::to_checked_text`], but records only the rules version and no outcome
+    /// checksums.
+    ///
+    /// # Errors
+    /// See [`Stored::to_checked_text`].
+    pub fn to_text(&self) -> Result<StoreText, StoreError> {
+        self.encode(None)
+    }
+
+    fn encode(&self, history: Option<&History>) -> Result<StoreText, StoreError> {
+        let (mut branches, mut left_out) = (Vec::new(), Vec::new());
+        for branch in &self.branches {
+            let live = history.and_then(|history| history.get(branch.id));
+            match branch.to_bytes(live.map(|live| &**live.tip()))? {
+                bytes if bytes.len() > MAX_BRANCHES_BYTES => left_out.push(branch.id),
+                bytes => branches.push((branch, bytes)),
+            }
+        }
+        while branches.iter().map(|(_, bytes)| bytes.len()).sum::<usize>() > MAX_BRANCHES_BYTES
+            || branches.len() > MAX_BRANCHES
+        {
+            let priority = |at: &usize| self.priority(branches[*at].0);
+            let worst = (0..branches.len()).min_by_key(priority).ok_or(StoreError::TooLarge)?;
+            let (worst, _) = branches.remove(worst);
+            left_out.push(worst.id);
+        }
+        let kept: Vec<&StoredBranch> = branches.iter().map(|(branch, _)| *branch).collect();
+        let (here, shown, seats) = self.choose_shown(&kept).ok_or(StoreError::TooLarge)?;
+        let mut out = ByteWriter::default();
+        out.number(here.0.into());
+        codec::write_shown(&mut out, &shown);
+        out.number(branches.len() as u64);
+        branches.iter().for_each(|(_, bytes)| out.bytes(bytes));
+        seats.write(&mut out);
+        StoredReading::write(self.reading.as_ref(), &mut out);
+        Ok(StoreText { text: encode_frame(KIND, VERSION, &out.into_bytes()), left_out })
+    }
+
+    /// Chooses the branch and position to show from the branches that are saved: the current
+    /// branch, else the point where it forked, else the end of the newest branch. An open question
+    /// is dropped along with its branch. Returns `None` if no branch is saved.
+    fn choose_shown(&self, kept: &[&StoredBranch]) -> Option<(BranchId, Shown, StoredSeats)> {
+        let branch_of = |id: BranchId| kept.iter().find(|branch| branch.id == id);
+        if branch_of(self.here).is_some() {
+            return Some((self.here, self.shown, self.seats.clone()));
+        }
+        let seats = StoredSeats { asked: None, ..self.seats.clone() };
+        let fork = self.branches.iter().find(|branch| branch.id == self.here)?.fork;
+        if let Some(fork) = fork.filter(|fork| branch_of(fork.branch).is_some()) {
+            let shown = Shown { place: fork.place, at: fork.at, mode: Mode::Flow, ..self.shown };
+            return Some((fork.branch, shown, seats));
+        }
+        let latest = kept.iter().max_by_key(|branch| branch.id)?;
+        // The time at the end is unknown here. A time of 0 shows the state just after the last
+        // moment.
+        let shown = Shown { place: latest.run.moments, at: 0, mode: Mode::Flow, ..self.shown };
+        Some((latest.id, shown, seats))
+    }
+
+    /// Returns a key that sorts the branches most worth keeping last.
+    fn priority(&self, branch: &StoredBranch) -> impl Ord + use<> {
+        (branch.id == self.here, branch.name.is_some(), branch.id)
+    }
+
+    /// Decodes a session exactly as it was saved, without replaying or checking its runs. Use
+    /// [`open`] to restore a session that another release may have saved.
+    ///
+    /// # Errors
+    /// Fails if the text is too large, damaged or from a newer release.
+    pub fn from_text(text: &str) -> Result<Self, StoreError> {
+        Self::decode(text).map(|(stored, _)| stored)
+    }
+
+    /// Returns the session and the stamp of each of its branches.
+    fn decode(text: &str) -> Result<(Self, Vec<Stamp>), StoreError> {
+        if text.len() > MAX_STORE_BYTES {
+            return Err(StoreError::TooLarge);
+        }
+        let (version, body) = decode_frame(KIND, VERSION, text)?;
+        Self::read(version, &mut ByteReader::new(&body)).ok_or(StoreError::Damaged)
+    }
+
+    fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Self, Vec<Stamp>)> {
+        let here = read_id(bytes)?;
+        let shown = codec::read_shown(bytes, u64::MAX)?;
+        let count = bytes.count(MAX_BRANCHES)?;
+        let (mut branches, mut stamps) = (Vec::new(), Vec::new());
+        for _ in 0..count {
+            let mut bytes = ByteReader::new(bytes.bytes(MAX_STORE_BYTES)?);
+            let starts = if version <= FRESH_ONLY { Starts::Fresh } else { Starts::Optional };
+            branches.push(StoredBranch::read(&mut bytes, starts)?);
+            stamps.push(if version <= FRESH_ONLY {
+                Stamp::RULES_1
+            } else if version <= UNSTAMPED {
+                Stamp::RULES_2
+            } else {
+                Stamp::read(&mut bytes)?
+            });
+        }
+        let (seats, reading) = match version {
+            ..=RUNS_ONLY => (StoredSeats::default(), None),
+            _ => {
+                let seats = StoredSeats::read(bytes)?;
+                (seats, StoredReading::read(bytes, version > WITHOUT_ANSWERS)?)
+            }
+        };
+        bytes.end()?;
+        let mut ids = branches.iter().map(|branch| branch.id).enumerate();
+        let is_first = |(at, id)| branches.iter().position(|branch| branch.id == id) == Some(at);
+        let current = branches.iter().find(|branch| branch.id == here)?;
+        let is_valid = ids.all(is_first) && shown.place <= current.run.moments;
+        is_valid.then_some((Self { branches, here, shown, seats, reading }, stamps))
+    }
+}
+
+impl StoredBranch {
+    fn to_bytes(&self, end: Option<&Cluster>) -> Result<Vec<u8>, StoreError> {
+        let mut out = ByteWriter::default();
+        out.number(self.id.0.into());
+        codec::write_name(&mut out, self.name.as_deref());
+        out.byte(self.fork.is_some().into());
+        if let Some(fork) = self.fork {
+            out.number(fork.branch.0.into());
+            codec::write_place(&mut out, fork.place, fork.at);
+        }
+        let unsayable = |act| StoreError::Unsayable(self.id, act);
+        codec::write_run(&mut out, &self.run, Starts::Optional).map_err(unsayable)?;
+        codec::write_bookmarks(&mut out, &self.bookmarks);
+        Stamp::write(&mut out, end);
+        Ok(out.into_bytes())
+    }
+
+    fn read(bytes: &mut ByteReader<'_>, starts: Starts) -> Option<Self> {
+        let id = read_id(bytes)?;
+        let name = codec::read_name(bytes)?.map(Into::into);
+        let fork = match bytes.byte()? {
+            0 => None,
+            1 => Some(read_fork(bytes)?),
+            _ => return None,
+        };
+        let run = codec::read_run(bytes, starts)?;
+        if fork.is_some_and(|fork| fork.place > run.moments) {
+            return None;
+        }
+        let bookmarks = codec::read_bookmarks(bytes, run.moments)?;
+        Some(Self { id, name, fork, run, bookmarks })
+    }
+}
+
+fn read_id(bytes: &mut ByteReader<'_>) -> Option<BranchId> {
+    bytes.number().and_then(|id| u32::try_from(id).ok()).map(BranchId)
+}
+
+fn read_fork(bytes: &mut ByteReader<'_>) -> Option<Fork> {
+    let branch = read_id(bytes)?;
+    let (place, at) = codec::read_place(bytes, u64::MAX)?;
+    Some(Fork { branch, place, at })
+}

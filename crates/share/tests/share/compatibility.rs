@@ -1,0 +1,161 @@
+//! Opens the links, files and browser storage that earlier releases saved.
+
+use std::fs;
+
+use cluster::history::Run;
+use cluster::{Cluster, Node};
+use expect_test::expect;
+use raft::RoleKind;
+use serde_json::Value;
+use share::store::{self, Stored};
+use share::{Cause, Fidelity, Opened, RULES_VERSION, ReplayWarning, file, link};
+use test_support::s;
+
+fn fixture(name: &str) -> String {
+    let path = format!("{}/tests/fixtures/{name}", env!("CARGO_MANIFEST_DIR"));
+    fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+fn parse(json: &str) -> Value {
+    serde_json::from_str(json).expect("the fixture is JSON")
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("the field is a string")
+}
+
+fn end_of(run: &Run) -> Cluster {
+    run.play(|_, _| {}).expect("an opened run replays")
+}
+
+fn vote_and_log(node: &Node) -> (String, String) {
+    let persistent = node.persistent();
+    let log: Vec<String> = persistent.log.entries().map(ToString::to_string).collect();
+    (persistent.voted_for.map_or(String::new(), |server| server.to_string()), log.join(" "))
+}
+
+/// Describes each server in the notation of `rules-2/expected.json`.
+fn servers_of(cluster: &Cluster) -> String {
+    let describe = |node: &Node| {
+        let volatile = node.server().map(|server| server.volatile());
+        let role = volatile.map_or(RoleKind::Follower, |volatile| volatile.role.kind()).name();
+        let commit = volatile.map_or(0, |volatile| volatile.commit_index);
+        let (term, (vote, log)) = (node.persistent().current_term, vote_and_log(node));
+        format!("{},{role},{},{term},{vote},{commit},{log}", node.id(), node.state().name())
+    };
+    cluster.nodes().iter().map(describe).collect::<Vec<_>>().join("; ")
+}
+
+/// Describes each server in the notation of `rules-1/saved.jsonl`.
+fn persistent_state_of(run: &Run) -> String {
+    let describe = |node: &Node| {
+        let (vote, log) = vote_and_log(node);
+        format!("{},{},{vote},{log}", node.id(), node.persistent().current_term)
+    };
+    end_of(run).nodes().iter().map(describe).collect::<Vec<_>>().join("; ")
+}
+
+#[test]
+fn rules_2_files_and_links_keep_their_outcomes() {
+    let expected = parse(&fixture("rules-2/expected.json"));
+    for name in ["1-disks-and-members", "2-leases-and-splits", "3-trouble-and-joint"] {
+        let linked = link::open(&fixture(&format!("rules-2/{name}.link"))).expect("the link opens");
+        let json = fixture(&format!("rules-2/{name}.json"));
+        let from_file = file::open(json.as_bytes()).expect("the file opens");
+        assert_eq!((&linked.warning, &from_file.warning), (&None, &None), "{name}");
+        assert_eq!(linked.saved.run, from_file.saved.run, "{name}");
+        let outcome = servers_of(&end_of(&linked.saved.run));
+        assert_eq!(outcome, text(&expected[format!("{name}.link")]), "{name}");
+    }
+}
+
+#[test]
+fn rules_2_storage_keeps_its_outcome() {
+    let storage = &parse(&fixture("rules-2/storage.json"))["localStorage"];
+    let [session, _] = ["raft-workshop-session", "raft-workshop-session-before"].map(|key| {
+        let opened = store::open(text(&storage[key])).expect("the session opens");
+        assert_eq!((opened.stored.branches.len(), &opened.warnings[..]), (2, &[][..]), "{key}");
+        assert_eq!(Ok(&opened.stored), Stored::from_text(text(&storage[key])).as_ref());
+        opened.stored
+    });
+    let current = session.branches.iter().find(|branch| branch.id == session.here);
+    let outcome = servers_of(&end_of(&current.expect("the current branch exists").run));
+    assert_eq!(outcome, text(&parse(&fixture("rules-2/expected.json"))["storage.json"]));
+}
+
+/// Opens a record of `rules-1/saved.jsonl` as a file, as a link and as browser storage.
+fn open_each_format(record: &Value) -> [(Run, Option<ReplayWarning>); 3] {
+    let parts = |opened: Opened| (opened.saved.run, opened.warning);
+    let mut session = store::open(text(&record["storage"])).expect("the session opens");
+    [
+        parts(file::open(text(&record["file"]).as_bytes()).expect("the file opens")),
+        parts(link::open(text(&record["link"])).expect("the link opens")),
+        (session.stored.branches.remove(0).run, session.warnings.pop().map(|(_, it)| it)),
+    ]
+}
+
+fn rules_1_records() -> Vec<Value> {
+    fixture("rules-1/saved.jsonl").lines().map(parse).collect()
+}
+
+/// Opens one of the two reconstructed runs in every form in which it exists.
+fn open_every_form(name: &str) -> Vec<(Run, ReplayWarning)> {
+    let records = rules_1_records();
+    let record = records.iter().find(|record| record["name"] == name).expect("the run exists");
+    let json = fixture(&format!("rules-1/{name}.json"));
+    let minimal = file::open(json.as_bytes()).expect("the file opens");
+    let forms = [(minimal.saved.run, minimal.warning)].into_iter().chain(open_each_format(record));
+    forms.map(|(run, warning)| (run, warning.expect("there is a warning"))).collect()
+}
+
+#[test]
+fn a_rules_1_run_opens_with_the_settings_that_reproduce_it() {
+    for (run, warning) in open_every_form("refused-today") {
+        let counts: Vec<_> = run.acts.iter().map(|act| (act.after, act.at)).collect();
+        assert_eq!(counts, [(12, 286_857), (297, 2_286_857), (306, 2_344_108)]);
+        let end = end_of(&run);
+        assert_eq!((run.moments, end.now(), end.leader()), (307, 2_344_108, Some(s(3))));
+        assert_eq!(end.nodes()[2].persistent().current_term, 10);
+        assert!(warning.stickiness_off && !run.settings.raft.leader_stickiness);
+        assert_eq!((warning.cause, warning.fidelity), (Cause::EarlierRules, Fidelity::MayDiffer));
+    }
+}
+
+#[test]
+fn a_rules_1_run_that_cannot_be_reproduced_opens_with_a_warning() {
+    for (run, warning) in open_every_form("another-story-today") {
+        assert_eq!((run.acts.len(), run.moments), (5, 184));
+        assert_eq!((warning.cause, warning.fidelity), (Cause::EarlierRules, Fidelity::Differs));
+    }
+}
+
+#[test]
+fn the_warnings_say_what_happened() {
+    let warning_of = |name| open_every_form(name).remove(0).1.to_string();
+    let warnings = ["refused-today", "another-story-today"].map(warning_of);
+    expect![[r#"
+        this run was recorded under earlier rules, so the replay may differ from the original; it was opened with `leader-stickiness off` to match the recording more closely
+        this run was recorded under earlier rules, and the replay differs from the original"#]].assert_eq(&warnings.join("\n"));
+}
+
+#[test]
+fn no_rules_1_run_changes_or_loses_a_command_without_a_warning() {
+    let moments = |run: &Run| run.acts.iter().filter(|act| act.is_moment()).count();
+    for record in rules_1_records() {
+        let name = &record["name"];
+        let recorded = Stored::from_text(text(&record["storage"])).expect("the session decodes");
+        for (run, warning) in open_each_format(&record) {
+            let skipped = warning.as_ref().map_or(0, |warning| warning.skipped.len());
+            assert_eq!(moments(&run) + skipped, moments(&recorded.branches[0].run), "{name}");
+            if warning.is_none() {
+                assert_eq!(persistent_state_of(&run), text(&record["outcome"]), "{name}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_current_rules_version_is_documented() {
+    let page = include_str!("../../../../docs/compatibility.md");
+    assert!(page.contains(&format!("\nVersion {RULES_VERSION} ")));
+}
