@@ -24,7 +24,7 @@ use trial::Trial;
 pub(crate) use trial::{Rejection, Waypoint, play};
 pub use warning::{Cause, Fidelity, ReplayWarning, SkippedCommand};
 
-use crate::saved::Saved;
+use crate::saved::{Saved, truncate_name};
 
 /// A run from a file or a link that is ready to be shown.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -66,7 +66,7 @@ pub(crate) fn merge_bookmarks(bookmarks: &mut Vec<Bookmark>) {
     bookmarks.dedup_by(|later, earlier| {
         let is_same_place = later.place == earlier.place;
         if is_same_place {
-            earlier.name = [&*earlier.name, &*later.name].join(" / ").into();
+            earlier.name = truncate_name(&[&*earlier.name, &*later.name].join(" / ")).into();
         }
         is_same_place
     });
@@ -97,17 +97,20 @@ pub(crate) fn reconcile(
         None => stamp.rules != Some(RULES_VERSION),
     };
 
-    // Under rules version 1, servers granted votes to members even while they had a leader.
+    // Under rules version 1, servers granted votes to members even while they had a leader. Use
+    // whichever setting agrees with the recording for longer. If the evidence cannot decide between
+    // two different outcomes, warn, and turn stickiness off only for a known version 1 run.
     let mut adapted = run.clone();
     let mut stickiness_off = false;
     if stamp.is_legacy() && (!trial.fits() || stamp.rules != Stamp::RULES_2.rules) {
         let candidate = without_stickiness(run);
         let other = Trial::of(&candidate, evidence, max_work);
-        let is_tie = other.fits_until == trial.fits_until && checksum(&other) != checksum(&trial);
-        may_differ |= is_tie;
-        let is_likelier = stamp.rules == Stamp::RULES_1.rules && (is_tie || !trial.fits());
+        let is_ambiguous =
+            other.fits_until == trial.fits_until && checksum(&other) != checksum(&trial);
+        may_differ |= is_ambiguous;
+        let wins_ties = stamp.rules == Stamp::RULES_1.rules && (is_ambiguous || !trial.fits());
         if other.fits_until > trial.fits_until
-            || (is_likelier && other.fits_until == trial.fits_until)
+            || (wins_ties && other.fits_until == trial.fits_until)
         {
             (adapted, trial, stickiness_off, may_differ) = (candidate, other, true, true);
         }
