@@ -1,8 +1,9 @@
-//! The acts that are possible in a state of the search.
+//! The actions that are enabled in a search state.
 //!
-//! A [`SearchAct`] is one step of the search, a [`Happening`](crate::Happening) one event on the table. In single events
-//! each act is one happening. Otherwise an act is a short sequence of happenings that belong
-//! together; the notes that are not delivered in it are lost, unless old notes may come late.
+//! An [`Action`] is one step of the search; a [`Happening`](crate::Happening) is one event in the
+//! cluster. With [`Grain::SingleEvents`] every action is one event. Otherwise an action is a short
+//! sequence of related events, and the messages that it does not deliver are lost unless the model
+//! lets them arrive late.
 
 use std::sync::Arc;
 
@@ -17,71 +18,71 @@ use super::steps::StepCache;
 /// One step of the search.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum SearchAct {
-    /// A server stands for election, its timer runs out so many times, and exactly these servers
-    /// get its last request; their answers come back, and it wins.
+    /// The candidate times out `times` times. Exactly the servers in `asked` receive its last
+    /// RequestVote and reply.
     Elect { candidate: ServerId, times: u8, asked: ServerSet },
-    /// A leader's heartbeat goes to one server, with the answer, and so on until there is nothing
-    /// left to send.
+    /// The leader sends a heartbeat to one follower, and the two exchange messages until there is
+    /// nothing left to send.
     Exchange { leader: ServerId, follower: ServerId },
-    /// A leader's heartbeat goes to one server, and the answer is lost.
+    /// The leader's heartbeat reaches one follower, but the reply is lost.
     Tell { leader: ServerId, follower: ServerId },
-    /// A client asks a leader for a value, by its place among the values.
+    /// A client sends the leader a request. The number is an index into the list of values.
     Request(ServerId, u8),
-    /// The client that asked last asks a leader again.
+    /// The most recent client retries its request at this leader.
     Repeat(ServerId),
     /// A server crashes.
     Crash(ServerId),
-    /// A crashed server starts again.
+    /// A crashed server restarts.
     Restart(ServerId),
-    /// The leader is asked for these members.
+    /// The leader is asked to change the membership to these servers.
     Members(ServerSet),
-    /// An old note, by its place among those on the table, is delivered; its answer is lost.
+    /// The delayed message with this index is delivered. Its reply is not delivered in this action.
     Late(u16),
-    /// A note, by its place among those on the table, is delivered. Between acts its answer comes back.
+    /// The in-flight message with this index is delivered. With [`Grain::Acts`], so is its reply.
     Deliver(u16),
-    /// A note is copied.
+    /// The in-flight message with this index is duplicated.
     Duplicate(u16),
-    /// An election timer runs out.
+    /// An election timer fires.
     Timeout(ServerId),
-    /// A heartbeat is due.
+    /// A heartbeat timer fires.
     Heartbeat(ServerId),
-    /// A client asks a server what is there, and whoever is asked because of that answers at once.
+    /// A client reads from this server, and all the resulting messages are delivered at once.
     Read(ServerId),
-    /// A server starts anew with an empty disk.
+    /// A server restarts with an empty disk.
     Wipe(ServerId),
-    /// A client reads at a leader, and exactly these servers confirm it: it has a lease.
+    /// A client reads from the leader and exactly these servers confirm it, which grants a lease.
     Confirm { leader: ServerId, asked: ServerSet },
-    /// Time passes until, by this server's clock, no leader can go by its word any more.
+    /// Time passes until, by this server's clock, every lease that it has granted has expired.
     Wait(ServerId),
-    /// A server's timer runs out, and these get its first call. It goes no further than their answers, which
-    /// come back or don't.
+    /// A partial election: the candidate times out and `asked` receive its first request. The
+    /// action ends there, or after the replies if `answered` is set.
     Canvass { candidate: ServerId, asked: ServerSet, answered: bool },
-    /// A client reads at a server, and of the notes that come of it those to it and to these arrive.
+    /// A client reads from `server`. Only the messages to `server` and to `asked` are delivered.
     ReadAmong { server: ServerId, asked: ServerSet },
     /// A server compacts its applied entries into a snapshot.
     Snapshot(ServerId),
-    /// A leader is asked to hand over to another server.
+    /// A leader is asked to transfer leadership to another server.
     Transfer(ServerId, ServerId),
-    /// The leader is asked to make a learner of this member.
+    /// The leader is asked to demote this member to a learner.
     Demote(ServerId),
-    /// A server's disk falls behind: it finishes no write.
+    /// A server's disk stalls and stops completing writes.
     Stall(ServerId),
-    /// It catches up.
+    /// A stalled disk completes its writes.
     Write(ServerId),
-    /// Time passes until it is as late as the goal says.
+    /// Time advances to the time that the goal requires.
     PassTime,
-    /// Nothing happens but what is arranged for the goal.
+    /// Nothing happens except the events that [`crate::goal::arrange`] adds for the goal.
     Arrange,
 }
 
-/// Adds all acts that are possible here to `acts`, which is empty.
+/// Fills the empty vector `acts` with the actions that are enabled in `state`.
 pub(super) fn possible(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     let model = &cache.model;
     if let Some(table) = &state.table {
         let Some(span) = cache.time_to_goal(state) else { return };
         if span > 0 {
             acts.push(SearchAct::PassTime);
-            // Where nothing else takes time, it may as well pass first.
+            // If no other action takes time, we lose nothing by advancing the clock first.
             if !model.has_waits() {
                 return;
             }
@@ -115,12 +116,12 @@ pub(super) fn possible(state: &SearchState, cache: &StepCache, acts: &mut Vec<Se
     }
 }
 
-/// The other members that are up.
+/// Returns the other members that are up.
 fn peers_up(server: &Server, state: &SearchState) -> ServerSet {
     server.peers().iter().filter(|&peer| state.up(peer).is_some()).collect()
 }
 
-/// Elections that stop halfway.
+/// Adds the partial elections.
 fn canvasses(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     let model = &cache.model;
     if model.grain != Grain::Acts || state.used.lost_elections == model.bounds.lost_elections {
@@ -132,7 +133,7 @@ fn canvasses(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) 
         for asked in subsets(peers_up(server, state)) {
             let canvass = |answered| SearchAct::Canvass { candidate: server.id(), asked, answered };
             acts.push(canvass(false));
-            // Without pre-vote that is an election like any other.
+            // Without pre-vote, a partial election with replies is the same as `Elect`.
             acts.extend(model.extras.has(Extra::PreVote).then(|| canvass(true)));
         }
     }
@@ -151,7 +152,7 @@ fn reads(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
     }
 }
 
-/// Adds the acts that an operator can ask for to `acts`.
+/// Adds the actions that an operator can request.
 fn operations(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     let Model { extras, bounds, .. } = cache.model;
     if extras.has(Extra::Snapshots) {
@@ -178,8 +179,9 @@ fn disks(state: &SearchState, table: &ScheduleStage, model: &Model, acts: &mut V
     }
 }
 
-/// Dissertation §6.4.1: leaders get leases, and others wait them out. No other moments are worth waiting for:
-/// in between nobody may do more than before, and leases only run out.
+/// Adds the actions that acquire a lease or wait for one to expire (dissertation §6.4.1).
+///
+/// Expiry times are the only times worth waiting for: no new action becomes enabled between them.
 fn leases(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
     for server in state.leaders().filter(|it| it.lease_ends_at(state.now).is_none()) {
         let leader = server.id();
@@ -194,7 +196,7 @@ fn leases(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
 
 fn faults(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     let may_crash = |server: &Server| {
-        // To logs a crash makes a difference only where a leader is to stand again.
+        // A crash affects the logs only by letting a leader become a candidate again.
         state.used.crashes < cache.model.bounds.crashes
             && (!cache.only_logs_matter || server.is_leader())
     };
@@ -227,7 +229,8 @@ fn clients(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
         }
     }
     if cache.model.has_reads() {
-        // A follower that asks its leader is as good as that; one that asks nobody is not.
+        // A follower that consults its leader returns what the leader would, so it is worth trying
+        // only when confirmation is disabled.
         let asks_nobody = cache.model.broken.contains(BreakableRule::ReadConfirmation);
         let is_asked =
             |id: &ServerId| state.up(*id).is_some_and(|it| asks_nobody || it.is_leader());
@@ -240,7 +243,8 @@ fn clients(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     }
 }
 
-/// The leader of the newest term: it gets the membership changes, as in the cluster.
+/// Returns the leader of the highest term, which receives membership changes as it does in the
+/// simulator.
 pub(super) fn newest_leader(state: &SearchState) -> Option<ServerId> {
     let newest_first = |leader: &&Server| (std::cmp::Reverse(leader.current_term()), leader.id());
     state.leaders().min_by_key(newest_first).map(Server::id)
@@ -254,10 +258,11 @@ fn subsets(of: ServerSet) -> impl Iterator<Item = ServerSet> {
     })
 }
 
-/// All who may stand, with all sets of servers that would be enough if they said yes, in each term
-/// that makes a difference: the latest one that any of those asked is in, and the one after. Where
-/// elections may be lost, those asked need not be enough; where only logs matter, nobody is asked who
-/// isn't needed.
+/// Adds an election for every possible candidate, every set of voters that would form a quorum, and
+/// every term that matters: the highest term among those voters, and the next one.
+///
+/// If elections may be lost, the voters need not form a quorum. If only the logs matter, only
+/// minimal quorums are tried.
 fn elections(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     let model = &cache.model;
     let may_be_lost = state.used.lost_elections < model.bounds.lost_elections;
@@ -273,7 +278,8 @@ fn elections(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) 
                 server.configuration().has_quorum(voters, model.broken)
             };
             let could_ask_fewer = || {
-                // A leader that is asked steps down, and may stand again: it is always worth asking.
+                // A leader is always worth asking: it steps down and can then become a candidate
+                // again.
                 let leads = |server: &ServerId| state.up(*server).is_some_and(Server::is_leader);
                 let others: ServerSet = asked.iter().filter(|it| !leads(it)).collect();
                 let without = |one| others.iter().filter(|&it| it != one).collect();
@@ -286,10 +292,10 @@ fn elections(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) 
             let terms = asked.iter().filter_map(|it| state.up(it)).map(Server::current_term);
             let latest = terms.max().unwrap_or(0);
             let high = (term + 1).max(latest + 1);
-            // Where every election is won, a term that somebody is in has its leader.
+            // If every election is won, any term that a server has reached already has a leader.
             let low = if cache.only_logs_matter { high } else { (term + 1).max(latest) };
             for stands_in in low..=high.min(cache.last_term) {
-                // Whoever lags behind by more terms than that hears of them some other way.
+                // A server that is more than 255 terms behind has to catch up some other way.
                 if let Ok(times) = u8::try_from(stands_in - term) {
                     acts.push(SearchAct::Elect { candidate, times, asked });
                 }
@@ -298,7 +304,8 @@ fn elections(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) 
     }
 }
 
-/// A lease rests on this: no timer runs out sooner than the shortest election timeout after a leader's word.
+/// Returns whether the server can start an election. Leases rely on no timer firing within the
+/// minimum election timeout after a message from the leader.
 fn may_time_out(server: &Server, state: &SearchState, model: &Model) -> bool {
     let is_too_soon = model.leases.is_some() && state.bound_until(server.id()).is_some();
     !server.is_leader() && server.may_campaign() && !is_too_soon
@@ -341,7 +348,8 @@ fn deliveries(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
     }
 }
 
-/// The notes whose receiver is up, of equal ones the oldest.
+/// Returns the indexes of the in-flight messages whose receiver is up. Identical messages count
+/// once.
 fn envelopes(state: &SearchState) -> impl Iterator<Item = u16> {
     let is_first = |nth: usize, envelope: &DigestedEnvelope| {
         !state.envelopes[..nth].iter().any(|earlier| earlier.equals(envelope))
@@ -353,7 +361,7 @@ fn envelopes(state: &SearchState) -> impl Iterator<Item = u16> {
 }
 
 impl SearchAct {
-    /// Describes this act in words; `state` is the state before it.
+    /// Describes this action. `state` is the state before it.
     pub(super) fn in_words(self, state: &SearchState) -> String {
         let envelope = |nth: u16| {
             let DigestedEnvelope { from, to, message, .. } = &*state.envelopes[usize::from(nth)];
@@ -404,8 +412,8 @@ impl SearchAct {
         }
     }
 
-    /// Of acts that don't get in each other's way only one order is looked at: the one in which
-    /// those with the lower rank come first.
+    /// Returns the rank for partial-order reduction. Independent actions are explored only in order
+    /// of ascending rank.
     fn rank(self) -> u8 {
         match self {
             Self::Crash(_) => 0,
@@ -415,7 +423,7 @@ impl SearchAct {
         }
     }
 
-    /// The servers that the act concerns: its result depends on these, and it changes no others.
+    /// Returns the servers whose state this action reads or changes.
     fn concerns(self, state: &SearchState, grain: Grain) -> ServerSet {
         let only = |server: ServerId| ServerSet::from_iter([server]);
         match self {
@@ -441,19 +449,20 @@ impl SearchAct {
             | Self::Wipe(server)
             | Self::Heartbeat(server) => only(server),
             Self::Confirm { leader, asked } => asked.with(leader),
-            // Who is asked for other members depends on everybody, and so may all the rest.
+            // Any server can affect who receives a membership change. Assume the same for the
+            // remaining actions.
             _ => state.servers(),
         }
     }
 
-    /// Whether this act, possible now, can be left out, as the same state comes from doing it
-    /// before the last one, which was done in the state `before`.
+    /// Returns whether this action can be skipped because running it before `last` leads to the
+    /// same state. `before` is the state in which `last` ran.
     ///
-    /// That is so if it concerns one server only, which the last act left alone, and nothing that
-    /// the checker sees, and has the lower rank. Nothing gets lost: the other order is looked at,
-    /// or left out in its turn for one with a rank still lower in front, and that ends. Ranks don't
-    /// depend on names, so that it goes together with states being equal up to names; and acts
-    /// that are left out break no property.
+    /// That is the case if the action has a lower rank, touches a single server that `last` did not
+    /// touch, and is invisible to the safety checker. No state is lost: the other order is either
+    /// explored or skipped in favor of one that starts with a still lower rank, and ranks cannot
+    /// decrease forever. Ranks do not depend on server names, so this is compatible with symmetry
+    /// reduction. A skipped action cannot violate a property.
     pub(super) fn could_have_come_before(
         self,
         last: Self,
@@ -462,7 +471,8 @@ impl SearchAct {
     ) -> bool {
         let server = match self {
             Self::Crash(server) | Self::Restart(server) => server,
-            // Where half is a majority, or there is but one member, a timeout makes a leader.
+            // A timeout alone can elect a leader if the majority rule is disabled or only one
+            // member is left.
             Self::Timeout(server)
                 if !model.broken.contains(BreakableRule::Majority) && model.bounds.changes == 0 =>
             {
@@ -474,8 +484,8 @@ impl SearchAct {
     }
 }
 
-/// Whether a forced election is heard depends on whether the candidate is a member, and once the
-/// members have changed, that depends on everybody.
+/// Returns the servers that determine whether a forced election is heeded. That depends on whether
+/// the candidate is a member, which after a membership change depends on every server.
 fn who_tells_the_members(state: &SearchState) -> ServerSet {
     if state.used.changes == 0 { ServerSet::default() } else { state.servers() }
 }

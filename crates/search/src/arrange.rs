@@ -1,5 +1,6 @@
-//! Conditions that need no search, as they can be met at any time: a message is lost or duplicated,
-//! a timer has so much left, a server is paused. They are arranged once the rest of a goal holds.
+//! Conditions that need no search because they can be satisfied at any time: by dropping or
+//! duplicating messages, setting a timer or pausing a server. They are arranged as soon as the rest
+//! of the goal holds.
 
 use cluster::{Cluster, Envelope, NodeState};
 use raft::{Micros, ServerId};
@@ -8,7 +9,7 @@ use script::{Condition, Conditions, Fact, Field, Number};
 use super::extras::fields_in;
 use super::happening::Happening;
 
-/// The most notes that are laid on the table for a goal.
+/// The maximum number of in-flight messages that are arranged for a goal.
 pub(super) const MAX_ARRANGED_NOTES: usize = 100;
 
 /// The constraint that a condition puts on a number.
@@ -23,7 +24,7 @@ impl Demand {
         self.number.holds(actual) != self.negated
     }
 
-    /// This condition's constraint on the number of messages, if it counts any.
+    /// Returns the condition's constraint on the number of messages, if it has one.
     fn on_notes(&Condition { negated, ref fact }: &Condition) -> Option<Self> {
         match *fact {
             Fact::Notes(_, number) => Some(Self { number, negated }),
@@ -33,7 +34,7 @@ impl Demand {
     }
 }
 
-/// The least number from this one on that meets all demands.
+/// Returns the smallest number that is at least `from` and satisfies every constraint.
 fn least(demands: &[Demand], from: u64) -> Option<u64> {
     let edges = demands.iter().flat_map(|it| [it.number.value, it.number.value.saturating_add(1)]);
     let fits = |&number: &u64| number >= from && demands.iter().all(|it| it.is_met_by(number));
@@ -46,13 +47,13 @@ fn demands(conditions: &Conditions, number_in: impl Fn(&Fact) -> Option<Number>)
     conditions.0.iter().filter_map(demand).collect()
 }
 
-/// How much time must pass for these conditions; `None` if it is too late for them.
+/// Returns how much time must pass to satisfy the conditions, or `None` if it is already too late.
 pub(super) fn time_to(conditions: &Conditions, now: Micros) -> Option<Micros> {
     let time = |fact: &Fact| if let Fact::Time(number) = fact { Some(*number) } else { None };
     Some(least(&demands(conditions, time), now)? - now)
 }
 
-/// Whether this note is one of those that the condition counts.
+/// Returns whether the condition counts this message.
 pub(super) fn counts(condition: &Condition, note: &Envelope) -> bool {
     let (Fact::Note(filter, _) | Fact::Notes(filter, _)) = &condition.fact else {
         return false;
@@ -60,13 +61,13 @@ pub(super) fn counts(condition: &Condition, note: &Envelope) -> bool {
     filter.fits(note) && Field::are_said_by(fields_in(&condition.fact), &note.message)
 }
 
-/// Whether the condition can't hold without a note.
+/// Returns whether the condition requires at least one message.
 pub(super) fn wants_notes(condition: &Condition) -> bool {
     Demand::on_notes(condition).is_some_and(|demand| !demand.is_met_by(0))
 }
 
-/// Happenings that may make the conditions hold in this cluster; `None` if more is missing than can
-/// be arranged.
+/// Returns events that may make the conditions hold in this cluster, or `None` if some unmet
+/// condition cannot be arranged.
 pub(super) fn arrangement(
     conditions: &Conditions,
     table: &Cluster,
@@ -76,7 +77,7 @@ pub(super) fn arrangement(
     let has_sleepers = conditions.0.iter().any(|condition| sleeper(condition).is_some());
     let can_be_arranged = |condition: &Condition| match condition.fact {
         Fact::Note(..) | Fact::Notes(..) | Fact::Timer(..) => true,
-        // These go by who is awake.
+        // These conditions ignore paused servers, so a pause can change them.
         Fact::Leader(_) | Fact::Leaders(_) | Fact::Agreed | Fact::Members(_) => has_sleepers,
         _ => sleeper(condition).is_some(),
     };
@@ -95,7 +96,7 @@ pub(super) fn arrangement(
     Some(happenings)
 }
 
-/// The server that makes the condition hold by being paused, if any.
+/// Returns the server that has to be paused to satisfy the condition, if any.
 pub(super) fn sleeper(condition: &Condition) -> Option<ServerId> {
     match (condition.negated, &condition.fact) {
         (false, Fact::State(server, NodeState::Paused))
@@ -112,7 +113,7 @@ fn time_left(conditions: &Conditions, server: ServerId) -> Option<Micros> {
     least(&demands(conditions, left), 0)
 }
 
-/// The losses and copies after which there are as many notes of each kind as is asked for.
+/// Returns the drops and duplications that leave the required number of each kind of message.
 fn notes(
     conditions: &Conditions,
     table: &Cluster,
@@ -128,9 +129,11 @@ fn notes(
     Some(happenings)
 }
 
-/// How often each note is to lie there. They are picked one by one: that which helps most conditions and
-/// is too much for none, and rather one that is there than a copy. What is wanted later goes first, and
-/// stays unless it is in the way.
+/// Returns how many copies of each in-flight message should remain.
+///
+/// The choice is greedy: each round picks the message that helps the most conditions without
+/// exceeding any, and prefers an existing message to a duplicate. Messages that a later stage of
+/// the goal needs win ties, and are kept unless they would break a condition.
 fn times_needed(
     conditions: &Conditions,
     table: &Cluster,

@@ -1,4 +1,4 @@
-//! The search itself: breadth first, so that the first schedule found is a shortest one.
+//! The search loop. It is breadth-first, so the first schedule that it finds is a shortest one.
 
 use std::collections::{HashSet, VecDeque};
 use std::hash::{BuildHasherDefault, Hasher};
@@ -18,65 +18,66 @@ use super::stage::ScheduleStage;
 use super::state::SearchState;
 use super::steps::StepCache;
 
-/// A search for a schedule that breaks a property, or reaches another goal. It is a value that goes
-/// on when it is told to: who wants to stop it drops it, and it takes the same course however it is
-/// sliced.
+/// A search for a schedule that violates a safety property or reaches another goal.
+///
+/// The search only runs inside [`Search::advance`]; drop it to cancel it. Its result does not
+/// depend on how the work is divided between calls.
 #[derive(Debug)]
 pub struct Search {
     goal: SearchGoal,
     cache: StepCache,
-    /// Where schedules begin, to the search and on a real cluster.
+    /// The initial state, for the search and (in `simulation`) for replaying schedules.
     start: SearchState,
     stage: ScheduleStage,
-    /// All states found, in the order in which they were.
+    /// Every state found so far, in order of discovery.
     nodes: Vec<SearchNode>,
-    /// Their fingerprints.
+    /// The fingerprints of those states.
     seen: HashSet<u64, BuildHasherDefault<AsItIs>>,
     waiting: VecDeque<Waiting>,
     generated: u64,
     depth: u32,
-    /// The memory of the states that those waiting come from.
+    /// The memory used by the parents of the queued states.
     parents_bytes: usize,
     unplayable: u64,
     end: Option<Outcome>,
     acts: Vec<SearchAct>,
-    /// Whether acts are left out that could have come before the last one. They can't where several
-    /// things are to happen one after the other, nor on whole tables.
+    /// Whether partial-order reduction is on. It is unsound for goals with several stages and for
+    /// states that hold a full simulation.
     leaves_out_orders: bool,
 }
 
-/// How a state was found. The start, which is number 0, is its own parent.
+/// The edge by which a state was reached. The initial state, number 0, is its own parent.
 #[derive(Clone, Copy, Debug)]
 struct SearchNode {
     parent: u32,
     act: SearchAct,
 }
 
-/// A state that has been found and not gone on from. It is made anew from the one before it when
-/// its turn comes: that one is shared by all that come from it, which takes a tenth of the memory.
+/// A state that has been found but not yet expanded. It is recomputed from its parent when its turn
+/// comes; siblings share the parent, which cuts memory use to about a tenth.
 #[derive(Debug)]
 struct Waiting {
     node: u32,
     depth: u32,
-    /// The state before and the act that led on; none for the start.
+    /// The parent state and the action taken from it; `None` for the initial state.
     from: Option<(Rc<SearchState>, SearchAct)>,
 }
 
-/// How far a search is.
+/// The progress of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SearchProgress {
-    /// How many different states were found, up to the names of the servers.
+    /// The number of distinct states found, up to renaming of servers.
     pub states: usize,
-    /// How many states were made, equal ones included.
+    /// The number of states generated, including duplicates.
     pub generated: u64,
-    /// How long the longest schedule is, in acts.
+    /// The length of the longest schedule, in actions.
     pub depth: u32,
-    /// From how many states the search has yet to go on.
+    /// The number of states that are still to be expanded.
     pub waiting: usize,
-    /// About how much memory the search takes, in bytes.
+    /// The approximate memory use, in bytes.
     pub bytes: usize,
-    /// How many schedules reached the goal in the search and could not be played on a cluster: a
-    /// client did not ask whom it was to ask. They are not counted as found.
+    /// The number of schedules that reached the goal but could not be replayed in the simulator,
+    /// because a client retried at a different server than intended. They do not count as found.
     pub unplayable: u64,
 }
 
@@ -89,21 +90,22 @@ pub enum Limit {
     Bytes(usize),
 }
 
-/// How a search ended.
+/// The result of a search.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Outcome {
-    /// The goal can be reached: by default, a property can be broken.
+    /// A schedule reaches the goal. With the default goal, it violates a safety property.
     Found(Box<FoundSchedule>),
-    /// All schedules of the model were looked through, and none reaches the goal.
+    /// The model was searched exhaustively and no schedule reaches the goal. [`Model::omissions`]
+    /// lists the behavior that the model does not cover.
     Nothing(SearchProgress),
-    /// The search was given up at a limit. No schedule that is shorter than the depth reaches the
-    /// goal.
+    /// The search stopped at a limit. No schedule of the model that is shorter than the depth
+    /// reaches the goal.
     GaveUp(Limit, SearchProgress),
 }
 
 impl Outcome {
-    /// Combines this outcome with that of the next search from the same cluster: a found schedule,
-    /// or else the outcome of the search that was given up at the least depth.
+    /// Combines this outcome with that of the next search from the same cluster. A found schedule
+    /// takes precedence, then the search that gave up at the smallest depth.
     #[must_use]
     pub fn together_with(self, next: Self) -> Self {
         match (&self, &next) {
@@ -117,21 +119,24 @@ impl Outcome {
 /// A schedule that reaches the goal, as a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FoundSchedule {
-    /// Commands with comments that say what happens; the last line expects what was looked for.
+    /// The commands, with comments that describe their effects. The last line is an `expect` for
+    /// the goal.
     pub script: String,
-    /// The acts of the schedule as it was found, in words. There is none with fewer.
+    /// Descriptions of the actions as the search found them. No schedule has fewer, unless
+    /// [`Model::delays_reads`] is true.
     pub acts: Vec<String>,
-    /// The events that are left of it.
+    /// The events that remain after shrinking.
     pub events: Vec<Happening>,
-    /// Whether the goal is known to be missed without any one of them. With hundreds not all are tried.
+    /// Whether every event is known to be necessary. Shrinking stops early on schedules with
+    /// hundreds of events.
     pub needs_every_event: bool,
-    /// Which property falls, and how; none where something else was looked for.
+    /// The safety violation, if the schedule ends in one.
     pub violation: Option<Violation>,
-    /// How far the search was.
+    /// The progress of the search when it found the schedule.
     pub progress: SearchProgress,
 }
 
-/// A fingerprint is as good a hash as any.
+/// A hasher that passes fingerprints through, since they are already hashes.
 #[derive(Clone, Copy, Default, Debug)]
 struct AsItIs(u64);
 
@@ -150,18 +155,18 @@ impl Hasher for AsItIs {
 }
 
 impl Search {
-    /// A search for a schedule that breaks a property. It has not begun.
+    /// Creates a search for a schedule that violates a safety property.
     ///
     /// # Errors
-    /// If the model is not valid.
+    /// Fails if the model is invalid.
     pub fn new(model: Model) -> Result<Self, ModelError> {
         Self::until(SearchGoal::default(), model)
     }
 
-    /// A search for a schedule that reaches this goal. It has not begun.
+    /// Creates a search for a schedule that reaches `goal`.
     ///
     /// # Errors
-    /// If the model is not valid.
+    /// Fails if the model is invalid.
     pub fn until(goal: SearchGoal, model: Model) -> Result<Self, ModelError> {
         model.validate()?;
         let mut cache = StepCache::new(model, &goal);
@@ -169,9 +174,9 @@ impl Search {
         Ok(Self::begin(goal, cache, start, ScheduleStage::new(&model)))
     }
 
-    /// Searches for any fall that can come of this table, to be made one after the other: in the first
-    /// one only what lies there already goes on. None of them has begun. `None` where a property has
-    /// fallen.
+    /// Creates searches for any violation that is reachable from this cluster, to be run in order.
+    /// The first one starts no election and sends no client request. Returns `None` if a property
+    /// is already violated.
     #[must_use]
     pub fn from_table(cluster: &Cluster) -> Option<Vec<Self>> {
         if cluster.violation().is_some() {
@@ -184,7 +189,7 @@ impl Search {
             Self::begin(SearchGoal::default(), cache, start, stage)
         };
         let [near, far] = Model::from_table(cluster);
-        // Leases have a search of their own, in which no election is forced: that would break any lease.
+        // Leases get a separate search without forced elections, which would invalidate any lease.
         let by_clocks = LeaseClocks::of(cluster).map(|clocks| far.with_leases(clocks));
         Some([near, far].into_iter().chain(by_clocks).map(search).collect())
     }
@@ -217,34 +222,33 @@ impl Search {
         search
     }
 
-    /// This search without its shortcut: acts that don't get in each other's way are tried in every
-    /// order.
+    /// Disables partial-order reduction.
     #[cfg(test)]
     pub(super) fn in_all_orders(mut self) -> Self {
         self.leaves_out_orders = false;
         self
     }
 
-    /// This search without its shortcut where only logs matter.
+    /// Disables the reductions for goals that only concern logs.
     #[cfg(test)]
     pub(super) fn with_all_elections(mut self) -> Self {
         self.cache.only_logs_matter = false;
         self
     }
 
-    /// The goal of the search.
+    /// Returns the goal of the search.
     #[must_use]
     pub fn goal(&self) -> &SearchGoal {
         &self.goal
     }
 
-    /// The model that is searched.
+    /// Returns the model being searched.
     #[must_use]
     pub fn model(&self) -> &Model {
         &self.cache.model
     }
 
-    /// How far the search is.
+    /// Returns the progress so far.
     #[must_use]
     pub fn progress(&self) -> SearchProgress {
         SearchProgress {
@@ -257,14 +261,14 @@ impl Search {
         }
     }
 
-    /// How the search ended, if it has.
+    /// Returns the outcome, or `None` if the search has not ended.
     #[must_use]
     pub fn outcome(&self) -> Option<&Outcome> {
         self.end.as_ref()
     }
 
     fn bytes(&self) -> usize {
-        // A hash set keeps a byte of its own for each place and is at most seven eighths full.
+        // A hash set has one control byte per slot and is at most seven eighths full.
         self.nodes.capacity() * size_of::<SearchNode>()
             + self.seen.capacity() * (size_of::<u64>() + 1) * 8 / 7
             + self.waiting.capacity() * size_of::<Waiting>()
@@ -272,8 +276,7 @@ impl Search {
             + self.cache.bytes()
     }
 
-    /// Goes on until about this many more states have been made; gives the outcome once there is
-    /// one.
+    /// Generates about `budget` more states. Returns the outcome once the search has ended.
     pub fn advance(&mut self, budget: u64) -> Option<&Outcome> {
         let until = self.generated.saturating_add(budget);
         while self.end.is_none() && self.generated < until {
@@ -285,7 +288,7 @@ impl Search {
         self.end.as_ref()
     }
 
-    /// Makes all states that can come next.
+    /// Generates the successors of a queued state.
     fn go_on_from(&mut self, next: Waiting) {
         let now = self.remade(&next);
         let mut acts = std::mem::take(&mut self.acts);
@@ -367,7 +370,7 @@ impl Search {
         }
     }
 
-    /// The acts that led to a state.
+    /// Returns the actions that lead to a state.
     fn path_to(&self, mut node: u32) -> Vec<SearchAct> {
         let mut path = Vec::new();
         while node != 0 {
@@ -379,7 +382,8 @@ impl Search {
         path
     }
 
-    /// The schedule that ends with this act; `None` if no cluster can play it.
+    /// Builds the schedule that leads to `node` and ends with `last`. Returns `None` if it cannot
+    /// be replayed in the simulator.
     fn found(&mut self, node: u32, last: Option<SearchAct>) -> Option<FoundSchedule> {
         let model = self.cache.model;
         let mut acts = self.path_to(node);
@@ -391,7 +395,7 @@ impl Search {
             act.carry_out(&mut state, &mut self.cache, Some(&mut schedule));
         }
         let goal = if self.goal.is_any_fall() {
-            // What is left of the schedule is to break the same property.
+            // The shrunk schedule must violate the same property.
             SearchGoal::fall_of(play_from(&self.stage, &self.goal, &schedule).violation?.property())
         } else {
             self.goal.clone()
@@ -411,7 +415,7 @@ impl Search {
     }
 }
 
-/// Whether the script runs through, up to its last line, which expects what was looked for.
+/// Returns whether the script runs to its end, including the final `expect`.
 fn can_be_run(script: &str, start: &ScheduleStage) -> bool {
     let mut runner = Runner::new();
     if !start.begins_anew() {

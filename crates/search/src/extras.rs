@@ -1,9 +1,9 @@
-//! Optional settings and acts, which a model has only if its goal refers to them.
+//! Optional settings and actions, which a model includes only if its goal refers to them.
 
 use raft::{Config, Configuration, Entry, MessageKind, Payload, RoleKind};
 use script::{Fact, Field};
 
-/// A setting, or a kind of act, that most searches do without.
+/// A setting or a kind of action that most searches do not need.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Extra {
     PreVote,
@@ -29,12 +29,12 @@ const NAMES: [(Extra, &str); 9] = [
     (Extra::Time, "a clock"),
 ];
 
-/// The settings and kinds of acts that a model has for the sake of its goal; by default none.
+/// The optional settings and actions that a model includes for its goal. The default is none.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Extras(u16);
 
 impl Extras {
-    /// The extras needed for these facts to be true at one time and false at another.
+    /// Returns the extras that are needed for each of these facts to become true or false.
     pub(super) fn for_facts<'a>(facts: impl Iterator<Item = &'a Fact>) -> Self {
         Self(facts.flat_map(of_fact).fold(0, |bits, extra| bits | 1 << extra as u16))
     }
@@ -47,7 +47,7 @@ impl Extras {
         NAMES.into_iter().filter(move |&(extra, _)| self.has(extra)).map(|(_, name)| name)
     }
 
-    /// How servers are set up for them.
+    /// Returns the server configuration that these extras require.
     pub(super) fn config(self) -> Config {
         let usual = Config::default();
         Config {
@@ -65,7 +65,7 @@ fn of_fact(fact: &Fact) -> Vec<Extra> {
         Fact::Role(_, RoleKind::PreCandidate) => vec![Extra::PreVote],
         Fact::Snapshot(..) => vec![Extra::Snapshots],
         Fact::Time(_) => vec![Extra::Time],
-        // No read is answered before something is committed (§8).
+        // A leader answers no read until it has committed an entry (§8).
         Fact::Read(text) if text.is_empty() => vec![Extra::NoOp],
         _ => Vec::new(),
     };
@@ -98,7 +98,7 @@ fn of_field(field: &Field, kind: Option<MessageKind>) -> Option<Extra> {
     }
 }
 
-/// The kind of notes that a fact is about.
+/// Returns the message kind that a fact refers to.
 pub(super) fn kind_in(fact: &Fact) -> Option<MessageKind> {
     match fact {
         Fact::Note(filter, _) | Fact::Notes(filter, _) => filter.kind,
@@ -106,12 +106,12 @@ pub(super) fn kind_in(fact: &Fact) -> Option<MessageKind> {
     }
 }
 
-/// The message fields that a fact requires, if any.
+/// Returns the message fields that a fact requires.
 pub(super) fn fields_in(fact: &Fact) -> &[Field] {
     if let Fact::Note(_, fields) = fact { fields } else { &[] }
 }
 
-/// The entries that a fact spells out, in a log or on a note.
+/// Returns the entries that a fact lists, in a log or in a message.
 pub(super) fn entries_in(fact: &Fact) -> impl Iterator<Item = &Entry> {
     let in_log = if let Fact::Log(_, entries) = fact { entries.as_slice() } else { &[] };
     let on_note = fields_in(fact).iter().filter_map(|field| match field {
@@ -121,7 +121,7 @@ pub(super) fn entries_in(fact: &Fact) -> impl Iterator<Item = &Entry> {
     in_log.iter().chain(on_note.flatten())
 }
 
-/// The lists of members that a fact spells out, wherever.
+/// Returns every configuration that a fact mentions.
 pub(super) fn members_in(fact: &Fact) -> impl Iterator<Item = Configuration> {
     let own = match fact {
         Fact::Members(members) | Fact::MembersOf(_, members) => Some(*members),

@@ -1,31 +1,29 @@
-//! When two states are the same: equal up to the names of the servers.
+//! State fingerprints: 64-bit digests that are equal for states that differ only in server names.
 //!
-//! A state's fingerprint is a digest of 64 bits. It covers all that bears on what can happen
-//! later and whether a property will fall, and nothing else:
+//! A fingerprint covers exactly the data that can affect future behavior or a safety verdict:
 //!
-//! - of a server: whether it is up, term, vote, log, commit index, what was applied; a
-//!   candidate's votes; a leader's nextIndex and matchIndex;
-//! - the notes on the table, as a multiset;
-//! - of what the checker has seen: who was elected in which term with which log, what was
-//!   committed in which term, what was applied, and where clients' commands were;
-//! - how much of the bounds is used up;
-//! - with leases: the time, how fast each clock runs, who heard a leader when, and since when a lease holds;
-//! - on a whole table: disks, reads and transfers under way, what was read, and the notes that the goal needs.
+//! - for each server: whether it is up, its term, vote, log, commit index and state machine, a
+//!   candidate's votes, and a leader's nextIndex and matchIndex;
+//! - the in-flight messages, as a multiset;
+//! - the safety checker's history: who was elected in each term and with what log, the term in
+//!   which each entry was committed, the applied entries, and the positions of client commands;
+//! - how much of each bound has been used;
+//! - with leases: the time, the clock rates, when each server last heard from a leader, and when
+//!   each lease began;
+//! - with a full simulation: disks, pending reads and transfers, the last read result, and the
+//!   messages that the goal needs.
 //!
-//! Left out are all timers, for they run out when the search says
-//! so; the generators, which draw nothing but timers; who voted for a leader, and who
-//! refused a candidate, which only say when to ask again. Whom a follower takes for its leader
-//! counts only where clients are sent on or members change, and where the goal asks for it. Where only
-//! logs matter there is less yet: see [`of_logs`].
+//! It omits timers, because the search decides when they fire; the random number generators, which
+//! only feed timers; and who voted for a leader or denied a candidate, which only affects retries.
+//! A follower's known leader is included only if clients are redirected, the membership changes or
+//! the goal refers to it. Goals that only concern logs need even less: see [`of_logs`].
 //!
-//! Servers are alike, unless the goal says different things of them: two states that become equal when
-//! servers change names have the same fingerprint. Everything about a server is split into what names
-//! nobody, `ServerState::local`, and what it says about each server, `ServerState::about`. The servers
-//! are brought into an order that doesn't depend on their names (by what they are, refined by what
-//! they say about each other), and the digest is taken in that order. Where the order leaves servers
-//! tied, all orders of the tied ones are tried and the smallest digest counts. So states that are not
-//! equal up to names have equal fingerprints only by accident: with a million states once in about 40
-//! million searches.
+//! Servers are interchangeable unless the goal distinguishes them. Each server's data is split into
+//! a part that names no server (`ServerState::local`) and a part about each server
+//! (`ServerState::about`). The servers are sorted by their own data, refined by what they record
+//! about each other, and digested in that order. If servers tie, every order of them is tried and
+//! the smallest digest is used. Different states therefore share a fingerprint only by hash
+//! collision, which happens about once in 40 million searches of a million states.
 
 use std::hash::{BuildHasher, Hash};
 
@@ -38,17 +36,17 @@ use raft::{
 
 use super::model::Model;
 
-/// A number for each server, by [`ServerId::slot`].
+/// One digest per server, indexed by [`ServerId::slot`].
 pub(super) type Names = [u64; MAX_SERVERS];
 
 /// Arbitrary odd constants for mixing.
 const KEYS: [u64; 2] = [0x9e37_79b9_7f4a_7c15, 0xd6e8_feb8_6659_fd93];
 
-/// Folds a number into a digest; the order matters.
+/// Mixes a number into a digest. The order of calls matters.
 pub(super) fn mix(digest: u64, number: u64) -> u64 {
     let product = u128::from(digest ^ KEYS[0]) * u128::from(number ^ KEYS[1]);
     let folded = (product as u64) ^ (product >> 64) as u64;
-    // A factor of zero must not swallow the other.
+    // Keep both inputs in the result even if one factor is zero.
     folded ^ digest.rotate_left(23) ^ number.rotate_left(47)
 }
 
@@ -60,7 +58,7 @@ fn add_bit(names: &mut Names, server: ServerId, bit: u32) {
     names[server.slot()] ^= 1 << bit;
 }
 
-/// Digest of an entry without the names in it.
+/// Returns a digest of an entry that ignores any server names in it.
 fn entry_without_names(term: Term, payload: &Payload) -> u64 {
     let payload = match payload {
         Payload::Members(configuration) => hash_of(&configuration.parts().count()),
@@ -80,20 +78,20 @@ fn add_members(names: &mut Names, position: u64, configuration: Configuration) {
     }
 }
 
-/// The parts of a server's in-memory state, besides its role, that affect what can happen later.
+/// The optional parts of a server's state that the fingerprint includes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Minds {
-    /// The server that it takes for its leader.
+    /// The leader that the server knows of.
     pub(super) known_leaders: bool,
-    /// When it heard a leader: it may take no notice of candidates then.
+    /// The time it last heard from a leader, which decides whether it ignores candidates.
     pub(super) hearing: bool,
-    /// Its lease, and by which of these clocks it goes.
+    /// Its lease, and its rate among these clocks.
     pub(super) clocks: Option<ClockDrifts>,
-    /// The members that its cluster began with. Mostly they are the same for all.
+    /// Its initial configuration, which is usually the same for all servers.
     pub(super) first_members: bool,
 }
 
-/// The digests of a node: one of all that names no server, and one for each server.
+/// Returns the digests of a node: one for the data that names no server, and one per server.
 pub(super) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
     let mut about = [0; MAX_SERVERS];
     let persistent = node.persistent();
@@ -105,7 +103,7 @@ pub(super) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
     }
     if let Some(clocks) = minds.clocks {
         let leader = node.up().and_then(|server| server.role().as_leader());
-        // Reads have names in them, but none waits between two acts.
+        // Pending reads contain server names, but none is pending between two actions.
         let lease = leader.map(|leader| (leader.lease, leader.read_round, &leader.reads));
         local = mix(local, hash_of(&(clocks.of(node.id()), lease)));
     }
@@ -136,8 +134,8 @@ pub(super) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
     (local, about)
 }
 
-/// Adds what a server has only on a whole table: a disk that is behind, and reads, snapshots and transfers
-/// under way.
+/// Adds work in progress to a node's digests: a stalled disk, and pending reads, snapshots and
+/// leadership transfers.
 pub(super) fn add_unfinished(
     (local, about): &mut (u64, Names),
     node: &Node,
@@ -162,8 +160,8 @@ pub(super) fn add_unfinished(
     }
 }
 
-/// Like [`of_node`], where only logs matter: commit indexes and votes don't, as every term that any
-/// server has heard of has its leader.
+/// Returns the digests of a node for goals that only concern logs. Commit indexes and votes are
+/// omitted, since every term that any server has seen already has a leader.
 pub(super) fn of_logs(node: &Node) -> (u64, Names) {
     let mut about = [0; MAX_SERVERS];
     let persistent = node.persistent();
@@ -181,7 +179,7 @@ pub(super) fn of_logs(node: &Node) -> (u64, Names) {
     (local, about)
 }
 
-/// The role's number; what it says about others goes to them.
+/// Returns a number for the role, and mixes what the role records about other servers into `about`.
 fn add_role(role: &Role, own: ServerId, minds_leaders: bool, about: &mut Names) -> u64 {
     match role {
         Role::Follower { leader, .. } => {
@@ -200,7 +198,7 @@ fn add_role(role: &Role, own: ServerId, minds_leaders: bool, about: &mut Names) 
         }
         Role::Leader(leader) => {
             for (slot, progress) in leader.progress.iter().enumerate() {
-                // A leader keeps nothing about itself there.
+                // A leader tracks no progress for itself.
                 if slot != own.slot() {
                     let position = mix(progress.next_index, progress.match_index);
                     about[slot] = mix(about[slot], position) ^ u64::from(progress.doubted);
@@ -218,7 +216,8 @@ fn add_role(role: &Role, own: ServerId, minds_leaders: bool, about: &mut Names) 
     }
 }
 
-/// The digests of a message: one of all that names no server and, if it names any, one for each.
+/// Returns the digests of a message: one for the data that names no server and, if it names any,
+/// one per server.
 pub(super) fn of_message(message: &Message) -> (u64, Option<Names>) {
     let Message::AppendEntries(AppendEntries { term, prev, entries, commit }) = message else {
         return (hash_of(message), None);
@@ -234,18 +233,18 @@ pub(super) fn of_message(message: &Message) -> (u64, Option<Names>) {
     (content, about)
 }
 
-/// A digest of a place with the names in it: equal for places that nothing tells apart.
+/// Returns a digest of a server's state that includes the names, for use as a cache key.
 pub(super) fn with_names(id: ServerId, local: u64, about: &Names) -> u64 {
     about.iter().fold(mix(local, id.number() as u64), |digest, &about| mix(digest, about))
 }
 
-/// A digest of what the checker has seen, with the names in it: equal where it goes on equally.
+/// Returns a digest of the checker's history that includes the names, for use as a cache key.
 pub(super) fn of_account(safety: &Safety, local: u64, about: &Names) -> u64 {
     let named = about.iter().fold(local, |digest, &about| mix(digest, about));
     safety.log_digests().fold(named, |digest, (len, last)| mix(digest, mix(len as u64, last)))
 }
 
-/// A digest of what can happen to a server, with the names in it.
+/// Returns a digest of a server input, including the names in it.
 pub(super) fn of_input(input: Input<'_>) -> u64 {
     match input {
         Input::Receive { from, message } => mix(hash_of(message), from.number() as u64),
@@ -263,7 +262,8 @@ pub(super) fn of_input(input: Input<'_>) -> u64 {
     }
 }
 
-/// The digests of the checker's history: one of all that names no server, and one for each server.
+/// Returns the digests of the checker's history: one for the data that names no server, and one per
+/// server.
 pub(super) fn of_history(safety: &Safety, model: &Model) -> (u64, Names) {
     let mut about = [0; MAX_SERVERS];
     let has_names = model.bounds.changes > 0;
@@ -281,7 +281,7 @@ pub(super) fn of_history(safety: &Safety, model: &Model) -> (u64, Names) {
     for (term, leader, chain) in safety.elected() {
         about[leader.slot()] = mix(about[leader.slot()], term);
         local = mix(local, term);
-        // Without names the last digest of a chain stands for all of it.
+        // If no entry names a server, the last digest of the chain covers the whole log.
         let from = if has_names { 0 } else { chain.len().saturating_sub(1) };
         local = mix(local, chain.len() as u64);
         chain.iter_from(from).for_each(|link| add_link(&mut local, &mut about, link));

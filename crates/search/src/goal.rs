@@ -1,4 +1,4 @@
-//! The goal of a search: a violated property, or conditions that come to hold.
+//! Search goals, and the bounds that each goal needs.
 
 use std::fmt;
 
@@ -14,20 +14,20 @@ use super::extras::{Extras, entries_in, fields_in, kind_in, members_in};
 use super::model::{Bounds, LeaseClocks, MAX_BOUND, Model};
 use super::preset::GoalPreset;
 
-/// The goal of a search. By default it is a schedule that breaks a property.
+/// The goal of a search. The default is a violation of any safety property.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SearchGoal {
-    /// The conditions that are to hold, in sequence; empty if the goal is any violation.
+    /// The conditions that must hold, one stage after another. Empty if the goal is any violation.
     course: Vec<Conditions>,
 }
 
 impl SearchGoal {
-    /// Reads conditions as they stand behind `expect`, for a cluster of so many servers, or the name
-    /// of a [`GoalPreset`]. With `then` between them they are to hold one after the other:
-    /// `S1 log a@1 then S1 log b@2`.
+    /// Parses a goal for a cluster of `servers` servers: conditions in `expect` syntax, or the name
+    /// of a [`GoalPreset`]. Conditions separated by `then` must hold in that order, as in `S1 log
+    /// a@1 then S1 log b@2`.
     ///
     /// # Errors
-    /// If the conditions can't be parsed, or name a server that the cluster doesn't have.
+    /// Fails if the conditions do not parse or name a server that is not in the cluster.
     pub fn read(text: &str, servers: usize) -> Result<Self, Sentence> {
         let preset = GoalPreset::ALL.into_iter().find(|preset| preset.name() == text.trim());
         let conditions = preset.map(|preset| preset.conditions(servers));
@@ -39,19 +39,19 @@ impl SearchGoal {
         }
     }
 
-    /// That this property falls.
+    /// Returns the goal of violating this property.
     pub(super) fn fall_of(property: Property) -> Self {
         let falls = Condition { negated: false, fact: Fact::Violated(property) };
         Self { course: vec![falls.into()] }
     }
 
-    /// Whether any property that falls will do.
+    /// Returns whether the goal is a violation of any safety property.
     #[must_use]
     pub fn is_any_fall(&self) -> bool {
         self.course.is_empty()
     }
 
-    /// The conditions that are to hold, in sequence.
+    /// Returns the conditions that must hold, one stage after another.
     pub(super) fn course(&self) -> &[Conditions] {
         &self.course
     }
@@ -60,27 +60,29 @@ impl SearchGoal {
         self.course.iter().flat_map(|conditions| &conditions.0)
     }
 
-    /// The facts that are to hold, without negated ones; but a number that must not be small is to
-    /// be large.
+    /// Returns the facts that must hold. Negated facts are skipped, except that `not … <= n` counts
+    /// as a demand for `n + 1`.
     fn facts(&self) -> impl Iterator<Item = Fact> {
         self.conditions().filter_map(|Condition { negated, fact }| {
             if *negated { above(fact.clone()) } else { Some(fact.clone()) }
         })
     }
 
-    /// Whether it takes a whole cluster to tell whether it holds, or to get there.
+    /// Returns whether checking or reaching the goal requires a full simulation in each state.
     pub(super) fn needs_table(&self) -> bool {
         self.conditions().any(|it| sleeper(it).is_some() || needs_table(&it.fact))
     }
 
-    /// The most notes that a search lays out for it, if it asks for a number of them.
+    /// Returns the maximum number of messages that the search arranges, if the goal counts
+    /// messages.
     #[must_use]
     pub fn most_notes(&self) -> Option<usize> {
         let counts_notes = |it: &Condition| matches!(it.fact, Fact::Notes(..)) && wants_notes(it);
         self.conditions().any(counts_notes).then_some(MAX_ARRANGED_NOTES)
     }
 
-    /// How many requests it may take: one for each entry, and one to outgrow each log that must not be.
+    /// Returns the number of requests that the goal may need: one per entry, and one to outgrow
+    /// each negated log.
     fn requests(&self) -> usize {
         use Fact::{Applied, Committed, Log, LogText, Read, Terms};
         let is_of_entries = |fact: &Fact| {
@@ -90,20 +92,20 @@ impl SearchGoal {
             + self.conditions().filter(|it| it.negated && is_of_entries(&it.fact)).count()
     }
 
-    /// The servers that it names.
+    /// Returns the servers that the goal names.
     pub(super) fn servers(&self) -> ServerSet {
         let named = self.course.iter().map(Conditions::servers);
         let members = self.conditions().flat_map(|it| members_in(&it.fact)).map(|it| it.everyone());
         named.chain(members).fold(ServerSet::default(), ServerSet::union)
     }
 
-    /// Whether it stays the same when these two change names.
+    /// Returns whether swapping these two servers leaves the goal unchanged.
     pub(super) fn says_the_same_of(&self, one: ServerId, other: ServerId) -> bool {
         let (one, other) = (one.to_string(), other.to_string());
         let renamed = |word: &str| match word {
             word if word == one => other.clone(),
             word if word == other => one.clone(),
-            // Links and lists have names inside of words: those servers stand for no other.
+            // A server named inside a link or a list is never treated as interchangeable.
             word if one != other && (word.contains(&one) || word.contains(&other)) => String::new(),
             word => word.to_owned(),
         };
@@ -118,13 +120,13 @@ impl SearchGoal {
         })
     }
 
-    /// Whether it depends on whom followers take for their leader.
+    /// Returns whether the goal depends on which leader each follower knows of.
     pub(super) fn minds_known_leaders(&self) -> bool {
         self.conditions().any(|condition| condition.fact == Fact::Agreed)
     }
 
-    /// Whether leases are worth the time that they cost a search: it asks for a read from the past, or for
-    /// any fall where nothing else can fall (dissertation §6.4.1).
+    /// Returns whether leases are worth their cost in this search: the goal is a stale read, or it
+    /// is any violation and no disabled rule could cause another one (dissertation §6.4.1).
     #[must_use]
     pub fn depends_on_leases(&self, broken: BrokenRules) -> bool {
         let is_sound = broken.without(BreakableRule::RandomTimeouts).is_empty();
@@ -132,7 +134,8 @@ impl SearchGoal {
             || self.facts().any(|fact| fact == Fact::Violated(Property::Linearizability))
     }
 
-    /// Whether nothing but logs matters to it, with what leaders know of them, and what can be had with any logs.
+    /// Returns whether the goal only concerns logs, matchIndex, and conditions that can be arranged
+    /// whatever the logs are.
     pub(super) fn is_about_logs(&self) -> bool {
         use Fact::{Log, LogText, Match, State, Terms, Time};
         let is_of_log = |fact: &Fact| matches!(fact, Log(..) | LogText(..) | Terms(..));
@@ -144,14 +147,13 @@ impl SearchGoal {
             })
     }
 
-    /// Whether it says this value of anybody, with `not` or without.
+    /// Returns whether any condition, negated or not, mentions this value.
     pub(super) fn names(&self, value: Value) -> bool {
         let mut entries = self.conditions().flat_map(|condition| entries_of(&condition.fact));
         entries.any(|entry| entry.value == Some(value))
     }
 
-    /// The logs that there must be, entry by entry, each with its place among what is to hold one after
-    /// the other.
+    /// Returns the required logs, each with the index of the stage that requires it.
     pub(super) fn logs(&self) -> impl Iterator<Item = (usize, Vec<SoughtEntry>)> {
         let of_log =
             |it: &&Condition| !it.negated && matches!(it.fact, Fact::Log(..) | Fact::Terms(..));
@@ -160,10 +162,10 @@ impl SearchGoal {
         })
     }
 
-    /// The entries that there must be, each once.
+    /// Returns the required entries, without duplicates.
     pub(super) fn entries(&self) -> Vec<SoughtEntry> {
         let mut all: Vec<SoughtEntry> = self.facts().flat_map(|fact| entries_of(&fact)).collect();
-        // What says more comes first: it stands for what says less.
+        // Sort the most specific entries first, so that they subsume the less specific ones.
         all.sort_by_key(|entry| (entry.term.is_none(), entry.value.is_none()));
         let mut sought: Vec<SoughtEntry> = Vec::new();
         for entry in all {
@@ -176,7 +178,7 @@ impl SearchGoal {
 }
 
 impl fmt::Display for SearchGoal {
-    /// As [`SearchGoal::read`] reads it.
+    /// Formats the goal in the syntax that [`SearchGoal::read`] accepts.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.course.iter().enumerate().try_for_each(|(nth, conditions)| {
             write!(f, "{}{conditions}", if nth == 0 { "" } else { " then " })
@@ -184,7 +186,7 @@ impl fmt::Display for SearchGoal {
     }
 }
 
-/// An entry that somebody is to have, as far as it is told.
+/// An entry that the goal requires. Its term and value may be unspecified.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct SoughtEntry {
     pub(super) index: Index,
@@ -193,13 +195,13 @@ pub(super) struct SoughtEntry {
 }
 
 impl SoughtEntry {
-    /// Whether that is the entry.
+    /// Returns whether `entry` matches.
     pub(super) fn is(&self, entry: &Entry) -> bool {
         self.term.is_none_or(|term| term == entry.term)
             && self.value.is_none_or(|value| entry.payload.value() == Some(&value))
     }
 
-    /// Whether an entry that is as this one says may be the other one too.
+    /// Returns whether an entry that matches `self` also matches `other`.
     fn is_also(&self, other: &Self) -> bool {
         self.index == other.index
             && (other.term.is_none() || self.term == other.term)
@@ -253,11 +255,11 @@ fn any_entries(count: Index) -> Vec<(Option<Term>, Option<Value>)> {
     vec![(None, None); count.min(MAX_BOUND.into()) as usize]
 }
 
-/// Up to which index and term there must have been logs for a note to say this.
+/// Returns the index and term that some log must have reached for a message to have this field.
 fn place_in(field: &Field) -> EntryId {
     match *field {
         Field::Last(id) | Field::Prev(id) => id,
-        // The leader has something else there, or more.
+        // The leader has a different entry at that index, or a longer log.
         Field::Conflict(id) => {
             EntryId { index: id.index.saturating_add(1), term: id.term.saturating_add(1) }
         }
@@ -270,7 +272,7 @@ fn place_in(field: &Field) -> EntryId {
     }
 }
 
-/// The fact with the next number, where it says that a number is at most so much.
+/// Returns the fact with its number increased by one if it is an upper bound, and `None` otherwise.
 fn above(mut fact: Fact) -> Option<Fact> {
     let (Fact::Term(_, number)
     | Fact::Commit(_, number)
@@ -301,8 +303,8 @@ fn needs_table(fact: &Fact) -> bool {
 }
 
 impl Model {
-    /// The model in which a goal is reached soon, if it can be, with these rules broken and so many
-    /// servers. What the goal says is broken is so, too.
+    /// Returns a small model in which the goal is likely to be reached if it is reachable. Rules
+    /// that the goal requires to be `broken` are disabled as well.
     #[must_use]
     pub fn for_goal(goal: &SearchGoal, broken: BrokenRules, servers: usize) -> Self {
         let broken = goal.facts().fold(broken, |broken, fact| match fact {
@@ -326,7 +328,8 @@ impl Model {
         }
     }
 
-    /// Like [`Self::for_goal`], with leaders that read by lease, using these clocks.
+    /// Returns a model like [`Self::for_goal`] in which leaders serve lease reads using these
+    /// clocks.
     #[must_use]
     pub fn for_leases(
         goal: &SearchGoal,
@@ -338,15 +341,15 @@ impl Model {
         let is_enough =
             goal.is_any_fall() || *goal == SearchGoal::fall_of(Property::Linearizability);
         if is_enough && broken.is_empty() && clocks.first != clocks.others {
-            // A read from the past takes two leaders, with a commit each.
+            // A stale read needs two leaders that each commit an entry.
             model.bounds = Bounds { terms: 2, requests: 2, ..Bounds::default() };
         }
         model.with_leases(clocks)
     }
 }
 
-/// How many changes lead to these members: one that removes servers, one for each learner, and the one that
-/// is under way.
+/// Returns the number of membership changes that lead to this configuration: one to remove servers,
+/// one per learner, and one for a change in progress.
 fn changes_to(members: Configuration, servers: usize) -> usize {
     let removes = members.old().union(members.learners()).len() < servers;
     (usize::from(removes) + members.learners().len() + usize::from(members.is_joint())).max(1)
@@ -356,13 +359,13 @@ fn bound(count: usize) -> u8 {
     count.min(MAX_BOUND.into()) as u8
 }
 
-/// These bounds, and what it takes for the goal's notes, reads, snapshots and disks.
+/// Raises the bounds to make room for the messages, reads, snapshots and disks in the goal.
 fn with_room_for_table(bounds: Bounds, goal: &SearchGoal) -> Bounds {
     use MessageKind::{AppendEntriesReply, PreVote, PreVoteReply, ReadIndex, ReadIndexReply};
     use MessageKind::{InstallSnapshotReply, RequestVote, RequestVoteReply};
     let notes = |kinds: &[MessageKind]| {
         let wanted = goal.conditions().filter(|it| wants_notes(it));
-        // Where any kind will do, a call for votes is the first to be had.
+        // If any kind of message will do, RequestVote is the quickest to produce.
         wanted.filter(|it| kinds.contains(&kind_in(&it.fact).unwrap_or(RequestVote))).count()
     };
     let small = |number: u64| number.min(MAX_BOUND.into()) as usize;
@@ -378,7 +381,7 @@ fn with_room_for_table(bounds: Bounds, goal: &SearchGoal) -> Bounds {
             }
         }
     }
-    // A log begins behind its snapshot.
+    // A log starts after its snapshot, so compacted entries need requests too.
     let compacted = goal.facts().filter_map(|fact| match fact {
         Fact::Snapshot(_, number) => Some(small(number.value)),
         _ => None,
@@ -396,8 +399,8 @@ fn with_room_for_table(bounds: Bounds, goal: &SearchGoal) -> Bounds {
     })
 }
 
-/// Whether a crash can make this hold: it takes a server's role and what it knows to be committed.
-/// A goal that asks for more than a fresh server has (`not S1 commit 0`) doesn't mean a crashed one.
+/// Returns whether a crash, which resets a server's role and commit index, can make this condition
+/// hold. A condition that a fresh server fails (`not S1 commit 0`) is not helped by a crash.
 fn may_come_of_crash(Condition { negated, fact }: &Condition) -> bool {
     match fact {
         Fact::Applied(_, text) => !negated || !text.is_empty(),
@@ -412,13 +415,14 @@ fn may_come_of_crash(Condition { negated, fact }: &Condition) -> bool {
     }
 }
 
-/// One crash if any can help, and one for each `then` behind which it can.
+/// Returns the number of crashes to allow: one for each later stage that a crash can help, and at
+/// least one if it can help any stage.
 fn crashes_to_forget(goal: &SearchGoal) -> usize {
     let later = goal.course.iter().skip(1).filter(|it| it.0.iter().any(may_come_of_crash));
     later.count().max(goal.conditions().any(may_come_of_crash).into())
 }
 
-/// The bounds needed to reach the goal, and a little more.
+/// Returns the bounds needed to reach the goal, with some slack.
 fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
     let count = |is_it: fn(&Fact) -> bool| goal.facts().filter(is_it).count();
     let entries = goal.entries();
@@ -428,7 +432,7 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
         _ => fields_in(&fact).iter().map(|field| place_in(field).term).max(),
     });
     let newest = entries.iter().filter_map(|entry| entry.term).chain(terms_said).max();
-    // Who stood and did not win: each once.
+    // Count each server that may have lost an election once.
     let stood = goal.facts().filter_map(|fact| match fact {
         Fact::Role(server, RoleKind::Candidate | RoleKind::PreCandidate)
         | Fact::Term(server, _) => Some(server),
@@ -438,7 +442,7 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
     let stood =
         stood.collect::<ServerSet>().len() + count(|fact| matches!(fact, Fact::Leaderless(_)));
     let longest = entries.iter().map(|entry| entry.index).max().unwrap_or(0);
-    // Whoever knows of less than there is has missed an answer.
+    // A server that knows of fewer entries than exist has missed a reply.
     let missed = goal.facts().filter(|fact| match fact {
         Fact::Commit(_, number) | Fact::Match(_, _, number) => number.value < longest,
         Fact::Applied(_, text) | Fact::Committed(text) => (text.chars().count() as u64) < longest,
@@ -450,10 +454,11 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
         let lists = conditions.0.iter().flat_map(|condition| members_in(&condition.fact));
         lists.map(|members| changes_to(members, servers)).max()
     };
-    // Entries can be handed on in a later term, and what held be undone in one later still.
+    // Entries can be replicated in a later term, and each stage may need another term to undo the
+    // previous one.
     let later = goal.course.len() as Term;
     let terms = newest.unwrap_or(0).saturating_add(later).clamp(3, MAX_BOUND.into()) as u8;
-    // A leader can stand again once it has crashed, if nobody else has stood.
+    // A leader has to crash to become a candidate again, unless another server starts an election.
     let returns = if goal.is_about_logs() { terms.into() } else { usize::from(newest > Some(1)) };
     Bounds {
         terms,

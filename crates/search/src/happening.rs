@@ -1,50 +1,50 @@
-//! Happenings: the single events that schedules are made of.
+//! The events that a schedule consists of.
 
 use raft::{Message, Micros, ServerId, ServerSet, Value};
 
-/// One event on the table.
+/// One event in a schedule.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Happening {
-    /// A server's election timer runs out.
+    /// A server's election timer fires.
     Timeout(ServerId),
-    /// A leader's heartbeat is due.
+    /// A leader's heartbeat timer fires.
     Heartbeat(ServerId),
-    /// The oldest note that says this arrives.
+    /// The oldest matching message is delivered.
     Deliver(ServerId, ServerId, Message),
-    /// The oldest note that says this is copied.
+    /// The oldest matching message is duplicated.
     Duplicate(ServerId, ServerId, Message),
-    /// A client asks a leader.
+    /// A client sends a request to a leader.
     Request(ServerId, Value),
-    /// The client that asked last asks a leader for the same again.
+    /// The most recent client retries its request at this leader.
     Repeat(ServerId),
     /// A server crashes.
     Crash(ServerId),
-    /// A crashed server starts again.
+    /// A crashed server restarts.
     Restart(ServerId),
-    /// Somebody asks the leader for other members.
+    /// The leader is asked to change the membership to these servers.
     Members(ServerSet),
-    /// A client asks a server what is there.
+    /// A client reads from a server.
     Read(ServerId),
-    /// A server starts anew with an empty disk.
+    /// A server restarts with an empty disk.
     Wipe(ServerId),
-    /// So much time passes, in which no note arrives and nobody stands.
+    /// This much time passes, during which no message arrives and no election starts.
     Wait(Micros),
-    /// The oldest note that says this is lost.
+    /// The oldest matching message is dropped.
     Drop(ServerId, ServerId, Message),
-    /// A server's election timer has so much left.
+    /// A server's election timer is set to fire after this much time.
     SetTimer(ServerId, Micros),
-    /// A server falls asleep.
+    /// A server is paused.
     Pause(ServerId),
-    /// It wakes up.
+    /// A paused server resumes.
     Resume(ServerId),
     /// A server compacts its applied entries into a snapshot.
     Snapshot(ServerId),
-    /// A leader is asked to hand over to another server.
+    /// A leader is asked to transfer leadership to another server.
     Transfer(ServerId, ServerId),
-    /// Somebody asks the leader to make a learner of this member.
+    /// The leader is asked to demote this member to a learner.
     Demote(ServerId),
-    /// A server's disk finishes no write from now on.
+    /// A server's disk stalls and stops completing writes.
     Stall(ServerId),
-    /// It catches up.
+    /// A stalled disk completes its writes.
     Write(ServerId),
 }

@@ -1,4 +1,4 @@
-//! The model that is searched: how many servers, which rules are broken, and how much may happen.
+//! The model to search: the cluster size, the disabled rules and the bounds.
 
 use std::fmt;
 
@@ -7,92 +7,92 @@ use raft::{BreakableRule, BrokenRules, Config, Micros, ServerSet};
 
 use super::extras::{Extra, Extras};
 
-/// The fewest servers of a search.
+/// The smallest cluster that can be searched.
 pub const MIN_SEARCH_SERVERS: usize = 2;
 
-/// The most servers of a search: with more there are too many schedules to look through.
+/// The largest cluster that can be searched. Larger ones have too many schedules.
 pub const MAX_SEARCH_SERVERS: usize = 5;
 
-/// How many servers it takes to see what most rules are for; [`servers_for`] says it of all.
+/// The cluster size that shows the purpose of most rules. See [`servers_for`] for the exception.
 pub const DEFAULT_SERVERS: usize = 3;
 
-/// How many servers it takes to see what these rules are for.
+/// Returns the cluster size needed to show the effect of disabling these rules.
 #[must_use]
 pub fn servers_for(broken: BrokenRules) -> usize {
-    // Of three members, one less and one less have no majorities without a server in common.
+    // With three members, two single-server removals cannot produce disjoint majorities.
     if broken.contains(BreakableRule::CommitBeforeChange) { 4 } else { DEFAULT_SERVERS }
 }
 
-/// The most that a bound can be: there are so many letters to name the requests with.
+/// The maximum value of any bound. Requests are named by the letters of the alphabet.
 pub const MAX_BOUND: u8 = 26;
 
-/// How many different states are kept, unless a model says otherwise.
+/// The default limit on the number of distinct states.
 pub const DEFAULT_MAX_STATES: usize = 4_000_000;
 
-/// How much memory a search takes, in bytes, unless a model says otherwise. WebAssembly has room
-/// for it, next to a page.
+/// The default memory limit, in bytes. It fits in a WebAssembly worker alongside the page.
 pub const DEFAULT_MAX_BYTES: usize = 400 << 20;
 
-/// How many states are kept where a search goes on from a table that is there: somebody waits for what
-/// comes of it.
+/// The state limit for a search from an existing cluster. It is low because a user is waiting.
 pub const MAX_STATES_FROM_TABLE: usize = 150_000;
 
-/// How long the clients of a search wait before they ask again. It is far shorter than any timer
-/// of a server, so that nothing else happens while somebody waits for a client.
+/// The client retry interval. It is far shorter than any server timer, so nothing else happens
+/// while the search waits for a retry.
 pub(super) const CLIENT_RETRY_US: Micros = 1_000;
 
-/// How long notes are under way while clients wait: longer than they ever do.
+/// The message latency in models with client retries. It is longer than clients ever wait.
 pub(super) const LATENCY_WITH_CLIENTS_US: Micros = 1_000_000;
 
-/// How long a write takes where disks can fall behind. Scripts finish them by hand.
+/// The write latency in models with disk stalls. Scripts complete the writes explicitly.
 const WRITE_US: Micros = 10_000;
 
-/// How much one step of the search is.
+/// The size of one search step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Grain {
-    /// A short sequence of events that belong together, such as an election with its votes.
+    /// An action: a short sequence of related events, such as an election with its votes.
     #[default]
     Acts,
-    /// One event: a note that is delivered, a timer that runs out.
+    /// A single event, such as a message delivery or a timeout.
     SingleEvents,
 }
 
-/// How often each thing may happen on one schedule.
+/// The limits on how often each kind of event may occur in one schedule.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Bounds {
-    /// The highest term that somebody may stand in; from a table that is there, how many terms may come
-    /// after the latest one.
+    /// The maximum term. In a search from an existing cluster, the number of additional terms.
     pub terms: u8,
-    /// Requests by clients.
+    /// Client requests.
     pub requests: u8,
-    /// Crashes; each may be followed by a restart.
+    /// Crashes. Each may be followed by a restart.
     pub crashes: u8,
-    /// Old notes that are delivered late. Only for acts: single events always deliver any note.
+    /// Deliveries of delayed messages. Only for [`Grain::Acts`]; single events can delay any
+    /// message.
     pub late: u8,
-    /// Commands that a client repeats, because it has got no answer (§8).
+    /// Client retries of an unanswered request (§8).
     pub repeats: u8,
-    /// Changes of members (§6), to any of the servers at the table.
+    /// Membership changes (§6), to any subset of the servers.
     pub changes: u8,
-    /// Heartbeats. Only for single events: acts send as many as they need.
+    /// Heartbeats. Only for [`Grain::SingleEvents`]; actions send as many as they need.
     pub heartbeats: u8,
-    /// Notes that are copied. Only for single events.
+    /// Duplicated messages. Only for [`Grain::SingleEvents`].
     pub duplicates: u8,
-    /// Elections in which somebody stands and does not win. Only for acts: single events lose any.
+    /// Elections that the candidate does not win. Only for [`Grain::Acts`]; single events can lose
+    /// any election.
     pub lost_elections: u8,
-    /// Notes of a leader that arrive and whose answer is lost. Only for acts: single events lose any.
+    /// Heartbeats that arrive but whose reply is lost. Only for [`Grain::Acts`]; single events can
+    /// lose any reply.
     pub unanswered: u8,
-    /// Servers that start anew with an empty disk.
+    /// Restarts with an empty disk.
     pub wipes: u8,
-    /// How often time passes, until some server may vote again. Only with leases.
+    /// Waits for a lease to expire so that a server may vote again. Only with leases.
     pub waits: u8,
-    /// Reads whose answers or notes a goal can look at.
+    /// Client reads.
     pub reads: u8,
-    /// Disks that fall behind: they finish no write until they catch up, and a crash loses what they lack.
+    /// Disk stalls. A stalled disk completes no writes until it recovers, and a crash loses them.
     pub stalls: u8,
 }
 
 impl Bounds {
-    /// The larger one of each.
+    /// Returns the larger value of each bound.
     #[must_use]
     pub fn max(self, other: Self) -> Self {
         Self {
@@ -135,18 +135,18 @@ impl Bounds {
     }
 }
 
-/// By how many percent clocks run fast where leaders read by them (dissertation §6.4.1). A lease is in most
-/// danger where its holder has the slowest clock and all others the fastest.
+/// The clock drift, in percent, in a model with lease reads (dissertation §6.4.1). The worst case
+/// for a lease is that its holder has the slowest clock and all other servers have the fastest.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct LeaseClocks {
-    /// That of `S1`.
+    /// The drift of `S1`.
     pub first: i8,
-    /// Those of all others.
+    /// The drift of every other server.
     pub others: i8,
 }
 
 impl LeaseClocks {
-    /// The slowest and the fastest clock of this table; `None` if its leaders don't read by them.
+    /// Returns the slowest and the fastest clock in this cluster, or `None` if lease reads are off.
     #[must_use]
     pub fn of(cluster: &Cluster) -> Option<Self> {
         let Settings { raft, clocks, .. } = cluster.settings();
@@ -161,39 +161,39 @@ impl LeaseClocks {
     }
 }
 
-/// A small cluster, and what may happen to it.
+/// A small cluster and the events that may occur in it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Model {
-    /// The rules that are broken.
+    /// The disabled rules.
     pub broken: BrokenRules,
-    /// How many servers there are, [`MIN_SEARCH_SERVERS`] to [`MAX_SEARCH_SERVERS`].
+    /// The number of servers, from [`MIN_SEARCH_SERVERS`] to [`MAX_SEARCH_SERVERS`].
     pub servers: usize,
-    /// How much one step of the search is.
+    /// The size of one search step.
     pub grain: Grain,
-    /// How often each thing may happen.
+    /// The limits on each kind of event.
     pub bounds: Bounds,
-    /// The clocks by which leaders read; `None` if they ask a majority each time.
+    /// The clocks for lease reads, or `None` if a majority confirms every read.
     pub leases: Option<LeaseClocks>,
-    /// The settings and kinds of acts added for the sake of a goal.
+    /// The optional settings and actions that the goal needs.
     pub extras: Extras,
-    /// How many different states are kept; the search ends when there are more.
+    /// The number of distinct states at which the search gives up.
     pub max_states: usize,
-    /// How much memory the search takes, in bytes and about; it ends when it needs more.
+    /// The approximate memory use, in bytes, at which the search gives up.
     pub max_bytes: usize,
 }
 
-/// Why a [`Model`] can't be searched.
+/// The reason why a [`Model`] is invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ModelError {
-    /// Too few servers or too many.
+    /// The number of servers is out of range.
     Servers,
-    /// A bound is over [`MAX_BOUND`].
+    /// A bound exceeds [`MAX_BOUND`].
     Bound,
-    /// Nobody may stand, and so nothing can happen.
+    /// The maximum term is 0, so no election can start.
     NoTerms,
-    /// A search must be able to keep a state.
+    /// The state limit or the memory limit is 0.
     NoRoom,
-    /// The servers can't be set up like this.
+    /// The resulting cluster settings are invalid.
     Settings(SettingsError),
 }
 
@@ -216,8 +216,8 @@ impl fmt::Display for ModelError {
 impl std::error::Error for ModelError {}
 
 impl Model {
-    /// The model in which the effect of breaking these rules shows soon, with so many servers; it takes
-    /// as many as [`servers_for`] says. With no rule broken it is one in which nothing must be found.
+    /// Returns a small model that shows the effect of disabling these rules, given at least
+    /// [`servers_for`] servers. With no rule disabled, a search of it must find nothing.
     #[must_use]
     pub fn for_rules(broken: BrokenRules, servers: usize) -> Self {
         let bounds = broken.iter().map(|rule| bounds_for(rule, servers)).reduce(Bounds::max);
@@ -234,13 +234,13 @@ impl Model {
         }
     }
 
-    /// The two models in which a search looks on from this table, the smaller one first: in that
-    /// nobody stands who doesn't stand already, and no client asks.
+    /// Returns the two models for a search from this cluster, the smaller one first. The smaller
+    /// one starts no election and sends no client request.
     #[must_use]
     pub fn from_table(cluster: &Cluster) -> [Self; 2] {
         let settings = cluster.settings();
         let near = Bounds::default();
-        // The sessions of clients that ask again are not the search's to give out.
+        // The search cannot allocate sessions, so it sends no requests if clients retry.
         let requests = u8::from(settings.client_retry_us.is_none());
         let far = Bounds { terms: 2, requests, ..Bounds::default() };
         [near, far].map(|bounds| Self {
@@ -255,7 +255,8 @@ impl Model {
         })
     }
 
-    /// This model with one event a step. A heartbeat is an event of its own then, and there are some.
+    /// Returns this model with one event per step. Heartbeats become separate events, so at least
+    /// one is allowed.
     #[must_use]
     pub fn in_single_events(mut self) -> Self {
         self.grain = Grain::SingleEvents;
@@ -263,8 +264,8 @@ impl Model {
         self
     }
 
-    /// This model with leaders that read by these clocks. No election is forced then, so that each but the
-    /// first may have to be waited for.
+    /// Returns this model with lease reads using these clocks. Elections are then never forced, so
+    /// every election after the first may have to wait for a lease to expire.
     #[must_use]
     pub fn with_leases(mut self, clocks: LeaseClocks) -> Self {
         self.leases = Some(clocks);
@@ -272,10 +273,10 @@ impl Model {
         self
     }
 
-    /// Says what can't be right.
+    /// Checks that the model can be searched.
     ///
     /// # Errors
-    /// The first [`ModelError`] there is.
+    /// Returns the first problem found.
     pub fn validate(&self) -> Result<(), ModelError> {
         let checks = [
             (
@@ -290,18 +291,17 @@ impl Model {
         self.settings().validate().map_err(ModelError::Settings)
     }
 
-    /// Whether none of the broken rules bears on any of the properties.
+    /// Returns whether the only disabled rule affects liveness rather than safety.
     ///
-    /// Timers that are not drawn at random make elections fail again and again, which no property
-    /// forbids: they say what must not happen, not what must. The search lets timers run out
-    /// whenever it likes, so that the rule makes no difference to it at all.
+    /// Without randomized timeouts, elections can fail forever, but no safety property forbids
+    /// that. The search fires timers in any order, so the rule makes no difference to it.
     #[must_use]
     pub fn is_about_liveness_only(&self) -> bool {
         !self.broken.is_empty() && self.broken.without(BreakableRule::RandomTimeouts).is_empty()
     }
 
-    /// Whether no rule is broken, and nothing happens but requests, exchanges, crashes, and elections that
-    /// are won.
+    /// Returns whether all rules are enabled and the only actions are requests, exchanges, crashes
+    /// and successful elections.
     pub(super) fn is_plain(&self) -> bool {
         let Bounds { terms, requests, crashes, .. } = self.bounds;
         let plain = Bounds { terms, requests, crashes, ..Bounds::default() };
@@ -312,35 +312,35 @@ impl Model {
             && !self.extras.has(Extra::NoOp)
     }
 
-    /// Whether it has acts that only a whole cluster can carry out.
+    /// Returns whether the model has actions that need a full simulation.
     pub(super) fn needs_table(&self) -> bool {
         self.bounds.reads > 0 || self.bounds.stalls > 0 || self.extras.has(Extra::Learners)
     }
 
-    /// Whether there are acts for which time has to pass.
+    /// Returns whether the model has actions that advance the clock.
     pub(super) fn has_waits(&self) -> bool {
         self.leases.is_some() || self.has_sessions() || self.extras.has(Extra::PreVote)
     }
 
-    /// Whether clients read. Where the rules for that hold and no clock is trusted, no read can show
-    /// anything old.
+    /// Returns whether to probe every state for a stale read. That is worthwhile if a rule about
+    /// reads is disabled or leaders rely on leases.
     pub(super) fn has_reads(&self) -> bool {
         let rules = [BreakableRule::ReadConfirmation, BreakableRule::CommitBeforeRead];
         self.leases.is_some() || rules.into_iter().any(|rule| self.broken.contains(rule))
     }
 
-    /// Whether a server can come back in an earlier term.
+    /// Returns whether a server can restart with a lower term.
     pub(super) fn forgets_terms(&self) -> bool {
         self.broken.contains(BreakableRule::PersistVote) || self.bounds.wipes > 0
     }
 
-    /// Whether clients have sessions.
+    /// Returns whether clients have sessions.
     pub(super) fn has_sessions(&self) -> bool {
         self.bounds.repeats > 0
     }
 
-    /// Whether who leads makes a difference to who follows: to a client that is sent on, and to
-    /// who takes no notice of servers that are no members, is asked for a pre-vote or answers reads.
+    /// Returns whether a follower's known leader matters: for redirecting clients, ignoring removed
+    /// servers, answering pre-votes or serving reads.
     pub(super) fn minds_known_leaders(&self) -> bool {
         self.has_sessions()
             || self.bounds.changes > 0
@@ -348,13 +348,14 @@ impl Model {
             || self.extras.has(Extra::FollowerReads)
     }
 
-    /// Whether members change one server at a time: only then does the rule for that matter.
+    /// Returns whether the membership changes one server at a time, which is the only case in which
+    /// the `commit-before-change` rule matters.
     fn has_single_server_changes(&self) -> bool {
         self.broken.contains(BreakableRule::CommitBeforeChange)
             && !self.broken.contains(BreakableRule::JointConsensus)
     }
 
-    /// How the cluster is set up on which a schedule is played.
+    /// Returns the cluster settings for replaying a schedule.
     pub(super) fn settings(&self) -> Settings {
         let single_server_changes = self.has_single_server_changes();
         let lease = self.leases.is_some();
@@ -370,12 +371,12 @@ impl Model {
         if !waits_long && !self.has_sessions() {
             return settings;
         }
-        // While the clock runs, no note is to arrive by itself.
+        // No message may arrive on its own while the clock runs.
         let latency = if waits_long { MAX_LATENCY_US } else { LATENCY_WITH_CLIENTS_US };
         Settings { latency_min_us: latency, latency_max_us: latency, ..settings }
     }
 
-    /// The cluster's settings with the model's broken rules switched off.
+    /// Returns the cluster settings with the model's rules disabled.
     pub(super) fn broken_settings(&self) -> Settings {
         let mut settings = self.settings();
         settings.raft.broken = self.broken;
@@ -383,11 +384,11 @@ impl Model {
     }
 }
 
-/// The bounds needed to see the effect of breaking one rule, and a little more.
+/// Returns the bounds needed to show the effect of disabling one rule, with some slack.
 fn bounds_for(rule: BreakableRule, servers: usize) -> Bounds {
     let bounds = Bounds { terms: 3, requests: 2, ..Bounds::default() };
-    // Any two majorities have a server in common; of an even number of servers they have two, and
-    // both must do wrong.
+    // Any two majorities share a server. In a cluster of even size they share two, and both must
+    // misbehave.
     let overlap = if servers.is_multiple_of(2) { 2 } else { 1 };
     match rule {
         BreakableRule::StepDownOnNewerTerm
@@ -401,10 +402,10 @@ fn bounds_for(rule: BreakableRule, servers: usize) -> Bounds {
             Bounds { crashes: overlap, ..bounds }
         }
         BreakableRule::TruncateOnlyOnConflict => Bounds { late: overlap, ..bounds },
-        // Figure 8 takes four terms.
+        // Figure 8 needs four terms.
         BreakableRule::CurrentTermCommit => Bounds { terms: 4, ..bounds },
         BreakableRule::JointConsensus => Bounds { changes: 1, requests: 1, ..bounds },
-        // Two changes that don't know of each other; of an odd number of members one has to go before.
+        // Two concurrent changes are needed. A cluster of odd size must first remove a member.
         BreakableRule::CommitBeforeChange => {
             let changes = if servers.is_multiple_of(2) { 2 } else { 3 };
             Bounds { changes, requests: 0, ..bounds }

@@ -1,22 +1,22 @@
-//! Goals that people ask for again and again.
+//! Named goals for common questions.
 
-/// A goal with a name.
+/// A named goal.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum GoalPreset {
-    /// Everybody has voted, and nobody has a majority.
+    /// Every server has voted and no candidate has a majority.
     SplitVote,
-    /// Two servers believe that they lead.
+    /// Two servers both believe that they are the leader.
     TwoLeaders,
-    /// An entry gives way to one of another leader.
+    /// An entry is overwritten by another leader's entry.
     OverwrittenEntry,
-    /// A log ends up shorter than it was.
+    /// A log becomes shorter.
     Rollback,
-    /// An entry is lost as late as can be: after a majority has acknowledged it (§5.4.2, Figure 8).
+    /// An entry is lost even though a majority has acknowledged it (§5.4.2, Figure 8).
     LostEntry,
 }
 
 impl GoalPreset {
-    /// All there are, the easiest first.
+    /// All presets, the easiest first.
     pub const ALL: [Self; 5] = [
         Self::SplitVote,
         Self::TwoLeaders,
@@ -25,7 +25,7 @@ impl GoalPreset {
         Self::LostEntry,
     ];
 
-    /// Its name, which stands for its conditions wherever a goal is read.
+    /// Returns the name that [`SearchGoal::read`](crate::SearchGoal::read) accepts for this preset.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -37,7 +37,7 @@ impl GoalPreset {
         }
     }
 
-    /// The preset's sequence of conditions for this many servers, as text.
+    /// Returns the preset's conditions for a cluster of this size, as text.
     #[must_use]
     pub fn conditions(self, servers: usize) -> String {
         match self {
@@ -55,7 +55,8 @@ impl GoalPreset {
     }
 }
 
-/// Servers vote in pairs, which is no majority among four or more; with fewer each votes for itself.
+/// Returns the conditions for a split vote. Four or more servers vote in pairs, which are too small
+/// for a majority. In a smaller cluster every server votes for itself.
 fn split_vote(servers: usize) -> String {
     let vote = |server: usize| {
         let candidate = if servers < 4 { server } else { (server - 1) / 2 * 2 + 1 };

@@ -1,7 +1,7 @@
-//! Carrying out an act on a state of the search.
+//! Executes an action on a search state.
 //!
-//! Mostly servers take steps that are remembered (`steps.rs`). Where a state has a whole table, the same
-//! happenings are played on that instead.
+//! Normally the servers are stepped directly through the [`StepCache`]. If the state holds a full
+//! simulation, the same events are applied to that instead.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -20,21 +20,21 @@ use super::model::{Grain, Model};
 use super::state::{DigestedEnvelope, SearchState};
 use super::steps::StepCache;
 
-/// The result of an act.
+/// The result of an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum ActResult {
-    /// The schedule goes on.
+    /// The schedule can continue from the new state.
     Continues,
-    /// The act is not one that the search looks at, such as an election that is lost.
+    /// The action leads to no state worth exploring, such as an election lost beyond the bound.
     Skipped,
-    /// The goal has been reached.
+    /// The goal was reached.
     Reached,
-    /// A property fell that nobody looks for. There the cluster stops.
+    /// A property other than the goal was violated, which stops the cluster.
     Stopped,
 }
 
-/// The value of a request, by its place among the values: where the goal names none, by how many
-/// requests there were before.
+/// Returns the request value with this index. If the goal names no values, the index is the number
+/// of earlier requests.
 fn value(nth: u8, cache: &StepCache) -> Value {
     if let Some(watch) = &cache.watch {
         return watch.value(nth);
@@ -44,7 +44,7 @@ fn value(nth: u8, cache: &StepCache) -> Value {
 }
 
 impl SearchAct {
-    /// Carries the act out, and adds its events to `happened`, if anybody wants to know.
+    /// Executes the action and appends its events to `happened`, if given.
     pub(super) fn carry_out(
         self,
         state: &mut SearchState,
@@ -63,7 +63,7 @@ impl SearchAct {
     }
 }
 
-/// An act that is being carried out.
+/// The context of an action while it executes.
 struct Scene<'a> {
     state: &'a mut SearchState,
     cache: &'a mut StepCache,
@@ -71,8 +71,8 @@ struct Scene<'a> {
 }
 
 impl Scene<'_> {
-    /// Looks at what an event has made of the table. An act ends early where what is looked for has
-    /// happened, or where the cluster stops.
+    /// Checks the state after an event. Ends the action early if the goal is reached or the cluster
+    /// stops.
     fn look(&mut self, event: Result<(), Violation>) -> Result<(), ActResult> {
         let fallen = event.err();
         match &self.cache.watch {
@@ -83,7 +83,7 @@ impl Scene<'_> {
         }
     }
 
-    /// Makes this happen: on the whole table if there is one, and otherwise as is said.
+    /// Applies an event to the full simulation if there is one, and calls `directly` otherwise.
     fn happen(
         &mut self,
         happening: Happening,
@@ -156,8 +156,8 @@ impl Scene<'_> {
         Ok(ActResult::Continues)
     }
 
-    /// Tries a read on copies of the servers and leaves the state as it was: either the read is
-    /// stale, or it need not have happened.
+    /// Probes for a stale read on copies of the servers. The state is left unchanged: a read that
+    /// is not stale need not be part of the schedule.
     fn read(&mut self, server: ServerId) -> Result<ActResult, ActResult> {
         self.happened.push(Happening::Read(server));
         let known = self.state.history.safety.furthest_answer(0);
@@ -194,8 +194,8 @@ impl Scene<'_> {
         }
     }
 
-    /// Has `asked` confirm the leader, for a lease. The client's answer is checked not here, but in
-    /// [`SearchAct::Read`].
+    /// Has `asked` confirm the leader so that it acquires a lease. The result of the read is
+    /// checked separately, by [`Action::Read`].
     fn confirm(&mut self, leader: ServerId, asked: ServerSet) -> Result<ActResult, ActResult> {
         self.happen(Happening::Read(leader), |it| it.step(leader, Input::Read(0)))?;
         for follower in asked.iter() {
@@ -220,8 +220,8 @@ impl Scene<'_> {
         })
     }
 
-    /// Dissertation §9.6: nobody promises a vote who has heard a leader lately. With leases it is an act of
-    /// its own to wait for that.
+    /// Waits until none of `asked` has heard from a leader recently, since they would otherwise
+    /// deny a pre-vote (dissertation §9.6). With leases, that wait is a separate action.
     fn wait_for_silence(&mut self, asked: ServerSet) -> Result<(), ActResult> {
         let silent_at = |id| {
             let server = self.state.up(id)?;
@@ -232,7 +232,8 @@ impl Scene<'_> {
         if span > 0 && self.cache.model.leases.is_none() { self.wait(span) } else { Ok(()) }
     }
 
-    /// These get the calls of this kind that have just been sent.
+    /// Delivers the requests of this kind that were just sent to `asked`, and optionally their
+    /// replies.
     fn call(
         &mut self,
         kind: MessageKind,
@@ -264,7 +265,8 @@ impl Scene<'_> {
         self.call(kind, asked, answered)
     }
 
-    /// Its timer runs out until it is so many terms further; a refused pre-vote may tell it of several.
+    /// Times the candidate out until its term has grown by `times`. A denied pre-vote can advance
+    /// it by several terms at once.
     fn stand(&mut self, candidate: ServerId, times: u8, asked: ServerSet) -> Result<(), ActResult> {
         let term = |scene: &Self| scene.state.up(candidate).map_or(0, Server::current_term);
         let stands_in = term(self) + Term::from(times);
@@ -316,10 +318,10 @@ impl Scene<'_> {
 
     fn exchange(&mut self, leader: ServerId, follower: ServerId) -> Result<ActResult, ActResult> {
         self.beat(leader)?;
-        // Whose disk is behind takes the entries, and does not answer yet.
+        // A follower with a stalled disk accepts the entries but does not reply yet.
         let is_stalled = self.state.table.as_ref().is_some_and(|it| it.is_stalled(follower));
         let mut came = if is_stalled { ActResult::Continues } else { ActResult::Skipped };
-        // Every round moves nextIndex, so there is an end.
+        // Every round trip moves nextIndex, so the loop terminates.
         while let Some(call) = self.take_last(leader, follower) {
             self.deliver(&call)?;
             let Some(reply) = self.take_last(follower, leader) else {
@@ -344,7 +346,7 @@ impl Scene<'_> {
         self.happen(Happening::Repeat(leader), |it| it.ask(leader, it.state.used.value))
     }
 
-    /// The client that asked last, or asks now, asks this leader.
+    /// Sends the most recent client's request to this leader.
     fn ask(&mut self, leader: ServerId, nth: u8) -> Result<(), ActResult> {
         let client = ClientId(self.state.used.requests.into());
         let session = ClientSession { client, serial: 1 };
@@ -358,7 +360,8 @@ impl Scene<'_> {
     }
 
     fn crash(&mut self, server: ServerId) -> Result<(), ActResult> {
-        // Where only logs matter, every crash is followed by an election: terms are bound enough.
+        // If only logs matter, every crash is followed by an election, so the term bound also
+        // limits crashes.
         self.state.used.crashes += u8::from(!self.cache.only_logs_matter);
         self.happen(Happening::Crash(server), |it| it.change(server, Node::crashed))
     }
@@ -424,10 +427,11 @@ impl Scene<'_> {
 
     fn time_out(&mut self, server: ServerId) -> Result<(), ActResult> {
         if self.cache.has_old_notes && self.state.used.waits > 0 {
-            // As on the stage: they are overdue, and would arrive before any timer runs out.
+            // As in the simulation, these messages are overdue and would arrive before any timer
+            // fires, so they are dropped.
             self.state.envelopes.clear();
         }
-        // As the cluster does it: nobody hears a server that was removed.
+        // As in the simulator, a forced election by a removed server is ignored.
         let nodes = self.state.servers.iter().map(|it| &it.node);
         let Model { leases, broken, .. } = self.cache.model;
         let forced = leases.is_none() && is_forced_election_heeded(nodes, server, broken);
@@ -453,7 +457,7 @@ impl Scene<'_> {
         self.look(event)
     }
 
-    /// The newest note of this act on this link.
+    /// Removes and returns the newest message that this action sent on this link.
     fn take_last(&mut self, from: ServerId, to: ServerId) -> Option<Arc<DigestedEnvelope>> {
         let sent = &mut self.cache.sent;
         let position =
@@ -461,7 +465,7 @@ impl Scene<'_> {
         Some(sent.remove(position))
     }
 
-    /// Keeps the messages that were sent and not delivered in flight, or loses them.
+    /// Decides which undelivered messages stay in flight. The rest are lost.
     fn keep_notes(&mut self) {
         let Self { state, cache, .. } = self;
         match cache.model.grain {
@@ -475,14 +479,15 @@ impl Scene<'_> {
                 let servers = &state.servers;
                 state.envelopes.retain(|envelope| {
                     let receiver = servers[envelope.to.slot()].node.persistent();
-                    // An old term's is refused; between acts nobody hears of that.
+                    // A request from an earlier term would only be rejected, and actions drop that
+                    // reply.
                     carries_entries(envelope) && envelope.message.term() >= receiver.current_term
                 });
             }
             Grain::Acts if cache.has_old_notes => {}
             Grain::Acts => state.envelopes.clear(),
         }
-        // A crash that takes a server's term back makes old answers new again.
+        // If a crash can lower a server's term, a stale reply can become current again.
         if !cache.model.forgets_terms() && state.table.is_none() {
             let (servers, model) = (&state.servers, &cache.model);
             state
@@ -492,9 +497,9 @@ impl Scene<'_> {
     }
 }
 
-/// Where the state has a whole table.
+/// Methods for states that hold a full simulation.
 impl Scene<'_> {
-    /// Makes this happen, and looks at what has come of it. What is refused ends the act.
+    /// Applies an event and checks the result. Skips the action if the simulator rejects the event.
     fn on_table(&mut self, happening: Happening) -> Result<(), ActResult> {
         if self.perform(happening) { self.look_at_table(true) } else { Err(ActResult::Skipped) }
     }
@@ -529,7 +534,7 @@ impl Scene<'_> {
         self.cache.watch.as_ref()?.use_of(note, self.state.used.reached)
     }
 
-    /// Of a note that the goal may need a copy stays.
+    /// Delivers a message, keeping a copy in flight if the goal may need it.
     fn deliver_on_table(&mut self, envelope: &DigestedEnvelope) -> Result<(), ActResult> {
         let note = self.notes().iter().find(|note| envelope.is(note)).ok_or(ActResult::Skipped)?;
         let DigestedEnvelope { from, to, ref message, .. } = *envelope;
@@ -550,8 +555,8 @@ impl Scene<'_> {
         Ok(())
     }
 
-    /// Ends an act: notes are lost, but for those that may yet arrive, and one for each use that the goal
-    /// has for notes. Then the state takes in what has become of the table.
+    /// Finishes an action. Drops every message except those that may still be delivered and one for
+    /// each use that the goal has for messages, then updates the state from the simulation.
     fn clear_table(&mut self) {
         if self.state.table.is_none() {
             return;
@@ -572,7 +577,7 @@ impl Scene<'_> {
     }
 }
 
-/// Lets a server take a step, outside of the search's states.
+/// Steps a copy of a server that is not part of any search state.
 fn step_node(
     node: &mut Node,
     (now, input): (Micros, Input<'_>),
@@ -586,14 +591,14 @@ fn step_node(
     step_events.extend(events.into_iter().map(|event| (id, event)));
 }
 
-/// The notes that may come late between acts: those that can change a log.
+/// Returns whether the message can change a log.
 fn carries_entries(envelope: &DigestedEnvelope) -> bool {
     matches!(&envelope.message, Message::AppendEntries(AppendEntries { entries, .. }) if !entries.is_empty())
 }
 
-/// Whether the note is an answer that can't change anything any more, now or later, so that it
-/// makes no difference whether it still lies there. A term never goes back, and who neither stands
-/// nor leads in a term never does so again in it.
+/// Returns whether the message is a reply that can never have an effect, so that it is safe to
+/// drop. This relies on terms never decreasing, and on a follower never becoming candidate or
+/// leader again in the same term.
 fn is_inert(envelope: &DigestedEnvelope, receiver: &Node, model: &Model) -> bool {
     let ours = receiver.persistent().current_term;
     let role = receiver.server().map(Server::role);
@@ -605,15 +610,15 @@ fn is_inert(envelope: &DigestedEnvelope, receiver: &Node, model: &Model) -> bool
         }
         Message::AppendEntriesReply(AppendEntriesReply { term, accepted, match_index, .. }) => {
             let counts = match role {
-                // It may lead before the note arrives.
+                // It may become leader before the reply arrives.
                 Some(Role::Candidate(_) | Role::PreCandidate(_)) => true,
                 Some(Role::Leader(leader)) => {
                     let Progress { next_index, match_index: known, .. } =
                         leader.progress[envelope.from.slot()];
-                    // A change of members may wait for any answer.
+                    // Any reply may unblock a membership change.
                     let waits = model.bounds.changes > 0;
-                    // Once nextIndex has come down to matchIndex + 1, it stays there; and it is never
-                    // again behind a place from which it has gone back.
+                    // Once nextIndex has come down to matchIndex + 1 it goes no lower, and it never
+                    // again follows an index that it has backed up from.
                     let is_refused = || match_index + 1 == next_index;
                     waits
                         || if accepted {

@@ -1,4 +1,4 @@
-//! From a schedule that reaches a goal to one in which every event is needed.
+//! Shrinks a schedule that reaches a goal until every event is necessary.
 
 use cluster::Violation;
 
@@ -7,31 +7,32 @@ use super::happening::Happening;
 use super::model::Model;
 use super::stage::ScheduleStage;
 
-/// How many events are played to shrink one schedule, whose cost grows with the cube of its length.
+/// The number of events that may be replayed to shrink one schedule. The cost is cubic in the
+/// schedule's length.
 const MAX_TRIED_EVENTS: usize = 300_000;
 
-/// The result of playing a schedule.
+/// The result of replaying a schedule.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedSchedule {
-    /// The happenings that were possible, up to where the goal was reached or a property was violated.
+    /// The events that could be applied, up to the goal or the first violation.
     pub happened: Vec<Happening>,
-    /// The property that fell.
+    /// The safety violation, if any.
     pub violation: Option<Violation>,
     /// Whether the goal was reached.
     pub is_reached: bool,
 }
 
-/// Plays a schedule on a fresh cluster of the model. What can't happen, because something before
-/// it is missing, is left out.
+/// Replays a schedule on a fresh cluster of the model. Events whose preconditions do not hold are
+/// skipped.
 ///
 /// # Panics
-/// If the model is not valid.
+/// Panics if the model is invalid.
 #[must_use]
 pub fn play(model: &Model, goal: &SearchGoal, schedule: &[Happening]) -> PlayedSchedule {
     play_from(&ScheduleStage::new(model), goal, schedule)
 }
 
-/// Plays a schedule from this stage on.
+/// Replays a schedule starting from `start`.
 pub(super) fn play_from(
     start: &ScheduleStage,
     goal: &SearchGoal,
@@ -61,7 +62,7 @@ pub(super) fn perform(
     (stage, happened)
 }
 
-/// Tries shorter schedules, up to [`MAX_TRIED_EVENTS`].
+/// A budget of [`MAX_TRIED_EVENTS`] for replaying shorter schedules.
 struct Trials<'a> {
     start: &'a ScheduleStage,
     goal: &'a SearchGoal,
@@ -69,15 +70,15 @@ struct Trials<'a> {
 }
 
 impl Trials<'_> {
-    /// `None` once enough has been tried.
+    /// Replays a schedule, or returns `None` if the budget is exhausted.
     fn play(&mut self, schedule: &[Happening]) -> Option<PlayedSchedule> {
         self.events_left = self.events_left.saturating_sub(schedule.len());
         (self.events_left > 0).then(|| play_from(self.start, self.goal, schedule))
     }
 }
 
-/// A part of the schedule that reaches the same goal, and whether it is known to need each of its
-/// events; `None` if the whole doesn't reach it.
+/// Returns a subsequence of the schedule that reaches the same goal, and whether each of its events
+/// is known to be necessary. Returns `None` if the full schedule does not reach the goal.
 pub(super) fn shrink(
     start: &ScheduleStage,
     goal: &SearchGoal,
@@ -96,14 +97,14 @@ pub(super) fn shrink(
     }
 }
 
-/// Longer parts are tried first, as in delta debugging.
+/// Removes unnecessary events, trying longer runs first as in delta debugging.
 fn without_needless(trials: &mut Trials<'_>, mut schedule: Vec<Happening>) -> Vec<Happening> {
     let mut part = schedule.len() / 2;
     while part > 0 {
         let shorter = without_parts(trials, &schedule, part);
         let has_shrunk = shorter.is_some();
         schedule = shorter.unwrap_or(schedule);
-        // Single events are tried until none can go.
+        // Repeat with single events until none can be removed.
         if !has_shrunk || part > 1 {
             part /= 2;
         }
@@ -111,8 +112,8 @@ fn without_needless(trials: &mut Trials<'_>, mut schedule: Vec<Happening>) -> Ve
     schedule
 }
 
-/// Leaves out a copy of a note together with a later delivery or loss: neither can go alone where notes
-/// are counted.
+/// Removes a duplication together with a later delivery or drop. If the goal counts messages,
+/// neither can be removed alone.
 fn without_copy(trials: &mut Trials<'_>, schedule: &[Happening]) -> Option<Vec<Happening>> {
     let copies = (0..schedule.len()).filter(|&at| matches!(schedule[at], Happening::Duplicate(..)));
     let takes = |&at: &usize| matches!(schedule[at], Happening::Deliver(..) | Happening::Drop(..));
@@ -125,7 +126,7 @@ fn without_copy(trials: &mut Trials<'_>, schedule: &[Happening]) -> Option<Vec<H
         .find_map(|played| played.is_reached.then_some(played.happened))
 }
 
-/// Leaves out one part after the other, wherever the goal is reached all the same.
+/// Removes each run of `part` events without which the goal is still reached.
 fn without_parts(
     trials: &mut Trials<'_>,
     schedule: &[Happening],

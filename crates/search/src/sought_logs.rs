@@ -1,4 +1,4 @@
-//! Whether the logs that are looked for can still come about.
+//! Prunes states from which the logs in the goal are unreachable.
 
 use raft::{Index, Log, Term};
 
@@ -6,7 +6,7 @@ use super::goal::{SearchGoal, SoughtEntry};
 use super::model::Model;
 use super::state::SearchState;
 
-/// The logs that a goal asks for, each with its place among what is to hold one after the other.
+/// The logs that a goal requires, each with the index of its stage.
 #[derive(Debug)]
 pub(super) struct SoughtLogs(Vec<(usize, Vec<SoughtEntry>)>);
 
@@ -15,9 +15,11 @@ impl SoughtLogs {
         Self(goal.logs().collect())
     }
 
-    /// Whether all that are still to come can come. Entries are added by leaders, in their own term,
-    /// and logs that have an entry in common are equal up to there (Figure 3): so whoever adds the next
-    /// entry that is missing has all before it.
+    /// Returns whether the logs of all remaining stages are still reachable.
+    ///
+    /// Only a leader creates entries, in its own term, and logs that share an entry are identical
+    /// up to it (Figure 3). So the leader that creates the next missing entry must hold all earlier
+    /// ones.
     pub(super) fn are_within_reach(&self, state: &SearchState, model: &Model) -> bool {
         let to_come = self.0.iter().filter(|(nth, _)| *nth >= usize::from(state.used.reached));
         let mut missing: Vec<(Index, Option<Term>)> = Vec::new();
@@ -39,12 +41,12 @@ fn logs(state: &SearchState) -> impl Iterator<Item = &Log> {
     state.servers.iter().map(|it| &it.node.persistent().log)
 }
 
-/// How many entries the two have in common from the first on.
+/// Returns the length of the common prefix.
 fn count_common(log: &Log, sought: &[SoughtEntry]) -> usize {
     sought.iter().zip(log.entries()).take_while(|(sought, entry)| sought.is(entry)).count()
 }
 
-/// Whether there is a leader that can add this entry behind those, or may be one yet.
+/// Returns whether a current or future leader can append `next` directly after `had`.
 fn can_be_added(next: &SoughtEntry, had: &[SoughtEntry], state: &SearchState) -> bool {
     let Some(term) = next.term else { return true };
     let can_add =

@@ -1,4 +1,4 @@
-//! Playing a schedule on a real cluster that holds its notes, line by line of a script.
+//! Replays a schedule in the simulator, with messages held, and records it as a script.
 
 use std::rc::Rc;
 
@@ -13,15 +13,17 @@ use super::goal::SearchGoal;
 use super::happening::Happening;
 use super::model::{CLIENT_RETRY_US, Model};
 
-/// How long the clock may run altogether while clients wait: until then no timer of a server
-/// runs out and no note arrives.
+/// The total time that may pass while waiting for client retries. No server timer fires and no
+/// message arrives within it.
 const MAX_WAIT_US: Micros = 40_000;
 
-/// Up to when servers can stay awake while time passes: later the table would be full of their heartbeats.
+/// The time after which servers are paused during a wait, so that their heartbeats do not fill the
+/// network.
 const MAX_AWAKE_US: Micros = 1_000_000;
 
-/// This table once all writes under way are finished, and the lines of script that get it there. A table
-/// that is handed on as a starting state would lose the answers that wait for those writes.
+/// Returns this cluster with all pending writes completed, and the script lines that complete them.
+/// Call it before converting a cluster to a starting state, which would lose the replies that are
+/// waiting for those writes.
 #[must_use]
 pub fn written_out(cluster: &Cluster) -> (Cluster, String) {
     let mut stage = ScheduleStage::on(cluster.clone());
@@ -30,7 +32,7 @@ pub fn written_out(cluster: &Cluster) -> (Cluster, String) {
     (stage.cluster, lines)
 }
 
-/// A line of the script that is being written.
+/// A line of the recorded script.
 #[derive(Clone, Debug)]
 pub(super) struct Line {
     pub(super) command: script::Instruction,
@@ -38,32 +40,32 @@ pub(super) struct Line {
     pub(super) events: Vec<Event>,
 }
 
-/// A real cluster on which a schedule is played.
+/// A simulated cluster and the script that has been run on it.
 #[derive(Clone, Debug)]
 pub(super) struct ScheduleStage {
     cluster: Cluster,
-    /// The instructions that the script begins with.
+    /// The setup instructions at the start of the script.
     head: Vec<script::Instruction>,
     lines: Vec<Line>,
-    /// How much of the goal has held, one after the other.
+    /// The number of goal stages reached.
     reached: usize,
-    /// Whether elections are not forced, as a forced one would break any lease.
+    /// Whether to avoid forced elections, which would invalidate any lease.
     minds_leases: bool,
-    /// Whether the script begins with a cluster of its own.
+    /// Whether the script creates its own cluster.
     begins_anew: bool,
-    /// Whether everybody has slept while time passed, so that notes may be overdue.
+    /// Whether time has passed with all servers paused, so that messages may be overdue.
     has_slept: bool,
-    /// When the last wait ended.
+    /// The time at which the last wait ended.
     waited_until: Micros,
-    /// Whose disks are behind. All others finish each write before anything else happens.
+    /// The servers with stalled disks. All other disks complete each write before the next event.
     stalled: ServerSet,
 }
 
 impl ScheduleStage {
-    /// The cluster of the model, with its rules broken, holding its notes; nothing has happened.
+    /// Creates a fresh cluster of the model, with its rules disabled and its messages held.
     ///
     /// # Panics
-    /// If the model is not valid.
+    /// Panics if the model is invalid.
     pub(super) fn new(model: &Model) -> Self {
         let settings = model.settings();
         let cluster = Cluster::new(settings).expect("a valid model has valid settings");
@@ -77,19 +79,19 @@ impl ScheduleStage {
         stage
     }
 
-    /// Like [`Self::new`], for the states of a search, which write no script.
+    /// Creates a simulation like [`Self::new`] for use in search states, which need no script.
     pub(super) fn unscripted(model: &Model) -> Self {
         Self { head: Vec::new(), ..Self::new(model) }
     }
 
-    /// This table, with its notes held, everybody awake and no note copied by chance. Walls are in
-    /// nobody's way who hands notes over.
+    /// Creates a simulation from an existing cluster, with messages held, all servers resumed and
+    /// random duplication off. Partitions can stay, because explicit deliveries ignore them.
     pub(super) fn on_table(cluster: &Cluster, model: &Model) -> Self {
         let mut stage = Self { minds_leases: model.leases.is_some(), ..Self::on(cluster.clone()) };
         let resumed = cluster.servers().iter().map(Command::Resume);
         stage.prepare([Command::Hold].into_iter().chain(resumed));
         let settings = cluster.settings();
-        // New settings would end all leases.
+        // Changing the settings would end every lease.
         if settings.duplication_percent > 0 && !stage.minds_leases {
             let uncopied = Settings { duplication_percent: 0, ..*settings };
             stage.prepare([Command::Set(uncopied)].into_iter());
@@ -111,7 +113,7 @@ impl ScheduleStage {
         }
     }
 
-    /// Applies those commands that are possible, and puts them at the head of the script.
+    /// Applies the commands that the cluster accepts and adds them to the script's setup.
     fn prepare(&mut self, commands: impl Iterator<Item = Command>) {
         for command in commands {
             self.does(command);
@@ -121,12 +123,11 @@ impl ScheduleStage {
         self.head.extend(lines.into_iter().map(|line| line.command));
     }
 
-    /// The table as it is now.
     pub(super) fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    /// Whether the script begins with a cluster of its own, and not on a table that is there.
+    /// Returns whether the script creates its own cluster rather than continuing an existing one.
     pub(super) fn begins_anew(&self) -> bool {
         self.begins_anew
     }
@@ -135,7 +136,7 @@ impl ScheduleStage {
         self.stalled.contains(server)
     }
 
-    /// Forgets the lines so far, and gives the notes that were sent in them.
+    /// Clears the recorded lines and returns the messages that they sent.
     pub(super) fn take_sent(&mut self) -> impl Iterator<Item = Rc<Envelope>> {
         self.lines.drain(..).flat_map(|line| line.events).filter_map(|event| match event.kind {
             EventKind::Network(NetworkEvent::Sent(note)) => Some(note),
@@ -143,12 +144,11 @@ impl ScheduleStage {
         })
     }
 
-    /// The instructions that the script begins with.
+    /// Returns the setup instructions at the start of the script.
     pub(super) fn head(&self) -> &[script::Instruction] {
         &self.head
     }
 
-    /// The property that has fallen.
     pub(super) fn violation(&self) -> Option<Violation> {
         self.cluster.violation().copied()
     }
@@ -157,7 +157,7 @@ impl ScheduleStage {
         &self.lines
     }
 
-    /// Writes down what has come to hold of the goal.
+    /// Records an `expect` line for each stage of the goal that now holds.
     pub(super) fn look(&mut self, goal: &SearchGoal) {
         while let Some(next) = goal.course().get(self.reached)
             && next.hold(&self.cluster)
@@ -168,7 +168,7 @@ impl ScheduleStage {
         }
     }
 
-    /// Whether there is nothing left to look for.
+    /// Returns whether every stage of the goal has been reached.
     pub(super) fn is_reached(&self, goal: &SearchGoal) -> bool {
         if goal.is_any_fall() {
             return self.violation().is_some();
@@ -176,8 +176,8 @@ impl ScheduleStage {
         self.reached == goal.course().len()
     }
 
-    /// Makes this happen; tells whether it could. If not, nothing has changed, except that a client
-    /// may have waited.
+    /// Applies an event and returns whether it was possible. If it was not, nothing has changed,
+    /// except that a client may have waited.
     pub(super) fn perform(&mut self, happening: &Happening) -> bool {
         let is_done = self.begin(happening);
         self.finish_writes();
@@ -191,7 +191,7 @@ impl ScheduleStage {
         }
     }
 
-    /// Tells whether that is news.
+    /// Sets the stalled disks and returns whether the set changed.
     fn set_stalled(&mut self, stalled: ServerSet) -> bool {
         std::mem::replace(&mut self.stalled, stalled) != stalled
     }
@@ -235,7 +235,8 @@ impl ScheduleStage {
         }
     }
 
-    /// The election timer runs out by itself, unless the server has heard a leader too lately for that.
+    /// Lets the election timer fire without forcing the election. Fails if the server has heard
+    /// from a leader too recently.
     fn let_timer_run_out(&mut self, id: ServerId) -> bool {
         let server = self.cluster.node(id).and_then(Node::up);
         let is_free = server.is_some_and(|it| it.owes_lease_until(self.cluster.now()).is_none());
@@ -258,7 +259,8 @@ impl ScheduleStage {
         self.lines.extend((!events.is_empty()).then_some(Line { command, events }));
     }
 
-    /// Time passes while everybody sleeps: no note arrives, however fast it is, and no write ends.
+    /// Advances the clock with all servers paused, so that no message arrives and no write
+    /// completes.
     fn sleep_until(&mut self, until: Micros) {
         let servers = self.cluster.servers();
         let asleep: ServerSet =
@@ -273,10 +275,10 @@ impl ScheduleStage {
         self.has_slept = true;
     }
 
-    /// Time passes; election timers that would run out meanwhile are put off.
+    /// Advances the clock, postponing election timers that would fire in the meantime.
     fn wait(&mut self, span: Micros) -> bool {
         let until = self.cluster.now().saturating_add(span);
-        // Clients that ask again don't sleep, and would fill the logs of servers that are awake.
+        // Retrying clients cannot be paused and would fill the logs of running servers.
         let is_asked = self.has_sessions() && self.cluster.clients().waiting() > 0;
         if until > MAX_TIME_US || (is_asked && span > MAX_AWAKE_US) {
             return false;
@@ -303,7 +305,7 @@ impl ScheduleStage {
         self.does_as(script::Instruction::apply(act.clone()), &act)
     }
 
-    /// Does something that a script has its own words for.
+    /// Applies `command` and records it as `instruction`. Returns whether the cluster accepted it.
     fn does_as(&mut self, say: script::Instruction, command: &Command) -> bool {
         let mut events = Vec::new();
         let done = self.cluster.apply(command, &mut events).is_ok();
@@ -313,7 +315,7 @@ impl ScheduleStage {
         done
     }
 
-    /// The oldest note that says this.
+    /// Applies `act` to the oldest matching message.
     fn with_note(&mut self, from: ServerId, to: ServerId, message: &Message, act: NoteAct) -> bool {
         let says_it = |envelope: &&Rc<Envelope>| {
             (envelope.from, envelope.to) == (from, to) && envelope.message == *message
@@ -328,7 +330,8 @@ impl ScheduleStage {
         self.does_as(script::Instruction::Notes(act, self.selector(id, filter)), &act.to(id))
     }
 
-    /// How a script names this note: as the oldest or newest of its kind, if it is.
+    /// Returns a selector for this message: oldest or newest of its kind if possible, otherwise its
+    /// number.
     fn selector(&self, id: EnvelopeId, filter: NoteFilter) -> Selector {
         let mut alike =
             self.cluster.network().envelopes().iter().filter(|envelope| filter.fits(envelope));
@@ -355,8 +358,8 @@ impl ScheduleStage {
         self.leads(leader) && self.does(Command::Request(Some(leader), value))
     }
 
-    /// The client waits, and asks again whoever comes next, until it asks this leader. If somebody
-    /// else takes the command before, it doesn't come to that.
+    /// Lets the client retry one server after another until it reaches this leader. Fails if
+    /// another server accepts the command first.
     fn repeat(&mut self, leader: ServerId) -> bool {
         if !self.leads(leader) || self.cluster.clients().waiting() == 0 {
             return false;
@@ -385,7 +388,7 @@ impl ScheduleStage {
     }
 }
 
-/// The server that appended an entry in this event, if any.
+/// Returns the server that appended an entry in this event, if any.
 fn who_appends(event: &Event) -> Option<ServerId> {
     match &event.kind {
         EventKind::Server(ServerEvent::Acted(server, acted))

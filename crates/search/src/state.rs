@@ -1,4 +1,4 @@
-//! One point of a schedule: the servers, the notes between them, and what the checker has seen.
+//! A search state: the servers, the in-flight messages and the safety checker's history.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -10,31 +10,31 @@ use raft::{Input, MAX_SERVERS, Message, Micros, Server, ServerId, ServerSet};
 use super::fingerprint::{self, Names};
 use super::stage::ScheduleStage;
 
-/// A server's place, with what the fingerprint needs of it.
+/// A server's state, with the digests that the fingerprint needs.
 #[derive(Debug)]
 pub(super) struct ServerState {
-    /// No other place has it.
+    /// A unique ID, used as a cache key.
     pub(super) id: u32,
     /// The goal's conditions that hold for this server, one bit per condition.
     pub(super) is_so: u32,
     pub(super) node: Node,
-    /// A digest of all that bears no server's name.
+    /// A digest of the data that names no server.
     pub(super) local: u64,
-    /// By server: what this one has written down and in its head about it.
+    /// For each server, a digest of what this server records about it.
     pub(super) about: Names,
 }
 
-/// A note under way.
+/// An in-flight message, with the digests that the fingerprint needs.
 #[derive(Debug)]
 pub(super) struct DigestedEnvelope {
     pub(super) from: ServerId,
     pub(super) to: ServerId,
     pub(super) message: Message,
-    /// A digest of all in the message that bears no server's name.
+    /// A digest of the fields that name no server.
     pub(super) content: u64,
-    /// By server: what the message says about it; none if it names nobody.
+    /// For each server, a digest of what the message says about it. `None` if it names no server.
     pub(super) about: Option<Box<Names>>,
-    /// A digest of what it is to its receiver, names included.
+    /// A digest of the message as an input to its receiver, including names.
     pub(super) input: u64,
 }
 
@@ -49,12 +49,12 @@ impl DigestedEnvelope {
         Arc::new(Self::new(note.from, note.to, note.message.clone()))
     }
 
-    /// Whether it stands for this note.
+    /// Returns whether this is the same message as the simulator's `envelope`.
     pub(super) fn is(&self, note: &Envelope) -> bool {
         (self.from, self.to) == (note.from, note.to) && self.message == note.message
     }
 
-    /// Whether nobody can tell the two apart.
+    /// Returns whether the two have the same sender, receiver and content.
     pub(super) fn equals(&self, other: &Self) -> bool {
         (self.from, self.to, self.content) == (other.from, other.to, other.content)
             && self.message == other.message
@@ -64,16 +64,16 @@ impl DigestedEnvelope {
 /// The safety checker's history, with the digests that the fingerprint needs.
 #[derive(Debug)]
 pub(super) struct CheckerHistory {
-    /// No other history has it.
+    /// A unique ID, used as a cache key.
     pub(super) id: u32,
     pub(super) safety: Safety,
-    /// A digest of all that bears no server's name.
+    /// A digest of the data that names no server.
     pub(super) local: u64,
-    /// By server: what has been seen of it.
+    /// For each server, a digest of what the checker has recorded about it.
     pub(super) about: Names,
 }
 
-/// How much of the bounds is used up, and how far the schedule has come.
+/// The amount of each bound that a schedule has used, and its progress toward the goal.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Used {
     pub(super) requests: u8,
@@ -89,25 +89,27 @@ pub(super) struct Used {
     pub(super) waits: u8,
     pub(super) reads: u8,
     pub(super) stalls: u8,
-    /// The index of the value that was requested last, if the request may be repeated.
+    /// The index of the most recently requested value, if the request may be retried.
     pub(super) value: u8,
-    /// How much of the goal has held, one after the other.
+    /// The number of goal stages reached.
     pub(super) reached: u16,
 }
 
-/// One point of a schedule.
+/// One state in a schedule.
 #[derive(Clone, Debug)]
 pub(super) struct SearchState {
     pub(super) servers: ArrayVec<Arc<ServerState>, MAX_SERVERS>,
-    /// The oldest first. To the fingerprint they are a multiset.
+    /// The in-flight messages, oldest first. The fingerprint treats them as a multiset.
     pub(super) envelopes: Vec<Arc<DigestedEnvelope>>,
     pub(super) history: Arc<CheckerHistory>,
     pub(super) used: Used,
-    /// The time. It stands still unless something is waited for.
+    /// The virtual time. It advances only when an action waits.
     pub(super) now: Micros,
-    /// The whole cluster, where servers alone don't tell enough. The rest follows it after each act.
+    /// The full simulation, if the goal or the model needs more than the servers. The other fields
+    /// are updated from it after each action.
     pub(super) table: Option<Rc<ScheduleStage>>,
-    /// A digest of what else on that table matters to the goal: notes, and what was read.
+    /// A digest of the rest of the simulation that matters to the goal: messages and the last read
+    /// result.
     pub(super) on_table: u64,
 }
 
@@ -116,7 +118,7 @@ impl SearchState {
         &self.servers[server.slot()]
     }
 
-    /// The server, if it is up.
+    /// Returns the server if it is up.
     pub(super) fn up(&self, server: ServerId) -> Option<&Server> {
         match &self.table {
             Some(table) => table.cluster().node(server)?.up(),
@@ -128,7 +130,8 @@ impl SearchState {
         self.servers.iter().filter_map(|server_state| server_state.node.up())
     }
 
-    /// Until when this server neither votes nor stands, as a leader may go by its word.
+    /// Returns the time until which this server may neither vote nor start an election, because a
+    /// leader's lease may depend on it.
     pub(super) fn bound_until(&self, server: ServerId) -> Option<Micros> {
         self.up(server)?.owes_lease_until(self.now)
     }
@@ -141,7 +144,7 @@ impl SearchState {
         self.all_up().filter(|server| server.is_leader())
     }
 
-    /// About how much memory a state takes, in bytes, besides what is shared with others.
+    /// Returns the approximate size of this state in bytes, excluding shared data.
     pub(super) fn bytes(&self) -> usize {
         size_of::<Self>()
             + self.envelopes.len() * size_of::<Arc<DigestedEnvelope>>()
@@ -153,9 +156,9 @@ impl SearchState {
     }
 }
 
-/// About how much a whole table takes besides its servers, in bytes.
+/// The approximate size of a full simulation in bytes, excluding its servers.
 const TABLE_BYTES: usize = 4_096;
 
-/// About how much of a state is its own and lies elsewhere, in bytes: now and then a place or a
-/// history that is not remembered any more.
+/// The average heap memory that a state owns, in bytes: an occasional server state or history that
+/// the cache has evicted.
 const STATE_HEAP_BYTES: usize = 320;

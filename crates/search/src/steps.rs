@@ -1,6 +1,6 @@
-//! How states are made of each other: servers take steps, and the properties are held against them.
+//! Steps servers and checks the safety properties, with memoization.
 //!
-//! States share as much as they can: a step makes anew only the parts that it changes.
+//! States share as much data as possible: a step allocates only the parts that it changes.
 
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -20,8 +20,8 @@ use super::stage::ScheduleStage;
 use super::state::{CheckerHistory, DigestedEnvelope, SearchState, ServerState, Used};
 use super::watch::Watch;
 
-/// How much memory is taken by what is remembered of steps, in bytes and about. When there is
-/// more, it is forgotten; the search goes on more slowly for a while.
+/// The approximate size limit of the cache, in bytes. When it is exceeded the cache is cleared,
+/// which slows the search for a while.
 const MAX_REMEMBERED_BYTES: usize = 64 << 20;
 
 /// The result of a server's step.
@@ -29,7 +29,7 @@ const MAX_REMEMBERED_BYTES: usize = 64 << 20;
 struct Stepped {
     server_state: Arc<ServerState>,
     sent: Box<[Arc<DigestedEnvelope>]>,
-    /// The events of the step; empty if it doesn't concern the checker.
+    /// The events of the step. Empty if they cannot affect the safety checker.
     step_events: Box<[raft::StepEvent]>,
     id: u32,
 }
@@ -37,39 +37,39 @@ struct Stepped {
 /// The checker's result for a step: its new history, and the violation, if any.
 type Seen = (Arc<CheckerHistory>, Option<Violation>);
 
-/// The context in which steps are taken, and a cache of their results. Equal servers that take
-/// equal steps stay equal: most steps of a search have been taken before, in another state.
+/// The configuration of a search, and a cache of step results. Servers are deterministic, and most
+/// steps have already been computed in some other state.
 #[derive(Debug)]
 pub(super) struct StepCache {
     pub(super) model: Model,
     /// The goal's conditions, unless the goal is just any violation.
     pub(super) watch: Option<Watch>,
-    /// How the servers are set up.
+    /// The cluster settings.
     pub(super) settings: Settings,
-    /// The latest term that somebody may stand in.
+    /// The highest term in which an election may start.
     pub(super) last_term: Term,
-    /// The first letter that clients ask for.
+    /// The value of the first client request.
     pub(super) first_letter: u8,
-    /// Whether the notes that lay on the table at first can still arrive.
+    /// Whether the messages that were in flight in the initial state can still be delivered.
     pub(super) has_old_notes: bool,
-    /// Whether each state has a whole table.
+    /// Whether each state holds a full simulation.
     has_tables: bool,
-    /// The parts of a server's in-memory state that make a difference.
+    /// The optional parts of a server's state that the fingerprint includes.
     minds: Minds,
-    /// Whether only logs make a difference. Where no rule is broken no property falls, so that nobody
-    /// need look at what has happened; and an election that is won by few is as good as any.
+    /// Whether only the logs matter. All rules are then enabled, so the safety checker can be
+    /// skipped, and an election won by a minimal quorum is as good as any other.
     pub(super) only_logs_matter: bool,
     pub(super) sought_logs: SoughtLogs,
-    /// The messages sent in the act that is being carried out.
+    /// The messages sent by the current action.
     pub(super) sent: Vec<Arc<DigestedEnvelope>>,
     step_events: Vec<raft::StepEvent>,
-    /// By what the fingerprint has of them: places that nothing tells apart are one.
+    /// Interned server states, by digest.
     servers: Memory<u64, Arc<ServerState>>,
-    /// By the fingerprint of what the checker has seen.
+    /// Interned checker histories, by digest.
     histories: Memory<u64, Arc<CheckerHistory>>,
-    /// By place, time and input.
+    /// Step results, by server state, time and input.
     steps: Memory<(u32, Micros, u64), Arc<Stepped>>,
-    /// By history and step.
+    /// Checker results, by history and step.
     views: Memory<(u32, u32), Seen>,
     next_id: u32,
     remembered_bytes: usize,
@@ -78,7 +78,7 @@ pub(super) struct StepCache {
 type Memory<K, V> = HashMap<K, V, FixedState>;
 
 impl StepCache {
-    /// For the search for this goal. The model must be valid.
+    /// Creates the cache for a search for `goal`. The model must be valid.
     pub(super) fn new(model: Model, goal: &SearchGoal) -> Self {
         Self {
             model,
@@ -109,7 +109,8 @@ impl StepCache {
         }
     }
 
-    /// For the search for any fall that can come of this table. The model must be made for it.
+    /// Creates the cache for a search from an existing cluster. The model must come from
+    /// [`Model::from_table`].
     pub(super) fn from_table(model: Model, cluster: &Cluster) -> Self {
         let sheets = || cluster.nodes().iter().map(Node::persistent);
         let latest = sheets().map(|sheet| sheet.current_term).max().unwrap_or(0);
@@ -135,17 +136,17 @@ impl StepCache {
         }
     }
 
-    /// About how much memory is taken by what is remembered, in bytes.
+    /// Returns the approximate size of the cache in bytes.
     pub(super) fn bytes(&self) -> usize {
         self.remembered_bytes
     }
 
-    /// Whether what is looked for can still come of this state, as far as one can tell.
+    /// Returns false if the goal is known to be unreachable from this state.
     pub(super) fn is_within_reach(&self, state: &SearchState) -> bool {
         !self.only_logs_matter || self.sought_logs.are_within_reach(state, &self.model)
     }
 
-    /// How much time must pass before what is to hold next can; `None` if it is too late.
+    /// Returns how much time must pass before the next stage can hold, or `None` if it is too late.
     pub(super) fn time_to_goal(&self, state: &SearchState) -> Option<Micros> {
         self.watch.as_ref().map_or(Some(0), |watch| watch.time_to_next(state))
     }
@@ -202,8 +203,8 @@ impl StepCache {
         history
     }
 
-    /// The result of a step of the server in this state; `None` if it is not up.
-    /// The digest of the input stands for it.
+    /// Returns the result of stepping this server, or `None` if it is not up. `digest` identifies
+    /// the input in the cache.
     fn step(
         &mut self,
         from: &ServerState,
@@ -260,18 +261,18 @@ impl StepCache {
     }
 }
 
-/// About how much an entry of a map takes besides its value, in bytes.
+/// The approximate overhead of a map entry, in bytes.
 const MAP_ENTRY_BYTES: usize = 48;
 
-/// About how much of a history is its own, and lies elsewhere, in bytes.
+/// The approximate heap memory that a checker history owns, in bytes.
 const HISTORY_HEAP_BYTES: usize = 768;
 
 impl SearchState {
-    /// Fresh servers, as those of a new cluster.
+    /// Returns the initial state of a new cluster.
     pub(super) fn start(cache: &mut StepCache) -> Self {
         let members = ServerSet::first(cache.model.servers);
         let mut start = |id: ServerId| {
-            // Timers run out when the search says so: whatever is drawn makes no difference.
+            // The search decides when timers fire, so the seed is irrelevant.
             let random = Pcg32::new(0, id.number() as u64);
             let (config, persistent) = (cache.settings.config_of(id), Persistent::default());
             let server = Server::start(id, members, config, persistent, random, 0);
@@ -295,10 +296,10 @@ impl SearchState {
         fresh
     }
 
-    /// The state of this cluster: its nodes, its messages in flight, and its checker's history.
+    /// Returns the state of this cluster: its nodes, in-flight messages and checker history.
     pub(super) fn of_table(cluster: &Cluster, cache: &mut StepCache) -> Self {
         let place = |node: &Node| {
-            // On the stage every write is finished at once.
+            // The replay completes every write at once.
             let mut node = node.clone();
             node.up_mut().into_iter().for_each(|server| server.set_written(Written::EVERYTHING));
             cache.server_state(&node)
@@ -315,7 +316,8 @@ impl SearchState {
         }
     }
 
-    /// Takes in what has become of the whole table, whose notes have these uses for the goal.
+    /// Updates this state from its simulation. `uses` identifies the in-flight messages that the
+    /// goal needs.
     pub(super) fn follow_table(&mut self, cache: &mut StepCache, uses: &[u64]) {
         let Some(table) = &self.table else { return };
         let cluster = table.cluster();
@@ -332,8 +334,8 @@ impl SearchState {
         self.on_table = hash_of(&(uses, cluster.clients().last_read()));
     }
 
-    /// Lets a server take a step, and holds the properties against what it did, as the cluster
-    /// does. What it sends comes to [`StepCache::sent`].
+    /// Steps a server and checks the safety properties, as the simulator does. Outgoing messages
+    /// are added to [`StepCache::sent`].
     pub(super) fn step(
         &mut self,
         cache: &mut StepCache,
@@ -363,7 +365,7 @@ impl SearchState {
         violation.map_or(Ok(()), Err)
     }
 
-    /// Hands a note over.
+    /// Delivers a message.
     pub(super) fn receive(
         &mut self,
         cache: &mut StepCache,
@@ -373,14 +375,14 @@ impl SearchState {
         self.step_with(cache, envelope.to, input, envelope.input)
     }
 
-    /// A server is another one than before, by no step of its own. The checks follow what it has
-    /// lost of its log.
+    /// Replaces a server after a crash, restart or wipe, and informs the checker of any lost
+    /// entries.
     pub(super) fn put(&mut self, cache: &mut StepCache, node: Node) {
         let slot = node.id().slot();
         let log = &node.persistent().log;
         if *log != self.servers[slot].node.persistent().log {
             let mut safety = self.history.safety.clone();
-            // What is left of a log matches as it did before.
+            // A prefix of a log cannot violate Log Matching if the whole log did not.
             let _ = safety.follow_lost_log(node.id(), log);
             self.history = cache.history(safety);
             self.doubt(cache, node.id());
@@ -388,7 +390,7 @@ impl SearchState {
         self.servers[slot] = cache.server_state(&node);
     }
 
-    /// As in the cluster, leaders believe a server that has lost its log.
+    /// Makes leaders accept that this server's log may have shrunk, as the simulator does.
     fn doubt(&mut self, cache: &mut StepCache, id: ServerId) {
         let leaders: Vec<Node> = self.leaders().map(|leader| Node::Up(leader.clone())).collect();
         for mut leader in leaders {

@@ -1,4 +1,4 @@
-//! Telling what was searched and what came of it, in sentences, and a schedule as a script.
+//! Formats models and outcomes as English text, and schedules as scripts.
 
 use std::fmt::{self, Write};
 
@@ -11,11 +11,11 @@ use super::goal::SearchGoal;
 use super::model::{Grain, LeaseClocks, Model};
 use super::stage::{Line, ScheduleStage};
 
-/// The column at which comments begin.
+/// The column at which script comments start.
 const COMMENT_AT: usize = 36;
 
 impl ScheduleStage {
-    /// The script of what was played, with comments that say what came of each line.
+    /// Returns the recorded script, with comments that describe the effect of each line.
     pub(super) fn script(&self, model: &Model, goal: &SearchGoal) -> String {
         let what = self.violation().map_or_else(|| goal.to_string(), |it| it.to_string());
         let found = [format!("# Found by the search: {model}."), format!("# {what}.")];
@@ -34,7 +34,7 @@ fn line(Line { command, events }: &Line) -> String {
     }
 }
 
-/// Describes an event in a few words, if it is of interest to a reader of the script.
+/// Describes an event briefly, or returns `None` if it is not worth a comment.
 fn tell(event: &Event) -> Option<String> {
     let (server, acted) = match &event.kind {
         EventKind::Server(ServerEvent::Acted(server, acted)) => (server, acted),
@@ -43,7 +43,7 @@ fn tell(event: &Event) -> Option<String> {
     };
     let text = match &acted.effect {
         Effect::BecameCandidate { term } => format!("{server} stands in term {term}"),
-        // Whoever stands has gone on to its term and votes for itself.
+        // The new term and the vote for itself are implied by becoming a candidate.
         _ if acted.rule == Rule::ElectionTimeout => return None,
         Effect::Voted { candidate } => format!("{server} votes for {candidate}"),
         Effect::BecameLeader { term, .. } => format!("{server} leads term {term}"),
@@ -64,7 +64,7 @@ fn tell(event: &Event) -> Option<String> {
 }
 
 impl fmt::Display for Model {
-    /// `3 servers with vote-once broken, in acts, at most 3 terms, 2 requests`.
+    /// Formats the model as in `3 servers with vote-once disabled, in actions, at most 3 terms`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} servers with ", self.servers)?;
         for (nth, rule) in self.broken.iter().enumerate() {
@@ -125,7 +125,6 @@ impl fmt::Display for SearchProgress {
 }
 
 impl Outcome {
-    /// Describes this outcome of searching this model for this goal, in sentences.
     #[must_use]
     pub fn tell(&self, model: &Model, goal: &SearchGoal) -> String {
         if !goal.is_any_fall() {
@@ -133,7 +132,6 @@ impl Outcome {
         }
         let steps = steps_of(model);
         let mut text = String::new();
-        // Writing to a string doesn't fail.
         let _ = match self {
             Self::Found(found) => write!(
                 text,
@@ -162,7 +160,6 @@ impl Outcome {
         text
     }
 
-    /// Like [`Self::tell`], for a goal that consists of conditions.
     fn tell_of(&self, model: &Model, goal: &SearchGoal) -> String {
         let steps = steps_of(model);
         let notes = goal.most_notes().map(|most| format!(" At most {most} notes are laid out."));

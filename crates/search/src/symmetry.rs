@@ -1,16 +1,17 @@
-//! States that are equal up to the names of the servers have one fingerprint.
+//! Symmetry reduction: states that differ only in server names get the same fingerprint.
 
 use raft::MAX_SERVERS;
 
 use super::fingerprint::{Names, hash_of, mix};
 use super::state::{SearchState, ServerState};
 
-/// With more servers than this tied, not all orders are tried; some equal states count as two.
+/// The maximum number of orders to try for tied servers. Beyond it, symmetric states may be counted
+/// separately.
 const MAX_ORDERS: usize = 120;
 
 impl SearchState {
-    /// Equal for states that are equal up to the names of the servers, and for others only by
-    /// accident.
+    /// Returns a digest that is equal for states that differ only in server names, and otherwise
+    /// only by collision.
     pub(super) fn fingerprint(&self) -> u64 {
         let count = self.servers.len();
         let colors = self.colors();
@@ -24,14 +25,14 @@ impl SearchState {
         self.smallest_digest(order, 0, &colors, common)
     }
 
-    /// A digest of each server that does not depend on the servers' names.
+    /// Returns a digest of each server that does not depend on server names.
     fn colors(&self) -> Names {
         let mut colors = [0; MAX_SERVERS];
         for (slot, server_state) in self.servers.iter().enumerate() {
             colors[slot] =
                 mix(mix(server_state.local, self.history.about[slot]), server_state.about[slot]);
         }
-        // What the others are to it, twice: who knows whom that knows whom.
+        // Two rounds of color refinement take neighbors and their neighbors into account.
         for _ in 0..2 {
             colors = self.refined(&colors);
         }
@@ -57,7 +58,7 @@ impl SearchState {
         refined
     }
 
-    /// The smallest digest of all orders that keep the colors ascending.
+    /// Returns the smallest digest over all orders that keep the colors ascending.
     fn smallest_digest(
         &self,
         order: &mut [usize],
@@ -80,7 +81,7 @@ impl SearchState {
         smallest
     }
 
-    /// The digest of everything, with the servers in this order instead of their names.
+    /// Returns the digest of the whole state, with each server named by its position in `order`.
     fn digest_in(&self, order: &[usize], common: u64) -> u64 {
         let mut digest = common;
         let mut names = [0; MAX_SERVERS];
@@ -105,7 +106,7 @@ impl SearchState {
     }
 }
 
-/// How many orders there are that keep the colors ascending.
+/// Returns the number of orders that keep the colors ascending.
 fn orders(order: &[usize], colors: &Names) -> usize {
     let factorial = |count: usize| (1..=count).product::<usize>();
     order

@@ -1,5 +1,5 @@
-//! Tests that the search's reductions are sound: it is compared with a slow account of states, and
-//! with a search that leaves out less.
+//! Checks that the reductions are sound, by comparing with a slow textual description of each state
+//! and with searches that have a reduction disabled.
 
 use cluster::Node;
 use proptest::collection::vec;
@@ -17,14 +17,14 @@ use super::scene::ActResult;
 use super::state::{DigestedEnvelope, SearchState};
 use super::steps::StepCache;
 
-/// New names for servers, by slot.
+/// A permutation of server names, indexed by slot.
 type Renaming = [ServerId; MAX_SERVERS];
 
 fn at_slot(slot: usize) -> ServerId {
     ServerId::new(slot + 1).expect("a slot is that of a server")
 }
 
-/// All ways to rename this many servers.
+/// Returns all permutations of `count` servers.
 fn renamings(count: usize) -> Vec<Renaming> {
     let mut all = Vec::new();
     let mut slots: Vec<usize> = (0..count).collect();
@@ -75,7 +75,7 @@ fn renamed_message(message: &Message, to: &Renaming) -> Message {
     message
 }
 
-/// All that matters about a state, as text, with servers renamed.
+/// Describes everything that matters about a state, with the servers renamed.
 fn account(state: &SearchState, model: &Model, to: &Renaming) -> String {
     let mut nodes: Vec<String> = state
         .servers
@@ -144,13 +144,13 @@ fn account_of_node(node: &Node, model: &Model, to: &Renaming) -> String {
     }
 }
 
-/// A text that is equal for states that are equal up to names, and for no others.
+/// Returns a description that is equal exactly for states that differ only in server names.
 fn canonical_account(state: &SearchState, model: &Model) -> String {
     let accounts = renamings(model.servers).into_iter().map(|to| account(state, model, &to));
     accounts.min().expect("there is a way to rename")
 }
 
-/// This act where servers have other names.
+/// Returns the corresponding action in the renamed state `other`.
 fn renamed_act(
     act: SearchAct,
     state: &SearchState,
@@ -196,7 +196,7 @@ fn renamed_act(
     }
 }
 
-/// Models that have everything between them.
+/// Generates models that together cover every action that needs no full simulation.
 fn models() -> impl Strategy<Value = Model> {
     let bounds = Bounds {
         terms: 4,
@@ -229,7 +229,7 @@ fn models() -> impl Strategy<Value = Model> {
     )
 }
 
-/// Goes a random way through a model, with all states on it.
+/// Returns the states on a random walk through a model.
 fn walk(model: Model, choices: &[usize]) -> Vec<SearchState> {
     let mut cache = StepCache::new(model, &SearchGoal::default());
     let mut states = vec![SearchState::start(&mut cache)];
@@ -243,7 +243,7 @@ fn walk(model: Model, choices: &[usize]) -> Vec<SearchState> {
     states
 }
 
-/// The state after one of the acts that are possible; none if there is none, or a property falls.
+/// Executes one enabled action. Returns `None` if there is none or a property is violated.
 fn go_on(
     now: &SearchState,
     cache: &mut StepCache,
@@ -290,8 +290,8 @@ proptest! {
             let Some((act, next)) = go_on(&state, &mut cache, choice) else {
                 break;
             };
-            // Who is asked for other members, of leaders of one term, does depend on names; there
-            // is but one such leader unless a rule is broken.
+            // If one term had two leaders, their names would decide which one receives a membership
+            // change. That requires a disabled rule.
             let same = renamed_act(act, &state, &other, to);
             prop_assert_eq!(same.carry_out(&mut other, &mut cache, None), ActResult::Continues);
             state = next;
@@ -326,7 +326,6 @@ fn searched_through(search: Search) -> SearchProgress {
     }
 }
 
-/// The orders that are left out lead to no other states.
 #[test]
 fn leaving_out_orders_leaves_out_no_states() {
     let small = Bounds { terms: 2, requests: 1, crashes: 1, ..Bounds::default() };
@@ -344,7 +343,6 @@ fn leaving_out_orders_leaves_out_no_states() {
     }
 }
 
-/// Nor does a goal come later for it.
 #[test]
 fn leaving_out_orders_leaves_out_no_way_to_a_goal() {
     for text in [
@@ -364,7 +362,6 @@ fn leaving_out_orders_leaves_out_no_way_to_a_goal() {
     }
 }
 
-/// Nor does it come later where only logs matter, and much is left out.
 #[test]
 fn what_makes_no_difference_to_logs_is_left_out_with_right() {
     let logs = ["empty", "1", "2", "1 1", "1 2", "2 2"];
@@ -379,16 +376,16 @@ fn what_makes_no_difference_to_logs_is_left_out_with_right() {
     ];
     tables.for_each(|text| assert_found_as_soon(&text, 0));
     courses.into_iter().for_each(|text| assert_found_as_soon(text, 0));
-    // Who led the first term leads the second, and nobody else has stood.
+    // The same server leads terms 1 and 2, and no other server starts an election.
     assert_found_as_soon("S1 terms 1 2 and S2 terms empty and S3 terms empty", 1);
 }
 
-/// With what is left out where only logs matter, a shortest schedule is as long as without it.
+/// Asserts that the reductions for log goals do not lengthen the shortest schedule.
 fn assert_found_as_soon(text: &str, crashes: u8) {
     let goal = SearchGoal::read(text, DEFAULT_SERVERS).expect("this can be searched");
     let mut model = Model::for_goal(&goal, BrokenRules::default(), DEFAULT_SERVERS);
     model.bounds.crashes = crashes;
-    // Each further term makes ten times as many states.
+    // Each additional term multiplies the number of states by ten.
     model.bounds.terms = if goal.course().len() == 1 { 3 } else { 4 };
     let search = || Search::until(goal.clone(), model).expect("the model is sound");
     let [some, all] = [search(), search().with_all_elections()].map(|mut search| {
@@ -400,7 +397,8 @@ fn assert_found_as_soon(text: &str, crashes: u8) {
     assert_eq!(some, all, "{text}");
 }
 
-/// Among five servers the fault of 2015 takes two million states to find. The way there is in the model.
+/// With five servers, finding the single-server change bug of 2015 takes two million states. This
+/// test only checks that the model contains the schedule.
 #[test]
 fn the_bounds_for_five_servers_have_room_for_two_changes_that_do_not_know_of_each_other() {
     let model = Model::for_rules([BreakableRule::CommitBeforeChange].into_iter().collect(), 5);
@@ -420,7 +418,6 @@ fn the_bounds_for_five_servers_have_room_for_two_changes_that_do_not_know_of_eac
     assert_eq!(came, ActResult::Reached);
 }
 
-/// A state counts once, not once for each renaming.
 #[test]
 fn equal_servers_are_searched_once() {
     let model = Model::for_rules(BrokenRules::default(), 5);
@@ -428,6 +425,6 @@ fn equal_servers_are_searched_once() {
     while search.progress().depth < 1 {
         search.advance(1);
     }
-    // One server crashes, or one is elected by two, three or four others.
+    // Either one server crashes, or one is elected by two, three or four others.
     assert_eq!(search.progress().states, 1 + 1 + 3);
 }

@@ -1,4 +1,4 @@
-//! Whether a state is one that is looked for.
+//! Checks search states against the goal.
 
 use std::rc::Rc;
 
@@ -14,33 +14,33 @@ use super::model::Model;
 use super::stage::ScheduleStage;
 use super::state::SearchState;
 
-/// The conditions of a goal, ready to be held against states.
+/// The conditions of a goal, prepared for fast evaluation.
 ///
-/// A condition on one server is evaluated once for each state that the server is ever in, and kept
-/// as a bit of that state; only conditions on the whole cluster have to look at all servers.
+/// A condition on one server is evaluated once per distinct state of that server and cached as a
+/// bit. Only cluster-wide conditions have to examine every server.
 #[derive(Debug)]
 pub(super) struct Watch {
     course: Vec<Watched>,
-    /// The conditions on single servers, by bit.
+    /// The conditions on single servers, indexed by bit.
     of_one: Vec<(ServerId, Conditions)>,
-    /// Servers that the goal names.
+    /// The servers that the goal names.
     named: ServerSet,
-    /// By server: the first of which the goal says the same, if it names it. Only those can stand for each
-    /// other.
+    /// For each named server, the first server that the goal treats identically. Only such servers
+    /// are interchangeable.
     alike: [Option<ServerId>; MAX_SERVERS],
     values: Vec<(Value, Option<Term>)>,
     settings: Settings,
     fresh: Vec<Node>,
 }
 
-/// The conditions that are to hold at the same time.
+/// One stage of the goal: conditions that must hold at the same time.
 #[derive(Debug)]
 struct Watched {
-    /// By server: the bits that it must have.
+    /// For each server, the bits that must be set.
     bits: [u32; MAX_SERVERS],
-    /// The conditions on all servers together.
+    /// The cluster-wide conditions.
     of_all: Conditions,
-    /// All of it, for a whole table.
+    /// All conditions of the stage, for evaluation on a full simulation.
     whole: Conditions,
 }
 
@@ -86,12 +86,12 @@ impl Watch {
         watched
     }
 
-    /// A number that servers have in common who can stand for each other.
+    /// Returns a number that is equal for interchangeable servers.
     pub(super) fn kind(&self, server: ServerId) -> u64 {
         self.alike[server.slot()].map_or(0, |first| first.number() as u64)
     }
 
-    /// Which of the things that are said of this server are so.
+    /// Returns the bits of the single-server conditions that hold for this node.
     pub(super) fn bits(&self, node: &Node) -> u32 {
         if !self.named.contains(node.id()) {
             return 0;
@@ -105,7 +105,7 @@ impl Watch {
         self.of_one.iter().rev().fold(0, |bits, said| bits << 1 | u32::from(is_so(said)))
     }
 
-    /// Marks what has come to hold; tells whether all of it has.
+    /// Advances past the stages that now hold. Returns whether the whole goal has been reached.
     pub(super) fn look(&self, state: &mut SearchState, fallen: Option<Violation>) -> bool {
         while let Some(next) = self.course.get(usize::from(state.used.reached)) {
             if !self.holds(next, state, fallen) {
@@ -131,8 +131,8 @@ impl Watch {
         self.values[usize::from(nth)].0
     }
 
-    /// The indexes of the values that clients may request in this term. Values that the goal can't
-    /// tell apart count as one.
+    /// Returns the indexes of the values that clients may request in this term. Values that the
+    /// goal cannot distinguish count as one.
     pub(super) fn values_in(&self, term: Term) -> impl Iterator<Item = u8> {
         let fits = move |said: &Option<Term>| said.is_none_or(|said| said == term);
         let numbered = (0..=u8::MAX).zip(&self.values);
@@ -140,15 +140,18 @@ impl Watch {
     }
 }
 
-/// Where states have whole tables.
+/// Methods for states that hold a full simulation.
 impl Watch {
-    /// How much of the goal holds on this table, one after the other.
+    /// Returns the number of leading stages that hold in this cluster.
     pub(super) fn held_by(&self, table: &Cluster) -> u16 {
         self.course.iter().take_while(|next| next.whole.hold(table)).count() as u16
     }
 
-    /// Counts what has come to hold or can be arranged, and arranges it; tells whether that is all. Notes that an
-    /// act may still need are lost only for the last step of the goal.
+    /// Advances past the stages that hold or can be arranged, and applies those arrangements.
+    /// Returns whether the whole goal has been reached.
+    ///
+    /// In the middle of an action, messages are dropped only for the last stage, since the action
+    /// may still need them.
     pub(super) fn look_at_table(
         &self,
         table: &mut Rc<ScheduleStage>,
@@ -170,7 +173,7 @@ impl Watch {
             if !whole.hold(arranged.cluster()) {
                 return false;
             }
-            // Who is awake can do all that a sleeper can.
+            // Resume the paused servers: a running server can do everything that a paused one can.
             let woken = whole.0.iter().filter_map(sleeper).map(Happening::Resume);
             happened.extend(happenings.into_iter().chain(woken.filter(|it| arranged.perform(it))));
             *table = Rc::new(arranged);
@@ -179,13 +182,13 @@ impl Watch {
         true
     }
 
-    /// How much time must pass before what is to hold next can; `None` if it is too late.
+    /// Returns how much time must pass before the next stage can hold, or `None` if it is too late.
     pub(super) fn time_to_next(&self, state: &SearchState) -> Option<Micros> {
         time_to(&self.course.get(usize::from(state.used.reached))?.whole, state.now)
     }
 
-    /// A number that notes have in common which are the same to the rest of the goal; `None` if that has
-    /// no use for this one.
+    /// Returns a number that is equal for messages that the remaining stages cannot distinguish, or
+    /// `None` if they do not need this message.
     pub(super) fn use_of(&self, note: &Envelope, reached: u16) -> Option<u64> {
         let rest = self.course.iter().skip(reached.into()).flat_map(|next| &next.whole.0);
         let counting = (0..).zip(rest).filter(|(_, condition)| counts(condition, note));
@@ -194,7 +197,7 @@ impl Watch {
     }
 }
 
-/// The server that decides alone whether this is so.
+/// Returns the server that the condition depends on, if there is only one.
 fn only_server(condition: &Condition) -> Option<ServerId> {
     match condition.fact {
         Fact::Leader(server) => server,
@@ -214,14 +217,14 @@ fn only_server(condition: &Condition) -> Option<ServerId> {
     }
 }
 
-/// The values that clients request, and in which term: those that the goal names and, if there are
-/// requests left, another one.
+/// Returns the values that clients may request, each with its required term: those that the goal
+/// names, and one more if the bound allows further requests.
 fn values(goal: &SearchGoal, model: &Model) -> Vec<(Value, Option<Term>)> {
     let entries = goal.entries();
     let mut named: Vec<(Value, Option<Term>)> =
         entries.iter().filter_map(|entry| Some((entry.value?, entry.term))).collect();
     let has_others = usize::from(model.bounds.requests) > named.len();
-    // Where a value may come in any term, it is not named for one term as well.
+    // If a value is allowed in any term, drop its entries for specific terms.
     let anywhere: Vec<Value> = named.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
     named.retain(|(value, term)| term.is_none() || !anywhere.contains(value));
     named.sort_unstable();

@@ -1,4 +1,5 @@
-//! The way that is written behind the goal of a challenge is its par: whoever needs more steps is told.
+//! Checks that the solution in each challenge is a shortest one. Its length is the par that readers
+//! are compared with.
 
 use cluster::{Cluster, Command};
 use lesson::Page;
@@ -6,14 +7,13 @@ use raft::Value;
 use script::{ActCounts, Runner};
 use search::{Model, Outcome, Search, SearchGoal};
 
-/// The pages of a lesson.
 fn pages(slug: &str) -> Vec<Page> {
     let path = format!("{}/../../static/lessons/en/{slug}.md", env!("CARGO_MANIFEST_DIR"));
     let text = std::fs::read_to_string(path).expect("there is such a lesson");
     lesson::read(slug, &text).expect("it is in order").pages
 }
 
-/// The commands that a reader can give to the servers and messages of this cluster.
+/// Returns the commands that a reader can apply to this cluster's servers and messages.
 fn acts(table: &Cluster) -> impl Iterator<Item = Command> {
     use Command::{
         Crash, Deliver, Duplicate, Heartbeat, ReadHere, Request, Restart, Timeout, Wipe,
@@ -32,7 +32,8 @@ fn acts(table: &Cluster) -> impl Iterator<Item = Command> {
     notes.flat_map(|note| [Deliver(note.id), Duplicate(note.id)]).chain(by_hand)
 }
 
-/// Whether so many steps are enough to get from this table to the goal, by trying all that the page allows.
+/// Returns whether the goal is reachable in `steps` steps, by trying everything that the page
+/// allows.
 fn is_within(steps: u64, table: &Cluster, page: &Page, done: ActCounts) -> bool {
     if page.limits().is_some_and(|limits| limits.exceeded_by(&done).is_some()) {
         return false;
@@ -49,7 +50,7 @@ fn is_within(steps: u64, table: &Cluster, page: &Page, done: ActCounts) -> bool 
     })
 }
 
-/// How many steps it takes to get to the goal of this page, and how many a search needs.
+/// Returns the length of the page's solution and that of the shortest solution found.
 fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
     let (nth, goal) = page.goal()?;
     for line in &page.lines[..nth] {
@@ -57,7 +58,7 @@ fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
     }
     let cluster = runner.cluster();
     if cluster.nodes().iter().any(|node| node.persistent().current_term > 0) {
-        // No `Search` for a goal begins with a table on which something has happened.
+        // A `Search` for a goal can only start from a fresh cluster, so use brute force.
         let written = page.steps_to_goal()?;
         let fewer =
             (0..written).find(|&steps| is_within(steps, cluster, page, ActCounts::default()));

@@ -4,7 +4,7 @@ use cluster::{Cluster, Property};
 use script::{Runner, lines};
 use search::{FoundSchedule, Limit, Outcome, Search, SearchProgress, written_out};
 
-/// The table after these lines, from a script or a schedule that goes on from another table.
+/// Runs a script, on `before` if given, and returns the resulting cluster.
 fn table(before: Option<&Cluster>, script: &str) -> Cluster {
     let mut runner = Runner::new();
     if let Some(before) = before {
@@ -17,7 +17,7 @@ fn table(before: Option<&Cluster>, script: &str) -> Cluster {
     runner.into_cluster()
 }
 
-/// The outcome of all searches that there is need for.
+/// Runs the searches from this cluster until one finds a violation, and combines their outcomes.
 fn outcome(table: &Cluster) -> Outcome {
     let searches = Search::from_table(table).expect("this table can be searched");
     let mut last: Option<Outcome> = None;
@@ -69,7 +69,8 @@ fn a_vote_that_is_refused_without_a_reason_does_no_harm() {
     assert!(!matches!(outcome(&after), Outcome::Found(_)));
 }
 
-/// The property that can fall, searched as the page does: from a starting state, with other chance.
+/// Returns the property that can be violated after this script. Like the page, it searches from a
+/// starting state, which has different random numbers.
 fn falls_after(script: &str) -> Property {
     let after = table(None, script);
     let (written, lines) = written_out(&after);
@@ -85,7 +86,7 @@ fn a_second_vote_that_waits_for_its_disk_does_harm_too() {
     assert_eq!(falls_after(script), Property::ElectionSafety);
 }
 
-/// S1 has a lease by the word of S2; S3 stands without being forced to.
+/// S2 has granted S1 a lease, and S3 starts an election that is not forced.
 const LEASED: &str = "cluster 3\nset lease on\nhold\ntimeout S1\nsettle\nrequest \"a\"\nsettle\nread\n\
                       settle\ntimer S3 0ms\nrun 0ms\n";
 

@@ -1,4 +1,4 @@
-//! Conditions as the goal: what is found makes them true, and what can't be is not found.
+//! Searches for conditions: a found schedule makes them hold, and impossible ones are not found.
 
 use raft::{BreakableRule, BrokenRules};
 use script::{Instruction, Runner, lines, parse};
@@ -12,8 +12,8 @@ pub fn search_for(text: &str, broken: BrokenRules, servers: usize) -> (SearchGoa
     (goal, model, outcome)
 }
 
-/// The schedule that there must be: the script plays, ends with what was looked for, and needs every
-/// event.
+/// Returns the schedule for a goal, after checking that its script runs, ends with the goal and has
+/// no unnecessary event.
 pub fn found(text: &str, broken: BrokenRules, servers: usize) -> FoundSchedule {
     let (goal, model, outcome) = search_for(text, broken, servers);
     let Outcome::Found(found) = &outcome else { panic!("{}", outcome.tell(&model, &goal)) };
@@ -30,7 +30,7 @@ pub fn found(text: &str, broken: BrokenRules, servers: usize) -> FoundSchedule {
     (**found).clone()
 }
 
-/// All that the script expects is so, on a real cluster.
+/// Asserts that the script runs to its end in the simulator.
 fn assert_plays(script: &str) {
     let (mut runner, mut events) = (Runner::new(), Vec::new());
     for line in lines(script) {
@@ -46,7 +46,7 @@ pub fn nothing_broken(text: &str, servers: usize) -> FoundSchedule {
 #[test]
 fn logs_that_part_after_a_common_entry_are_found() {
     let found = nothing_broken("S1 log a@1 b@3 and S2 log a@1 c@2", 3);
-    // Three elections, three requests, and one exchange that brings S2 its first entry, or S1.
+    // Three elections, three requests, and one exchange that replicates the first entry.
     assert_eq!(found.acts.len(), 7, "{}", found.script);
 }
 
@@ -83,7 +83,7 @@ fn one_thing_can_be_looked_for_after_another() {
     assert_eq!(lines, ["expect S1 log a@1", "expect S1 log b@2"]);
 }
 
-/// A deposed leader believes that it leads; in one term there is never more than one.
+/// A deposed leader can still believe that it leads, but no term has two leaders.
 #[test]
 fn two_lead_only_in_two_terms() {
     assert_eq!(nothing_broken("leaders 2", 3).acts.len(), 2);

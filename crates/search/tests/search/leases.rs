@@ -1,4 +1,4 @@
-//! Reads by the clock are as good as the clocks (dissertation §6.4.1).
+//! Lease reads are only as safe as the clocks (dissertation §6.4.1).
 
 use cluster::{Cluster, Property, SettingsError};
 use raft::{BreakableRule, BrokenRules};
@@ -7,7 +7,8 @@ use search::{Bounds, LeaseClocks, Model, ModelError, Outcome, SearchGoal};
 
 use super::{found, outcome_of, sound_model};
 
-/// Enough for a second leader to commit behind the back of the first, and for a voter to forget.
+/// Returns a model in which a second leader can commit unnoticed by the first, and a voter can
+/// crash.
 fn model(first: i8, others: i8) -> Model {
     let bounds = Bounds { terms: 2, requests: 2, crashes: 1, ..Bounds::default() };
     Model { bounds, ..sound_model() }.with_leases(LeaseClocks { first, others })

@@ -1,4 +1,4 @@
-//! How far a search goes, and what it says when it goes no further.
+//! The limits of a search, and how they are reported.
 
 use search::{Limit, Model, ModelError, Outcome, Search, SearchGoal};
 

@@ -1,4 +1,4 @@
-//! Each rule that can be broken, and what falls without it.
+//! The property that is violated when each rule is disabled.
 
 use cluster::{Event, EventKind, Mode, Property};
 use raft::BreakableRule;
@@ -11,7 +11,7 @@ fn property_of(found: &FoundSchedule) -> Property {
     found.violation.expect("a property falls").property()
 }
 
-/// The script does what it promises, in hold, and up to its last line nothing has fallen.
+/// Asserts that the script runs in hold mode and that only its last command violates the property.
 fn assert_plays(found: &FoundSchedule, model: &Model) {
     let script = parse(&found.script).expect("the script parses");
     let (last, before) = script.lines.split_last().expect("the script has lines");
@@ -66,7 +66,7 @@ fn who_forgets_its_log_lets_somebody_win_without_it() {
     assert_falls(BreakableRule::PersistLog, 3, Property::LeaderCompleteness, 6);
 }
 
-/// With all rules in force an emptied disk is enough.
+/// An empty disk violates safety even with every rule enabled.
 #[test]
 fn an_emptied_disk_loses_what_was_committed() {
     let mut model = Model::for_rules(Default::default(), DEFAULT_SERVERS);
@@ -119,7 +119,7 @@ fn old_and_new_members_decide_apart() {
     assert_falls(BreakableRule::JointConsensus, 5, Property::LeaderCompleteness, 3);
 }
 
-/// The fault of single-server changes that Ongaro told of in 2015: two removals.
+/// The bug in single-server changes that Ongaro reported in 2015, with two removals.
 #[test]
 fn two_changes_that_do_not_know_of_each_other_lose_what_was_committed() {
     let rule = BreakableRule::CommitBeforeChange;
@@ -161,7 +161,7 @@ fn without_random_timeouts_nothing_falls_and_the_outcome_says_why() {
 #[test]
 fn every_rule_falls_with_four_servers_and_with_five() {
     let rules = BreakableRule::ALL.into_iter().filter(|&it| it != BreakableRule::RandomTimeouts);
-    // That one would take half a minute: `src/tests.rs` follows the way to it instead.
+    // This case would take half a minute, so `src/tests.rs` follows its schedule instead.
     let is_quick = |case: &_| *case != (BreakableRule::CommitBeforeChange, 5);
     for (rule, servers) in rules.flat_map(|rule| [(rule, 4), (rule, 5)]).filter(is_quick) {
         let model = model_with(rule, servers);

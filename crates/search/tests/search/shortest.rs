@@ -6,7 +6,7 @@ use search::{Model, Outcome, Search, SearchGoal, play};
 
 use super::{found, model_of};
 
-/// Leaving out any one event makes the property hold.
+/// Without any one of the events, the property is not violated.
 #[test]
 fn every_event_is_needed() {
     let rules = BreakableRule::ALL.into_iter().filter(|&it| it != BreakableRule::RandomTimeouts);
@@ -31,7 +31,6 @@ fn every_event_is_needed() {
     }
 }
 
-/// There are no schedules with fewer acts: a search that is given up one act earlier finds none.
 #[test]
 fn nothing_is_found_at_a_smaller_depth() {
     let model = model_of(BreakableRule::CurrentTermCommit);
@@ -42,7 +41,6 @@ fn nothing_is_found_at_a_smaller_depth() {
     }
 }
 
-/// The outcome of a search doesn't depend on how it is sliced.
 #[test]
 fn slices_give_the_same_as_one_go() {
     for model in [model_of(BreakableRule::LogMatchingCheck), small_sound_model()] {
@@ -59,12 +57,12 @@ fn slices_give_the_same_as_one_go() {
         assert!(slices > 5);
         assert_eq!(outcome, Some(in_slices));
         assert_eq!(whole.progress(), sliced.progress());
-        // Once it is over it stays so.
+        // A finished search keeps returning its outcome.
         assert_eq!(sliced.advance(100), outcome.as_ref());
     }
 }
 
-/// A search that is dropped leaves nothing behind, and another one begins anew.
+/// Dropping a search has no effect on the next one.
 #[test]
 fn a_search_can_be_canceled() {
     let model = model_of(BreakableRule::CurrentTermCommit);

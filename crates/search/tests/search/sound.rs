@@ -1,4 +1,4 @@
-//! With no rule broken nothing is found: small models, looked through to their end.
+//! With every rule enabled, exhaustive searches of small models find nothing.
 
 use search::{Bounds, Grain, Model, Outcome, SearchGoal, SearchProgress};
 
@@ -11,7 +11,7 @@ fn searched_through(model: Model) -> SearchProgress {
     }
 }
 
-/// Three servers, two terms, one request; notes are delivered in any order, or never.
+/// Three servers, two terms and one request. Messages are delivered in any order or lost.
 #[test]
 fn every_order_of_single_events_is_safe() {
     let bounds = Bounds { terms: 2, requests: 1, ..Bounds::default() };
@@ -20,7 +20,7 @@ fn every_order_of_single_events_is_safe() {
     assert!(progress.states > 100_000, "{progress}");
 }
 
-/// Three servers, one term, one request, one crash, one heartbeat, one copied note.
+/// Three servers and one term, with one request, crash, heartbeat and duplicated message.
 #[test]
 fn every_order_of_single_events_with_faults_is_safe() {
     let bounds = Bounds {
@@ -36,14 +36,13 @@ fn every_order_of_single_events_with_faults_is_safe() {
     assert!(progress.states > 10_000, "{progress}");
 }
 
-/// Three servers, three terms, two requests, a crash.
+/// Three servers, three terms, two requests and one crash.
 #[test]
 fn a_larger_model_in_acts_is_safe() {
     let progress = searched_through(sound_model());
     assert!(progress.states > 20_000, "{progress}");
 }
 
-/// Changes of members, repeated requests and late notes have acts of their own.
 #[test]
 fn what_only_some_models_have_is_safe_too() {
     let some = Bounds { terms: 2, requests: 1, ..Bounds::default() };

@@ -1,4 +1,4 @@
-//! Every kind of condition is a goal. Each schedule is played as a script up to its `expect`.
+//! Goals that need a full simulation in each state. Every schedule found is also run as a script.
 
 use raft::{BreakableRule, BrokenRules, MessageKind};
 use search::{Bounds, Model, Outcome, Search, SearchGoal};
@@ -6,7 +6,7 @@ use search::{Bounds, Model, Outcome, Search, SearchGoal};
 use super::goals::{found, nothing_broken, search_for};
 use super::{outcome_of, sound_model};
 
-/// Each goal is reached by so many acts.
+/// Asserts that each goal is reached in the given number of actions.
 fn assert_acts(goals: &[(&str, usize)]) {
     for &(text, acts) in goals {
         let found = nothing_broken(text, 3);
@@ -15,14 +15,13 @@ fn assert_acts(goals: &[(&str, usize)]) {
     }
 }
 
-/// The script language shows each kind of condition in its documentation.
 #[test]
 fn every_condition_that_the_language_shows_is_found() {
     let shown = include_str!("../../../script/src/lib.rs").lines();
     let shown: Vec<_> =
         shown.filter_map(|it| it.strip_prefix("//! expect ")?.split('#').next()).collect();
     assert!(shown.len() > 30);
-    // Several at once are no kind of their own.
+    // A conjunction is not a separate kind of condition.
     for text in shown.into_iter().filter(|text| !text.contains(" and ")) {
         let needs_fault = text.starts_with("violated");
         found(text, needs_fault.then_some(BreakableRule::VoteOnce).into_iter().collect(), 3);
@@ -101,7 +100,7 @@ fn a_slow_disk_is_behind_and_a_crash_loses_what_it_lacks() {
     ]);
 }
 
-/// Figure 2: nothing is promised before it is written.
+/// Figure 2: a server persists its state before it replies.
 #[test]
 fn slow_disks_and_crashes_break_no_property() {
     let bounds = Bounds { terms: 2, requests: 1, crashes: 1, stalls: 1, ..Bounds::default() };
@@ -111,7 +110,6 @@ fn slow_disks_and_crashes_break_no_property() {
     assert!(super::found(Model { bounds, broken, ..sound_model() }).script.contains("\nwrite"));
 }
 
-/// Where nothing happens that needs one, a whole table makes no difference.
 #[test]
 fn whole_tables_have_the_same_states() {
     let [without, with] = ["leaders 3", "leaders 3 and notes 0"].map(|text| {
@@ -133,7 +131,7 @@ fn what_no_table_can_show_is_not_found() {
     }
 }
 
-/// Every goal that the search reaches is reached by its script, too.
+/// The script of every schedule found must reach the goal too.
 #[test]
 fn any_two_kinds_go_together() {
     let kinds = [
