@@ -8,15 +8,15 @@ use cluster::{Cluster, Violation};
 use raft::ServerSet;
 use script::{Runner, lines};
 
-use super::act::{SearchAct, possible};
-use super::goal::SearchGoal;
-use super::happening::Happening;
-use super::model::{LeaseClocks, Model, ModelError};
-use super::scene::ActResult;
-use super::shrink::{perform, play_from, shrink};
-use super::stage::ScheduleStage;
-use super::state::SearchState;
-use super::steps::StepCache;
+use crate::explore::action::{SearchAct, possible};
+use crate::explore::cache::StepCache;
+use crate::explore::execute::ActResult;
+use crate::goal::SearchGoal;
+use crate::happening::Happening;
+use crate::model::{LeaseClocks, Model, ModelError};
+use crate::replay::ScheduleStage;
+use crate::replay::shrink::{perform, play_from, shrink};
+use crate::state::SearchState;
 
 /// A search for a schedule that violates a safety property or reaches another goal.
 ///
@@ -224,14 +224,14 @@ impl Search {
 
     /// Disables partial-order reduction.
     #[cfg(test)]
-    pub(super) fn in_all_orders(mut self) -> Self {
+    pub(crate) fn in_all_orders(mut self) -> Self {
         self.leaves_out_orders = false;
         self
     }
 
     /// Disables the reductions for goals that only concern logs.
     #[cfg(test)]
-    pub(super) fn with_all_elections(mut self) -> Self {
+    pub(crate) fn with_all_elections(mut self) -> Self {
         self.cache.only_logs_matter = false;
         self
     }

@@ -126,35 +126,25 @@
 //!
 //! [`RandomTimeouts`]: raft::BreakableRule::RandomTimeouts
 
-mod act;
-mod arrange;
 mod engine;
-mod extras;
-mod fingerprint;
+mod explore;
 mod goal;
 mod happening;
 mod model;
-mod preset;
-mod scene;
-mod shrink;
-mod sought_logs;
-mod stage;
+mod replay;
+mod report;
 mod state;
-mod steps;
-mod story;
-mod symmetry;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
-mod watch;
 
 pub use engine::{FoundSchedule, Limit, Outcome, Search, SearchProgress};
-pub use extras::Extras;
 pub use goal::SearchGoal;
+pub use goal::preset::GoalPreset;
 pub use happening::Happening;
+pub use model::extras::Extras;
 pub use model::{
     Bounds, DEFAULT_MAX_BYTES, DEFAULT_MAX_STATES, DEFAULT_SERVERS, Grain, LeaseClocks, MAX_BOUND,
     MAX_SEARCH_SERVERS, MIN_SEARCH_SERVERS, Model, ModelError, servers_for,
 };
-pub use preset::GoalPreset;
-pub use shrink::{PlayedSchedule, play};
-pub use stage::written_out;
+pub use replay::shrink::{PlayedSchedule, play};
+pub use replay::written_out;

@@ -9,13 +9,13 @@ use raft::{
     ServerId, ServerSet,
 };
 
-use super::act::{SearchAct, possible};
-use super::engine::{Outcome, Search, SearchProgress};
-use super::goal::SearchGoal;
-use super::model::{Bounds, DEFAULT_SERVERS, Grain, LeaseClocks, Model};
-use super::scene::ActResult;
-use super::state::{DigestedEnvelope, SearchState};
-use super::steps::StepCache;
+use crate::engine::{Outcome, Search, SearchProgress};
+use crate::explore::action::{SearchAct, possible};
+use crate::explore::cache::StepCache;
+use crate::explore::execute::ActResult;
+use crate::goal::SearchGoal;
+use crate::model::{Bounds, DEFAULT_SERVERS, Grain, LeaseClocks, Model};
+use crate::state::{DigestedEnvelope, SearchState};
 
 /// A permutation of server names, indexed by slot.
 type Renaming = [ServerId; MAX_SERVERS];

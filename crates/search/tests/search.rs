@@ -2,14 +2,14 @@
 
 mod search {
     mod challenges;
-    mod from_table;
+    mod correct_raft;
+    mod from_cluster;
+    mod full_simulation;
     mod goals;
     mod leases;
     mod limits;
     mod rules;
     mod shortest;
-    mod sound;
-    mod whole_tables;
 
     use raft::{BreakableRule, BrokenRules};
     use search::{DEFAULT_SERVERS, FoundSchedule, Model, Outcome, Search, SearchGoal, servers_for};

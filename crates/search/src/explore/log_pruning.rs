@@ -2,16 +2,16 @@
 
 use raft::{Index, Log, Term};
 
-use super::goal::{SearchGoal, SoughtEntry};
-use super::model::Model;
-use super::state::SearchState;
+use crate::goal::{SearchGoal, SoughtEntry};
+use crate::model::Model;
+use crate::state::SearchState;
 
 /// The logs that a goal requires, each with the index of its stage.
 #[derive(Debug)]
-pub(super) struct SoughtLogs(Vec<(usize, Vec<SoughtEntry>)>);
+pub(crate) struct SoughtLogs(Vec<(usize, Vec<SoughtEntry>)>);
 
 impl SoughtLogs {
-    pub(super) fn new(goal: &SearchGoal) -> Self {
+    pub(crate) fn new(goal: &SearchGoal) -> Self {
         Self(goal.logs().collect())
     }
 
@@ -20,7 +20,7 @@ impl SoughtLogs {
     /// Only a leader creates entries, in its own term, and logs that share an entry are identical
     /// up to it (Figure 3). So the leader that creates the next missing entry must hold all earlier
     /// ones.
-    pub(super) fn are_within_reach(&self, state: &SearchState, model: &Model) -> bool {
+    pub(crate) fn are_within_reach(&self, state: &SearchState, model: &Model) -> bool {
         let to_come = self.0.iter().filter(|(nth, _)| *nth >= usize::from(state.used.reached));
         let mut missing: Vec<(Index, Option<Term>)> = Vec::new();
         for (_, sought) in to_come {

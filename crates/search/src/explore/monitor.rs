@@ -6,20 +6,20 @@ use cluster::{Cluster, Envelope, Node, Safety, Settings, Violation};
 use raft::{MAX_SERVERS, Micros, ServerId, ServerSet, Term, Value};
 use script::{Condition, Conditions, Fact};
 
-use super::arrange::{arrangement, counts, sleeper, time_to, wants_notes};
-use super::fingerprint::mix;
-use super::goal::SearchGoal;
-use super::happening::Happening;
-use super::model::Model;
-use super::stage::ScheduleStage;
-use super::state::SearchState;
+use crate::goal::SearchGoal;
+use crate::goal::arrange::{arrangement, counts, sleeper, time_to, wants_notes};
+use crate::happening::Happening;
+use crate::model::Model;
+use crate::replay::ScheduleStage;
+use crate::state::SearchState;
+use crate::state::fingerprint::mix;
 
 /// The conditions of a goal, prepared for fast evaluation.
 ///
 /// A condition on one server is evaluated once per distinct state of that server and cached as a
 /// bit. Only cluster-wide conditions have to examine every server.
 #[derive(Debug)]
-pub(super) struct Watch {
+pub(crate) struct Watch {
     course: Vec<Watched>,
     /// The conditions on single servers, indexed by bit.
     of_one: Vec<(ServerId, Conditions)>,
@@ -45,7 +45,7 @@ struct Watched {
 }
 
 impl Watch {
-    pub(super) fn new(goal: &SearchGoal, model: &Model) -> Self {
+    pub(crate) fn new(goal: &SearchGoal, model: &Model) -> Self {
         let settings = model.broken_settings();
         let cluster = Cluster::new(settings).expect("a valid model has valid settings");
         let mut watch = Self {
@@ -87,12 +87,12 @@ impl Watch {
     }
 
     /// Returns a number that is equal for interchangeable servers.
-    pub(super) fn kind(&self, server: ServerId) -> u64 {
+    pub(crate) fn kind(&self, server: ServerId) -> u64 {
         self.alike[server.slot()].map_or(0, |first| first.number() as u64)
     }
 
     /// Returns the bits of the single-server conditions that hold for this node.
-    pub(super) fn bits(&self, node: &Node) -> u32 {
+    pub(crate) fn bits(&self, node: &Node) -> u32 {
         if !self.named.contains(node.id()) {
             return 0;
         }
@@ -106,7 +106,7 @@ impl Watch {
     }
 
     /// Advances past the stages that now hold. Returns whether the whole goal has been reached.
-    pub(super) fn look(&self, state: &mut SearchState, fallen: Option<Violation>) -> bool {
+    pub(crate) fn look(&self, state: &mut SearchState, fallen: Option<Violation>) -> bool {
         while let Some(next) = self.course.get(usize::from(state.used.reached)) {
             if !self.holds(next, state, fallen) {
                 return false;
@@ -127,13 +127,13 @@ impl Watch {
         Cluster::picture(self.settings, nodes, state.history.safety.clone(), fallen)
     }
 
-    pub(super) fn value(&self, nth: u8) -> Value {
+    pub(crate) fn value(&self, nth: u8) -> Value {
         self.values[usize::from(nth)].0
     }
 
     /// Returns the indexes of the values that clients may request in this term. Values that the
     /// goal cannot distinguish count as one.
-    pub(super) fn values_in(&self, term: Term) -> impl Iterator<Item = u8> {
+    pub(crate) fn values_in(&self, term: Term) -> impl Iterator<Item = u8> {
         let fits = move |said: &Option<Term>| said.is_none_or(|said| said == term);
         let numbered = (0..=u8::MAX).zip(&self.values);
         numbered.filter(move |(_, (_, said))| fits(said)).map(|(nth, _)| nth)
@@ -143,7 +143,7 @@ impl Watch {
 /// Methods for states that hold a full simulation.
 impl Watch {
     /// Returns the number of leading stages that hold in this cluster.
-    pub(super) fn held_by(&self, table: &Cluster) -> u16 {
+    pub(crate) fn held_by(&self, table: &Cluster) -> u16 {
         self.course.iter().take_while(|next| next.whole.hold(table)).count() as u16
     }
 
@@ -152,7 +152,7 @@ impl Watch {
     ///
     /// In the middle of an action, messages are dropped only for the last stage, since the action
     /// may still need them.
-    pub(super) fn look_at_table(
+    pub(crate) fn look_at_table(
         &self,
         table: &mut Rc<ScheduleStage>,
         reached: &mut u16,
@@ -183,13 +183,13 @@ impl Watch {
     }
 
     /// Returns how much time must pass before the next stage can hold, or `None` if it is too late.
-    pub(super) fn time_to_next(&self, state: &SearchState) -> Option<Micros> {
+    pub(crate) fn time_to_next(&self, state: &SearchState) -> Option<Micros> {
         time_to(&self.course.get(usize::from(state.used.reached))?.whole, state.now)
     }
 
     /// Returns a number that is equal for messages that the remaining stages cannot distinguish, or
     /// `None` if they do not need this message.
-    pub(super) fn use_of(&self, note: &Envelope, reached: u16) -> Option<u64> {
+    pub(crate) fn use_of(&self, note: &Envelope, reached: u16) -> Option<u64> {
         let rest = self.course.iter().skip(reached.into()).flat_map(|next| &next.whole.0);
         let counting = (0..).zip(rest).filter(|(_, condition)| counts(condition, note));
         let is_wanted = counting.clone().any(|(_, condition)| wants_notes(condition));

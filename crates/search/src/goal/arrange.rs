@@ -6,11 +6,11 @@ use cluster::{Cluster, Envelope, NodeState};
 use raft::{Micros, ServerId};
 use script::{Condition, Conditions, Fact, Field, Number};
 
-use super::extras::fields_in;
-use super::happening::Happening;
+use crate::happening::Happening;
+use crate::model::extras::fields_in;
 
 /// The maximum number of in-flight messages that are arranged for a goal.
-pub(super) const MAX_ARRANGED_NOTES: usize = 100;
+pub(crate) const MAX_ARRANGED_NOTES: usize = 100;
 
 /// The constraint that a condition puts on a number.
 #[derive(Clone, Copy)]
@@ -48,13 +48,13 @@ fn demands(conditions: &Conditions, number_in: impl Fn(&Fact) -> Option<Number>)
 }
 
 /// Returns how much time must pass to satisfy the conditions, or `None` if it is already too late.
-pub(super) fn time_to(conditions: &Conditions, now: Micros) -> Option<Micros> {
+pub(crate) fn time_to(conditions: &Conditions, now: Micros) -> Option<Micros> {
     let time = |fact: &Fact| if let Fact::Time(number) = fact { Some(*number) } else { None };
     Some(least(&demands(conditions, time), now)? - now)
 }
 
 /// Returns whether the condition counts this message.
-pub(super) fn counts(condition: &Condition, note: &Envelope) -> bool {
+pub(crate) fn counts(condition: &Condition, note: &Envelope) -> bool {
     let (Fact::Note(filter, _) | Fact::Notes(filter, _)) = &condition.fact else {
         return false;
     };
@@ -62,13 +62,13 @@ pub(super) fn counts(condition: &Condition, note: &Envelope) -> bool {
 }
 
 /// Returns whether the condition requires at least one message.
-pub(super) fn wants_notes(condition: &Condition) -> bool {
+pub(crate) fn wants_notes(condition: &Condition) -> bool {
     Demand::on_notes(condition).is_some_and(|demand| !demand.is_met_by(0))
 }
 
 /// Returns events that may make the conditions hold in this cluster, or `None` if some unmet
 /// condition cannot be arranged.
-pub(super) fn arrangement(
+pub(crate) fn arrangement(
     conditions: &Conditions,
     table: &Cluster,
     is_wanted_later: impl Fn(&Envelope) -> bool,
@@ -97,7 +97,7 @@ pub(super) fn arrangement(
 }
 
 /// Returns the server that has to be paused to satisfy the condition, if any.
-pub(super) fn sleeper(condition: &Condition) -> Option<ServerId> {
+pub(crate) fn sleeper(condition: &Condition) -> Option<ServerId> {
     match (condition.negated, &condition.fact) {
         (false, Fact::State(server, NodeState::Paused))
         | (true, Fact::State(server, NodeState::Up)) => Some(*server),

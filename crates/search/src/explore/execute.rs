@@ -14,15 +14,15 @@ use raft::{
     Term, Timer, Value,
 };
 
-use super::act::{SearchAct, newest_leader};
-use super::happening::Happening;
-use super::model::{Grain, Model};
-use super::state::{DigestedEnvelope, SearchState};
-use super::steps::StepCache;
+use crate::explore::action::{SearchAct, newest_leader};
+use crate::explore::cache::StepCache;
+use crate::happening::Happening;
+use crate::model::{Grain, Model};
+use crate::state::{DigestedEnvelope, SearchState};
 
 /// The result of an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum ActResult {
+pub(crate) enum ActResult {
     /// The schedule can continue from the new state.
     Continues,
     /// The action leads to no state worth exploring, such as an election lost beyond the bound.
@@ -45,7 +45,7 @@ fn value(nth: u8, cache: &StepCache) -> Value {
 
 impl SearchAct {
     /// Executes the action and appends its events to `happened`, if given.
-    pub(super) fn carry_out(
+    pub(crate) fn carry_out(
         self,
         state: &mut SearchState,
         cache: &mut StepCache,

@@ -1,5 +1,7 @@
 //! Replays a schedule in the simulator, with messages held, and records it as a script.
 
+pub(crate) mod shrink;
+
 use std::rc::Rc;
 
 use cluster::{
@@ -9,9 +11,9 @@ use cluster::{
 use raft::{Effect, LearnerChange, Message, Micros, ServerId, ServerSet, Value};
 use script::{MAX_RUN_US, NoteAct, NoteFilter, Selector, Setting};
 
-use super::goal::SearchGoal;
-use super::happening::Happening;
-use super::model::{CLIENT_RETRY_US, Model};
+use crate::goal::SearchGoal;
+use crate::happening::Happening;
+use crate::model::{CLIENT_RETRY_US, Model};
 
 /// The total time that may pass while waiting for client retries. No server timer fires and no
 /// message arrives within it.
@@ -34,15 +36,15 @@ pub fn written_out(cluster: &Cluster) -> (Cluster, String) {
 
 /// A line of the recorded script.
 #[derive(Clone, Debug)]
-pub(super) struct Line {
-    pub(super) command: script::Instruction,
+pub(crate) struct Line {
+    pub(crate) command: script::Instruction,
     /// The events that the line caused.
-    pub(super) events: Vec<Event>,
+    pub(crate) events: Vec<Event>,
 }
 
 /// A simulated cluster and the script that has been run on it.
 #[derive(Clone, Debug)]
-pub(super) struct ScheduleStage {
+pub(crate) struct ScheduleStage {
     cluster: Cluster,
     /// The setup instructions at the start of the script.
     head: Vec<script::Instruction>,
@@ -66,7 +68,7 @@ impl ScheduleStage {
     ///
     /// # Panics
     /// Panics if the model is invalid.
-    pub(super) fn new(model: &Model) -> Self {
+    pub(crate) fn new(model: &Model) -> Self {
         let settings = model.settings();
         let cluster = Cluster::new(settings).expect("a valid model has valid settings");
         let mut stage =
@@ -80,13 +82,13 @@ impl ScheduleStage {
     }
 
     /// Creates a simulation like [`Self::new`] for use in search states, which need no script.
-    pub(super) fn unscripted(model: &Model) -> Self {
+    pub(crate) fn unscripted(model: &Model) -> Self {
         Self { head: Vec::new(), ..Self::new(model) }
     }
 
     /// Creates a simulation from an existing cluster, with messages held, all servers resumed and
     /// random duplication off. Partitions can stay, because explicit deliveries ignore them.
-    pub(super) fn on_table(cluster: &Cluster, model: &Model) -> Self {
+    pub(crate) fn on_table(cluster: &Cluster, model: &Model) -> Self {
         let mut stage = Self { minds_leases: model.leases.is_some(), ..Self::on(cluster.clone()) };
         let resumed = cluster.servers().iter().map(Command::Resume);
         stage.prepare([Command::Hold].into_iter().chain(resumed));
@@ -123,21 +125,21 @@ impl ScheduleStage {
         self.head.extend(lines.into_iter().map(|line| line.command));
     }
 
-    pub(super) fn cluster(&self) -> &Cluster {
+    pub(crate) fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
     /// Returns whether the script creates its own cluster rather than continuing an existing one.
-    pub(super) fn begins_anew(&self) -> bool {
+    pub(crate) fn begins_anew(&self) -> bool {
         self.begins_anew
     }
 
-    pub(super) fn is_stalled(&self, server: ServerId) -> bool {
+    pub(crate) fn is_stalled(&self, server: ServerId) -> bool {
         self.stalled.contains(server)
     }
 
     /// Clears the recorded lines and returns the messages that they sent.
-    pub(super) fn take_sent(&mut self) -> impl Iterator<Item = Rc<Envelope>> {
+    pub(crate) fn take_sent(&mut self) -> impl Iterator<Item = Rc<Envelope>> {
         self.lines.drain(..).flat_map(|line| line.events).filter_map(|event| match event.kind {
             EventKind::Network(NetworkEvent::Sent(note)) => Some(note),
             _ => None,
@@ -145,20 +147,20 @@ impl ScheduleStage {
     }
 
     /// Returns the setup instructions at the start of the script.
-    pub(super) fn head(&self) -> &[script::Instruction] {
+    pub(crate) fn head(&self) -> &[script::Instruction] {
         &self.head
     }
 
-    pub(super) fn violation(&self) -> Option<Violation> {
+    pub(crate) fn violation(&self) -> Option<Violation> {
         self.cluster.violation().copied()
     }
 
-    pub(super) fn lines(&self) -> &[Line] {
+    pub(crate) fn lines(&self) -> &[Line] {
         &self.lines
     }
 
     /// Records an `expect` line for each stage of the goal that now holds.
-    pub(super) fn look(&mut self, goal: &SearchGoal) {
+    pub(crate) fn look(&mut self, goal: &SearchGoal) {
         while let Some(next) = goal.course().get(self.reached)
             && next.hold(&self.cluster)
         {
@@ -169,7 +171,7 @@ impl ScheduleStage {
     }
 
     /// Returns whether every stage of the goal has been reached.
-    pub(super) fn is_reached(&self, goal: &SearchGoal) -> bool {
+    pub(crate) fn is_reached(&self, goal: &SearchGoal) -> bool {
         if goal.is_any_fall() {
             return self.violation().is_some();
         }
@@ -178,7 +180,7 @@ impl ScheduleStage {
 
     /// Applies an event and returns whether it was possible. If it was not, nothing has changed,
     /// except that a client may have waited.
-    pub(super) fn perform(&mut self, happening: &Happening) -> bool {
+    pub(crate) fn perform(&mut self, happening: &Happening) -> bool {
         let is_done = self.begin(happening);
         self.finish_writes();
         is_done

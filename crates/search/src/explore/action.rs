@@ -9,15 +9,15 @@ use std::sync::Arc;
 
 use raft::{BreakableRule, Server, ServerId, ServerSet};
 
-use super::extras::Extra;
-use super::model::{Grain, Model};
-use super::stage::ScheduleStage;
-use super::state::{DigestedEnvelope, SearchState};
-use super::steps::StepCache;
+use crate::explore::cache::StepCache;
+use crate::model::extras::Extra;
+use crate::model::{Grain, Model};
+use crate::replay::ScheduleStage;
+use crate::state::{DigestedEnvelope, SearchState};
 
 /// One step of the search.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) enum SearchAct {
+pub(crate) enum SearchAct {
     /// The candidate times out `times` times. Exactly the servers in `asked` receive its last
     /// RequestVote and reply.
     Elect { candidate: ServerId, times: u8, asked: ServerSet },
@@ -76,7 +76,7 @@ pub(super) enum SearchAct {
 }
 
 /// Fills the empty vector `acts` with the actions that are enabled in `state`.
-pub(super) fn possible(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
+pub(crate) fn possible(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     let model = &cache.model;
     if let Some(table) = &state.table {
         let Some(span) = cache.time_to_goal(state) else { return };
@@ -245,7 +245,7 @@ fn clients(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
 
 /// Returns the leader of the highest term, which receives membership changes as it does in the
 /// simulator.
-pub(super) fn newest_leader(state: &SearchState) -> Option<ServerId> {
+pub(crate) fn newest_leader(state: &SearchState) -> Option<ServerId> {
     let newest_first = |leader: &&Server| (std::cmp::Reverse(leader.current_term()), leader.id());
     state.leaders().min_by_key(newest_first).map(Server::id)
 }
@@ -362,7 +362,7 @@ fn envelopes(state: &SearchState) -> impl Iterator<Item = u16> {
 
 impl SearchAct {
     /// Describes this action. `state` is the state before it.
-    pub(super) fn in_words(self, state: &SearchState) -> String {
+    pub(crate) fn in_words(self, state: &SearchState) -> String {
         let envelope = |nth: u16| {
             let DigestedEnvelope { from, to, message, .. } = &*state.envelopes[usize::from(nth)];
             format!("{from}->{to} {}", message.kind().name())
@@ -463,7 +463,7 @@ impl SearchAct {
     /// explored or skipped in favor of one that starts with a still lower rank, and ranks cannot
     /// decrease forever. Ranks do not depend on server names, so this is compatible with symmetry
     /// reduction. A skipped action cannot violate a property.
-    pub(super) fn could_have_come_before(
+    pub(crate) fn could_have_come_before(
         self,
         last: Self,
         before: &SearchState,

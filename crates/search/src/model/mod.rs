@@ -1,11 +1,13 @@
 //! The model to search: the cluster size, the disabled rules and the bounds.
 
+pub(crate) mod extras;
+
 use std::fmt;
 
 use cluster::{ClockDrifts, Cluster, MAX_LATENCY_US, Settings, SettingsError};
 use raft::{BreakableRule, BrokenRules, Config, Micros, ServerSet};
 
-use super::extras::{Extra, Extras};
+use crate::model::extras::{Extra, Extras};
 
 /// The smallest cluster that can be searched.
 pub const MIN_SEARCH_SERVERS: usize = 2;
@@ -37,10 +39,10 @@ pub const MAX_STATES_FROM_TABLE: usize = 150_000;
 
 /// The client retry interval. It is far shorter than any server timer, so nothing else happens
 /// while the search waits for a retry.
-pub(super) const CLIENT_RETRY_US: Micros = 1_000;
+pub(crate) const CLIENT_RETRY_US: Micros = 1_000;
 
 /// The message latency in models with client retries. It is longer than clients ever wait.
-pub(super) const LATENCY_WITH_CLIENTS_US: Micros = 1_000_000;
+pub(crate) const LATENCY_WITH_CLIENTS_US: Micros = 1_000_000;
 
 /// The write latency in models with disk stalls. Scripts complete the writes explicitly.
 const WRITE_US: Micros = 10_000;
@@ -302,7 +304,7 @@ impl Model {
 
     /// Returns whether all rules are enabled and the only actions are requests, exchanges, crashes
     /// and successful elections.
-    pub(super) fn is_plain(&self) -> bool {
+    pub(crate) fn is_plain(&self) -> bool {
         let Bounds { terms, requests, crashes, .. } = self.bounds;
         let plain = Bounds { terms, requests, crashes, ..Bounds::default() };
         self.broken.is_empty()
@@ -313,35 +315,35 @@ impl Model {
     }
 
     /// Returns whether the model has actions that need a full simulation.
-    pub(super) fn needs_table(&self) -> bool {
+    pub(crate) fn needs_table(&self) -> bool {
         self.bounds.reads > 0 || self.bounds.stalls > 0 || self.extras.has(Extra::Learners)
     }
 
     /// Returns whether the model has actions that advance the clock.
-    pub(super) fn has_waits(&self) -> bool {
+    pub(crate) fn has_waits(&self) -> bool {
         self.leases.is_some() || self.has_sessions() || self.extras.has(Extra::PreVote)
     }
 
     /// Returns whether to probe every state for a stale read. That is worthwhile if a rule about
     /// reads is disabled or leaders rely on leases.
-    pub(super) fn has_reads(&self) -> bool {
+    pub(crate) fn has_reads(&self) -> bool {
         let rules = [BreakableRule::ReadConfirmation, BreakableRule::CommitBeforeRead];
         self.leases.is_some() || rules.into_iter().any(|rule| self.broken.contains(rule))
     }
 
     /// Returns whether a server can restart with a lower term.
-    pub(super) fn forgets_terms(&self) -> bool {
+    pub(crate) fn forgets_terms(&self) -> bool {
         self.broken.contains(BreakableRule::PersistVote) || self.bounds.wipes > 0
     }
 
     /// Returns whether clients have sessions.
-    pub(super) fn has_sessions(&self) -> bool {
+    pub(crate) fn has_sessions(&self) -> bool {
         self.bounds.repeats > 0
     }
 
     /// Returns whether a follower's known leader matters: for redirecting clients, ignoring removed
     /// servers, answering pre-votes or serving reads.
-    pub(super) fn minds_known_leaders(&self) -> bool {
+    pub(crate) fn minds_known_leaders(&self) -> bool {
         self.has_sessions()
             || self.bounds.changes > 0
             || self.extras.has(Extra::PreVote)
@@ -356,7 +358,7 @@ impl Model {
     }
 
     /// Returns the cluster settings for replaying a schedule.
-    pub(super) fn settings(&self) -> Settings {
+    pub(crate) fn settings(&self) -> Settings {
         let single_server_changes = self.has_single_server_changes();
         let lease = self.leases.is_some();
         let settings = Settings {
@@ -377,7 +379,7 @@ impl Model {
     }
 
     /// Returns the cluster settings with the model's rules disabled.
-    pub(super) fn broken_settings(&self) -> Settings {
+    pub(crate) fn broken_settings(&self) -> Settings {
         let mut settings = self.settings();
         settings.raft.broken = self.broken;
         settings

@@ -6,17 +6,17 @@ use cluster::{Event, EventKind, ServerEvent};
 use raft::{Effect, Rule};
 use script::Instruction;
 
-use super::engine::{FoundSchedule, Limit, Outcome, SearchProgress};
-use super::goal::SearchGoal;
-use super::model::{Grain, LeaseClocks, Model};
-use super::stage::{Line, ScheduleStage};
+use crate::engine::{FoundSchedule, Limit, Outcome, SearchProgress};
+use crate::goal::SearchGoal;
+use crate::model::{Grain, LeaseClocks, Model};
+use crate::replay::{Line, ScheduleStage};
 
 /// The column at which script comments start.
 const COMMENT_AT: usize = 36;
 
 impl ScheduleStage {
     /// Returns the recorded script, with comments that describe the effect of each line.
-    pub(super) fn script(&self, model: &Model, goal: &SearchGoal) -> String {
+    pub(crate) fn script(&self, model: &Model, goal: &SearchGoal) -> String {
         let what = self.violation().map_or_else(|| goal.to_string(), |it| it.to_string());
         let found = [format!("# Found by the search: {model}."), format!("# {what}.")];
         let head = self.head().iter().map(Instruction::to_string);

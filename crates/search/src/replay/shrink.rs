@@ -2,10 +2,10 @@
 
 use cluster::Violation;
 
-use super::goal::SearchGoal;
-use super::happening::Happening;
-use super::model::Model;
-use super::stage::ScheduleStage;
+use crate::goal::SearchGoal;
+use crate::happening::Happening;
+use crate::model::Model;
+use crate::replay::ScheduleStage;
 
 /// The number of events that may be replayed to shrink one schedule. The cost is cubic in the
 /// schedule's length.
@@ -33,7 +33,7 @@ pub fn play(model: &Model, goal: &SearchGoal, schedule: &[Happening]) -> PlayedS
 }
 
 /// Replays a schedule starting from `start`.
-pub(super) fn play_from(
+pub(crate) fn play_from(
     start: &ScheduleStage,
     goal: &SearchGoal,
     schedule: &[Happening],
@@ -42,7 +42,7 @@ pub(super) fn play_from(
     PlayedSchedule { happened, violation: stage.violation(), is_reached: stage.is_reached(goal) }
 }
 
-pub(super) fn perform(
+pub(crate) fn perform(
     start: &ScheduleStage,
     goal: &SearchGoal,
     schedule: &[Happening],
@@ -79,7 +79,7 @@ impl Trials<'_> {
 
 /// Returns a subsequence of the schedule that reaches the same goal, and whether each of its events
 /// is known to be necessary. Returns `None` if the full schedule does not reach the goal.
-pub(super) fn shrink(
+pub(crate) fn shrink(
     start: &ScheduleStage,
     goal: &SearchGoal,
     schedule: Vec<Happening>,

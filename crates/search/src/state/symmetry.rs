@@ -2,8 +2,8 @@
 
 use raft::MAX_SERVERS;
 
-use super::fingerprint::{Names, hash_of, mix};
-use super::state::{SearchState, ServerState};
+use crate::state::fingerprint::{Names, hash_of, mix};
+use crate::state::{SearchState, ServerState};
 
 /// The maximum number of orders to try for tied servers. Beyond it, symmetric states may be counted
 /// separately.
@@ -12,7 +12,7 @@ const MAX_ORDERS: usize = 120;
 impl SearchState {
     /// Returns a digest that is equal for states that differ only in server names, and otherwise
     /// only by collision.
-    pub(super) fn fingerprint(&self) -> u64 {
+    pub(crate) fn fingerprint(&self) -> u64 {
         let count = self.servers.len();
         let colors = self.colors();
         let mut order: [usize; MAX_SERVERS] = std::array::from_fn(|slot| slot);

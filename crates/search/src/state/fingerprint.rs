@@ -34,23 +34,23 @@ use raft::{
     Persistent, Role, ServerId, Term,
 };
 
-use super::model::Model;
+use crate::model::Model;
 
 /// One digest per server, indexed by [`ServerId::slot`].
-pub(super) type Names = [u64; MAX_SERVERS];
+pub(crate) type Names = [u64; MAX_SERVERS];
 
 /// Arbitrary odd constants for mixing.
 const KEYS: [u64; 2] = [0x9e37_79b9_7f4a_7c15, 0xd6e8_feb8_6659_fd93];
 
 /// Mixes a number into a digest. The order of calls matters.
-pub(super) fn mix(digest: u64, number: u64) -> u64 {
+pub(crate) fn mix(digest: u64, number: u64) -> u64 {
     let product = u128::from(digest ^ KEYS[0]) * u128::from(number ^ KEYS[1]);
     let folded = (product as u64) ^ (product >> 64) as u64;
     // Keep both inputs in the result even if one factor is zero.
     folded ^ digest.rotate_left(23) ^ number.rotate_left(47)
 }
 
-pub(super) fn hash_of(value: &impl Hash) -> u64 {
+pub(crate) fn hash_of(value: &impl Hash) -> u64 {
     FixedState::with_seed(0).hash_one(value)
 }
 
@@ -80,19 +80,19 @@ fn add_members(names: &mut Names, position: u64, configuration: Configuration) {
 
 /// The optional parts of a server's state that the fingerprint includes.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Minds {
+pub(crate) struct Minds {
     /// The leader that the server knows of.
-    pub(super) known_leaders: bool,
+    pub(crate) known_leaders: bool,
     /// The time it last heard from a leader, which decides whether it ignores candidates.
-    pub(super) hearing: bool,
+    pub(crate) hearing: bool,
     /// Its lease, and its rate among these clocks.
-    pub(super) clocks: Option<ClockDrifts>,
+    pub(crate) clocks: Option<ClockDrifts>,
     /// Its initial configuration, which is usually the same for all servers.
-    pub(super) first_members: bool,
+    pub(crate) first_members: bool,
 }
 
 /// Returns the digests of a node: one for the data that names no server, and one per server.
-pub(super) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
+pub(crate) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
     let mut about = [0; MAX_SERVERS];
     let persistent = node.persistent();
     let mut local = mix(persistent.current_term, u64::from(node.is_up()));
@@ -136,7 +136,7 @@ pub(super) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
 
 /// Adds work in progress to a node's digests: a stalled disk, and pending reads, snapshots and
 /// leadership transfers.
-pub(super) fn add_unfinished(
+pub(crate) fn add_unfinished(
     (local, about): &mut (u64, Names),
     node: &Node,
     stalled: Option<&Persistent>,
@@ -162,7 +162,7 @@ pub(super) fn add_unfinished(
 
 /// Returns the digests of a node for goals that only concern logs. Commit indexes and votes are
 /// omitted, since every term that any server has seen already has a leader.
-pub(super) fn of_logs(node: &Node) -> (u64, Names) {
+pub(crate) fn of_logs(node: &Node) -> (u64, Names) {
     let mut about = [0; MAX_SERVERS];
     let persistent = node.persistent();
     let entries = persistent.log.entries();
@@ -218,7 +218,7 @@ fn add_role(role: &Role, own: ServerId, minds_leaders: bool, about: &mut Names) 
 
 /// Returns the digests of a message: one for the data that names no server and, if it names any,
 /// one per server.
-pub(super) fn of_message(message: &Message) -> (u64, Option<Names>) {
+pub(crate) fn of_message(message: &Message) -> (u64, Option<Names>) {
     let Message::AppendEntries(AppendEntries { term, prev, entries, commit }) = message else {
         return (hash_of(message), None);
     };
@@ -234,18 +234,18 @@ pub(super) fn of_message(message: &Message) -> (u64, Option<Names>) {
 }
 
 /// Returns a digest of a server's state that includes the names, for use as a cache key.
-pub(super) fn with_names(id: ServerId, local: u64, about: &Names) -> u64 {
+pub(crate) fn with_names(id: ServerId, local: u64, about: &Names) -> u64 {
     about.iter().fold(mix(local, id.number() as u64), |digest, &about| mix(digest, about))
 }
 
 /// Returns a digest of the checker's history that includes the names, for use as a cache key.
-pub(super) fn of_account(safety: &Safety, local: u64, about: &Names) -> u64 {
+pub(crate) fn of_account(safety: &Safety, local: u64, about: &Names) -> u64 {
     let named = about.iter().fold(local, |digest, &about| mix(digest, about));
     safety.log_digests().fold(named, |digest, (len, last)| mix(digest, mix(len as u64, last)))
 }
 
 /// Returns a digest of a server input, including the names in it.
-pub(super) fn of_input(input: Input<'_>) -> u64 {
+pub(crate) fn of_input(input: Input<'_>) -> u64 {
     match input {
         Input::Receive { from, message } => mix(hash_of(message), from.number() as u64),
         Input::Timer(timer) => mix(1, hash_of(&timer)),
@@ -264,7 +264,7 @@ pub(super) fn of_input(input: Input<'_>) -> u64 {
 
 /// Returns the digests of the checker's history: one for the data that names no server, and one per
 /// server.
-pub(super) fn of_history(safety: &Safety, model: &Model) -> (u64, Names) {
+pub(crate) fn of_history(safety: &Safety, model: &Model) -> (u64, Names) {
     let mut about = [0; MAX_SERVERS];
     let has_names = model.bounds.changes > 0;
     let mut local = 0;

@@ -1,5 +1,8 @@
 //! Search goals, and the bounds that each goal needs.
 
+pub(crate) mod arrange;
+pub(crate) mod preset;
+
 use std::fmt;
 
 use cluster::{NodeState, Property, Refusal};
@@ -9,10 +12,10 @@ use raft::{
 };
 use script::{Comparison, Condition, Conditions, Fact, Field, Sentence, parse_course};
 
-use super::arrange::{MAX_ARRANGED_NOTES, sleeper, wants_notes};
-use super::extras::{Extras, entries_in, fields_in, kind_in, members_in};
-use super::model::{Bounds, LeaseClocks, MAX_BOUND, Model};
-use super::preset::GoalPreset;
+use crate::goal::arrange::{MAX_ARRANGED_NOTES, sleeper, wants_notes};
+use crate::goal::preset::GoalPreset;
+use crate::model::extras::{Extras, entries_in, fields_in, kind_in, members_in};
+use crate::model::{Bounds, LeaseClocks, MAX_BOUND, Model};
 
 /// The goal of a search. The default is a violation of any safety property.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -40,7 +43,7 @@ impl SearchGoal {
     }
 
     /// Returns the goal of violating this property.
-    pub(super) fn fall_of(property: Property) -> Self {
+    pub(crate) fn fall_of(property: Property) -> Self {
         let falls = Condition { negated: false, fact: Fact::Violated(property) };
         Self { course: vec![falls.into()] }
     }
@@ -52,7 +55,7 @@ impl SearchGoal {
     }
 
     /// Returns the conditions that must hold, one stage after another.
-    pub(super) fn course(&self) -> &[Conditions] {
+    pub(crate) fn course(&self) -> &[Conditions] {
         &self.course
     }
 
@@ -69,7 +72,7 @@ impl SearchGoal {
     }
 
     /// Returns whether checking or reaching the goal requires a full simulation in each state.
-    pub(super) fn needs_table(&self) -> bool {
+    pub(crate) fn needs_table(&self) -> bool {
         self.conditions().any(|it| sleeper(it).is_some() || needs_table(&it.fact))
     }
 
@@ -93,14 +96,14 @@ impl SearchGoal {
     }
 
     /// Returns the servers that the goal names.
-    pub(super) fn servers(&self) -> ServerSet {
+    pub(crate) fn servers(&self) -> ServerSet {
         let named = self.course.iter().map(Conditions::servers);
         let members = self.conditions().flat_map(|it| members_in(&it.fact)).map(|it| it.everyone());
         named.chain(members).fold(ServerSet::default(), ServerSet::union)
     }
 
     /// Returns whether swapping these two servers leaves the goal unchanged.
-    pub(super) fn says_the_same_of(&self, one: ServerId, other: ServerId) -> bool {
+    pub(crate) fn says_the_same_of(&self, one: ServerId, other: ServerId) -> bool {
         let (one, other) = (one.to_string(), other.to_string());
         let renamed = |word: &str| match word {
             word if word == one => other.clone(),
@@ -121,7 +124,7 @@ impl SearchGoal {
     }
 
     /// Returns whether the goal depends on which leader each follower knows of.
-    pub(super) fn minds_known_leaders(&self) -> bool {
+    pub(crate) fn minds_known_leaders(&self) -> bool {
         self.conditions().any(|condition| condition.fact == Fact::Agreed)
     }
 
@@ -136,7 +139,7 @@ impl SearchGoal {
 
     /// Returns whether the goal only concerns logs, matchIndex, and conditions that can be arranged
     /// whatever the logs are.
-    pub(super) fn is_about_logs(&self) -> bool {
+    pub(crate) fn is_about_logs(&self) -> bool {
         use Fact::{Log, LogText, Match, State, Terms, Time};
         let is_of_log = |fact: &Fact| matches!(fact, Log(..) | LogText(..) | Terms(..));
         !self.is_any_fall()
@@ -148,13 +151,13 @@ impl SearchGoal {
     }
 
     /// Returns whether any condition, negated or not, mentions this value.
-    pub(super) fn names(&self, value: Value) -> bool {
+    pub(crate) fn names(&self, value: Value) -> bool {
         let mut entries = self.conditions().flat_map(|condition| entries_of(&condition.fact));
         entries.any(|entry| entry.value == Some(value))
     }
 
     /// Returns the required logs, each with the index of the stage that requires it.
-    pub(super) fn logs(&self) -> impl Iterator<Item = (usize, Vec<SoughtEntry>)> {
+    pub(crate) fn logs(&self) -> impl Iterator<Item = (usize, Vec<SoughtEntry>)> {
         let of_log =
             |it: &&Condition| !it.negated && matches!(it.fact, Fact::Log(..) | Fact::Terms(..));
         self.course.iter().enumerate().flat_map(move |(nth, Conditions(conditions))| {
@@ -163,7 +166,7 @@ impl SearchGoal {
     }
 
     /// Returns the required entries, without duplicates.
-    pub(super) fn entries(&self) -> Vec<SoughtEntry> {
+    pub(crate) fn entries(&self) -> Vec<SoughtEntry> {
         let mut all: Vec<SoughtEntry> = self.facts().flat_map(|fact| entries_of(&fact)).collect();
         // Sort the most specific entries first, so that they subsume the less specific ones.
         all.sort_by_key(|entry| (entry.term.is_none(), entry.value.is_none()));
@@ -188,15 +191,15 @@ impl fmt::Display for SearchGoal {
 
 /// An entry that the goal requires. Its term and value may be unspecified.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct SoughtEntry {
-    pub(super) index: Index,
-    pub(super) term: Option<Term>,
-    pub(super) value: Option<Value>,
+pub(crate) struct SoughtEntry {
+    pub(crate) index: Index,
+    pub(crate) term: Option<Term>,
+    pub(crate) value: Option<Value>,
 }
 
 impl SoughtEntry {
     /// Returns whether `entry` matches.
-    pub(super) fn is(&self, entry: &Entry) -> bool {
+    pub(crate) fn is(&self, entry: &Entry) -> bool {
         self.term.is_none_or(|term| term == entry.term)
             && self.value.is_none_or(|value| entry.payload.value() == Some(&value))
     }

@@ -5,7 +5,7 @@ use script::{Fact, Field};
 
 /// A setting or a kind of action that most searches do not need.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Extra {
+pub(crate) enum Extra {
     PreVote,
     NoOp,
     BackUpByTerms,
@@ -35,20 +35,20 @@ pub struct Extras(u16);
 
 impl Extras {
     /// Returns the extras that are needed for each of these facts to become true or false.
-    pub(super) fn for_facts<'a>(facts: impl Iterator<Item = &'a Fact>) -> Self {
+    pub(crate) fn for_facts<'a>(facts: impl Iterator<Item = &'a Fact>) -> Self {
         Self(facts.flat_map(of_fact).fold(0, |bits, extra| bits | 1 << extra as u16))
     }
 
-    pub(super) fn has(self, extra: Extra) -> bool {
+    pub(crate) fn has(self, extra: Extra) -> bool {
         self.0 & 1 << extra as u16 != 0
     }
 
-    pub(super) fn names(self) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn names(self) -> impl Iterator<Item = &'static str> {
         NAMES.into_iter().filter(move |&(extra, _)| self.has(extra)).map(|(_, name)| name)
     }
 
     /// Returns the server configuration that these extras require.
-    pub(super) fn config(self) -> Config {
+    pub(crate) fn config(self) -> Config {
         let usual = Config::default();
         Config {
             pre_vote: self.has(Extra::PreVote),
@@ -99,7 +99,7 @@ fn of_field(field: &Field, kind: Option<MessageKind>) -> Option<Extra> {
 }
 
 /// Returns the message kind that a fact refers to.
-pub(super) fn kind_in(fact: &Fact) -> Option<MessageKind> {
+pub(crate) fn kind_in(fact: &Fact) -> Option<MessageKind> {
     match fact {
         Fact::Note(filter, _) | Fact::Notes(filter, _) => filter.kind,
         _ => None,
@@ -107,12 +107,12 @@ pub(super) fn kind_in(fact: &Fact) -> Option<MessageKind> {
 }
 
 /// Returns the message fields that a fact requires.
-pub(super) fn fields_in(fact: &Fact) -> &[Field] {
+pub(crate) fn fields_in(fact: &Fact) -> &[Field] {
     if let Fact::Note(_, fields) = fact { fields } else { &[] }
 }
 
 /// Returns the entries that a fact lists, in a log or in a message.
-pub(super) fn entries_in(fact: &Fact) -> impl Iterator<Item = &Entry> {
+pub(crate) fn entries_in(fact: &Fact) -> impl Iterator<Item = &Entry> {
     let in_log = if let Fact::Log(_, entries) = fact { entries.as_slice() } else { &[] };
     let on_note = fields_in(fact).iter().filter_map(|field| match field {
         Field::Entries(entries) => Some(entries.iter()),
@@ -122,7 +122,7 @@ pub(super) fn entries_in(fact: &Fact) -> impl Iterator<Item = &Entry> {
 }
 
 /// Returns every configuration that a fact mentions.
-pub(super) fn members_in(fact: &Fact) -> impl Iterator<Item = Configuration> {
+pub(crate) fn members_in(fact: &Fact) -> impl Iterator<Item = Configuration> {
     let own = match fact {
         Fact::Members(members) | Fact::MembersOf(_, members) => Some(*members),
         _ => None,

@@ -11,14 +11,14 @@ use foldhash::fast::FixedState;
 use raft::{self, Effect, Input, Micros, Persistent, Server, ServerId, ServerSet, Term, Written};
 use rand_pcg::Pcg32;
 
-use super::extras::Extra;
-use super::fingerprint::{self, Minds, Names, hash_of};
-use super::goal::SearchGoal;
-use super::model::Model;
-use super::sought_logs::SoughtLogs;
-use super::stage::ScheduleStage;
-use super::state::{CheckerHistory, DigestedEnvelope, SearchState, ServerState, Used};
-use super::watch::Watch;
+use crate::explore::log_pruning::SoughtLogs;
+use crate::explore::monitor::Watch;
+use crate::goal::SearchGoal;
+use crate::model::Model;
+use crate::model::extras::Extra;
+use crate::replay::ScheduleStage;
+use crate::state::fingerprint::{self, Minds, Names, hash_of};
+use crate::state::{CheckerHistory, DigestedEnvelope, SearchState, ServerState, Used};
 
 /// The approximate size limit of the cache, in bytes. When it is exceeded the cache is cleared,
 /// which slows the search for a while.
@@ -40,28 +40,28 @@ type Seen = (Arc<CheckerHistory>, Option<Violation>);
 /// The configuration of a search, and a cache of step results. Servers are deterministic, and most
 /// steps have already been computed in some other state.
 #[derive(Debug)]
-pub(super) struct StepCache {
-    pub(super) model: Model,
+pub(crate) struct StepCache {
+    pub(crate) model: Model,
     /// The goal's conditions, unless the goal is just any violation.
-    pub(super) watch: Option<Watch>,
+    pub(crate) watch: Option<Watch>,
     /// The cluster settings.
-    pub(super) settings: Settings,
+    pub(crate) settings: Settings,
     /// The highest term in which an election may start.
-    pub(super) last_term: Term,
+    pub(crate) last_term: Term,
     /// The value of the first client request.
-    pub(super) first_letter: u8,
+    pub(crate) first_letter: u8,
     /// Whether the messages that were in flight in the initial state can still be delivered.
-    pub(super) has_old_notes: bool,
+    pub(crate) has_old_notes: bool,
     /// Whether each state holds a full simulation.
     has_tables: bool,
     /// The optional parts of a server's state that the fingerprint includes.
     minds: Minds,
     /// Whether only the logs matter. All rules are then enabled, so the safety checker can be
     /// skipped, and an election won by a minimal quorum is as good as any other.
-    pub(super) only_logs_matter: bool,
-    pub(super) sought_logs: SoughtLogs,
+    pub(crate) only_logs_matter: bool,
+    pub(crate) sought_logs: SoughtLogs,
     /// The messages sent by the current action.
-    pub(super) sent: Vec<Arc<DigestedEnvelope>>,
+    pub(crate) sent: Vec<Arc<DigestedEnvelope>>,
     step_events: Vec<raft::StepEvent>,
     /// Interned server states, by digest.
     servers: Memory<u64, Arc<ServerState>>,
@@ -79,7 +79,7 @@ type Memory<K, V> = HashMap<K, V, FixedState>;
 
 impl StepCache {
     /// Creates the cache for a search for `goal`. The model must be valid.
-    pub(super) fn new(model: Model, goal: &SearchGoal) -> Self {
+    pub(crate) fn new(model: Model, goal: &SearchGoal) -> Self {
         Self {
             model,
             watch: (!goal.is_any_fall()).then(|| Watch::new(goal, &model)),
@@ -111,7 +111,7 @@ impl StepCache {
 
     /// Creates the cache for a search from an existing cluster. The model must come from
     /// [`Model::from_table`].
-    pub(super) fn from_table(model: Model, cluster: &Cluster) -> Self {
+    pub(crate) fn from_table(model: Model, cluster: &Cluster) -> Self {
         let sheets = || cluster.nodes().iter().map(Node::persistent);
         let latest = sheets().map(|sheet| sheet.current_term).max().unwrap_or(0);
         let values = sheets()
@@ -137,17 +137,17 @@ impl StepCache {
     }
 
     /// Returns the approximate size of the cache in bytes.
-    pub(super) fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         self.remembered_bytes
     }
 
     /// Returns false if the goal is known to be unreachable from this state.
-    pub(super) fn is_within_reach(&self, state: &SearchState) -> bool {
+    pub(crate) fn is_within_reach(&self, state: &SearchState) -> bool {
         !self.only_logs_matter || self.sought_logs.are_within_reach(state, &self.model)
     }
 
     /// Returns how much time must pass before the next stage can hold, or `None` if it is too late.
-    pub(super) fn time_to_goal(&self, state: &SearchState) -> Option<Micros> {
+    pub(crate) fn time_to_goal(&self, state: &SearchState) -> Option<Micros> {
         self.watch.as_ref().map_or(Some(0), |watch| watch.time_to_next(state))
     }
 
@@ -269,7 +269,7 @@ const HISTORY_HEAP_BYTES: usize = 768;
 
 impl SearchState {
     /// Returns the initial state of a new cluster.
-    pub(super) fn start(cache: &mut StepCache) -> Self {
+    pub(crate) fn start(cache: &mut StepCache) -> Self {
         let members = ServerSet::first(cache.model.servers);
         let mut start = |id: ServerId| {
             // The search decides when timers fire, so the seed is irrelevant.
@@ -297,7 +297,7 @@ impl SearchState {
     }
 
     /// Returns the state of this cluster: its nodes, in-flight messages and checker history.
-    pub(super) fn of_table(cluster: &Cluster, cache: &mut StepCache) -> Self {
+    pub(crate) fn of_table(cluster: &Cluster, cache: &mut StepCache) -> Self {
         let place = |node: &Node| {
             // The replay completes every write at once.
             let mut node = node.clone();
@@ -318,7 +318,7 @@ impl SearchState {
 
     /// Updates this state from its simulation. `uses` identifies the in-flight messages that the
     /// goal needs.
-    pub(super) fn follow_table(&mut self, cache: &mut StepCache, uses: &[u64]) {
+    pub(crate) fn follow_table(&mut self, cache: &mut StepCache, uses: &[u64]) {
         let Some(table) = &self.table else { return };
         let cluster = table.cluster();
         for (place, node) in self.servers.iter_mut().zip(cluster.nodes()) {
@@ -336,7 +336,7 @@ impl SearchState {
 
     /// Steps a server and checks the safety properties, as the simulator does. Outgoing messages
     /// are added to [`StepCache::sent`].
-    pub(super) fn step(
+    pub(crate) fn step(
         &mut self,
         cache: &mut StepCache,
         id: ServerId,
@@ -366,7 +366,7 @@ impl SearchState {
     }
 
     /// Delivers a message.
-    pub(super) fn receive(
+    pub(crate) fn receive(
         &mut self,
         cache: &mut StepCache,
         envelope: &DigestedEnvelope,
@@ -377,7 +377,7 @@ impl SearchState {
 
     /// Replaces a server after a crash, restart or wipe, and informs the checker of any lost
     /// entries.
-    pub(super) fn put(&mut self, cache: &mut StepCache, node: Node) {
+    pub(crate) fn put(&mut self, cache: &mut StepCache, node: Node) {
         let slot = node.id().slot();
         let log = &node.persistent().log;
         if *log != self.servers[slot].node.persistent().log {
