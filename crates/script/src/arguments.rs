@@ -1,4 +1,4 @@
-//! Parsing of a line's arguments: servers, messages, values, persistent states, conditions.
+//! Parsers for the arguments of a line: servers, messages, values, persistent state and conditions.
 
 use std::sync::Arc;
 
@@ -29,7 +29,7 @@ fn switch(words: &mut Words<'_>) -> Result<bool, Sentence> {
     words.one_of(key!("error-what-switch"), &[("on", true), ("off", false)])
 }
 
-/// Reads the word `off` as `None`, and anything else with `read`.
+/// Parses the word `off` as `None`, and anything else with `read`.
 pub(super) fn unless_off<'a, T>(
     words: &mut Words<'a>,
     read: impl Fn(&mut Words<'a>) -> Result<T, Sentence>,
@@ -42,7 +42,7 @@ pub(super) fn count(words: &mut Words<'_>) -> Result<usize, Sentence> {
     usize::try_from(count).map_err(|_| too_large(count))
 }
 
-/// How the value of a setting is read.
+/// A parser for the value of a setting.
 type ReadSetting = fn(&mut Words<'_>) -> Result<Setting, Sentence>;
 
 const SETTINGS: [(&str, ReadSetting); 21] = [
@@ -77,7 +77,7 @@ const SETTINGS: [(&str, ReadSetting); 21] = [
     }),
 ];
 
-/// Reads how long writes take, or whose disks lie from now on, or no longer do.
+/// Parses the write latency, or `lies` or `honest` followed by servers.
 fn disk(words: &mut Words<'_>) -> Result<Setting, Sentence> {
     let honesty = [("lies", Honesty::Lies), ("honest", Honesty::Honest)];
     for (word, honesty) in honesty {
@@ -88,7 +88,7 @@ fn disk(words: &mut Words<'_>) -> Result<Setting, Sentence> {
     unless_off(words, Words::times).map(Setting::Disk)
 }
 
-/// `S2 +10%`, or several; `off` where all are right.
+/// Parses one or more drifts such as `S2 +10%`, or `off` to reset every clock.
 fn clocks(words: &mut Words<'_>) -> Result<ClockRates, Sentence> {
     if words.eat_word("off") {
         return Ok(ClockRates::default());
@@ -104,7 +104,7 @@ pub(super) fn setting(words: &mut Words<'_>) -> Result<Setting, Sentence> {
     words.one_of(key!("error-what-setting"), &SETTINGS)?(words)
 }
 
-/// Fills a place that is empty; if it is not, the line has the same thing twice.
+/// Fills an empty slot. Fails with `twice` if the line has already filled it.
 fn put<T>(
     place: &mut Option<T>,
     value: T,
@@ -120,7 +120,7 @@ fn said_twice(name: &str) -> Sentence {
     Sentence::with(key!("error-said-twice"), [("name", name.into())])
 }
 
-/// A part of the sheet that `boot` starts a server from.
+/// A field of the persistent state in a `boot` line.
 #[derive(Clone, Copy)]
 enum BootPart {
     Term,
@@ -131,7 +131,7 @@ enum BootPart {
 const BOOT_PARTS: [(&str, BootPart); 3] =
     [("term", BootPart::Term), ("voted", BootPart::Voted), ("log", BootPart::Log)];
 
-/// The sheet of a `boot`: its parts in any order.
+/// Parses the persistent state of a `boot` line. The fields may come in any order.
 pub(super) fn sheet(words: &mut Words<'_>) -> Result<Persistent, Sentence> {
     let (mut term, mut voted, mut log) = (None, None, None);
     while !words.is_done() {
@@ -158,7 +158,7 @@ fn candidate(words: &mut Words<'_>) -> Result<Option<ServerId>, Sentence> {
     words.server().map(Some)
 }
 
-/// At least one entry, or the word `empty`.
+/// Parses one or more entries, or the word `empty`.
 fn entries(words: &mut Words<'_>) -> Result<Vec<raft::Entry>, Sentence> {
     if words.eat_word("empty") {
         return Ok(Vec::new());
@@ -192,14 +192,14 @@ fn arrow(words: &mut Words<'_>) -> Result<(), Sentence> {
     if words.eat_sign("->") { Ok(()) } else { Err(words.expected(key!("error-what-arrow"))) }
 }
 
-/// Reads a link, `S1->S2`: its sender and its receiver.
+/// Parses a link such as `S1->S2` into its sender and receiver.
 pub(super) fn link(words: &mut Words<'_>) -> Result<(ServerId, ServerId), Sentence> {
     let from = words.server()?;
     arrow(words)?;
     Ok((from, words.server()?))
 }
 
-/// Reads one end of a link: a server, or `*` for any (`None`).
+/// Parses one end of a link: a server, or `*` for any server (`None`).
 fn end_of_link(words: &mut Words<'_>) -> Result<Option<ServerId>, Sentence> {
     if words.eat_word("*") { Ok(None) } else { words.server().map(Some) }
 }
@@ -208,14 +208,14 @@ fn kind(words: &mut Words<'_>) -> Result<MessageKind, Sentence> {
     words.one_of(key!("error-what-note-kind"), &MessageKind::ALL.map(|kind| (kind.name(), kind)))
 }
 
-/// Whether a kind of note comes next: a word that is no number.
+/// Parses a message kind if the next word is not a number.
 fn optional_kind(words: &mut Words<'_>) -> Result<Option<MessageKind>, Sentence> {
     let is_word = words.peek().starts_with(|c: char| !c.is_ascii_digit());
     let comes = is_word && !words.is_at_end_of_part();
     if comes { kind(words).map(Some) } else { Ok(None) }
 }
 
-/// `S1->S2`, `S1->*`, …, with a kind or without.
+/// Parses a link such as `S1->S2` or `S1->*`, followed by an optional message kind.
 fn filter(words: &mut Words<'_>) -> Result<NoteFilter, Sentence> {
     let from = end_of_link(words)?;
     arrow(words)?;
@@ -239,13 +239,13 @@ pub(super) fn selector(words: &mut Words<'_>) -> Result<Selector, Sentence> {
     Ok(if newest { Selector::Newest(filter) } else { Selector::Matching(filter) })
 }
 
-/// Reads the message of a `forge`: its kind and its fields.
+/// Parses the message of a `forge` line: its kind and its fields.
 pub(super) fn forgery(words: &mut Words<'_>) -> Result<Message, Sentence> {
     let kind = kind(words)?;
     message(kind, fields(words, kind)?)
 }
 
-/// Parses the fields of a message of this kind, in any order, none twice.
+/// Parses the fields of a message of this kind. They may come in any order, but only once each.
 fn fields(words: &mut Words<'_>, kind: MessageKind) -> Result<Vec<Field>, Sentence> {
     let mut fields: Vec<Field> = Vec::new();
     while !words.is_at_end_of_part() {
@@ -258,7 +258,7 @@ fn fields(words: &mut Words<'_>, kind: MessageKind) -> Result<Vec<Field>, Senten
     Ok(fields)
 }
 
-/// How what stands behind the name of a field is read.
+/// A parser for the value of a message field.
 type ReadField = fn(&mut Words<'_>) -> Result<Field, Sentence>;
 
 const FIELDS: [(&str, ReadField); 20] = [
@@ -300,7 +300,7 @@ fn field(words: &mut Words<'_>, kind: MessageKind) -> Result<Field, Sentence> {
     read(words)
 }
 
-/// `S1,S2`, or `S1,S2/S2,S3` for the old and the new ones.
+/// Parses `S1,S2`, or `S1,S2/S2,S3` for a joint configuration.
 fn members(words: &mut Words<'_>) -> Result<Configuration, Sentence> {
     let item = words.peek_item();
     let payload = format!("members:{item}").parse::<Payload>();
@@ -310,7 +310,7 @@ fn members(words: &mut Words<'_>) -> Result<Configuration, Sentence> {
     Ok(members)
 }
 
-/// At least one value in quotes, or the word `empty`.
+/// Parses one or more quoted values, or the word `empty`.
 fn values(words: &mut Words<'_>) -> Result<Vec<Value>, Sentence> {
     if words.eat_word("empty") {
         return Ok(Vec::new());
@@ -322,7 +322,8 @@ fn values(words: &mut Words<'_>) -> Result<Vec<Value>, Sentence> {
     Ok(values)
 }
 
-/// The fields of a forged message. Omitted ones are zero, empty or false; an answer can't be omitted.
+/// The fields of a forged message. Omitted fields are zero, empty or false, but the term and the
+/// result of a reply are required.
 #[derive(Default)]
 struct MessageFields {
     term: Term,
@@ -374,7 +375,8 @@ impl MessageFields {
         Ok(message)
     }
 
-    /// Whether the answer is yes, for which the language has this word.
+    /// Returns whether the reply is positive. `yes` is the keyword to suggest if the result is
+    /// missing.
     fn answer(&self, yes: &str) -> Result<bool, Sentence> {
         let none = || Sentence::with(key!("error-note-without-answer"), [("yes", yes.into())]);
         self.answer.ok_or_else(none)
@@ -432,7 +434,7 @@ fn exact(number: Number) -> Result<u64, Sentence> {
     }
 }
 
-/// Reads conditions with `and` between them.
+/// Parses conditions separated by `and`.
 pub(super) fn conditions(words: &mut Words<'_>) -> Result<Conditions, Sentence> {
     let mut conditions = Conditions::from(condition(words)?);
     while words.eat_word(AND) {
@@ -447,10 +449,10 @@ fn condition(words: &mut Words<'_>) -> Result<Condition, Sentence> {
     Ok(Condition { negated, fact })
 }
 
-/// How what stands behind the first word of a condition is read.
+/// A parser for the rest of a condition after its first word.
 type ReadFact = fn(&mut Words<'_>) -> Result<Fact, Sentence>;
 
-/// The conditions that don't begin with a server.
+/// The conditions that do not start with a server.
 const FACTS: [(&str, ReadFact); 13] = [
     ("leader", |words| named_server(words).map(Fact::Leader)),
     ("leaders", |words| words.number().map(Fact::Leaders)),
@@ -476,7 +478,8 @@ fn property(words: &mut Words<'_>) -> Result<Property, Sentence> {
     words.one_of(key!("error-what-property"), &known)
 }
 
-/// Reads members: `S1 S2 S3`, or `S1 S2 / S2 S3` for C-old,new; `+ S4` for who has no vote.
+/// Parses `S1 S2 S3`, or `S1 S2 / S2 S3` for C-old,new, optionally followed by learners as in `+
+/// S4`.
 fn listed_members(words: &mut Words<'_>) -> Result<Configuration, Sentence> {
     let old = set(words)?;
     let voters = if words.eat_sign("/") {
@@ -488,10 +491,10 @@ fn listed_members(words: &mut Words<'_>) -> Result<Configuration, Sentence> {
     Ok(voters.with_learners(learners))
 }
 
-/// How what stands behind a server and a word is read.
+/// A parser for the rest of a condition after its server and keyword.
 type ReadServerFact = fn(ServerId, &mut Words<'_>) -> Result<Fact, Sentence>;
 
-/// The conditions that begin with a server.
+/// The conditions that start with a server.
 const SERVER_FACTS: [(&str, ReadServerFact); 19] = [
     ("follower", |server, _| Ok(Fact::Role(server, RoleKind::Follower))),
     ("pre-candidate", |server, _| Ok(Fact::Role(server, RoleKind::PreCandidate))),
@@ -519,7 +522,7 @@ fn fact_about_server(words: &mut Words<'_>) -> Result<Fact, Sentence> {
     words.one_of(key!("error-what-server-condition"), &SERVER_FACTS)?(server, words)
 }
 
-/// A text in quotes; `empty` is one with nothing in it.
+/// Parses a quoted string, or `empty` for the empty string.
 fn text(words: &mut Words<'_>) -> Result<String, Sentence> {
     if words.eat_word("empty") {
         return Ok(String::new());
@@ -527,7 +530,7 @@ fn text(words: &mut Words<'_>) -> Result<String, Sentence> {
     words.text().map(str::to_string)
 }
 
-/// Reads what a log is to be: `"ab"`, `a@1 b@2` or `empty`.
+/// Parses an expected log: `"ab"`, `a@1 b@2` or `empty`.
 fn log(server: ServerId, words: &mut Words<'_>) -> Result<Fact, Sentence> {
     if words.at_text() {
         return Ok(Fact::LogText(server, words.text()?.to_string()));
@@ -549,14 +552,14 @@ fn terms(words: &mut Words<'_>) -> Result<Vec<Term>, Sentence> {
     Ok(terms)
 }
 
-/// `notes 4`, `notes S1->S2 1`, `notes S2->S1 AppendEntriesReply 1`.
+/// Parses the rest of `notes 4`, `notes S1->S2 1` or `notes S2->S1 AppendEntriesReply 1`.
 fn counted_notes(words: &mut Words<'_>) -> Result<Fact, Sentence> {
     let filtered = words.at_server() || words.peek() == "*";
     let filter = if filtered { filter(words)? } else { NoteFilter::default() };
     Ok(Fact::Notes(filter, words.number()?))
 }
 
-/// `note S2->S1 AppendEntriesReply term 1 accepted match 3`.
+/// Parses the rest of `note S2->S1 AppendEntriesReply term 1 accepted match 3`.
 fn described_note(words: &mut Words<'_>) -> Result<Fact, Sentence> {
     let filter = filter(words)?;
     let fields = match filter.kind {

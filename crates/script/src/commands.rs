@@ -1,8 +1,7 @@
-//! The one declaration of every [`Command`]: its name, how its arguments are read and printed, its
-//! button, and the words for it.
+//! The single declaration of every [`Command`]: its keyword, parser, printer, button and labels.
 //!
-//! Scripts, lessons, links, files, undo and the buttons that carry out one command take it from
-//! here. What it does is the cluster's matter.
+//! Scripts, lessons, links, files, undo and the page's buttons all use these declarations. The
+//! `cluster` crate defines what each command does.
 
 use std::fmt;
 
@@ -18,31 +17,31 @@ use super::print::{Groups, SheetText};
 use super::sentence::{Sentence, SentencePart};
 use super::words::Words;
 
-/// How what stands behind the first word of a line is read.
+/// A parser for the rest of a line after its keyword.
 pub(super) type Read = fn(&mut Words<'_>) -> Result<Instruction, Sentence>;
 
-/// Where on the page the button for a command is.
+/// The location of a command's button on the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ButtonPlace {
-    /// On the sheet of this server.
+    /// On this server's card.
     Sheet(ServerId),
-    /// In the panel with all that this server holds.
+    /// In this server's details panel.
     More(ServerId),
-    /// On the note that it is about.
+    /// On the message that the command applies to.
     Note,
-    /// In the bar below the table.
+    /// In the toolbar below the stage.
     Bar,
-    /// In the panel that splits the network.
+    /// In the network partition panel.
     Split,
-    /// In the grid of links of that panel.
+    /// In the link grid of the network partition panel.
     Links,
-    /// In the panel of the members.
+    /// In the membership panel.
     Members,
-    /// In the panel of the rules that can be broken.
+    /// In the rules panel.
     Rules,
 }
 
-/// A gap in a text, and what fills it: `server`, or `server = to`.
+/// Builds a placeholder name and its value from `server` or `server = to`.
 macro_rules! part {
     ($gap:ident) => {
         part!($gap = $gap)
@@ -52,18 +51,19 @@ macro_rules! part {
     };
 }
 
-/// Makes of the declarations a function for each of their lines, so that a program carries only
-/// those that it asks for.
+/// Generates one function per attribute of the declarations, so that a binary links only the
+/// attributes that it uses.
 ///
-/// - `name`, `read`: the first word of its line in a script, and how the rest is read. Commands
-///   that share a name stand side by side and are read alike.
-/// - `print`: the rest of the line, as `write!` takes it. It is read as the same command again.
-/// - `button`: where that is, and the words on it, or on the one that opens its panel.
-/// - `undo`, `task`: the texts for taking it back and for asking a reader to do it.
-/// - `with`: what fills their gaps.
+/// - `name`, `read`: the script keyword and the parser for the rest of the line. Commands that
+///   share a keyword must be adjacent and share a parser.
+/// - `print`: the rest of the line, as arguments to `write!`. It must parse back to the same
+///   command.
+/// - `button`: the button's location, and its label or that of the button that opens its panel.
+/// - `undo`, `task`: the texts for undoing the command and for asking a reader to perform it.
+/// - `with`: the values of the placeholders in those texts.
 ///
-/// A command that nobody can do on the page ends after `print`. A new command needs no code in
-/// links: they hold its line.
+/// A command that has no button ends after `print`. Share links store commands as script lines, so
+/// a new command needs no link encoding.
 macro_rules! commands {
     ($($command:pat => {
         name: $name:expr, read: $read:expr, print: ($($print:expr),+),
@@ -73,10 +73,10 @@ macro_rules! commands {
             $(with: ($($gap:ident $(= $value:expr)?),+),)?
         )?
     })*) => {
-        /// The name of each command, and how it is read.
+        /// The keyword and parser of each command.
         pub(super) const COMMANDS: &[(&str, Read)] = &[$(($name, $read)),*];
 
-        /// The first word of its line in a script.
+        /// Returns the command's script keyword.
         #[must_use]
         #[expect(unused_variables, reason = "not every line names all arguments")]
         pub fn name(command: &Command) -> &'static str {
@@ -88,17 +88,17 @@ macro_rules! commands {
             }
         }
 
-        /// Writes its line.
+        /// Writes the command as a script line.
         pub(super) fn write(f: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
             f.write_str(name(command))?;
             match *command {
                 $($command => write!(f, $($print),+),)*
-                // An `Instruction` of their own writes these.
+                // These have their own `Instruction` variants, which print them.
                 Command::Set(_) | Command::Run(_) | Command::Step => Ok(()),
             }
         }
 
-        /// Where its button is, and the words on it; `None` if it has none of its own.
+        /// Returns the location and label of the command's button, if it has one.
         #[must_use]
         #[expect(unused_variables, reason = "not every line names all arguments")]
         pub fn button(command: &Command) -> Option<(ButtonPlace, Key)> {
@@ -344,14 +344,14 @@ commands! {
     }
 }
 
-/// The name of a command for undoing it. It can follow a colon.
+/// Returns the command's description in the undo history. It is worded to follow a colon.
 #[must_use]
 pub fn undo_words(command: &Command) -> Sentence {
     Sentence::Text(undo_key(command), parts(command))
 }
 
-/// How a reader is asked to do one command, or the same one to several servers; `None` where there
-/// are no words for it but its line.
+/// Returns the text that asks a reader to perform one command, or the same command on several
+/// servers. Returns `None` if the command has no such text.
 #[must_use]
 pub fn task_words(commands: &[Command]) -> Option<Sentence> {
     let first = commands.first()?;
@@ -363,7 +363,7 @@ pub fn task_words(commands: &[Command]) -> Option<Sentence> {
     Some(Sentence::Text(task_key(first)?, parts))
 }
 
-/// The words on its button; `None` if it has none of its own.
+/// Returns the label of the command's button, if it has one.
 #[must_use]
 pub fn button_words(command: &Command) -> Option<Sentence> {
     button(command).map(|(_, words)| Sentence::Text(words, parts(command)))
@@ -373,7 +373,7 @@ fn listed(servers: impl Iterator<Item = ServerId>) -> String {
     servers.map(|server| server.to_string()).collect::<Vec<_>>().join(", ")
 }
 
-/// How a server can answer against the rules; the first word for each is the one that is written.
+/// The keywords of `deviate`. If a deviation has several, the first one is printed.
 const DEVIATIONS: [(&str, Deviation); 4] = [
     ("granted", Deviation::Yes),
     ("accepted", Deviation::Yes),
@@ -403,7 +403,8 @@ fn forge(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
     apply(Command::Forge(from, to, forgery(words)?))
 }
 
-/// `read`, `read S2`, or `read S2 follower`: then S2 answers itself.
+/// Parses the rest of `read`, `read S2` or `read S2 follower`. In the last form, S2 serves the read
+/// itself.
 fn read(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
     let server = named_server(words)?;
     match server.filter(|_| words.eat_word("follower")) {
@@ -416,12 +417,12 @@ fn apply(command: Command) -> Result<Instruction, Sentence> {
     Ok(Instruction::apply(command))
 }
 
-/// Carries out a command for all servers that are named.
+/// Parses a list of servers and applies `command` to each.
 fn each(words: &mut Words<'_>, command: fn(ServerId) -> Command) -> Result<Instruction, Sentence> {
     Ok(Instruction::apply_to_each(&words.servers()?, command))
 }
 
-/// Several members, or one server without a vote.
+/// Parses a list of voters, or `learner` followed by one server.
 fn members(
     words: &mut Words<'_>,
     change: LearnerChange,
@@ -438,7 +439,7 @@ fn notes(words: &mut Words<'_>, act: NoteAct) -> Result<Instruction, Sentence> {
     Ok(Instruction::Notes(act, selector(words)?))
 }
 
-/// Carries out a command for the direction that is named.
+/// Parses a link and applies `command` to it.
 fn on_link(
     words: &mut Words<'_>,
     command: fn(ServerId, ServerId) -> Command,
@@ -446,7 +447,7 @@ fn on_link(
     link(words).and_then(|(from, to)| apply(command(from, to)))
 }
 
-/// The whole network, or one direction.
+/// Parses the rest of `heal`, which heals the whole network, or `heal S1->S2`.
 fn heal(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
     if words.is_done() {
         return apply(Command::Heal);

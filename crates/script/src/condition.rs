@@ -1,4 +1,4 @@
-//! Conditions that a script can expect of a cluster, and descriptions of the actual state.
+//! Conditions on a cluster, and descriptions of its actual state for error messages.
 
 use std::rc::Rc;
 
@@ -12,33 +12,33 @@ use text::{Key, key};
 use super::notation::{Comparison, Field, MessageText, NoteFilter, Number, Span};
 use super::sentence::{Sentence, SentencePart};
 
-/// The most characters of a log or a list that a message repeats.
+/// The maximum number of characters of a log or list that an error quotes.
 const MAX_SHOWN: usize = 200;
 
-/// The most notes that a message repeats.
+/// The maximum number of in-flight messages that an error lists.
 const MAX_SHOWN_NOTES: usize = 5;
 
-/// Facts that are to hold all at one time; those with `not` must not.
+/// Conditions that must all hold at the same time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Conditions(pub Vec<Condition>);
 
-/// A fact that is to hold, or, with `not`, that must not hold.
+/// A fact or its negation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Condition {
-    /// Whether `not` stands in front.
+    /// Whether the condition starts with `not`.
     pub negated: bool,
-    /// The fact in question.
+    /// The fact to check.
     pub fact: Fact,
 }
 
-/// Something that is true or false of a cluster.
+/// A statement that is true or false of a cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fact {
-    /// A server that is up leads; this one, if it is named.
+    /// A running server is leader. If a server is given, it must be that one.
     Leader(Option<ServerId>),
-    /// That many servers that are up believe they lead.
+    /// The number of running servers that believe they are leader.
     Leaders(Number),
-    /// All members that are up know the same leader and have one term and one log.
+    /// All running members have the same leader, term and log.
     Agreed,
     /// The server has this role.
     Role(ServerId, RoleKind),
@@ -48,7 +48,7 @@ pub enum Fact {
     Term(ServerId, Number),
     /// The candidate that the server voted for in its term, if any.
     Voted(ServerId, Option<ServerId>),
-    /// The values in the server's log, joined.
+    /// The values in the server's log, concatenated.
     LogText(ServerId, String),
     /// The entries of the server's log.
     Log(ServerId, Vec<Entry>),
@@ -56,35 +56,35 @@ pub enum Fact {
     Terms(ServerId, Vec<Term>),
     /// The server's commit index.
     Commit(ServerId, Number),
-    /// The values that the server's state machine took, joined.
+    /// The values that the server has applied, concatenated.
     Applied(ServerId, String),
-    /// The values that some leader committed, joined.
+    /// The values that any leader has committed, concatenated.
     Committed(String),
-    /// Up to where a leader knows that another's log equals its own.
+    /// A leader's matchIndex for another server.
     Match(ServerId, ServerId, Number),
-    /// A leader's `next_index` for another server.
+    /// A leader's nextIndex for another server.
     Next(ServerId, ServerId, Number),
     /// The term has ended without a leader.
     Leaderless(Number),
-    /// How many such notes are on the table.
+    /// The number of in-flight messages that match the filter.
     Notes(NoteFilter, Number),
-    /// A note on the table says all this.
+    /// Some in-flight message matches the filter and has all these fields.
     Note(NoteFilter, Vec<Field>),
     /// The virtual time.
     Time(Number),
     /// The time left on the server's election timer.
     Timer(ServerId, Number),
-    /// The members, as the leader has them; without one, as the most up-to-date log does.
+    /// The leader's configuration or, if there is no leader, that of the most up-to-date log.
     Members(Configuration),
-    /// The members, as the server's log has them.
+    /// The configuration in the server's log.
     MembersOf(ServerId, Configuration),
-    /// Up to which index the server's snapshot stands for its log; 0 without one.
+    /// The last index in the server's snapshot, or 0 if it has none.
     Snapshot(ServerId, Number),
-    /// Up to which index the server's log stands on its disk.
+    /// The last log index that the server has persisted.
     Written(ServerId, Number),
-    /// The answer to the last read, its values joined.
+    /// The result of the last read, with its values concatenated.
     Read(String),
-    /// The rule is switched off.
+    /// The rule is disabled.
     Broken(BreakableRule),
     /// No property has been violated.
     Safe,
@@ -99,13 +99,13 @@ impl From<Condition> for Conditions {
 }
 
 impl Conditions {
-    /// Whether the cluster is as they say.
+    /// Returns whether every condition holds in the cluster.
     #[must_use]
     pub fn hold(&self, cluster: &Cluster) -> bool {
         self.0.iter().all(|condition| condition.holds(cluster))
     }
 
-    /// Describes the cluster's actual state regarding the first condition that doesn't hold.
+    /// Describes the cluster's actual state with respect to the first condition that does not hold.
     #[must_use]
     pub fn actual(&self, cluster: &Cluster) -> Sentence {
         let fails = |condition: &&Condition| !condition.holds(cluster);
@@ -113,19 +113,20 @@ impl Conditions {
         wrong.map_or_else(|| who_leads(cluster), |condition| condition.fact.actual(cluster))
     }
 
-    /// The next time at which the clock alone may make them hold.
+    /// Returns the next time at which the passage of time alone could make a condition hold.
     #[must_use]
     pub fn next_moment(&self, cluster: &Cluster) -> Option<Micros> {
         self.0.iter().filter_map(|condition| condition.next_moment(cluster)).min()
     }
 
-    /// How many entries, terms or notes must be looked at to see whether they hold.
+    /// Returns the cost of evaluating the conditions, as the number of entries, terms or messages
+    /// to examine.
     #[must_use]
     pub fn weight(&self, cluster: &Cluster) -> usize {
         self.0.iter().map(|condition| condition.weight(cluster)).sum()
     }
 
-    /// The servers that they name.
+    /// Returns the servers that the conditions name.
     #[must_use]
     pub fn servers(&self) -> ServerSet {
         let named = self.0.iter().map(Condition::servers);
@@ -134,13 +135,14 @@ impl Conditions {
 }
 
 impl Condition {
-    /// Whether the cluster is as it says. What is said of servers that are not there is not so.
+    /// Returns whether the condition holds in the cluster. A fact about a server that does not
+    /// exist is false.
     #[must_use]
     pub fn holds(&self, cluster: &Cluster) -> bool {
         self.fact.holds(cluster) != self.negated
     }
 
-    /// The next time at which the clock alone may make it hold.
+    /// Returns the next time at which the passage of time alone could make the condition hold.
     fn next_moment(&self, cluster: &Cluster) -> Option<Micros> {
         let turning_point = match &self.fact {
             Fact::Time(number) => number.value,
@@ -154,7 +156,7 @@ impl Condition {
         moments.into_iter().find(|moment| *moment > cluster.now())
     }
 
-    /// How many entries, terms or notes must be looked at to see whether it holds.
+    /// Returns the number of entries, terms or messages to examine when evaluating the condition.
     fn weight(&self, cluster: &Cluster) -> usize {
         let log = |node: &Node| node.persistent().log.entries().len();
         match &self.fact {
@@ -173,7 +175,7 @@ impl Condition {
         }
     }
 
-    /// The servers that the condition names.
+    /// Returns the servers that the condition names.
     #[must_use]
     pub fn servers(&self) -> ServerSet {
         match &self.fact {
@@ -379,7 +381,7 @@ impl Fact {
     }
 }
 
-/// A text about a server.
+/// Builds a sentence whose `server` placeholder is this server.
 fn about<const N: usize>(
     server: ServerId,
     key: Key,
@@ -388,7 +390,7 @@ fn about<const N: usize>(
     Sentence::Text(key, [("server", server.into())].into_iter().chain(parts).collect())
 }
 
-/// How a server is doing, in the kind of word that was asked for.
+/// Describes a server with the role or state that `word` selects.
 fn how_it_is_doing(cluster: &Cluster, id: ServerId, word: impl Fn(&Node) -> Key) -> Sentence {
     match cluster.node(id) {
         Some(node) => about(id, key!("actual-is"), [("state", Sentence::of(word(node)).into())]),
@@ -413,7 +415,7 @@ fn state_text(state: NodeState) -> Key {
     }
 }
 
-/// The cost of matching one message against these fields.
+/// Returns the cost of matching one message against these fields.
 fn note_weight(fields: &[Field]) -> usize {
     let entries = |field: &Field| match field {
         Field::Entries(entries) => entries.len(),
@@ -442,7 +444,7 @@ fn values_in(log: &Log) -> impl Iterator<Item = &str> {
     values(log.entries().map(|entry| &entry.payload))
 }
 
-/// Whether the parts one after the other make the text.
+/// Returns whether the concatenation of `parts` equals `text`.
 fn joins_to<'a>(mut parts: impl Iterator<Item = &'a str>, text: &str) -> bool {
     let left = parts.try_fold(text, |left, part| left.strip_prefix(part));
     left.is_some_and(str::is_empty)
@@ -451,7 +453,7 @@ fn joins_to<'a>(mut parts: impl Iterator<Item = &'a str>, text: &str) -> bool {
 fn progress(cluster: &Cluster, leader: ServerId, other: ServerId) -> Option<Progress> {
     let server = server_of(cluster, leader)?;
     let leader = server.role().as_leader()?;
-    // Of itself a leader holds nothing: it knows its own log.
+    // A leader tracks no progress for itself.
     server.receivers().contains(other).then(|| leader.progress[other.slot()])
 }
 
@@ -460,9 +462,10 @@ fn time_left(cluster: &Cluster, server: ServerId) -> Option<Micros> {
     Some(timer.ends_at.saturating_sub(cluster.now()))
 }
 
-/// Terms are tried from the newest down that a majority has left: of these, only the elected
-/// leaders' and those that somebody still stands in are not leaderless, so that the search is
-/// short.
+/// Returns whether a term that matches `number` has ended without a leader.
+///
+/// The scan starts at the highest term that a majority has moved past and goes down. It ends
+/// quickly, because such a term is leaderless unless it had a leader or still has a candidate.
 fn some_term_is_leaderless(cluster: &Cluster, number: Number) -> bool {
     let mut terms: Vec<Term> =
         cluster.nodes().iter().map(|node| node.persistent().current_term).collect();
@@ -477,7 +480,7 @@ fn some_term_is_leaderless(cluster: &Cluster, number: Number) -> bool {
     (least.max(1)..=left).rev().any(|term| cluster.is_leaderless(term))
 }
 
-/// The first thing in which the members that are up don't agree.
+/// Describes the first disagreement among the running members, if there is one.
 fn disagreement(cluster: &Cluster) -> Option<Sentence> {
     let members = cluster.members();
     let up = || cluster.nodes().iter().filter_map(Node::up).filter(|it| members.contains(it.id()));
@@ -570,12 +573,12 @@ fn notes_text(cluster: &Cluster, filter: NoteFilter) -> Sentence {
     }
 }
 
-/// Describes a server's persistent state with `tell`, whether it is crashed or not.
+/// Describes a server's persistent state with `describe`, even if the server has crashed.
 fn of_sheet(cluster: &Cluster, id: ServerId, tell: impl Fn(&Persistent) -> Sentence) -> Sentence {
     cluster.node(id).map_or_else(|| no_server(id), |node| tell(node.persistent()))
 }
 
-/// Describes a server's in-memory state with `tell`, unless it is crashed.
+/// Describes a server's volatile state with `describe`, unless the server has crashed.
 fn of_server(cluster: &Cluster, id: ServerId, tell: impl Fn(&Server) -> Sentence) -> Sentence {
     match cluster.node(id) {
         Some(node) => node.server().map_or_else(|| Refusal::IsCrashed(id).into(), tell),
@@ -592,7 +595,7 @@ fn entries_text(log: &Log) -> SentencePart {
     if entries.len() == 0 {
         return Sentence::of(key!("actual-empty")).into();
     }
-    // Every entry takes three characters at least; the rest would be cut off anyway.
+    // An entry takes at least three characters, so any further entries would be cut off anyway.
     let texts: Vec<String> = entries.take(MAX_SHOWN).map(|entry| entry.to_string()).collect();
     shortened(&texts.join(" ")).into()
 }
@@ -609,7 +612,7 @@ fn shortened(text: &str) -> String {
     }
 }
 
-/// Whether these vote; and whether those learn that are named, if any are.
+/// Returns whether the voters match. The learners are compared only if `wanted` lists any.
 fn are_members(present: Configuration, wanted: Configuration) -> bool {
     let is_open = wanted.learners().is_empty();
     wanted == if is_open { present.with_learners(ServerSet::default()) } else { present }

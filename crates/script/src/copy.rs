@@ -1,12 +1,12 @@
-//! From what was done on the page to a script that does it again.
+//! Converts the commands of a run into a script that replays it.
 
 use cluster::{Cluster, Command, EnvelopeId, Settings};
 use raft::Micros;
 
 use super::instruction::{Instruction, NoteAct, Selector, Setting};
 
-/// The lines that make a cluster with these settings: its size, its seed, and what differs from
-/// the settings of a fresh [`Runner`](super::Runner).
+/// Returns the lines that create a cluster with these settings: its size, its seed, and every
+/// setting that differs from a new [`Runner`](super::Runner)'s.
 #[must_use]
 pub fn preamble(settings: &Settings) -> Vec<Instruction> {
     let first = [Instruction::Cluster(settings.servers), Instruction::Seed(settings.seed)];
@@ -14,18 +14,18 @@ pub fn preamble(settings: &Settings) -> Vec<Instruction> {
     first.into_iter().chain(changes(&Settings::default(), settings)).chain(broken).collect()
 }
 
-/// The lines for a command that was carried out when the cluster was as in `before`. Carried out
-/// in the same order behind the [`preamble`], they make the same run.
+/// Returns the lines for a command that was applied to the cluster `before`. Running these lines in
+/// order after the [`preamble`] reproduces the run.
 ///
-/// Where something is set, broken or mended before the first event, `run 0ms` has to come before
-/// it: until the clock has been let run, a script draws the timers that are running anew, which
+/// If a setting or rule changes before the first event, put `run 0ms` before it. Until the clock
+/// has started, a script's `set`, `break` and `mend` redraw the election timers, whereas
 /// [`Command::Set`] does not.
 #[must_use]
 pub fn lines(command: &Command, before: &Cluster) -> Vec<Instruction> {
     lines_with_settings(command, before.settings(), before.now())
 }
 
-/// [`lines`], where only the settings and the time before the command are known.
+/// Returns the same as [`lines`], given only the settings and the time before the command.
 #[must_use]
 pub fn lines_with_settings(command: &Command, before: &Settings, now: Micros) -> Vec<Instruction> {
     let note = |act, note: &EnvelopeId| Instruction::Notes(act, Selector::Number(*note));
@@ -41,7 +41,8 @@ pub fn lines_with_settings(command: &Command, before: &Settings, now: Micros) ->
     vec![line]
 }
 
-/// The settings that differ, as they are then; where none does, one as it is.
+/// Returns a `set` line for each changed setting. If nothing changed, returns one redundant line so
+/// that the event is still replayed.
 fn setting_lines(before: &Settings, after: &Settings) -> Vec<Instruction> {
     let changed: Vec<Instruction> = changes(before, after).collect();
     if changed.is_empty() {
@@ -51,7 +52,7 @@ fn setting_lines(before: &Settings, after: &Settings) -> Vec<Instruction> {
     }
 }
 
-/// The settings that differ, as they are then.
+/// Returns a `set` line for each setting that differs, with its value in `after`.
 fn changes(before: &Settings, after: &Settings) -> impl Iterator<Item = Instruction> + use<> {
     Setting::changes(before, after).into_iter().map(Instruction::Set)
 }

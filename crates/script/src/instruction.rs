@@ -1,4 +1,4 @@
-//! The instructions that a line of a script can give.
+//! The parsed form of a script line.
 
 use cluster::{ClockDrifts, Command, EnvelopeId, Settings};
 use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
@@ -7,67 +7,68 @@ use super::condition::Conditions;
 use super::limit::ActLimits;
 use super::notation::NoteFilter;
 
-/// The command of a line. Its text form is what it prints.
+/// The instruction on one line. It displays as a line that parses back to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Instruction {
-    /// Fresh servers at time 0, with the seed and the settings said so far.
+    /// Creates a new cluster at time 0, with the current seed and settings.
     Cluster(usize),
-    /// Draw timeouts, latencies and losses from this seed.
+    /// Sets the seed for timeouts, latencies and message loss.
     Seed(u64),
-    /// Change one setting.
+    /// Changes one setting.
     Set(Setting),
-    /// Let the clock run for this time, in either mode.
+    /// Runs the clock for this long, even in hold mode.
     Run(Micros),
-    /// Let so many events happen.
+    /// Executes this many events.
     Step(u64),
-    /// Let the clock run until all this holds at one time, in either mode.
+    /// Runs the clock until the conditions hold, even in hold mode.
     Until(Conditions),
-    /// Carry out one command, or the same one for several servers, one after the other.
+    /// Applies one command, or the same command to several servers in order.
     ///
-    /// It is never empty, and has no command for which there is a variant here: outside of this
-    /// crate only [`Instruction::apply`] and [`Instruction::apply_to_each`] make it.
+    /// The list is never empty and never contains a command that has its own variant. Outside this
+    /// crate, build it with [`Instruction::apply`] or [`Instruction::apply_to_each`].
     #[non_exhaustive]
     Apply {
         /// The commands, at least one.
         commands: Vec<Command>,
     },
-    /// Start a server from a sheet for an experiment: the table may be one to which no run leads.
+    /// Starts a server from this persistent state without checking that Raft can reach it.
     BootAnyway(ServerId, Persistent),
-    /// Hand notes over, lose or copy them.
+    /// Delivers, drops or duplicates messages.
     Notes(NoteAct, Selector),
-    /// Hand notes over, oldest first, until none is left that can be.
+    /// Delivers messages, oldest first, until no deliverable message is left.
     Settle,
-    /// While the clock runs, a troublemaker makes a fault in so many of a hundred cases; without a number
-    /// it mends what is broken and leaves.
+    /// Injects random faults at this rate, in percent, while the clock runs. `None` stops the
+    /// injection and repairs the faults.
     Trouble(Option<u8>),
-    /// Make the next election end without a leader, and go on until it has.
+    /// Forces a split vote and runs until its term has ended.
     ///
-    /// `Command::SplitVote`, which is `split-vote begin`, only sets the stage; it is how a split vote
-    /// is copied that somebody has stepped through.
+    /// `split-vote begin` (`Command::SplitVote`) only sets it up. That form is used to copy a split
+    /// vote that the user stepped through.
     SplitVote,
-    /// Ask the leader for these members besides the present ones.
+    /// Asks the leader to add these members.
     Add(ServerSet),
-    /// Ask the leader for the present members without these.
+    /// Asks the leader to remove these members.
     Remove(ServerSet),
-    /// End the script with an error unless all this holds.
+    /// Fails unless the conditions hold.
     Expect(Conditions),
-    /// The reader is to reach this, in any way. The lines behind it are one way, for who wants to see it.
+    /// Sets a goal that the reader of a lesson may reach in any way. The lines after it are a
+    /// sample solution.
     Goal(Conditions),
-    /// On the way to the goal that comes next only so many acts count.
+    /// Limits the actions that the reader may use to reach the next goal.
     Limit(ActLimits),
-    /// The reader sits at these servers: from here on notes to them wait for the reader's answer.
-    /// It changes nothing in what happens, and so does nothing where nobody reads.
+    /// Makes the reader answer for these servers: messages to them wait for the reader's decision.
+    /// It has no effect outside a lesson.
     Ask(ServerSet),
-    /// The reader is to do this; where nobody reads, it is done.
+    /// Asks the reader of a lesson to perform this instruction. Elsewhere it is simply executed.
     You(Box<Self>),
 }
 
 impl Instruction {
-    /// Carries out this command.
+    /// Returns the instruction that applies this command.
     ///
     /// # Panics
-    /// For [`Command::Set`], [`Command::Run`] and [`Command::Step`], which scripts write in other ways:
-    /// see [`copy::lines`](super::copy::lines).
+    /// Panics for [`Command::Set`], [`Command::Run`] and [`Command::Step`], which have their own
+    /// instructions. See [`copy::lines`](crate::copy::lines).
     #[must_use]
     pub fn apply(command: Command) -> Self {
         let has_its_own = matches!(command, Command::Set(_) | Command::Run(_) | Command::Step);
@@ -75,17 +76,17 @@ impl Instruction {
         Self::Apply { commands: vec![command] }
     }
 
-    /// Carries out a command for each of these servers.
+    /// Returns the instruction that applies a command to each of these servers.
     ///
     /// # Panics
-    /// If there are none.
+    /// Panics if `servers` is empty.
     #[must_use]
     pub fn apply_to_each(servers: &[ServerId], command: fn(ServerId) -> Command) -> Self {
         assert!(!servers.is_empty(), "there is a server");
         Self::Apply { commands: servers.iter().map(|server| command(*server)).collect() }
     }
 
-    /// Whether it only says what the cluster is like from now on: nothing happens by it.
+    /// Returns whether the instruction only configures the cluster, without advancing the run.
     #[must_use]
     pub fn sets_the_stage(&self) -> bool {
         match self {
@@ -101,7 +102,8 @@ impl Instruction {
         }
     }
 
-    /// Whether it lets something happen, so that the table has to be ready.
+    /// Returns whether the instruction starts the run, so that the booted state must be checked
+    /// first.
     #[must_use]
     pub fn begins(&self) -> bool {
         let is_prepared = |command: &Command| {
@@ -110,7 +112,7 @@ impl Instruction {
         };
         match self {
             Self::Apply { commands } => !commands.iter().all(is_prepared),
-            // What the reader is asked to do is looked at when it is done.
+            // The instruction inside `you` is checked when it is executed.
             Self::Expect(_) | Self::Goal(_) | Self::Limit(_) | Self::Ask(_) | Self::You(_) => false,
             _ => !self.sets_the_stage(),
         }
@@ -120,19 +122,19 @@ impl Instruction {
 /// An operation on messages in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NoteAct {
-    /// Hand the notes to their receivers.
+    /// Delivers the messages to their receivers.
     Deliver,
-    /// Lose the notes.
+    /// Drops the messages.
     Drop,
-    /// Copy the notes.
+    /// Duplicates the messages.
     Duplicate,
 }
 
 impl NoteAct {
-    /// Everything that can be done to notes.
+    /// All operations.
     pub const ALL: [Self; 3] = [Self::Deliver, Self::Drop, Self::Duplicate];
 
-    /// The command's first word in a script.
+    /// Returns the operation's script keyword.
     #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
@@ -142,7 +144,7 @@ impl NoteAct {
         }
     }
 
-    /// The command that does so to this note.
+    /// Returns the command that applies the operation to this message.
     #[must_use]
     pub fn to(self, note: EnvelopeId) -> Command {
         match self {
@@ -156,73 +158,74 @@ impl NoteAct {
 /// One setting of a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Setting {
-    /// The shortest and the longest election timeout.
+    /// The minimum and maximum election timeout.
     ElectionTimeout(Micros, Micros),
     /// The time between heartbeats.
     Heartbeat(Micros),
-    /// How long a server waits for an answer.
+    /// The time that a server waits for a reply before it resends a request.
     Retry(Micros),
-    /// The shortest and the longest one-way latency.
+    /// The minimum and maximum one-way latency.
     Latency(Micros, Micros),
-    /// How many of a hundred notes are lost.
+    /// The percentage of messages that are lost.
     Loss(u8),
-    /// How many of a hundred notes arrive twice.
+    /// The percentage of messages that are duplicated.
     Duplication(u8),
-    /// The most entries in one `AppendEntries`.
+    /// The maximum number of entries in one `AppendEntries`.
     MaxEntries(usize),
-    /// Whether a leader opens its term with an empty entry.
+    /// Whether a new leader appends a no-op entry.
     NoOp(bool),
-    /// Whether a server asks for pre-votes before it stands for election.
+    /// Whether a server runs a pre-vote before it starts an election.
     PreVote(bool),
-    /// Whether a server that hears a leader takes no notice of candidates.
+    /// Whether a server that has recently heard from a leader ignores candidates.
     LeaderStickiness(bool),
-    /// Whether a leader steps down that a majority doesn't answer.
+    /// Whether a leader steps down when it does not hear from a majority.
     CheckQuorum(bool),
-    /// How many applied entries become a snapshot; never if there is no number.
+    /// The number of applied entries that triggers a snapshot, or `None` for no automatic
+    /// snapshots.
     SnapshotAt(Option<usize>),
-    /// The most values in one chunk of a snapshot.
+    /// The maximum number of values in one snapshot chunk.
     SnapshotChunk(usize),
-    /// How long a client waits until it asks again; never if there is no time.
+    /// The time after which a client retries, or `None` for no retries.
     ClientRetry(Option<Micros>),
-    /// The shortest and the longest time that a write takes; none if there is no time.
+    /// The minimum and maximum write latency, or `None` for instant writes.
     Disk(Option<(Micros, Micros)>),
-    /// Whose disks lie.
+    /// The exact set of servers whose disks acknowledge writes without persisting them.
     DiskLies(ServerSet),
-    /// Whether the disks of these servers lie, whatever the others do.
+    /// The honesty of these servers' disks. Other disks are unchanged.
     DiskOf(ServerSet, Honesty),
-    /// Whether a leader that was just confirmed answers reads without asking.
+    /// Whether a leader serves reads from its lease, without a round of confirmation.
     Lease(bool),
-    /// How fast the clocks of these servers run.
+    /// The clock drift of some servers.
     Clock(ClockRates),
-    /// Whether a leader goes back a whole term after a refusal, and not one entry.
+    /// Whether a leader backs up by a whole term after a rejection, rather than by one entry.
     BackUpByTerms(bool),
-    /// How many notes with entries can be under way to a follower.
+    /// The maximum number of `AppendEntries` with entries in flight to one follower.
     Pipeline(usize),
-    /// Whether members change one server at a time, and not by joint consensus.
+    /// Whether the membership changes one server at a time, rather than by joint consensus.
     SingleServerChanges(bool),
 }
 
-/// Whether a disk has written what it says that it has.
+/// Whether a disk persists the writes that it acknowledges.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Honesty {
-    /// It has.
+    /// Acknowledged writes are durable.
     Honest,
-    /// It has not.
+    /// Writes are acknowledged at once but not persisted.
     Lies,
 }
 
-/// By how many percent the clocks of some servers run fast; where none is named, all are right.
+/// The clock drift of some servers, in percent. An empty value resets every clock.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ClockRates([Option<i8>; MAX_SERVERS]);
 
 impl ClockRates {
-    /// Each server that is named, with its percents.
+    /// Returns each listed server with its drift.
     pub fn iter(self) -> impl Iterator<Item = (ServerId, i8)> {
         let named = (1..).zip(self.0);
         named.filter_map(|(number, percent)| ServerId::new(number).zip(percent))
     }
 
-    /// The clock rates of `after` that differ from `before`.
+    /// Returns the drifts in `after` that differ from those in `before`.
     fn between(before: &Settings, after: &Settings) -> Self {
         let servers = ServerSet::first(MAX_SERVERS);
         let changed = servers.iter().filter(|it| before.clocks.of(*it) != after.clocks.of(*it));
@@ -239,7 +242,7 @@ impl FromIterator<(ServerId, i8)> for ClockRates {
 }
 
 impl Setting {
-    /// The settings of a cluster as a list of single settings.
+    /// Splits a cluster's settings into individual settings.
     #[must_use]
     pub fn all_of(settings: &Settings) -> [Self; 21] {
         let Settings { raft, latency_min_us, latency_max_us, .. } = *settings;
@@ -268,8 +271,8 @@ impl Setting {
         ]
     }
 
-    /// Whether it is off, and is left out where all settings are told: what was told before there was
-    /// such a setting stays as it is.
+    /// Returns whether the setting is omitted from the transcript's list of settings. Newer
+    /// settings are omitted while they are off, so that older transcripts stay unchanged.
     #[must_use]
     pub fn goes_without_saying(self) -> bool {
         match self {
@@ -284,7 +287,7 @@ impl Setting {
         }
     }
 
-    /// The single settings that turn `before` into `after`.
+    /// Returns the individual settings that turn `before` into `after`.
     #[must_use]
     pub fn changes(before: &Settings, after: &Settings) -> Vec<Self> {
         let pairs = Self::all_of(before).into_iter().zip(Self::all_of(after));
@@ -296,7 +299,7 @@ impl Setting {
         changed.map(in_full).collect()
     }
 
-    /// The settings with this one changed. Nothing is checked.
+    /// Returns `settings` with this setting changed. The result is not validated.
     #[must_use]
     pub fn applied_to(self, mut settings: Settings) -> Settings {
         match self {
@@ -345,13 +348,14 @@ impl Setting {
     }
 }
 
-/// Which notes on the table a line is about.
+/// The in-flight messages that a line applies to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Selector {
-    /// The note with this number.
+    /// The message with this number.
     Number(EnvelopeId),
-    /// The oldest of these if sender and receiver are named, otherwise all of them.
+    /// The oldest matching message if both sender and receiver are given; otherwise all matching
+    /// messages.
     Matching(NoteFilter),
-    /// The newest of these notes.
+    /// The newest matching message.
     Newest(NoteFilter),
 }

@@ -1,4 +1,4 @@
-//! Which acts a task allows, and how often.
+//! Limits on the actions that a reader may use to reach a lesson's goal.
 
 use std::fmt;
 
@@ -8,38 +8,38 @@ use text::key;
 use super::sentence::Sentence;
 use super::words::Words;
 
-/// A kind of act that a task can limit.
+/// A kind of action that a lesson can limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ActKind {
-    /// An election timer runs out.
+    /// An election timer is fired.
     Timeout,
-    /// A leader sends a heartbeat at once.
+    /// A heartbeat is sent early.
     Heartbeat,
-    /// A client asks.
+    /// A client sends a request.
     Request,
-    /// A note arrives, by hand or by itself.
+    /// A message arrives, whether manually or as time passes.
     Deliver,
-    /// A note is lost by hand.
+    /// A message is dropped manually.
     Drop,
-    /// A note is copied.
+    /// A message is duplicated.
     Duplicate,
-    /// A note is written that no server wrote.
+    /// A message is forged.
     Forge,
     /// A server crashes.
     Crash,
-    /// A server falls asleep.
+    /// A server is paused.
     Pause,
-    /// A disk is emptied.
+    /// A disk is wiped.
     Wipe,
-    /// The network is split, or a link cut.
+    /// The network is partitioned or a link is cut.
     Cut,
-    /// Other members are asked for.
+    /// A membership change is requested.
     Members,
-    /// Anything else but what mends or lets things go on.
+    /// Any other action, except repairs and commands that only advance the run.
     Other,
 }
 
-/// The words for them.
+/// The keyword of each kind, in the order of the variants.
 const KINDS: [(&str, ActKind); 13] = [
     ("timeout", ActKind::Timeout),
     ("heartbeat", ActKind::Heartbeat),
@@ -56,26 +56,26 @@ const KINDS: [(&str, ActKind); 13] = [
     ("others", ActKind::Other),
 ];
 
-/// In front of the acts that are allowed where no others are.
+/// The keyword that forbids all actions that are not listed.
 const ONLY: &str = "only";
 
-/// How often each kind of act may be done on the way to a goal.
+/// The number of times that each kind of action may be used to reach a goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ActLimits {
-    /// Whether nothing is allowed that is not named.
+    /// Whether actions that are not listed are forbidden.
     pub is_only: bool,
-    /// The kinds of act that are named, each with its maximum count if it has one.
+    /// The listed kinds of action, each with its maximum count if it has one.
     pub named: Vec<(ActKind, Option<u64>)>,
 }
 
 impl ActLimits {
-    /// `crash 2 forge 0`, or `only timeout 1 deliver`.
+    /// Parses `crash 2 forge 0` or `only timeout 1 deliver`.
     pub(super) fn read(words: &mut Words<'_>) -> Result<Self, Sentence> {
         let is_only = words.eat_word(ONLY);
         let mut named = Vec::new();
         while named.is_empty() || !words.is_done() {
             let kind = words.one_of(key!("error-what-act"), &KINDS)?;
-            // Of two numbers it would not be clear which counts.
+            // Two limits for one kind would be ambiguous.
             if named.iter().any(|(other, _)| *other == kind) {
                 let act = KINDS[kind as usize].0;
                 return Err(Sentence::with(key!("error-limited-twice"), [("act", act.into())]));
@@ -87,13 +87,13 @@ impl ActLimits {
         Ok(Self { is_only, named })
     }
 
-    /// How often this may be done; `None` if as often as one likes.
+    /// Returns the limit for this kind, or `None` if it is unlimited.
     fn most(&self, kind: ActKind) -> Option<u64> {
         let named = self.named.iter().find(|(it, _)| *it == kind);
         named.map_or(self.is_only.then_some(0), |(_, most)| *most)
     }
 
-    /// The first kind of act of which there was too much.
+    /// Returns the first kind of action whose limit is exceeded.
     #[must_use]
     pub fn exceeded_by(&self, done: &ActCounts) -> Option<ActKind> {
         let is_over = |kind: &ActKind| self.most(*kind).is_some_and(|most| done.of(*kind) > most);
@@ -113,18 +113,18 @@ impl fmt::Display for ActLimits {
     }
 }
 
-/// How often each kind of act was done.
+/// The number of times that each kind of action was used.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ActCounts([u64; KINDS.len()]);
 
 impl ActCounts {
-    /// How often this was done.
+    /// Returns the count for this kind.
     #[must_use]
     pub fn of(&self, kind: ActKind) -> u64 {
         self.0[kind as usize]
     }
 
-    /// Counts a command that was carried out. Notes are counted where they arrive.
+    /// Counts an applied command. Deliveries are counted by [`Self::count_arrivals`] instead.
     pub fn count(&mut self, command: &Command) {
         let kind = match command {
             Command::Timeout(_) => ActKind::Timeout,
@@ -153,7 +153,7 @@ impl ActCounts {
         self.0[kind as usize] += 1;
     }
 
-    /// Counts the notes that have arrived between two moments of a run.
+    /// Counts the messages that arrived between two states of a run.
     pub fn count_arrivals(&mut self, before: &Cluster, after: &Cluster) {
         self.0[ActKind::Deliver as usize] += after.deliveries().saturating_sub(before.deliveries());
     }

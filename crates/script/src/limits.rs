@@ -1,27 +1,26 @@
-//! How much a script may ask for. Whatever is typed, pasted or linked, it is parsed and run in a
-//! few seconds and a bounded amount of memory; a limit that is met is named in the message.
+//! Resource limits for untrusted scripts. They keep parsing and running within a few seconds and
+//! bounded memory. Exceeding a limit produces an error that names it.
 
 use raft::Micros;
 
-/// The most bytes of a script.
+/// The maximum size of a script, in bytes.
 pub const MAX_SCRIPT_BYTES: usize = 1 << 20;
 
-/// The most lines of a script, comments and empty ones included.
+/// The maximum number of lines, including comments and blank lines.
 pub const MAX_LINES: usize = 10_000;
 
-/// The most bytes of a line.
+/// The maximum length of a line, in bytes.
 pub const MAX_LINE_BYTES: usize = 4_096;
 
-/// The most events that one line can ask for by number, or that `settle` and `split-vote` can
-/// need.
+/// The maximum number of events for one `step`, `settle` or `split-vote`.
 pub const MAX_STEPS_PER_LINE: u64 = 100_000;
 
-/// The most work that a script can make, counted in events. A note counts for more when it
-/// carries many entries, and an event when it happens on a table full of notes.
+/// The maximum work for one script, measured in events. Large messages count extra, and so do
+/// events that occur while many messages are in flight.
 pub const MAX_EVENTS_PER_SCRIPT: usize = 1_000_000;
 
-/// The longest time that one `run` can take: one hour.
+/// The maximum duration of one `run`: one hour.
 pub const MAX_RUN_US: Micros = 3_600_000_000;
 
-/// How long `until` waits in virtual time: ten seconds.
+/// The virtual time after which `until` fails: ten seconds.
 pub const MAX_UNTIL_US: Micros = 10_000_000;

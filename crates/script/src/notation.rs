@@ -1,5 +1,5 @@
-//! How numbers, times, notes and messages are written. Commands, conditions and transcripts share
-//! it, so that what is read in a transcript can be typed into a script.
+//! The notation for numbers, durations and messages. Commands, conditions and transcripts share it,
+//! so text from a transcript can be pasted into a script.
 
 use std::fmt;
 
@@ -11,7 +11,7 @@ use raft::{
     Term, TimeoutNow, Value,
 };
 
-/// A span of time as a script writes it: a whole number with the largest unit that allows it.
+/// A duration. It displays in the largest unit that gives a whole number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Span(pub Micros);
 
@@ -26,23 +26,23 @@ impl fmt::Display for Span {
     }
 }
 
-/// How a number in a condition is compared with the actual one.
+/// The comparison between an actual number and the number in a condition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Comparison {
-    /// The actual number is this one.
+    /// Equal to the number.
     Equal,
-    /// The actual number is this one or larger.
+    /// Greater than or equal to the number.
     AtLeast,
-    /// The actual number is this one or smaller.
+    /// Less than or equal to the number.
     AtMost,
 }
 
 impl Comparison {
-    /// The comparisons with the signs that scripts write for them.
+    /// The operator for each comparison.
     pub(super) const SIGNS: [(&'static str, Self); 3] =
         [(">=", Self::AtLeast), ("<=", Self::AtMost), ("=", Self::Equal)];
 
-    /// The operator written before the number; empty for equality.
+    /// Returns the operator that is printed before the number. It is empty for equality.
     pub(super) fn prefix(self) -> &'static str {
         match self {
             Self::Equal => "",
@@ -55,20 +55,20 @@ impl Comparison {
 /// A number in a condition, such as `>= 3`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Number {
-    /// How the actual number is compared with the value.
+    /// The comparison operator.
     pub comparison: Comparison,
-    /// The number itself.
+    /// The number to compare with.
     pub value: u64,
 }
 
 impl Number {
-    /// The condition that the actual number is this one.
+    /// Returns the condition of being equal to `value`.
     #[must_use]
     pub fn exactly(value: u64) -> Self {
         Self { comparison: Comparison::Equal, value }
     }
 
-    /// Whether the number that there is compares as it should.
+    /// Returns whether `actual` satisfies the comparison.
     #[must_use]
     pub fn holds(self, actual: u64) -> bool {
         match self.comparison {
@@ -85,19 +85,19 @@ impl fmt::Display for Number {
     }
 }
 
-/// Some of the notes: those of this sender, receiver and kind. What is left open is any.
+/// A filter for messages by sender, receiver and kind. `None` matches anything.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct NoteFilter {
-    /// The sender of the notes.
+    /// The sender.
     pub from: Option<ServerId>,
-    /// The receiver of the notes.
+    /// The receiver.
     pub to: Option<ServerId>,
-    /// The kind of their messages.
+    /// The message kind.
     pub kind: Option<MessageKind>,
 }
 
 impl NoteFilter {
-    /// Whether this note has the sender, receiver and kind that are asked for.
+    /// Returns whether the message matches.
     #[must_use]
     pub fn fits(&self, note: &Envelope) -> bool {
         self.from.is_none_or(|from| from == note.from)
@@ -105,13 +105,13 @@ impl NoteFilter {
             && self.kind.is_none_or(|kind| kind == note.message.kind())
     }
 
-    /// The servers that the filter names.
+    /// Returns the servers that the filter names.
     #[must_use]
     pub fn servers(&self) -> ServerSet {
         self.from.into_iter().chain(self.to).collect()
     }
 
-    /// Whether sender and receiver are both named.
+    /// Returns whether both the sender and the receiver are given.
     #[must_use]
     pub fn names_one_link(&self) -> bool {
         self.from.is_some() && self.to.is_some()
@@ -126,53 +126,53 @@ impl fmt::Display for NoteFilter {
     }
 }
 
-/// A field of a message, with the name and the value that a script writes.
+/// A message field with its value, as written in a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Field {
     /// The sender's term.
     Term(Number),
-    /// The last entry of a candidate's log.
+    /// The last entry of a candidate's log or of a snapshot.
     Last(EntryId),
-    /// Somebody made the candidate stand.
+    /// The election was forced rather than started by a timeout.
     Forced,
-    /// The place before the entries.
+    /// The entry that precedes the new ones: prevLogIndex and prevLogTerm.
     Prev(EntryId),
-    /// The entries; none is not written at all.
+    /// The entries. [`MessageText`] omits the field if there are none.
     Entries(Entries),
     /// The leader's commit index.
     Commit(Number),
-    /// The vote is given.
+    /// The vote is granted.
     Granted,
-    /// The follower has taken the entries.
+    /// The follower accepted the entries.
     Accepted,
-    /// The vote is not given, or the entries are not taken.
+    /// The vote is denied or the entries are rejected.
     Refused,
-    /// Up to where the logs are known to agree.
+    /// The index up to which the logs are known to match.
     Match(Number),
-    /// The place at which they do not.
+    /// The index at which the consistency check failed.
     At(Number),
-    /// The first entry of the term that the follower has at that place.
+    /// The follower's first entry of the conflicting term.
     Conflict(EntryId),
-    /// Where the follower's log ends, before that place.
+    /// The follower's last index, if its log is too short.
     End(Number),
-    /// The members as of a snapshot.
+    /// The configuration in a snapshot.
     Members(Configuration),
-    /// How many of a snapshot's values came before.
+    /// The number of snapshot values that precede this chunk.
     Offset(Number),
-    /// The values of a chunk of a snapshot.
+    /// The values in a snapshot chunk.
     Values(Vec<Value>),
-    /// How many of a snapshot's values have arrived.
+    /// The number of snapshot values received so far.
     Received(Number),
     /// The snapshot is complete.
     Done,
-    /// The number of a round of questions whether the leader leads.
+    /// The number of a round of leadership confirmation.
     Round(Number),
-    /// A follower asks, which is to answer a read itself.
+    /// The sender is a follower that will serve the read itself.
     Follower,
 }
 
 impl Field {
-    /// The name of the field in a script.
+    /// Returns the field's script keyword.
     #[must_use]
     pub fn name(&self) -> &'static str {
         match self {
@@ -199,7 +199,7 @@ impl Field {
         }
     }
 
-    /// The words of the fields that messages of a kind have.
+    /// Returns the keywords of the fields that this kind of message has.
     #[must_use]
     pub fn names_of(kind: MessageKind) -> &'static [&'static str] {
         match kind {
@@ -222,7 +222,7 @@ impl Field {
         }
     }
 
-    /// The fields of a message, in the order in which they are written.
+    /// Returns the fields of a message, in the order in which they are printed.
     #[must_use]
     pub fn all_of(message: &Message) -> Vec<Self> {
         let term = |term: Term| Self::Term(Number::exactly(term));
@@ -297,14 +297,15 @@ impl Field {
         [term, Self::Refused].into_iter().chain(place).chain(hint).collect()
     }
 
-    /// Whether a message has all these fields, with numbers that compare as they should.
+    /// Returns whether the message has all the `wanted` fields, with numbers that satisfy their
+    /// comparisons.
     #[must_use]
     pub fn are_said_by(wanted: &[Self], message: &Message) -> bool {
         let said = Self::all_of(message);
         wanted.iter().all(|wanted| said.iter().any(|said| wanted.agrees_with(said)))
     }
 
-    /// Whether this, with its comparison, is what is said.
+    /// Returns whether the actual field satisfies this one.
     fn agrees_with(&self, said: &Self) -> bool {
         match (self, said) {
             (Self::Term(wanted), Self::Term(is))
@@ -350,7 +351,7 @@ impl fmt::Display for Field {
     }
 }
 
-/// A message as it is written: its kind and what it says.
+/// A message that displays as its kind followed by its fields.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageText<'a>(pub &'a Message);
 

@@ -14,26 +14,26 @@ use super::words::{THEN, Words};
 /// Parses a whole script.
 ///
 /// # Errors
-/// The error of the first line that can't be parsed.
+/// Returns the error of the first line that does not parse.
 pub fn parse(text: &str) -> Result<Script, Error> {
     lines(text).collect::<Result<_, _>>().map(|lines| Script { lines })
 }
 
-/// Whether a text is a script, for who hands it on and plays nothing.
+/// Checks the syntax of a script. Unlike [`parse`], it does not link in the runner.
 ///
 /// # Errors
-/// The error of the first line that can't be parsed.
+/// Returns the error of the first line that does not parse.
 pub fn check(text: &str) -> Result<(), Error> {
     instructions(text).try_for_each(|line| line.map(|_| ()))
 }
 
-/// Parses a script line by line, for those who carry out each line before they read the next.
-/// Empty lines and those with nothing but a comment are left out.
+/// Parses a script lazily, so that each line can run before the next one is parsed. Blank lines and
+/// comments are skipped.
 pub fn lines(text: &str) -> impl Iterator<Item = Result<Statement, Error>> {
     instructions(text).map(|line| line.map(|(number, command)| Statement::new(number, command)))
 }
 
-/// The instructions of a script, each with the number of its line.
+/// Returns the instructions of a script with their line numbers.
 fn instructions(text: &str) -> impl Iterator<Item = Result<(usize, Instruction), Error>> {
     let is_too_long = text.len() > MAX_SCRIPT_BYTES;
     let too_long = is_too_long.then(|| {
@@ -55,10 +55,10 @@ fn instructions(text: &str) -> impl Iterator<Item = Result<(usize, Instruction),
     lines.chain(too_long)
 }
 
-/// Parses one line; `None` if it is empty or has nothing but a comment.
+/// Parses one line. Returns `None` if it is blank or only a comment.
 ///
 /// # Errors
-/// The reason why the line can't be parsed.
+/// Returns the syntax error.
 pub fn parse_line(line: &str) -> Result<Option<Instruction>, Sentence> {
     if line.len() > MAX_LINE_BYTES {
         return Err(Sentence::with(key!("error-line-too-long"), [("most", MAX_LINE_BYTES.into())]));
@@ -72,11 +72,10 @@ pub fn parse_line(line: &str) -> Result<Option<Instruction>, Sentence> {
     Ok(Some(command))
 }
 
-/// Parses what is to hold one after the other: conditions as they stand behind `expect`, with `then`
-/// between them.
+/// Parses a sequence of conditions in `expect` syntax, separated by `then`.
 ///
 /// # Errors
-/// The reason why the conditions can't be parsed.
+/// Returns the syntax error.
 pub fn parse_course(text: &str) -> Result<Vec<Conditions>, Sentence> {
     if text.len() > MAX_LINE_BYTES {
         return Err(Sentence::with(key!("error-line-too-long"), [("most", MAX_LINE_BYTES.into())]));
@@ -90,7 +89,8 @@ pub fn parse_course(text: &str) -> Result<Vec<Conditions>, Sentence> {
     Ok(course)
 }
 
-/// The line without its comment. A `#` in a quoted text starts none, nor does that of `deliver #12`.
+/// Strips the comment from a line. A `#` inside a string or in `deliver #12` does not start a
+/// comment.
 fn without_comment(line: &str) -> &str {
     let mut in_text = false;
     for (at, c) in line.char_indices() {
@@ -103,7 +103,7 @@ fn without_comment(line: &str) -> &str {
     line
 }
 
-/// Whether a `#` with this before and after it begins the number of a note.
+/// Returns whether the `#` between `before` and `after` starts a message number.
 fn is_note_number(before: &str, after: &str) -> bool {
     let mut words = before.split_whitespace();
     let verb = words.next().filter(|&verb| verb != "you").or_else(|| words.next());

@@ -1,4 +1,4 @@
-//! How settings, notes and conditions are written in a script.
+//! Formats settings, selectors and conditions in script syntax.
 
 use std::fmt;
 
@@ -126,7 +126,7 @@ impl fmt::Display for Fact {
     }
 }
 
-/// Items, each with a blank before it.
+/// A list that displays with a space before each item.
 pub(super) struct SpacedItems<'a, T>(pub(super) &'a [T]);
 
 impl<T: fmt::Display> fmt::Display for SpacedItems<'_, T> {
@@ -135,7 +135,7 @@ impl<T: fmt::Display> fmt::Display for SpacedItems<'_, T> {
     }
 }
 
-/// Items, each with a blank before it; `empty` if there is none.
+/// A list that displays with a space before each item, or as `empty`.
 struct OrEmpty<'a, T>(&'a [T]);
 
 impl<T: fmt::Display> fmt::Display for OrEmpty<'_, T> {
@@ -144,12 +144,12 @@ impl<T: fmt::Display> fmt::Display for OrEmpty<'_, T> {
     }
 }
 
-/// Displays a server's persistent state in the notation of `boot`.
+/// A server's persistent state, displayed in the syntax of `boot`.
 pub(super) struct SheetText<'a>(pub(super) &'a Persistent);
 
 impl fmt::Display for SheetText<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // A sheet that is booted from has no snapshot: there are no words for one.
+        // `boot` has no syntax for a snapshot, so a booted state never has one.
         let Persistent { current_term, voted_for, log, snapshot: _ } = self.0;
         write!(f, " term {current_term}")?;
         if let Some(candidate) = voted_for {
@@ -160,7 +160,7 @@ impl fmt::Display for SheetText<'_> {
     }
 }
 
-/// The groups of a split.
+/// The groups of a network partition.
 pub(super) struct Groups<'a>(pub(super) &'a [ServerSet]);
 
 impl fmt::Display for Groups<'_> {
@@ -172,7 +172,7 @@ impl fmt::Display for Groups<'_> {
     }
 }
 
-/// A number that is a time.
+/// A [`Number`] that displays as a duration.
 struct TimeNumber(Number);
 
 impl fmt::Display for TimeNumber {

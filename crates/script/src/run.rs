@@ -1,4 +1,4 @@
-//! Carrying out a script.
+//! Executes scripts.
 
 use std::ops::ControlFlow;
 use std::rc::Rc;
@@ -20,31 +20,31 @@ use super::sentence::{Sentence, SentencePart};
 use super::sink::{EndOfLine, EventSink, Listener};
 use super::statement::{Error, Statement};
 
-/// How many things looked at cost as much as an event.
+/// The number of items that can be examined for the cost of one event.
 const GLANCES_PER_EVENT: usize = 64;
 
-/// How many entries in a note weigh as much as an event.
+/// The number of entries in a message that cost as much as one event.
 const ENTRIES_PER_EVENT: usize = 4;
 
-/// How many bytes of an answer weigh as much as an event.
+/// The number of bytes in a read result that cost as much as one event.
 const BYTES_PER_EVENT: usize = 256;
 
-/// Carries out commands on a cluster of its own, which has five servers to begin with.
+/// An interpreter for scripts. It owns a cluster, which initially has five servers.
 #[derive(Clone, Debug)]
 pub struct Runner {
     cluster: Cluster,
-    /// The sheets that servers were started from, to start them from again when what is set
-    /// before the first event makes the cluster anew.
+    /// The booted states. They are applied again whenever a setting before the first event rebuilds
+    /// the cluster.
     boots: Vec<(ServerId, Persistent)>,
-    /// Whether no run need lead to the table that the sheets make.
+    /// Whether `boot!` has disabled the reachability check.
     anyway: bool,
-    /// Whether the clock has been let run, if only for no time.
+    /// Whether the clock has been started, even by `run 0ms`.
     begun: bool,
-    /// In how many of a hundred cases a troublemaker makes a fault.
+    /// The fault injection rate, in percent.
     trouble: Option<u8>,
-    /// The work so far, counted in events.
+    /// The work done so far, measured in events.
     spent: usize,
-    /// The most work, counted in events.
+    /// The work limit, measured in events.
     most: usize,
     /// The changes made to the cluster since [`Runner::record`].
     record: Option<Vec<Played>>,
@@ -53,9 +53,10 @@ pub struct Runner {
 /// A change that a line made to the cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Played {
-    /// A fresh cluster, with what sets its stage: sheets and the mode.
+    /// The cluster was recreated with these settings, and the commands restored its booted states
+    /// and mode.
     Fresh(Settings, Vec<cluster::Command>),
-    /// A command that was carried out.
+    /// A command was applied.
     Command(cluster::Command),
 }
 
@@ -66,14 +67,13 @@ impl Default for Runner {
 }
 
 impl Runner {
-    /// A runner with the default cluster, for a script of [`MAX_EVENTS_PER_SCRIPT`] events.
+    /// Creates a runner with the default cluster and a work limit of [`MAX_EVENTS_PER_SCRIPT`].
     #[must_use]
     pub fn new() -> Self {
         Self::with_limit(MAX_EVENTS_PER_SCRIPT)
     }
 
-    /// A runner with the default cluster, for a script that makes at most this much work, counted
-    /// in events.
+    /// Creates a runner with the default cluster and this work limit, measured in events.
     #[must_use]
     pub fn with_limit(most: usize) -> Self {
         let cluster = Cluster::new(Settings::default()).expect("the default settings are sound");
@@ -89,18 +89,18 @@ impl Runner {
         }
     }
 
-    /// The cluster as it is now.
+    /// Returns the current cluster.
     #[must_use]
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    /// Goes on with this cluster, on which something else has been done.
+    /// Replaces the runner's cluster, so that later lines continue from `cluster`.
     pub fn adopt(&mut self, cluster: Cluster) {
         self.cluster = cluster;
     }
 
-    /// Keeps what is done to the cluster from now on.
+    /// Starts recording the changes made to the cluster.
     pub fn record(&mut self) {
         self.record = Some(Vec::new());
     }
@@ -110,28 +110,28 @@ impl Runner {
         self.record.take().unwrap_or_default()
     }
 
-    /// The cluster, to play on with.
+    /// Consumes the runner and returns its cluster.
     #[must_use]
     pub fn into_cluster(self) -> Cluster {
         self.cluster
     }
 
-    /// Carries out a line and adds what happened to `events`.
+    /// Executes a line and appends its events to `events`.
     ///
     /// # Errors
-    /// Why the line can't be carried out, or what was expected and what is there. The events are
-    /// those up to there.
+    /// Fails if the line cannot be executed or an expectation does not hold. The events before the
+    /// failure are still appended.
     pub fn run_line(&mut self, line: &Statement, events: &mut Vec<Event>) -> Result<(), Error> {
         let done = (line.player.run)(self, &line.command, events);
         done.map_err(|sentence| Error { line: line.number, sentence })
     }
 
-    /// Carries out a line and gives `listener` what happens while it goes on, some of it at a
-    /// time, so that a long line takes no more memory than a short one. The events up to an error
-    /// are given as well. Tells whether the listener went on listening.
+    /// Executes a line and streams its events to `listener` in batches, so that memory use does not
+    /// grow with the length of the run. Returns `Break` if the listener stopped the line.
     ///
     /// # Errors
-    /// Why the line can't be carried out, or what was expected and what is there.
+    /// Fails if the line cannot be executed or an expectation does not hold. The events before the
+    /// failure are still passed to the listener.
     pub fn run_line_to(
         &mut self,
         line: &Statement,
@@ -144,10 +144,10 @@ impl Runner {
             .map_err(|sentence| Error { line: line.number, sentence })
     }
 
-    /// Carries out a command and adds what happened to `events`.
+    /// Executes an instruction and appends its events to `events`.
     ///
     /// # Errors
-    /// Why the command can't be carried out, or what was expected and what is there.
+    /// Fails if the instruction cannot be executed or an expectation does not hold.
     pub fn run(&mut self, command: &Instruction, events: &mut Vec<Event>) -> Result<(), Sentence> {
         let mut sink = EventSink { events, listener: None };
         EndOfLine::into_flow(self.carry_out_line(command, &mut sink)).map(|_| ())
@@ -235,13 +235,14 @@ impl Runner {
         Ok(())
     }
 
-    /// The server, if there is only one and it has no vote.
+    /// Returns the server in `servers` if it is the only one and is a learner.
     fn only_learner(&self, servers: ServerSet) -> Option<ServerId> {
         let learners = self.cluster.configuration().learners();
         servers.iter().next().filter(|&it| servers.len() == 1 && learners.contains(it))
     }
 
-    /// The members before a change: in a change that is under way, those that come of it.
+    /// Returns the members that `add` and `remove` start from. During a change, that is the new
+    /// configuration.
     fn present_members(&self) -> ServerSet {
         let configuration = self.cluster.configuration();
         configuration.new_members().unwrap_or(configuration.old())
@@ -255,11 +256,11 @@ impl Runner {
         Err(Sentence::with(key!("error-too-much-work"), [("most", self.most.into())]))
     }
 
-    /// Before the first event: the sheets that were given must make a table that can come about. A
-    /// line that lets something happen asks by itself; who ends with the sheets has to ask.
+    /// Checks, before the first event, that Raft can reach the booted state. Any line that starts
+    /// the run does this itself; call it if a script may end right after its `boot` lines.
     ///
     /// # Errors
-    /// Which claim of Raft the table breaks.
+    /// Returns the Raft invariant that the booted state violates.
     pub fn check_table(&self) -> Result<(), Sentence> {
         if self.anyway || self.boots.is_empty() || self.has_begun() || self.is_stopped() {
             return Ok(());
@@ -281,19 +282,18 @@ impl Runner {
         self.cluster.violation().is_some()
     }
 
-    /// Whether anything has happened since the cluster was made, or could have.
+    /// Returns whether the run has started.
     fn has_begun(&self) -> bool {
         self.begun || self.cluster.steps() > 0 || self.cluster.now() > 0
     }
 
-    /// A fresh cluster with these settings, in the present mode, its servers started from the
-    /// same sheets.
+    /// Recreates the cluster with these settings, keeping the mode and the booted states.
     fn rebuild(&mut self, settings: Settings) -> Result<(), Sentence> {
         let mut fresh = Cluster::new(settings)?;
         let mode = in_mode(self.cluster.mode());
         let boots = self.boots.iter().map(|(id, sheet)| cluster::Command::Boot(*id, sheet.clone()));
         let stage: Vec<_> = boots.chain([mode]).collect();
-        // Their events were given out when the lines were carried out.
+        // These events were already reported when the original lines ran.
         let mut known = Vec::new();
         for command in &stage {
             fresh.apply(command, &mut known)?;
@@ -312,8 +312,8 @@ impl Runner {
         self.rebuild(Settings { seed, ..*self.cluster.settings() })
     }
 
-    /// Before the first event the timers that are running are drawn anew, so that it doesn't
-    /// matter which line comes first.
+    /// Changes a setting. Before the first event this rebuilds the cluster and redraws its timers,
+    /// so that the order of setup lines does not matter.
     fn set(&mut self, setting: Setting, events: &mut EventSink<'_>) -> Result<(), EndOfLine> {
         let settings = setting.applied_to(*self.cluster.settings());
         if self.has_begun() {
@@ -322,8 +322,8 @@ impl Runner {
         Ok(self.rebuild(settings)?)
     }
 
-    /// Before the first event a rule is on or off from the beginning, as a setting is: how timers
-    /// are drawn is a rule as well.
+    /// Disables or restores a rule. Like a setting, it rebuilds the cluster before the first event,
+    /// because one rule controls how timers are drawn.
     fn switch(
         &mut self,
         command: &cluster::Command,
@@ -336,7 +336,7 @@ impl Runner {
         Ok(())
     }
 
-    /// One after the other, until a property is violated.
+    /// Applies the commands in order, stopping at a safety violation.
     fn apply_all(
         &mut self,
         acts: &[cluster::Command],
@@ -403,7 +403,7 @@ impl Runner {
         Err(Sentence::with(key!("error-not-within"), parts).into())
     }
 
-    /// Lets the clock run for this time, in hold as well, or until the goal is reached.
+    /// Runs the clock for `time` or until `goal` holds, even in hold mode.
     fn let_run(
         &mut self,
         time: Micros,
@@ -447,7 +447,7 @@ impl Runner {
         Ok(())
     }
 
-    /// A troublemaker that leaves mends what is broken.
+    /// Sets the fault injection rate. Turning injection off repairs all faults.
     fn set_trouble(
         &mut self,
         percent: Option<u8>,
@@ -497,8 +497,10 @@ impl Runner {
         }
     }
 
-    /// The notes that a line is about, at least one: the number of one, or all that lie on the
-    /// table now.
+    /// Returns the IDs of the in-flight messages that a selector matches.
+    ///
+    /// # Errors
+    /// Fails if the selector names an unknown server or its filter matches no message.
     pub fn select(&self, selector: &Selector) -> Result<Vec<EnvelopeId>, Sentence> {
         let filter = match selector {
             Selector::Number(note) => return Ok(vec![*note]),
@@ -506,7 +508,7 @@ impl Runner {
         };
         self.check_servers(filter.servers())?;
         let notes = || self.notes(filter);
-        // A note that waits is taken only if there is none that doesn't.
+        // Prefer a message that can be delivered now to one that is blocked.
         let ready = |note: &&Envelope| !self.cluster.waits(note);
         let selected: Vec<EnvelopeId> = match selector {
             Selector::Newest(_) => {
@@ -530,8 +532,7 @@ impl Runner {
         notes.filter(move |note| filter.fits(note))
     }
 
-    /// Of several notes those that have to wait stay where they are; if all have to, that is
-    /// refused.
+    /// Delivers the selected messages, skipping blocked ones. Fails if all of them are blocked.
     fn deliver(
         &mut self,
         selector: &Selector,
@@ -560,7 +561,7 @@ impl Runner {
         for _ in 0..MAX_STEPS_PER_LINE {
             let ready = |note: &&Envelope| !self.cluster.waits(note);
             let oldest = self.notes(NoteFilter::default()).find(ready).map(|note| note.id);
-            // Where no note is left, one may wait for a disk.
+            // Once no message is left, a pending write may release another one.
             let is_up = |server: &ServerId| self.cluster.node(*server).is_some_and(Node::is_up);
             let writes = || self.cluster.writing().find(is_up).map(cluster::Command::FinishWrite);
             let next = oldest.map(cluster::Command::Deliver).or_else(writes);
@@ -601,13 +602,13 @@ fn no_note(filter: NoteFilter) -> Sentence {
     }
 }
 
-/// How much work events make that happened on this table, counted in events.
+/// Returns the cost of these events in this cluster, in the units of the work limit.
 pub fn work(cluster: &Cluster, events: &[Event]) -> usize {
     let happened: usize = events.iter().map(weight).sum();
     happened + cluster.network().envelopes().len() / GLANCES_PER_EVENT
 }
 
-/// How much of the budget an event takes: more if it keeps much in memory.
+/// Returns the cost of one event. Events that hold a lot of memory cost more.
 fn weight(event: &Event) -> usize {
     match &event.kind {
         EventKind::Network(NetworkEvent::Sent(note))

@@ -1,9 +1,9 @@
-//! Sentences about what is wrong, and about what there is instead, in words that can be translated.
+//! Translatable error messages.
 //!
-//! The words are those of `static/texts/en`; here is which of them are said, and what they name.
-//! The page tells a sentence in its language; printed, which takes the feature `english`, it is
-//! English. Both fill it in alike. Errors of `raft` and `cluster`, which know no texts, print by their
-//! own `Display`: transcripts hold those words.
+//! A [`Sentence`] holds a catalog key and its arguments. The page renders it in the user's
+//! language. With the `english` feature it also implements `Display`, using `static/texts/en`.
+//! Errors from `raft` and `cluster` use their own `Display` there, because those crates have no
+//! catalog and transcripts contain their text.
 
 #[cfg(feature = "english")]
 use std::{fmt, sync::OnceLock};
@@ -15,33 +15,32 @@ use raft::{BreakableRule, ValueError};
 use text::Texts;
 use text::{Arg, Key, key};
 
-/// A sentence that can be told in every language, or a part of one.
+/// A translatable message, or a fragment of one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Sentence {
-    /// The text with this key, with these parts filled in.
+    /// A catalog message with the values of its placeholders.
     Text(Key, Vec<(&'static str, SentencePart)>),
-    /// Why something can't be done.
+    /// The reason why the cluster rejected a command.
     Refusal(Refusal),
-    /// Which safety property has been violated, and how.
+    /// A safety violation.
     Violation(Violation),
-    /// Why a text can't be a client's value.
+    /// The reason why a string is not a valid client value.
     Value(ValueError),
-    /// The name of a rule that can be broken.
+    /// The name of a rule that can be disabled.
     Rule(BreakableRule),
 }
 
-/// Something that fills a gap in a text: the same in every language, or a sentence to be told in the
-/// same one.
+/// The value of a placeholder.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SentencePart {
-    /// A number, or words.
+    /// A number or string that is the same in every language.
     Plain(Arg),
-    /// A sentence.
+    /// A nested sentence, which is translated too.
     Sentence(Sentence),
 }
 
 impl SentencePart {
-    /// This part as an argument to fill in; `tell` turns a nested sentence into text.
+    /// Converts this part to a catalog argument. `render` turns a nested sentence into text.
     #[must_use]
     pub fn to_arg(&self, tell: impl Fn(&Sentence) -> String) -> Arg {
         match self {
@@ -52,13 +51,13 @@ impl SentencePart {
 }
 
 impl Sentence {
-    /// The text with this key, into which nothing is filled.
+    /// Returns the catalog message with this key, which has no placeholders.
     #[must_use]
     pub fn of(key: Key) -> Self {
         Self::Text(key, Vec::new())
     }
 
-    /// The text with this key, with these parts filled in.
+    /// Returns the catalog message with this key and these placeholder values.
     #[must_use]
     pub fn with<const N: usize>(key: Key, parts: [(&'static str, SentencePart); N]) -> Self {
         Self::Text(key, parts.into())
@@ -84,7 +83,7 @@ impl fmt::Display for Sentence {
     }
 }
 
-/// The texts that sentences are printed with, read once.
+/// Returns the English catalog, which is parsed on first use.
 #[cfg(feature = "english")]
 fn english() -> &'static Texts {
     static ENGLISH: OnceLock<Texts> = OnceLock::new();
@@ -109,7 +108,7 @@ impl From<ValueError> for Sentence {
     }
 }
 
-/// Why no run leads to a table of sheets: which claim of Raft it breaks.
+/// Explains which Raft invariant makes a booted state unreachable.
 impl From<Unreachable> for Sentence {
     fn from(why: Unreachable) -> Self {
         let (key, term) = match why {
@@ -151,7 +150,7 @@ impl From<RunError> for Sentence {
     }
 }
 
-/// Why a run can't begin like this.
+/// Explains why a starting state is invalid.
 fn start_sentence(error: StartError) -> Sentence {
     match error {
         StartError::Settings(error) => error.into(),

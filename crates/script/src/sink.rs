@@ -1,4 +1,4 @@
-//! Where the events of a line go while it is carried out, and what can end the line early.
+//! The destination of a line's events, and the reasons why a line can end early.
 
 use std::ops::ControlFlow;
 
@@ -6,28 +6,29 @@ use cluster::{Cluster, Event};
 
 use super::sentence::Sentence;
 
-/// How many events of a line are handed on at a time: enough that handing them on costs nothing,
-/// few enough that they take no memory to speak of.
+/// The number of events per batch: large enough to amortize the call, small enough to use little
+/// memory.
 const BATCH_EVENTS: usize = 1_000;
 
-/// A function that is given the events of a line while it goes on, with the cluster as they left it. If
-/// it returns a break, the line ends there.
+/// A callback that receives each batch of events, with the cluster's state after them. Returning
+/// `Break` stops the line.
 pub type Listener<'a> = dyn FnMut(&Cluster, &[Event]) -> ControlFlow<()> + 'a;
 
-/// Takes the events of a line. With a listener it keeps a batch at most, without one all of them.
+/// A buffer for a line's events. It holds at most one batch if there is a listener, and all events
+/// otherwise.
 pub(super) struct EventSink<'a> {
-    /// The events that have not been handed on.
+    /// The events that the listener has not received yet.
     pub(super) events: &'a mut Vec<Event>,
     pub(super) listener: Option<&'a mut Listener<'a>>,
 }
 
 impl EventSink<'_> {
-    /// Hands a batch to the listener if one is full.
+    /// Passes the buffered events to the listener if they fill a batch.
     pub(super) fn hand_on_batch(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
         if self.events.len() < BATCH_EVENTS { Ok(()) } else { self.hand_on(cluster) }
     }
 
-    /// Hands all events that it has to the listener, if there is one.
+    /// Passes the buffered events to the listener, if there is one.
     pub(super) fn hand_on(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
         let Some(listener) = &mut self.listener else { return Ok(()) };
         if self.events.is_empty() {
@@ -39,9 +40,9 @@ impl EventSink<'_> {
     }
 }
 
-/// Why a line ends before all of it has been carried out.
+/// The reason why a line ended early.
 pub(super) enum EndOfLine {
-    /// It can't be carried out, or something expected is not so.
+    /// The line cannot be executed, or an expectation does not hold.
     Failed(Sentence),
     /// The listener wants no more events.
     Stopped,
@@ -54,7 +55,8 @@ impl<T: Into<Sentence>> From<T> for EndOfLine {
 }
 
 impl EndOfLine {
-    /// Whether the listener wants to go on after the line.
+    /// Converts a line's result to the public form, in which a stop by the listener is not an
+    /// error.
     pub(super) fn into_flow(done: Result<(), Self>) -> Result<ControlFlow<()>, Sentence> {
         match done {
             Ok(()) => Ok(ControlFlow::Continue(())),

@@ -1,4 +1,4 @@
-//! A script as it is read: commands, and where they stand.
+//! Parsed scripts: instructions with their line numbers.
 
 use std::fmt;
 
@@ -8,28 +8,28 @@ use super::instruction::Instruction;
 use super::run::Runner;
 use super::sentence::Sentence;
 
-/// Commands in the order in which they are carried out.
+/// A parsed script.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Script {
-    /// The lines that have a command on them.
+    /// The lines that contain an instruction, in order.
     pub lines: Vec<Statement>,
 }
 
-/// A line of a script: its instruction, and where it stands.
+/// An instruction with its line number.
 ///
-/// It brings along what carries it out. So who only hands lines on, as the page does before the first one
-/// is there, need not have the language in its program.
+/// A statement holds pointers to the functions that execute it. Code that only passes statements
+/// around, such as the page's initial bundle, therefore does not link in the interpreter.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Statement {
-    /// The number of the line in the text, from 1.
+    /// The line number, starting at 1.
     pub number: usize,
     /// The instruction on the line.
     pub command: Instruction,
     pub(super) player: LinePlayer,
 }
 
-/// The functions that carry out a line and check that the booted cluster is reachable.
-// Cycle of 2 files: a runner carries out statements, and a statement knows who does.
+/// The functions that execute a line and check that the booted state is reachable.
+// Cycle of 2 files: a runner executes statements, and a statement points to the runner's methods.
 #[derive(Clone, Copy)]
 pub(super) struct LinePlayer {
     pub(super) run: fn(&mut Runner, &Instruction, &mut Vec<Event>) -> Result<(), Sentence>,
@@ -51,34 +51,34 @@ impl fmt::Debug for LinePlayer {
 }
 
 impl Statement {
-    /// This instruction in this line.
+    /// Creates a statement for line `number`.
     #[must_use]
     pub fn new(number: usize, command: Instruction) -> Self {
         let player = LinePlayer { run: Runner::run, check_table: Runner::check_table };
         Self { number, command, player }
     }
 
-    /// This instruction in this line, to be read only: nothing comes of it where it is played.
+    /// Creates a statement that is only for inspection. Running it does nothing.
     #[must_use]
     pub fn to_read(number: usize, command: Instruction) -> Self {
         let player = LinePlayer { run: |_, _, _| Ok(()), check_table: |_| Ok(()) };
         Self { number, command, player }
     }
 
-    /// Looks at the table that sheets have made up to this line: see [`Runner::check_table`].
+    /// Checks that the state booted so far is reachable. See [`Runner::check_table`].
     ///
     /// # Errors
-    /// Which claim of Raft the table breaks.
+    /// Returns the Raft invariant that the booted state violates.
     pub fn check_table(&self, runner: &Runner) -> Result<(), Error> {
         let table = (self.player.check_table)(runner);
         table.map_err(|sentence| Error { line: self.number, sentence })
     }
 }
 
-/// An error in a script, printed `line: sentence`.
+/// An error in a script. It displays as `line: message`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Error {
-    /// The number of the line, from 1.
+    /// The line number, starting at 1.
     pub line: usize,
     /// The error message.
     pub sentence: Sentence,

@@ -1,53 +1,53 @@
-//! The parts of the algorithm that can be switched on and off while the cluster runs.
+//! The optional Raft features that can be toggled while the cluster runs.
 
 use cluster::{MAX_LATENCY_US, Settings};
 use raft::{MAX_PIPELINE, Micros};
 use text::{Key, key};
 
-/// A switch of the settings panel. Some hold a number as well while they are on.
+/// A switch in the settings panel. Some also have a numeric value while they are on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Switch {
-    /// A server asks before it stands.
+    /// A server runs a pre-vote before it starts an election.
     PreVote,
-    /// A server that hears from a leader ignores candidates.
+    /// A server that has recently heard from a leader ignores candidates.
     LeaderStickiness,
-    /// A leader steps down that a majority doesn't answer.
+    /// A leader steps down when it does not hear from a majority.
     CheckQuorum,
-    /// A leader opens its term with an empty entry.
+    /// A new leader appends a no-op entry.
     NoOp,
-    /// Snapshots are taken when so many entries have been applied.
+    /// A server takes a snapshot after applying this many entries.
     SnapshotAt,
-    /// Clients try again after so long.
+    /// Clients retry after this long.
     ClientRetry,
-    /// Writes take so long at most.
+    /// Writes take up to this long.
     Disk,
-    /// A leader that was just confirmed answers reads without asking.
+    /// A leader serves reads from its lease, without a round of confirmation.
     Lease,
-    /// After a refusal the leader goes back a whole term.
+    /// A leader backs up by a whole term after a rejection.
     BackUpByTerms,
-    /// Entries are sent without waiting for answers.
+    /// A leader sends entries without waiting for replies.
     Pipeline,
-    /// Members change one server at a time.
+    /// The membership changes one server at a time.
     SingleServerChanges,
 }
 
-/// The unit of a switch's number.
+/// The unit of a switch's value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unit {
-    /// It has no number.
+    /// The switch has no value.
     None,
     /// Entries.
     Entries,
     /// Milliseconds.
     Milliseconds,
-    /// Notes under way.
+    /// Messages in flight.
     Notes,
 }
 
 const US_PER_MS: Micros = 1_000;
 
 impl Switch {
-    /// All of them, in the order of the panel.
+    /// All switches, in the order of the panel.
     pub const ALL: [Self; 11] = [
         Self::PreVote,
         Self::LeaderStickiness,
@@ -62,7 +62,7 @@ impl Switch {
         Self::SingleServerChanges,
     ];
 
-    /// The keys of its name and of the sentence that explains it.
+    /// Returns the catalog keys of the switch's label and its explanation.
     #[must_use]
     pub fn keys(self) -> (Key, Key) {
         match self {
@@ -82,7 +82,7 @@ impl Switch {
         }
     }
 
-    /// The unit of its number.
+    /// Returns the unit of the switch's value.
     #[must_use]
     pub fn unit(self) -> Unit {
         match self {
@@ -99,7 +99,8 @@ impl Switch {
         }
     }
 
-    /// Its number, 1 for a switch without one; `None` while it is off.
+    /// Returns the switch's value, or `None` if it is off. A switch without a value returns 1 while
+    /// it is on.
     #[must_use]
     pub fn value(self, settings: &Settings) -> Option<u64> {
         let on = |on: bool| on.then_some(1);
@@ -118,7 +119,7 @@ impl Switch {
         }
     }
 
-    /// The number that it starts with when it is switched on, and the least and the most it takes.
+    /// Returns the initial, minimum and maximum value.
     #[must_use]
     pub fn range(self) -> (u64, u64, u64) {
         match self.unit() {
@@ -130,7 +131,7 @@ impl Switch {
         }
     }
 
-    /// These settings with the switch at this value, or off.
+    /// Returns `settings` with this switch set to `value`, or turned off for `None`.
     #[must_use]
     pub fn set(self, settings: &Settings, value: Option<u64>) -> Settings {
         let mut settings = *settings;
@@ -155,7 +156,7 @@ impl Switch {
         settings
     }
 
-    /// The first settings with what this switch has in the others.
+    /// Returns `settings` with this switch copied from `others`.
     #[must_use]
     pub fn with_value_of(self, settings: &Settings, others: &Settings) -> Settings {
         match self {

@@ -1,6 +1,6 @@
-//! Telling what happened, a line an event: when, what, to whom, and by which rule.
+//! Text transcripts: one line per event, with its time and the rule that caused it.
 //!
-//! It is stable text. Notes are written as scripts write them.
+//! The wording is a stable interface and must not change. Messages are printed in script syntax.
 
 use std::fmt;
 
@@ -14,25 +14,25 @@ use super::instruction::Setting;
 use super::notation::{MessageText, Span};
 use super::print::Groups;
 
-/// The line that tells of an event.
+/// Returns the transcript line for an event.
 #[must_use]
 pub fn line(event: &Event) -> String {
     format!("{:>12}  {}", Clock(event.at).to_string(), describe(&event.kind))
 }
 
-/// The text of an event's line, without the time.
+/// Returns the transcript line for an event, without the time.
 #[must_use]
 pub fn words(event: &Event) -> String {
     describe(&event.kind)
 }
 
-/// The lines that tell of events, each with a line feed behind it.
+/// Returns the transcript of these events. Every line ends with a newline.
 #[must_use]
 pub fn text(events: &[Event]) -> String {
     events.iter().map(|event| line(event) + "\n").collect()
 }
 
-/// A point in time, in milliseconds.
+/// A time that displays in milliseconds.
 struct Clock(Micros);
 
 impl fmt::Display for Clock {
@@ -209,7 +209,8 @@ fn sent(note: &Envelope) -> String {
     }
 }
 
-/// `S1->S2 #12 RequestVote term 3 last 4@2`; behind a refusal its reason.
+/// Formats a message as in `S1->S2 #12 RequestVote term 3 last 4@2`, followed by the reason if it
+/// is a rejection.
 fn note_text(note: &Envelope) -> String {
     let Envelope { id, from, to, message, .. } = note;
     let reason = note
@@ -238,7 +239,7 @@ fn timer_text(timer: Timer) -> &'static str {
     }
 }
 
-/// The rule that fired and where the paper states it.
+/// Formats a rule and its section in the paper.
 fn by(rule: Rule) -> String {
     format!("[{} {}]", rule.name(), rule.section())
 }
@@ -343,12 +344,13 @@ fn effect(effect: &Effect) -> String {
     }
 }
 
-/// Describes a server's report of sending a message; in a cluster it is a numbered envelope.
+/// Describes a send by a standalone server. In a cluster, sends are reported as numbered envelopes
+/// instead.
 fn sent_message(message: &Message, to: raft::ServerId) -> String {
     format!("sends {to} {}", MessageText(message))
 }
 
-/// `2 of 3`; in a joint configuration `2 of 3 / 1 of 2`.
+/// Formats vote counts as `2 of 3`, or as `2 of 3 / 1 of 2` in a joint configuration.
 fn tallies_text(tallies: &Tallies) -> String {
     let texts: Vec<String> =
         tallies.iter().map(|tally| format!("{} of {}", tally.have, tally.needed)).collect();
@@ -359,7 +361,7 @@ fn range(first: EntryId, last: EntryId) -> String {
     if first == last { first.to_string() } else { format!("{first} to {last}") }
 }
 
-/// Why something was refused or ignored.
+/// Describes why a message was rejected or ignored.
 fn reason_text(reason: Reason) -> String {
     match reason {
         Reason::StaleTerm { theirs, ours } => format!("stale term {theirs} < {ours}"),

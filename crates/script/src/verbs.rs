@@ -1,7 +1,7 @@
-//! The instructions of the language: how each is read and how it is written.
+//! Parses and prints instructions.
 //!
-//! A new one is a line in [`VERBS`] and an arm of what prints it. What it prints is read as the
-//! same again. Those that carry out a command of the cluster are declared in [`commands`].
+//! To add an instruction, add a row to [`VERBS`] and an arm to its `Display`. The printed line must
+//! parse back to the same instruction. Cluster commands are declared in [`commands`] instead.
 
 use std::fmt;
 
@@ -18,7 +18,7 @@ use super::print::SheetText;
 use super::sentence::Sentence;
 use super::words::Words;
 
-/// The name of each instruction that is no command of the cluster, and how it is read.
+/// The keyword and parser of each instruction that is not a cluster command.
 const VERBS: &[(&str, Read)] = &[
     ("cluster", |words| count(words).map(Instruction::Cluster)),
     ("seed", |words| words.whole_number().map(Instruction::Seed)),
@@ -43,7 +43,7 @@ const VERBS: &[(&str, Read)] = &[
 
 pub(super) fn command(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
     let mut verbs = [COMMANDS, VERBS].concat();
-    // A mistake is told with the known names, each once.
+    // An error lists the valid keywords, and each should appear once.
     verbs.dedup_by_key(|(name, _)| *name);
     words.one_of(key!("error-what-command"), &verbs)?(words)
 }
@@ -57,7 +57,7 @@ fn ask(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
     Ok(Instruction::Ask(seats))
 }
 
-/// Reads what a reader is asked to do: only what a person can do on the page.
+/// Parses the rest of a `you` line. The instruction must be one that the page has a button for.
 fn you(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
     if words.peek() == "you" {
         return Err(Sentence::of(key!("error-two-you")));
@@ -70,7 +70,8 @@ fn you(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
 }
 
 impl Instruction {
-    /// Whether a person can do this on the page, so that a reader can be asked to.
+    /// Returns whether the page has a button for this instruction, so that a lesson can ask the
+    /// reader to perform it.
     #[must_use]
     pub fn has_a_button(&self) -> bool {
         match self {
@@ -121,7 +122,7 @@ impl fmt::Display for Instruction {
     }
 }
 
-/// One command, or the same one for several servers.
+/// Writes one command, or the same command for several servers.
 fn write_commands(f: &mut fmt::Formatter<'_>, commands: &[Command]) -> fmt::Result {
     let (first, others) = commands.split_first().expect("an instruction has a command");
     commands::write(f, first)?;

@@ -1,4 +1,4 @@
-//! Reading a line word by word, and saying what is wrong with it.
+//! A cursor over the tokens of a line, and the syntax errors that it reports.
 
 use raft::{Entry, EntryId, Micros, Payload, ServerId};
 use text::{Key, in_small_letters, key};
@@ -6,16 +6,16 @@ use text::{Key, in_small_letters, key};
 use super::notation::{Comparison, Number};
 use super::sentence::{Sentence, SentencePart};
 
-/// The most characters of somebody's text that a message repeats.
+/// The maximum number of characters of user input that an error quotes.
 const MAX_SHOWN: usize = 40;
 
-/// The word between two conditions.
+/// The keyword between conditions that must hold at the same time.
 pub(super) const AND: &str = "and";
 
-/// The word between what is to hold first and what is to hold later.
+/// The keyword between conditions that must hold one after another.
 pub(super) const THEN: &str = "then";
 
-/// The unread rest of a line. It never starts with a blank.
+/// The unparsed rest of a line. It never starts with whitespace.
 #[derive(Clone, Copy)]
 pub(super) struct Words<'a> {
     rest: &'a str,
@@ -30,13 +30,13 @@ impl<'a> Words<'a> {
         self.rest.is_empty()
     }
 
-    /// Whether this is the end of the line, or of a condition that another one follows.
+    /// Returns whether the cursor is at the end of the line or of a condition.
     pub(super) fn is_at_end_of_part(self) -> bool {
         self.is_done() || [AND, THEN].contains(&self.peek())
     }
 
-    /// The next word, which signs such as `->`, `>=`, `|`, `/` and `"` end as well as blanks do.
-    /// Empty at the end and where a sign comes next.
+    /// Returns the next word, which ends at whitespace or at a symbol such as `->`, `>=`, `|`, `/`
+    /// or `"`. The word is empty if a symbol or the end of the line comes next.
     pub(super) fn peek(self) -> &'a str {
         let ends = |(at, c): &(usize, char)| {
             c.is_whitespace() || "<>=|/#\"".contains(*c) || self.rest[*at..].starts_with("->")
@@ -44,7 +44,7 @@ impl<'a> Words<'a> {
         self.up_to(self.rest.char_indices().find(ends))
     }
 
-    /// The next word with all signs in it: everything up to the next blank.
+    /// Returns everything up to the next whitespace, including symbols.
     pub(super) fn peek_item(self) -> &'a str {
         self.up_to(self.rest.char_indices().find(|(_, c)| c.is_whitespace()))
     }
@@ -53,12 +53,12 @@ impl<'a> Words<'a> {
         &self.rest[..end.map_or(self.rest.len(), |(at, _)| at)]
     }
 
-    /// Reads what [`Words::peek`] or [`Words::peek_item`] saw.
+    /// Consumes the text that [`Cursor::peek`] or [`Cursor::peek_item`] returned.
     pub(super) fn skip(&mut self, seen: &str) {
         self.rest = self.rest[seen.len()..].trim_start();
     }
 
-    /// Reads this word if it comes next.
+    /// Consumes this word if it comes next.
     pub(super) fn eat_word(&mut self, word: &str) -> bool {
         let comes = self.peek() == word;
         if comes {
@@ -67,7 +67,7 @@ impl<'a> Words<'a> {
         comes
     }
 
-    /// Reads this sign if it comes next.
+    /// Consumes this symbol if it comes next.
     pub(super) fn eat_sign(&mut self, sign: &str) -> bool {
         let comes = self.rest.starts_with(sign);
         if comes {
@@ -76,7 +76,7 @@ impl<'a> Words<'a> {
         comes
     }
 
-    /// Checks that the line has been read to its end.
+    /// Checks that the whole line has been consumed.
     pub(super) fn end(self) -> Result<(), Sentence> {
         if self.is_done() {
             return Ok(());
@@ -84,17 +84,17 @@ impl<'a> Words<'a> {
         Err(Sentence::with(key!("error-surplus"), [("found", self.found().into())]))
     }
 
-    /// The next item, as an error message quotes it.
+    /// Returns the next item, quoted for an error message.
     fn found(self) -> String {
         shown(self.peek_item())
     }
 
-    /// "expected …, found …"; this text says what was expected.
+    /// Builds the error "expected …, found …". `what` describes the expected token.
     pub(super) fn expected(self, what: Key) -> Sentence {
         self.expected_thing(Sentence::of(what))
     }
 
-    /// "expected …, found …", where the text of what was expected names something.
+    /// Builds the same error as [`Self::expected`] from a description that has placeholders.
     pub(super) fn expected_thing(self, what: Sentence) -> Sentence {
         let what = ("what", what.into());
         if self.is_done() {
@@ -104,7 +104,8 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// One of these words. The text `what` says what they are: a command, a setting, ….
+    /// Parses one of the `known` keywords. `what` names their category, such as "command" or
+    /// "setting".
     pub(super) fn one_of<T: Copy>(
         &mut self,
         what: Key,
@@ -134,12 +135,12 @@ impl<'a> Words<'a> {
         Ok(server)
     }
 
-    /// Whether a server's name comes next, even one that is out of range.
+    /// Returns whether a server name comes next, even one that is out of range.
     pub(super) fn at_server(self) -> bool {
         parse_server(self.peek()).is_some()
     }
 
-    /// At least one server, up to the end or the next sign.
+    /// Parses one or more servers, up to the next symbol or the end of the condition.
     pub(super) fn servers(&mut self) -> Result<Vec<ServerId>, Sentence> {
         let mut servers = vec![self.server()?];
         let goes_on = |words: Self| !words.peek().is_empty() && !words.rest.starts_with('+');
@@ -167,7 +168,7 @@ impl<'a> Words<'a> {
         Ok(time)
     }
 
-    /// Two times with `..` between them, or one for both.
+    /// Parses a range `min..max`, or a single duration that serves as both ends.
     pub(super) fn times(&mut self) -> Result<(Micros, Micros), Sentence> {
         let word = self.peek();
         let (min, max) = word.split_once("..").unwrap_or((word, word));
@@ -185,7 +186,6 @@ impl<'a> Words<'a> {
         Ok(percent)
     }
 
-    /// `+10%`, `-10%` or `0%`.
     pub(super) fn signed_percent(&mut self) -> Result<i8, Sentence> {
         let word = self.peek();
         let percent = word.strip_suffix('%').and_then(|number| number.parse().ok());
@@ -194,7 +194,7 @@ impl<'a> Words<'a> {
         Ok(percent)
     }
 
-    /// `=`, `>=`, `<=` or nothing, which means `=`.
+    /// Parses `=`, `>=` or `<=`. The default is `=`.
     fn comparison(&mut self) -> Comparison {
         let sign = Comparison::SIGNS.iter().find(|(sign, _)| self.eat_sign(sign));
         sign.map_or(Comparison::Equal, |(_, comparison)| *comparison)
@@ -210,12 +210,12 @@ impl<'a> Words<'a> {
         Ok(Number { comparison, value: self.time()? })
     }
 
-    /// Whether a text in double quotes comes next.
+    /// Returns whether a quoted string comes next.
     pub(super) fn at_text(self) -> bool {
         self.rest.starts_with('"')
     }
 
-    /// A text in double quotes.
+    /// Parses a string in double quotes.
     pub(super) fn text(&mut self) -> Result<&'a str, Sentence> {
         let Some(open) = self.rest.strip_prefix('"') else {
             return Err(self.expected(key!("error-what-text")));
@@ -228,12 +228,12 @@ impl<'a> Words<'a> {
         Ok(text)
     }
 
-    /// Whether an entry or a place comes next: only these have an `@`.
+    /// Returns whether an entry or a log position comes next. No other token contains `@`.
     pub(super) fn at_entry(self) -> bool {
         self.peek_item().contains('@')
     }
 
-    /// All entries that come next.
+    /// Parses zero or more entries.
     pub(super) fn entries(&mut self) -> Result<Vec<Entry>, Sentence> {
         let mut entries = Vec::new();
         while self.at_entry() {
@@ -251,7 +251,7 @@ impl<'a> Words<'a> {
         Ok(Entry { term, payload })
     }
 
-    /// A place in a log, `index@term`.
+    /// Parses a log position, `index@term`.
     pub(super) fn place(&mut self) -> Result<EntryId, Sentence> {
         let item = self.peek_item();
         let place = item.split_once('@').and_then(|(index, term)| {
@@ -263,14 +263,15 @@ impl<'a> Words<'a> {
     }
 }
 
-/// The text that says what an entry looks like.
+/// The description of an entry in error messages.
 pub(super) const AN_ENTRY: Key = key!("error-what-entry");
 
 pub(super) fn too_large(number: impl Into<SentencePart>) -> Sentence {
     Sentence::with(key!("error-number-too-large"), [("number", number.into())])
 }
 
-/// A name that says S and a number; the error is for a number that no server has.
+/// Parses `S` followed by digits. Returns `None` for any other word, and an error if the number is
+/// out of range.
 fn parse_server(word: &str) -> Option<Result<ServerId, Sentence>> {
     let number = word.strip_prefix('S').filter(|number| !number.is_empty())?;
     if !number.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -282,7 +283,7 @@ fn parse_server(word: &str) -> Option<Result<ServerId, Sentence>> {
 }
 
 fn parse_digits(word: &str) -> Option<u64> {
-    // `parse` alone would take a sign.
+    // `parse` alone would accept a leading `+`.
     word.bytes().all(|byte| byte.is_ascii_digit()).then(|| word.parse().ok())?
 }
 
@@ -295,21 +296,22 @@ fn parse_time(word: &str) -> Option<Micros> {
     let mut time = parse_digits(whole)?.checked_mul(unit)?;
     parse_digits(fraction)?;
     for digit in fraction.trim_end_matches('0').bytes() {
-        // Nothing is finer than a microsecond.
+        // The resolution is one microsecond.
         unit = (unit % 10 == 0).then_some(unit / 10)?;
         time = time.checked_add(u64::from(digit - b'0') * unit)?;
     }
     Some(time)
 }
 
-/// Somebody's text, shortened and with what can't be seen made visible.
+/// Quotes user input for an error message, truncated and with invisible characters escaped.
 pub(super) fn shown(text: &str) -> String {
     let start: String = text.chars().take(MAX_SHOWN).flat_map(char::escape_debug).collect();
     let dots = if text.chars().nth(MAX_SHOWN).is_some() { "…" } else { "" };
     format!("`{start}{dots}`")
 }
 
-/// "there is no …", with the nearest word that is known.
+/// Builds the error for an unknown keyword. It suggests the nearest valid keyword, or else lists
+/// them all.
 pub(super) fn unknown(what: Sentence, word: &str, known: &[&str]) -> Sentence {
     let guess = match nearest(word, known) {
         Some(near) => Sentence::with(key!("error-did-you-mean"), [("near", near.into())]),
@@ -319,9 +321,9 @@ pub(super) fn unknown(what: Sentence, word: &str, known: &[&str]) -> Sentence {
     Sentence::with(key!("error-unknown"), parts)
 }
 
-/// The word that was meant, if one is near enough: about one slip in three letters.
+/// Returns the nearest keyword, allowing about one typo per three letters.
 fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
-    // A long word is like no known one, and comparing it would take long.
+    // A word this long resembles no keyword, and comparing it would be slow.
     if word.chars().nth(MAX_SHOWN).is_some() {
         return None;
     }

@@ -1,9 +1,8 @@
-//! Bytes from strangers: as scripts, as scripts that went wrong somewhere, and as schedules.
-//! Nothing panics or hangs, what is read is printed as it was read, and no schedule, however odd,
-//! makes a property fall while no rule is broken.
+//! Fuzz tests: random bytes as scripts, mutated scripts, and random command sequences.
 //!
-//! Every run here uses the same bytes; `cargo xtask fuzz --minutes N` tries others, for as long as
-//! it is told to, through `PROPTEST_RNG_SEED` and `PROPTEST_CASES`.
+//! Nothing may panic or hang, every parsed line must survive printing, and no schedule may violate
+//! a safety property while all rules are enabled. The seed is fixed. `cargo xtask fuzz --minutes N`
+//! tries other seeds by setting `PROPTEST_RNG_SEED` and `PROPTEST_CASES`.
 
 mod fuzz {
     mod schedule;

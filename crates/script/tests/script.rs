@@ -1,5 +1,4 @@
-//! The script language: golden scripts by topic, every form of the language and back, errors,
-//! limits, and what is copied from the page.
+//! Tests of the script language: golden scripts, syntax, round trips, errors, limits and copying.
 
 mod script {
     mod claims;

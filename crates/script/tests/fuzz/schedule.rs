@@ -1,4 +1,4 @@
-//! Bytes as commands to a cluster.
+//! Interprets random bytes as commands to a cluster.
 
 use cluster::{Cluster, Command, EnvelopeId, MAX_ENVELOPES, Refusal, Settings};
 use proptest::collection::vec;
@@ -8,10 +8,10 @@ use test_support::value;
 
 use super::cases;
 
-/// The most bytes of a schedule. A command takes one to three.
+/// The maximum size of a schedule. A command takes one to three bytes.
 const MAX_BYTES: usize = 600;
 
-/// Reads what to do from bytes; at their end everything is 0.
+/// A source of decisions. It returns 0 once the bytes run out.
 struct Reader<'a>(std::slice::Iter<'a, u8>);
 
 impl Reader<'_> {
@@ -64,8 +64,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Every command that a person can give, except those that cheat: forged notes, sheets that
-    /// were never written, broken rules.
+    /// Returns a command that respects Raft's fault model, so no forged messages, booted states or
+    /// disabled rules.
     fn command(&mut self, cluster: &Cluster) -> Command {
         match self.number(28) {
             0..=3 => Command::Step,
@@ -115,7 +115,7 @@ proptest! {
             let done = cluster.apply(&command, &mut events);
             prop_assert_eq!(cluster.violation(), None, "after {:?}", command);
             prop_assert!(cluster.network().envelopes().len() <= MAX_ENVELOPES);
-            // Half a second is short: something would happen again and again.
+            // A run of half a second can only hit this limit through a livelock.
             prop_assert_ne!(done, Err(Refusal::TooManyEvents), "{:?}", command);
             if done.is_err() {
                 prop_assert!(events.is_empty(), "{:?} was refused and did {:?}", command, events);

@@ -1,4 +1,4 @@
-//! Bytes as scripts.
+//! Interprets random bytes as scripts.
 
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -10,10 +10,10 @@ use script::{Runner, parse_line};
 
 use super::cases;
 
-/// After so many events a script has gone on for long enough to be interesting.
+/// The number of events after which a script is cut short.
 const ENOUGH_EVENTS: usize = 3_000;
 
-/// Reads, prints, reads again and carries out a script; its lines may all be wrong.
+/// Parses, prints, reparses and runs each line of a script. Invalid lines are skipped.
 fn play(text: &[u8]) -> Result<(), TestCaseError> {
     let mut runner = Runner::new();
     let mut events = Vec::new();
@@ -22,7 +22,7 @@ fn play(text: &[u8]) -> Result<(), TestCaseError> {
         let printed = line.command.to_string();
         let again = parse_line(&printed);
         prop_assert_eq!(again, Ok(Some(line.command.clone())), "printed as {}", printed);
-        // A mistake doesn't end it here: what comes after may be worse.
+        // Continue after an error, since a later line may still panic.
         let _ = runner.run_line(&line, &mut events);
         if events.len() > ENOUGH_EVENTS {
             break;
@@ -31,8 +31,7 @@ fn play(text: &[u8]) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// All golden scripts, without what came of them: what strangers' scripts look like before something
-/// goes wrong.
+/// Returns the golden scripts without their output, as the corpus for mutation.
 fn scripts() -> &'static [String] {
     static SCRIPTS: OnceLock<Vec<String>> = OnceLock::new();
     SCRIPTS.get_or_init(|| {
@@ -58,18 +57,18 @@ fn files_under(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// One thing that goes wrong with a script.
+/// A mutation of a script.
 #[derive(Clone, Debug)]
 enum Slip {
-    /// A byte is another one.
+    /// Replaces a byte.
     Byte(Index, u8),
-    /// Some bytes are gone.
+    /// Deletes some bytes.
     Cut(Index, u8),
-    /// A line comes again elsewhere.
+    /// Copies a line to another position.
     Repeat(Index, Index),
-    /// A line of another script gets in.
+    /// Inserts a line from another script.
     Borrow(Index, Index, Index),
-    /// A word is exchanged for one of another place.
+    /// Swaps two words.
     Swap(Index, Index),
 }
 
@@ -135,13 +134,11 @@ fn swap_words(text: &mut Vec<u8>, one: &Index, other: &Index) {
 proptest! {
     #![proptest_config(cases(500))]
 
-    /// Any bytes at all.
     #[test]
     fn any_bytes_are_a_script_or_a_mistake(bytes in vec(any::<u8>(), 0..400)) {
         play(&bytes)?;
     }
 
-    /// Words of the language in any order.
     #[test]
     fn any_words_are_a_script_or_a_mistake(
         words in vec((any::<Index>(), any::<Index>(), prop_oneof![4 => Just(" "), 1 => Just("\n")]), 0..80)
@@ -156,7 +153,6 @@ proptest! {
         play(text.as_bytes())?;
     }
 
-    /// A script that was right before something went wrong with it.
     #[test]
     fn a_script_with_slips_is_a_script_or_a_mistake(
         script in any::<Index>(),

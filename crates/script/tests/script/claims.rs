@@ -1,4 +1,4 @@
-//! The table of claims keeps to the tests.
+//! Checks that `tests/CLAIMS.md` refers to tests that exist.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,7 +7,7 @@ fn top() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
-/// The places that the table names: `file.rs::function` or `script.raft`.
+/// Returns the tests that the table names, as `file.rs::function` or `script.raft`.
 fn places() -> Vec<String> {
     let table = fs::read_to_string(top().join("tests/CLAIMS.md")).expect("the table can be read");
     let rows = table.lines().filter(|line| line.starts_with("| "));
@@ -31,7 +31,7 @@ fn every_claim_is_tested_where_the_table_says() {
     assert!(missing.is_empty(), "not there: {missing:?}");
 }
 
-/// Every claim names the place that covers it, or has a dash if it is left out.
+/// Every claim names its test, or has a dash if it is deliberately not covered.
 #[test]
 fn no_claim_of_the_table_is_without_a_place() {
     let table = fs::read_to_string(top().join("tests/CLAIMS.md")).expect("the table can be read");

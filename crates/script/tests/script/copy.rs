@@ -1,4 +1,4 @@
-//! Copying the commands given on the page as a script that repeats them.
+//! A run that is copied as a script must replay identically.
 
 use cluster::{Cluster, Command, EnvelopeId, Event, Settings};
 use proptest::collection::vec;
@@ -52,7 +52,7 @@ fn note() -> impl Strategy<Value = EnvelopeId> {
     (1..40_u64).prop_map(EnvelopeId)
 }
 
-/// Any command that a person can give on the page. Times are durations.
+/// Generates any command that the page can issue. `Run` holds a duration here, not an end time.
 fn any_command() -> impl Strategy<Value = Command> {
     let forged = |term, granted| Message::RequestVoteReply(RequestVoteReply { term, granted });
     prop_oneof![
@@ -106,7 +106,7 @@ proptest! {
         let mut cluster = Cluster::new(settings).expect("the settings are sound");
         let mut happened: Vec<Event> = Vec::new();
         let mut script = copy::preamble(&settings);
-        // What is set before the first event would make the timers of the copy be drawn anew.
+        // Start the clock first, or a `set` line would redraw the timers of the copy.
         let first = Command::Run(1);
         for command in std::iter::once(first).chain(commands) {
             let command = match command {

@@ -1,8 +1,8 @@
-//! Every form of the language: it parses, and prints as it is written.
+//! Every form of the language parses and prints as written.
 
 use script::{Script, parse, parse_line};
 
-/// Forms that print exactly as they are written here.
+/// Lines that print exactly as written.
 const CANONICAL: &[&str] = &[
     "cluster 5",
     "seed 42",
@@ -163,7 +163,7 @@ const CANONICAL: &[&str] = &[
     "expect violated exactly-once",
 ];
 
-/// Other ways to write a thing, and how it prints.
+/// Alternative spellings, each with its canonical form.
 const VARIANTS: &[(&str, &str)] = &[
     ("step", "step 1"),
     ("  step\t2  ", "step 2"),
@@ -225,7 +225,6 @@ fn every_form_prints_as_it_is_written() {
     }
 }
 
-/// The reference is the documentation of the script room.
 #[test]
 fn every_form_of_the_reference_prints_as_it_is_written() {
     let documentation = include_str!("../../src/lib.rs");

@@ -41,10 +41,10 @@ use raft::{Effect, Reason, Rule};
 use script::{Runner, Statement, transcript};
 use test_support::golden::{ERROR, OUTPUT, hold, with_output};
 
-/// The topic whose scripts end with an error.
+/// The topic whose scripts must end with an error.
 const ERRORS: &str = "errors";
 
-/// Every folder of `tests/scripts/` is a topic.
+/// Returns the topics, which are the folders in `tests/scripts/`.
 fn topics() -> Vec<String> {
     let folders = fs::read_dir(folder()).expect("the scripts can be read");
     let names = folders.map(|folder| folder.expect("the scripts can be read").file_name());
@@ -57,12 +57,11 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scripts")
 }
 
-/// All scripts.
 fn scripts() -> Vec<PathBuf> {
     topics().iter().flat_map(|topic| scripts_of(topic)).collect()
 }
 
-/// The scripts of a topic, in the order of their names.
+/// Returns the scripts of a topic, sorted by name.
 fn scripts_of(topic: &str) -> Vec<PathBuf> {
     let folder = folder().join(topic);
     let files =
@@ -73,31 +72,31 @@ fn scripts_of(topic: &str) -> Vec<PathBuf> {
     scripts.into_iter().collect()
 }
 
-/// Behind a command: what comes of it is left out.
+/// The trailing comment that hides a command's output.
 const MUTED: &str = "muted";
 
-/// A line of a case in which the starts of election timers are shown.
+/// The line that makes a case show election timer resets.
 const WITH_TIMERS: &str = "# With election timers.";
 
-/// So long may a case be: more is not reviewed.
+/// The maximum length of a case. Longer ones do not get reviewed properly.
 const MAX_LINES: usize = 100;
 
-/// A case that is being played.
+/// A case in progress.
 struct Case {
     runner: Runner,
     with_timers: bool,
-    /// The time that was shown last.
+    /// The most recently printed time.
     clock: String,
-    /// The events that are shown.
+    /// The events printed so far.
     shown: Vec<Event>,
     failed: bool,
 }
 
-/// The result of playing a case.
+/// The result of running a case.
 struct Played {
-    /// The file as it should be.
+    /// The expected contents of the file.
     text: String,
-    /// The events that are shown in it.
+    /// The events that it shows.
     shown: Vec<Event>,
     /// Whether it ended with an error.
     failed: bool,
@@ -118,7 +117,8 @@ fn play(path: &Path) -> Played {
 }
 
 impl Case {
-    /// Carries out a line and says what is to be written behind it. After an error nothing is.
+    /// Executes a line and returns the output to insert after it. Lines after an error produce
+    /// none.
     fn run(&mut self, number: usize, line: &str) -> Vec<String> {
         if self.failed {
             return Vec::new();
@@ -205,7 +205,7 @@ fn no_case_is_too_long_to_be_reviewed() {
     }
 }
 
-/// All events that are shown in some case.
+/// Returns the events shown in all cases.
 fn shown_events() -> Vec<Event> {
     scripts().iter().flat_map(|path| play(path).shown).collect()
 }
@@ -216,7 +216,7 @@ fn every_rule_is_shown_in_some_case() {
         .iter()
         .filter_map(|event| match &event.kind {
             EventKind::Server(ServerEvent::Acted(_, event)) => Some(event.rule),
-            // A server that starts does so by this rule.
+            // Booting and restarting follow the Start rule.
             EventKind::Operator(OperatorEvent::Booted(_))
             | EventKind::Operator(OperatorEvent::Restarted(_)) => Some(Rule::Start),
             EventKind::Network(NetworkEvent::Sent(note)) => match note.origin {
@@ -230,7 +230,7 @@ fn every_rule_is_shown_in_some_case() {
     assert!(silent.is_empty(), "no case shows these: {silent:?}");
 }
 
-/// The name of a reason, whatever is in it. A reason that is new has to be added to the list.
+/// Returns the name of a reason's variant. Add any new variant to `REASONS` too.
 fn name_of(reason: Reason) -> &'static str {
     match reason {
         Reason::StaleTerm { .. } => "StaleTerm",

@@ -1,4 +1,4 @@
-//! Nothing that can be typed, pasted or linked panics or hangs, and a limit that is met is named.
+//! No input makes a script panic or hang, and an exceeded limit is named in the error.
 
 use std::fmt::Write;
 
@@ -9,7 +9,7 @@ use script::{
     lines, parse,
 };
 
-/// Carries out as much of a script as goes well.
+/// Runs a script up to its first error.
 fn play(script: &str) -> Result<Runner, Error> {
     let Script { lines } = parse(script)?;
     let mut runner = Runner::new();
@@ -30,7 +30,7 @@ fn too_many_events(line: usize) -> String {
     format!("{line}: the script goes on for too long: it has at most {limit} events")
 }
 
-/// The error message of a script, if it has an error.
+/// Returns the error message, if there is an error.
 fn said<T>(script: Result<T, Error>) -> Option<String> {
     script.err().map(|error| error.to_string())
 }
@@ -135,7 +135,7 @@ fn terms_that_are_far_apart_are_no_trouble() {
     assert!(play(script).is_ok());
 }
 
-/// Lines that are all in order by themselves; whether they can be carried out is another matter.
+/// Lines that all parse, though they may fail when executed.
 const LINES: &[&str] = &[
     "cluster 1",
     "cluster 3",
@@ -250,7 +250,7 @@ proptest! {
         let mut events = Vec::new();
         for line in &lines {
             events.clear();
-            // A line that can't be carried out is left out.
+            // Skip lines that fail.
             let _ = runner.run_line(line, &mut events);
         }
     }

@@ -1,4 +1,5 @@
-//! Every instruction prints as a line that parses back to it, and has words with no placeholder left.
+//! Every instruction prints as a line that parses back to it, and its labels have no unfilled
+//! placeholder.
 
 use std::sync::Arc;
 
@@ -31,14 +32,14 @@ fn group() -> impl Strategy<Value = ServerSet> {
     servers().prop_map(|servers| servers.into_iter().collect())
 }
 
-/// Values with everything in them that a value can have, signs of the language included.
+/// Generates values with any allowed characters, including the language's own symbols.
 fn value() -> impl Strategy<Value = Value> {
     let signs = select(vec!["->", "|", ">=", "=", "*", "S1", "empty", "7", "term"]);
     let text = prop_oneof!["[a-z]{1,3}", "[!-~]{1,8}", "\\PC{1,4}", signs.prop_map(str::to_string)];
     text.prop_filter_map("a value", |text| Value::new(&text).ok())
 }
 
-/// The members, or the old and the new ones; and who learns.
+/// Generates a simple or joint configuration, with optional learners.
 fn configuration() -> impl Strategy<Value = Configuration> {
     let voters = (group(), option::of(group())).prop_map(|(old, new)| match new {
         None => Configuration::simple(old),
@@ -187,7 +188,7 @@ fn setting() -> impl Strategy<Value = Setting> {
     ]
 }
 
-/// Some of what messages of a kind say.
+/// Generates a condition on a subset of a message's fields.
 fn note() -> impl Strategy<Value = Fact> {
     (filter(), message(), number(), any::<[bool; 6]>()).prop_map(
         |(filter, message, number, keep)| {
@@ -244,7 +245,7 @@ fn conditions() -> impl Strategy<Value = Conditions> {
     vec(condition, 1..4).prop_map(Conditions)
 }
 
-/// Every command there is.
+/// Generates the commands that `to_each` and `notes` do not cover.
 fn act() -> impl Strategy<Value = Command> {
     prop_oneof![
         Just(Command::Flow),
@@ -271,7 +272,7 @@ fn act() -> impl Strategy<Value = Command> {
     ]
 }
 
-/// Any instruction that gives one command to several servers in one line.
+/// Generates an instruction that applies one command to several servers.
 fn to_each() -> impl Strategy<Value = Instruction> {
     let acts: [fn(ServerId) -> Command; 9] = [
         Command::Timeout,
@@ -337,7 +338,7 @@ proptest! {
         prop_assert_eq!(button.is_some(), task.is_some(), "{}", line);
         for words in [Some(undo_words(&commands[0])), button, task].into_iter().flatten() {
             let words = words.to_string();
-            // A client's value may be anything.
+            // A client value may itself look like a placeholder.
             let has_hole = words.contains("{$") && !line.to_string().contains("{$");
             prop_assert!(!has_hole, "{}: {}", line, words);
         }

@@ -1,9 +1,9 @@
-//! The effects of script lines that a transcript would not show well.
+//! Effects of script lines that a transcript does not show well.
 
 use cluster::{Cluster, Event, EventKind, Mode, OperatorEvent, ServerEvent};
 use script::{Error, Runner, parse};
 
-/// Carries out a whole script.
+/// Runs a whole script.
 fn play(script: &str) -> Result<(Runner, Vec<Event>), Error> {
     let mut runner = Runner::new();
     let mut events = Vec::new();
@@ -159,7 +159,7 @@ fn a_single_link_means_the_oldest_note_and_a_star_all_that_are_there() {
     assert_eq!(left("drop all"), NONE);
     assert_eq!(left("drop *->* RequestVote"), NONE);
     assert_eq!(left("deliver S1->S2"), [2, 3]);
-    // The answers lie on the table afterwards: they were not there when the line began.
+    // The replies stay in flight, because they did not exist when the line started.
     let cluster = cluster_after(&format!("{before}deliver all"));
     assert!(cluster.network().envelopes().iter().all(|note| note.to.number() == 1));
     assert_eq!(cluster.network().envelopes().len(), 3);
@@ -230,7 +230,7 @@ fn agreed_wants_one_leader_one_term_one_log_and_everybody_to_know() {
     assert_eq!(error, "9: expected agreed, but the log of S1 is x@1, that of S2 is empty");
     let error = error_of(&format!("{led}timeout S3\nexpect agreed"));
     assert_eq!(error, "9: expected agreed, but S1 leads term 1, and S3 is in term 2");
-    // Who is not up does not matter.
+    // Servers that are not running are ignored.
     cluster_after(&format!("{led}crash S3\nrequest \"x\"\nsettle\nexpect agreed"));
     cluster_after(&format!("{led}pause S3\nrequest \"x\"\nsettle\nexpect agreed"));
 }
@@ -279,7 +279,7 @@ fn a_failed_expectation_tells_what_is_there() {
         ("not safe", "no property is violated"),
         ("violated log-matching", "no property is violated"),
     ] {
-        // S3 is up again for what only servers that are up can agree on.
+        // `agreed` only considers running servers, so restart S3 to make it fail.
         let again = if condition == "not agreed" { "restart S3\nexpect agreed\n" } else { "" };
         let error = error_of(&format!("{before}{again}expect {condition}"));
         let expected = match again {

@@ -1,4 +1,4 @@
-//! A long line is given out while it goes on.
+//! The events of a long line are streamed in batches.
 
 use std::ops::ControlFlow;
 
@@ -9,7 +9,7 @@ fn line(text: &str) -> Statement {
     lines(text).next().expect("there is a line").expect("it parses")
 }
 
-/// All that a line gives out, and in how many slices, the largest of them so large.
+/// Returns all events of a line, the number of batches and the size of the largest.
 fn in_slices(runner: &mut Runner, text: &str) -> (Vec<Event>, usize, usize) {
     let (mut all, mut slices, mut largest) = (Vec::new(), 0, 0);
     let outcome = runner.run_line_to(&line(text), &mut |_, events| {

@@ -1,4 +1,4 @@
-//! A split vote on demand, for every size of a cluster and from many states.
+//! Forced split votes, for every cluster size and from many states.
 
 use cluster::Cluster;
 use script::{Runner, parse};
@@ -14,8 +14,8 @@ fn play(script: &str) -> Cluster {
     runner.into_cluster()
 }
 
-/// Carries out the script, then splits a vote, and makes sure that a new term ended without a
-/// leader, that nothing is held back any more, and that the cluster is none the worse for it.
+/// Runs the script and forces a split vote. Checks that a new term ends without a leader, that no
+/// message is still held back, and that the cluster then elects a leader.
 fn check(before: &str) {
     let newest = |cluster: &Cluster| {
         cluster.nodes().iter().map(|node| node.persistent().current_term).max().unwrap_or(0)
@@ -28,7 +28,7 @@ fn check(before: &str) {
     play(&format!("{before}\nsplit-vote\nuntil leader\nexpect safe"));
 }
 
-/// States that every cluster can be in.
+/// Scripts that set up a state in a cluster of any size.
 const STATES: [&str; 7] = [
     "",
     "until leader",

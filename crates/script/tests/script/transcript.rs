@@ -1,4 +1,4 @@
-//! The form of a transcript, as `play` prints it: people keep such files and compare them.
+//! Pins the transcript format. Users store transcripts and compare them.
 
 use script::{Runner, lines, transcript};
 
