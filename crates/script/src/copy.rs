@@ -3,7 +3,7 @@
 use cluster::{Cluster, Command, EnvelopeId, Settings};
 use raft::Micros;
 
-use super::instruction::{Instruction, NoteAct, Selector, Setting};
+use crate::language::instruction::{Instruction, NoteAct, Selector, Setting};
 
 /// Returns the lines that create a cluster with these settings: its size, its seed, and every
 /// setting that differs from a new [`Runner`](super::Runner)'s.

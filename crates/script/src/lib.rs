@@ -173,35 +173,26 @@
 //! expect S1 log a@1 b@3 and S2 log a@1 c@2 and not S3 crashed
 //! ```
 
-mod arguments;
-pub mod commands;
-mod condition;
 pub mod copy;
-mod instruction;
-mod limit;
+mod language;
 mod limits;
-mod notation;
-mod parse;
-mod print;
-mod run;
+mod runner;
 mod sentence;
-mod sink;
-mod statement;
 pub mod switches;
+mod syntax;
 pub mod transcript;
-mod verbs;
-mod words;
 
-pub use condition::{Condition, Conditions, Fact};
-pub use instruction::{ClockRates, Honesty, Instruction, NoteAct, Selector, Setting};
-pub use limit::{ActCounts, ActKind, ActLimits};
+pub use language::action_limits::{ActCounts, ActKind, ActLimits};
+pub use language::condition::{Condition, Conditions, Fact};
+pub use language::instruction::{ClockRates, Honesty, Instruction, NoteAct, Selector, Setting};
+pub use language::notation::{Comparison, Field, MessageText, NoteFilter, Number, Span};
 pub use limits::{
     MAX_EVENTS_PER_SCRIPT, MAX_LINE_BYTES, MAX_LINES, MAX_RUN_US, MAX_SCRIPT_BYTES,
     MAX_STEPS_PER_LINE, MAX_UNTIL_US,
 };
-pub use notation::{Comparison, Field, MessageText, NoteFilter, Number, Span};
-pub use parse::{check, lines, parse, parse_course, parse_line};
-pub use run::{Played, Runner, work};
+pub use runner::execute::{Played, Runner, work};
+pub use runner::sink::Listener;
+pub use runner::statement::{Error, Script, Statement};
 pub use sentence::{Sentence, SentencePart};
-pub use sink::Listener;
-pub use statement::{Error, Script, Statement};
+pub use syntax::commands;
+pub use syntax::parse::{check, lines, parse, parse_course, parse_line};

@@ -10,9 +10,9 @@ use cluster::{
 };
 use raft::{Effect, EntryId, Message, Micros, Reason, Rule, ServerId, Tallies, Timer};
 
-use super::instruction::Setting;
-use super::notation::{MessageText, Span};
-use super::print::Groups;
+use crate::language::instruction::Setting;
+use crate::language::notation::{MessageText, Span};
+use crate::language::print::Groups;
 
 /// Returns the transcript line for an event.
 #[must_use]

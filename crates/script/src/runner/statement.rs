@@ -4,9 +4,9 @@ use std::fmt;
 
 use cluster::Event;
 
-use super::instruction::Instruction;
-use super::run::Runner;
-use super::sentence::Sentence;
+use crate::language::instruction::Instruction;
+use crate::runner::execute::Runner;
+use crate::sentence::Sentence;
 
 /// A parsed script.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -25,15 +25,15 @@ pub struct Statement {
     pub number: usize,
     /// The instruction on the line.
     pub command: Instruction,
-    pub(super) player: LinePlayer,
+    pub(crate) player: LinePlayer,
 }
 
 /// The functions that execute a line and check that the booted state is reachable.
 // Cycle of 2 files: a runner executes statements, and a statement points to the runner's methods.
 #[derive(Clone, Copy)]
-pub(super) struct LinePlayer {
-    pub(super) run: fn(&mut Runner, &Instruction, &mut Vec<Event>) -> Result<(), Sentence>,
-    pub(super) check_table: fn(&Runner) -> Result<(), Sentence>,
+pub(crate) struct LinePlayer {
+    pub(crate) run: fn(&mut Runner, &Instruction, &mut Vec<Event>) -> Result<(), Sentence>,
+    pub(crate) check_table: fn(&Runner) -> Result<(), Sentence>,
 }
 
 impl PartialEq for LinePlayer {

@@ -3,41 +3,41 @@
 use raft::{Entry, EntryId, Micros, Payload, ServerId};
 use text::{Key, in_small_letters, key};
 
-use super::notation::{Comparison, Number};
-use super::sentence::{Sentence, SentencePart};
+use crate::language::notation::{Comparison, Number};
+use crate::sentence::{Sentence, SentencePart};
 
 /// The maximum number of characters of user input that an error quotes.
 const MAX_SHOWN: usize = 40;
 
 /// The keyword between conditions that must hold at the same time.
-pub(super) const AND: &str = "and";
+pub(crate) const AND: &str = "and";
 
 /// The keyword between conditions that must hold one after another.
-pub(super) const THEN: &str = "then";
+pub(crate) const THEN: &str = "then";
 
 /// The unparsed rest of a line. It never starts with whitespace.
 #[derive(Clone, Copy)]
-pub(super) struct Words<'a> {
+pub(crate) struct Words<'a> {
     rest: &'a str,
 }
 
 impl<'a> Words<'a> {
-    pub(super) fn new(line: &'a str) -> Self {
+    pub(crate) fn new(line: &'a str) -> Self {
         Self { rest: line.trim() }
     }
 
-    pub(super) fn is_done(self) -> bool {
+    pub(crate) fn is_done(self) -> bool {
         self.rest.is_empty()
     }
 
     /// Returns whether the cursor is at the end of the line or of a condition.
-    pub(super) fn is_at_end_of_part(self) -> bool {
+    pub(crate) fn is_at_end_of_part(self) -> bool {
         self.is_done() || [AND, THEN].contains(&self.peek())
     }
 
     /// Returns the next word, which ends at whitespace or at a symbol such as `->`, `>=`, `|`, `/`
     /// or `"`. The word is empty if a symbol or the end of the line comes next.
-    pub(super) fn peek(self) -> &'a str {
+    pub(crate) fn peek(self) -> &'a str {
         let ends = |(at, c): &(usize, char)| {
             c.is_whitespace() || "<>=|/#\"".contains(*c) || self.rest[*at..].starts_with("->")
         };
@@ -45,7 +45,7 @@ impl<'a> Words<'a> {
     }
 
     /// Returns everything up to the next whitespace, including symbols.
-    pub(super) fn peek_item(self) -> &'a str {
+    pub(crate) fn peek_item(self) -> &'a str {
         self.up_to(self.rest.char_indices().find(|(_, c)| c.is_whitespace()))
     }
 
@@ -54,12 +54,12 @@ impl<'a> Words<'a> {
     }
 
     /// Consumes the text that [`Cursor::peek`] or [`Cursor::peek_item`] returned.
-    pub(super) fn skip(&mut self, seen: &str) {
+    pub(crate) fn skip(&mut self, seen: &str) {
         self.rest = self.rest[seen.len()..].trim_start();
     }
 
     /// Consumes this word if it comes next.
-    pub(super) fn eat_word(&mut self, word: &str) -> bool {
+    pub(crate) fn eat_word(&mut self, word: &str) -> bool {
         let comes = self.peek() == word;
         if comes {
             self.skip(word);
@@ -68,7 +68,7 @@ impl<'a> Words<'a> {
     }
 
     /// Consumes this symbol if it comes next.
-    pub(super) fn eat_sign(&mut self, sign: &str) -> bool {
+    pub(crate) fn eat_sign(&mut self, sign: &str) -> bool {
         let comes = self.rest.starts_with(sign);
         if comes {
             self.skip(sign);
@@ -77,7 +77,7 @@ impl<'a> Words<'a> {
     }
 
     /// Checks that the whole line has been consumed.
-    pub(super) fn end(self) -> Result<(), Sentence> {
+    pub(crate) fn end(self) -> Result<(), Sentence> {
         if self.is_done() {
             return Ok(());
         }
@@ -90,12 +90,12 @@ impl<'a> Words<'a> {
     }
 
     /// Builds the error "expected …, found …". `what` describes the expected token.
-    pub(super) fn expected(self, what: Key) -> Sentence {
+    pub(crate) fn expected(self, what: Key) -> Sentence {
         self.expected_thing(Sentence::of(what))
     }
 
     /// Builds the same error as [`Self::expected`] from a description that has placeholders.
-    pub(super) fn expected_thing(self, what: Sentence) -> Sentence {
+    pub(crate) fn expected_thing(self, what: Sentence) -> Sentence {
         let what = ("what", what.into());
         if self.is_done() {
             Sentence::with(key!("error-expected-at-end"), [what])
@@ -106,7 +106,7 @@ impl<'a> Words<'a> {
 
     /// Parses one of the `known` keywords. `what` names their category, such as "command" or
     /// "setting".
-    pub(super) fn one_of<T: Copy>(
+    pub(crate) fn one_of<T: Copy>(
         &mut self,
         what: Key,
         known: &[(&'static str, T)],
@@ -127,7 +127,7 @@ impl<'a> Words<'a> {
         }
     }
 
-    pub(super) fn server(&mut self) -> Result<ServerId, Sentence> {
+    pub(crate) fn server(&mut self) -> Result<ServerId, Sentence> {
         let word = self.peek();
         let server =
             parse_server(word).ok_or_else(|| self.expected(key!("error-what-server")))??;
@@ -136,12 +136,12 @@ impl<'a> Words<'a> {
     }
 
     /// Returns whether a server name comes next, even one that is out of range.
-    pub(super) fn at_server(self) -> bool {
+    pub(crate) fn at_server(self) -> bool {
         parse_server(self.peek()).is_some()
     }
 
     /// Parses one or more servers, up to the next symbol or the end of the condition.
-    pub(super) fn servers(&mut self) -> Result<Vec<ServerId>, Sentence> {
+    pub(crate) fn servers(&mut self) -> Result<Vec<ServerId>, Sentence> {
         let mut servers = vec![self.server()?];
         let goes_on = |words: Self| !words.peek().is_empty() && !words.rest.starts_with('+');
         while goes_on(*self) && !self.is_at_end_of_part() {
@@ -150,7 +150,7 @@ impl<'a> Words<'a> {
         Ok(servers)
     }
 
-    pub(super) fn whole_number(&mut self) -> Result<u64, Sentence> {
+    pub(crate) fn whole_number(&mut self) -> Result<u64, Sentence> {
         let word = self.peek();
         let is_number = !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit());
         if !is_number {
@@ -161,7 +161,7 @@ impl<'a> Words<'a> {
         Ok(number)
     }
 
-    pub(super) fn time(&mut self) -> Result<Micros, Sentence> {
+    pub(crate) fn time(&mut self) -> Result<Micros, Sentence> {
         let word = self.peek();
         let time = parse_time(word).ok_or_else(|| self.expected(key!("error-what-time")))?;
         self.skip(word);
@@ -169,7 +169,7 @@ impl<'a> Words<'a> {
     }
 
     /// Parses a range `min..max`, or a single duration that serves as both ends.
-    pub(super) fn times(&mut self) -> Result<(Micros, Micros), Sentence> {
+    pub(crate) fn times(&mut self) -> Result<(Micros, Micros), Sentence> {
         let word = self.peek();
         let (min, max) = word.split_once("..").unwrap_or((word, word));
         let times = parse_time(min).zip(parse_time(max));
@@ -178,7 +178,7 @@ impl<'a> Words<'a> {
         Ok(times)
     }
 
-    pub(super) fn percent(&mut self) -> Result<u8, Sentence> {
+    pub(crate) fn percent(&mut self) -> Result<u8, Sentence> {
         let word = self.peek();
         let percent = word.strip_suffix('%').and_then(|number| number.parse().ok());
         let percent = percent.ok_or_else(|| self.expected(key!("error-what-share")))?;
@@ -186,7 +186,7 @@ impl<'a> Words<'a> {
         Ok(percent)
     }
 
-    pub(super) fn signed_percent(&mut self) -> Result<i8, Sentence> {
+    pub(crate) fn signed_percent(&mut self) -> Result<i8, Sentence> {
         let word = self.peek();
         let percent = word.strip_suffix('%').and_then(|number| number.parse().ok());
         let percent = percent.ok_or_else(|| self.expected(key!("error-what-share")))?;
@@ -200,23 +200,23 @@ impl<'a> Words<'a> {
         sign.map_or(Comparison::Equal, |(_, comparison)| *comparison)
     }
 
-    pub(super) fn number(&mut self) -> Result<Number, Sentence> {
+    pub(crate) fn number(&mut self) -> Result<Number, Sentence> {
         let comparison = self.comparison();
         Ok(Number { comparison, value: self.whole_number()? })
     }
 
-    pub(super) fn time_number(&mut self) -> Result<Number, Sentence> {
+    pub(crate) fn time_number(&mut self) -> Result<Number, Sentence> {
         let comparison = self.comparison();
         Ok(Number { comparison, value: self.time()? })
     }
 
     /// Returns whether a quoted string comes next.
-    pub(super) fn at_text(self) -> bool {
+    pub(crate) fn at_text(self) -> bool {
         self.rest.starts_with('"')
     }
 
     /// Parses a string in double quotes.
-    pub(super) fn text(&mut self) -> Result<&'a str, Sentence> {
+    pub(crate) fn text(&mut self) -> Result<&'a str, Sentence> {
         let Some(open) = self.rest.strip_prefix('"') else {
             return Err(self.expected(key!("error-what-text")));
         };
@@ -229,12 +229,12 @@ impl<'a> Words<'a> {
     }
 
     /// Returns whether an entry or a log position comes next. No other token contains `@`.
-    pub(super) fn at_entry(self) -> bool {
+    pub(crate) fn at_entry(self) -> bool {
         self.peek_item().contains('@')
     }
 
     /// Parses zero or more entries.
-    pub(super) fn entries(&mut self) -> Result<Vec<Entry>, Sentence> {
+    pub(crate) fn entries(&mut self) -> Result<Vec<Entry>, Sentence> {
         let mut entries = Vec::new();
         while self.at_entry() {
             entries.push(self.entry()?);
@@ -252,7 +252,7 @@ impl<'a> Words<'a> {
     }
 
     /// Parses a log position, `index@term`.
-    pub(super) fn place(&mut self) -> Result<EntryId, Sentence> {
+    pub(crate) fn place(&mut self) -> Result<EntryId, Sentence> {
         let item = self.peek_item();
         let place = item.split_once('@').and_then(|(index, term)| {
             Some(EntryId { index: parse_digits(index)?, term: parse_digits(term)? })
@@ -264,9 +264,9 @@ impl<'a> Words<'a> {
 }
 
 /// The description of an entry in error messages.
-pub(super) const AN_ENTRY: Key = key!("error-what-entry");
+pub(crate) const AN_ENTRY: Key = key!("error-what-entry");
 
-pub(super) fn too_large(number: impl Into<SentencePart>) -> Sentence {
+pub(crate) fn too_large(number: impl Into<SentencePart>) -> Sentence {
     Sentence::with(key!("error-number-too-large"), [("number", number.into())])
 }
 
@@ -304,7 +304,7 @@ fn parse_time(word: &str) -> Option<Micros> {
 }
 
 /// Quotes user input for an error message, truncated and with invisible characters escaped.
-pub(super) fn shown(text: &str) -> String {
+pub(crate) fn shown(text: &str) -> String {
     let start: String = text.chars().take(MAX_SHOWN).flat_map(char::escape_debug).collect();
     let dots = if text.chars().nth(MAX_SHOWN).is_some() { "…" } else { "" };
     format!("`{start}{dots}`")
@@ -312,7 +312,7 @@ pub(super) fn shown(text: &str) -> String {
 
 /// Builds the error for an unknown keyword. It suggests the nearest valid keyword, or else lists
 /// them all.
-pub(super) fn unknown(what: Sentence, word: &str, known: &[&str]) -> Sentence {
+pub(crate) fn unknown(what: Sentence, word: &str, known: &[&str]) -> Sentence {
     let guess = match nearest(word, known) {
         Some(near) => Sentence::with(key!("error-did-you-mean"), [("near", near.into())]),
         None => Sentence::with(key!("error-known"), [("known", known.join(", ").into())]),

@@ -4,9 +4,9 @@ use std::fmt;
 
 use raft::{Entry, Persistent, ServerSet};
 
-use super::condition::{Condition, Conditions, Fact};
-use super::instruction::{ClockRates, Honesty, Selector, Setting};
-use super::notation::{NoteFilter, Number, Span};
+use crate::language::condition::{Condition, Conditions, Fact};
+use crate::language::instruction::{ClockRates, Honesty, Selector, Setting};
+use crate::language::notation::{NoteFilter, Number, Span};
 
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -127,7 +127,7 @@ impl fmt::Display for Fact {
 }
 
 /// A list that displays with a space before each item.
-pub(super) struct SpacedItems<'a, T>(pub(super) &'a [T]);
+pub(crate) struct SpacedItems<'a, T>(pub(crate) &'a [T]);
 
 impl<T: fmt::Display> fmt::Display for SpacedItems<'_, T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -145,7 +145,7 @@ impl<T: fmt::Display> fmt::Display for OrEmpty<'_, T> {
 }
 
 /// A server's persistent state, displayed in the syntax of `boot`.
-pub(super) struct SheetText<'a>(pub(super) &'a Persistent);
+pub(crate) struct SheetText<'a>(pub(crate) &'a Persistent);
 
 impl fmt::Display for SheetText<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -161,7 +161,7 @@ impl fmt::Display for SheetText<'_> {
 }
 
 /// The groups of a network partition.
-pub(super) struct Groups<'a>(pub(super) &'a [ServerSet]);
+pub(crate) struct Groups<'a>(pub(crate) &'a [ServerSet]);
 
 impl fmt::Display for Groups<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -4,7 +4,7 @@ use std::ops::ControlFlow;
 
 use cluster::{Cluster, Event};
 
-use super::sentence::Sentence;
+use crate::sentence::Sentence;
 
 /// The number of events per batch: large enough to amortize the call, small enough to use little
 /// memory.
@@ -16,20 +16,20 @@ pub type Listener<'a> = dyn FnMut(&Cluster, &[Event]) -> ControlFlow<()> + 'a;
 
 /// A buffer for a line's events. It holds at most one batch if there is a listener, and all events
 /// otherwise.
-pub(super) struct EventSink<'a> {
+pub(crate) struct EventSink<'a> {
     /// The events that the listener has not received yet.
-    pub(super) events: &'a mut Vec<Event>,
-    pub(super) listener: Option<&'a mut Listener<'a>>,
+    pub(crate) events: &'a mut Vec<Event>,
+    pub(crate) listener: Option<&'a mut Listener<'a>>,
 }
 
 impl EventSink<'_> {
     /// Passes the buffered events to the listener if they fill a batch.
-    pub(super) fn hand_on_batch(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
+    pub(crate) fn hand_on_batch(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
         if self.events.len() < BATCH_EVENTS { Ok(()) } else { self.hand_on(cluster) }
     }
 
     /// Passes the buffered events to the listener, if there is one.
-    pub(super) fn hand_on(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
+    pub(crate) fn hand_on(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
         let Some(listener) = &mut self.listener else { return Ok(()) };
         if self.events.is_empty() {
             return Ok(());
@@ -41,7 +41,7 @@ impl EventSink<'_> {
 }
 
 /// The reason why a line ended early.
-pub(super) enum EndOfLine {
+pub(crate) enum EndOfLine {
     /// The line cannot be executed, or an expectation does not hold.
     Failed(Sentence),
     /// The listener wants no more events.
@@ -57,7 +57,7 @@ impl<T: Into<Sentence>> From<T> for EndOfLine {
 impl EndOfLine {
     /// Converts a line's result to the public form, in which a stop by the listener is not an
     /// error.
-    pub(super) fn into_flow(done: Result<(), Self>) -> Result<ControlFlow<()>, Sentence> {
+    pub(crate) fn into_flow(done: Result<(), Self>) -> Result<ControlFlow<()>, Sentence> {
         match done {
             Ok(()) => Ok(ControlFlow::Continue(())),
             Err(Self::Stopped) => Ok(ControlFlow::Break(())),

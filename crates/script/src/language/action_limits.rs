@@ -3,10 +3,6 @@
 use std::fmt;
 
 use cluster::{Cluster, Command};
-use text::key;
-
-use super::sentence::Sentence;
-use super::words::Words;
 
 /// A kind of action that a lesson can limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -40,7 +36,7 @@ pub enum ActKind {
 }
 
 /// The keyword of each kind, in the order of the variants.
-const KINDS: [(&str, ActKind); 13] = [
+pub(crate) const KINDS: [(&str, ActKind); 13] = [
     ("timeout", ActKind::Timeout),
     ("heartbeat", ActKind::Heartbeat),
     ("request", ActKind::Request),
@@ -57,7 +53,7 @@ const KINDS: [(&str, ActKind); 13] = [
 ];
 
 /// The keyword that forbids all actions that are not listed.
-const ONLY: &str = "only";
+pub(crate) const ONLY: &str = "only";
 
 /// The number of times that each kind of action may be used to reach a goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -69,24 +65,6 @@ pub struct ActLimits {
 }
 
 impl ActLimits {
-    /// Parses `crash 2 forge 0` or `only timeout 1 deliver`.
-    pub(super) fn read(words: &mut Words<'_>) -> Result<Self, Sentence> {
-        let is_only = words.eat_word(ONLY);
-        let mut named = Vec::new();
-        while named.is_empty() || !words.is_done() {
-            let kind = words.one_of(key!("error-what-act"), &KINDS)?;
-            // Two limits for one kind would be ambiguous.
-            if named.iter().any(|(other, _)| *other == kind) {
-                let act = KINDS[kind as usize].0;
-                return Err(Sentence::with(key!("error-limited-twice"), [("act", act.into())]));
-            }
-            let has_number = words.peek().starts_with(|sign: char| sign.is_ascii_digit());
-            let most = if has_number || !is_only { Some(words.whole_number()?) } else { None };
-            named.push((kind, most));
-        }
-        Ok(Self { is_only, named })
-    }
-
     /// Returns the limit for this kind, or `None` if it is unlimited.
     fn most(&self, kind: ActKind) -> Option<u64> {
         let named = self.named.iter().find(|(it, _)| *it == kind);

@@ -10,15 +10,17 @@ use raft::{LearnerChange, ServerId, ServerSet};
 use text::{Key, key};
 
 use self::ButtonPlace::{More, Sheet};
-use super::arguments::{forgery, groups, link, named_server, rule, selector, set, sheet, value};
-use super::instruction::{Instruction, NoteAct};
-use super::notation::{MessageText, Span};
-use super::print::{Groups, SheetText};
-use super::sentence::{Sentence, SentencePart};
-use super::words::Words;
+use crate::language::instruction::{Instruction, NoteAct};
+use crate::language::notation::{MessageText, Span};
+use crate::language::print::{Groups, SheetText};
+use crate::sentence::{Sentence, SentencePart};
+use crate::syntax::arguments::{
+    forgery, groups, link, named_server, rule, selector, set, sheet, value,
+};
+use crate::syntax::cursor::Words;
 
 /// A parser for the rest of a line after its keyword.
-pub(super) type Read = fn(&mut Words<'_>) -> Result<Instruction, Sentence>;
+pub(crate) type Read = fn(&mut Words<'_>) -> Result<Instruction, Sentence>;
 
 /// The location of a command's button on the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -74,7 +76,7 @@ macro_rules! commands {
         )?
     })*) => {
         /// The keyword and parser of each command.
-        pub(super) const COMMANDS: &[(&str, Read)] = &[$(($name, $read)),*];
+        pub(crate) const COMMANDS: &[(&str, Read)] = &[$(($name, $read)),*];
 
         /// Returns the command's script keyword.
         #[must_use]
@@ -89,7 +91,7 @@ macro_rules! commands {
         }
 
         /// Writes the command as a script line.
-        pub(super) fn write(f: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
+        pub(crate) fn write(f: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
             f.write_str(name(command))?;
             match *command {
                 $($command => write!(f, $($print),+),)*

@@ -3,9 +3,9 @@
 use cluster::{ClockDrifts, Command, EnvelopeId, Settings};
 use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
 
-use super::condition::Conditions;
-use super::limit::ActLimits;
-use super::notation::NoteFilter;
+use crate::language::action_limits::ActLimits;
+use crate::language::condition::Conditions;
+use crate::language::notation::NoteFilter;
 
 /// The instruction on one line. It displays as a line that parses back to it.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -2,14 +2,14 @@
 
 use text::key;
 
-use super::arguments::conditions;
-use super::condition::Conditions;
-use super::instruction::{Instruction, NoteAct};
-use super::limits::{MAX_LINE_BYTES, MAX_LINES, MAX_SCRIPT_BYTES};
-use super::sentence::Sentence;
-use super::statement::{Error, Script, Statement};
-use super::verbs::command;
-use super::words::{THEN, Words};
+use crate::language::condition::Conditions;
+use crate::language::instruction::{Instruction, NoteAct};
+use crate::limits::{MAX_LINE_BYTES, MAX_LINES, MAX_SCRIPT_BYTES};
+use crate::runner::statement::{Error, Script, Statement};
+use crate::sentence::Sentence;
+use crate::syntax::arguments::conditions;
+use crate::syntax::cursor::{THEN, Words};
+use crate::syntax::instructions::command;
 
 /// Parses a whole script.
 ///

@@ -39,11 +39,11 @@ pub enum Comparison {
 
 impl Comparison {
     /// The operator for each comparison.
-    pub(super) const SIGNS: [(&'static str, Self); 3] =
+    pub(crate) const SIGNS: [(&'static str, Self); 3] =
         [(">=", Self::AtLeast), ("<=", Self::AtMost), ("=", Self::Equal)];
 
     /// Returns the operator that is printed before the number. It is empty for equality.
-    pub(super) fn prefix(self) -> &'static str {
+    pub(crate) fn prefix(self) -> &'static str {
         match self {
             Self::Equal => "",
             Self::AtLeast => ">= ",

@@ -9,8 +9,8 @@ use raft::{
 };
 use text::{Key, key};
 
-use super::notation::{Comparison, Field, MessageText, NoteFilter, Number, Span};
-use super::sentence::{Sentence, SentencePart};
+use crate::language::notation::{Comparison, Field, MessageText, NoteFilter, Number, Span};
+use crate::sentence::{Sentence, SentencePart};
 
 /// The maximum number of characters of a log or list that an error quotes.
 const MAX_SHOWN: usize = 200;
@@ -586,7 +586,7 @@ fn of_server(cluster: &Cluster, id: ServerId, tell: impl Fn(&Server) -> Sentence
     }
 }
 
-pub(super) fn no_server(id: ServerId) -> Sentence {
+pub(crate) fn no_server(id: ServerId) -> Sentence {
     Refusal::NoSuchServer(id).into()
 }
 

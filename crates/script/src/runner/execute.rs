@@ -12,13 +12,13 @@ use raft::{
 };
 use text::key;
 
-use super::condition::{Conditions, no_server};
-use super::instruction::{Instruction, NoteAct, Selector, Setting};
-use super::limits::{MAX_EVENTS_PER_SCRIPT, MAX_RUN_US, MAX_STEPS_PER_LINE, MAX_UNTIL_US};
-use super::notation::NoteFilter;
-use super::sentence::{Sentence, SentencePart};
-use super::sink::{EndOfLine, EventSink, Listener};
-use super::statement::{Error, Statement};
+use crate::language::condition::{Conditions, no_server};
+use crate::language::instruction::{Instruction, NoteAct, Selector, Setting};
+use crate::language::notation::NoteFilter;
+use crate::limits::{MAX_EVENTS_PER_SCRIPT, MAX_RUN_US, MAX_STEPS_PER_LINE, MAX_UNTIL_US};
+use crate::runner::sink::{EndOfLine, EventSink, Listener};
+use crate::runner::statement::{Error, Statement};
+use crate::sentence::{Sentence, SentencePart};
 
 /// The number of items that can be examined for the cost of one event.
 const GLANCES_PER_EVENT: usize = 64;

@@ -9,14 +9,14 @@ use cluster::{Command, USUAL_TROUBLE};
 use raft::ServerSet;
 use text::key;
 
-use super::arguments::{conditions, count, set, setting, sheet, unless_off};
-use super::commands::{self, COMMANDS, Read};
-use super::instruction::Instruction;
-use super::limit::ActLimits;
-use super::notation::Span;
-use super::print::SheetText;
-use super::sentence::Sentence;
-use super::words::Words;
+use crate::language::instruction::Instruction;
+use crate::syntax::arguments::{action_limits, conditions, count, set, setting, sheet, unless_off};
+use crate::syntax::commands::{self, COMMANDS, Read};
+
+use crate::language::notation::Span;
+use crate::language::print::SheetText;
+use crate::sentence::Sentence;
+use crate::syntax::cursor::Words;
 
 /// The keyword and parser of each instruction that is not a cluster command.
 const VERBS: &[(&str, Read)] = &[
@@ -36,12 +36,12 @@ const VERBS: &[(&str, Read)] = &[
     }),
     ("expect", |words| conditions(words).map(Instruction::Expect)),
     ("goal", |words| conditions(words).map(Instruction::Goal)),
-    ("limit", |words| ActLimits::read(words).map(Instruction::Limit)),
+    ("limit", |words| action_limits(words).map(Instruction::Limit)),
     ("ask", ask),
     ("you", you),
 ];
 
-pub(super) fn command(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
+pub(crate) fn command(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
     let mut verbs = [COMMANDS, VERBS].concat();
     // An error lists the valid keywords, and each should appear once.
     verbs.dedup_by_key(|(name, _)| *name);

@@ -11,17 +11,18 @@ use raft::{
 };
 use text::key;
 
-use super::condition::{Condition, Conditions, Fact};
-use super::instruction::{ClockRates, Honesty, Selector, Setting};
-use super::notation::{Comparison, Field, NoteFilter, Number};
-use super::sentence::Sentence;
-use super::words::{AN_ENTRY, AND, Words, too_large, unknown};
+use crate::language::action_limits::{ActLimits, KINDS, ONLY};
+use crate::language::condition::{Condition, Conditions, Fact};
+use crate::language::instruction::{ClockRates, Honesty, Selector, Setting};
+use crate::language::notation::{Comparison, Field, NoteFilter, Number};
+use crate::sentence::Sentence;
+use crate::syntax::cursor::{AN_ENTRY, AND, Words, too_large, unknown};
 
-pub(super) fn set(words: &mut Words<'_>) -> Result<ServerSet, Sentence> {
+pub(crate) fn set(words: &mut Words<'_>) -> Result<ServerSet, Sentence> {
     Ok(words.servers()?.into_iter().collect())
 }
 
-pub(super) fn rule(words: &mut Words<'_>) -> Result<BreakableRule, Sentence> {
+pub(crate) fn rule(words: &mut Words<'_>) -> Result<BreakableRule, Sentence> {
     words.one_of(key!("error-what-rule"), &BreakableRule::ALL.map(|rule| (rule.name(), rule)))
 }
 
@@ -30,14 +31,14 @@ fn switch(words: &mut Words<'_>) -> Result<bool, Sentence> {
 }
 
 /// Parses the word `off` as `None`, and anything else with `read`.
-pub(super) fn unless_off<'a, T>(
+pub(crate) fn unless_off<'a, T>(
     words: &mut Words<'a>,
     read: impl Fn(&mut Words<'a>) -> Result<T, Sentence>,
 ) -> Result<Option<T>, Sentence> {
     if words.eat_word("off") { Ok(None) } else { read(words).map(Some) }
 }
 
-pub(super) fn count(words: &mut Words<'_>) -> Result<usize, Sentence> {
+pub(crate) fn count(words: &mut Words<'_>) -> Result<usize, Sentence> {
     let count = words.whole_number()?;
     usize::try_from(count).map_err(|_| too_large(count))
 }
@@ -100,7 +101,7 @@ fn clocks(words: &mut Words<'_>) -> Result<ClockRates, Sentence> {
     Ok(rates.into_iter().collect())
 }
 
-pub(super) fn setting(words: &mut Words<'_>) -> Result<Setting, Sentence> {
+pub(crate) fn setting(words: &mut Words<'_>) -> Result<Setting, Sentence> {
     words.one_of(key!("error-what-setting"), &SETTINGS)?(words)
 }
 
@@ -132,7 +133,7 @@ const BOOT_PARTS: [(&str, BootPart); 3] =
     [("term", BootPart::Term), ("voted", BootPart::Voted), ("log", BootPart::Log)];
 
 /// Parses the persistent state of a `boot` line. The fields may come in any order.
-pub(super) fn sheet(words: &mut Words<'_>) -> Result<Persistent, Sentence> {
+pub(crate) fn sheet(words: &mut Words<'_>) -> Result<Persistent, Sentence> {
     let (mut term, mut voted, mut log) = (None, None, None);
     while !words.is_done() {
         match words.one_of(key!("error-what-sheet-part"), &BOOT_PARTS)? {
@@ -169,16 +170,16 @@ fn entries(words: &mut Words<'_>) -> Result<Vec<raft::Entry>, Sentence> {
     words.entries()
 }
 
-pub(super) fn named_server(words: &mut Words<'_>) -> Result<Option<ServerId>, Sentence> {
+pub(crate) fn named_server(words: &mut Words<'_>) -> Result<Option<ServerId>, Sentence> {
     let is_named = !words.peek().is_empty() && !words.is_at_end_of_part();
     is_named.then(|| words.server()).transpose()
 }
 
-pub(super) fn value(words: &mut Words<'_>) -> Result<Value, Sentence> {
+pub(crate) fn value(words: &mut Words<'_>) -> Result<Value, Sentence> {
     Ok(Value::new(words.text()?)?)
 }
 
-pub(super) fn groups(words: &mut Words<'_>) -> Result<Vec<ServerSet>, Sentence> {
+pub(crate) fn groups(words: &mut Words<'_>) -> Result<Vec<ServerSet>, Sentence> {
     let mut groups = Vec::new();
     loop {
         groups.push(set(words)?);
@@ -193,7 +194,7 @@ fn arrow(words: &mut Words<'_>) -> Result<(), Sentence> {
 }
 
 /// Parses a link such as `S1->S2` into its sender and receiver.
-pub(super) fn link(words: &mut Words<'_>) -> Result<(ServerId, ServerId), Sentence> {
+pub(crate) fn link(words: &mut Words<'_>) -> Result<(ServerId, ServerId), Sentence> {
     let from = words.server()?;
     arrow(words)?;
     Ok((from, words.server()?))
@@ -223,7 +224,7 @@ fn filter(words: &mut Words<'_>) -> Result<NoteFilter, Sentence> {
     Ok(NoteFilter { from, to, kind: optional_kind(words)? })
 }
 
-pub(super) fn selector(words: &mut Words<'_>) -> Result<Selector, Sentence> {
+pub(crate) fn selector(words: &mut Words<'_>) -> Result<Selector, Sentence> {
     if words.eat_sign("#") {
         return Ok(Selector::Number(EnvelopeId(words.whole_number()?)));
     }
@@ -240,7 +241,7 @@ pub(super) fn selector(words: &mut Words<'_>) -> Result<Selector, Sentence> {
 }
 
 /// Parses the message of a `forge` line: its kind and its fields.
-pub(super) fn forgery(words: &mut Words<'_>) -> Result<Message, Sentence> {
+pub(crate) fn forgery(words: &mut Words<'_>) -> Result<Message, Sentence> {
     let kind = kind(words)?;
     message(kind, fields(words, kind)?)
 }
@@ -435,7 +436,7 @@ fn exact(number: Number) -> Result<u64, Sentence> {
 }
 
 /// Parses conditions separated by `and`.
-pub(super) fn conditions(words: &mut Words<'_>) -> Result<Conditions, Sentence> {
+pub(crate) fn conditions(words: &mut Words<'_>) -> Result<Conditions, Sentence> {
     let mut conditions = Conditions::from(condition(words)?);
     while words.eat_word(AND) {
         conditions.0.push(condition(words)?);
@@ -567,4 +568,22 @@ fn described_note(words: &mut Words<'_>) -> Result<Fact, Sentence> {
         None => Vec::new(),
     };
     Ok(Fact::Note(filter, fields))
+}
+
+/// Parses `crash 2 forge 0` or `only timeout 1 deliver`.
+pub(crate) fn action_limits(words: &mut Words<'_>) -> Result<ActLimits, Sentence> {
+    let is_only = words.eat_word(ONLY);
+    let mut named = Vec::new();
+    while named.is_empty() || !words.is_done() {
+        let kind = words.one_of(key!("error-what-act"), &KINDS)?;
+        // Two limits for one kind would be ambiguous.
+        if named.iter().any(|(other, _)| *other == kind) {
+            let act = KINDS[kind as usize].0;
+            return Err(Sentence::with(key!("error-limited-twice"), [("act", act.into())]));
+        }
+        let has_number = words.peek().starts_with(|sign: char| sign.is_ascii_digit());
+        let most = if has_number || !is_only { Some(words.whole_number()?) } else { None };
+        named.push((kind, most));
+    }
+    Ok(ActLimits { is_only, named })
 }

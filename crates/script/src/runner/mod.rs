@@ -1,0 +1,5 @@
+//! The interpreter.
+
+pub(crate) mod execute;
+pub(crate) mod sink;
+pub(crate) mod statement;
