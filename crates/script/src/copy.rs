@@ -28,15 +28,16 @@ pub fn lines(command: &Command, before: &Cluster) -> Vec<Instruction> {
 /// Returns the same as [`lines`], given only the settings and the time before the command.
 #[must_use]
 pub fn lines_with_settings(command: &Command, before: &Settings, now: Micros) -> Vec<Instruction> {
-    let note = |act, note: &EnvelopeId| Instruction::Notes(act, Selector::Number(*note));
+    let envelope =
+        |command, envelope: &EnvelopeId| Instruction::Notes(command, Selector::Number(*envelope));
     let line = match command {
         Command::Set(settings) => return setting_lines(before, settings),
         Command::Run(until) => Instruction::Run(until.saturating_sub(now)),
         Command::Step => Instruction::Step(1),
-        Command::Deliver(id) => note(NoteAct::Deliver, id),
-        Command::Drop(id) => note(NoteAct::Drop, id),
-        Command::Duplicate(id) => note(NoteAct::Duplicate, id),
-        act => Instruction::apply(act.clone()),
+        Command::Deliver(id) => envelope(NoteAct::Deliver, id),
+        Command::Drop(id) => envelope(NoteAct::Drop, id),
+        Command::Duplicate(id) => envelope(NoteAct::Duplicate, id),
+        command => Instruction::apply(command.clone()),
     };
     vec![line]
 }

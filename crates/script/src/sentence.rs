@@ -42,10 +42,10 @@ pub enum SentencePart {
 impl SentencePart {
     /// Converts this part to a catalog argument. `render` turns a nested sentence into text.
     #[must_use]
-    pub fn to_arg(&self, tell: impl Fn(&Sentence) -> String) -> Arg {
+    pub fn to_arg(&self, render: impl Fn(&Sentence) -> String) -> Arg {
         match self {
             Self::Plain(arg) => arg.clone(),
-            Self::Sentence(sentence) => Arg::Words(tell(sentence)),
+            Self::Sentence(sentence) => Arg::Words(render(sentence)),
         }
     }
 }
@@ -157,14 +157,16 @@ fn start_sentence(error: StartError) -> Sentence {
         StartError::Servers => Sentence::of(key!("start-servers")),
         StartError::Time => Sentence::of(key!("start-time")),
         StartError::Walls => Sentence::of(key!("start-walls")),
-        StartError::Envelope(note) => Sentence::with(key!("start-note"), [("note", note.0.into())]),
+        StartError::Envelope(envelope) => {
+            Sentence::with(key!("start-note"), [("note", envelope.0.into())])
+        }
         StartError::TooMany => Sentence::of(key!("start-too-many")),
         StartError::Unsound(server, _) => {
             Sentence::with(key!("start-unsound"), [("server", server.into())])
         }
         StartError::TooHigh => {
-            let most = [("term", MAX_TERM.into()), ("index", MAX_INDEX.into())];
-            Sentence::with(key!("start-too-high"), most)
+            let limits = [("term", MAX_TERM.into()), ("index", MAX_INDEX.into())];
+            Sentence::with(key!("start-too-high"), limits)
         }
         StartError::Account => Sentence::of(key!("start-account")),
         StartError::Violates(property) => {

@@ -115,7 +115,7 @@ impl Switch {
             Self::Disk => settings.disk_us.map(|(_, longest)| longest / US_PER_MS),
             Self::BackUpByTerms => on(settings.raft.back_up_by_terms),
             Self::SingleServerChanges => on(settings.raft.single_server_changes),
-            Self::Pipeline => Some(settings.raft.pipeline as u64).filter(|&notes| notes > 1),
+            Self::Pipeline => Some(settings.raft.pipeline as u64).filter(|&depth| depth > 1),
         }
     }
 

@@ -53,18 +53,18 @@ fn describe(kind: &EventKind) -> String {
 
 fn network(event: &NetworkEvent) -> String {
     match event {
-        NetworkEvent::Delivered(note) => {
-            format!("delivered {}", note_text(note))
+        NetworkEvent::Delivered(envelope) => {
+            format!("delivered {}", envelope_text(envelope))
         }
-        NetworkEvent::Lost(note, loss) => {
-            format!("lost {}: {}", note_text(note), loss_text(*loss))
+        NetworkEvent::Lost(envelope, loss) => {
+            format!("lost {}: {}", envelope_text(envelope), loss_text(*loss))
         }
-        NetworkEvent::Sent(note) => sent(note),
+        NetworkEvent::Sent(envelope) => sent(envelope),
         NetworkEvent::NoRoom(server) => {
             format!("the table is full: a note of {server} is lost")
         }
-        NetworkEvent::Duplicated(note, copy) => {
-            format!("copied {note} as {copy}")
+        NetworkEvent::Duplicated(envelope, copy) => {
+            format!("copied {envelope} as {copy}")
         }
     }
 }
@@ -201,19 +201,19 @@ fn read_news(id: u64, server: ServerId, news: &ReadNews) -> String {
     }
 }
 
-fn sent(note: &Envelope) -> String {
-    match note.origin {
-        Origin::Sent(rule) => format!("sent {} {}", note_text(note), by(rule)),
-        Origin::CopyOf(original) => format!("copied {original} as {}", note_text(note)),
-        Origin::Forged => format!("forged {}", note_text(note)),
+fn sent(envelope: &Envelope) -> String {
+    match envelope.origin {
+        Origin::Sent(rule) => format!("sent {} {}", envelope_text(envelope), by(rule)),
+        Origin::CopyOf(original) => format!("copied {original} as {}", envelope_text(envelope)),
+        Origin::Forged => format!("forged {}", envelope_text(envelope)),
     }
 }
 
 /// Formats a message as in `S1->S2 #12 RequestVote term 3 last 4@2`, followed by the reason if it
 /// is a rejection.
-fn note_text(note: &Envelope) -> String {
-    let Envelope { id, from, to, message, .. } = note;
-    let reason = note
+fn envelope_text(envelope: &Envelope) -> String {
+    let Envelope { id, from, to, message, .. } = envelope;
+    let reason = envelope
         .reason
         .as_ref()
         .map_or(String::new(), |reason| format!(" ({})", reason_text(**reason)));
@@ -248,7 +248,7 @@ fn describe_step(event: &raft::StepEvent) -> String {
     format!("{} {}", effect(&event.effect), by(event.rule))
 }
 
-#[expect(clippy::too_many_lines, reason = "an arm a kind")]
+#[expect(clippy::too_many_lines, reason = "one match arm per variant")]
 fn effect(effect: &Effect) -> String {
     match effect {
         Effect::TermAdvanced { from, to } => format!("goes from term {from} to term {to}"),
@@ -384,7 +384,7 @@ fn reason_text(reason: Reason) -> String {
 }
 
 fn settings_text(settings: &Settings) -> String {
-    let said = Setting::all_of(settings).into_iter().filter(|it| !it.goes_without_saying());
-    let said: Vec<String> = said.map(|setting| setting.to_string()).collect();
-    format!("settings: {}", said.join(", "))
+    let listed = Setting::all_of(settings).into_iter().filter(|it| !it.goes_without_saying());
+    let listed: Vec<String> = listed.map(|setting| setting.to_string()).collect();
+    format!("settings: {}", listed.join(", "))
 }

@@ -12,102 +12,102 @@ error-line-too-long = { $most ->
     [one] в строке не больше { $most } байта
    *[other] в строке не больше { $most } байт
 }
-error-surplus = { $found } здесь лишнее
-# $what is one of the texts error-what-…, $found and $word are the reader's words, $known lists words of
-# the script language.
-error-expected = вместо { $found } здесь нужно другое: { $what }
-error-expected-at-end = строка кончилась, а дальше нужно вот что: { $what }
-error-unknown = незнакомое слово { $word } (нужно: { $what }); { $guess }
+error-surplus = лишнее { $found }: здесь строка должна закончиться
+# $what is one of the texts error-what-…, $found and $word quote the user's input, and $known lists
+# script keywords.
+error-expected = ожидается: { $what }; найдено { $found }
+error-expected-at-end = ожидается: { $what }; найден конец строки
+error-unknown = неизвестное слово { $word } (ожидается: { $what }); { $guess }
 error-did-you-mean = может быть, `{ $near }`?
-error-known = известны { $known }
+error-known = допустимые значения: { $known }
 # These fill in { $what } in error-unknown and error-what-known.
 error-what-command = команда
-error-what-act = действие
+error-what-act = тип действия
 error-limited-twice = `{ $act }` ограничено дважды
-error-what-deviation = granted, accepted, refused или silent
+error-what-deviation = ответ
 error-what-rule = правило
-error-what-switch = переключатель
-error-what-backup = способ отступать
-error-what-membership = способ менять состав
+error-what-switch = значение переключателя
+error-what-backup = способ отката nextIndex
+error-what-membership = способ изменения состава
 error-what-setting = настройка
-error-what-sheet-part = часть листа
-error-what-note-kind = вид записки
+error-what-sheet-part = поле персистентного состояния
+error-what-note-kind = тип сообщения
 error-what-field = поле { $kind }
 error-what-condition = условие
-error-what-server-condition = условие о сервере
-error-what-property = свойство
+error-what-server-condition = условие для сервера
+error-what-property = свойство безопасности
 # These fill in { $what } in error-expected and error-expected-at-end.
 error-what-known = { $what } ({ $known })
-error-what-one-of = что-то из списка { $known }
+error-what-one-of = одно из значений { $known }
 error-what-server = сервер, например S2
 error-what-number = целое число
-error-what-time = время с единицей, например 150ms, 2s или 800us
-error-what-times = два времени и .. между ними, например 150ms..300ms
-error-what-share = доля, например 10%
-error-what-text = текст в двойных кавычках, например "x"
+error-what-time = длительность с единицей измерения, например 150ms, 2s или 800us
+error-what-times = диапазон длительностей, например 150ms..300ms
+error-what-share = значение в процентах, например 10%
+error-what-text = строка в двойных кавычках, например "x"
 error-what-entry = запись, value@term, например a@1
-error-what-place = место в журнале, index@term, например 4@2
+error-what-place = позиция в журнале, index@term, например 4@2
 error-what-arrow = стрелка, как в S1->S2
-error-what-notes = записка или записки, например #12, S1->S2, newest S1->S2 или all
+error-what-notes = селектор сообщений, например #12, S1->S2, newest S1->S2 или all
 error-what-members = состав, например S1,S2 или S1,S2/S2,S3
 error-what-log = журнал, например "ab", a@1 b@2 или empty
-error-no-server-name = серверы — от S1 до S9: сервера { $word } нет
-error-number-too-large = число { $number } слишком большое
-error-open-text = у текста нет закрывающей кавычки
-error-said-twice = `{ $name }` сказано дважды
-error-two-answers = ответ сказан дважды
-error-sheet-without-term = листу нужен терм, например `term 7`
-error-note-without-term = поддельной записке нужен терм, например `term 2`
-error-note-without-answer = поддельный ответ — это { $yes } или refused
-error-two-you = хватит одного `you`
-error-no-act = об этом читателя не попросить: для `{ $act }` на странице нет кнопки
-error-comparison = поддельной записке нужны числа, а не сравнения
+error-no-server-name = недопустимый сервер { $word }: серверы называются от S1 до S9
+error-out-of-range = { $found } вне допустимого диапазона: от { $min } до { $max }
+error-open-text = у строки нет закрывающей кавычки
+error-said-twice = `{ $name }` указано несколько раз
+error-two-answers = результат ответа указан несколько раз
+error-sheet-without-term = для `boot` нужен терм, например `term 7`
+error-note-without-term = в поддельном сообщении нужен терм, например `term 2`
+error-note-without-answer = в поддельном ответе нужен результат: `{ $yes }` или `refused`
+error-two-you = `you` нельзя повторять
+error-no-act = нельзя попросить читателя выполнить `{ $act }`: на странице нет такой кнопки
+error-comparison = в поддельном сообщении нужны точные числа, а не сравнения
 error-too-much-work = { $most ->
-    [one] скрипт идёт слишком долго: в нём не больше { $most } события
-   *[other] скрипт идёт слишком долго: в нём не больше { $most } событий
+    [one] скрипт выполняется слишком долго: допустимо не больше { $most } события
+   *[other] скрипт выполняется слишком долго: допустимо не больше { $most } событий
 }
-error-seed-too-late = seed должен стоять до первого события или до следующего cluster
+error-seed-too-late = `seed` задаётся до первого события; чтобы изменить его, начните новый `cluster`
 error-too-many-steps = { $most ->
-    [one] в одной строке не больше { $most } шага
-   *[other] в одной строке не больше { $most } шагов
+    [one] допустимо от 0 до { $most } шага
+   *[other] допустимо от 0 до { $most } шагов
 }
-error-run-too-long = run длится не больше { $most } ч
+error-run-too-long = длительность `run` должна быть от 0 до { $most } ч; для более долгого прогона используйте несколько строк
 error-not-settled = { $count ->
-    [one] записки остались и после { $count } вручения
-   *[other] записки остались и после { $count } вручений
+    [one] сообщения остаются в пути после { $count } доставки
+   *[other] сообщения остаются в пути после { $count } доставок
 }
 error-vote-not-over = { $count ->
     [one] выборы с разделёнными голосами не кончились и за { $count } шаг
     [few] выборы с разделёнными голосами не кончились и за { $count } шага
    *[other] выборы с разделёнными голосами не кончились и за { $count } шагов
 }
-error-no-notes = на столе нет ни одной записки
-error-no-such-notes = записки { $notes } на столе нет
-error-unreachable = ни один прогон Raft не приводит к такому столу: { $why } (`boot!` всё равно начнёт с него)
-# Эти тексты стоят вместо { $why } в error-unreachable: какое утверждение Raft нарушают листы.
+error-no-notes = в пути нет ни одного сообщения
+error-no-such-notes = в пути нет сообщений, подходящих под { $notes }
+error-unreachable = это состояние недостижимо в Raft: { $why }; чтобы всё равно начать с него, используйте `boot!`
+# These fill in { $why } in error-unreachable: the Raft invariant that the booted state violates.
 unreachable-two-leaders = записи терма { $term } начинаются в двух разных местах, а лидер у терма не больше чем один (безопасность выборов, Election Safety)
 unreachable-votes = есть записи терма { $term }, но при таких голосах большинства в нём не набрал никто (§5.2)
 unreachable-leader-lost = у любого, кто мог быть лидером терма { $term }, нет части его записей, а лидер ничего не удаляет (Leader Append-Only)
 unreachable-logs-ahead = журнал лидера терма { $term } отставал от журналов большинства, и оно бы за него не проголосовало (§5.4.1)
 unreachable-candidate = { $voter } голосовал за сервер, который в том терме отдал голос другому (§5.2)
-# What a script expected or waited for, and what is there instead: $actual is one of the texts actual-….
+# A failed `expect` or `until`. $actual is one of the actual-… messages and describes the real state.
 error-not-so = ожидалось { $condition }, но { $actual }
 error-not-within = { $condition } не наступило за { $seconds } с: { $actual }
 actual-leads = { $server } — лидер терма { $term }
 actual-nobody-leads = лидера нет
 actual-and = { $first } и { $second }
-actual-agreed = все согласны, { $leaders }
+actual-agreed = состояние серверов совпадает, { $leaders }
 actual-other-term = { $leader } — лидер терма { $term }, а { $other } в терме { $theirs }
-actual-unheard = { $other } ещё не слышал лидера { $leader }
+actual-unheard = { $other } ещё не получал сообщений от лидера { $leader }
 actual-logs-differ = журнал { $leader }: { $ours }, а журнал { $other }: { $theirs }
 actual-is = { $server } сейчас { $state }
-actual-follower = последователь
+actual-follower = фолловер
 actual-pre-candidate = предкандидат
 actual-candidate = кандидат
 actual-leader = лидер
 actual-up = работает
-actual-crashed = лежит (упал)
-actual-paused = спит
+actual-crashed = не работает (упал)
+actual-paused = приостановлен
 actual-term = { $server } в терме { $term }
 actual-voted = { $server } проголосовал за { $candidate }
 actual-voted-nobody = { $server } не голосовал
@@ -116,23 +116,23 @@ actual-empty = пусто
 actual-commit = индекс фиксации { $server } равен { $index }
 actual-applied = { $server } применил: { $values }
 actual-committed = зафиксировано: { $values }
-actual-progress = у { $leader } для { $other } записано: match { $match }, next { $next }
-actual-of-itself = { $leader } ничего не записывает о самом себе
+actual-progress = у { $leader } для { $other } matchIndex равен { $match }, nextIndex равен { $next }
+actual-of-itself = { $leader } не хранит matchIndex и nextIndex для себя
 actual-not-leader = { $server } не лидер
 actual-newest-term = последний терм — { $term }, { $leaders }
 actual-elected = { $leader } избран в терме { $term }
 actual-leaderless = терм { $term } кончился без лидера
 actual-not-over = терм { $term } ещё не кончился
 actual-no-notes = их нет
-actual-one-note = она только одна
+actual-one-note = такое сообщение одно
 actual-notes = { $count ->
-    [one] там { $count } записка
-    [few] там { $count } записки
-   *[other] там { $count } записок
+    [one] в пути { $count } сообщение
+    [few] в пути { $count } сообщения
+   *[other] в пути { $count } сообщений
 }
-actual-no-such-note = записки { $notes } нет
-actual-these-notes = на столе { $notes }
-actual-these-notes-and-more = на столе { $notes } и ещё { $more }
+actual-no-such-note = в пути нет сообщений, подходящих под { $notes }
+actual-these-notes = в пути только { $notes }
+actual-these-notes-and-more = в пути только { $notes } и ещё { $more }
 actual-time = сейчас { $time }
 actual-timer = на таймере выборов { $server } осталось { $time }
 actual-no-timer = { $server } — лидер, и таймера выборов у него нет
@@ -140,43 +140,74 @@ actual-members = состав — { $members }
 actual-members-of = для { $server } состав — { $members }
 actual-snapshot = снимок { $server } доходит до индекса { $index }
 actual-written = на диске { $server } журнал записан до индекса { $index }
-actual-read = на последнее чтение ответили: { $values }
-actual-no-read = ни на одно чтение не ответили
+actual-read = последнее чтение вернуло { $values }
+actual-no-read = ни одно чтение не завершилось
 actual-broken = правило { $rule } отключено
-actual-not-broken = правило { $rule } не отключено
-actual-safe = ни одно свойство не нарушено
-error-no-command = здесь нет команды
-error-goes-on = этот прогон продолжает момент другого прогона, а слов для этого в языке скриптов нет: сохраните его в файл
-error-not-one-act = `{ $command }` — не одно действие прогона
-error-only-set = несколько строк бывает только у `set`
-error-acts-out-of-order = действия стоят не по порядку
+actual-not-broken = правило { $rule } включено
+actual-safe = ни одно свойство безопасности не нарушено
+error-no-command = ожидается команда
+error-goes-on = этот прогон начинается с середины другого, а в скрипте это выразить нельзя; сохраните его в файл
+error-not-one-act = `{ $command }` не является отдельным действием, которое можно сохранить в прогоне
+error-only-set = несколько строк допустимы только для команд `set`
+error-acts-out-of-order = нарушен порядок действий
 error-goes-on-after-fall = прогон продолжается после того, как нарушено свойство
-error-no-words = следующее действие нельзя передать словами
+error-no-words = следующее действие нельзя записать строкой скрипта
 lesson-error-too-long = в уроке не больше { $most } КБ
 lesson-error-too-many-pages =
     { $most ->
         [one] в уроке не больше { $most } страницы
        *[other] в уроке не больше { $most } страниц
     }
-lesson-error-no-front = урок должен начинаться строкой `---`, за ней — название и остальное
-lesson-error-front-without-end = блок в начале должен заканчиваться строкой `---`
+lesson-error-no-front = урок должен начинаться с метаданных: строка `---`, затем название и другие ключи
+lesson-error-front-without-end = у блока метаданных нет закрывающей строки `---`
 lesson-error-no-key = нужно `key: value`
-lesson-error-unknown-key = ключа `{ $key }` нет; известны title, summary, minutes, order, chapter, paper, words, story: yes, question N
-lesson-error-twice = `{ $key }` здесь стоит дважды
-lesson-error-missing = в блоке в начале не хватает `{ $key }`
-lesson-error-no-number = здесь нужно целое число не больше { $most }, а не `{ $found }`
+lesson-error-unknown-key = неизвестный ключ `{ $key }`; допустимые значения: title, summary, minutes, order, chapter, paper, words, story: yes, question N
+lesson-error-twice = `{ $key }` указано несколько раз
+lesson-error-missing = в метаданных не хватает `{ $key }`
+lesson-error-no-number = ожидается целое число от 0 до { $most }; найдено `{ $found }`
 lesson-error-no-such-page = страницы { $page } нет
 lesson-error-fence-without-end = этот блок не закрыт: не хватает строки ```
 lesson-error-commands-in-notes = команды должны стоять перед заметками для ведущего
-lesson-error-notes-twice = на странице бывает только одно `???`
+lesson-error-notes-twice = на странице может быть только одна строка `???`
 lesson-error-empty-page = на этой странице нет текста
-lesson-error-link = `{ $to }` — не ссылка: бывают https://…, http://…, имя урока и #… для того, что на сцене
+lesson-error-link = недопустимая ссылка `{ $to }`: ожидается https://…, http://…, имя урока или #… для элемента на сцене
 lesson-error-no-such-target = `{ $name }` на сцене нет
-lesson-error-picture = картинок в уроке нет: картинка — это сама сцена
+lesson-error-picture = в уроках не может быть изображений; используйте сцену
 lesson-error-too-deep = списки и цитаты вложены слишком глубоко
 lesson-error-choice-count = у вопроса от двух до { $most } вариантов ответа, и хотя бы один верный: `- [x] …`
 lesson-error-choice-without-why = под неверным ответом нужна строка о том, почему он неверен
 lesson-error-choices-mixed = варианты ответа — это один список на странице, и ничего другого в нём нет
 lesson-error-limit-without-goal = ограничения действий относятся к цели, а на этой странице её нет
-lesson-error-over-limit = путь, записанный после цели, выходит за ограничения страницы
-lesson-error-no-reader = часть страницы, которая читает уроки, не загрузилась: проверьте связь и откройте файл ещё раз
+lesson-error-over-limit = пример решения после `goal` превышает `limit` этой страницы
+lesson-error-no-reader = не удалось загрузить парсер уроков; проверьте соединение и откройте файл ещё раз
+
+## The behavior that a search does not cover. $list joins the search-omits-… messages.
+
+search-omissions = Не проверялись: { $list }.
+search-omissions-join = { $first }; { $second }
+search-omits-bounds = сценарии за пределами ограничений
+search-omits-interleavings = другие чередования событий внутри действия
+search-omits-delayed-messages = задержанные сообщения
+search-omits-some-delayed-messages = задержанные сообщения, кроме ReadIndex, ответов на него и AppendEntries текущего терма с записями
+search-omits-delayed-reads = задержанные сообщения ReadIndex
+search-omits-duplicates = дубликаты сообщений
+search-omits-lost-elections = проигранные выборы
+search-omits-lost-replies = потерянные ответы
+search-omits-reads = чтения
+search-omits-follower-reads = чтения с фолловеров
+search-omits-reads-in-every-term = чтения в каждом терме (лидер должен сначала зафиксировать запрос)
+search-omits-crashes = падения серверов
+search-omits-disk-wipes = потеря диска
+search-omits-disk-stalls = медленные диски
+search-omits-client-retries = повторные запросы клиентов
+search-omits-membership-changes = изменения состава
+search-omits-learners = неголосующие серверы
+search-omits-leases = аренда лидера
+search-omits-pre-vote = предварительное голосование
+search-omits-no-op = пустые записи
+search-omits-snapshots = снимки
+search-omits-transfers = передача лидерства
+search-omits-backup-by-terms = откат nextIndex по термам
+search-omits-pipelining = конвейерная репликация
+search-omits-timers = повторы RPC и проверка кворума
+search-omits-liveness = живость

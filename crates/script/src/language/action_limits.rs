@@ -66,15 +66,16 @@ pub struct ActLimits {
 
 impl ActLimits {
     /// Returns the limit for this kind, or `None` if it is unlimited.
-    fn most(&self, kind: ActKind) -> Option<u64> {
+    fn limit(&self, kind: ActKind) -> Option<u64> {
         let named = self.named.iter().find(|(it, _)| *it == kind);
-        named.map_or(self.is_only.then_some(0), |(_, most)| *most)
+        named.map_or(self.is_only.then_some(0), |(_, limit)| *limit)
     }
 
     /// Returns the first kind of action whose limit is exceeded.
     #[must_use]
     pub fn exceeded_by(&self, done: &ActCounts) -> Option<ActKind> {
-        let is_over = |kind: &ActKind| self.most(*kind).is_some_and(|most| done.of(*kind) > most);
+        let is_over =
+            |kind: &ActKind| self.limit(*kind).is_some_and(|limit| done.of(*kind) > limit);
         KINDS.into_iter().map(|(_, kind)| kind).find(is_over)
     }
 }
@@ -82,10 +83,10 @@ impl ActLimits {
 impl fmt::Display for ActLimits {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(if self.is_only { ONLY } else { "" })?;
-        for (nth, (kind, most)) in self.named.iter().enumerate() {
+        for (nth, (kind, limit)) in self.named.iter().enumerate() {
             f.write_str(if nth > 0 || self.is_only { " " } else { "" })?;
             f.write_str(KINDS[*kind as usize].0)?;
-            most.map_or(Ok(()), |most| write!(f, " {most}"))?;
+            limit.map_or(Ok(()), |limit| write!(f, " {limit}"))?;
         }
         Ok(())
     }

@@ -16,7 +16,7 @@ use crate::sentence::{Sentence, SentencePart};
 const MAX_SHOWN: usize = 200;
 
 /// The maximum number of in-flight messages that an error lists.
-const MAX_SHOWN_NOTES: usize = 5;
+const MAX_SHOWN_MESSAGES: usize = 5;
 
 /// Conditions that must all hold at the same time.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -110,7 +110,7 @@ impl Conditions {
     pub fn actual(&self, cluster: &Cluster) -> Sentence {
         let fails = |condition: &&Condition| !condition.holds(cluster);
         let wrong = self.0.iter().find(fails).or(self.0.first());
-        wrong.map_or_else(|| who_leads(cluster), |condition| condition.fact.actual(cluster))
+        wrong.map_or_else(|| describe_leaders(cluster), |condition| condition.fact.actual(cluster))
     }
 
     /// Returns the next time at which the passage of time alone could make a condition hold.
@@ -170,7 +170,7 @@ impl Condition {
             Fact::Committed(_) => cluster.safety().map_or(0, |safety| safety.committed_len()),
             Fact::Leaderless(_) => cluster.safety().map_or(0, |safety| safety.elections()),
             Fact::Notes(..) => cluster.network().envelopes().len(),
-            Fact::Note(_, fields) => cluster.network().envelopes().len() * note_weight(fields),
+            Fact::Note(_, fields) => cluster.network().envelopes().len() * message_weight(fields),
             _ => 1,
         }
     }
@@ -215,7 +215,7 @@ impl Condition {
 
 impl Fact {
     fn holds(&self, cluster: &Cluster) -> bool {
-        let sheet = |server| cluster.node(server).map(Node::persistent);
+        let persistent = |server| cluster.node(server).map(Node::persistent);
         match self {
             Self::Leader(None) => cluster.leader().is_some(),
             Self::Leader(Some(leader)) => cluster.leaders().any(|server| server.id() == *leader),
@@ -228,19 +228,18 @@ impl Fact {
                 cluster.node(*server).is_some_and(|node| node.state() == *state)
             }
             Self::Term(server, number) => {
-                sheet(*server).is_some_and(|sheet| number.holds(sheet.current_term))
+                persistent(*server).is_some_and(|persistent| number.holds(persistent.current_term))
             }
             Self::Voted(server, candidate) => {
-                sheet(*server).is_some_and(|sheet| sheet.voted_for == *candidate)
+                persistent(*server).is_some_and(|persistent| persistent.voted_for == *candidate)
             }
-            Self::LogText(server, text) => {
-                sheet(*server).is_some_and(|sheet| joins_to(values_in(&sheet.log), text))
-            }
+            Self::LogText(server, text) => persistent(*server)
+                .is_some_and(|persistent| joins_to(values_in(&persistent.log), text)),
             Self::Log(server, entries) => {
-                sheet(*server).is_some_and(|sheet| sheet.log.entries().eq(entries))
+                persistent(*server).is_some_and(|persistent| persistent.log.entries().eq(entries))
             }
-            Self::Terms(server, terms) => sheet(*server).is_some_and(|sheet| {
-                sheet.log.entries().map(|entry| entry.term).eq(terms.iter().copied())
+            Self::Terms(server, terms) => persistent(*server).is_some_and(|persistent| {
+                persistent.log.entries().map(|entry| entry.term).eq(terms.iter().copied())
             }),
             Self::Commit(server, number) => server_of(cluster, *server)
                 .is_some_and(|server| number.holds(server.volatile().commit_index)),
@@ -252,10 +251,9 @@ impl Fact {
             Self::Next(leader, other, number) => progress(cluster, *leader, *other)
                 .is_some_and(|progress| number.holds(progress.next_index)),
             Self::Leaderless(number) => some_term_is_leaderless(cluster, *number),
-            Self::Notes(filter, number) => number.holds(notes(cluster, *filter).count() as u64),
-            Self::Note(filter, fields) => {
-                notes(cluster, *filter).any(|note| Field::are_said_by(fields, &note.message))
-            }
+            Self::Notes(filter, number) => number.holds(envelopes(cluster, *filter).count() as u64),
+            Self::Note(filter, fields) => envelopes(cluster, *filter)
+                .any(|envelope| Field::are_said_by(fields, &envelope.message)),
             Self::Time(number) => number.holds(cluster.now()),
             Self::Timer(server, number) => {
                 time_left(cluster, *server).is_some_and(|left| number.holds(left))
@@ -264,9 +262,8 @@ impl Fact {
             Self::MembersOf(server, members) => cluster
                 .node(*server)
                 .is_some_and(|node| are_members(node.configuration(), *members)),
-            Self::Snapshot(server, number) => {
-                sheet(*server).is_some_and(|sheet| number.holds(sheet.log.start().index))
-            }
+            Self::Snapshot(server, number) => persistent(*server)
+                .is_some_and(|persistent| number.holds(persistent.log.start().index)),
             Self::Written(server, number) => {
                 cluster.written_index(*server).is_some_and(|index| number.holds(index))
             }
@@ -279,34 +276,39 @@ impl Fact {
         }
     }
 
-    #[expect(clippy::too_many_lines, reason = "an arm a kind")]
+    #[expect(clippy::too_many_lines, reason = "one match arm per variant")]
     fn actual(&self, cluster: &Cluster) -> Sentence {
         match self {
-            Self::Leader(_) | Self::Leaders(_) => who_leads(cluster),
+            Self::Leader(_) | Self::Leaders(_) => describe_leaders(cluster),
             Self::Agreed => disagreement(cluster).unwrap_or_else(|| {
-                Sentence::with(key!("actual-agreed"), [("leaders", who_leads(cluster).into())])
+                Sentence::with(
+                    key!("actual-agreed"),
+                    [("leaders", describe_leaders(cluster).into())],
+                )
             }),
             Self::Role(server, _) => {
-                how_it_is_doing(cluster, *server, |node| match node.server() {
+                describe_server(cluster, *server, |node| match node.server() {
                     Some(server) => role_text(server.role().kind()),
                     None => state_text(node.state()),
                 })
             }
             Self::State(server, _) => {
-                how_it_is_doing(cluster, *server, |node| state_text(node.state()))
+                describe_server(cluster, *server, |node| state_text(node.state()))
             }
-            Self::Term(server, _) => of_sheet(cluster, *server, |sheet| {
-                about(*server, key!("actual-term"), [("term", sheet.current_term.into())])
+            Self::Term(server, _) => of_persistent(cluster, *server, |persistent| {
+                about(*server, key!("actual-term"), [("term", persistent.current_term.into())])
             }),
-            Self::Voted(server, _) => of_sheet(cluster, *server, |sheet| match sheet.voted_for {
-                Some(candidate) => {
-                    about(*server, key!("actual-voted"), [("candidate", candidate.into())])
-                }
-                None => about(*server, key!("actual-voted-nobody"), []),
-            }),
+            Self::Voted(server, _) => {
+                of_persistent(cluster, *server, |persistent| match persistent.voted_for {
+                    Some(candidate) => {
+                        about(*server, key!("actual-voted"), [("candidate", candidate.into())])
+                    }
+                    None => about(*server, key!("actual-voted-nobody"), []),
+                })
+            }
             Self::LogText(server, _) | Self::Log(server, _) | Self::Terms(server, _) => {
-                of_sheet(cluster, *server, |sheet| {
-                    about(*server, key!("actual-log"), [("log", entries_text(&sheet.log))])
+                of_persistent(cluster, *server, |persistent| {
+                    about(*server, key!("actual-log"), [("log", entries_text(&persistent.log))])
                 })
             }
             Self::Commit(server, _) => of_server(cluster, *server, |actor| {
@@ -322,15 +324,15 @@ impl Fact {
                 Sentence::with(key!("actual-committed"), [("values", values)])
             }
             Self::Match(leader, other, _) | Self::Next(leader, other, _) => {
-                what_a_leader_holds(cluster, *leader, *other)
+                describe_progress(cluster, *leader, *other)
             }
-            Self::Leaderless(number) => how_a_term_is_doing(cluster, *number),
-            Self::Notes(filter, _) => match notes(cluster, *filter).count() {
+            Self::Leaderless(number) => describe_term(cluster, *number),
+            Self::Notes(filter, _) => match envelopes(cluster, *filter).count() {
                 0 => Sentence::of(key!("actual-no-notes")),
                 1 => Sentence::of(key!("actual-one-note")),
                 count => Sentence::with(key!("actual-notes"), [("count", count.into())]),
             },
-            Self::Note(filter, _) => notes_text(cluster, *filter),
+            Self::Note(filter, _) => describe_messages(cluster, *filter),
             Self::Time(_) => {
                 let now = Span(cluster.now()).to_string();
                 Sentence::with(key!("actual-time"), [("time", now.into())])
@@ -354,8 +356,12 @@ impl Fact {
                 }
                 None => no_server(*server),
             },
-            Self::Snapshot(server, _) => of_sheet(cluster, *server, |sheet| {
-                about(*server, key!("actual-snapshot"), [("index", sheet.log.start().index.into())])
+            Self::Snapshot(server, _) => of_persistent(cluster, *server, |persistent| {
+                about(
+                    *server,
+                    key!("actual-snapshot"),
+                    [("index", persistent.log.start().index.into())],
+                )
             }),
             Self::Written(server, _) => match cluster.written_index(*server) {
                 Some(index) => about(*server, key!("actual-written"), [("index", index.into())]),
@@ -391,7 +397,7 @@ fn about<const N: usize>(
 }
 
 /// Describes a server with the role or state that `word` selects.
-fn how_it_is_doing(cluster: &Cluster, id: ServerId, word: impl Fn(&Node) -> Key) -> Sentence {
+fn describe_server(cluster: &Cluster, id: ServerId, word: impl Fn(&Node) -> Key) -> Sentence {
     match cluster.node(id) {
         Some(node) => about(id, key!("actual-is"), [("state", Sentence::of(word(node)).into())]),
         None => no_server(id),
@@ -416,7 +422,7 @@ fn state_text(state: NodeState) -> Key {
 }
 
 /// Returns the cost of matching one message against these fields.
-fn note_weight(fields: &[Field]) -> usize {
+fn message_weight(fields: &[Field]) -> usize {
     let entries = |field: &Field| match field {
         Field::Entries(entries) => entries.len(),
         _ => 1,
@@ -428,8 +434,13 @@ fn server_of(cluster: &Cluster, server: ServerId) -> Option<&Server> {
     cluster.node(server).and_then(Node::server)
 }
 
-fn notes(cluster: &Cluster, filter: NoteFilter) -> impl Iterator<Item = &Envelope> {
-    cluster.network().envelopes().iter().map(Rc::as_ref).filter(move |note| filter.fits(note))
+fn envelopes(cluster: &Cluster, filter: NoteFilter) -> impl Iterator<Item = &Envelope> {
+    cluster
+        .network()
+        .envelopes()
+        .iter()
+        .map(Rc::as_ref)
+        .filter(move |envelope| filter.fits(envelope))
 }
 
 fn committed(cluster: &Cluster) -> impl Iterator<Item = &Payload> {
@@ -471,13 +482,13 @@ fn some_term_is_leaderless(cluster: &Cluster, number: Number) -> bool {
         cluster.nodes().iter().map(|node| node.persistent().current_term).collect();
     terms.sort_unstable();
     let reached_by_majority = terms[terms.len() - cluster.members().majority()];
-    let (least, most) = match number.comparison {
+    let (lowest, highest) = match number.comparison {
         Comparison::Equal => (number.value, number.value),
         Comparison::AtLeast => (number.value, Term::MAX),
         Comparison::AtMost => (1, number.value),
     };
-    let left = most.min(reached_by_majority.saturating_sub(1));
-    (least.max(1)..=left).rev().any(|term| cluster.is_leaderless(term))
+    let left = highest.min(reached_by_majority.saturating_sub(1));
+    (lowest.max(1)..=left).rev().any(|term| cluster.is_leaderless(term))
 }
 
 /// Describes the first disagreement among the running members, if there is one.
@@ -486,7 +497,7 @@ fn disagreement(cluster: &Cluster) -> Option<Sentence> {
     let up = || cluster.nodes().iter().filter_map(Node::up).filter(|it| members.contains(it.id()));
     let mut leaders = cluster.leaders();
     let (Some(leader), None) = (leaders.next(), leaders.next()) else {
-        return Some(who_leads(cluster));
+        return Some(describe_leaders(cluster));
     };
     let id = leader.id();
     let term = leader.current_term();
@@ -509,7 +520,7 @@ fn disagreement(cluster: &Cluster) -> Option<Sentence> {
     Some(Sentence::with(key!("actual-logs-differ"), parts))
 }
 
-fn who_leads(cluster: &Cluster) -> Sentence {
+fn describe_leaders(cluster: &Cluster) -> Sentence {
     let leads = |server: &Server| {
         about(server.id(), key!("actual-leads"), [("term", server.current_term().into())])
     };
@@ -520,7 +531,7 @@ fn who_leads(cluster: &Cluster) -> Sentence {
     leaders.unwrap_or_else(|| Sentence::of(key!("actual-nobody-leads")))
 }
 
-fn what_a_leader_holds(cluster: &Cluster, leader: ServerId, other: ServerId) -> Sentence {
+fn describe_progress(cluster: &Cluster, leader: ServerId, other: ServerId) -> Sentence {
     match progress(cluster, leader, other) {
         Some(Progress { match_index, next_index, .. }) => {
             let parts = [
@@ -538,11 +549,11 @@ fn what_a_leader_holds(cluster: &Cluster, leader: ServerId, other: ServerId) -> 
     }
 }
 
-fn how_a_term_is_doing(cluster: &Cluster, number: Number) -> Sentence {
+fn describe_term(cluster: &Cluster, number: Number) -> Sentence {
     if number.comparison != Comparison::Equal {
         let newest = cluster.nodes().iter().map(|node| node.persistent().current_term).max();
         let term = newest.unwrap_or(0).into();
-        let parts = [("term", term), ("leaders", who_leads(cluster).into())];
+        let parts = [("term", term), ("leaders", describe_leaders(cluster).into())];
         return Sentence::with(key!("actual-newest-term"), parts);
     }
     let term = ("term", number.value.into());
@@ -555,33 +566,41 @@ fn how_a_term_is_doing(cluster: &Cluster, number: Number) -> Sentence {
     }
 }
 
-fn notes_text(cluster: &Cluster, filter: NoteFilter) -> Sentence {
-    let mut texts: Vec<String> = notes(cluster, filter)
-        .map(|note| format!("{}->{} {}", note.from, note.to, MessageText(&note.message)))
+fn describe_messages(cluster: &Cluster, filter: NoteFilter) -> Sentence {
+    let mut texts: Vec<String> = envelopes(cluster, filter)
+        .map(|envelope| {
+            format!("{}->{} {}", envelope.from, envelope.to, MessageText(&envelope.message))
+        })
         .map(|text| shortened(&text))
         .collect();
     if texts.is_empty() {
-        let notes = filter.to_string().into();
-        return Sentence::with(key!("actual-no-such-note"), [("notes", notes)]);
+        let envelopes = filter.to_string().into();
+        return Sentence::with(key!("actual-no-such-note"), [("notes", envelopes)]);
     }
-    let more = texts.len().saturating_sub(MAX_SHOWN_NOTES);
-    texts.truncate(MAX_SHOWN_NOTES);
-    let notes = ("notes", texts.join("; ").into());
+    let more = texts.len().saturating_sub(MAX_SHOWN_MESSAGES);
+    texts.truncate(MAX_SHOWN_MESSAGES);
+    let envelopes = ("notes", texts.join("; ").into());
     match more {
-        0 => Sentence::with(key!("actual-these-notes"), [notes]),
-        more => Sentence::with(key!("actual-these-notes-and-more"), [notes, ("more", more.into())]),
+        0 => Sentence::with(key!("actual-these-notes"), [envelopes]),
+        more => {
+            Sentence::with(key!("actual-these-notes-and-more"), [envelopes, ("more", more.into())])
+        }
     }
 }
 
 /// Describes a server's persistent state with `describe`, even if the server has crashed.
-fn of_sheet(cluster: &Cluster, id: ServerId, tell: impl Fn(&Persistent) -> Sentence) -> Sentence {
-    cluster.node(id).map_or_else(|| no_server(id), |node| tell(node.persistent()))
+fn of_persistent(
+    cluster: &Cluster,
+    id: ServerId,
+    describe: impl Fn(&Persistent) -> Sentence,
+) -> Sentence {
+    cluster.node(id).map_or_else(|| no_server(id), |node| describe(node.persistent()))
 }
 
 /// Describes a server's volatile state with `describe`, unless the server has crashed.
-fn of_server(cluster: &Cluster, id: ServerId, tell: impl Fn(&Server) -> Sentence) -> Sentence {
+fn of_server(cluster: &Cluster, id: ServerId, describe: impl Fn(&Server) -> Sentence) -> Sentence {
     match cluster.node(id) {
-        Some(node) => node.server().map_or_else(|| Refusal::IsCrashed(id).into(), tell),
+        Some(node) => node.server().map_or_else(|| Refusal::IsCrashed(id).into(), describe),
         None => no_server(id),
     }
 }

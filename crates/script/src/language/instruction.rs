@@ -71,8 +71,8 @@ impl Instruction {
     /// instructions. See [`copy::lines`](crate::copy::lines).
     #[must_use]
     pub fn apply(command: Command) -> Self {
-        let has_its_own = matches!(command, Command::Set(_) | Command::Run(_) | Command::Step);
-        assert!(!has_its_own, "this command has an instruction of its own");
+        let has_own_variant = matches!(command, Command::Set(_) | Command::Run(_) | Command::Step);
+        assert!(!has_own_variant, "this command has its own Instruction variant");
         Self::Apply { commands: vec![command] }
     }
 
@@ -82,7 +82,7 @@ impl Instruction {
     /// Panics if `servers` is empty.
     #[must_use]
     pub fn apply_to_each(servers: &[ServerId], command: fn(ServerId) -> Command) -> Self {
-        assert!(!servers.is_empty(), "there is a server");
+        assert!(!servers.is_empty(), "the list of servers is empty");
         Self::Apply { commands: servers.iter().map(|server| command(*server)).collect() }
     }
 
@@ -95,9 +95,9 @@ impl Instruction {
             | Self::Set(_)
             | Self::BootAnyway(..)
             | Self::Trouble(Some(_)) => true,
-            Self::Apply { commands } => commands
-                .iter()
-                .all(|act| matches!(act, Command::Flow | Command::Hold | Command::Boot(..))),
+            Self::Apply { commands } => commands.iter().all(|command| {
+                matches!(command, Command::Flow | Command::Hold | Command::Boot(..))
+            }),
             _ => false,
         }
     }
@@ -146,11 +146,11 @@ impl NoteAct {
 
     /// Returns the command that applies the operation to this message.
     #[must_use]
-    pub fn to(self, note: EnvelopeId) -> Command {
+    pub fn to(self, envelope: EnvelopeId) -> Command {
         match self {
-            Self::Deliver => Command::Deliver(note),
-            Self::Drop => Command::Drop(note),
-            Self::Duplicate => Command::Duplicate(note),
+            Self::Deliver => Command::Deliver(envelope),
+            Self::Drop => Command::Drop(envelope),
+            Self::Duplicate => Command::Duplicate(envelope),
         }
     }
 }
@@ -281,7 +281,7 @@ impl Setting {
             Self::Lease(on) => !on,
             Self::Clock(rates) => rates == ClockRates::default(),
             Self::BackUpByTerms(by_terms) => !by_terms,
-            Self::Pipeline(notes) => notes == 1,
+            Self::Pipeline(depth) => depth == 1,
             Self::SingleServerChanges(on) => !on,
             _ => false,
         }
@@ -341,7 +341,7 @@ impl Setting {
                 settings.disk_lies = settings.disk_lies.difference(servers);
             }
             Self::BackUpByTerms(on) => settings.raft.back_up_by_terms = on,
-            Self::Pipeline(notes) => settings.raft.pipeline = notes,
+            Self::Pipeline(depth) => settings.raft.pipeline = depth,
             Self::SingleServerChanges(on) => settings.raft.single_server_changes = on,
         }
         settings

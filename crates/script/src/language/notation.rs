@@ -39,7 +39,7 @@ pub enum Comparison {
 
 impl Comparison {
     /// The operator for each comparison.
-    pub(crate) const SIGNS: [(&'static str, Self); 3] =
+    pub(crate) const OPERATORS: [(&'static str, Self); 3] =
         [(">=", Self::AtLeast), ("<=", Self::AtMost), ("=", Self::Equal)];
 
     /// Returns the operator that is printed before the number. It is empty for equality.
@@ -99,10 +99,10 @@ pub struct NoteFilter {
 impl NoteFilter {
     /// Returns whether the message matches.
     #[must_use]
-    pub fn fits(&self, note: &Envelope) -> bool {
-        self.from.is_none_or(|from| from == note.from)
-            && self.to.is_none_or(|to| to == note.to)
-            && self.kind.is_none_or(|kind| kind == note.message.kind())
+    pub fn fits(&self, envelope: &Envelope) -> bool {
+        self.from.is_none_or(|from| from == envelope.from)
+            && self.to.is_none_or(|to| to == envelope.to)
+            && self.kind.is_none_or(|kind| kind == envelope.message.kind())
     }
 
     /// Returns the servers that the filter names.
@@ -228,8 +228,8 @@ impl Field {
         let term = |term: Term| Self::Term(Number::exactly(term));
         match *message {
             Message::RequestVote(RequestVote { term: t, last, forced }) => {
-                let said = [term(t), Self::Last(last)];
-                said.into_iter().chain(forced.then_some(Self::Forced)).collect()
+                let fields = [term(t), Self::Last(last)];
+                fields.into_iter().chain(forced.then_some(Self::Forced)).collect()
             }
             Message::PreVote(PreVote { term: t, last }) => vec![term(t), Self::Last(last)],
             Message::RequestVoteReply(RequestVoteReply { term: t, granted })
@@ -266,23 +266,23 @@ impl Field {
             }
             Message::TimeoutNow(TimeoutNow { term: t }) => vec![term(t)],
             Message::ReadIndex(ReadIndex { term: t, round, follower }) => {
-                let said = [term(t), Self::Round(Number::exactly(round))];
-                said.into_iter().chain(follower.then_some(Self::Follower)).collect()
+                let fields = [term(t), Self::Round(Number::exactly(round))];
+                fields.into_iter().chain(follower.then_some(Self::Follower)).collect()
             }
             Message::ReadIndexReply(ReadIndexReply { term: t, round, commit }) => {
-                let said = [term(t), Self::Round(Number::exactly(round))];
+                let fields = [term(t), Self::Round(Number::exactly(round))];
                 let commit = commit.map(|index| Self::Commit(Number::exactly(index)));
-                said.into_iter().chain(commit).collect()
+                fields.into_iter().chain(commit).collect()
             }
             Message::AppendEntries(AppendEntries { term: t, prev, ref entries, commit }) => {
                 let commit = Self::Commit(Number::exactly(commit));
                 vec![term(t), Self::Prev(prev), Self::Entries(entries.clone()), commit]
             }
-            Message::AppendEntriesReply(ref reply) => Self::all_of_answer(reply),
+            Message::AppendEntriesReply(ref reply) => Self::all_of_reply(reply),
         }
     }
 
-    fn all_of_answer(
+    fn all_of_reply(
         &AppendEntriesReply { term, accepted, match_index, hint }: &AppendEntriesReply,
     ) -> Vec<Self> {
         let (term, place) = (Self::Term(Number::exactly(term)), Number::exactly(match_index));
@@ -301,13 +301,13 @@ impl Field {
     /// comparisons.
     #[must_use]
     pub fn are_said_by(wanted: &[Self], message: &Message) -> bool {
-        let said = Self::all_of(message);
-        wanted.iter().all(|wanted| said.iter().any(|said| wanted.agrees_with(said)))
+        let actual = Self::all_of(message);
+        wanted.iter().all(|wanted| actual.iter().any(|actual| wanted.agrees_with(actual)))
     }
 
     /// Returns whether the actual field satisfies this one.
-    fn agrees_with(&self, said: &Self) -> bool {
-        match (self, said) {
+    fn agrees_with(&self, actual: &Self) -> bool {
+        match (self, actual) {
             (Self::Term(wanted), Self::Term(is))
             | (Self::Commit(wanted), Self::Commit(is))
             | (Self::Match(wanted), Self::Match(is))
@@ -316,7 +316,7 @@ impl Field {
             | (Self::Offset(wanted), Self::Offset(is))
             | (Self::Received(wanted), Self::Received(is))
             | (Self::Round(wanted), Self::Round(is)) => wanted.holds(is.value),
-            _ => self == said,
+            _ => self == actual,
         }
     }
 }
@@ -358,11 +358,11 @@ pub struct MessageText<'a>(pub &'a Message);
 impl fmt::Display for MessageText<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.0.kind().name())?;
-        let is_said =
+        let is_printed =
             |field: &Field| !matches!(field, Field::Entries(entries) if entries.is_empty());
         Field::all_of(self.0)
             .iter()
-            .filter(|field| is_said(field))
+            .filter(|field| is_printed(field))
             .try_for_each(|field| write!(f, " {field}"))
     }
 }

@@ -45,7 +45,7 @@ impl fmt::Display for Setting {
                 })
             }
             Self::Pipeline(1) => write!(f, "pipeline off"),
-            Self::Pipeline(notes) => write!(f, "pipeline {notes}"),
+            Self::Pipeline(depth) => write!(f, "pipeline {depth}"),
             Self::BackUpByTerms(on) => {
                 write!(f, "backup {}", if *on { "terms" } else { "entries" })
             }
@@ -63,7 +63,7 @@ fn on_or_off(on: bool) -> &'static str {
 impl fmt::Display for Selector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Number(note) => write!(f, "{note}"),
+            Self::Number(envelope) => write!(f, "{envelope}"),
             Self::Matching(filter) if *filter == NoteFilter::default() => write!(f, "all"),
             Self::Matching(filter) => write!(f, "{filter}"),
             Self::Newest(filter) => write!(f, "newest {filter}"),
@@ -145,9 +145,9 @@ impl<T: fmt::Display> fmt::Display for OrEmpty<'_, T> {
 }
 
 /// A server's persistent state, displayed in the syntax of `boot`.
-pub(crate) struct SheetText<'a>(pub(crate) &'a Persistent);
+pub(crate) struct PersistentText<'a>(pub(crate) &'a Persistent);
 
-impl fmt::Display for SheetText<'_> {
+impl fmt::Display for PersistentText<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // `boot` has no syntax for a snapshot, so a booted state never has one.
         let Persistent { current_term, voted_for, log, snapshot: _ } = self.0;

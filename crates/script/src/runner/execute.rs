@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use cluster::{
     self, ClientEvent, Cluster, Envelope, EnvelopeId, Event, EventKind, MAX_TIME_US, Mode,
-    NetworkEvent, Node, ReadNews, Refusal, Settings, next_trouble_at,
+    NetworkEvent, Node, ReadNews, Refusal, Settings, SettingsError, next_trouble_at,
 };
 use raft::{
     AppendEntries, InstallSnapshot, LearnerChange, Message, Micros, Persistent, ServerId, ServerSet,
@@ -21,7 +21,7 @@ use crate::runner::statement::{Error, Statement};
 use crate::sentence::{Sentence, SentencePart};
 
 /// The number of items that can be examined for the cost of one event.
-const GLANCES_PER_EVENT: usize = 64;
+const ITEMS_PER_EVENT: usize = 64;
 
 /// The number of entries in a message that cost as much as one event.
 const ENTRIES_PER_EVENT: usize = 4;
@@ -37,7 +37,7 @@ pub struct Runner {
     /// the cluster.
     boots: Vec<(ServerId, Persistent)>,
     /// Whether `boot!` has disabled the reachability check.
-    anyway: bool,
+    skips_reachability_check: bool,
     /// Whether the clock has been started, even by `run 0ms`.
     begun: bool,
     /// The fault injection rate, in percent.
@@ -45,7 +45,7 @@ pub struct Runner {
     /// The work done so far, measured in events.
     spent: usize,
     /// The work limit, measured in events.
-    most: usize,
+    limit: usize,
     /// The changes made to the cluster since [`Runner::record`].
     record: Option<Vec<Played>>,
 }
@@ -75,16 +75,16 @@ impl Runner {
 
     /// Creates a runner with the default cluster and this work limit, measured in events.
     #[must_use]
-    pub fn with_limit(most: usize) -> Self {
-        let cluster = Cluster::new(Settings::default()).expect("the default settings are sound");
+    pub fn with_limit(limit: usize) -> Self {
+        let cluster = Cluster::new(Settings::default()).expect("the default settings are valid");
         Self {
             cluster,
             boots: Vec::new(),
-            anyway: false,
+            skips_reachability_check: false,
             begun: false,
             trouble: None,
             spent: 0,
-            most,
+            limit,
             record: None,
         }
     }
@@ -122,7 +122,7 @@ impl Runner {
     /// Fails if the line cannot be executed or an expectation does not hold. The events before the
     /// failure are still appended.
     pub fn run_line(&mut self, line: &Statement, events: &mut Vec<Event>) -> Result<(), Error> {
-        let done = (line.player.run)(self, &line.command, events);
+        let done = (line.interpreter.run)(self, &line.command, events);
         done.map_err(|sentence| Error { line: line.number, sentence })
     }
 
@@ -138,9 +138,9 @@ impl Runner {
         listener: &mut Listener<'_>,
     ) -> Result<ControlFlow<()>, Error> {
         let mut sink = EventSink { events: &mut Vec::new(), listener: Some(listener) };
-        let done = self.carry_out_line(&line.command, &mut sink);
-        let handed_on = sink.hand_on(&self.cluster);
-        EndOfLine::into_flow(done.and(handed_on))
+        let done = self.execute(&line.command, &mut sink);
+        let flushed = sink.flush(&self.cluster);
+        EndOfLine::into_flow(done.and(flushed))
             .map_err(|sentence| Error { line: line.number, sentence })
     }
 
@@ -150,10 +150,10 @@ impl Runner {
     /// Fails if the instruction cannot be executed or an expectation does not hold.
     pub fn run(&mut self, command: &Instruction, events: &mut Vec<Event>) -> Result<(), Sentence> {
         let mut sink = EventSink { events, listener: None };
-        EndOfLine::into_flow(self.carry_out_line(command, &mut sink)).map(|_| ())
+        EndOfLine::into_flow(self.execute(command, &mut sink)).map(|_| ())
     }
 
-    fn carry_out_line(
+    fn execute(
         &mut self,
         command: &Instruction,
         events: &mut EventSink<'_>,
@@ -167,7 +167,7 @@ impl Runner {
                 let settings = Settings { servers: *servers, ..*self.cluster.settings() };
                 self.boots.clear();
                 self.trouble = None;
-                self.anyway = false;
+                self.skips_reachability_check = false;
                 self.begun = false;
                 Ok(self.rebuild(settings)?)
             }
@@ -177,17 +177,19 @@ impl Runner {
             Instruction::Step(count) => self.step(*count, events),
             Instruction::Until(condition) => self.until(condition, events),
             Instruction::Apply { commands } => self.apply_all(commands, events),
-            Instruction::BootAnyway(server, sheet) => {
-                self.anyway = true;
-                self.apply_all(&[cluster::Command::Boot(*server, sheet.clone())], events)
+            Instruction::BootAnyway(server, persistent) => {
+                self.skips_reachability_check = true;
+                self.apply_all(&[cluster::Command::Boot(*server, persistent.clone())], events)
             }
             Instruction::Notes(NoteAct::Deliver, selector) => self.deliver(selector, events),
-            Instruction::Notes(act, selector) => {
-                let notes = self.select(selector)?;
-                notes.into_iter().try_for_each(|note| self.apply(&act.to(note), events))
+            Instruction::Notes(action, selector) => {
+                let envelopes = self.select(selector)?;
+                envelopes
+                    .into_iter()
+                    .try_for_each(|envelope| self.apply(&action.to(envelope), events))
             }
             Instruction::Settle => self.settle(events),
-            Instruction::Trouble(percent) => self.set_trouble(*percent, events),
+            Instruction::Trouble(percent) => self.set_fault_rate(*percent, events),
             Instruction::SplitVote => self.split_vote(events),
             Instruction::Add(servers) => {
                 let target = self.present_members().union(*servers);
@@ -207,7 +209,7 @@ impl Runner {
             Instruction::Goal(goal) => Ok(self.check_servers(goal.servers())?),
             Instruction::Limit(_) => Ok(()),
             Instruction::Ask(servers) => Ok(self.check_servers(*servers)?),
-            Instruction::You(act) => self.carry_out_line(act, events),
+            Instruction::You(action) => self.execute(action, events),
         }
     }
 
@@ -217,13 +219,13 @@ impl Runner {
         events: &mut EventSink<'_>,
     ) -> Result<(), EndOfLine> {
         let before = events.events.len();
-        let applied = self.carry_out(command, events);
+        let applied = self.apply_and_record(command, events);
         self.spend(work(&self.cluster, &events.events[before..]))?;
         applied?;
-        events.hand_on_batch(&self.cluster)
+        events.flush_if_full(&self.cluster)
     }
 
-    fn carry_out(
+    fn apply_and_record(
         &mut self,
         command: &cluster::Command,
         events: &mut EventSink<'_>,
@@ -250,10 +252,10 @@ impl Runner {
 
     fn spend(&mut self, work: usize) -> Result<(), Sentence> {
         self.spent = self.spent.saturating_add(work);
-        if self.spent <= self.most {
+        if self.spent <= self.limit {
             return Ok(());
         }
-        Err(Sentence::with(key!("error-too-much-work"), [("most", self.most.into())]))
+        Err(Sentence::with(key!("error-too-much-work"), [("most", self.limit.into())]))
     }
 
     /// Checks, before the first event, that Raft can reach the booted state. Any line that starts
@@ -262,7 +264,11 @@ impl Runner {
     /// # Errors
     /// Returns the Raft invariant that the booted state violates.
     pub fn check_table(&self) -> Result<(), Sentence> {
-        if self.anyway || self.boots.is_empty() || self.has_begun() || self.is_stopped() {
+        if self.skips_reachability_check
+            || self.boots.is_empty()
+            || self.has_begun()
+            || self.is_stopped()
+        {
             return Ok(());
         }
         self.cluster.reason_unreachable().map_or(Ok(()), |why| {
@@ -291,16 +297,19 @@ impl Runner {
     fn rebuild(&mut self, settings: Settings) -> Result<(), Sentence> {
         let mut fresh = Cluster::new(settings)?;
         let mode = in_mode(self.cluster.mode());
-        let boots = self.boots.iter().map(|(id, sheet)| cluster::Command::Boot(*id, sheet.clone()));
-        let stage: Vec<_> = boots.chain([mode]).collect();
+        let boots = self
+            .boots
+            .iter()
+            .map(|(id, persistent)| cluster::Command::Boot(*id, persistent.clone()));
+        let setup: Vec<_> = boots.chain([mode]).collect();
         // These events were already reported when the original lines ran.
-        let mut known = Vec::new();
-        for command in &stage {
-            fresh.apply(command, &mut known)?;
+        let mut discarded = Vec::new();
+        for command in &setup {
+            fresh.apply(command, &mut discarded)?;
         }
         self.cluster = fresh;
         if let Some(record) = &mut self.record {
-            record.push(Played::Fresh(settings, stage));
+            record.push(Played::Fresh(settings, setup));
         }
         Ok(())
     }
@@ -339,19 +348,19 @@ impl Runner {
     /// Applies the commands in order, stopping at a safety violation.
     fn apply_all(
         &mut self,
-        acts: &[cluster::Command],
+        commands: &[cluster::Command],
         events: &mut EventSink<'_>,
     ) -> Result<(), EndOfLine> {
-        for act in acts {
-            match act {
+        for command in commands {
+            match command {
                 cluster::Command::Break(_) | cluster::Command::Mend(_) => {
-                    self.switch(act, events)?;
+                    self.switch(command, events)?;
                 }
-                cluster::Command::Boot(server, sheet) => {
-                    self.apply(act, events)?;
-                    self.boots.push((*server, sheet.clone()));
+                cluster::Command::Boot(server, persistent) => {
+                    self.apply(command, events)?;
+                    self.boots.push((*server, persistent.clone()));
                 }
-                _ => self.apply(act, events)?,
+                _ => self.apply(command, events)?,
             }
             if self.is_stopped() {
                 break;
@@ -381,7 +390,7 @@ impl Runner {
         }
         self.refuse_if_stopped()?;
         self.begun = true;
-        self.let_run(time, None, events)
+        self.run_clock(time, None, events)
     }
 
     fn until(
@@ -390,7 +399,7 @@ impl Runner {
         events: &mut EventSink<'_>,
     ) -> Result<(), EndOfLine> {
         self.check_servers(conditions.servers())?;
-        self.let_run(MAX_UNTIL_US, Some(conditions), events)?;
+        self.run_clock(MAX_UNTIL_US, Some(conditions), events)?;
         if conditions.hold(&self.cluster) {
             return Ok(());
         }
@@ -404,7 +413,7 @@ impl Runner {
     }
 
     /// Runs the clock for `time` or until `goal` holds, even in hold mode.
-    fn let_run(
+    fn run_clock(
         &mut self,
         time: Micros,
         goal: Option<&Conditions>,
@@ -417,7 +426,7 @@ impl Runner {
         let mode = in_mode(self.cluster.mode());
         self.apply(&cluster::Command::Flow, events)?;
         let ran = self.flow_to(end, goal, events);
-        self.carry_out(&mode, events)?;
+        self.apply_and_record(&mode, events)?;
         ran
     }
 
@@ -438,7 +447,7 @@ impl Runner {
             } else if self.cluster.now() < pause {
                 self.apply(&cluster::Command::Run(pause), events)?;
                 if trouble == Some(pause) {
-                    self.make_trouble(events)?;
+                    self.inject_fault(events)?;
                 }
             } else {
                 break;
@@ -448,13 +457,17 @@ impl Runner {
     }
 
     /// Sets the fault injection rate. Turning injection off repairs all faults.
-    fn set_trouble(
+    fn set_fault_rate(
         &mut self,
         percent: Option<u8>,
         events: &mut EventSink<'_>,
     ) -> Result<(), EndOfLine> {
-        let was_there = std::mem::replace(&mut self.trouble, percent).is_some();
-        while was_there
+        // The parser rejects this too, but an instruction can also be built directly.
+        if percent.is_some_and(|percent| percent > 100) {
+            return Err(Sentence::from(SettingsError::Percent).into());
+        }
+        let was_on = std::mem::replace(&mut self.trouble, percent).is_some();
+        while was_on
             && percent.is_none()
             && !self.is_stopped()
             && let Some(mending) = self.cluster.mending()
@@ -464,7 +477,7 @@ impl Runner {
         Ok(())
     }
 
-    fn make_trouble(&mut self, events: &mut EventSink<'_>) -> Result<(), EndOfLine> {
+    fn inject_fault(&mut self, events: &mut EventSink<'_>) -> Result<(), EndOfLine> {
         let command = self.trouble.and_then(|percent| self.cluster.trouble(percent));
         command.map_or(Ok(()), |command| self.apply(&command, events))
     }
@@ -473,13 +486,13 @@ impl Runner {
         let Some(goal) = goal else {
             return Ok(false);
         };
-        self.spend(goal.weight(&self.cluster) / GLANCES_PER_EVENT)?;
+        self.spend(goal.weight(&self.cluster) / ITEMS_PER_EVENT)?;
         Ok(goal.hold(&self.cluster))
     }
 
     fn expect(&mut self, conditions: &Conditions) -> Result<(), Sentence> {
         self.check_servers(conditions.servers())?;
-        self.spend(conditions.weight(&self.cluster) / GLANCES_PER_EVENT)?;
+        self.spend(conditions.weight(&self.cluster) / ITEMS_PER_EVENT)?;
         if conditions.hold(&self.cluster) {
             return Ok(());
         }
@@ -503,33 +516,33 @@ impl Runner {
     /// Fails if the selector names an unknown server or its filter matches no message.
     pub fn select(&self, selector: &Selector) -> Result<Vec<EnvelopeId>, Sentence> {
         let filter = match selector {
-            Selector::Number(note) => return Ok(vec![*note]),
+            Selector::Number(envelope) => return Ok(vec![*envelope]),
             Selector::Matching(filter) | Selector::Newest(filter) => *filter,
         };
         self.check_servers(filter.servers())?;
-        let notes = || self.notes(filter);
+        let envelopes = || self.envelopes(filter);
         // Prefer a message that can be delivered now to one that is blocked.
-        let ready = |note: &&Envelope| !self.cluster.waits(note);
+        let ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
         let selected: Vec<EnvelopeId> = match selector {
             Selector::Newest(_) => {
-                let newest = notes().rev().find(ready).or_else(|| notes().next_back());
-                newest.map(|note| note.id).into_iter().collect()
+                let newest = envelopes().rev().find(ready).or_else(|| envelopes().next_back());
+                newest.map(|envelope| envelope.id).into_iter().collect()
             }
             _ if filter.names_one_link() => {
-                let oldest = notes().find(ready).or_else(|| notes().next());
-                oldest.map(|note| note.id).into_iter().collect()
+                let oldest = envelopes().find(ready).or_else(|| envelopes().next());
+                oldest.map(|envelope| envelope.id).into_iter().collect()
             }
-            _ => notes().map(|note| note.id).collect(),
+            _ => envelopes().map(|envelope| envelope.id).collect(),
         };
         if selected.is_empty() {
-            return Err(no_note(filter));
+            return Err(no_message(filter));
         }
         Ok(selected)
     }
 
-    fn notes(&self, filter: NoteFilter) -> impl DoubleEndedIterator<Item = &Envelope> {
-        let notes = self.cluster.network().envelopes().iter().map(Rc::as_ref);
-        notes.filter(move |note| filter.fits(note))
+    fn envelopes(&self, filter: NoteFilter) -> impl DoubleEndedIterator<Item = &Envelope> {
+        let envelopes = self.cluster.network().envelopes().iter().map(Rc::as_ref);
+        envelopes.filter(move |envelope| filter.fits(envelope))
     }
 
     /// Delivers the selected messages, skipping blocked ones. Fails if all of them are blocked.
@@ -540,27 +553,31 @@ impl Runner {
     ) -> Result<(), EndOfLine> {
         self.refuse_if_stopped()?;
         let selected = self.select(selector)?;
-        let all_wait = selected.iter().all(|note| self.waits(*note));
-        for note in selected {
+        let all_blocked = selected.iter().all(|envelope| self.waits(*envelope));
+        for envelope in selected {
             if self.is_stopped() {
                 break;
             }
-            if all_wait || !self.waits(note) {
-                self.apply(&cluster::Command::Deliver(note), events)?;
+            if all_blocked || !self.waits(envelope) {
+                self.apply(&cluster::Command::Deliver(envelope), events)?;
             }
         }
         Ok(())
     }
 
-    fn waits(&self, note: EnvelopeId) -> bool {
-        self.cluster.network().envelope(note).is_some_and(|note| self.cluster.waits(note))
+    fn waits(&self, envelope: EnvelopeId) -> bool {
+        self.cluster
+            .network()
+            .envelope(envelope)
+            .is_some_and(|envelope| self.cluster.waits(envelope))
     }
 
     fn settle(&mut self, events: &mut EventSink<'_>) -> Result<(), EndOfLine> {
         self.refuse_if_stopped()?;
         for _ in 0..MAX_STEPS_PER_LINE {
-            let ready = |note: &&Envelope| !self.cluster.waits(note);
-            let oldest = self.notes(NoteFilter::default()).find(ready).map(|note| note.id);
+            let ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
+            let oldest =
+                self.envelopes(NoteFilter::default()).find(ready).map(|envelope| envelope.id);
             // Once no message is left, a pending write may release another one.
             let is_up = |server: &ServerId| self.cluster.node(*server).is_some_and(Node::is_up);
             let writes = || self.cluster.writing().find(is_up).map(cluster::Command::FinishWrite);
@@ -594,7 +611,7 @@ fn in_mode(mode: Mode) -> cluster::Command {
     }
 }
 
-fn no_note(filter: NoteFilter) -> Sentence {
+fn no_message(filter: NoteFilter) -> Sentence {
     if filter == NoteFilter::default() {
         Sentence::of(key!("error-no-notes"))
     } else {
@@ -605,15 +622,15 @@ fn no_note(filter: NoteFilter) -> Sentence {
 /// Returns the cost of these events in this cluster, in the units of the work limit.
 pub fn work(cluster: &Cluster, events: &[Event]) -> usize {
     let happened: usize = events.iter().map(weight).sum();
-    happened + cluster.network().envelopes().len() / GLANCES_PER_EVENT
+    happened + cluster.network().envelopes().len() / ITEMS_PER_EVENT
 }
 
 /// Returns the cost of one event. Events that hold a lot of memory cost more.
 fn weight(event: &Event) -> usize {
     match &event.kind {
-        EventKind::Network(NetworkEvent::Sent(note))
-        | EventKind::Network(NetworkEvent::Delivered(note))
-        | EventKind::Network(NetworkEvent::Lost(note, _)) => match &note.message {
+        EventKind::Network(NetworkEvent::Sent(envelope))
+        | EventKind::Network(NetworkEvent::Delivered(envelope))
+        | EventKind::Network(NetworkEvent::Lost(envelope, _)) => match &envelope.message {
             Message::AppendEntries(AppendEntries { entries, .. }) => {
                 1 + entries.len() / ENTRIES_PER_EVENT
             }

@@ -24,12 +24,12 @@ pub(crate) struct EventSink<'a> {
 
 impl EventSink<'_> {
     /// Passes the buffered events to the listener if they fill a batch.
-    pub(crate) fn hand_on_batch(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
-        if self.events.len() < BATCH_EVENTS { Ok(()) } else { self.hand_on(cluster) }
+    pub(crate) fn flush_if_full(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
+        if self.events.len() < BATCH_EVENTS { Ok(()) } else { self.flush(cluster) }
     }
 
     /// Passes the buffered events to the listener, if there is one.
-    pub(crate) fn hand_on(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
+    pub(crate) fn flush(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
         let Some(listener) = &mut self.listener else { return Ok(()) };
         if self.events.is_empty() {
             return Ok(());

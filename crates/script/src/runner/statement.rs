@@ -25,28 +25,28 @@ pub struct Statement {
     pub number: usize,
     /// The instruction on the line.
     pub command: Instruction,
-    pub(crate) player: LinePlayer,
+    pub(crate) interpreter: Interpreter,
 }
 
 /// The functions that execute a line and check that the booted state is reachable.
 // Cycle of 2 files: a runner executes statements, and a statement points to the runner's methods.
 #[derive(Clone, Copy)]
-pub(crate) struct LinePlayer {
+pub(crate) struct Interpreter {
     pub(crate) run: fn(&mut Runner, &Instruction, &mut Vec<Event>) -> Result<(), Sentence>,
     pub(crate) check_table: fn(&Runner) -> Result<(), Sentence>,
 }
 
-impl PartialEq for LinePlayer {
+impl PartialEq for Interpreter {
     fn eq(&self, _: &Self) -> bool {
         true
     }
 }
 
-impl Eq for LinePlayer {}
+impl Eq for Interpreter {}
 
-impl fmt::Debug for LinePlayer {
+impl fmt::Debug for Interpreter {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("LinePlayer")
+        f.write_str("Interpreter")
     }
 }
 
@@ -54,15 +54,15 @@ impl Statement {
     /// Creates a statement for line `number`.
     #[must_use]
     pub fn new(number: usize, command: Instruction) -> Self {
-        let player = LinePlayer { run: Runner::run, check_table: Runner::check_table };
-        Self { number, command, player }
+        let interpreter = Interpreter { run: Runner::run, check_table: Runner::check_table };
+        Self { number, command, interpreter }
     }
 
     /// Creates a statement that is only for inspection. Running it does nothing.
     #[must_use]
     pub fn to_read(number: usize, command: Instruction) -> Self {
-        let player = LinePlayer { run: |_, _, _| Ok(()), check_table: |_| Ok(()) };
-        Self { number, command, player }
+        let interpreter = Interpreter { run: |_, _, _| Ok(()), check_table: |_| Ok(()) };
+        Self { number, command, interpreter }
     }
 
     /// Checks that the state booted so far is reachable. See [`Runner::check_table`].
@@ -70,8 +70,8 @@ impl Statement {
     /// # Errors
     /// Returns the Raft invariant that the booted state violates.
     pub fn check_table(&self, runner: &Runner) -> Result<(), Error> {
-        let table = (self.player.check_table)(runner);
-        table.map_err(|sentence| Error { line: self.number, sentence })
+        let result = (self.interpreter.check_table)(runner);
+        result.map_err(|sentence| Error { line: self.number, sentence })
     }
 }
 

@@ -16,93 +16,93 @@ use crate::language::condition::{Condition, Conditions, Fact};
 use crate::language::instruction::{ClockRates, Honesty, Selector, Setting};
 use crate::language::notation::{Comparison, Field, NoteFilter, Number};
 use crate::sentence::Sentence;
-use crate::syntax::cursor::{AN_ENTRY, AND, Words, too_large, unknown};
+use crate::syntax::cursor::{AND, Cursor, ENTRY_DESCRIPTION, out_of_range, unknown};
 
-pub(crate) fn set(words: &mut Words<'_>) -> Result<ServerSet, Sentence> {
-    Ok(words.servers()?.into_iter().collect())
+pub(crate) fn set(cursor: &mut Cursor<'_>) -> Result<ServerSet, Sentence> {
+    Ok(cursor.servers()?.into_iter().collect())
 }
 
-pub(crate) fn rule(words: &mut Words<'_>) -> Result<BreakableRule, Sentence> {
-    words.one_of(key!("error-what-rule"), &BreakableRule::ALL.map(|rule| (rule.name(), rule)))
+pub(crate) fn rule(cursor: &mut Cursor<'_>) -> Result<BreakableRule, Sentence> {
+    cursor.one_of(key!("error-what-rule"), &BreakableRule::ALL.map(|rule| (rule.name(), rule)))
 }
 
-fn switch(words: &mut Words<'_>) -> Result<bool, Sentence> {
-    words.one_of(key!("error-what-switch"), &[("on", true), ("off", false)])
+fn switch(cursor: &mut Cursor<'_>) -> Result<bool, Sentence> {
+    cursor.one_of(key!("error-what-switch"), &[("on", true), ("off", false)])
 }
 
 /// Parses the word `off` as `None`, and anything else with `read`.
 pub(crate) fn unless_off<'a, T>(
-    words: &mut Words<'a>,
-    read: impl Fn(&mut Words<'a>) -> Result<T, Sentence>,
+    cursor: &mut Cursor<'a>,
+    read: impl Fn(&mut Cursor<'a>) -> Result<T, Sentence>,
 ) -> Result<Option<T>, Sentence> {
-    if words.eat_word("off") { Ok(None) } else { read(words).map(Some) }
+    if cursor.eat_word("off") { Ok(None) } else { read(cursor).map(Some) }
 }
 
-pub(crate) fn count(words: &mut Words<'_>) -> Result<usize, Sentence> {
-    let count = words.whole_number()?;
-    usize::try_from(count).map_err(|_| too_large(count))
+pub(crate) fn count(cursor: &mut Cursor<'_>) -> Result<usize, Sentence> {
+    let count = cursor.whole_number()?;
+    usize::try_from(count).map_err(|_| out_of_range(&count.to_string(), 0, usize::MAX))
 }
 
 /// A parser for the value of a setting.
-type ReadSetting = fn(&mut Words<'_>) -> Result<Setting, Sentence>;
+type ReadSetting = fn(&mut Cursor<'_>) -> Result<Setting, Sentence>;
 
 const SETTINGS: [(&str, ReadSetting); 21] = [
-    ("election-timeout", |words| {
-        words.times().map(|(min, max)| Setting::ElectionTimeout(min, max))
+    ("election-timeout", |cursor| {
+        cursor.times().map(|(min, max)| Setting::ElectionTimeout(min, max))
     }),
-    ("heartbeat", |words| words.time().map(Setting::Heartbeat)),
-    ("retry", |words| words.time().map(Setting::Retry)),
-    ("latency", |words| words.times().map(|(min, max)| Setting::Latency(min, max))),
-    ("loss", |words| words.percent().map(Setting::Loss)),
-    ("duplication", |words| words.percent().map(Setting::Duplication)),
-    ("max-entries", |words| count(words).map(Setting::MaxEntries)),
-    ("no-op", |words| switch(words).map(Setting::NoOp)),
-    ("pre-vote", |words| switch(words).map(Setting::PreVote)),
-    ("leader-stickiness", |words| switch(words).map(Setting::LeaderStickiness)),
-    ("check-quorum", |words| switch(words).map(Setting::CheckQuorum)),
-    ("snapshot-at", |words| unless_off(words, count).map(Setting::SnapshotAt)),
-    ("snapshot-chunk", |words| count(words).map(Setting::SnapshotChunk)),
-    ("client-retry", |words| unless_off(words, Words::time).map(Setting::ClientRetry)),
+    ("heartbeat", |cursor| cursor.time().map(Setting::Heartbeat)),
+    ("retry", |cursor| cursor.time().map(Setting::Retry)),
+    ("latency", |cursor| cursor.times().map(|(min, max)| Setting::Latency(min, max))),
+    ("loss", |cursor| cursor.percent().map(Setting::Loss)),
+    ("duplication", |cursor| cursor.percent().map(Setting::Duplication)),
+    ("max-entries", |cursor| count(cursor).map(Setting::MaxEntries)),
+    ("no-op", |cursor| switch(cursor).map(Setting::NoOp)),
+    ("pre-vote", |cursor| switch(cursor).map(Setting::PreVote)),
+    ("leader-stickiness", |cursor| switch(cursor).map(Setting::LeaderStickiness)),
+    ("check-quorum", |cursor| switch(cursor).map(Setting::CheckQuorum)),
+    ("snapshot-at", |cursor| unless_off(cursor, count).map(Setting::SnapshotAt)),
+    ("snapshot-chunk", |cursor| count(cursor).map(Setting::SnapshotChunk)),
+    ("client-retry", |cursor| unless_off(cursor, Cursor::time).map(Setting::ClientRetry)),
     ("disk", disk),
-    ("disk-lies", |words| Ok(Setting::DiskLies(unless_off(words, set)?.unwrap_or_default()))),
-    ("lease", |words| switch(words).map(Setting::Lease)),
-    ("clock", |words| clocks(words).map(Setting::Clock)),
-    ("pipeline", |words| Ok(Setting::Pipeline(unless_off(words, count)?.unwrap_or(1)))),
-    ("backup", |words| {
+    ("disk-lies", |cursor| Ok(Setting::DiskLies(unless_off(cursor, set)?.unwrap_or_default()))),
+    ("lease", |cursor| switch(cursor).map(Setting::Lease)),
+    ("clock", |cursor| clocks(cursor).map(Setting::Clock)),
+    ("pipeline", |cursor| Ok(Setting::Pipeline(unless_off(cursor, count)?.unwrap_or(1)))),
+    ("backup", |cursor| {
         let known = [("entries", false), ("terms", true)];
-        words.one_of(key!("error-what-backup"), &known).map(Setting::BackUpByTerms)
+        cursor.one_of(key!("error-what-backup"), &known).map(Setting::BackUpByTerms)
     }),
-    ("membership", |words| {
+    ("membership", |cursor| {
         let known = [("joint", false), ("single", true)];
-        words.one_of(key!("error-what-membership"), &known).map(Setting::SingleServerChanges)
+        cursor.one_of(key!("error-what-membership"), &known).map(Setting::SingleServerChanges)
     }),
 ];
 
 /// Parses the write latency, or `lies` or `honest` followed by servers.
-fn disk(words: &mut Words<'_>) -> Result<Setting, Sentence> {
+fn disk(cursor: &mut Cursor<'_>) -> Result<Setting, Sentence> {
     let honesty = [("lies", Honesty::Lies), ("honest", Honesty::Honest)];
     for (word, honesty) in honesty {
-        if words.eat_word(word) {
-            return Ok(Setting::DiskOf(set(words)?, honesty));
+        if cursor.eat_word(word) {
+            return Ok(Setting::DiskOf(set(cursor)?, honesty));
         }
     }
-    unless_off(words, Words::times).map(Setting::Disk)
+    unless_off(cursor, Cursor::times).map(Setting::Disk)
 }
 
 /// Parses one or more drifts such as `S2 +10%`, or `off` to reset every clock.
-fn clocks(words: &mut Words<'_>) -> Result<ClockRates, Sentence> {
-    if words.eat_word("off") {
+fn clocks(cursor: &mut Cursor<'_>) -> Result<ClockRates, Sentence> {
+    if cursor.eat_word("off") {
         return Ok(ClockRates::default());
     }
-    let mut rates = vec![(words.server()?, words.signed_percent()?)];
-    while words.at_server() {
-        rates.push((words.server()?, words.signed_percent()?));
+    let mut rates = vec![(cursor.server()?, cursor.signed_percent()?)];
+    while cursor.at_server() {
+        rates.push((cursor.server()?, cursor.signed_percent()?));
     }
     Ok(rates.into_iter().collect())
 }
 
-pub(crate) fn setting(words: &mut Words<'_>) -> Result<Setting, Sentence> {
-    words.one_of(key!("error-what-setting"), &SETTINGS)?(words)
+pub(crate) fn setting(cursor: &mut Cursor<'_>) -> Result<Setting, Sentence> {
+    cursor.one_of(key!("error-what-setting"), &SETTINGS)?(cursor)
 }
 
 /// Fills an empty slot. Fails with `twice` if the line has already filled it.
@@ -117,7 +117,7 @@ fn put<T>(
     }
 }
 
-fn said_twice(name: &str) -> Sentence {
+fn repeated(name: &str) -> Sentence {
     Sentence::with(key!("error-said-twice"), [("name", name.into())])
 }
 
@@ -133,14 +133,14 @@ const BOOT_PARTS: [(&str, BootPart); 3] =
     [("term", BootPart::Term), ("voted", BootPart::Voted), ("log", BootPart::Log)];
 
 /// Parses the persistent state of a `boot` line. The fields may come in any order.
-pub(crate) fn sheet(words: &mut Words<'_>) -> Result<Persistent, Sentence> {
+pub(crate) fn persistent(cursor: &mut Cursor<'_>) -> Result<Persistent, Sentence> {
     let (mut term, mut voted, mut log) = (None, None, None);
-    while !words.is_done() {
-        match words.one_of(key!("error-what-sheet-part"), &BOOT_PARTS)? {
-            BootPart::Term => put(&mut term, words.whole_number()?, || said_twice("term"))?,
-            BootPart::Voted => put(&mut voted, candidate(words)?, || said_twice("voted"))?,
+    while !cursor.is_done() {
+        match cursor.one_of(key!("error-what-sheet-part"), &BOOT_PARTS)? {
+            BootPart::Term => put(&mut term, cursor.whole_number()?, || repeated("term"))?,
+            BootPart::Voted => put(&mut voted, candidate(cursor)?, || repeated("voted"))?,
             BootPart::Log => {
-                put(&mut log, Log::from_iter(entries(words)?), || said_twice("log"))?;
+                put(&mut log, Log::from_iter(entries(cursor)?), || repeated("log"))?;
             }
         }
     }
@@ -152,107 +152,107 @@ pub(crate) fn sheet(words: &mut Words<'_>) -> Result<Persistent, Sentence> {
     })
 }
 
-fn candidate(words: &mut Words<'_>) -> Result<Option<ServerId>, Sentence> {
-    if words.eat_word("nobody") {
+fn candidate(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> {
+    if cursor.eat_word("nobody") {
         return Ok(None);
     }
-    words.server().map(Some)
+    cursor.server().map(Some)
 }
 
 /// Parses one or more entries, or the word `empty`.
-fn entries(words: &mut Words<'_>) -> Result<Vec<raft::Entry>, Sentence> {
-    if words.eat_word("empty") {
+fn entries(cursor: &mut Cursor<'_>) -> Result<Vec<raft::Entry>, Sentence> {
+    if cursor.eat_word("empty") {
         return Ok(Vec::new());
     }
-    if !words.at_entry() {
-        return Err(words.expected(AN_ENTRY));
+    if !cursor.at_entry() {
+        return Err(cursor.expected(ENTRY_DESCRIPTION));
     }
-    words.entries()
+    cursor.entries()
 }
 
-pub(crate) fn named_server(words: &mut Words<'_>) -> Result<Option<ServerId>, Sentence> {
-    let is_named = !words.peek().is_empty() && !words.is_at_end_of_part();
-    is_named.then(|| words.server()).transpose()
+pub(crate) fn named_server(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> {
+    let is_named = !cursor.peek().is_empty() && !cursor.is_at_end_of_part();
+    is_named.then(|| cursor.server()).transpose()
 }
 
-pub(crate) fn value(words: &mut Words<'_>) -> Result<Value, Sentence> {
-    Ok(Value::new(words.text()?)?)
+pub(crate) fn value(cursor: &mut Cursor<'_>) -> Result<Value, Sentence> {
+    Ok(Value::new(cursor.text()?)?)
 }
 
-pub(crate) fn groups(words: &mut Words<'_>) -> Result<Vec<ServerSet>, Sentence> {
+pub(crate) fn groups(cursor: &mut Cursor<'_>) -> Result<Vec<ServerSet>, Sentence> {
     let mut groups = Vec::new();
     loop {
-        groups.push(set(words)?);
-        if !words.eat_sign("|") {
+        groups.push(set(cursor)?);
+        if !cursor.eat_symbol("|") {
             return Ok(groups);
         }
     }
 }
 
-fn arrow(words: &mut Words<'_>) -> Result<(), Sentence> {
-    if words.eat_sign("->") { Ok(()) } else { Err(words.expected(key!("error-what-arrow"))) }
+fn arrow(cursor: &mut Cursor<'_>) -> Result<(), Sentence> {
+    if cursor.eat_symbol("->") { Ok(()) } else { Err(cursor.expected(key!("error-what-arrow"))) }
 }
 
 /// Parses a link such as `S1->S2` into its sender and receiver.
-pub(crate) fn link(words: &mut Words<'_>) -> Result<(ServerId, ServerId), Sentence> {
-    let from = words.server()?;
-    arrow(words)?;
-    Ok((from, words.server()?))
+pub(crate) fn link(cursor: &mut Cursor<'_>) -> Result<(ServerId, ServerId), Sentence> {
+    let from = cursor.server()?;
+    arrow(cursor)?;
+    Ok((from, cursor.server()?))
 }
 
 /// Parses one end of a link: a server, or `*` for any server (`None`).
-fn end_of_link(words: &mut Words<'_>) -> Result<Option<ServerId>, Sentence> {
-    if words.eat_word("*") { Ok(None) } else { words.server().map(Some) }
+fn end_of_link(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> {
+    if cursor.eat_word("*") { Ok(None) } else { cursor.server().map(Some) }
 }
 
-fn kind(words: &mut Words<'_>) -> Result<MessageKind, Sentence> {
-    words.one_of(key!("error-what-note-kind"), &MessageKind::ALL.map(|kind| (kind.name(), kind)))
+fn kind(cursor: &mut Cursor<'_>) -> Result<MessageKind, Sentence> {
+    cursor.one_of(key!("error-what-note-kind"), &MessageKind::ALL.map(|kind| (kind.name(), kind)))
 }
 
 /// Parses a message kind if the next word is not a number.
-fn optional_kind(words: &mut Words<'_>) -> Result<Option<MessageKind>, Sentence> {
-    let is_word = words.peek().starts_with(|c: char| !c.is_ascii_digit());
-    let comes = is_word && !words.is_at_end_of_part();
-    if comes { kind(words).map(Some) } else { Ok(None) }
+fn optional_kind(cursor: &mut Cursor<'_>) -> Result<Option<MessageKind>, Sentence> {
+    let is_word = cursor.peek().starts_with(|c: char| !c.is_ascii_digit());
+    let is_next = is_word && !cursor.is_at_end_of_part();
+    if is_next { kind(cursor).map(Some) } else { Ok(None) }
 }
 
 /// Parses a link such as `S1->S2` or `S1->*`, followed by an optional message kind.
-fn filter(words: &mut Words<'_>) -> Result<NoteFilter, Sentence> {
-    let from = end_of_link(words)?;
-    arrow(words)?;
-    let to = end_of_link(words)?;
-    Ok(NoteFilter { from, to, kind: optional_kind(words)? })
+fn filter(cursor: &mut Cursor<'_>) -> Result<NoteFilter, Sentence> {
+    let from = end_of_link(cursor)?;
+    arrow(cursor)?;
+    let to = end_of_link(cursor)?;
+    Ok(NoteFilter { from, to, kind: optional_kind(cursor)? })
 }
 
-pub(crate) fn selector(words: &mut Words<'_>) -> Result<Selector, Sentence> {
-    if words.eat_sign("#") {
-        return Ok(Selector::Number(EnvelopeId(words.whole_number()?)));
+pub(crate) fn selector(cursor: &mut Cursor<'_>) -> Result<Selector, Sentence> {
+    if cursor.eat_symbol("#") {
+        return Ok(Selector::Number(EnvelopeId(cursor.whole_number()?)));
     }
-    if words.eat_word("all") {
-        let kind = optional_kind(words)?;
+    if cursor.eat_word("all") {
+        let kind = optional_kind(cursor)?;
         return Ok(Selector::Matching(NoteFilter { kind, ..NoteFilter::default() }));
     }
-    let newest = words.eat_word("newest");
-    if !words.at_server() && words.peek() != "*" {
-        return Err(words.expected(key!("error-what-notes")));
+    let newest = cursor.eat_word("newest");
+    if !cursor.at_server() && cursor.peek() != "*" {
+        return Err(cursor.expected(key!("error-what-notes")));
     }
-    let filter = filter(words)?;
+    let filter = filter(cursor)?;
     Ok(if newest { Selector::Newest(filter) } else { Selector::Matching(filter) })
 }
 
 /// Parses the message of a `forge` line: its kind and its fields.
-pub(crate) fn forgery(words: &mut Words<'_>) -> Result<Message, Sentence> {
-    let kind = kind(words)?;
-    message(kind, fields(words, kind)?)
+pub(crate) fn forgery(cursor: &mut Cursor<'_>) -> Result<Message, Sentence> {
+    let kind = kind(cursor)?;
+    message(kind, fields(cursor, kind)?)
 }
 
 /// Parses the fields of a message of this kind. They may come in any order, but only once each.
-fn fields(words: &mut Words<'_>, kind: MessageKind) -> Result<Vec<Field>, Sentence> {
+fn fields(cursor: &mut Cursor<'_>, kind: MessageKind) -> Result<Vec<Field>, Sentence> {
     let mut fields: Vec<Field> = Vec::new();
-    while !words.is_at_end_of_part() {
-        let field = field(words, kind)?;
-        if fields.iter().any(|said| said.name() == field.name()) {
-            return Err(said_twice(field.name()));
+    while !cursor.is_at_end_of_part() {
+        let field = field(cursor, kind)?;
+        if fields.iter().any(|actual| actual.name() == field.name()) {
+            return Err(repeated(field.name()));
         }
         fields.push(field);
     }
@@ -260,23 +260,23 @@ fn fields(words: &mut Words<'_>, kind: MessageKind) -> Result<Vec<Field>, Senten
 }
 
 /// A parser for the value of a message field.
-type ReadField = fn(&mut Words<'_>) -> Result<Field, Sentence>;
+type ReadField = fn(&mut Cursor<'_>) -> Result<Field, Sentence>;
 
 const FIELDS: [(&str, ReadField); 20] = [
-    ("term", |words| words.number().map(Field::Term)),
-    ("last", |words| words.place().map(Field::Last)),
-    ("prev", |words| words.place().map(Field::Prev)),
-    ("entries", |words| Ok(Field::Entries(Entries::from(entries(words)?)))),
-    ("commit", |words| words.number().map(Field::Commit)),
-    ("match", |words| words.number().map(Field::Match)),
-    ("at", |words| words.number().map(Field::At)),
-    ("conflict", |words| words.place().map(Field::Conflict)),
-    ("end", |words| words.number().map(Field::End)),
-    ("members", |words| members(words).map(Field::Members)),
-    ("offset", |words| words.number().map(Field::Offset)),
-    ("values", |words| values(words).map(Field::Values)),
-    ("received", |words| words.number().map(Field::Received)),
-    ("round", |words| words.number().map(Field::Round)),
+    ("term", |cursor| cursor.number().map(Field::Term)),
+    ("last", |cursor| cursor.place().map(Field::Last)),
+    ("prev", |cursor| cursor.place().map(Field::Prev)),
+    ("entries", |cursor| Ok(Field::Entries(Entries::from(entries(cursor)?)))),
+    ("commit", |cursor| cursor.number().map(Field::Commit)),
+    ("match", |cursor| cursor.number().map(Field::Match)),
+    ("at", |cursor| cursor.number().map(Field::At)),
+    ("conflict", |cursor| cursor.place().map(Field::Conflict)),
+    ("end", |cursor| cursor.number().map(Field::End)),
+    ("members", |cursor| members(cursor).map(Field::Members)),
+    ("offset", |cursor| cursor.number().map(Field::Offset)),
+    ("values", |cursor| values(cursor).map(Field::Values)),
+    ("received", |cursor| cursor.number().map(Field::Received)),
+    ("round", |cursor| cursor.number().map(Field::Round)),
     ("done", |_| Ok(Field::Done)),
     ("forced", |_| Ok(Field::Forced)),
     ("follower", |_| Ok(Field::Follower)),
@@ -285,40 +285,40 @@ const FIELDS: [(&str, ReadField); 20] = [
     ("refused", |_| Ok(Field::Refused)),
 ];
 
-fn field(words: &mut Words<'_>, kind: MessageKind) -> Result<Field, Sentence> {
+fn field(cursor: &mut Cursor<'_>, kind: MessageKind) -> Result<Field, Sentence> {
     let known = Field::names_of(kind);
-    let name = words.peek();
+    let name = cursor.peek();
     if name.is_empty() {
         let known = [("known", known.join(", ").into())];
-        return Err(words.expected_thing(Sentence::with(key!("error-what-one-of"), known)));
+        return Err(cursor.expected_thing(Sentence::with(key!("error-what-one-of"), known)));
     }
     let field = FIELDS.iter().find(|(field, _)| *field == name && known.contains(field));
     let Some((name, read)) = field else {
         let what = Sentence::with(key!("error-what-field"), [("kind", kind.name().into())]);
         return Err(unknown(what, name, known));
     };
-    words.skip(name);
-    read(words)
+    cursor.skip(name);
+    read(cursor)
 }
 
 /// Parses `S1,S2`, or `S1,S2/S2,S3` for a joint configuration.
-fn members(words: &mut Words<'_>) -> Result<Configuration, Sentence> {
-    let item = words.peek_item();
+fn members(cursor: &mut Cursor<'_>) -> Result<Configuration, Sentence> {
+    let item = cursor.peek_item();
     let payload = format!("members:{item}").parse::<Payload>();
     let members = payload.ok().and_then(|payload| payload.members());
-    let members = members.ok_or_else(|| words.expected(key!("error-what-members")))?;
-    words.skip(item);
+    let members = members.ok_or_else(|| cursor.expected(key!("error-what-members")))?;
+    cursor.skip(item);
     Ok(members)
 }
 
 /// Parses one or more quoted values, or the word `empty`.
-fn values(words: &mut Words<'_>) -> Result<Vec<Value>, Sentence> {
-    if words.eat_word("empty") {
+fn values(cursor: &mut Cursor<'_>) -> Result<Vec<Value>, Sentence> {
+    if cursor.eat_word("empty") {
         return Ok(Vec::new());
     }
-    let mut values = vec![value(words)?];
-    while words.at_text() {
-        values.push(value(words)?);
+    let mut values = vec![value(cursor)?];
+    while cursor.at_text() {
+        values.push(value(cursor)?);
     }
     Ok(values)
 }
@@ -436,64 +436,64 @@ fn exact(number: Number) -> Result<u64, Sentence> {
 }
 
 /// Parses conditions separated by `and`.
-pub(crate) fn conditions(words: &mut Words<'_>) -> Result<Conditions, Sentence> {
-    let mut conditions = Conditions::from(condition(words)?);
-    while words.eat_word(AND) {
-        conditions.0.push(condition(words)?);
+pub(crate) fn conditions(cursor: &mut Cursor<'_>) -> Result<Conditions, Sentence> {
+    let mut conditions = Conditions::from(condition(cursor)?);
+    while cursor.eat_word(AND) {
+        conditions.0.push(condition(cursor)?);
     }
     Ok(conditions)
 }
 
-fn condition(words: &mut Words<'_>) -> Result<Condition, Sentence> {
-    let negated = words.eat_word("not");
-    let fact = if words.at_server() { fact_about_server(words)? } else { fact(words)? };
+fn condition(cursor: &mut Cursor<'_>) -> Result<Condition, Sentence> {
+    let negated = cursor.eat_word("not");
+    let fact = if cursor.at_server() { fact_about_server(cursor)? } else { fact(cursor)? };
     Ok(Condition { negated, fact })
 }
 
 /// A parser for the rest of a condition after its first word.
-type ReadFact = fn(&mut Words<'_>) -> Result<Fact, Sentence>;
+type ReadFact = fn(&mut Cursor<'_>) -> Result<Fact, Sentence>;
 
 /// The conditions that do not start with a server.
 const FACTS: [(&str, ReadFact); 13] = [
-    ("leader", |words| named_server(words).map(Fact::Leader)),
-    ("leaders", |words| words.number().map(Fact::Leaders)),
+    ("leader", |cursor| named_server(cursor).map(Fact::Leader)),
+    ("leaders", |cursor| cursor.number().map(Fact::Leaders)),
     ("agreed", |_| Ok(Fact::Agreed)),
-    ("committed", |words| text(words).map(Fact::Committed)),
-    ("leaderless", |words| words.number().map(Fact::Leaderless)),
-    ("notes", counted_notes),
-    ("note", described_note),
-    ("time", |words| words.time_number().map(Fact::Time)),
+    ("committed", |cursor| text(cursor).map(Fact::Committed)),
+    ("leaderless", |cursor| cursor.number().map(Fact::Leaderless)),
+    ("notes", message_count),
+    ("note", message_pattern),
+    ("time", |cursor| cursor.time_number().map(Fact::Time)),
     ("safe", |_| Ok(Fact::Safe)),
-    ("violated", |words| property(words).map(Fact::Violated)),
-    ("members", |words| listed_members(words).map(Fact::Members)),
-    ("read", |words| text(words).map(Fact::Read)),
-    ("broken", |words| rule(words).map(Fact::Broken)),
+    ("violated", |cursor| property(cursor).map(Fact::Violated)),
+    ("members", |cursor| listed_members(cursor).map(Fact::Members)),
+    ("read", |cursor| text(cursor).map(Fact::Read)),
+    ("broken", |cursor| rule(cursor).map(Fact::Broken)),
 ];
 
-fn fact(words: &mut Words<'_>) -> Result<Fact, Sentence> {
-    words.one_of(key!("error-what-condition"), &FACTS)?(words)
+fn fact(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
+    cursor.one_of(key!("error-what-condition"), &FACTS)?(cursor)
 }
 
-fn property(words: &mut Words<'_>) -> Result<Property, Sentence> {
+fn property(cursor: &mut Cursor<'_>) -> Result<Property, Sentence> {
     let known = Property::ALL.map(|property| (property.name(), property));
-    words.one_of(key!("error-what-property"), &known)
+    cursor.one_of(key!("error-what-property"), &known)
 }
 
 /// Parses `S1 S2 S3`, or `S1 S2 / S2 S3` for C-old,new, optionally followed by learners as in `+
 /// S4`.
-fn listed_members(words: &mut Words<'_>) -> Result<Configuration, Sentence> {
-    let old = set(words)?;
-    let voters = if words.eat_sign("/") {
-        Configuration::joint(old, set(words)?)
+fn listed_members(cursor: &mut Cursor<'_>) -> Result<Configuration, Sentence> {
+    let old = set(cursor)?;
+    let voters = if cursor.eat_symbol("/") {
+        Configuration::joint(old, set(cursor)?)
     } else {
         Configuration::simple(old)
     };
-    let learners = if words.eat_sign("+") { set(words)? } else { ServerSet::default() };
+    let learners = if cursor.eat_symbol("+") { set(cursor)? } else { ServerSet::default() };
     Ok(voters.with_learners(learners))
 }
 
 /// A parser for the rest of a condition after its server and keyword.
-type ReadServerFact = fn(ServerId, &mut Words<'_>) -> Result<Fact, Sentence>;
+type ReadServerFact = fn(ServerId, &mut Cursor<'_>) -> Result<Fact, Sentence>;
 
 /// The conditions that start with a server.
 const SERVER_FACTS: [(&str, ReadServerFact); 19] = [
@@ -504,86 +504,86 @@ const SERVER_FACTS: [(&str, ReadServerFact); 19] = [
     ("up", |server, _| Ok(Fact::State(server, NodeState::Up))),
     ("crashed", |server, _| Ok(Fact::State(server, NodeState::Crashed))),
     ("paused", |server, _| Ok(Fact::State(server, NodeState::Paused))),
-    ("term", |server, words| Ok(Fact::Term(server, words.number()?))),
-    ("voted", |server, words| Ok(Fact::Voted(server, candidate(words)?))),
+    ("term", |server, cursor| Ok(Fact::Term(server, cursor.number()?))),
+    ("voted", |server, cursor| Ok(Fact::Voted(server, candidate(cursor)?))),
     ("log", log),
-    ("terms", |server, words| Ok(Fact::Terms(server, terms(words)?))),
-    ("commit", |server, words| Ok(Fact::Commit(server, words.number()?))),
-    ("applied", |server, words| Ok(Fact::Applied(server, text(words)?))),
-    ("match", |server, words| Ok(Fact::Match(server, words.server()?, words.number()?))),
-    ("next", |server, words| Ok(Fact::Next(server, words.server()?, words.number()?))),
-    ("timer", |server, words| Ok(Fact::Timer(server, words.time_number()?))),
-    ("snapshot", |server, words| Ok(Fact::Snapshot(server, words.number()?))),
-    ("members", |server, words| Ok(Fact::MembersOf(server, listed_members(words)?))),
-    ("written", |server, words| Ok(Fact::Written(server, words.number()?))),
+    ("terms", |server, cursor| Ok(Fact::Terms(server, terms(cursor)?))),
+    ("commit", |server, cursor| Ok(Fact::Commit(server, cursor.number()?))),
+    ("applied", |server, cursor| Ok(Fact::Applied(server, text(cursor)?))),
+    ("match", |server, cursor| Ok(Fact::Match(server, cursor.server()?, cursor.number()?))),
+    ("next", |server, cursor| Ok(Fact::Next(server, cursor.server()?, cursor.number()?))),
+    ("timer", |server, cursor| Ok(Fact::Timer(server, cursor.time_number()?))),
+    ("snapshot", |server, cursor| Ok(Fact::Snapshot(server, cursor.number()?))),
+    ("members", |server, cursor| Ok(Fact::MembersOf(server, listed_members(cursor)?))),
+    ("written", |server, cursor| Ok(Fact::Written(server, cursor.number()?))),
 ];
 
-fn fact_about_server(words: &mut Words<'_>) -> Result<Fact, Sentence> {
-    let server = words.server()?;
-    words.one_of(key!("error-what-server-condition"), &SERVER_FACTS)?(server, words)
+fn fact_about_server(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
+    let server = cursor.server()?;
+    cursor.one_of(key!("error-what-server-condition"), &SERVER_FACTS)?(server, cursor)
 }
 
 /// Parses a quoted string, or `empty` for the empty string.
-fn text(words: &mut Words<'_>) -> Result<String, Sentence> {
-    if words.eat_word("empty") {
+fn text(cursor: &mut Cursor<'_>) -> Result<String, Sentence> {
+    if cursor.eat_word("empty") {
         return Ok(String::new());
     }
-    words.text().map(str::to_string)
+    cursor.text().map(str::to_string)
 }
 
 /// Parses an expected log: `"ab"`, `a@1 b@2` or `empty`.
-fn log(server: ServerId, words: &mut Words<'_>) -> Result<Fact, Sentence> {
-    if words.at_text() {
-        return Ok(Fact::LogText(server, words.text()?.to_string()));
+fn log(server: ServerId, cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
+    if cursor.at_text() {
+        return Ok(Fact::LogText(server, cursor.text()?.to_string()));
     }
-    if !words.at_entry() && words.peek() != "empty" {
-        return Err(words.expected(key!("error-what-log")));
+    if !cursor.at_entry() && cursor.peek() != "empty" {
+        return Err(cursor.expected(key!("error-what-log")));
     }
-    Ok(Fact::Log(server, entries(words)?))
+    Ok(Fact::Log(server, entries(cursor)?))
 }
 
-fn terms(words: &mut Words<'_>) -> Result<Vec<Term>, Sentence> {
-    if words.eat_word("empty") {
+fn terms(cursor: &mut Cursor<'_>) -> Result<Vec<Term>, Sentence> {
+    if cursor.eat_word("empty") {
         return Ok(Vec::new());
     }
-    let mut terms = vec![words.whole_number()?];
-    while !words.is_at_end_of_part() {
-        terms.push(words.whole_number()?);
+    let mut terms = vec![cursor.whole_number()?];
+    while !cursor.is_at_end_of_part() {
+        terms.push(cursor.whole_number()?);
     }
     Ok(terms)
 }
 
 /// Parses the rest of `notes 4`, `notes S1->S2 1` or `notes S2->S1 AppendEntriesReply 1`.
-fn counted_notes(words: &mut Words<'_>) -> Result<Fact, Sentence> {
-    let filtered = words.at_server() || words.peek() == "*";
-    let filter = if filtered { filter(words)? } else { NoteFilter::default() };
-    Ok(Fact::Notes(filter, words.number()?))
+fn message_count(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
+    let filtered = cursor.at_server() || cursor.peek() == "*";
+    let filter = if filtered { filter(cursor)? } else { NoteFilter::default() };
+    Ok(Fact::Notes(filter, cursor.number()?))
 }
 
 /// Parses the rest of `note S2->S1 AppendEntriesReply term 1 accepted match 3`.
-fn described_note(words: &mut Words<'_>) -> Result<Fact, Sentence> {
-    let filter = filter(words)?;
+fn message_pattern(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
+    let filter = filter(cursor)?;
     let fields = match filter.kind {
-        Some(kind) => fields(words, kind)?,
+        Some(kind) => fields(cursor, kind)?,
         None => Vec::new(),
     };
     Ok(Fact::Note(filter, fields))
 }
 
 /// Parses `crash 2 forge 0` or `only timeout 1 deliver`.
-pub(crate) fn action_limits(words: &mut Words<'_>) -> Result<ActLimits, Sentence> {
-    let is_only = words.eat_word(ONLY);
+pub(crate) fn action_limits(cursor: &mut Cursor<'_>) -> Result<ActLimits, Sentence> {
+    let is_only = cursor.eat_word(ONLY);
     let mut named = Vec::new();
-    while named.is_empty() || !words.is_done() {
-        let kind = words.one_of(key!("error-what-act"), &KINDS)?;
+    while named.is_empty() || !cursor.is_done() {
+        let kind = cursor.one_of(key!("error-what-act"), &KINDS)?;
         // Two limits for one kind would be ambiguous.
         if named.iter().any(|(other, _)| *other == kind) {
-            let act = KINDS[kind as usize].0;
-            return Err(Sentence::with(key!("error-limited-twice"), [("act", act.into())]));
+            let action = KINDS[kind as usize].0;
+            return Err(Sentence::with(key!("error-limited-twice"), [("act", action.into())]));
         }
-        let has_number = words.peek().starts_with(|sign: char| sign.is_ascii_digit());
-        let most = if has_number || !is_only { Some(words.whole_number()?) } else { None };
-        named.push((kind, most));
+        let has_number = cursor.peek().starts_with(|symbol: char| symbol.is_ascii_digit());
+        let limit = if has_number || !is_only { Some(cursor.whole_number()?) } else { None };
+        named.push((kind, limit));
     }
     Ok(ActLimits { is_only, named })
 }

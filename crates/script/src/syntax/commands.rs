@@ -12,15 +12,15 @@ use text::{Key, key};
 use self::ButtonPlace::{More, Sheet};
 use crate::language::instruction::{Instruction, NoteAct};
 use crate::language::notation::{MessageText, Span};
-use crate::language::print::{Groups, SheetText};
+use crate::language::print::{Groups, PersistentText};
 use crate::sentence::{Sentence, SentencePart};
 use crate::syntax::arguments::{
-    forgery, groups, link, named_server, rule, selector, set, sheet, value,
+    forgery, groups, link, named_server, persistent, rule, selector, set, value,
 };
-use crate::syntax::cursor::Words;
+use crate::syntax::cursor::Cursor;
 
 /// A parser for the rest of a line after its keyword.
-pub(crate) type Read = fn(&mut Words<'_>) -> Result<Instruction, Sentence>;
+pub(crate) type Read = fn(&mut Cursor<'_>) -> Result<Instruction, Sentence>;
 
 /// The location of a command's button on the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -70,7 +70,7 @@ macro_rules! commands {
     ($($command:pat => {
         name: $name:expr, read: $read:expr, print: ($($print:expr),+),
         $(
-            button: $place:expr, $words:expr,
+            button: $place:expr, $label:expr,
             undo: $undo:expr, $(task: $task:expr,)?
             $(with: ($($gap:ident $(= $value:expr)?),+),)?
         )?
@@ -80,7 +80,7 @@ macro_rules! commands {
 
         /// Returns the command's script keyword.
         #[must_use]
-        #[expect(unused_variables, reason = "not every line names all arguments")]
+        #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
         pub fn name(command: &Command) -> &'static str {
             match *command {
                 $($command => $name,)*
@@ -102,15 +102,15 @@ macro_rules! commands {
 
         /// Returns the location and label of the command's button, if it has one.
         #[must_use]
-        #[expect(unused_variables, reason = "not every line names all arguments")]
+        #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
         pub fn button(command: &Command) -> Option<(ButtonPlace, Key)> {
             match *command {
-                $($($command => Some(($place, $words)),)?)*
+                $($($command => Some(($place, $label)),)?)*
                 _ => None,
             }
         }
 
-        #[expect(unused_variables, reason = "not every line names all arguments")]
+        #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
         fn undo_key(command: &Command) -> Key {
             match *command {
                 $($($command => $undo,)?)*
@@ -119,7 +119,7 @@ macro_rules! commands {
             }
         }
 
-        #[expect(unused_variables, reason = "not every line names all arguments")]
+        #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
         fn task_key(command: &Command) -> Option<Key> {
             match *command {
                 $($($($command => Some($task),)?)?)*
@@ -127,7 +127,7 @@ macro_rules! commands {
             }
         }
 
-        #[expect(unused_variables, reason = "not every line names all arguments")]
+        #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
         fn parts(command: &Command) -> Vec<(&'static str, SentencePart)> {
             match *command {
                 $($($($command => vec![$(part!($gap $(= $value)?)),+],)?)?)*
@@ -148,22 +148,22 @@ commands! {
         button: ButtonPlace::Bar, key!("button-hold"),
         undo: key!("did-hold"), task: key!("task-hold"),
     }
-    Command::Boot(server, ref sheet) => {
-        name: "boot", read: boot, print: (" {server}{}", SheetText(sheet)),
+    Command::Boot(server, ref persistent) => {
+        name: "boot", read: boot, print: (" {server}{}", PersistentText(persistent)),
     }
     Command::Timeout(server) => {
-        name: "timeout", read: |words| each(words, Command::Timeout), print: (" {server}"),
+        name: "timeout", read: |cursor| each(cursor, Command::Timeout), print: (" {server}"),
         button: Sheet(server), key!("server-timeout"),
         undo: key!("did-timeout"), task: key!("task-timeout"), with: (server),
     }
     Command::SetTimer(server, time) => {
         name: "timer",
-        read: |words| apply(Command::SetTimer(words.server()?, words.time()?)),
+        read: |cursor| apply(Command::SetTimer(cursor.server()?, cursor.time()?)),
         print: (" {server} {}", Span(time)),
     }
     Command::Heartbeat(server) => {
         name: "heartbeat",
-        read: |words| apply(Command::Heartbeat(words.server()?)),
+        read: |cursor| apply(Command::Heartbeat(cursor.server()?)),
         print: (" {server}"),
         button: Sheet(server), key!("server-heartbeat"),
         undo: key!("did-heartbeat"), task: key!("task-heartbeat"), with: (server),
@@ -181,21 +181,21 @@ commands! {
     }
     Command::Deliver(envelope) => {
         name: NoteAct::Deliver.word(),
-        read: |words| notes(words, NoteAct::Deliver),
+        read: |cursor| messages(cursor, NoteAct::Deliver),
         print: (" {envelope}"),
         button: ButtonPlace::Note, key!("note-deliver"),
         undo: key!("did-deliver"),
     }
     Command::Drop(envelope) => {
         name: NoteAct::Drop.word(),
-        read: |words| notes(words, NoteAct::Drop),
+        read: |cursor| messages(cursor, NoteAct::Drop),
         print: (" {envelope}"),
         button: ButtonPlace::Note, key!("note-drop"),
         undo: key!("did-drop"),
     }
     Command::Duplicate(envelope) => {
         name: NoteAct::Duplicate.word(),
-        read: |words| notes(words, NoteAct::Duplicate),
+        read: |cursor| messages(cursor, NoteAct::Duplicate),
         print: (" {envelope}"),
         button: ButtonPlace::Note, key!("note-duplicate"),
         undo: key!("did-duplicate"),
@@ -204,35 +204,35 @@ commands! {
         name: "forge", read: forge, print: (" {from}->{to} {}", MessageText(message)),
     }
     Command::Crash(server) => {
-        name: "crash", read: |words| each(words, Command::Crash), print: (" {server}"),
+        name: "crash", read: |cursor| each(cursor, Command::Crash), print: (" {server}"),
         button: Sheet(server), key!("server-crash"),
         undo: key!("did-crash"), task: key!("task-crash"), with: (server),
     }
     Command::Restart(server) => {
-        name: "restart", read: |words| each(words, Command::Restart), print: (" {server}"),
+        name: "restart", read: |cursor| each(cursor, Command::Restart), print: (" {server}"),
         button: Sheet(server), key!("server-restart"),
         undo: key!("did-restart"), task: key!("task-restart"), with: (server),
     }
     Command::Pause(server) => {
-        name: "pause", read: |words| each(words, Command::Pause), print: (" {server}"),
+        name: "pause", read: |cursor| each(cursor, Command::Pause), print: (" {server}"),
         button: Sheet(server), key!("server-pause"),
         undo: key!("did-pause"), task: key!("task-pause"), with: (server),
     }
     Command::Resume(server) => {
-        name: "resume", read: |words| each(words, Command::Resume), print: (" {server}"),
+        name: "resume", read: |cursor| each(cursor, Command::Resume), print: (" {server}"),
         button: Sheet(server), key!("server-resume"),
         undo: key!("did-resume"), task: key!("task-resume"), with: (server),
     }
     Command::Split(ref sides) => {
         name: "split",
-        read: |words| apply(Command::Split(groups(words)?)),
+        read: |cursor| apply(Command::Split(groups(cursor)?)),
         print: (" {}", Groups(sides)),
         button: ButtonPlace::Split, key!("button-split"),
         undo: key!("did-split"), task: key!("task-split"),
         with: (groups = Groups(sides).to_string()),
     }
     Command::Cut(from, to) => {
-        name: "cut", read: |words| on_link(words, Command::Cut), print: (" {from}->{to}"),
+        name: "cut", read: |cursor| on_link(cursor, Command::Cut), print: (" {from}->{to}"),
         button: ButtonPlace::Links, key!("button-split"),
         undo: key!("did-cut"), task: key!("task-cut"), with: (from, to),
     }
@@ -268,58 +268,58 @@ commands! {
     }
     Command::ChangeLearner(LearnerChange::Add, server) => {
         name: "add",
-        read: |words| members(words, LearnerChange::Add, Instruction::Add),
+        read: |cursor| members(cursor, LearnerChange::Add, Instruction::Add),
         print: (" learner {server}"),
         button: ButtonPlace::Members, key!("button-members"),
         undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "add"),
     }
     Command::ChangeLearner(LearnerChange::Remove, server) => {
         name: "remove",
-        read: |words| members(words, LearnerChange::Remove, Instruction::Remove),
+        read: |cursor| members(cursor, LearnerChange::Remove, Instruction::Remove),
         print: (" learner {server}"),
         button: ButtonPlace::Members, key!("button-members"),
         undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "remove"),
     }
     Command::ChangeLearner(LearnerChange::Promote, server) => {
-        name: "promote", read: |words| learner(words, LearnerChange::Promote), print: (" {server}"),
+        name: "promote", read: |cursor| learner(cursor, LearnerChange::Promote), print: (" {server}"),
         button: ButtonPlace::Members, key!("button-members"),
         undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "promote"),
     }
     Command::ChangeLearner(LearnerChange::Demote, server) => {
-        name: "demote", read: |words| learner(words, LearnerChange::Demote), print: (" {server}"),
+        name: "demote", read: |cursor| learner(cursor, LearnerChange::Demote), print: (" {server}"),
         button: ButtonPlace::Members, key!("button-members"),
         undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "demote"),
     }
     Command::ChangeMembers(servers) => {
         name: "members",
-        read: |words| apply(Command::ChangeMembers(set(words)?)),
+        read: |cursor| apply(Command::ChangeMembers(set(cursor)?)),
         print: (" {servers}"),
         button: ButtonPlace::Members, key!("button-members"),
         undo: key!("did-members"), task: key!("task-members"),
         with: (servers = listed(servers.iter())),
     }
     Command::TakeSnapshot(server) => {
-        name: "snapshot", read: |words| each(words, Command::TakeSnapshot), print: (" {server}"),
+        name: "snapshot", read: |cursor| each(cursor, Command::TakeSnapshot), print: (" {server}"),
         button: More(server), key!("server-snapshot"),
         undo: key!("did-snapshot"), task: key!("task-snapshot"), with: (server),
     }
     Command::Transfer(from, to) => {
         name: "transfer",
-        read: |words| apply(Command::Transfer(words.server()?, words.server()?)),
+        read: |cursor| apply(Command::Transfer(cursor.server()?, cursor.server()?)),
         print: (" {from} {to}"),
         button: More(from), key!("server-transfer"),
         undo: key!("did-transfer"), task: key!("task-transfer"), with: (from, to, server = to),
     }
     Command::Break(broken) => {
         name: "break",
-        read: |words| apply(Command::Break(rule(words)?)),
+        read: |cursor| apply(Command::Break(rule(cursor)?)),
         print: (" {}", broken.name()),
         button: ButtonPlace::Rules, key!("button-rules"),
         undo: key!("did-break"), task: key!("task-break"), with: (rule = Sentence::Rule(broken)),
     }
     Command::Mend(mended) => {
         name: "mend",
-        read: |words| apply(Command::Mend(rule(words)?)),
+        read: |cursor| apply(Command::Mend(rule(cursor)?)),
         print: (" {}", mended.name()),
         button: ButtonPlace::Rules, key!("button-rules"),
         undo: key!("did-mend"), task: key!("task-mend"), with: (rule = Sentence::Rule(mended)),
@@ -330,17 +330,17 @@ commands! {
         undo: key!("did-deviate"), task: key!("task-deviate"), with: (server),
     }
     Command::Wipe(server) => {
-        name: "wipe", read: |words| each(words, Command::Wipe), print: (" {server}"),
+        name: "wipe", read: |cursor| each(cursor, Command::Wipe), print: (" {server}"),
         button: More(server), key!("server-wipe"),
         undo: key!("did-wipe"), task: key!("task-wipe"), with: (server),
     }
     Command::FailWrite(server) => {
-        name: "fail-write", read: |words| each(words, Command::FailWrite), print: (" {server}"),
+        name: "fail-write", read: |cursor| each(cursor, Command::FailWrite), print: (" {server}"),
         button: More(server), key!("server-fail-write"),
         undo: key!("did-fail-write"), task: key!("task-fail-write"), with: (server),
     }
     Command::FinishWrite(server) => {
-        name: "write", read: |words| each(words, Command::FinishWrite), print: (" {server}"),
+        name: "write", read: |cursor| each(cursor, Command::FinishWrite), print: (" {server}"),
         button: More(server), key!("server-write"),
         undo: key!("did-write"), task: key!("task-write"), with: (server),
     }
@@ -368,7 +368,7 @@ pub fn task_words(commands: &[Command]) -> Option<Sentence> {
 /// Returns the label of the command's button, if it has one.
 #[must_use]
 pub fn button_words(command: &Command) -> Option<Sentence> {
-    button(command).map(|(_, words)| Sentence::Text(words, parts(command)))
+    button(command).map(|(_, label)| Sentence::Text(label, parts(command)))
 }
 
 fn listed(servers: impl Iterator<Item = ServerId>) -> String {
@@ -387,29 +387,29 @@ fn word_for(how: Deviation) -> &'static str {
     DEVIATIONS.iter().find(|(_, it)| *it == how).map_or("", |(word, _)| word)
 }
 
-fn deviate(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    let server = words.server()?;
-    apply(Command::Deviate(server, words.one_of(key!("error-what-deviation"), &DEVIATIONS)?))
+fn deviate(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let server = cursor.server()?;
+    apply(Command::Deviate(server, cursor.one_of(key!("error-what-deviation"), &DEVIATIONS)?))
 }
 
-fn boot(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    apply(Command::Boot(words.server()?, sheet(words)?))
+fn boot(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    apply(Command::Boot(cursor.server()?, persistent(cursor)?))
 }
 
-fn request(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    apply(Command::Request(named_server(words)?, value(words)?))
+fn request(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    apply(Command::Request(named_server(cursor)?, value(cursor)?))
 }
 
-fn forge(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    let (from, to) = link(words)?;
-    apply(Command::Forge(from, to, forgery(words)?))
+fn forge(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let (from, to) = link(cursor)?;
+    apply(Command::Forge(from, to, forgery(cursor)?))
 }
 
 /// Parses the rest of `read`, `read S2` or `read S2 follower`. In the last form, S2 serves the read
 /// itself.
-fn read(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    let server = named_server(words)?;
-    match server.filter(|_| words.eat_word("follower")) {
+fn read(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let server = named_server(cursor)?;
+    match server.filter(|_| cursor.eat_word("follower")) {
         Some(server) => apply(Command::ReadHere(server)),
         None => apply(Command::Read(server)),
     }
@@ -420,43 +420,46 @@ fn apply(command: Command) -> Result<Instruction, Sentence> {
 }
 
 /// Parses a list of servers and applies `command` to each.
-fn each(words: &mut Words<'_>, command: fn(ServerId) -> Command) -> Result<Instruction, Sentence> {
-    Ok(Instruction::apply_to_each(&words.servers()?, command))
+fn each(
+    cursor: &mut Cursor<'_>,
+    command: fn(ServerId) -> Command,
+) -> Result<Instruction, Sentence> {
+    Ok(Instruction::apply_to_each(&cursor.servers()?, command))
 }
 
 /// Parses a list of voters, or `learner` followed by one server.
 fn members(
-    words: &mut Words<'_>,
+    cursor: &mut Cursor<'_>,
     change: LearnerChange,
     of: fn(ServerSet) -> Instruction,
 ) -> Result<Instruction, Sentence> {
-    if words.eat_word("learner") { learner(words, change) } else { set(words).map(of) }
+    if cursor.eat_word("learner") { learner(cursor, change) } else { set(cursor).map(of) }
 }
 
-fn learner(words: &mut Words<'_>, change: LearnerChange) -> Result<Instruction, Sentence> {
-    apply(Command::ChangeLearner(change, words.server()?))
+fn learner(cursor: &mut Cursor<'_>, change: LearnerChange) -> Result<Instruction, Sentence> {
+    apply(Command::ChangeLearner(change, cursor.server()?))
 }
 
-fn notes(words: &mut Words<'_>, act: NoteAct) -> Result<Instruction, Sentence> {
-    Ok(Instruction::Notes(act, selector(words)?))
+fn messages(cursor: &mut Cursor<'_>, action: NoteAct) -> Result<Instruction, Sentence> {
+    Ok(Instruction::Notes(action, selector(cursor)?))
 }
 
 /// Parses a link and applies `command` to it.
 fn on_link(
-    words: &mut Words<'_>,
+    cursor: &mut Cursor<'_>,
     command: fn(ServerId, ServerId) -> Command,
 ) -> Result<Instruction, Sentence> {
-    link(words).and_then(|(from, to)| apply(command(from, to)))
+    link(cursor).and_then(|(from, to)| apply(command(from, to)))
 }
 
 /// Parses the rest of `heal`, which heals the whole network, or `heal S1->S2`.
-fn heal(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    if words.is_done() {
+fn heal(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    if cursor.is_done() {
         return apply(Command::Heal);
     }
-    on_link(words, Command::HealLink)
+    on_link(cursor, Command::HealLink)
 }
 
-fn split_vote(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    if words.eat_word("begin") { apply(Command::SplitVote) } else { Ok(Instruction::SplitVote) }
+fn split_vote(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    if cursor.eat_word("begin") { apply(Command::SplitVote) } else { Ok(Instruction::SplitVote) }
 }

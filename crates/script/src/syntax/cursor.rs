@@ -1,10 +1,15 @@
 //! A cursor over the tokens of a line, and the syntax errors that it reports.
 
+use std::fmt::Display;
+use std::ops::RangeInclusive;
+use std::str::FromStr;
+
+use cluster::CLOCK_PERCENT;
 use raft::{Entry, EntryId, Micros, Payload, ServerId};
 use text::{Key, in_small_letters, key};
 
-use crate::language::notation::{Comparison, Number};
-use crate::sentence::{Sentence, SentencePart};
+use crate::language::notation::{Comparison, Number, Span};
+use crate::sentence::Sentence;
 
 /// The maximum number of characters of user input that an error quotes.
 const MAX_SHOWN: usize = 40;
@@ -17,13 +22,18 @@ pub(crate) const THEN: &str = "then";
 
 /// The unparsed rest of a line. It never starts with whitespace.
 #[derive(Clone, Copy)]
-pub(crate) struct Words<'a> {
+pub(crate) struct Cursor<'a> {
     rest: &'a str,
 }
 
-impl<'a> Words<'a> {
+impl<'a> Cursor<'a> {
     pub(crate) fn new(line: &'a str) -> Self {
         Self { rest: line.trim() }
+    }
+
+    /// Returns the unparsed text.
+    pub(crate) fn rest(self) -> &'a str {
+        self.rest
     }
 
     pub(crate) fn is_done(self) -> bool {
@@ -60,20 +70,20 @@ impl<'a> Words<'a> {
 
     /// Consumes this word if it comes next.
     pub(crate) fn eat_word(&mut self, word: &str) -> bool {
-        let comes = self.peek() == word;
-        if comes {
+        let is_next = self.peek() == word;
+        if is_next {
             self.skip(word);
         }
-        comes
+        is_next
     }
 
     /// Consumes this symbol if it comes next.
-    pub(crate) fn eat_sign(&mut self, sign: &str) -> bool {
-        let comes = self.rest.starts_with(sign);
-        if comes {
-            self.skip(sign);
+    pub(crate) fn eat_symbol(&mut self, symbol: &str) -> bool {
+        let is_next = self.rest.starts_with(symbol);
+        if is_next {
+            self.skip(symbol);
         }
-        comes
+        is_next
     }
 
     /// Checks that the whole line has been consumed.
@@ -86,7 +96,7 @@ impl<'a> Words<'a> {
 
     /// Returns the next item, quoted for an error message.
     fn found(self) -> String {
-        shown(self.peek_item())
+        quote_input(self.peek_item())
     }
 
     /// Builds the error "expected …, found …". `what` describes the expected token.
@@ -143,8 +153,8 @@ impl<'a> Words<'a> {
     /// Parses one or more servers, up to the next symbol or the end of the condition.
     pub(crate) fn servers(&mut self) -> Result<Vec<ServerId>, Sentence> {
         let mut servers = vec![self.server()?];
-        let goes_on = |words: Self| !words.peek().is_empty() && !words.rest.starts_with('+');
-        while goes_on(*self) && !self.is_at_end_of_part() {
+        let has_more = |cursor: Self| !cursor.peek().is_empty() && !cursor.rest.starts_with('+');
+        while has_more(*self) && !self.is_at_end_of_part() {
             servers.push(self.server()?);
         }
         Ok(servers)
@@ -152,20 +162,31 @@ impl<'a> Words<'a> {
 
     pub(crate) fn whole_number(&mut self) -> Result<u64, Sentence> {
         let word = self.peek();
-        let is_number = !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit());
-        if !is_number {
+        if !is_digits(word) {
             return Err(self.expected(key!("error-what-number")));
         }
-        let number = word.parse().map_err(|_| too_large(shown(word)))?;
+        let number = word.parse().map_err(|_| out_of_range(word, 0, u64::MAX))?;
         self.skip(word);
         Ok(number)
     }
 
     pub(crate) fn time(&mut self) -> Result<Micros, Sentence> {
         let word = self.peek();
-        let time = parse_time(word).ok_or_else(|| self.expected(key!("error-what-time")))?;
+        let time = parse_time(word).ok_or_else(|| self.invalid_time(key!("error-what-time")))?;
         self.skip(word);
         Ok(time)
+    }
+
+    /// Builds the error for a duration that does not parse. `what` describes the expected syntax.
+    fn invalid_time(self, what: Key) -> Sentence {
+        let overflows = |time: &&str| {
+            let number = ["us", "ms", "s"].iter().find_map(|unit| time.strip_suffix(unit));
+            number.is_some_and(is_digits) && parse_time(time).is_none()
+        };
+        match self.peek().split("..").find(overflows) {
+            Some(time) => out_of_range(time, Span(0), Span(Micros::MAX)),
+            None => self.expected(what),
+        }
     }
 
     /// Parses a range `min..max`, or a single duration that serves as both ends.
@@ -173,31 +194,42 @@ impl<'a> Words<'a> {
         let word = self.peek();
         let (min, max) = word.split_once("..").unwrap_or((word, word));
         let times = parse_time(min).zip(parse_time(max));
-        let times = times.ok_or_else(|| self.expected(key!("error-what-times")))?;
+        let times = times.ok_or_else(|| self.invalid_time(key!("error-what-times")))?;
         self.skip(word);
         Ok(times)
     }
 
+    /// Parses a percentage from `0%` to `100%`.
     pub(crate) fn percent(&mut self) -> Result<u8, Sentence> {
-        let word = self.peek();
-        let percent = word.strip_suffix('%').and_then(|number| number.parse().ok());
-        let percent = percent.ok_or_else(|| self.expected(key!("error-what-share")))?;
-        self.skip(word);
-        Ok(percent)
+        self.percent_in(0..=100)
     }
 
+    /// Parses a clock drift such as `+10%`, `-10%` or `0%`.
     pub(crate) fn signed_percent(&mut self) -> Result<i8, Sentence> {
+        self.percent_in(CLOCK_PERCENT)
+    }
+
+    fn percent_in<T>(&mut self, range: RangeInclusive<T>) -> Result<T, Sentence>
+    where
+        T: FromStr + PartialOrd + Display,
+    {
         let word = self.peek();
-        let percent = word.strip_suffix('%').and_then(|number| number.parse().ok());
-        let percent = percent.ok_or_else(|| self.expected(key!("error-what-share")))?;
+        let is_integer =
+            |number: &&str| is_digits(number.strip_prefix(['+', '-']).unwrap_or(number));
+        let number = word.strip_suffix('%').filter(is_integer);
+        let number = number.ok_or_else(|| self.expected(key!("error-what-share")))?;
+        let percent = number.parse().ok().filter(|percent| range.contains(percent));
+        let percent = percent.ok_or_else(|| {
+            out_of_range(word, format!("{}%", range.start()), format!("{}%", range.end()))
+        })?;
         self.skip(word);
         Ok(percent)
     }
 
     /// Parses `=`, `>=` or `<=`. The default is `=`.
     fn comparison(&mut self) -> Comparison {
-        let sign = Comparison::SIGNS.iter().find(|(sign, _)| self.eat_sign(sign));
-        sign.map_or(Comparison::Equal, |(_, comparison)| *comparison)
+        let symbol = Comparison::OPERATORS.iter().find(|(symbol, _)| self.eat_symbol(symbol));
+        symbol.map_or(Comparison::Equal, |(_, comparison)| *comparison)
     }
 
     pub(crate) fn number(&mut self) -> Result<Number, Sentence> {
@@ -244,9 +276,10 @@ impl<'a> Words<'a> {
 
     fn entry(&mut self) -> Result<Entry, Sentence> {
         let item = self.peek_item();
-        let (payload, term) = item.rsplit_once('@').ok_or_else(|| self.expected(AN_ENTRY))?;
+        let (payload, term) =
+            item.rsplit_once('@').ok_or_else(|| self.expected(ENTRY_DESCRIPTION))?;
         let payload = payload.parse::<Payload>()?;
-        let term = parse_digits(term).ok_or_else(|| self.expected(AN_ENTRY))?;
+        let term = parse_digits(term).ok_or_else(|| self.expected(ENTRY_DESCRIPTION))?;
         self.skip(item);
         Ok(Entry { term, payload })
     }
@@ -264,10 +297,20 @@ impl<'a> Words<'a> {
 }
 
 /// The description of an entry in error messages.
-pub(crate) const AN_ENTRY: Key = key!("error-what-entry");
+pub(crate) const ENTRY_DESCRIPTION: Key = key!("error-what-entry");
 
-pub(crate) fn too_large(number: impl Into<SentencePart>) -> Sentence {
-    Sentence::with(key!("error-number-too-large"), [("number", number.into())])
+/// Builds the error for a value outside `min` to `max`, inclusive.
+pub(crate) fn out_of_range(word: &str, min: impl Display, max: impl Display) -> Sentence {
+    let parts = [
+        ("found", quote_input(word).into()),
+        ("min", min.to_string().into()),
+        ("max", max.to_string().into()),
+    ];
+    Sentence::with(key!("error-out-of-range"), parts)
+}
+
+fn is_digits(word: &str) -> bool {
+    !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// Parses `S` followed by digits. Returns `None` for any other word, and an error if the number is
@@ -278,7 +321,8 @@ fn parse_server(word: &str) -> Option<Result<ServerId, Sentence>> {
         return None;
     }
     let known = number.parse().ok().filter(|_| !number.starts_with('0')).and_then(ServerId::new);
-    let unknown = || Sentence::with(key!("error-no-server-name"), [("word", shown(word).into())]);
+    let unknown =
+        || Sentence::with(key!("error-no-server-name"), [("word", quote_input(word).into())]);
     Some(known.ok_or_else(unknown))
 }
 
@@ -304,7 +348,7 @@ fn parse_time(word: &str) -> Option<Micros> {
 }
 
 /// Quotes user input for an error message, truncated and with invisible characters escaped.
-pub(crate) fn shown(text: &str) -> String {
+pub(crate) fn quote_input(text: &str) -> String {
     let start: String = text.chars().take(MAX_SHOWN).flat_map(char::escape_debug).collect();
     let dots = if text.chars().nth(MAX_SHOWN).is_some() { "…" } else { "" };
     format!("`{start}{dots}`")
@@ -317,7 +361,8 @@ pub(crate) fn unknown(what: Sentence, word: &str, known: &[&str]) -> Sentence {
         Some(near) => Sentence::with(key!("error-did-you-mean"), [("near", near.into())]),
         None => Sentence::with(key!("error-known"), [("known", known.join(", ").into())]),
     };
-    let parts = [("what", what.into()), ("word", shown(word).into()), ("guess", guess.into())];
+    let parts =
+        [("what", what.into()), ("word", quote_input(word).into()), ("guess", guess.into())];
     Sentence::with(key!("error-unknown"), parts)
 }
 
@@ -329,7 +374,7 @@ fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     }
     let distance =
         |name: &str| strsim::damerau_levenshtein(&in_small_letters(word), &in_small_letters(name));
-    let (near, slips) =
-        known.iter().map(|name| (*name, distance(name))).min_by_key(|(_, slips)| *slips)?;
-    (slips <= word.chars().count().div_ceil(3)).then_some(near)
+    let (near, typos) =
+        known.iter().map(|name| (*name, distance(name))).min_by_key(|(_, typos)| *typos)?;
+    (typos <= word.chars().count().div_ceil(3)).then_some(near)
 }

@@ -10,63 +10,65 @@ use raft::ServerSet;
 use text::key;
 
 use crate::language::instruction::Instruction;
-use crate::syntax::arguments::{action_limits, conditions, count, set, setting, sheet, unless_off};
+use crate::syntax::arguments::{
+    action_limits, conditions, count, persistent, set, setting, unless_off,
+};
 use crate::syntax::commands::{self, COMMANDS, Read};
 
 use crate::language::notation::Span;
-use crate::language::print::SheetText;
+use crate::language::print::PersistentText;
 use crate::sentence::Sentence;
-use crate::syntax::cursor::Words;
+use crate::syntax::cursor::Cursor;
 
 /// The keyword and parser of each instruction that is not a cluster command.
 const VERBS: &[(&str, Read)] = &[
-    ("cluster", |words| count(words).map(Instruction::Cluster)),
-    ("seed", |words| words.whole_number().map(Instruction::Seed)),
-    ("set", |words| setting(words).map(Instruction::Set)),
-    ("run", |words| words.time().map(Instruction::Run)),
+    ("cluster", |cursor| count(cursor).map(Instruction::Cluster)),
+    ("seed", |cursor| cursor.whole_number().map(Instruction::Seed)),
+    ("set", |cursor| setting(cursor).map(Instruction::Set)),
+    ("run", |cursor| cursor.time().map(Instruction::Run)),
     ("step", step),
-    ("until", |words| conditions(words).map(Instruction::Until)),
-    ("boot!", |words| Ok(Instruction::BootAnyway(words.server()?, sheet(words)?))),
+    ("until", |cursor| conditions(cursor).map(Instruction::Until)),
+    ("boot!", |cursor| Ok(Instruction::BootAnyway(cursor.server()?, persistent(cursor)?))),
     ("settle", |_| Ok(Instruction::Settle)),
-    ("trouble", |words| {
-        let percent = |words: &mut Words<'_>| {
-            if words.eat_word("on") { Ok(USUAL_TROUBLE) } else { words.percent() }
+    ("trouble", |cursor| {
+        let percent = |cursor: &mut Cursor<'_>| {
+            if cursor.eat_word("on") { Ok(USUAL_TROUBLE) } else { cursor.percent() }
         };
-        unless_off(words, percent).map(Instruction::Trouble)
+        unless_off(cursor, percent).map(Instruction::Trouble)
     }),
-    ("expect", |words| conditions(words).map(Instruction::Expect)),
-    ("goal", |words| conditions(words).map(Instruction::Goal)),
-    ("limit", |words| action_limits(words).map(Instruction::Limit)),
+    ("expect", |cursor| conditions(cursor).map(Instruction::Expect)),
+    ("goal", |cursor| conditions(cursor).map(Instruction::Goal)),
+    ("limit", |cursor| action_limits(cursor).map(Instruction::Limit)),
     ("ask", ask),
     ("you", you),
 ];
 
-pub(crate) fn command(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
+pub(crate) fn command(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     let mut verbs = [COMMANDS, VERBS].concat();
     // An error lists the valid keywords, and each should appear once.
     verbs.dedup_by_key(|(name, _)| *name);
-    words.one_of(key!("error-what-command"), &verbs)?(words)
+    cursor.one_of(key!("error-what-command"), &verbs)?(cursor)
 }
 
-fn step(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    Ok(Instruction::Step(if words.is_done() { 1 } else { words.whole_number()? }))
+fn step(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    Ok(Instruction::Step(if cursor.is_done() { 1 } else { cursor.whole_number()? }))
 }
 
-fn ask(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    let seats = if words.eat_word("nobody") { ServerSet::default() } else { set(words)? };
-    Ok(Instruction::Ask(seats))
+fn ask(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let servers = if cursor.eat_word("nobody") { ServerSet::default() } else { set(cursor)? };
+    Ok(Instruction::Ask(servers))
 }
 
 /// Parses the rest of a `you` line. The instruction must be one that the page has a button for.
-fn you(words: &mut Words<'_>) -> Result<Instruction, Sentence> {
-    if words.peek() == "you" {
+fn you(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    if cursor.peek() == "you" {
         return Err(Sentence::of(key!("error-two-you")));
     }
-    let act = command(words)?;
-    if act.has_a_button() {
-        return Ok(Instruction::You(Box::new(act)));
+    let instruction = command(cursor)?;
+    if instruction.has_a_button() {
+        return Ok(Instruction::You(Box::new(instruction)));
     }
-    Err(Sentence::with(key!("error-no-act"), [("act", act.to_string().into())]))
+    Err(Sentence::with(key!("error-no-act"), [("act", instruction.to_string().into())]))
 }
 
 impl Instruction {
@@ -104,8 +106,10 @@ impl fmt::Display for Instruction {
             Self::Step(count) => write!(f, "step {count}"),
             Self::Until(goal) => write!(f, "until {goal}"),
             Self::Apply { commands } => write_commands(f, commands),
-            Self::BootAnyway(server, sheet) => write!(f, "boot! {server}{}", SheetText(sheet)),
-            Self::Notes(act, selector) => write!(f, "{} {selector}", act.word()),
+            Self::BootAnyway(server, persistent) => {
+                write!(f, "boot! {server}{}", PersistentText(persistent))
+            }
+            Self::Notes(instruction, selector) => write!(f, "{} {selector}", instruction.word()),
             Self::Settle => write!(f, "settle"),
             Self::Trouble(None) => write!(f, "trouble off"),
             Self::Trouble(Some(percent)) => write!(f, "trouble {percent}%"),
@@ -117,7 +121,7 @@ impl fmt::Display for Instruction {
             Self::Limit(limits) => write!(f, "limit {limits}"),
             Self::Ask(servers) if servers.is_empty() => write!(f, "ask nobody"),
             Self::Ask(servers) => write!(f, "ask {servers}"),
-            Self::You(act) => write!(f, "you {act}"),
+            Self::You(instruction) => write!(f, "you {instruction}"),
         }
     }
 }

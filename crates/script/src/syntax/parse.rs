@@ -1,6 +1,8 @@
 //! Parses scripts and lines.
 
-use text::key;
+use std::ops::Range;
+
+use text::{Key, key};
 
 use crate::language::condition::Conditions;
 use crate::language::instruction::{Instruction, NoteAct};
@@ -8,7 +10,7 @@ use crate::limits::{MAX_LINE_BYTES, MAX_LINES, MAX_SCRIPT_BYTES};
 use crate::runner::statement::{Error, Script, Statement};
 use crate::sentence::Sentence;
 use crate::syntax::arguments::conditions;
-use crate::syntax::cursor::{THEN, Words};
+use crate::syntax::cursor::{Cursor, THEN};
 use crate::syntax::instructions::command;
 
 /// Parses a whole script.
@@ -37,8 +39,8 @@ pub fn lines(text: &str) -> impl Iterator<Item = Result<Statement, Error>> {
 fn instructions(text: &str) -> impl Iterator<Item = Result<(usize, Instruction), Error>> {
     let is_too_long = text.len() > MAX_SCRIPT_BYTES;
     let too_long = is_too_long.then(|| {
-        let most = [("most", MAX_SCRIPT_BYTES.into())];
-        Err(Error { line: 1, sentence: Sentence::with(key!("error-script-too-long"), most) })
+        let limit = [("most", MAX_SCRIPT_BYTES.into())];
+        Err(Error { line: 1, sentence: Sentence::with(key!("error-script-too-long"), limit) })
     });
     let text = if is_too_long { "" } else { text.strip_prefix('\u{feff}').unwrap_or(text) };
     let lines = (1..).zip(text.lines()).filter_map(|(number, line)| {
@@ -63,12 +65,12 @@ pub fn parse_line(line: &str) -> Result<Option<Instruction>, Sentence> {
     if line.len() > MAX_LINE_BYTES {
         return Err(Sentence::with(key!("error-line-too-long"), [("most", MAX_LINE_BYTES.into())]));
     }
-    let mut words = Words::new(without_comment(line));
-    if words.is_done() {
+    let mut cursor = Cursor::new(without_comment(line));
+    if cursor.is_done() {
         return Ok(None);
     }
-    let command = command(&mut words)?;
-    words.end()?;
+    let command = command(&mut cursor)?;
+    cursor.end()?;
     Ok(Some(command))
 }
 
@@ -80,13 +82,52 @@ pub fn parse_course(text: &str) -> Result<Vec<Conditions>, Sentence> {
     if text.len() > MAX_LINE_BYTES {
         return Err(Sentence::with(key!("error-line-too-long"), [("most", MAX_LINE_BYTES.into())]));
     }
-    let mut words = Words::new(text);
-    let mut course = vec![conditions(&mut words)?];
-    while words.eat_word(THEN) {
-        course.push(conditions(&mut words)?);
+    let mut cursor = Cursor::new(text);
+    let mut course = vec![conditions(&mut cursor)?];
+    while cursor.eat_word(THEN) {
+        course.push(conditions(&mut cursor)?);
     }
-    words.end()?;
+    cursor.end()?;
     Ok(course)
+}
+
+/// The errors that are reported while the cursor is still at the offending token.
+const TOKEN_ERRORS: [Key; 7] = [
+    key!("error-expected"),
+    key!("error-expected-at-end"),
+    key!("error-unknown"),
+    key!("error-surplus"),
+    key!("error-no-server-name"),
+    key!("error-out-of-range"),
+    key!("error-open-text"),
+];
+
+impl Error {
+    /// Returns the bytes of `line` to highlight for this error, given the text of its line.
+    ///
+    /// The range covers the offending token if there is one, and is empty if a token is missing at the
+    /// end of the line. Otherwise it covers the whole instruction.
+    #[must_use]
+    pub fn span(&self, line: &str) -> Range<usize> {
+        let code = without_comment(line).trim_end();
+        let mut cursor = Cursor::new(code);
+        let start = code.len() - cursor.rest().len();
+        let Err(error) = command(&mut cursor).and_then(|_| cursor.end()) else {
+            return start..code.len();
+        };
+        let is_at_token = matches!(&error, Sentence::Text(key, _) if TOKEN_ERRORS.contains(key));
+        if error != self.sentence {
+            // The line is not script code; it may be the text of a lesson.
+            let end = line.trim_end().len();
+            return end - line.trim().len()..end;
+        }
+        if !is_at_token {
+            return start..code.len();
+        }
+        let token = if cursor.peek().is_empty() { cursor.peek_item() } else { cursor.peek() };
+        let at = code.len() - cursor.rest().len();
+        at..at + token.len()
+    }
 }
 
 /// Strips the comment from a line. A `#` inside a string or in `deliver #12` does not start a
@@ -96,7 +137,9 @@ fn without_comment(line: &str) -> &str {
     for (at, c) in line.char_indices() {
         match c {
             '"' => in_text = !in_text,
-            '#' if !in_text && !is_note_number(&line[..at], &line[at + 1..]) => return &line[..at],
+            '#' if !in_text && !is_message_number(&line[..at], &line[at + 1..]) => {
+                return &line[..at];
+            }
             _ => {}
         }
     }
@@ -104,12 +147,13 @@ fn without_comment(line: &str) -> &str {
 }
 
 /// Returns whether the `#` between `before` and `after` starts a message number.
-fn is_note_number(before: &str, after: &str) -> bool {
+fn is_message_number(before: &str, after: &str) -> bool {
     let mut words = before.split_whitespace();
     let verb = words.next().filter(|&verb| verb != "you").or_else(|| words.next());
-    let takes_notes = verb.is_some_and(|verb| NoteAct::ALL.iter().any(|act| act.word() == verb));
+    let takes_messages =
+        verb.is_some_and(|verb| NoteAct::ALL.iter().any(|action| action.word() == verb));
     let number = after.split_whitespace().next().unwrap_or_default();
-    takes_notes
+    takes_messages
         && words.all(|word| word.starts_with('#'))
         && after.starts_with(number)
         && !number.is_empty()

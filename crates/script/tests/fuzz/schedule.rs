@@ -33,10 +33,10 @@ impl Reader<'_> {
         ServerSet::first(8).iter().filter(|id| bits >> id.slot() & 1 == 1).collect()
     }
 
-    fn note(&mut self, cluster: &Cluster) -> EnvelopeId {
-        let notes = cluster.network().envelopes();
-        let at = self.number(notes.len().max(1));
-        notes.get(at).map_or(EnvelopeId(0), |note| note.id)
+    fn envelope(&mut self, cluster: &Cluster) -> EnvelopeId {
+        let envelopes = cluster.network().envelopes();
+        let at = self.number(envelopes.len().max(1));
+        envelopes.get(at).map_or(EnvelopeId(0), |envelope| envelope.id)
     }
 
     fn switch(&mut self) -> bool {
@@ -70,9 +70,9 @@ impl Reader<'_> {
         match self.number(28) {
             0..=3 => Command::Step,
             4 | 5 => Command::Run(cluster.now() + u64::from(self.byte()) * 2_000),
-            6 | 7 => Command::Deliver(self.note(cluster)),
-            8 => Command::Drop(self.note(cluster)),
-            9 => Command::Duplicate(self.note(cluster)),
+            6 | 7 => Command::Deliver(self.envelope(cluster)),
+            8 => Command::Drop(self.envelope(cluster)),
+            9 => Command::Duplicate(self.envelope(cluster)),
             10 | 11 => Command::Timeout(self.server()),
             12 => Command::Heartbeat(self.server()),
             13 | 14 => Command::Request(None, value("x")),
@@ -104,9 +104,9 @@ proptest! {
 
     /// The safety properties hold under any sequence of commands.
     #[test]
-    fn no_schedule_makes_a_property_fall(bytes in vec(any::<u8>(), 0..MAX_BYTES)) {
+    fn no_schedule_violates_a_property(bytes in vec(any::<u8>(), 0..MAX_BYTES)) {
         let mut reader = Reader(bytes.iter());
-        let mut cluster = Cluster::new(reader.settings()).expect("these settings are sound");
+        let mut cluster = Cluster::new(reader.settings()).expect("these settings are valid");
         let mut events = Vec::new();
         while reader.0.len() > 0 {
             let command = reader.command(&cluster);

@@ -59,7 +59,7 @@ fn files_under(folder: &Path) -> Vec<PathBuf> {
 
 /// A mutation of a script.
 #[derive(Clone, Debug)]
-enum Slip {
+enum Mutation {
     /// Replaces a byte.
     Byte(Index, u8),
     /// Deletes some bytes.
@@ -72,19 +72,19 @@ enum Slip {
     Swap(Index, Index),
 }
 
-fn slip() -> impl Strategy<Value = Slip> {
+fn mutation() -> impl Strategy<Value = Mutation> {
     let at = any::<Index>;
     prop_oneof![
-        (at(), any::<u8>()).prop_map(|(at, byte)| Slip::Byte(at, byte)),
-        (at(), 1..20_u8).prop_map(|(at, count)| Slip::Cut(at, count)),
-        (at(), at()).prop_map(|(from, to)| Slip::Repeat(from, to)),
-        (at(), at(), at()).prop_map(|(script, line, to)| Slip::Borrow(script, line, to)),
-        (at(), at()).prop_map(|(one, other)| Slip::Swap(one, other)),
+        (at(), any::<u8>()).prop_map(|(at, byte)| Mutation::Byte(at, byte)),
+        (at(), 1..20_u8).prop_map(|(at, count)| Mutation::Cut(at, count)),
+        (at(), at()).prop_map(|(from, to)| Mutation::Repeat(from, to)),
+        (at(), at(), at()).prop_map(|(script, line, to)| Mutation::Borrow(script, line, to)),
+        (at(), at()).prop_map(|(one, other)| Mutation::Swap(one, other)),
     ]
 }
 
-impl Slip {
-    fn happen(&self, text: &mut Vec<u8>) {
+impl Mutation {
+    fn apply(&self, text: &mut Vec<u8>) {
         match self {
             Self::Byte(at, byte) if !text.is_empty() => {
                 let at = at.index(text.len());
@@ -135,12 +135,12 @@ proptest! {
     #![proptest_config(cases(500))]
 
     #[test]
-    fn any_bytes_are_a_script_or_a_mistake(bytes in vec(any::<u8>(), 0..400)) {
+    fn random_bytes_never_panic(bytes in vec(any::<u8>(), 0..400)) {
         play(&bytes)?;
     }
 
     #[test]
-    fn any_words_are_a_script_or_a_mistake(
+    fn shuffled_keywords_never_panic(
         words in vec((any::<Index>(), any::<Index>(), prop_oneof![4 => Just(" "), 1 => Just("\n")]), 0..80)
     ) {
         let text: String = words
@@ -154,12 +154,12 @@ proptest! {
     }
 
     #[test]
-    fn a_script_with_slips_is_a_script_or_a_mistake(
+    fn mutated_scripts_never_panic(
         script in any::<Index>(),
-        slips in vec(slip(), 1..6),
+        mutations in vec(mutation(), 1..6),
     ) {
         let mut text = script.get(scripts()).clone().into_bytes();
-        slips.iter().for_each(|slip| slip.happen(&mut text));
+        mutations.iter().for_each(|mutation| mutation.apply(&mut text));
         play(&text)?;
     }
 }

@@ -3,13 +3,14 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-fn top() -> PathBuf {
+fn workspace_root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
 /// Returns the tests that the table names, as `file.rs::function` or `script.raft`.
-fn places() -> Vec<String> {
-    let table = fs::read_to_string(top().join("tests/CLAIMS.md")).expect("the table can be read");
+fn named_tests() -> Vec<String> {
+    let table = fs::read_to_string(workspace_root().join("tests/CLAIMS.md"))
+        .expect("the table can be read");
     let rows = table.lines().filter(|line| line.starts_with("| "));
     let cells = rows.filter_map(|row| row.trim_end_matches([' ', '|']).rsplit('|').next());
     cells.flat_map(|cell| cell.split('`').skip(1).step_by(2).map(str::to_string)).collect()
@@ -17,24 +18,25 @@ fn places() -> Vec<String> {
 
 fn exists(place: &str) -> bool {
     match place.split_once("::") {
-        None => top().join(place).is_file(),
-        Some((file, name)) => fs::read_to_string(top().join(file))
+        None => workspace_root().join(place).is_file(),
+        Some((file, name)) => fs::read_to_string(workspace_root().join(file))
             .is_ok_and(|code| code.contains(&format!("fn {name}("))),
     }
 }
 
 #[test]
 fn every_claim_is_tested_where_the_table_says() {
-    let places = places();
-    assert!(places.len() > 120, "the table was found: {} places", places.len());
-    let missing: Vec<_> = places.iter().filter(|place| !exists(place)).collect();
+    let named_tests = named_tests();
+    assert!(named_tests.len() > 120, "the table was found: {} places", named_tests.len());
+    let missing: Vec<_> = named_tests.iter().filter(|place| !exists(place)).collect();
     assert!(missing.is_empty(), "not there: {missing:?}");
 }
 
 /// Every claim names its test, or has a dash if it is deliberately not covered.
 #[test]
-fn no_claim_of_the_table_is_without_a_place() {
-    let table = fs::read_to_string(top().join("tests/CLAIMS.md")).expect("the table can be read");
+fn every_claim_names_a_test() {
+    let table = fs::read_to_string(workspace_root().join("tests/CLAIMS.md"))
+        .expect("the table can be read");
     for row in table.lines().filter(|line| line.starts_with("| ")).skip(2) {
         let place = row.trim_end_matches([' ', '|']).rsplit('|').next().unwrap_or_default();
         assert!(place.contains('`') || place.contains('—'), "nothing covers {row}");

@@ -48,7 +48,7 @@ fn group() -> impl Strategy<Value = ServerSet> {
         .prop_map(|servers| servers.into_iter().collect())
 }
 
-fn note() -> impl Strategy<Value = EnvelopeId> {
+fn envelope() -> impl Strategy<Value = EnvelopeId> {
     (1..40_u64).prop_map(EnvelopeId)
 }
 
@@ -71,9 +71,9 @@ fn any_command() -> impl Strategy<Value = Command> {
         (option::of(server()), "[a-z]").prop_filter_map("a value", |(server, text)| {
             Value::new(&text).ok().map(|value| Command::Request(server, value))
         }),
-        note().prop_map(Command::Deliver),
-        note().prop_map(Command::Drop),
-        note().prop_map(Command::Duplicate),
+        envelope().prop_map(Command::Deliver),
+        envelope().prop_map(Command::Drop),
+        envelope().prop_map(Command::Duplicate),
         (server(), server(), 1..4_u64, any::<bool>()).prop_map(move |(from, to, term, granted)| {
             Command::Forge(from, to, forged(term, granted))
         }),
@@ -102,8 +102,8 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, cases: 300, ..Default::default() })]
 
     #[test]
-    fn the_copy_makes_the_same_run(settings in settings(), commands in vec(any_command(), 1..60)) {
-        let mut cluster = Cluster::new(settings).expect("the settings are sound");
+    fn a_copied_script_replays_the_run(settings in settings(), commands in vec(any_command(), 1..60)) {
+        let mut cluster = Cluster::new(settings).expect("the settings are valid");
         let mut happened: Vec<Event> = Vec::new();
         let mut script = copy::preamble(&settings);
         // Start the clock first, or a `set` line would redraw the timers of the copy.

@@ -1,190 +1,153 @@
-//! Lines that don't parse, and what is said of them.
+//! Syntax errors: their messages and the text that they highlight.
 
-use script::parse_line;
+use expect_test::expect_file;
+use script::{Instruction, Runner, parse};
 
-const LINES: &[(&str, &str)] = &[
-    ("flwo", "there is no command `flwo`; did you mean `flow`?"),
-    ("Hold", "there is no command `Hold`; did you mean `hold`?"),
-    ("untill leader", "there is no command `untill`; did you mean `until`?"),
-    ("expct leader", "there is no command `expct`; did you mean `expect`?"),
-    ("split-votes", "there is no command `split-votes`; did you mean `split-vote`?"),
-    ("splitvote", "there is no command `splitvote`; did you mean `split-vote`?"),
-    ("crash S1 and S2", "`and` is too much here"),
-    ("expect S1 log \"a\" S2 log \"b\"", "`S2` is too much here"),
-    ("expect S1 log and S2 up", "expected a log, such as \"ab\", a@1 b@2 or empty, found `and`"),
-    (
-        "expect leader and gravity",
-        "there is no condition `gravity`; known are leader, leaders, agreed, committed, leaderless, notes, note, time, safe, violated, members, read, broken",
-    ),
-    ("cluster", "expected a whole number, but the line ends"),
-    ("cluster five", "expected a whole number, found `five`"),
-    ("cluster -5", "expected a whole number, found `-5`"),
-    ("seed 99999999999999999999", "`99999999999999999999` is too large a number"),
-    ("flow now", "`now` is too much here"),
-    ("run", "expected a time with its unit, such as 150ms, 2s or 800us, but the line ends"),
-    ("run 500", "expected a time with its unit, such as 150ms, 2s or 800us, found `500`"),
-    ("run 500 ms", "expected a time with its unit, such as 150ms, 2s or 800us, found `500`"),
-    ("run 0.0001ms", "expected a time with its unit, such as 150ms, 2s or 800us, found `0.0001ms`"),
-    ("run -1ms", "expected a time with its unit, such as 150ms, 2s or 800us, found `-1ms`"),
-    ("step 1.5", "expected a whole number, found `1.5`"),
-    (
-        "set",
-        "expected a setting (election-timeout, heartbeat, retry, latency, loss, duplication, max-entries, no-op, pre-vote, leader-stickiness, check-quorum, snapshot-at, snapshot-chunk, client-retry, disk, disk-lies, lease, clock, pipeline, backup, membership), but the line ends",
-    ),
-    ("set hartbeat 50ms", "there is no setting `hartbeat`; did you mean `heartbeat`?"),
-    (
-        "set election-timeout 150..300",
-        "expected two times with .. between, such as 150ms..300ms, found `150..300`",
-    ),
-    ("set loss 10", "expected a share such as 10%, found `10`"),
-    ("set loss 300%", "expected a share such as 10%, found `300%`"),
-    ("set no-op yes", "there is no switch `yes`; known are on, off"),
-    ("set pre-vote maybe", "there is no switch `maybe`; known are on, off"),
-    ("set check-quorum", "expected a switch (on, off), but the line ends"),
-    ("set snapshot-at on", "expected a whole number, found `on`"),
-    ("set snapshot-chunk off", "expected a whole number, found `off`"),
-    (
-        "set client-retry 300",
-        "expected a time with its unit, such as 150ms, 2s or 800us, found `300`",
-    ),
-    ("read \"x\"", "`\\\"x\\\"` is too much here"),
-    ("read x", "expected a server such as S2, found `x`"),
-    ("add", "expected a server such as S2, but the line ends"),
-    ("add S10", "the servers are S1 to S9: there is no `S10`"),
-    ("remove 2", "expected a server such as S2, found `2`"),
-    ("members S1 / S2", "`/` is too much here"),
-    ("snapshot", "expected a server such as S2, but the line ends"),
-    ("transfer S1", "expected a server such as S2, but the line ends"),
-    ("transfer S1->S2", "expected a server such as S2, found `->S2`"),
-    (
-        "break vote",
-        "there is no rule `vote`; known are step-down-on-newer-term, vote-once, persist-vote, majority, random-timeouts, log-matching-check, truncate-only-on-conflict, up-to-date-check, current-term-commit, joint-consensus, session-dedup, read-confirmation, no-op, persist-log, commit-before-change",
-    ),
-    ("mend vote-onec", "there is no rule `vote-onec`; did you mean `vote-once`?"),
-    (
-        "forge S1->S2 InstallSnapshot term 1 members S1;S2",
-        "expected members, such as S1,S2 or S1,S2/S2,S3, found `S1;S2`",
-    ),
-    (
-        "forge S1->S2 InstallSnapshot term 1 values",
-        "expected a text in double quotes, such as \"x\", but the line ends",
-    ),
-    ("forge S1->S2 PreVoteReply term 1", "a forged answer is granted or refused"),
-    (
-        "forge S1->S2 TimeoutNow term 1 round 1",
-        "there is no field of TimeoutNow `round`; known are term",
-    ),
-    ("expect members", "expected a server such as S2, but the line ends"),
-    ("expect S1 members S1 / S2 / S3", "`/` is too much here"),
-    ("expect read a", "expected a text in double quotes, such as \"x\", found `a`"),
-    (
-        "expect broken",
-        "expected a rule (step-down-on-newer-term, vote-once, persist-vote, majority, random-timeouts, log-matching-check, truncate-only-on-conflict, up-to-date-check, current-term-commit, joint-consensus, session-dedup, read-confirmation, no-op, persist-log, commit-before-change), but the line ends",
-    ),
-    ("expect S1 snapshot", "expected a whole number, but the line ends"),
-    ("boot S2", "a sheet needs a term, such as `term 7`"),
-    ("boot S2 term 1 term 2", "`term` is said twice"),
-    ("boot S2 term 1 log", "expected an entry, value@term, such as a@1, but the line ends"),
-    ("boot S2 term 1 log a", "expected an entry, value@term, such as a@1, found `a`"),
-    ("boot S2 term 1 log @1", "a value needs at least one character"),
-    ("boot S2 term 1 log a@b", "expected an entry, value@term, such as a@1, found `a@b`"),
-    ("boot S2 term 1 log aaaaaaaaaaaaaaaaa@1", "a value has at most 16 bytes"),
-    ("timeout", "expected a server such as S2, but the line ends"),
-    ("timeout 2", "expected a server such as S2, found `2`"),
-    ("timeout S0", "the servers are S1 to S9: there is no `S0`"),
-    ("timeout S10", "the servers are S1 to S9: there is no `S10`"),
-    ("timeout S2, S3", "expected a server such as S2, found `S2,`"),
-    ("heartbeat S1 S2", "`S2` is too much here"),
-    ("request", "expected a text in double quotes, such as \"x\", but the line ends"),
-    ("request x", "expected a server such as S2, found `x`"),
-    ("request S1 x", "expected a text in double quotes, such as \"x\", found `x`"),
-    ("request \"x", "the text has no closing quote"),
-    ("request \"\"", "a value needs at least one character"),
-    (
-        "request \"a b\"",
-        "a value can't contain ' ' (visible characters other than \", @ and # only)",
-    ),
-    (
-        "request \"no-op\"",
-        "no-op stands for a leader's own empty entry, members:… for a change of members",
-    ),
-    (
-        "deliver",
-        "expected a note or notes, such as #12, S1->S2, newest S1->S2 or all, but the line ends",
-    ),
-    (
-        "deliver 12",
-        "expected a note or notes, such as #12, S1->S2, newest S1->S2 or all, found `12`",
-    ),
-    ("deliver #12 #13", "`#13` is too much here"),
-    ("deliver S1", "expected an arrow, as in S1->S2, but the line ends"),
-    ("deliver S1->", "expected a server such as S2, but the line ends"),
-    (
-        "deliver S1->S2 AppendEntry",
-        "there is no kind of note `AppendEntry`; did you mean `AppendEntries`?",
-    ),
-    (
-        "deliver S1->S2 vote",
-        "there is no kind of note `vote`; known are RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, PreVote, PreVoteReply, InstallSnapshot, InstallSnapshotReply, TimeoutNow, ReadIndex, ReadIndexReply",
-    ),
-    ("forge S1->* RequestVote term 1", "expected a server such as S2, found `*`"),
-    (
-        "forge S1->S2",
-        "expected a kind of note (RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, PreVote, PreVoteReply, InstallSnapshot, InstallSnapshotReply, TimeoutNow, ReadIndex, ReadIndexReply), but the line ends",
-    ),
-    ("forge S1->S2 RequestVote last 1@1", "a forged note needs a term, such as `term 2`"),
-    ("forge S1->S2 RequestVote term >= 1", "a forged note needs numbers, not comparisons"),
-    (
-        "forge S1->S2 RequestVote term 1 prev 1@1",
-        "there is no field of RequestVote `prev`; known are term, last, forced",
-    ),
-    (
-        "forge S1->S2 RequestVote term 1 last 4",
-        "expected a place in a log, index@term, such as 4@2, found `4`",
-    ),
-    ("forge S1->S2 RequestVoteReply term 1", "a forged answer is granted or refused"),
-    ("forge S1->S2 RequestVoteReply term 1 granted refused", "`the answer` is said twice"),
-    ("split", "expected a server such as S2, but the line ends"),
-    ("split S1 |", "expected a server such as S2, but the line ends"),
-    ("split S1 / S2", "`/` is too much here"),
-    ("cut S1 S2", "expected an arrow, as in S1->S2, found `S2`"),
-    ("split-vote start", "`start` is too much here"),
-    (
-        "expect",
-        "expected a condition (leader, leaders, agreed, committed, leaderless, notes, note, time, safe, violated, members, read, broken), but the line ends",
-    ),
-    ("expect leeder", "there is no condition `leeder`; did you mean `leader`?"),
-    ("expect not not leader", "there is no condition `not`; did you mean `note`?"),
-    (
-        "expect S2",
-        "expected a condition of a server (follower, pre-candidate, candidate, leader, up, crashed, paused, term, voted, log, terms, commit, applied, match, next, timer, snapshot, members, written), but the line ends",
-    ),
-    ("expect S2 folower", "there is no condition of a server `folower`; did you mean `follower`?"),
-    ("expect S2 term > 3", "expected a whole number, found `>`"),
-    ("expect S2 term == 3", "expected a whole number, found `=`"),
-    ("expect S2 voted", "expected a server such as S2, but the line ends"),
-    ("expect S2 log", "expected a log, such as \"ab\", a@1 b@2 or empty, but the line ends"),
-    ("expect S2 log ab", "expected a log, such as \"ab\", a@1 b@2 or empty, found `ab`"),
-    ("expect S2 applied x", "expected a text in double quotes, such as \"x\", found `x`"),
-    ("expect notes", "expected a whole number, but the line ends"),
-    ("expect note", "expected a server such as S2, but the line ends"),
-    ("expect note S1->S2 RequestVote term", "expected a whole number, but the line ends"),
-    ("expect time 200", "expected a time with its unit, such as 150ms, 2s or 800us, found `200`"),
-    (
-        "expect violated",
-        "expected a property (election-safety, leader-append-only, log-matching, leader-completeness, state-machine-safety, exactly-once, linearizability), but the line ends",
-    ),
-    (
-        "expect violated election",
-        "there is no property `election`; known are election-safety, leader-append-only, log-matching, leader-completeness, state-machine-safety, exactly-once, linearizability",
-    ),
+const LINES: &[&str] = &[
+    "flwo",
+    "Hold",
+    "untill leader",
+    "expct leader",
+    "split-votes",
+    "splitvote",
+    "crash S1 and S2",
+    "expect S1 log \"a\" S2 log \"b\"",
+    "expect S1 log and S2 up",
+    "expect leader and gravity",
+    "cluster",
+    "cluster five",
+    "cluster -5",
+    "seed 99999999999999999999",
+    "flow now",
+    "run",
+    "run 500",
+    "run 500 ms",
+    "run 0.0001ms",
+    "run -1ms",
+    "step 1.5",
+    "set",
+    "set hartbeat 50ms",
+    "set election-timeout 150..300",
+    "set loss 10",
+    "set loss 300%",
+    "set no-op yes",
+    "set pre-vote maybe",
+    "set check-quorum",
+    "set snapshot-at on",
+    "set snapshot-chunk off",
+    "set client-retry 300",
+    "read \"x\"",
+    "read x",
+    "add",
+    "add S10",
+    "remove 2",
+    "members S1 / S2",
+    "snapshot",
+    "transfer S1",
+    "transfer S1->S2",
+    "break vote",
+    "mend vote-onec",
+    "forge S1->S2 InstallSnapshot term 1 members S1;S2",
+    "forge S1->S2 InstallSnapshot term 1 values",
+    "forge S1->S2 PreVoteReply term 1",
+    "forge S1->S2 TimeoutNow term 1 round 1",
+    "expect members",
+    "expect S1 members S1 / S2 / S3",
+    "expect read a",
+    "expect broken",
+    "expect S1 snapshot",
+    "boot S2",
+    "boot S2 term 1 term 2",
+    "boot S2 term 1 log",
+    "boot S2 term 1 log a",
+    "boot S2 term 1 log @1",
+    "boot S2 term 1 log a@b",
+    "boot S2 term 1 log aaaaaaaaaaaaaaaaa@1",
+    "timeout",
+    "timeout 2",
+    "timeout S0",
+    "timeout S10",
+    "timeout S2, S3",
+    "heartbeat S1 S2",
+    "request",
+    "request x",
+    "request S1 x",
+    "request \"x",
+    "request \"\"",
+    "request \"a b\"",
+    "request \"no-op\"",
+    "deliver",
+    "deliver 12",
+    "deliver #12 #13",
+    "deliver S1",
+    "deliver S1->",
+    "deliver S1->S2 AppendEntry",
+    "deliver S1->S2 vote",
+    "forge S1->* RequestVote term 1",
+    "forge S1->S2",
+    "forge S1->S2 RequestVote last 1@1",
+    "forge S1->S2 RequestVote term >= 1",
+    "forge S1->S2 RequestVote term 1 prev 1@1",
+    "forge S1->S2 RequestVote term 1 last 4",
+    "forge S1->S2 RequestVoteReply term 1",
+    "forge S1->S2 RequestVoteReply term 1 granted refused",
+    "split",
+    "split S1 |",
+    "split S1 / S2",
+    "cut S1 S2",
+    "split-vote start",
+    "expect",
+    "expect leeder",
+    "expect not not leader",
+    "expect S2",
+    "expect S2 folower",
+    "expect S2 term > 3",
+    "expect S2 term == 3",
+    "expect S2 voted",
+    "expect S2 log",
+    "expect S2 log ab",
+    "expect S2 applied x",
+    "expect notes",
+    "expect note",
+    "expect note S1->S2 RequestVote term",
+    "expect time 200",
+    "expect violated",
+    "expect violated election",
+    "trouble 101%",
+    "trouble -1%",
+    "set duplication 101%",
+    "set clock S1 +101%",
+    "set clock S1 -200%",
+    "run 99999999999999999999s",
+    "set latency 1ms..99999999999999999999ms",
+    "  crash S1 X # comment",
+    "request \"é\" é",
 ];
 
 #[test]
-fn what_is_wrong_is_said_in_a_sentence() {
-    let said: Vec<_> = LINES.iter().map(|(line, _)| (*line, parse_line(line))).collect();
-    for ((line, said), (_, sentence)) in said.iter().zip(LINES) {
-        let said = said.as_ref().map(|_| ()).map_err(ToString::to_string);
-        assert_eq!(said, Err((*sentence).to_string()), "{line}");
-    }
+fn syntax_errors_have_a_message_and_a_span() {
+    let report = |line: &&str| {
+        let error = parse(line).expect_err(line);
+        let span = error.span(line);
+        let indent = " ".repeat(line[..span.start].chars().count());
+        let carets = "^".repeat(line[span].chars().count().max(1));
+        format!("{line}\n{indent}{carets} {}\n", error.sentence)
+    };
+    expect_file!["../snapshots/syntax_errors.txt"]
+        .assert_eq(&LINES.iter().map(report).collect::<String>());
+}
+
+#[test]
+fn a_runtime_error_highlights_the_whole_instruction() {
+    let line = "  expect leader # not yet";
+    let statement = &parse(line).expect("the line parses").lines[0];
+    let error = Runner::new().run_line(statement, &mut Vec::new()).expect_err("there is no leader");
+    assert_eq!(&line[error.span(line)], "expect leader");
+}
+
+#[test]
+fn the_fault_rate_is_at_most_100_percent() {
+    let run = |percent| Runner::new().run(&Instruction::Trouble(Some(percent)), &mut Vec::new());
+    assert!(parse("trouble 100%").is_ok() && run(100).is_ok());
+    assert!(parse("trouble 101%").is_err() && run(101).is_err());
 }

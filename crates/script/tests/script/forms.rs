@@ -1,6 +1,8 @@
 //! Every form of the language parses and prints as written.
 
-use script::{Script, parse, parse_line};
+use expect_test::expect;
+use script::{Script, Sentence, SentencePart, parse, parse_line};
+use text::Arg;
 
 /// Lines that print exactly as written.
 const CANONICAL: &[&str] = &[
@@ -207,13 +209,13 @@ const VARIANTS: &[(&str, &str)] = &[
     ("forge S1->S2 TimeoutNow term 2 #x", "forge S1->S2 TimeoutNow term 2"),
     ("expect read empty", "expect read \"\""),
     ("expect S2 applied empty", "expect S2 applied \"\""),
-    ("expect S2 log \"a#b\" # a value can't, but a text can", "expect S2 log \"a#b\""),
+    ("expect S2 log \"a#b\" # a string may contain #", "expect S2 log \"a#b\""),
 ];
 
 fn printed(line: &str) -> String {
     match parse_line(line) {
         Ok(Some(command)) => command.to_string(),
-        Ok(None) => panic!("`{line}` is no command"),
+        Ok(None) => panic!("`{line}` is not a command"),
         Err(sentence) => panic!("`{line}`: {sentence}"),
     }
 }
@@ -225,12 +227,50 @@ fn every_form_prints_as_it_is_written() {
     }
 }
 
+const REFERENCE: &str = include_str!("../../../../docs/scripts.md");
+
+/// Returns the lines of the syntax listings in the language reference.
+fn reference_lines() -> Vec<&'static str> {
+    let blocks = REFERENCE.split("```raft-syntax\n").skip(1);
+    blocks.filter_map(|block| block.split("```").next()).flat_map(str::lines).collect()
+}
+
+/// The parser lists the valid keywords when it meets an unknown one, so the list is always current.
+#[test]
+fn the_reference_mentions_every_keyword() {
+    let words: Vec<&str> =
+        REFERENCE.split(|c: char| c.is_whitespace() || "`,:()".contains(c)).collect();
+    for start in [
+        "",
+        "set",
+        "expect",
+        "expect S1",
+        "break",
+        "expect violated",
+        "limit",
+        "deviate S1",
+        "forge S1->S2",
+    ] {
+        let error = parse_line(&format!("{start} {}", "x".repeat(50))).expect_err(start);
+        let keywords = valid_keywords(&error).expect("the error lists the keywords");
+        for keyword in keywords.split(", ") {
+            assert!(words.contains(&keyword), "docs/scripts.md lacks `{start} {keyword}`");
+        }
+    }
+}
+
+fn valid_keywords(error: &Sentence) -> Option<&str> {
+    let Sentence::Text(_, parts) = error else { return None };
+    parts.iter().find_map(|(name, part)| match part {
+        SentencePart::Plain(Arg::Words(keywords)) if *name == "known" => Some(keywords.as_str()),
+        SentencePart::Sentence(nested) => valid_keywords(nested),
+        SentencePart::Plain(_) => None,
+    })
+}
+
 #[test]
 fn every_form_of_the_reference_prints_as_it_is_written() {
-    let documentation = include_str!("../../src/lib.rs");
-    let texts = documentation.split("//! ```").skip(1).step_by(2);
-    let lines: Vec<&str> =
-        texts.flat_map(str::lines).filter_map(|line| line.strip_prefix("//! ")).collect();
+    let lines = reference_lines();
     assert!(lines.len() > 70, "the reference has {} lines", lines.len());
     for line in lines {
         let printed = printed(line);
@@ -240,21 +280,21 @@ fn every_form_of_the_reference_prints_as_it_is_written() {
 }
 
 #[test]
-fn a_condition_means_the_same_behind_until() {
+fn until_accepts_the_same_conditions_as_expect() {
     for line in CANONICAL.iter().filter_map(|line| line.strip_prefix("expect ")) {
         assert_eq!(printed(&format!("until {line}")), format!("until {line}"));
     }
 }
 
 #[test]
-fn a_thing_can_be_written_in_more_than_one_way() {
+fn alternative_spellings_print_in_canonical_form() {
     for (line, canonical) in VARIANTS {
         assert_eq!(printed(line), *canonical);
     }
 }
 
 #[test]
-fn empty_lines_and_comments_are_no_commands_but_count() {
+fn blank_lines_and_comments_count_toward_line_numbers() {
     let Script { lines } =
         parse("\u{feff}# one\r\n\r\n \t \r\nhold # four\n\nflow").expect("parses");
     let lines: Vec<_> = lines.iter().map(|line| (line.number, line.command.to_string())).collect();
@@ -262,7 +302,7 @@ fn empty_lines_and_comments_are_no_commands_but_count() {
 }
 
 #[test]
-fn the_first_line_that_does_not_parse_is_told() {
+fn the_first_syntax_error_is_reported() {
     let error = parse("hold\n\nfolw\nhodl").expect_err("the third line is wrong");
-    assert_eq!(error.to_string(), "3: there is no command `folw`; did you mean `flow`?");
+    expect!["3: unknown command `folw`; did you mean `flow`?"].assert_eq(&error.to_string());
 }

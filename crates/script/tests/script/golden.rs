@@ -1,10 +1,10 @@
-//! Scripts with the transcripts that they must give.
+//! Golden tests: scripts that contain their expected transcripts.
 //!
-//! A case is one file, `tests/scripts/TOPIC/NAME.raft`: its name and its first line state the one
-//! behavior that it is about, and behind each command stands what must come of it, as comments:
+//! Each case is a file `tests/scripts/TOPIC/NAME.raft`. Its name and first line state the one behavior
+//! that it tests. The expected output follows each command as comments:
 //!
 //! ```text
-//! # §5.2: a reply from an election that is over means nothing.
+//! # §5.2: a reply from an earlier election is ignored.
 //! cluster 3
 //! hold
 //! timeout S1  # muted
@@ -13,24 +13,19 @@
 //! #| S2 goes from term 0 to term 1 [NewerTerm §5.1]
 //! ```
 //!
-//! - `#|` is an event, as [`transcript::line`] tells it. The time stands only where the clock has
-//!   moved since the line before.
-//! - `#!` is the error with which the case ends.
-//! - What comes of a command with `# muted` behind it is left out: it only sets the stage.
-//! - That a server starts its election timer, and at which random length, is left out, unless the
-//!   case has the line `# With election timers.`
+//! - `#|` is an event as [`transcript::line`] prints it. The time appears only when it has changed.
+//! - `#!` is the error that ends the case.
+//! - A command marked `# muted` is only setup, and its output is omitted.
+//! - Election timer resets are omitted unless the case has the line `# With election timers.`
 //!
-//! Omitted events happen all the same, and the tests below ensure that every rule, every reason and
-//! every way to start a timer is shown in some case. So `cargo xtask play FILE` runs a case and
-//! prints the whole of its transcript.
+//! Omitted events still happen, and the tests below check that every rule, every reason and every
+//! kind of timer reset appears in some case. `cargo xtask play FILE` prints a case's full transcript.
 //!
-//! To write all of it anew (or to add a case: write the commands, then do this):
+//! To add a case, write its commands. Then fill in or update the output, and review the diff:
 //!
 //! ```text
-//! UPDATE_GOLDENS=1 cargo test -p script --test script golden
+//! UPDATE_EXPECT=1 cargo test -p script --test script golden
 //! ```
-//!
-//! Look at what `git diff` says before you keep it.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -135,10 +130,10 @@ impl Case {
         self.failed = error.is_some();
         events.retain(|event| self.shows(event));
         if is_muted(line) {
-            assert!(!events.is_empty(), "{number}: {line}: there is nothing to mute");
+            assert!(!events.is_empty(), "{number}: {line}: there is no output to mute");
             events.clear();
         }
-        let mut written: Vec<String> = events.iter().map(|event| self.tell(event)).collect();
+        let mut written: Vec<String> = events.iter().map(|event| self.format(event)).collect();
         written.extend(error.map(|error| format!("{ERROR} {error}")));
         self.shown.append(&mut events);
         written
@@ -148,7 +143,7 @@ impl Case {
         self.with_timers || !starts_election_timer(event)
     }
 
-    fn tell(&mut self, event: &Event) -> String {
+    fn format(&mut self, event: &Event) -> String {
         let line = transcript::line(event);
         let (time, what) = line.trim_start().split_once("  ").expect("the time comes first");
         if time == self.clock {
@@ -168,7 +163,7 @@ fn starts_election_timer(event: &Event) -> bool {
 }
 
 #[test]
-fn every_case_comes_to_what_it_should() {
+fn every_case_matches_its_golden_output() {
     let mut wrong = Vec::new();
     for topic in topics() {
         for path in scripts_of(&topic) {
@@ -219,7 +214,7 @@ fn every_rule_is_shown_in_some_case() {
             // Booting and restarting follow the Start rule.
             EventKind::Operator(OperatorEvent::Booted(_))
             | EventKind::Operator(OperatorEvent::Restarted(_)) => Some(Rule::Start),
-            EventKind::Network(NetworkEvent::Sent(note)) => match note.origin {
+            EventKind::Network(NetworkEvent::Sent(envelope)) => match envelope.origin {
                 cluster::Origin::Sent(rule) => Some(rule),
                 _ => None,
             },

@@ -2,12 +2,14 @@
 
 use std::fmt::Write;
 
+use expect_test::expect;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use script::{
     Error, MAX_EVENTS_PER_SCRIPT, MAX_LINE_BYTES, MAX_LINES, MAX_SCRIPT_BYTES, Runner, Script,
-    lines, parse,
+    Sentence, lines, parse,
 };
+use text::{Key, key};
 
 /// Runs a script up to its first error.
 fn play(script: &str) -> Result<Runner, Error> {
@@ -21,63 +23,61 @@ fn play(script: &str) -> Result<Runner, Error> {
     Ok(runner)
 }
 
-fn error_of(script: &str) -> String {
-    play(script).map(|_| ()).expect_err("a limit is met").to_string()
+fn error_of(script: &str) -> Error {
+    play(script).map(|_| ()).expect_err("a limit is exceeded")
 }
 
-fn too_many_events(line: usize) -> String {
-    let limit = MAX_EVENTS_PER_SCRIPT;
-    format!("{line}: the script goes on for too long: it has at most {limit} events")
+fn exceeded(line: usize, key: Key, limit: usize) -> Error {
+    Error { line, sentence: Sentence::with(key, [("most", limit.into())]) }
 }
 
-/// Returns the error message, if there is an error.
-fn said<T>(script: Result<T, Error>) -> Option<String> {
-    script.err().map(|error| error.to_string())
+fn too_many_events(line: usize) -> Error {
+    exceeded(line, key!("error-too-much-work"), MAX_EVENTS_PER_SCRIPT)
 }
 
 #[test]
-fn a_script_has_so_many_bytes() {
+fn script_size_is_limited() {
     let fits = "hold\n".repeat(MAX_LINES);
     assert_eq!(parse(&fits).map(|script| script.lines.len()), Ok(MAX_LINES));
     for bytes in [MAX_SCRIPT_BYTES + 1, 10_000_000] {
         let text = "#".repeat(bytes);
         assert_eq!(parse(&text).map_err(|error| error.line), Err(1));
-        let errors: Vec<_> = lines(&text).filter_map(said).collect();
-        assert_eq!(errors, [format!("1: a script has at most {MAX_SCRIPT_BYTES} bytes")]);
+        let errors: Vec<_> = lines(&text).filter_map(Result::err).collect();
+        assert_eq!(errors, [exceeded(1, key!("error-script-too-long"), MAX_SCRIPT_BYTES)]);
     }
 }
 
 #[test]
-fn a_script_has_so_many_lines() {
+fn line_count_is_limited() {
     let text = "\n".repeat(MAX_LINES) + "hold";
-    let sentence = format!("{}: a script has at most {MAX_LINES} lines", MAX_LINES + 1);
-    assert_eq!(said(parse(&text)), Some(sentence));
+    let error = exceeded(MAX_LINES + 1, key!("error-too-many-lines"), MAX_LINES);
+    assert_eq!(parse(&text), Err(error));
 }
 
 #[test]
-fn a_line_has_so_many_bytes() {
+fn line_length_is_limited() {
     assert!(parse(&format!("hold{}", " ".repeat(MAX_LINE_BYTES - 4))).is_ok());
-    let sentence = format!("2: a line has at most {MAX_LINE_BYTES} bytes");
+    let error = exceeded(2, key!("error-line-too-long"), MAX_LINE_BYTES);
     let text = format!("hold\nhold{}", " ".repeat(MAX_LINE_BYTES - 3));
-    assert_eq!(said(parse(&text)), Some(sentence));
+    assert_eq!(parse(&text), Err(error));
 }
 
 #[test]
-fn what_cannot_be_seen_is_made_visible_and_what_is_long_is_cut() {
-    let sentence = |line: &str| parse(line).expect_err("it is no command").sentence.to_string();
-    assert!(sentence("ho\0ld").starts_with("there is no command `ho\\0ld`"));
-    assert!(sentence("\u{1b}[31m").starts_with("there is no command `\\u{1b}[31m`"));
-    let long = sentence(&"é".repeat(2_000));
-    assert!(long.starts_with(&format!("there is no command `{}…`", "é".repeat(40))), "{long}");
+fn quoted_input_is_escaped_and_truncated() {
+    let error = |line: &str| parse(line).expect_err("it is not a command").sentence.to_string();
+    assert!(error("ho\0ld").contains("`ho\\0ld`"));
+    assert!(error("\u{1b}[31m").contains("`\\u{1b}[31m`"));
+    let long = error(&"é".repeat(2_000));
+    assert!(long.contains(&format!("`{}…`", "é".repeat(40))), "{long}");
 }
 
 #[test]
-fn a_busy_run_ends_at_the_limit_of_events() {
+fn a_busy_run_hits_the_work_limit() {
     assert_eq!(error_of("set heartbeat 1ms\nrun 3600s\nrun 3600s"), too_many_events(2));
 }
 
 #[test]
-fn full_notes_end_at_the_limit_of_events() {
+fn large_messages_hit_the_work_limit() {
     let log: String = (0..900).map(|_| " a@1").collect();
     let script = format!(
         "cluster 9\nset heartbeat 1ms\nset max-entries 10000\nboot S1 term 1 log{log}\n\
@@ -87,24 +87,24 @@ fn full_notes_end_at_the_limit_of_events() {
 }
 
 #[test]
-fn a_full_table_ends_at_the_limit_of_notes() {
+fn in_flight_messages_are_limited() {
     let mut script = "cluster 3\nhold\ntimeout S1\n".to_string();
     (0..20).for_each(|_| script += "duplicate all\n");
-    assert_eq!(error_of(&script), "12: the table holds at most 1000 notes");
+    expect!["12: the table holds at most 1000 notes"].assert_eq(&error_of(&script).to_string());
 }
 
 #[test]
-fn waiting_on_a_full_table_ends_at_the_limit_of_events() {
+fn running_with_a_full_network_hits_the_work_limit() {
     let mut script = "cluster 3\nhold\ntimeout S1\npause S2\n".to_string();
     (0..8).for_each(|_| script += "duplicate S1->*\n");
     script += "flow\nset heartbeat 1ms\nset election-timeout 1ms..1ms\n";
     (0..100).for_each(|_| script += "run 3600s\n");
     let error = error_of(&script);
-    assert!(error.ends_with(&too_many_events(0)[1..]), "{error}");
+    assert_eq!(error, too_many_events(error.line));
 }
 
 #[test]
-fn waiting_for_what_takes_long_to_look_at_ends_at_the_limit_of_events() {
+fn waiting_for_an_expensive_condition_terminates() {
     let log: String = (0..900).map(|_| " a@1").collect();
     let mut script = "cluster 9\nset heartbeat 1ms\nset latency 0ms\n".to_string();
     for server in 1..=9 {
@@ -113,11 +113,13 @@ fn waiting_for_what_takes_long_to_look_at_ends_at_the_limit_of_events() {
     script += "until agreed\n";
     (0..1_000).for_each(|_| script += "until not agreed\n");
     let error = error_of(&script);
-    assert!(error.contains("did not hold") || error.ends_with(&too_many_events(0)[1..]), "{error}");
+    let timed_out =
+        matches!(error.sentence, Sentence::Text(key, _) if key == key!("error-not-within"));
+    assert!(timed_out || error == too_many_events(error.line), "{error}");
 }
 
 #[test]
-fn looking_at_what_takes_long_ends_at_the_limit_of_events() {
+fn many_expensive_expectations_fit_the_work_limit() {
     let log: String = (0..900).map(|_| " a@1").collect();
     let mut script = "cluster 9\n".to_string();
     for server in 1..=9 {
@@ -128,7 +130,7 @@ fn looking_at_what_takes_long_ends_at_the_limit_of_events() {
 }
 
 #[test]
-fn terms_that_are_far_apart_are_no_trouble() {
+fn leaderless_handles_distant_terms() {
     let script = "cluster 3\nhold\nboot S1 term 999998\nboot S2 term 1\ntimeout S1\n\
                   deliver S1->S2\nexpect leaderless >= 1\nexpect leaderless <= 5\n\
                   expect not leaderless 999999\nexpect not leaderless 0";
@@ -244,8 +246,8 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, cases: 20, ..Default::default() })]
 
     #[test]
-    fn no_line_panics_wherever_it_comes(script in vec(proptest::sample::select(LINES.to_vec()), 1..40)) {
-        let Script { lines } = parse(&script.join("\n")).expect("the lines are in order");
+    fn no_sequence_of_lines_panics(script in vec(proptest::sample::select(LINES.to_vec()), 1..40)) {
+        let Script { lines } = parse(&script.join("\n")).expect("the lines parse");
         let mut runner = Runner::new();
         let mut events = Vec::new();
         for line in &lines {

@@ -126,7 +126,7 @@ fn message() -> impl Strategy<Value = Message> {
     ]
 }
 
-fn sheet() -> impl Strategy<Value = Persistent> {
+fn persistent() -> impl Strategy<Value = Persistent> {
     (any::<u64>(), option::of(server()), vec(entry(), 0..4)).prop_map(
         |(current_term, voted_for, entries)| Persistent {
             snapshot: None,
@@ -170,8 +170,8 @@ fn setting() -> impl Strategy<Value = Setting> {
         any::<u64>().prop_map(Setting::Heartbeat),
         any::<u64>().prop_map(Setting::Retry),
         times().prop_map(|(min, max)| Setting::Latency(min, max)),
-        any::<u8>().prop_map(Setting::Loss),
-        any::<u8>().prop_map(Setting::Duplication),
+        (0..=100_u8).prop_map(Setting::Loss),
+        (0..=100_u8).prop_map(Setting::Duplication),
         any::<usize>().prop_map(Setting::MaxEntries),
         any::<bool>().prop_map(Setting::NoOp),
         any::<bool>().prop_map(Setting::PreVote),
@@ -184,12 +184,13 @@ fn setting() -> impl Strategy<Value = Setting> {
         option::of(any::<u64>()).prop_map(Setting::ClientRetry),
         any::<bool>().prop_map(Setting::Lease),
         any::<bool>().prop_map(Setting::SingleServerChanges),
-        vec((server(), any::<i8>()), 0..3).prop_map(|it| Setting::Clock(it.into_iter().collect())),
+        vec((server(), cluster::CLOCK_PERCENT), 0..3)
+            .prop_map(|it| Setting::Clock(it.into_iter().collect())),
     ]
 }
 
 /// Generates a condition on a subset of a message's fields.
-fn note() -> impl Strategy<Value = Fact> {
+fn message_condition() -> impl Strategy<Value = Fact> {
     (filter(), message(), number(), any::<[bool; 6]>()).prop_map(
         |(filter, message, number, keep)| {
             let fields = Field::all_of(&message).into_iter().zip(keep);
@@ -226,7 +227,7 @@ fn fact() -> impl Strategy<Value = Fact> {
         (server(), server(), number()).prop_map(|(a, b, number)| Fact::Next(a, b, number)),
         number().prop_map(Fact::Leaderless),
         (filter(), number()).prop_map(|(filter, number)| Fact::Notes(filter, number)),
-        note(),
+        message_condition(),
         filter().prop_map(|filter| Fact::Note(NoteFilter { kind: None, ..filter }, vec![])),
         number().prop_map(Fact::Time),
         (server(), number()).prop_map(|(server, number)| Fact::Timer(server, number)),
@@ -245,14 +246,14 @@ fn conditions() -> impl Strategy<Value = Conditions> {
     vec(condition, 1..4).prop_map(Conditions)
 }
 
-/// Generates the commands that `to_each` and `notes` do not cover.
-fn act() -> impl Strategy<Value = Command> {
+/// Generates the commands that `to_each` and `message_operation` do not cover.
+fn cluster_command() -> impl Strategy<Value = Command> {
     prop_oneof![
         Just(Command::Flow),
         Just(Command::Hold),
         Just(Command::Heal),
         Just(Command::SplitVote),
-        (server(), sheet()).prop_map(|(server, sheet)| Command::Boot(server, sheet)),
+        (server(), persistent()).prop_map(|(server, persistent)| Command::Boot(server, persistent)),
         (server(), any::<u64>()).prop_map(|(server, time)| Command::SetTimer(server, time)),
         server().prop_map(Command::Heartbeat),
         (option::of(server()), value()).prop_map(|(of, value)| Command::Request(of, value)),
@@ -274,7 +275,7 @@ fn act() -> impl Strategy<Value = Command> {
 
 /// Generates an instruction that applies one command to several servers.
 fn to_each() -> impl Strategy<Value = Instruction> {
-    let acts: [fn(ServerId) -> Command; 9] = [
+    let commands: [fn(ServerId) -> Command; 9] = [
         Command::Timeout,
         Command::Crash,
         Command::Restart,
@@ -285,13 +286,15 @@ fn to_each() -> impl Strategy<Value = Instruction> {
         Command::FailWrite,
         Command::FinishWrite,
     ];
-    (select(acts.to_vec()), servers())
-        .prop_map(|(act, servers)| Instruction::apply_to_each(&servers, act))
+    (select(commands.to_vec()), servers()).prop_map(|(cluster_command, servers)| {
+        Instruction::apply_to_each(&servers, cluster_command)
+    })
 }
 
-fn notes() -> impl Strategy<Value = Instruction> {
-    (select(NoteAct::ALL.to_vec()), selector())
-        .prop_map(|(act, notes)| Instruction::Notes(act, notes))
+fn message_operation() -> impl Strategy<Value = Instruction> {
+    (select(NoteAct::ALL.to_vec()), selector()).prop_map(|(cluster_command, message_operation)| {
+        Instruction::Notes(cluster_command, message_operation)
+    })
 }
 
 pub fn command() -> impl Strategy<Value = Instruction> {
@@ -304,17 +307,18 @@ pub fn command() -> impl Strategy<Value = Instruction> {
         any::<u64>().prop_map(Instruction::Run),
         any::<u64>().prop_map(Instruction::Step),
         conditions().prop_map(Instruction::Until),
-        act().prop_map(Instruction::apply),
+        cluster_command().prop_map(Instruction::apply),
         to_each(),
-        notes(),
+        message_operation(),
         group().prop_map(Instruction::Add),
         group().prop_map(Instruction::Remove),
         conditions().prop_map(Instruction::Expect),
-        (server(), sheet()).prop_map(|(server, sheet)| Instruction::BootAnyway(server, sheet)),
+        (server(), persistent())
+            .prop_map(|(server, persistent)| Instruction::BootAnyway(server, persistent)),
         group().prop_map(Instruction::Ask),
         Just(Instruction::Ask(ServerSet::default())),
         to_each().prop_map(|asked| Instruction::You(asked.into())),
-        notes().prop_map(|asked| Instruction::You(asked.into())),
+        message_operation().prop_map(|asked| Instruction::You(asked.into())),
         option::of(server())
             .prop_map(|server| Instruction::You(Instruction::apply(Command::Read(server)).into())),
     ]
@@ -324,14 +328,14 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, cases: 4_000, ..Default::default() })]
 
     #[test]
-    fn what_is_printed_parses_to_the_same(command in command()) {
+    fn printing_and_parsing_round_trip(command in command()) {
         let line = command.to_string();
         prop_assert_eq!(parse_line(&line), Ok(Some(command)), "{}", line);
     }
 
     #[test]
-    fn every_gap_in_the_words_for_a_command_is_filled(
-        line in prop_oneof![act().prop_map(Instruction::apply), to_each()],
+    fn every_placeholder_in_a_label_is_filled(
+        line in prop_oneof![cluster_command().prop_map(Instruction::apply), to_each()],
     ) {
         let Instruction::Apply { commands, .. } = &line else { panic!("{line} is a command") };
         let (button, task) = (button_words(&commands[0]), task_words(commands));

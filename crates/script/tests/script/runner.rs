@@ -1,6 +1,8 @@
 //! Effects of script lines that a transcript does not show well.
 
-use cluster::{Cluster, Event, EventKind, Mode, OperatorEvent, ServerEvent};
+use cluster::{Cluster, Event, EventKind, Mode, OperatorEvent, Property, Refusal, ServerEvent};
+use expect_test::{expect, expect_file};
+use raft::ServerId;
 use script::{Error, Runner, parse};
 
 /// Runs a whole script.
@@ -68,9 +70,9 @@ fn settings_can_change_later() {
 }
 
 #[test]
-fn what_is_set_once_a_run_has_begun_is_an_event_and_draws_no_timers_anew() {
+fn a_setting_after_the_start_is_an_event_and_keeps_the_timers() {
     let script = "run 0ms\nset election-timeout 1s..2s\nbreak random-timeouts\n";
-    let (runner, events) = play(script).expect("the script is right");
+    let (runner, events) = play(script).expect("the script runs");
     let kinds: Vec<&EventKind> = events.iter().map(|event| &event.kind).collect();
     assert!(
         matches!(
@@ -83,16 +85,14 @@ fn what_is_set_once_a_run_has_begun_is_an_event_and_draws_no_timers_anew() {
         "{kinds:?}"
     );
     assert_eq!(runner.cluster().next(), cluster_after("").next());
-    assert_eq!(
-        error_of("run 0ms\nseed 2"),
-        "2: seed comes before the first event, or before the next cluster"
-    );
-    let anew = cluster_after("run 0ms\ncluster 5\nset election-timeout 1s..2s");
-    assert_eq!(anew, cluster_after("set election-timeout 1s..2s"));
+    expect!["2: `seed` must come before the first event; start a new `cluster` to change it"]
+        .assert_eq(&error_of("run 0ms\nseed 2"));
+    let recreated = cluster_after("run 0ms\ncluster 5\nset election-timeout 1s..2s");
+    assert_eq!(recreated, cluster_after("set election-timeout 1s..2s"));
 }
 
 #[test]
-fn settings_said_before_the_first_event_are_no_events() {
+fn settings_before_the_first_event_are_not_events() {
     let (_, events) = play("set heartbeat 20ms\nseed 3\nboot S1 term 2").expect("it runs");
     assert_eq!(events.len(), 1);
     assert!(matches!(events[0].kind, EventKind::Operator(OperatorEvent::Booted(_))));
@@ -109,7 +109,7 @@ fn run_and_until_let_the_clock_run_in_hold_for_that_line_only() {
 }
 
 #[test]
-fn until_stops_at_the_very_event() {
+fn until_stops_at_the_event_that_satisfies_it() {
     let (runner, events) = play("timer S2 50ms\nuntil S2 candidate").expect("it runs");
     let last = events
         .iter()
@@ -133,7 +133,7 @@ fn until_knows_that_time_passes_between_events() {
     assert_eq!(cluster.now(), 70_000);
     assert_eq!(cluster_after("crash S1 S2 S3 S4 S5\nuntil time >= 10s").now(), 10_000_000);
     let error = error_of("crash S1 S2 S3 S4 S5\nuntil time >= 10001ms");
-    assert_eq!(error, "2: time >= 10001ms did not hold within 10 s: it is 10s");
+    expect!["2: time >= 10001ms did not hold within 10 s: the time is 10s"].assert_eq(&error);
 }
 
 #[test]
@@ -142,13 +142,14 @@ fn a_run_takes_exactly_its_time() {
 }
 
 #[test]
-fn a_single_link_means_the_oldest_note_and_a_star_all_that_are_there() {
+fn a_link_selects_the_oldest_message_and_a_star_selects_all() {
     const NONE: [u64; 0] = [];
     let before = "cluster 3\nhold\ntimeout S1\nduplicate S1->S2\n";
     let left = |line: &str| {
         let cluster = cluster_after(&format!("{before}{line}"));
-        let notes = cluster.network().envelopes().iter().filter(|note| note.to.number() > 1);
-        notes.map(|note| note.id.0).collect::<Vec<_>>()
+        let envelopes =
+            cluster.network().envelopes().iter().filter(|envelope| envelope.to.number() > 1);
+        envelopes.map(|envelope| envelope.id.0).collect::<Vec<_>>()
     };
     assert_eq!(left("drop S1->S2"), [2, 3]);
     assert_eq!(left("drop newest S1->S2"), [1, 2]);
@@ -161,35 +162,37 @@ fn a_single_link_means_the_oldest_note_and_a_star_all_that_are_there() {
     assert_eq!(left("deliver S1->S2"), [2, 3]);
     // The replies stay in flight, because they did not exist when the line started.
     let cluster = cluster_after(&format!("{before}deliver all"));
-    assert!(cluster.network().envelopes().iter().all(|note| note.to.number() == 1));
+    assert!(cluster.network().envelopes().iter().all(|envelope| envelope.to.number() == 1));
     assert_eq!(cluster.network().envelopes().len(), 3);
 }
 
 #[test]
-fn a_line_takes_notes_that_wait_only_if_there_are_no_others() {
+fn blocked_messages_are_selected_only_if_there_are_no_others() {
     let before = "cluster 3\nhold\ntimeout S1 S2\npause S3\n";
     let cluster = cluster_after(&format!("{before}deliver newest *->*"));
     assert_eq!(cluster.network().envelope(cluster::EnvelopeId(3)), None);
     let cluster = cluster_after(&format!("{before}deliver all"));
-    assert!(cluster.network().envelopes().iter().any(|note| note.to.number() == 3));
-    let refused = "5: S3 is paused: note #2 waits until it is resumed";
-    assert_eq!(error_of(&format!("{before}deliver S1->S3")), refused);
+    assert!(cluster.network().envelopes().iter().any(|envelope| envelope.to.number() == 3));
+    let refused = error_of(&format!("{before}deliver S1->S3"));
+    expect!["5: S3 is paused: note #2 waits until it is resumed"].assert_eq(&refused);
     assert_eq!(error_of(&format!("{before}deliver *->S3")), refused);
 }
 
 #[test]
-fn settle_loses_what_can_not_arrive_and_leaves_what_waits() {
+fn settle_drops_undeliverable_messages_and_keeps_blocked_ones() {
     let script = "cluster 4\nhold\ntimeout S1\ncrash S2\npause S3\ncut S1->S4\nsettle\nnotes 1";
-    let cluster = cluster_after(script.strip_suffix("\nnotes 1").expect("it ends so"));
-    let left: Vec<_> = cluster.network().envelopes().iter().map(|note| note.to.number()).collect();
+    let cluster =
+        cluster_after(script.strip_suffix("\nnotes 1").expect("the script has this suffix"));
+    let left: Vec<_> =
+        cluster.network().envelopes().iter().map(|envelope| envelope.to.number()).collect();
     assert_eq!(left, [3]);
 }
 
 #[test]
-fn after_a_violation_nothing_goes_on() {
+fn a_violation_stops_the_run() {
     let violated = "cluster 3\nhold\n\
         boot S1 term 2 log a@1 c@2\nboot S2 term 2 log b@1 c@2\n";
-    let stopped = "the run has stopped: log-matching is violated";
+    let stopped = Refusal::Stopped(Property::LogMatching);
     for line in [
         "run 1ms",
         "step 1",
@@ -211,7 +214,7 @@ fn after_a_violation_nothing_goes_on() {
 }
 
 #[test]
-fn a_line_that_breaks_a_property_is_carried_out_no_further() {
+fn a_line_stops_at_a_violation() {
     let script = "cluster 3\nhold\n\
         forge S1->S2 AppendEntries term 2 entries a@1 b@2\n\
         forge S1->S3 AppendEntries term 2 entries x@1 b@2\n";
@@ -221,85 +224,82 @@ fn a_line_that_breaks_a_property_is_carried_out_no_further() {
 }
 
 #[test]
-fn agreed_wants_one_leader_one_term_one_log_and_everybody_to_know() {
+fn agreed_requires_the_same_leader_term_and_log() {
     let elected = "cluster 3\nhold\ntimeout S1\ndeliver S1->*\ndeliver *->S1\n";
     let error = error_of(&format!("{elected}expect agreed"));
-    assert_eq!(error, "6: expected agreed, but S2 has not heard from the leader S1");
+    expect!["6: expected agreed, but S2 has not heard from the leader S1"].assert_eq(&error);
     let led = format!("{elected}settle\nexpect agreed\n");
     let error = error_of(&format!("{led}request \"x\"\nexpect agreed"));
-    assert_eq!(error, "9: expected agreed, but the log of S1 is x@1, that of S2 is empty");
+    expect!["9: expected agreed, but the log of S1 is x@1 and the log of S2 is empty"]
+        .assert_eq(&error);
     let error = error_of(&format!("{led}timeout S3\nexpect agreed"));
-    assert_eq!(error, "9: expected agreed, but S1 leads term 1, and S3 is in term 2");
+    expect!["9: expected agreed, but S1 is the leader of term 1 while S3 is in term 2"]
+        .assert_eq(&error);
     // Servers that are not running are ignored.
     cluster_after(&format!("{led}crash S3\nrequest \"x\"\nsettle\nexpect agreed"));
     cluster_after(&format!("{led}pause S3\nrequest \"x\"\nsettle\nexpect agreed"));
 }
 
 #[test]
-fn a_leader_that_sleeps_does_not_count_among_the_leaders() {
+fn a_paused_leader_is_not_counted() {
     let led = "cluster 3\nhold\ntimeout S1\nsettle\nexpect leaders 1\npause S1\n";
     cluster_after(&format!("{led}expect not leader\nexpect leaders 0\nexpect S1 leader"));
 }
 
 #[test]
-fn a_failed_expectation_tells_what_is_there() {
+fn a_failed_expectation_reports_the_actual_state() {
     let before = "cluster 3\nhold\ntimeout S1\nsettle\nrequest \"x\"\nsettle\ncrash S3\n";
-    for (condition, there) in [
-        ("leader S2", "S1 leads term 1"),
-        ("leaders >= 2", "S1 leads term 1"),
-        ("not agreed", "S3 has not heard from the leader S1"),
-        ("S2 leader", "S2 is a follower"),
-        ("S3 leader", "S3 is crashed"),
-        ("S2 paused", "S2 is up"),
-        ("S3 up", "S3 is crashed"),
-        ("S2 term 3", "S2 is in term 1"),
-        ("S2 voted nobody", "S2 voted for S1"),
-        ("S2 voted S3", "S2 voted for S1"),
-        ("S2 log \"y\"", "the log of S2 is x@1"),
-        ("S2 log y@1", "the log of S2 is x@1"),
-        ("S2 log empty", "the log of S2 is x@1"),
-        ("S2 terms 1 2", "the log of S2 is x@1"),
-        ("S2 commit 1", "the commit index of S2 is 0"),
-        ("S3 commit 1", "S3 is crashed"),
-        ("S2 applied \"x\"", "S2 applied \"\""),
-        ("S1 applied \"\"", "S1 applied \"x\""),
-        ("committed \"xy\"", "\"x\" is committed"),
-        ("S1 match S2 2", "S1 holds match 1 and next 2 for S2"),
-        ("S1 next S2 <= 1", "S1 holds match 1 and next 2 for S2"),
-        ("S1 match S1 1", "S1 holds nothing about itself"),
-        ("S2 match S1 1", "S2 is not a leader"),
-        ("leaderless 1", "S1 was elected in term 1"),
-        ("leaderless 2", "term 2 is not over"),
-        ("leaderless >= 1", "the newest term is 1, S1 leads term 1"),
-        ("notes 4", "there is none"),
-        ("note S1->S2", "there is no note S1->S2"),
-        ("time >= 200ms", "it is 0ms"),
-        ("S1 timer >= 100ms", "S1 is the leader and has no election timer"),
-        ("S3 timer >= 100ms", "S3 is crashed"),
-        ("not safe", "no property is violated"),
-        ("violated log-matching", "no property is violated"),
-    ] {
+    let conditions = [
+        "leader S2",
+        "leaders >= 2",
+        "not agreed",
+        "S2 leader",
+        "S3 leader",
+        "S2 paused",
+        "S3 up",
+        "S2 term 3",
+        "S2 voted nobody",
+        "S2 voted S3",
+        "S2 log \"y\"",
+        "S2 log y@1",
+        "S2 log empty",
+        "S2 terms 1 2",
+        "S2 commit 1",
+        "S3 commit 1",
+        "S2 applied \"x\"",
+        "S1 applied \"\"",
+        "committed \"xy\"",
+        "S1 match S2 2",
+        "S1 next S2 <= 1",
+        "S1 match S1 1",
+        "S2 match S1 1",
+        "leaderless 1",
+        "leaderless 2",
+        "leaderless >= 1",
+        "notes 4",
+        "note S1->S2",
+        "time >= 200ms",
+        "S1 timer >= 100ms",
+        "S3 timer >= 100ms",
+        "not safe",
+        "violated log-matching",
+    ];
+    let errors = conditions.map(|condition| match condition {
         // `agreed` only considers running servers, so restart S3 to make it fail.
-        let again = if condition == "not agreed" { "restart S3\nexpect agreed\n" } else { "" };
-        let error = error_of(&format!("{before}{again}expect {condition}"));
-        let expected = match again {
-            "" => format!("8: expected {condition}, but {there}"),
-            _ => format!("9: expected agreed, but {there}"),
-        };
-        assert_eq!(error, expected);
-    }
+        "not agreed" => error_of(&format!("{before}restart S3\nexpect agreed")),
+        _ => error_of(&format!("{before}expect {condition}")),
+    });
+    expect_file!["../snapshots/failed_expectations.txt"].assert_eq(&(errors.join("\n") + "\n"));
 }
 
 #[test]
-fn a_failed_note_tells_which_notes_there_are() {
+fn a_failed_message_expectation_lists_the_messages_in_flight() {
     let error = error_of("cluster 3\nhold\ntimeout S1\nexpect note S1->S2 RequestVote term 2");
-    let expected = "4: expected note S1->S2 RequestVote term 2, \
-                    but there is S1->S2 RequestVote term 1 last 0@0 forced";
-    assert_eq!(error, expected);
+    expect!["4: expected note S1->S2 RequestVote term 2, but found only S1->S2 RequestVote term 1 last 0@0 forced"].assert_eq(&error);
 }
 
 #[test]
-fn nothing_can_be_said_of_servers_that_are_not_there() {
+fn unknown_servers_are_rejected() {
     for line in [
         "expect not S4 leader",
         "expect not leader S4",
@@ -319,12 +319,13 @@ fn nothing_can_be_said_of_servers_that_are_not_there() {
         "cut S1->S4",
         "split S1 | S4",
     ] {
-        assert_eq!(error_of(&format!("cluster 3\n{line}")), "2: there is no server S4", "{line}");
+        let unknown = Refusal::NoSuchServer(ServerId::new(4).expect("S4 is a valid name"));
+        assert_eq!(error_of(&format!("cluster 3\n{line}")), format!("2: {unknown}"), "{line}");
     }
 }
 
 #[test]
-fn committed_is_what_some_leader_committed_whoever_knows_of_it() {
+fn committed_holds_even_if_no_server_remembers_the_commit() {
     let script = "cluster 3\nhold\ntimeout S1\nsettle\nrequest \"x\"\nsettle\n\
                   crash S1 S2 S3\nrestart S1 S2 S3\nexpect S1 commit 0\nexpect committed \"x\"";
     cluster_after(script);

@@ -3,6 +3,7 @@
 use std::ops::ControlFlow;
 
 use cluster::Event;
+use expect_test::expect;
 use script::{Runner, Statement, lines};
 
 fn line(text: &str) -> Statement {
@@ -10,7 +11,7 @@ fn line(text: &str) -> Statement {
 }
 
 /// Returns all events of a line, the number of batches and the size of the largest.
-fn in_slices(runner: &mut Runner, text: &str) -> (Vec<Event>, usize, usize) {
+fn in_batches(runner: &mut Runner, text: &str) -> (Vec<Event>, usize, usize) {
     let (mut all, mut slices, mut largest) = (Vec::new(), 0, 0);
     let outcome = runner.run_line_to(&line(text), &mut |_, events| {
         all.extend_from_slice(events);
@@ -23,12 +24,12 @@ fn in_slices(runner: &mut Runner, text: &str) -> (Vec<Event>, usize, usize) {
 }
 
 #[test]
-fn in_slices_the_same_happens() {
+fn streaming_produces_the_same_events() {
     for text in ["run 20s", "until time >= 9s", "step 5000", "crash S1 S2"] {
         let (mut whole, mut sliced) = (Runner::new(), Runner::new());
         let mut events = Vec::new();
-        whole.run_line(&line(text), &mut events).expect("it can be carried out");
-        let (given, slices, largest) = in_slices(&mut sliced, text);
+        whole.run_line(&line(text), &mut events).expect("it runs");
+        let (given, slices, largest) = in_batches(&mut sliced, text);
         assert_eq!(given, events, "{text}");
         assert_eq!(sliced.cluster(), whole.cluster(), "{text}");
         assert!(largest < 1_100, "{text}: {largest} events at once");
@@ -37,7 +38,7 @@ fn in_slices_the_same_happens() {
 }
 
 #[test]
-fn the_cluster_is_as_the_events_left_it() {
+fn the_listener_sees_the_cluster_after_each_batch() {
     let mut runner = Runner::new();
     let mut times = Vec::new();
     let outcome = runner.run_line_to(&line("run 20s"), &mut |cluster, events| {
@@ -50,7 +51,7 @@ fn the_cluster_is_as_the_events_left_it() {
 }
 
 #[test]
-fn nothing_more_happens_once_nobody_listens() {
+fn the_listener_can_stop_the_line() {
     let mut runner = Runner::new();
     let mut slices = 0;
     let outcome = runner.run_line_to(&line("run 3600s"), &mut |_, _| {
@@ -62,26 +63,26 @@ fn nothing_more_happens_once_nobody_listens() {
 }
 
 #[test]
-fn the_events_up_to_an_error_are_given_out() {
+fn events_before_an_error_are_streamed() {
     let mut runner = Runner::new();
     let mut events = Vec::new();
     let done = runner.run_line_to(&line("crash S1 S2 S1"), &mut |_, happened| {
         events.extend_from_slice(happened);
         ControlFlow::Continue(())
     });
-    assert_eq!(done.map_err(|error| error.to_string()), Err("1: S1 is crashed".to_string()));
+    expect!["1: S1 is crashed"].assert_eq(&done.expect_err("S1 cannot crash twice").to_string());
     assert_eq!(events.len(), 2);
 }
 
 #[test]
-fn the_most_work_is_what_was_said() {
+fn a_custom_work_limit_is_enforced() {
     let mut runner = Runner::with_limit(5_000);
     let mut given = 0;
     let done = runner.run_line_to(&line("run 3600s"), &mut |_, events| {
         given += events.len();
         ControlFlow::Continue(())
     });
-    let sentence = "1: the script goes on for too long: it has at most 5000 events";
-    assert_eq!(done.map_err(|error| error.to_string()), Err(sentence.to_string()));
+    expect!["1: the script exceeds the limit of 5000 events"]
+        .assert_eq(&done.expect_err("the limit is exceeded").to_string());
     assert!((4_900..5_200).contains(&given), "{given}");
 }

@@ -51,7 +51,7 @@ fn from_every_state_with_every_size() {
 }
 
 #[test]
-fn with_as_many_crashed_as_can_be() {
+fn with_the_largest_minority_crashed() {
     for servers in 3..=9_usize {
         let spare = (servers - 1) / 2;
         let crashed: String = (1..=spare).map(|server| format!(" S{server}")).collect();
@@ -64,7 +64,7 @@ fn with_as_many_crashed_as_can_be() {
 }
 
 #[test]
-fn one_after_the_other() {
+fn twice_in_a_row() {
     for servers in 2..=9 {
         check(&format!("cluster {servers}\nhold\nsplit-vote\nflow\nsplit-vote"));
     }

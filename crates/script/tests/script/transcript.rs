@@ -3,12 +3,12 @@
 use script::{Runner, lines, transcript};
 
 #[test]
-fn a_line_has_its_time_in_front_and_says_what_happened_to_whom_by_which_rule() {
+fn the_transcript_format_is_stable() {
     let mut runner = Runner::new();
     let mut events = Vec::new();
     for line in lines(SCRIPT) {
         let line = line.expect("the script can be read");
-        runner.run_line(&line, &mut events).expect("the script can be carried out");
+        runner.run_line(&line, &mut events).expect("the script runs");
     }
     let printed = transcript::text(&events);
     assert_eq!(printed, TRANSCRIPT);
