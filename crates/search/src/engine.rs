@@ -8,13 +8,13 @@ use cluster::{Cluster, Violation};
 use raft::ServerSet;
 use script::{Runner, lines};
 
-use crate::explore::action::{SearchAct, possible};
+use crate::explore::action::{Action, possible};
 use crate::explore::cache::StepCache;
-use crate::explore::execute::ActResult;
+use crate::explore::execute::ActionResult;
 use crate::goal::SearchGoal;
 use crate::happening::Happening;
-use crate::model::{LeaseClocks, Model, ModelError};
-use crate::replay::ScheduleStage;
+use crate::model::{Bounds, LeaseClocks, Model, ModelError};
+use crate::replay::Simulation;
 use crate::replay::shrink::{perform, play_from, shrink};
 use crate::state::SearchState;
 
@@ -28,39 +28,41 @@ pub struct Search {
     cache: StepCache,
     /// The initial state, for the search and (in `simulation`) for replaying schedules.
     start: SearchState,
-    stage: ScheduleStage,
+    simulation: Simulation,
     /// Every state found so far, in order of discovery.
     nodes: Vec<SearchNode>,
     /// The fingerprints of those states.
-    seen: HashSet<u64, BuildHasherDefault<AsItIs>>,
-    waiting: VecDeque<Waiting>,
+    seen: HashSet<u64, BuildHasherDefault<IdentityHasher>>,
+    waiting: VecDeque<Queued>,
     generated: u64,
     depth: u32,
     /// The memory used by the parents of the queued states.
     parents_bytes: usize,
     unplayable: u64,
     end: Option<Outcome>,
-    acts: Vec<SearchAct>,
+    actions: Vec<Action>,
     /// Whether partial-order reduction is on. It is unsound for goals with several stages and for
     /// states that hold a full simulation.
-    leaves_out_orders: bool,
+    reduces_orders: bool,
+    /// Searches of small parts of the model, which run first. See [`Model::delays_reads`].
+    first_passes: VecDeque<Self>,
 }
 
 /// The edge by which a state was reached. The initial state, number 0, is its own parent.
 #[derive(Clone, Copy, Debug)]
 struct SearchNode {
     parent: u32,
-    act: SearchAct,
+    action: Action,
 }
 
 /// A state that has been found but not yet expanded. It is recomputed from its parent when its turn
 /// comes; siblings share the parent, which cuts memory use to about a tenth.
 #[derive(Debug)]
-struct Waiting {
+struct Queued {
     node: u32,
     depth: u32,
     /// The parent state and the action taken from it; `None` for the initial state.
-    from: Option<(Rc<SearchState>, SearchAct)>,
+    from: Option<(Rc<SearchState>, Action)>,
 }
 
 /// The progress of a search.
@@ -138,15 +140,15 @@ pub struct FoundSchedule {
 
 /// A hasher that passes fingerprints through, since they are already hashes.
 #[derive(Clone, Copy, Default, Debug)]
-struct AsItIs(u64);
+struct IdentityHasher(u64);
 
-impl Hasher for AsItIs {
+impl Hasher for IdentityHasher {
     fn finish(&self) -> u64 {
         self.0
     }
 
     fn write(&mut self, _: &[u8]) {
-        unreachable!("only fingerprints are hashed so");
+        unreachable!("this hasher only accepts u64 fingerprints");
     }
 
     fn write_u64(&mut self, fingerprint: u64) {
@@ -171,7 +173,23 @@ impl Search {
         model.validate()?;
         let mut cache = StepCache::new(model, &goal);
         let start = SearchState::start(&mut cache);
-        Ok(Self::begin(goal, cache, start, ScheduleStage::new(&model)))
+        let mut search = Self::begin(goal, cache, start, Simulation::new(&model));
+        if search.goal.is_any_fall() && model.delays_reads() {
+            search.first_passes = (1..=model.bounds.terms)
+                .map(|terms| Self::for_delayed_reads(model, terms))
+                .collect();
+        }
+        Ok(search)
+    }
+
+    /// Creates a search of the part of `model` that has at most `terms` terms and delays only read
+    /// messages. A stale confirmation is over a dozen actions deep, beyond the reach of the full search.
+    fn for_delayed_reads(mut model: Model, terms: u8) -> Self {
+        // Disk stalls need a full simulation.
+        model.bounds = Bounds { terms, stalls: 0, ..model.bounds };
+        let mut cache = StepCache::for_delayed_reads(model);
+        let start = SearchState::start(&mut cache);
+        Self::begin(SearchGoal::default(), cache, start, Simulation::new(&model))
     }
 
     /// Creates searches for any violation that is reachable from this cluster, to be run in order.
@@ -183,10 +201,10 @@ impl Search {
             return None;
         }
         let search = |model| {
-            let stage = ScheduleStage::on_table(cluster, &model);
-            let mut cache = StepCache::from_table(model, stage.cluster());
-            let start = SearchState::of_table(stage.cluster(), &mut cache);
-            Self::begin(SearchGoal::default(), cache, start, stage)
+            let simulation = Simulation::from_cluster(cluster, &model);
+            let mut cache = StepCache::from_cluster(model, simulation.cluster());
+            let start = SearchState::of_cluster(simulation.cluster(), &mut cache);
+            Self::begin(SearchGoal::default(), cache, start, simulation)
         };
         let [near, far] = Model::from_table(cluster);
         // Leases get a separate search without forced elections, which would invalidate any lease.
@@ -194,13 +212,18 @@ impl Search {
         Some([near, far].into_iter().chain(by_clocks).map(search).collect())
     }
 
-    fn begin(goal: SearchGoal, cache: StepCache, start: SearchState, stage: ScheduleStage) -> Self {
-        let leaves_out_orders = goal.course().len() < 2 && start.table.is_none();
+    fn begin(
+        goal: SearchGoal,
+        cache: StepCache,
+        start: SearchState,
+        simulation: Simulation,
+    ) -> Self {
+        let reduces_orders = goal.stages().len() < 2 && start.simulation.is_none();
         let mut search = Self {
             goal,
             cache,
             start,
-            stage,
+            simulation,
             nodes: Vec::new(),
             seen: HashSet::default(),
             waiting: VecDeque::new(),
@@ -209,13 +232,14 @@ impl Search {
             parents_bytes: 0,
             unplayable: 0,
             end: None,
-            acts: Vec::new(),
-            leaves_out_orders,
+            actions: Vec::new(),
+            reduces_orders,
+            first_passes: VecDeque::new(),
         };
         search.seen.insert(search.start.fingerprint());
-        search.nodes.push(SearchNode { parent: 0, act: SearchAct::Members(ServerSet::default()) });
-        search.waiting.push_back(Waiting { node: 0, depth: 0, from: None });
-        let steps = search.goal.course().len();
+        search.nodes.push(SearchNode { parent: 0, action: Action::Members(ServerSet::default()) });
+        search.waiting.push_back(Queued { node: 0, depth: 0, from: None });
+        let steps = search.goal.stages().len();
         if steps > 0 && usize::from(search.start.used.reached) == steps {
             search.end = search.found(0, None).map(|it| Outcome::Found(Box::new(it)));
         }
@@ -225,7 +249,7 @@ impl Search {
     /// Disables partial-order reduction.
     #[cfg(test)]
     pub(crate) fn in_all_orders(mut self) -> Self {
-        self.leaves_out_orders = false;
+        self.reduces_orders = false;
         self
     }
 
@@ -248,9 +272,13 @@ impl Search {
         &self.cache.model
     }
 
-    /// Returns the progress so far.
+    /// Returns the progress of the current pass. Only models that [delay reads](Model::delays_reads)
+    /// have more than one.
     #[must_use]
     pub fn progress(&self) -> SearchProgress {
+        if let Some(pass) = self.first_passes.front() {
+            return pass.progress();
+        }
         SearchProgress {
             states: self.nodes.len(),
             generated: self.generated,
@@ -271,17 +299,27 @@ impl Search {
         // A hash set has one control byte per slot and is at most seven eighths full.
         self.nodes.capacity() * size_of::<SearchNode>()
             + self.seen.capacity() * (size_of::<u64>() + 1) * 8 / 7
-            + self.waiting.capacity() * size_of::<Waiting>()
+            + self.waiting.capacity() * size_of::<Queued>()
             + self.parents_bytes
             + self.cache.bytes()
     }
 
     /// Generates about `budget` more states. Returns the outcome once the search has ended.
     pub fn advance(&mut self, budget: u64) -> Option<&Outcome> {
+        while self.end.is_none()
+            && let Some(pass) = self.first_passes.front_mut()
+        {
+            match pass.advance(budget)? {
+                found @ Outcome::Found(_) => self.end = Some(found.clone()),
+                Outcome::Nothing(_) => _ = self.first_passes.pop_front(),
+                // The remaining passes are larger and would hit the same limit.
+                Outcome::GaveUp(..) => self.first_passes.clear(),
+            }
+        }
         let until = self.generated.saturating_add(budget);
         while self.end.is_none() && self.generated < until {
             match self.waiting.pop_front() {
-                Some(next) => self.go_on_from(next),
+                Some(next) => self.expand(next),
                 None => self.end = Some(Outcome::Nothing(self.progress())),
             }
         }
@@ -289,34 +327,34 @@ impl Search {
     }
 
     /// Generates the successors of a queued state.
-    fn go_on_from(&mut self, next: Waiting) {
-        let now = self.remade(&next);
-        let mut acts = std::mem::take(&mut self.acts);
-        acts.clear();
-        possible(&now, &self.cache, &mut acts);
+    fn expand(&mut self, next: Queued) {
+        let now = self.recompute(&next);
+        let mut actions = std::mem::take(&mut self.actions);
+        actions.clear();
+        possible(&now, &self.cache, &mut actions);
         let now = Rc::new(now);
         let mut has_children = false;
-        for &act in &acts {
+        for &action in &actions {
             if let Some((before, last)) = &next.from
-                && self.leaves_out_orders
-                && act.could_have_come_before(*last, before, &self.cache.model)
+                && self.reduces_orders
+                && action.commutes_with(*last, before, &self.cache.model)
             {
                 continue;
             }
             let mut state = SearchState::clone(&now);
-            match act.carry_out(&mut state, &mut self.cache, None) {
-                ActResult::Skipped | ActResult::Stopped => continue,
-                ActResult::Reached => {
+            match action.execute(&mut state, &mut self.cache, None) {
+                ActionResult::Skipped | ActionResult::Stopped => continue,
+                ActionResult::Reached => {
                     self.generated += 1;
                     self.end =
-                        self.found(next.node, Some(act)).map(|it| Outcome::Found(Box::new(it)));
+                        self.found(next.node, Some(action)).map(|it| Outcome::Found(Box::new(it)));
                     self.unplayable += u64::from(self.end.is_none());
                 }
-                ActResult::Continues => {
+                ActionResult::Continues => {
                     self.generated += 1;
                     if self.seen.insert(state.fingerprint()) && self.cache.is_within_reach(&state) {
                         has_children = true;
-                        self.add(next.node, act, next.depth + 1, &now);
+                        self.add(next.node, action, next.depth + 1, &now);
                     }
                 }
             }
@@ -332,26 +370,26 @@ impl Search {
         {
             self.parents_bytes -= before.bytes();
         }
-        self.acts = acts;
+        self.actions = actions;
         self.check_limits();
     }
 
-    fn remade(&mut self, next: &Waiting) -> SearchState {
+    fn recompute(&mut self, next: &Queued) -> SearchState {
         match &next.from {
             None => self.start.clone(),
-            Some((before, act)) => {
+            Some((before, action)) => {
                 let mut state = SearchState::clone(before);
-                act.carry_out(&mut state, &mut self.cache, None);
+                action.execute(&mut state, &mut self.cache, None);
                 state
             }
         }
     }
 
-    fn add(&mut self, parent: u32, act: SearchAct, depth: u32, before: &Rc<SearchState>) {
+    fn add(&mut self, parent: u32, action: Action, depth: u32, before: &Rc<SearchState>) {
         let node = self.nodes.len() as u32;
-        self.nodes.push(SearchNode { parent, act });
+        self.nodes.push(SearchNode { parent, action });
         self.depth = depth;
-        self.waiting.push_back(Waiting { node, depth, from: Some((before.clone(), act)) });
+        self.waiting.push_back(Queued { node, depth, from: Some((before.clone(), action)) });
     }
 
     fn check_limits(&mut self) {
@@ -371,11 +409,11 @@ impl Search {
     }
 
     /// Returns the actions that lead to a state.
-    fn path_to(&self, mut node: u32) -> Vec<SearchAct> {
+    fn path_to(&self, mut node: u32) -> Vec<Action> {
         let mut path = Vec::new();
         while node != 0 {
-            let SearchNode { parent, act } = self.nodes[node as usize];
-            path.push(act);
+            let SearchNode { parent, action } = self.nodes[node as usize];
+            path.push(action);
             node = parent;
         }
         path.reverse();
@@ -384,27 +422,29 @@ impl Search {
 
     /// Builds the schedule that leads to `node` and ends with `last`. Returns `None` if it cannot
     /// be replayed in the simulator.
-    fn found(&mut self, node: u32, last: Option<SearchAct>) -> Option<FoundSchedule> {
+    fn found(&mut self, node: u32, last: Option<Action>) -> Option<FoundSchedule> {
         let model = self.cache.model;
-        let mut acts = self.path_to(node);
-        acts.extend(last);
+        let mut actions = self.path_to(node);
+        actions.extend(last);
         let mut state = self.start.clone();
         let (mut schedule, mut descriptions) = (Vec::new(), Vec::new());
-        for act in acts {
-            descriptions.push(act.in_words(&state));
-            act.carry_out(&mut state, &mut self.cache, Some(&mut schedule));
+        for action in actions {
+            descriptions.push(action.describe(&state));
+            action.execute(&mut state, &mut self.cache, Some(&mut schedule));
         }
         let goal = if self.goal.is_any_fall() {
             // The shrunk schedule must violate the same property.
-            SearchGoal::fall_of(play_from(&self.stage, &self.goal, &schedule).violation?.property())
+            SearchGoal::violation_of(
+                play_from(&self.simulation, &self.goal, &schedule).violation?.property(),
+            )
         } else {
             self.goal.clone()
         };
-        let (events, needs_every_event) = shrink(&self.stage, &goal, schedule)?;
-        let (stage, events) = perform(&self.stage, &goal, &events);
-        let violation = stage.violation();
-        let script = stage.script(&model, &goal);
-        can_be_run(&script, &self.stage).then(|| FoundSchedule {
+        let (events, needs_every_event) = shrink(&self.simulation, &goal, schedule)?;
+        let (simulation, events) = perform(&self.simulation, &goal, &events);
+        let violation = simulation.violation();
+        let script = simulation.script(&model, &goal);
+        can_be_run(&script, &self.simulation).then(|| FoundSchedule {
             script,
             acts: descriptions,
             events,
@@ -416,9 +456,9 @@ impl Search {
 }
 
 /// Returns whether the script runs to its end, including the final `expect`.
-fn can_be_run(script: &str, start: &ScheduleStage) -> bool {
+fn can_be_run(script: &str, start: &Simulation) -> bool {
     let mut runner = Runner::new();
-    if !start.begins_anew() {
+    if !start.creates_cluster() {
         runner.adopt(start.cluster().clone());
     }
     let mut events = Vec::new();

@@ -1,6 +1,6 @@
 //! Formats models and outcomes as English text, and schedules as scripts.
 
-use std::fmt::{self, Write};
+use std::fmt;
 
 use cluster::{Event, EventKind, ServerEvent};
 use raft::{Effect, Rule};
@@ -9,12 +9,12 @@ use script::Instruction;
 use crate::engine::{FoundSchedule, Limit, Outcome, SearchProgress};
 use crate::goal::SearchGoal;
 use crate::model::{Grain, LeaseClocks, Model};
-use crate::replay::{Line, ScheduleStage};
+use crate::replay::{Line, Simulation};
 
 /// The column at which script comments start.
 const COMMENT_AT: usize = 36;
 
-impl ScheduleStage {
+impl Simulation {
     /// Returns the recorded script, with comments that describe the effect of each line.
     pub(crate) fn script(&self, model: &Model, goal: &SearchGoal) -> String {
         let what = self.violation().map_or_else(|| goal.to_string(), |it| it.to_string());
@@ -26,7 +26,7 @@ impl ScheduleStage {
 }
 
 fn line(Line { command, events }: &Line) -> String {
-    let remarks: Vec<String> = events.iter().filter_map(tell).collect();
+    let remarks: Vec<String> = events.iter().filter_map(remark).collect();
     let command = command.to_string();
     match remarks.is_empty() {
         true => command,
@@ -35,29 +35,29 @@ fn line(Line { command, events }: &Line) -> String {
 }
 
 /// Describes an event briefly, or returns `None` if it is not worth a comment.
-fn tell(event: &Event) -> Option<String> {
+fn remark(event: &Event) -> Option<String> {
     let (server, acted) = match &event.kind {
         EventKind::Server(ServerEvent::Acted(server, acted)) => (server, acted),
         EventKind::Violated(violation) => return Some(violation.to_string()),
         _ => return None,
     };
     let text = match &acted.effect {
-        Effect::BecameCandidate { term } => format!("{server} stands in term {term}"),
+        Effect::BecameCandidate { term } => format!("{server} becomes a candidate in term {term}"),
         // The new term and the vote for itself are implied by becoming a candidate.
         _ if acted.rule == Rule::ElectionTimeout => return None,
         Effect::Voted { candidate } => format!("{server} votes for {candidate}"),
-        Effect::BecameLeader { term, .. } => format!("{server} leads term {term}"),
-        Effect::TermAdvanced { to, .. } => format!("{server} goes to term {to}"),
+        Effect::BecameLeader { term, .. } => format!("{server} becomes leader of term {term}"),
+        Effect::TermAdvanced { to, .. } => format!("{server} moves to term {to}"),
         Effect::SteppedDown { .. } => format!("{server} steps down"),
         Effect::Appended { id, payload } => {
             format!("{server} appends {payload}@{} at {}", id.term, id.index)
         }
-        Effect::Truncated { first, last } if first == last => format!("{server} removes {first}"),
-        Effect::Truncated { first, last } => format!("{server} removes {first} to {last}"),
+        Effect::Truncated { first, last } if first == last => format!("{server} truncates {first}"),
+        Effect::Truncated { first, last } => format!("{server} truncates {first} to {last}"),
         Effect::CommitAdvanced { to, .. } => format!("{server} commits up to {to}"),
-        Effect::ReadByLease { .. } => format!("{server} answers by its lease"),
-        Effect::Refused { kind, .. } => format!("{server} refuses the {}", kind.name()),
-        Effect::MembersChanged { to, .. } => format!("{server} goes by the members {to}"),
+        Effect::ReadByLease { .. } => format!("{server} serves the read from its lease"),
+        Effect::Refused { kind, .. } => format!("{server} rejects the {}", kind.name()),
+        Effect::MembersChanged { to, .. } => format!("{server} adopts the configuration {to}"),
         _ => return None,
     };
     Some(text)
@@ -70,17 +70,17 @@ impl fmt::Display for Model {
         for (nth, rule) in self.broken.iter().enumerate() {
             write!(f, "{}{}", if nth == 0 { "" } else { " and " }, rule.name())?;
         }
-        f.write_str(if self.broken.is_empty() { "no rule broken, " } else { " broken, " })?;
+        f.write_str(if self.broken.is_empty() { "every rule enabled, " } else { " disabled, " })?;
         match self.leases {
             Some(LeaseClocks { first, others }) if first != others => {
-                write!(f, "leases by clocks of {first:+}% (S1) and {others:+}%, ")?;
+                write!(f, "leases with clock drift {first:+}% (S1) and {others:+}% (others), ")?;
             }
-            Some(_) => f.write_str("leases by equal clocks, ")?,
+            Some(_) => f.write_str("leases with equal clocks, ")?,
             None => {}
         }
         self.extras.names().try_for_each(|name| write!(f, "{name}, "))?;
         f.write_str(match self.grain {
-            Grain::Acts => "in acts, at most ",
+            Grain::Acts => "in actions, at most ",
             Grain::SingleEvents => "in single events, at most ",
         })?;
         let bounds = self.bounds;
@@ -88,17 +88,17 @@ impl fmt::Display for Model {
             (bounds.terms, "term", "terms"),
             (bounds.requests, "request", "requests"),
             (bounds.crashes, "crash", "crashes"),
-            (bounds.late, "late note", "late notes"),
-            (bounds.repeats, "repeated request", "repeated requests"),
-            (bounds.changes, "change of members", "changes of members"),
+            (bounds.late, "late message", "late messages"),
+            (bounds.repeats, "client retry", "client retries"),
+            (bounds.changes, "membership change", "membership changes"),
             (bounds.heartbeats, "heartbeat", "heartbeats"),
-            (bounds.duplicates, "copied note", "copied notes"),
+            (bounds.duplicates, "duplicated message", "duplicated messages"),
             (bounds.lost_elections, "lost election", "lost elections"),
-            (bounds.unanswered, "unanswered note", "unanswered notes"),
-            (bounds.wipes, "emptied disk", "emptied disks"),
-            (bounds.waits, "wait", "waits"),
+            (bounds.unanswered, "lost reply", "lost replies"),
+            (bounds.wipes, "disk wipe", "disk wipes"),
+            (bounds.waits, "lease wait", "lease waits"),
             (bounds.reads, "read", "reads"),
-            (bounds.stalls, "slow disk", "slow disks"),
+            (bounds.stalls, "disk stall", "disk stalls"),
         ]
         .into_iter()
         .filter(|&(bound, ..)| bound > 0)
@@ -115,7 +115,7 @@ impl fmt::Display for SearchProgress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(
             f,
-            "{} states ({} with equal ones), depth {}, {} MB",
+            "{} states ({} generated), depth {}, {} MB",
             self.states,
             self.generated,
             self.depth,
@@ -125,79 +125,70 @@ impl fmt::Display for SearchProgress {
 }
 
 impl Outcome {
+    /// Describes this outcome in English. Unless a schedule was found, the last line lists the behavior
+    /// that the model leaves out.
     #[must_use]
-    pub fn tell(&self, model: &Model, goal: &SearchGoal) -> String {
-        if !goal.is_any_fall() {
-            return self.tell_of(model, goal);
-        }
+    pub fn describe(&self, model: &Model, goal: &SearchGoal) -> String {
         let steps = steps_of(model);
-        let mut text = String::new();
-        let _ = match self {
-            Self::Found(found) => write!(
-                text,
-                "{}, after {} {steps}; no schedule of the model with fewer {steps} breaks a \
-                 property. {} events are left, {}. Looked at: {}.",
-                found.violation.map_or_else(String::new, |violation| violation.to_string()),
-                found.acts.len(),
-                found.events.len(),
-                need_of_events(found),
-                found.progress
-            ),
+        let target = match goal.is_any_fall() {
+            true => "violates a safety property".to_owned(),
+            false => format!("reaches `{goal}`"),
+        };
+        let mut text = match self {
+            Self::Found(found) => return describe_schedule(found, model, goal),
             Self::Nothing(progress) => {
-                write!(text, "No property falls: all schedules were looked at, {progress}.")
+                format!("No schedule of this model {target}. Searched {progress}.")
             }
-            Self::GaveUp(limit, progress) => write!(
-                text,
-                "Given up at {limit}: {progress}. No property falls on any schedule of up to {} \
-                 {steps}.",
+            Self::GaveUp(limit, progress) => format!(
+                "Gave up at {limit}. No schedule of this model with up to {} {steps} {target}, \
+                 but a longer one may. Searched {progress}.",
                 progress.depth.saturating_sub(1)
             ),
         };
-        if model.is_about_liveness_only() && !matches!(self, Self::Found(_)) {
-            text += " This rule is for liveness, and no safety property needs it: without random \
-                     timeouts servers stand at the same time, and split votes can repeat forever.";
+        if goal.is_any_fall() && model.is_about_liveness_only() {
+            text += " Randomized timeouts are needed for liveness, not safety: without them, \
+                     split votes can repeat forever.";
         }
-        text
+        if let Some(limit) = goal.most_notes() {
+            text += &format!(" The search puts at most {limit} messages in flight.");
+        }
+        let omissions: Vec<String> = model.omissions().iter().map(ToString::to_string).collect();
+        format!("{text}\nNot searched: {}.", omissions.join("; "))
     }
 
-    fn tell_of(&self, model: &Model, goal: &SearchGoal) -> String {
-        let steps = steps_of(model);
-        let notes = goal.most_notes().map(|most| format!(" At most {most} notes are laid out."));
-        let notes = notes.unwrap_or_default();
-        match self {
-            Self::Found(found) => format!(
-                "{goal}: after {} {steps}; no schedule of the model with fewer {steps} gets there. {} \
-                 events are left, {}. Looked at: {}.",
-                found.acts.len(),
-                found.events.len(),
-                need_of_events(found),
-                found.progress
-            ),
-            Self::Nothing(progress) => format!(
-                "Not within {} states, {} {steps}, which are all schedules of the model: {goal}.{notes}",
-                progress.states, progress.depth
-            ),
-            Self::GaveUp(limit, progress) => format!(
-                "Not within {} states, {} {steps}: {goal}. Given up at {limit}; longer schedules may \
-                 get there.{notes}",
-                progress.states,
-                progress.depth.saturating_sub(1)
-            ),
-        }
+    /// Describes this outcome in English.
+    #[must_use]
+    #[deprecated(note = "renamed to `describe`")]
+    pub fn tell(&self, model: &Model, goal: &SearchGoal) -> String {
+        self.describe(model, goal)
     }
 }
 
-fn need_of_events(found: &FoundSchedule) -> &'static str {
-    if found.needs_every_event {
-        "none of which can be left out"
-    } else {
-        "some of which may not be needed"
-    }
+fn describe_schedule(found: &FoundSchedule, model: &Model, goal: &SearchGoal) -> String {
+    let result = match found.violation.filter(|_| goal.is_any_fall()) {
+        Some(violation) => violation.to_string(),
+        None => format!("Reached `{goal}`"),
+    };
+    let length = match goal.is_any_fall() && model.delays_reads() {
+        true => "A shorter schedule may exist",
+        false => "This model has no shorter schedule",
+    };
+    let need = match found.needs_every_event {
+        true => "all of them necessary",
+        false => "some of which may be unnecessary",
+    };
+    format!(
+        "{result}, after {} {}. {length}. The script has {} events, {need}. Searched {}.",
+        found.acts.len(),
+        steps_of(model),
+        found.events.len(),
+        found.progress
+    )
 }
 
 fn steps_of(model: &Model) -> &'static str {
     match model.grain {
-        Grain::Acts => "acts",
+        Grain::Acts => "actions",
         Grain::SingleEvents => "events",
     }
 }

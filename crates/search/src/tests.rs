@@ -5,15 +5,16 @@ use cluster::Node;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use raft::{
-    AppendEntries, BreakableRule, BrokenRules, Configuration, MAX_SERVERS, Message, Payload, Role,
-    ServerId, ServerSet,
+    AppendEntries, BreakableRule, BrokenRules, Configuration, MAX_SERVERS, Message, MessageKind,
+    Payload, Role, ServerId, ServerSet,
 };
 
 use crate::engine::{Outcome, Search, SearchProgress};
-use crate::explore::action::{SearchAct, possible};
+use crate::explore::action::{Action, possible};
 use crate::explore::cache::StepCache;
-use crate::explore::execute::ActResult;
+use crate::explore::execute::ActionResult;
 use crate::goal::SearchGoal;
+use crate::happening::Happening;
 use crate::model::{Bounds, DEFAULT_SERVERS, Grain, LeaseClocks, Model};
 use crate::state::{DigestedEnvelope, SearchState};
 
@@ -21,7 +22,7 @@ use crate::state::{DigestedEnvelope, SearchState};
 type Renaming = [ServerId; MAX_SERVERS];
 
 fn at_slot(slot: usize) -> ServerId {
-    ServerId::new(slot + 1).expect("a slot is that of a server")
+    ServerId::new(slot + 1).expect("the slot is in range")
 }
 
 /// Returns all permutations of `count` servers.
@@ -76,11 +77,11 @@ fn renamed_message(message: &Message, to: &Renaming) -> Message {
 }
 
 /// Describes everything that matters about a state, with the servers renamed.
-fn account(state: &SearchState, model: &Model, to: &Renaming) -> String {
+fn description(state: &SearchState, model: &Model, to: &Renaming) -> String {
     let mut nodes: Vec<String> = state
         .servers
         .iter()
-        .map(|server_state| account_of_node(&server_state.node, model, to))
+        .map(|server_state| describe_node(&server_state.node, model, to))
         .collect();
     nodes.sort();
     let envelope = |envelope: &std::sync::Arc<DigestedEnvelope>| {
@@ -107,7 +108,7 @@ fn account(state: &SearchState, model: &Model, to: &Renaming) -> String {
     )
 }
 
-fn account_of_node(node: &Node, model: &Model, to: &Renaming) -> String {
+fn describe_node(node: &Node, model: &Model, to: &Renaming) -> String {
     let persistent = node.persistent();
     let log: Vec<_> =
         persistent.log.iter().map(|(id, entry)| (id, renamed_payload(entry.payload, to))).collect();
@@ -123,12 +124,12 @@ fn account_of_node(node: &Node, model: &Model, to: &Renaming) -> String {
         text += &format!(" {:?}", volatile.leader_contact_at);
     }
     text + &match &volatile.role {
-        Role::Follower { leader, .. } if model.minds_known_leaders() => {
+        Role::Follower { leader, .. } if model.depends_on_known_leaders() => {
             format!(" follows {:?}", leader.map(|it| to[it.slot()]))
         }
         Role::Follower { .. } => " follows".to_string(),
         Role::PreCandidate(_) => unreachable!("there is no pre-vote"),
-        Role::Candidate(it) => format!(" stands {}", renamed_set(it.votes, to)),
+        Role::Candidate(it) => format!(" candidate {}", renamed_set(it.votes, to)),
         Role::Leader(leader) => {
             let others = (0..model.servers).map(at_slot).filter(|&it| it != node.id());
             let mut progress: Vec<_> = others
@@ -145,18 +146,19 @@ fn account_of_node(node: &Node, model: &Model, to: &Renaming) -> String {
 }
 
 /// Returns a description that is equal exactly for states that differ only in server names.
-fn canonical_account(state: &SearchState, model: &Model) -> String {
-    let accounts = renamings(model.servers).into_iter().map(|to| account(state, model, &to));
-    accounts.min().expect("there is a way to rename")
+fn canonical_description(state: &SearchState, model: &Model) -> String {
+    let descriptions =
+        renamings(model.servers).into_iter().map(|to| description(state, model, &to));
+    descriptions.min().expect("there is at least one permutation")
 }
 
 /// Returns the corresponding action in the renamed state `other`.
-fn renamed_act(
-    act: SearchAct,
+fn renamed_action(
+    action: Action,
     state: &SearchState,
     other: &SearchState,
     to: &Renaming,
-) -> SearchAct {
+) -> Action {
     let name = |server: ServerId| to[server.slot()];
     let envelope = |nth: u16| {
         let envelope = &state.envelopes[usize::from(nth)];
@@ -164,35 +166,35 @@ fn renamed_act(
             (other.from, other.to) == (name(envelope.from), name(envelope.to))
                 && other.message == renamed_message(&envelope.message, to)
         };
-        other.envelopes.iter().position(is_it).expect("the other state has the note too") as u16
+        other.envelopes.iter().position(is_it).expect("the other state has the same message") as u16
     };
-    match act {
-        SearchAct::Elect { candidate, times, asked } => {
-            SearchAct::Elect { candidate: name(candidate), times, asked: renamed_set(asked, to) }
+    match action {
+        Action::Elect { candidate, times, asked } => {
+            Action::Elect { candidate: name(candidate), times, asked: renamed_set(asked, to) }
         }
-        SearchAct::Exchange { leader, follower } => {
-            SearchAct::Exchange { leader: name(leader), follower: name(follower) }
+        Action::Exchange { leader, follower } => {
+            Action::Exchange { leader: name(leader), follower: name(follower) }
         }
-        SearchAct::Tell { leader, follower } => {
-            SearchAct::Tell { leader: name(leader), follower: name(follower) }
+        Action::UnansweredHeartbeat { leader, follower } => {
+            Action::UnansweredHeartbeat { leader: name(leader), follower: name(follower) }
         }
-        SearchAct::Request(server, nth) => SearchAct::Request(name(server), nth),
-        SearchAct::Repeat(server) => SearchAct::Repeat(name(server)),
-        SearchAct::Crash(server) => SearchAct::Crash(name(server)),
-        SearchAct::Restart(server) => SearchAct::Restart(name(server)),
-        SearchAct::Timeout(server) => SearchAct::Timeout(name(server)),
-        SearchAct::Heartbeat(server) => SearchAct::Heartbeat(name(server)),
-        SearchAct::Members(target) => SearchAct::Members(renamed_set(target, to)),
-        SearchAct::Read(server) => SearchAct::Read(name(server)),
-        SearchAct::Late(nth) => SearchAct::Late(envelope(nth)),
-        SearchAct::Deliver(nth) => SearchAct::Deliver(envelope(nth)),
-        SearchAct::Duplicate(nth) => SearchAct::Duplicate(envelope(nth)),
-        SearchAct::Wipe(server) => SearchAct::Wipe(name(server)),
-        SearchAct::Confirm { leader, asked } => {
-            SearchAct::Confirm { leader: name(leader), asked: renamed_set(asked, to) }
+        Action::Request(server, nth) => Action::Request(name(server), nth),
+        Action::Repeat(server) => Action::Repeat(name(server)),
+        Action::Crash(server) => Action::Crash(name(server)),
+        Action::Restart(server) => Action::Restart(name(server)),
+        Action::Timeout(server) => Action::Timeout(name(server)),
+        Action::Heartbeat(server) => Action::Heartbeat(name(server)),
+        Action::Members(target) => Action::Members(renamed_set(target, to)),
+        Action::Read(server) => Action::Read(name(server)),
+        Action::Late(nth) => Action::Late(envelope(nth)),
+        Action::Deliver(nth) => Action::Deliver(envelope(nth)),
+        Action::Duplicate(nth) => Action::Duplicate(envelope(nth)),
+        Action::Wipe(server) => Action::Wipe(name(server)),
+        Action::Confirm { leader, asked } => {
+            Action::Confirm { leader: name(leader), asked: renamed_set(asked, to) }
         }
-        SearchAct::Wait(server) => SearchAct::Wait(name(server)),
-        _ => unreachable!("these models have no whole tables"),
+        Action::Wait(server) => Action::Wait(name(server)),
+        _ => unreachable!("these models need no full simulation"),
     }
 }
 
@@ -234,8 +236,8 @@ fn walk(model: Model, choices: &[usize]) -> Vec<SearchState> {
     let mut cache = StepCache::new(model, &SearchGoal::default());
     let mut states = vec![SearchState::start(&mut cache)];
     for choice in choices {
-        let now = states.last().expect("there is the start").clone();
-        let Some((_, next)) = go_on(&now, &mut cache, *choice) else {
+        let now = states.last().expect("the walk starts with a state").clone();
+        let Some((_, next)) = take_step(&now, &mut cache, *choice) else {
             return states;
         };
         states.push(next);
@@ -244,20 +246,20 @@ fn walk(model: Model, choices: &[usize]) -> Vec<SearchState> {
 }
 
 /// Executes one enabled action. Returns `None` if there is none or a property is violated.
-fn go_on(
+fn take_step(
     now: &SearchState,
     cache: &mut StepCache,
     choice: usize,
-) -> Option<(SearchAct, SearchState)> {
-    let mut acts = Vec::new();
-    possible(now, cache, &mut acts);
-    for nth in 0..acts.len() {
-        let act = acts[(choice + nth) % acts.len()];
+) -> Option<(Action, SearchState)> {
+    let mut actions = Vec::new();
+    possible(now, cache, &mut actions);
+    for nth in 0..actions.len() {
+        let action = actions[(choice + nth) % actions.len()];
         let mut next = now.clone();
-        match act.carry_out(&mut next, cache, None) {
-            ActResult::Continues => return Some((act, next)),
-            ActResult::Stopped | ActResult::Reached => return None,
-            ActResult::Skipped => {}
+        match action.execute(&mut next, cache, None) {
+            ActionResult::Continues => return Some((action, next)),
+            ActionResult::Stopped | ActionResult::Reached => return None,
+            ActionResult::Skipped => {}
         }
     }
     None
@@ -287,38 +289,38 @@ proptest! {
         let mut state = SearchState::start(&mut cache);
         let mut other = state.clone();
         for choice in choices {
-            let Some((act, next)) = go_on(&state, &mut cache, choice) else {
+            let Some((action, next)) = take_step(&state, &mut cache, choice) else {
                 break;
             };
             // If one term had two leaders, their names would decide which one receives a membership
             // change. That requires a disabled rule.
-            let same = renamed_act(act, &state, &other, to);
-            prop_assert_eq!(same.carry_out(&mut other, &mut cache, None), ActResult::Continues);
+            let same = renamed_action(action, &state, &other, to);
+            prop_assert_eq!(same.execute(&mut other, &mut cache, None), ActionResult::Continues);
             state = next;
-            prop_assert_eq!(state.fingerprint(), other.fingerprint(), "{:?}", act);
+            prop_assert_eq!(state.fingerprint(), other.fingerprint(), "{:?}", action);
         }
     }
 
     #[test]
-    fn fingerprints_are_equal_only_for_states_that_are(
+    fn fingerprints_are_equal_only_for_symmetric_states(
         model in models(),
         one in vec(0..1_000_usize, 1..12),
         other in vec(0..1_000_usize, 1..12),
     ) {
         let states: Vec<SearchState> = walk(model, &one).into_iter().chain(walk(model, &other)).collect();
-        let accounts: Vec<(u64, String)> = states
+        let descriptions: Vec<(u64, String)> = states
             .iter()
-            .map(|state| (state.fingerprint(), canonical_account(state, &model)))
+            .map(|state| (state.fingerprint(), canonical_description(state, &model)))
             .collect();
-        for (nth, (fingerprint, account)) in accounts.iter().enumerate() {
-            for (other, other_account) in &accounts[..nth] {
-                prop_assert_eq!(fingerprint == other, account == other_account, "{}\n{}", account, other_account);
+        for (nth, (fingerprint, description)) in descriptions.iter().enumerate() {
+            for (other, other_description) in &descriptions[..nth] {
+                prop_assert_eq!(fingerprint == other, description == other_description, "{}\n{}", description, other_description);
             }
         }
     }
 }
 
-fn searched_through(search: Search) -> SearchProgress {
+fn exhaust(search: Search) -> SearchProgress {
     let mut search = search;
     match search.advance(u64::MAX) {
         Some(Outcome::Nothing(progress)) => *progress,
@@ -327,7 +329,7 @@ fn searched_through(search: Search) -> SearchProgress {
 }
 
 #[test]
-fn leaving_out_orders_leaves_out_no_states() {
+fn partial_order_reduction_loses_no_states() {
     let small = Bounds { terms: 2, requests: 1, crashes: 1, ..Bounds::default() };
     for (grain, bounds) in [
         (Grain::Acts, Bounds { crashes: 2, ..small }),
@@ -336,24 +338,24 @@ fn leaving_out_orders_leaves_out_no_states() {
     ] {
         let model =
             Model { grain, bounds, ..Model::for_rules(BrokenRules::default(), DEFAULT_SERVERS) };
-        let search = || Search::new(model).expect("the model is sound");
-        let (some, all) = (searched_through(search()), searched_through(search().in_all_orders()));
+        let search = || Search::new(model).expect("the model is valid");
+        let (some, all) = (exhaust(search()), exhaust(search().in_all_orders()));
         assert_eq!((some.states, some.depth), (all.states, all.depth), "{model}");
         assert!(some.generated < all.generated, "{some} {all}");
     }
 }
 
 #[test]
-fn leaving_out_orders_leaves_out_no_way_to_a_goal() {
+fn partial_order_reduction_keeps_the_shortest_schedule() {
     for text in [
         "S1 crashed and S2 log a@1",
         "S1 term 2 and S2 leader and S3 voted S3",
         "S1 commit 1 and S2 commit 0 and S3 crashed",
         "leaders 2 and not S1 leader",
     ] {
-        let goal = SearchGoal::read(text, DEFAULT_SERVERS).expect("this can be searched");
+        let goal = SearchGoal::read(text, DEFAULT_SERVERS).expect("the goal parses");
         let model = Model::for_goal(&goal, BrokenRules::default(), DEFAULT_SERVERS);
-        let search = || Search::until(goal.clone(), model).expect("the model is sound");
+        let search = || Search::until(goal.clone(), model).expect("the model is valid");
         let [some, all] = [search(), search().in_all_orders()].map(|mut search| {
             let Some(Outcome::Found(found)) = search.advance(u64::MAX) else { panic!("{text}") };
             found.acts.len()
@@ -363,31 +365,31 @@ fn leaving_out_orders_leaves_out_no_way_to_a_goal() {
 }
 
 #[test]
-fn what_makes_no_difference_to_logs_is_left_out_with_right() {
+fn log_reductions_keep_the_shortest_schedule() {
     let logs = ["empty", "1", "2", "1 1", "1 2", "2 2"];
     let pairs = (0..logs.len()).flat_map(|one| (0..=one).map(move |other| (one, other)));
-    let tables =
+    let log_pairs =
         pairs.map(|(one, other)| format!("S1 terms {} and S2 terms {}", logs[one], logs[other]));
-    let courses = [
+    let sequences = [
         "S1 log a@1 b@3 and S2 log a@1 c@2",
         "S1 log a@1 then S1 log b@2 then S1 log c@3",
         "S1 log a@1 and S1 match S2 1 then S1 log b@2",
         "S1 terms 1 2 and S2 terms 1 3 and S3 terms 2",
     ];
-    tables.for_each(|text| assert_found_as_soon(&text, 0));
-    courses.into_iter().for_each(|text| assert_found_as_soon(text, 0));
+    log_pairs.for_each(|text| assert_same_length(&text, 0));
+    sequences.into_iter().for_each(|text| assert_same_length(text, 0));
     // The same server leads terms 1 and 2, and no other server starts an election.
-    assert_found_as_soon("S1 terms 1 2 and S2 terms empty and S3 terms empty", 1);
+    assert_same_length("S1 terms 1 2 and S2 terms empty and S3 terms empty", 1);
 }
 
 /// Asserts that the reductions for log goals do not lengthen the shortest schedule.
-fn assert_found_as_soon(text: &str, crashes: u8) {
-    let goal = SearchGoal::read(text, DEFAULT_SERVERS).expect("this can be searched");
+fn assert_same_length(text: &str, crashes: u8) {
+    let goal = SearchGoal::read(text, DEFAULT_SERVERS).expect("the goal parses");
     let mut model = Model::for_goal(&goal, BrokenRules::default(), DEFAULT_SERVERS);
     model.bounds.crashes = crashes;
     // Each additional term multiplies the number of states by ten.
-    model.bounds.terms = if goal.course().len() == 1 { 3 } else { 4 };
-    let search = || Search::until(goal.clone(), model).expect("the model is sound");
+    model.bounds.terms = if goal.stages().len() == 1 { 3 } else { 4 };
+    let search = || Search::until(goal.clone(), model).expect("the model is valid");
     let [some, all] = [search(), search().with_all_elections()].map(|mut search| {
         match search.advance(u64::MAX) {
             Some(Outcome::Found(found)) => Some(found.acts.len()),
@@ -400,31 +402,65 @@ fn assert_found_as_soon(text: &str, crashes: u8) {
 /// With five servers, finding the single-server change bug of 2015 takes two million states. This
 /// test only checks that the model contains the schedule.
 #[test]
-fn the_bounds_for_five_servers_have_room_for_two_changes_that_do_not_know_of_each_other() {
+fn the_five_server_model_contains_the_single_server_change_bug() {
     let model = Model::for_rules([BreakableRule::CommitBeforeChange].into_iter().collect(), 5);
-    let mut cache = StepCache::new(model, &SearchGoal::default());
-    let mut state = SearchState::start(&mut cache);
     let way = "elect S1, asking S2 S3; members S1 S2 S3 S4; exchange S1->S2; exchange S1->S3; \
                exchange S1->S2; members S1 S2 S3; elect S2, asking S1 S3 S4; members S1 S2 S4; \
                elect S1, asking S3; exchange S2->S4";
-    let mut came = ActResult::Continues;
-    for words in way.split("; ") {
-        assert_eq!(came, ActResult::Continues, "before {words}");
-        let mut acts = Vec::new();
-        possible(&state, &cache, &mut acts);
-        let act = acts.into_iter().rfind(|act| act.in_words(&state) == words).expect(words);
-        came = act.carry_out(&mut state, &mut cache, None);
-    }
-    assert_eq!(came, ActResult::Reached);
+    let (result, _) = follow(StepCache::new(model, &SearchGoal::default()), way);
+    assert_eq!(result, ActionResult::Reached);
 }
 
 #[test]
-fn equal_servers_are_searched_once() {
+fn symmetric_states_are_counted_once() {
     let model = Model::for_rules(BrokenRules::default(), 5);
-    let mut search = Search::new(model).expect("the model is sound");
+    let mut search = Search::new(model).expect("the model is valid");
     while search.progress().depth < 1 {
         search.advance(1);
     }
     // Either one server crashes, or one is elected by two, three or four others.
     assert_eq!(search.progress().states, 1 + 1 + 3);
+}
+
+/// The rejection of a ReadIndex from term 1 carries term 2, and reaches the leader of term 2 after it
+/// has been deposed and has started another read. The search must be able to try this, and must agree
+/// with the simulator on whether that read is stale.
+#[test]
+fn a_read_round_can_be_delayed_into_a_later_term() {
+    let bounds =
+        Bounds { terms: 3, requests: 3, crashes: 1, reads: 2, late: 2, ..Bounds::default() };
+    let model = Model { bounds, ..Model::for_rules(BrokenRules::default(), 3) };
+    let schedule = "elect S1, asking S2; request at S1; exchange S1->S2; \
+        read at S1, messages delayed; crash S1; restart S1; elect S1, asking S2; request at S1; \
+        late S1->S2 ReadIndex; exchange S1->S2; elect S2, asking S3; request at S2; \
+        exchange S2->S3; read at S1, with late replies";
+    let (result, events) = follow(StepCache::for_delayed_reads(model), schedule);
+    let [.., Happening::Read(leader), Happening::Deliver(_, to, reply)] = &events[..] else {
+        panic!("{events:?}")
+    };
+    assert_eq!((to, reply.kind(), reply.term()), (leader, MessageKind::ReadIndexReply, 2));
+    let replayed = crate::play(&model, &SearchGoal::default(), &events);
+    assert_eq!(replayed.happened, events);
+    assert_eq!(replayed.is_reached, result == ActionResult::Reached);
+
+    // The full search contains the same schedule, with each read as an ordinary action.
+    let schedule = schedule
+        .replace("messages delayed", "among S1")
+        .replace("with late replies", "among S1; late S2->S1 ReadIndexReply");
+    let (result, _) = follow(StepCache::new(model, &SearchGoal::default()), &schedule);
+    assert_eq!(replayed.is_reached, result == ActionResult::Reached);
+}
+
+/// Executes the actions with these descriptions. Returns the result of the last one, and all events.
+fn follow(mut cache: StepCache, schedule: &str) -> (ActionResult, Vec<Happening>) {
+    let mut state = SearchState::start(&mut cache);
+    let (mut result, mut events) = (ActionResult::Continues, Vec::new());
+    for description in schedule.split("; ") {
+        assert_eq!(result, ActionResult::Continues, "before {description}");
+        let mut actions = Vec::new();
+        possible(&state, &cache, &mut actions);
+        let action = actions.into_iter().rfind(|action| action.describe(&state) == description);
+        result = action.expect(description).execute(&mut state, &mut cache, Some(&mut events));
+    }
+    (result, events)
 }

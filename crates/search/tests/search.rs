@@ -25,21 +25,33 @@ mod search {
     }
 
     /// Returns the model with every rule enabled.
-    pub fn sound_model() -> Model {
+    pub fn correct_model() -> Model {
         Model::for_rules(BrokenRules::default(), DEFAULT_SERVERS)
     }
 
     /// Runs a search to its end.
     pub fn outcome_of(model: Model) -> Outcome {
-        let mut search = Search::new(model).expect("the model is sound");
-        search.advance(u64::MAX).expect("without an end to the budget there is an outcome").clone()
+        let mut search = Search::new(model).expect("the model is valid");
+        search.advance(u64::MAX).expect("an unlimited budget gives an outcome").clone()
+    }
+
+    /// Returns the first line of an outcome's description, without the statistics, which change with the
+    /// engine. Checks that the description ends with the model's omissions.
+    pub fn summary(outcome: &Outcome, model: &Model, goal: &SearchGoal) -> String {
+        let (Outcome::Nothing(progress) | Outcome::GaveUp(_, progress)) = outcome else {
+            panic!("{outcome:?}")
+        };
+        let report = outcome.describe(model, goal).replace(&progress.to_string(), "[statistics]");
+        let (summary, omissions) = report.split_once('\n').expect("the report has two lines");
+        assert_eq!(omissions, model.omissions_sentence().to_string());
+        summary.to_owned()
     }
 
     /// Returns the counterexample, and panics if there is none.
     pub fn found(model: Model) -> FoundSchedule {
         match outcome_of(model) {
             Outcome::Found(found) => *found,
-            other => panic!("{}", other.tell(&model, &SearchGoal::default())),
+            other => panic!("{}", other.describe(&model, &SearchGoal::default())),
         }
     }
 }

@@ -12,12 +12,12 @@ use raft::{BreakableRule, Server, ServerId, ServerSet};
 use crate::explore::cache::StepCache;
 use crate::model::extras::Extra;
 use crate::model::{Grain, Model};
-use crate::replay::ScheduleStage;
+use crate::replay::Simulation;
 use crate::state::{DigestedEnvelope, SearchState};
 
 /// One step of the search.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) enum SearchAct {
+pub(crate) enum Action {
     /// The candidate times out `times` times. Exactly the servers in `asked` receive its last
     /// RequestVote and reply.
     Elect { candidate: ServerId, times: u8, asked: ServerSet },
@@ -25,7 +25,7 @@ pub(crate) enum SearchAct {
     /// nothing left to send.
     Exchange { leader: ServerId, follower: ServerId },
     /// The leader's heartbeat reaches one follower, but the reply is lost.
-    Tell { leader: ServerId, follower: ServerId },
+    UnansweredHeartbeat { leader: ServerId, follower: ServerId },
     /// A client sends the leader a request. The number is an index into the list of values.
     Request(ServerId, u8),
     /// The most recent client retries its request at this leader.
@@ -48,6 +48,10 @@ pub(crate) enum SearchAct {
     Heartbeat(ServerId),
     /// A client reads from this server, and all the resulting messages are delivered at once.
     Read(ServerId),
+    /// A client reads from the leader, and all the leader's ReadIndex messages are delayed.
+    DelayedRead(ServerId),
+    /// A client reads from the leader, which then receives only delayed ReadIndex replies.
+    ReadWithLateReplies(ServerId),
     /// A server restarts with an empty disk.
     Wipe(ServerId),
     /// A client reads from the leader and exactly these servers confirm it, which grants a lease.
@@ -56,7 +60,7 @@ pub(crate) enum SearchAct {
     Wait(ServerId),
     /// A partial election: the candidate times out and `asked` receive its first request. The
     /// action ends there, or after the replies if `answered` is set.
-    Canvass { candidate: ServerId, asked: ServerSet, answered: bool },
+    PartialElection { candidate: ServerId, asked: ServerSet, answered: bool },
     /// A client reads from `server`. Only the messages to `server` and to `asked` are delivered.
     ReadAmong { server: ServerId, asked: ServerSet },
     /// A server compacts its applied entries into a snapshot.
@@ -75,44 +79,48 @@ pub(crate) enum SearchAct {
     Arrange,
 }
 
-/// Fills the empty vector `acts` with the actions that are enabled in `state`.
-pub(crate) fn possible(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
+/// Fills the empty vector `actions` with the actions that are enabled in `state`.
+pub(crate) fn possible(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
-    if let Some(table) = &state.table {
+    if let Some(simulation) = &state.simulation {
         let Some(span) = cache.time_to_goal(state) else { return };
         if span > 0 {
-            acts.push(SearchAct::PassTime);
+            actions.push(Action::PassTime);
             // If no other action takes time, we lose nothing by advancing the clock first.
             if !model.has_waits() {
                 return;
             }
         }
-        acts.push(SearchAct::Arrange);
-        canvasses(state, cache, acts);
-        reads(state, model, acts);
-        operations(state, cache, acts);
-        disks(state, table, model, acts);
+        actions.push(Action::Arrange);
+        partial_elections(state, cache, actions);
+        reads(state, model, actions);
+        operations(state, cache, actions);
+        disks(state, simulation, model, actions);
     }
     match model.grain {
         Grain::Acts => {
-            faults(state, cache, acts);
-            elections(state, cache, acts);
-            clients(state, cache, acts);
-            exchanges(state, model, acts);
-            if cache.has_old_notes {
-                acts.extend(envelopes(state).map(SearchAct::Deliver));
+            faults(state, cache, actions);
+            elections(state, cache, actions);
+            clients(state, cache, actions);
+            exchanges(state, model, actions);
+            if cache.has_initial_messages {
+                actions.extend(envelopes(state).map(Action::Deliver));
             }
-            late_notes(state, model, acts);
+            if cache.only_reads_are_late {
+                delayed_reads(state, model, actions);
+            } else {
+                late_messages(state, model, actions);
+            }
         }
         Grain::SingleEvents => {
-            faults(state, cache, acts);
-            clients(state, cache, acts);
-            timers(state, cache, acts);
-            deliveries(state, model, acts);
+            faults(state, cache, actions);
+            clients(state, cache, actions);
+            timers(state, cache, actions);
+            deliveries(state, model, actions);
         }
     }
     if model.leases.is_some() {
-        leases(state, model, acts);
+        leases(state, model, actions);
     }
 }
 
@@ -122,59 +130,60 @@ fn peers_up(server: &Server, state: &SearchState) -> ServerSet {
 }
 
 /// Adds the partial elections.
-fn canvasses(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
+fn partial_elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
     if model.grain != Grain::Acts || state.used.lost_elections == model.bounds.lost_elections {
         return;
     }
-    let may_stand =
+    let may_campaign =
         |it: &&Server| may_time_out(it, state, model) && it.current_term() < cache.last_term;
-    for server in state.all_up().filter(may_stand) {
+    for server in state.all_up().filter(may_campaign) {
         for asked in subsets(peers_up(server, state)) {
-            let canvass = |answered| SearchAct::Canvass { candidate: server.id(), asked, answered };
-            acts.push(canvass(false));
+            let partial_election =
+                |answered| Action::PartialElection { candidate: server.id(), asked, answered };
+            actions.push(partial_election(false));
             // Without pre-vote, a partial election with replies is the same as `Elect`.
-            acts.extend(model.extras.has(Extra::PreVote).then(|| canvass(true)));
+            actions.extend(model.extras.has(Extra::PreVote).then(|| partial_election(true)));
         }
     }
 }
 
-fn reads(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
+fn reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     if state.used.reads == model.bounds.reads {
         return;
     }
-    let is_anybody_asked = model.extras.has(Extra::FollowerReads)
+    let followers_serve_reads = model.extras.has(Extra::FollowerReads)
         || model.broken.contains(BreakableRule::ReadConfirmation);
-    for server in state.all_up().filter(|it| is_anybody_asked || it.is_leader()) {
+    for server in state.all_up().filter(|it| followers_serve_reads || it.is_leader()) {
         let sets = subsets(peers_up(server, state));
         let sets = sets.filter(|asked| model.grain == Grain::Acts || asked.is_empty());
-        acts.extend(sets.map(|asked| SearchAct::ReadAmong { server: server.id(), asked }));
+        actions.extend(sets.map(|asked| Action::ReadAmong { server: server.id(), asked }));
     }
 }
 
 /// Adds the actions that an operator can request.
-fn operations(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
+fn operations(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let Model { extras, bounds, .. } = cache.model;
     if extras.has(Extra::Snapshots) {
         let able = state.all_up().filter(|server| server.last_to_compact().is_some());
-        acts.extend(able.map(Server::id).map(SearchAct::Snapshot));
+        actions.extend(able.map(Server::id).map(Action::Snapshot));
     }
     if extras.has(Extra::Transfers) {
         for leader in state.leaders().filter(|it| it.current_term() < cache.last_term) {
-            acts.extend(leader.peers().iter().map(|to| SearchAct::Transfer(leader.id(), to)));
+            actions.extend(leader.peers().iter().map(|to| Action::Transfer(leader.id(), to)));
         }
     }
     if extras.has(Extra::Learners) && state.used.changes < bounds.changes {
-        acts.extend(state.servers().iter().map(SearchAct::Demote));
+        actions.extend(state.servers().iter().map(Action::Demote));
     }
 }
 
-fn disks(state: &SearchState, table: &ScheduleStage, model: &Model, acts: &mut Vec<SearchAct>) {
+fn disks(state: &SearchState, simulation: &Simulation, model: &Model, actions: &mut Vec<Action>) {
     for server in state.all_up().map(Server::id) {
-        if table.is_stalled(server) {
-            acts.push(SearchAct::Write(server));
+        if simulation.is_stalled(server) {
+            actions.push(Action::Write(server));
         } else if state.used.stalls < model.bounds.stalls {
-            acts.push(SearchAct::Stall(server));
+            actions.push(Action::Stall(server));
         }
     }
 }
@@ -182,19 +191,19 @@ fn disks(state: &SearchState, table: &ScheduleStage, model: &Model, acts: &mut V
 /// Adds the actions that acquire a lease or wait for one to expire (dissertation §6.4.1).
 ///
 /// Expiry times are the only times worth waiting for: no new action becomes enabled between them.
-fn leases(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
+fn leases(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     for server in state.leaders().filter(|it| it.lease_ends_at(state.now).is_none()) {
         let leader = server.id();
         let peers = peers_up(server, state);
-        acts.extend(subsets(peers).map(|asked| SearchAct::Confirm { leader, asked }));
+        actions.extend(subsets(peers).map(|asked| Action::Confirm { leader, asked }));
     }
     if state.used.waits < model.bounds.waits {
         let bound = state.servers().iter().filter(|&it| state.bound_until(it).is_some());
-        acts.extend(bound.map(SearchAct::Wait));
+        actions.extend(bound.map(Action::Wait));
     }
 }
 
-fn faults(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
+fn faults(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let may_crash = |server: &Server| {
         // A crash affects the logs only by letting a leader become a candidate again.
         state.used.crashes < cache.model.bounds.crashes
@@ -202,43 +211,43 @@ fn faults(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
     };
     for server in state.servers().iter() {
         match state.up(server) {
-            None => acts.push(SearchAct::Restart(server)),
-            Some(up) if may_crash(up) => acts.push(SearchAct::Crash(server)),
+            None => actions.push(Action::Restart(server)),
+            Some(up) if may_crash(up) => actions.push(Action::Crash(server)),
             Some(_) => {}
         }
         if state.used.wipes < cache.model.bounds.wipes {
-            acts.push(SearchAct::Wipe(server));
+            actions.push(Action::Wipe(server));
         }
     }
 }
 
-fn clients(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
+fn clients(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let (used, bounds) = (state.used, cache.model.bounds);
     for leader in state.leaders() {
         if used.requests < bounds.requests {
-            match &cache.watch {
-                None => acts.push(SearchAct::Request(leader.id(), used.requests)),
-                Some(watch) => {
-                    let request = |nth| SearchAct::Request(leader.id(), nth);
-                    acts.extend(watch.values_in(leader.current_term()).map(request));
+            match &cache.monitor {
+                None => actions.push(Action::Request(leader.id(), used.requests)),
+                Some(monitor) => {
+                    let request = |nth| Action::Request(leader.id(), nth);
+                    actions.extend(monitor.values_in(leader.current_term()).map(request));
                 }
             }
         }
         if used.requests > 0 && used.repeats < bounds.repeats {
-            acts.push(SearchAct::Repeat(leader.id()));
+            actions.push(Action::Repeat(leader.id()));
         }
     }
     if cache.model.has_reads() {
         // A follower that consults its leader returns what the leader would, so it is worth trying
         // only when confirmation is disabled.
-        let asks_nobody = cache.model.broken.contains(BreakableRule::ReadConfirmation);
+        let skips_confirmation = cache.model.broken.contains(BreakableRule::ReadConfirmation);
         let is_asked =
-            |id: &ServerId| state.up(*id).is_some_and(|it| asks_nobody || it.is_leader());
-        acts.extend(state.servers().iter().filter(is_asked).map(SearchAct::Read));
+            |id: &ServerId| state.up(*id).is_some_and(|it| skips_confirmation || it.is_leader());
+        actions.extend(state.servers().iter().filter(is_asked).map(Action::Read));
     }
     if used.changes < bounds.changes && newest_leader(state).is_some() {
-        acts.extend(
-            subsets(state.servers()).filter(|target| !target.is_empty()).map(SearchAct::Members),
+        actions.extend(
+            subsets(state.servers()).filter(|target| !target.is_empty()).map(Action::Members),
         );
     }
 }
@@ -263,7 +272,7 @@ fn subsets(of: ServerSet) -> impl Iterator<Item = ServerSet> {
 ///
 /// If elections may be lost, the voters need not form a quorum. If only the logs matter, only
 /// minimal quorums are tried.
-fn elections(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
+fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
     let may_be_lost = state.used.lost_elections < model.bounds.lost_elections;
     for candidate in state.servers().iter() {
@@ -294,10 +303,10 @@ fn elections(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) 
             let high = (term + 1).max(latest + 1);
             // If every election is won, any term that a server has reached already has a leader.
             let low = if cache.only_logs_matter { high } else { (term + 1).max(latest) };
-            for stands_in in low..=high.min(cache.last_term) {
+            for election_term in low..=high.min(cache.last_term) {
                 // A server that is more than 255 terms behind has to catch up some other way.
-                if let Ok(times) = u8::try_from(stands_in - term) {
-                    acts.push(SearchAct::Elect { candidate, times, asked });
+                if let Ok(times) = u8::try_from(election_term - term) {
+                    actions.push(Action::Elect { candidate, times, asked });
                 }
             }
         }
@@ -311,40 +320,57 @@ fn may_time_out(server: &Server, state: &SearchState, model: &Model) -> bool {
     !server.is_leader() && server.may_campaign() && !is_too_soon
 }
 
-fn exchanges(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
+fn exchanges(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     let may_be_unanswered = state.used.unanswered < model.bounds.unanswered;
     for leader in state.leaders() {
         for follower in leader.receivers().iter().filter(|&server| state.up(server).is_some()) {
             let leader = leader.id();
-            acts.push(SearchAct::Exchange { leader, follower });
+            actions.push(Action::Exchange { leader, follower });
             if may_be_unanswered {
-                acts.push(SearchAct::Tell { leader, follower });
+                actions.push(Action::UnansweredHeartbeat { leader, follower });
             }
         }
     }
 }
 
-fn late_notes(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
+fn late_messages(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     if state.used.late < model.bounds.late {
-        acts.extend(envelopes(state).map(SearchAct::Late));
+        actions.extend(envelopes(state).map(Action::Late));
     }
 }
 
-fn timers(state: &SearchState, cache: &StepCache, acts: &mut Vec<SearchAct>) {
+/// Adds the actions that carry a ReadIndex round over into a later term. One read and one late
+/// delivery are reserved for the final probe, which adds no states to the search.
+fn delayed_reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+    if state.used.reads + 1 < model.bounds.reads {
+        actions.extend(state.leaders().map(Server::id).map(Action::DelayedRead));
+    }
+    for nth in envelopes(state) {
+        let envelope = &state.envelopes[usize::from(nth)];
+        if envelope.message.kind().is_reply() {
+            let leader = state.up(envelope.to).filter(|server| server.is_leader());
+            actions.extend(leader.map(Server::id).map(Action::ReadWithLateReplies));
+        } else if state.used.late + 1 < model.bounds.late {
+            actions.push(Action::Late(nth));
+        }
+    }
+}
+
+fn timers(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     for server in state.all_up() {
         if may_time_out(server, state, &cache.model) && server.current_term() < cache.last_term {
-            acts.push(SearchAct::Timeout(server.id()));
+            actions.push(Action::Timeout(server.id()));
         }
         if server.is_leader() && state.used.heartbeats < cache.model.bounds.heartbeats {
-            acts.push(SearchAct::Heartbeat(server.id()));
+            actions.push(Action::Heartbeat(server.id()));
         }
     }
 }
 
-fn deliveries(state: &SearchState, model: &Model, acts: &mut Vec<SearchAct>) {
-    acts.extend(envelopes(state).map(SearchAct::Deliver));
+fn deliveries(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+    actions.extend(envelopes(state).map(Action::Deliver));
     if state.used.duplicates < model.bounds.duplicates {
-        acts.extend(envelopes(state).map(SearchAct::Duplicate));
+        actions.extend(envelopes(state).map(Action::Duplicate));
     }
 }
 
@@ -360,9 +386,9 @@ fn envelopes(state: &SearchState) -> impl Iterator<Item = u16> {
     state.envelopes.iter().enumerate().filter(wanted).map(|(nth, _)| nth as u16)
 }
 
-impl SearchAct {
+impl Action {
     /// Describes this action. `state` is the state before it.
-    pub(crate) fn in_words(self, state: &SearchState) -> String {
+    pub(crate) fn describe(self, state: &SearchState) -> String {
         let envelope = |nth: u16| {
             let DigestedEnvelope { from, to, message, .. } = &*state.envelopes[usize::from(nth)];
             format!("{from}->{to} {}", message.kind().name())
@@ -373,7 +399,7 @@ impl SearchAct {
             }
             Self::Elect { candidate, asked, .. } => format!("elect {candidate}, asking {asked}"),
             Self::Exchange { leader, follower } => format!("exchange {leader}->{follower}"),
-            Self::Tell { leader, follower } => {
+            Self::UnansweredHeartbeat { leader, follower } => {
                 format!("heartbeat {leader}->{follower}, not answered")
             }
             Self::Request(leader, _) => format!("request at {leader}"),
@@ -387,15 +413,17 @@ impl SearchAct {
             Self::Timeout(server) => format!("timeout {server}"),
             Self::Heartbeat(leader) => format!("heartbeat {leader}"),
             Self::Read(server) => format!("read at {server}"),
+            Self::DelayedRead(leader) => format!("read at {leader}, messages delayed"),
+            Self::ReadWithLateReplies(leader) => format!("read at {leader}, with late replies"),
             Self::Wipe(server) => format!("wipe {server}"),
             Self::Confirm { leader, asked } => {
                 format!("read at {leader}, confirmed by {}", asked.with(leader))
             }
             Self::Wait(server) => format!("wait until {server} may vote again"),
-            Self::Canvass { candidate, asked, .. } if asked.is_empty() => {
+            Self::PartialElection { candidate, asked, .. } if asked.is_empty() => {
                 format!("timeout {candidate}")
             }
-            Self::Canvass { candidate, asked, answered } => {
+            Self::PartialElection { candidate, asked, answered } => {
                 let end = if answered { "" } else { ", not answered" };
                 format!("timeout {candidate}, asking {asked}{end}")
             }
@@ -405,10 +433,10 @@ impl SearchAct {
             Self::Snapshot(server) => format!("snapshot {server}"),
             Self::Transfer(leader, to) => format!("transfer {leader} {to}"),
             Self::Demote(server) => format!("demote {server}"),
-            Self::Stall(server) => format!("the disk of {server} falls behind"),
-            Self::Write(server) => format!("the disk of {server} catches up"),
+            Self::Stall(server) => format!("the disk of {server} stalls"),
+            Self::Write(server) => format!("the disk of {server} recovers"),
             Self::PassTime => "time passes".into(),
-            Self::Arrange => "arrange the table".into(),
+            Self::Arrange => "set up the remaining conditions".into(),
         }
     }
 
@@ -428,12 +456,11 @@ impl SearchAct {
         let only = |server: ServerId| ServerSet::from_iter([server]);
         match self {
             Self::Elect { candidate, asked, .. } => {
-                asked.union(only(candidate)).union(who_tells_the_members(state))
+                asked.union(only(candidate)).union(servers_deciding_membership(state))
             }
-            Self::Timeout(server) => only(server).union(who_tells_the_members(state)),
-            Self::Exchange { leader, follower } | Self::Tell { leader, follower } => {
-                only(leader).union(only(follower))
-            }
+            Self::Timeout(server) => only(server).union(servers_deciding_membership(state)),
+            Self::Exchange { leader, follower }
+            | Self::UnansweredHeartbeat { leader, follower } => only(leader).union(only(follower)),
             Self::Late(nth) => only(state.envelopes[usize::from(nth)].to),
             Self::Deliver(nth) => {
                 let envelope = &state.envelopes[usize::from(nth)];
@@ -463,12 +490,7 @@ impl SearchAct {
     /// explored or skipped in favor of one that starts with a still lower rank, and ranks cannot
     /// decrease forever. Ranks do not depend on server names, so this is compatible with symmetry
     /// reduction. A skipped action cannot violate a property.
-    pub(crate) fn could_have_come_before(
-        self,
-        last: Self,
-        before: &SearchState,
-        model: &Model,
-    ) -> bool {
+    pub(crate) fn commutes_with(self, last: Self, before: &SearchState, model: &Model) -> bool {
         let server = match self {
             Self::Crash(server) | Self::Restart(server) => server,
             // A timeout alone can elect a leader if the majority rule is disabled or only one
@@ -486,6 +508,6 @@ impl SearchAct {
 
 /// Returns the servers that determine whether a forced election is heeded. That depends on whether
 /// the candidate is a member, which after a membership change depends on every server.
-fn who_tells_the_members(state: &SearchState) -> ServerSet {
+fn servers_deciding_membership(state: &SearchState) -> ServerSet {
     if state.used.changes == 0 { ServerSet::default() } else { state.servers() }
 }

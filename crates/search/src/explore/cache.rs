@@ -11,18 +11,18 @@ use foldhash::fast::FixedState;
 use raft::{self, Effect, Input, Micros, Persistent, Server, ServerId, ServerSet, Term, Written};
 use rand_pcg::Pcg32;
 
-use crate::explore::log_pruning::SoughtLogs;
-use crate::explore::monitor::Watch;
+use crate::explore::log_pruning::RequiredLogs;
+use crate::explore::monitor::GoalMonitor;
 use crate::goal::SearchGoal;
 use crate::model::Model;
 use crate::model::extras::Extra;
-use crate::replay::ScheduleStage;
-use crate::state::fingerprint::{self, Minds, Names, hash_of};
+use crate::replay::Simulation;
+use crate::state::fingerprint::{self, Names, Tracked, hash_of};
 use crate::state::{CheckerHistory, DigestedEnvelope, SearchState, ServerState, Used};
 
 /// The approximate size limit of the cache, in bytes. When it is exceeded the cache is cleared,
 /// which slows the search for a while.
-const MAX_REMEMBERED_BYTES: usize = 64 << 20;
+const MAX_CACHE_BYTES: usize = 64 << 20;
 
 /// The result of a server's step.
 #[derive(Debug)]
@@ -35,7 +35,7 @@ struct Stepped {
 }
 
 /// The checker's result for a step: its new history, and the violation, if any.
-type Seen = (Arc<CheckerHistory>, Option<Violation>);
+type Checked = (Arc<CheckerHistory>, Option<Violation>);
 
 /// The configuration of a search, and a cache of step results. Servers are deterministic, and most
 /// steps have already been computed in some other state.
@@ -43,7 +43,7 @@ type Seen = (Arc<CheckerHistory>, Option<Violation>);
 pub(crate) struct StepCache {
     pub(crate) model: Model,
     /// The goal's conditions, unless the goal is just any violation.
-    pub(crate) watch: Option<Watch>,
+    pub(crate) monitor: Option<GoalMonitor>,
     /// The cluster settings.
     pub(crate) settings: Settings,
     /// The highest term in which an election may start.
@@ -51,71 +51,85 @@ pub(crate) struct StepCache {
     /// The value of the first client request.
     pub(crate) first_letter: u8,
     /// Whether the messages that were in flight in the initial state can still be delivered.
-    pub(crate) has_old_notes: bool,
+    pub(crate) has_initial_messages: bool,
+    /// Whether ReadIndex messages and their replies are the only ones that can be delayed.
+    pub(crate) only_reads_are_late: bool,
     /// Whether each state holds a full simulation.
-    has_tables: bool,
+    has_simulations: bool,
     /// The optional parts of a server's state that the fingerprint includes.
-    minds: Minds,
+    tracked: Tracked,
     /// Whether only the logs matter. All rules are then enabled, so the safety checker can be
     /// skipped, and an election won by a minimal quorum is as good as any other.
     pub(crate) only_logs_matter: bool,
-    pub(crate) sought_logs: SoughtLogs,
+    pub(crate) required_logs: RequiredLogs,
     /// The messages sent by the current action.
     pub(crate) sent: Vec<Arc<DigestedEnvelope>>,
     step_events: Vec<raft::StepEvent>,
     /// Interned server states, by digest.
-    servers: Memory<u64, Arc<ServerState>>,
+    servers: Cache<u64, Arc<ServerState>>,
     /// Interned checker histories, by digest.
-    histories: Memory<u64, Arc<CheckerHistory>>,
+    histories: Cache<u64, Arc<CheckerHistory>>,
     /// Step results, by server state, time and input.
-    steps: Memory<(u32, Micros, u64), Arc<Stepped>>,
+    steps: Cache<(u32, Micros, u64), Arc<Stepped>>,
     /// Checker results, by history and step.
-    views: Memory<(u32, u32), Seen>,
+    checks: Cache<(u32, u32), Checked>,
     next_id: u32,
-    remembered_bytes: usize,
+    cached_bytes: usize,
 }
 
-type Memory<K, V> = HashMap<K, V, FixedState>;
+type Cache<K, V> = HashMap<K, V, FixedState>;
 
 impl StepCache {
     /// Creates the cache for a search for `goal`. The model must be valid.
     pub(crate) fn new(model: Model, goal: &SearchGoal) -> Self {
         Self {
             model,
-            watch: (!goal.is_any_fall()).then(|| Watch::new(goal, &model)),
+            monitor: (!goal.is_any_fall()).then(|| GoalMonitor::new(goal, &model)),
             settings: model.broken_settings(),
             last_term: Term::from(model.bounds.terms),
             first_letter: b'a',
-            has_old_notes: false,
-            has_tables: goal.needs_table() || model.needs_table(),
-            minds: Minds {
-                known_leaders: model.minds_known_leaders() || goal.minds_known_leaders(),
-                hearing: model.bounds.changes > 0
+            has_initial_messages: false,
+            only_reads_are_late: false,
+            has_simulations: goal.needs_simulation() || model.needs_simulation(),
+            tracked: Tracked {
+                known_leaders: model.depends_on_known_leaders() || goal.depends_on_known_leaders(),
+                leader_contact: model.bounds.changes > 0
                     || model.leases.is_some()
                     || model.extras.has(Extra::PreVote),
                 clocks: model.leases.map(|_| model.settings().clocks),
                 first_members: false,
             },
             only_logs_matter: goal.is_about_logs() && model.is_plain(),
-            sought_logs: SoughtLogs::new(goal),
+            required_logs: RequiredLogs::new(goal),
             sent: Vec::new(),
             step_events: Vec::new(),
-            servers: Memory::default(),
-            histories: Memory::default(),
-            steps: Memory::default(),
-            views: Memory::default(),
+            servers: Cache::default(),
+            histories: Cache::default(),
+            steps: Cache::default(),
+            checks: Cache::default(),
             next_id: 0,
-            remembered_bytes: 0,
+            cached_bytes: 0,
+        }
+    }
+
+    /// Creates the cache for a search for stale reads in which only read messages are delayed. It
+    /// steps the servers directly, which is much cheaper than a full simulation in each state.
+    pub(crate) fn for_delayed_reads(model: Model) -> Self {
+        Self {
+            only_reads_are_late: true,
+            has_simulations: false,
+            ..Self::new(model, &SearchGoal::default())
         }
     }
 
     /// Creates the cache for a search from an existing cluster. The model must come from
     /// [`Model::from_table`].
-    pub(crate) fn from_table(model: Model, cluster: &Cluster) -> Self {
-        let sheets = || cluster.nodes().iter().map(Node::persistent);
-        let latest = sheets().map(|sheet| sheet.current_term).max().unwrap_or(0);
-        let values = sheets()
-            .flat_map(|sheet| sheet.log.entries())
+    pub(crate) fn from_cluster(model: Model, cluster: &Cluster) -> Self {
+        let persistent_states = || cluster.nodes().iter().map(Node::persistent);
+        let latest =
+            persistent_states().map(|persistent| persistent.current_term).max().unwrap_or(0);
+        let values = persistent_states()
+            .flat_map(|persistent| persistent.log.entries())
             .filter_map(|entry| entry.payload.value());
         let letters = values.filter_map(|value| match value.as_str().as_bytes() {
             [letter @ b'a'..=b'y'] => Some(letter + 1),
@@ -125,10 +139,10 @@ impl StepCache {
             settings: *cluster.settings(),
             last_term: latest + Term::from(model.bounds.terms),
             first_letter: letters.max().unwrap_or(b'a'),
-            has_old_notes: true,
-            minds: Minds {
+            has_initial_messages: true,
+            tracked: Tracked {
                 known_leaders: true,
-                hearing: true,
+                leader_contact: true,
                 clocks: model.leases.map(|_| cluster.settings().clocks),
                 first_members: true,
             },
@@ -138,17 +152,17 @@ impl StepCache {
 
     /// Returns the approximate size of the cache in bytes.
     pub(crate) fn bytes(&self) -> usize {
-        self.remembered_bytes
+        self.cached_bytes
     }
 
     /// Returns false if the goal is known to be unreachable from this state.
     pub(crate) fn is_within_reach(&self, state: &SearchState) -> bool {
-        !self.only_logs_matter || self.sought_logs.are_within_reach(state, &self.model)
+        !self.only_logs_matter || self.required_logs.are_within_reach(state, &self.model)
     }
 
     /// Returns how much time must pass before the next stage can hold, or `None` if it is too late.
     pub(crate) fn time_to_goal(&self, state: &SearchState) -> Option<Micros> {
-        self.watch.as_ref().map_or(Some(0), |watch| watch.time_to_next(state))
+        self.monitor.as_ref().map_or(Some(0), |monitor| monitor.time_to_next(state))
     }
 
     fn new_id(&mut self) -> u32 {
@@ -157,19 +171,23 @@ impl StepCache {
         self.next_id
     }
 
-    fn remember(&mut self, bytes: usize) {
-        self.remembered_bytes += bytes;
-        if self.remembered_bytes > MAX_REMEMBERED_BYTES {
-            self.servers = Memory::default();
-            self.histories = Memory::default();
-            self.steps = Memory::default();
-            self.views = Memory::default();
-            self.remembered_bytes = 0;
+    fn account_for(&mut self, bytes: usize) {
+        self.cached_bytes += bytes;
+        if self.cached_bytes > MAX_CACHE_BYTES {
+            self.servers = Cache::default();
+            self.histories = Cache::default();
+            self.steps = Cache::default();
+            self.checks = Cache::default();
+            self.cached_bytes = 0;
         }
     }
 
     fn server_state(&mut self, node: &Node) -> Arc<ServerState> {
-        self.digested(node, fingerprint::of_node(node, self.minds))
+        let mut digests = fingerprint::of_node(node, self.tracked);
+        if self.only_reads_are_late {
+            fingerprint::add_unfinished(&mut digests, node, None);
+        }
+        self.digested(node, digests)
     }
 
     fn digested(&mut self, node: &Node, (mut local, mut about): (u64, Names)) -> Arc<ServerState> {
@@ -180,24 +198,25 @@ impl StepCache {
         if self.only_logs_matter {
             (local, about) = fingerprint::of_logs(node);
         }
-        if let Some(watch) = &self.watch {
-            local = fingerprint::mix(local, watch.kind(node.id()));
+        if let Some(monitor) = &self.monitor {
+            local = fingerprint::mix(local, monitor.kind(node.id()));
         }
-        self.remember(size_of::<ServerState>() + MAP_ENTRY_BYTES);
-        let is_so = self.watch.as_ref().map_or(0, |watch| watch.bits(node));
+        self.account_for(size_of::<ServerState>() + MAP_ENTRY_BYTES);
+        let satisfied = self.monitor.as_ref().map_or(0, |monitor| monitor.bits(node));
         let id = self.new_id();
-        let server_state = Arc::new(ServerState { id, is_so, node: node.clone(), local, about });
+        let server_state =
+            Arc::new(ServerState { id, satisfied, node: node.clone(), local, about });
         self.servers.insert(key, server_state.clone());
         server_state
     }
 
     fn history(&mut self, safety: Safety) -> Arc<CheckerHistory> {
         let (local, about) = fingerprint::of_history(&safety, &self.model);
-        let key = fingerprint::of_account(&safety, local, &about);
+        let key = fingerprint::of_named_history(&safety, local, &about);
         if let Some(history) = self.histories.get(&key) {
             return history.clone();
         }
-        self.remember(size_of::<CheckerHistory>() + HISTORY_HEAP_BYTES + MAP_ENTRY_BYTES);
+        self.account_for(size_of::<CheckerHistory>() + HISTORY_HEAP_BYTES + MAP_ENTRY_BYTES);
         let history = Arc::new(CheckerHistory { id: self.new_id(), safety, local, about });
         self.histories.insert(key, history.clone());
         history
@@ -239,15 +258,15 @@ impl StepCache {
             Arc::new(Stepped { server_state, sent, step_events: kept, id: self.new_id() });
         let envelopes = stepped.sent.len() * size_of::<DigestedEnvelope>();
         let events = stepped.step_events.len() * size_of::<raft::StepEvent>();
-        self.remember(size_of::<Stepped>() + envelopes + events + MAP_ENTRY_BYTES);
+        self.account_for(size_of::<Stepped>() + envelopes + events + MAP_ENTRY_BYTES);
         self.steps.insert(key, stepped.clone());
         Some(stepped)
     }
 
     /// Runs the safety checker on a step, or returns the cached result.
-    fn look(&mut self, history: &CheckerHistory, stepped: &Stepped) -> Seen {
+    fn check(&mut self, history: &CheckerHistory, stepped: &Stepped) -> Checked {
         let key = (history.id, stepped.id);
-        if let Some(seen) = self.views.get(&key) {
+        if let Some(seen) = self.checks.get(&key) {
             return seen.clone();
         }
         let mut safety = history.safety.clone();
@@ -255,8 +274,8 @@ impl StepCache {
         let violation =
             server.and_then(|server| safety.observe(server, &stepped.step_events).err());
         let seen = (self.history(safety), violation);
-        self.remember(size_of::<Seen>() + MAP_ENTRY_BYTES);
-        self.views.insert(key, seen.clone());
+        self.account_for(size_of::<Checked>() + MAP_ENTRY_BYTES);
+        self.checks.insert(key, seen.clone());
         seen
     }
 }
@@ -284,46 +303,50 @@ impl SearchState {
             history: cache.history(Safety::default()),
             used: Used::default(),
             now: 0,
-            table: cache.has_tables.then(|| Rc::new(ScheduleStage::unscripted(&cache.model))),
-            on_table: 0,
+            simulation: cache
+                .has_simulations
+                .then(|| Rc::new(Simulation::unscripted(&cache.model))),
+            simulation_digest: 0,
         };
-        fresh.follow_table(cache, &[]);
-        match (&cache.watch, &fresh.table) {
-            (Some(watch), Some(table)) => fresh.used.reached = watch.held_by(table.cluster()),
-            (Some(watch), None) => _ = watch.look(&mut fresh, None),
+        fresh.update_from_simulation(cache, &[]);
+        match (&cache.monitor, &fresh.simulation) {
+            (Some(monitor), Some(simulation)) => {
+                fresh.used.reached = monitor.held_by(simulation.cluster())
+            }
+            (Some(monitor), None) => _ = monitor.check(&mut fresh, None),
             (None, _) => {}
         }
         fresh
     }
 
     /// Returns the state of this cluster: its nodes, in-flight messages and checker history.
-    pub(crate) fn of_table(cluster: &Cluster, cache: &mut StepCache) -> Self {
+    pub(crate) fn of_cluster(cluster: &Cluster, cache: &mut StepCache) -> Self {
         let place = |node: &Node| {
             // The replay completes every write at once.
             let mut node = node.clone();
             node.up_mut().into_iter().for_each(|server| server.set_written(Written::EVERYTHING));
             cache.server_state(&node)
         };
-        let notes = cluster.network().envelopes();
+        let envelopes = cluster.network().envelopes();
         Self {
             servers: cluster.nodes().iter().map(place).collect(),
-            envelopes: notes.iter().map(|note| DigestedEnvelope::of(note)).collect(),
+            envelopes: envelopes.iter().map(|envelope| DigestedEnvelope::of(envelope)).collect(),
             history: cache.history(cluster.safety().cloned().unwrap_or_default()),
             used: Used::default(),
             now: cluster.now(),
-            table: None,
-            on_table: 0,
+            simulation: None,
+            simulation_digest: 0,
         }
     }
 
     /// Updates this state from its simulation. `uses` identifies the in-flight messages that the
     /// goal needs.
-    pub(crate) fn follow_table(&mut self, cache: &mut StepCache, uses: &[u64]) {
-        let Some(table) = &self.table else { return };
-        let cluster = table.cluster();
+    pub(crate) fn update_from_simulation(&mut self, cache: &mut StepCache, uses: &[u64]) {
+        let Some(simulation) = &self.simulation else { return };
+        let cluster = simulation.cluster();
         for (place, node) in self.servers.iter_mut().zip(cluster.nodes()) {
-            let mut digests = fingerprint::of_node(node, cache.minds);
-            let stalled = cluster.disk(node.id()).filter(|_| table.is_stalled(node.id()));
+            let mut digests = fingerprint::of_node(node, cache.tracked);
+            let stalled = cluster.disk(node.id()).filter(|_| simulation.is_stalled(node.id()));
             fingerprint::add_unfinished(&mut digests, node, stalled);
             *place = cache.digested(node, digests);
         }
@@ -331,7 +354,7 @@ impl SearchState {
             self.history = cache.history(safety.clone());
         }
         self.envelopes.retain(|kept| cluster.network().envelopes().iter().any(|it| kept.is(it)));
-        self.on_table = hash_of(&(uses, cluster.clients().last_read()));
+        self.simulation_digest = hash_of(&(uses, cluster.clients().last_read()));
     }
 
     /// Steps a server and checks the safety properties, as the simulator does. Outgoing messages
@@ -360,7 +383,7 @@ impl SearchState {
         if stepped.step_events.is_empty() {
             return Ok(());
         }
-        let (history, violation) = cache.look(&self.history, &stepped);
+        let (history, violation) = cache.check(&self.history, &stepped);
         self.history = history;
         violation.map_or(Ok(()), Err)
     }

@@ -14,15 +14,18 @@ use raft::{
     Term, Timer, Value,
 };
 
-use crate::explore::action::{SearchAct, newest_leader};
+use crate::explore::action::{Action, newest_leader};
 use crate::explore::cache::StepCache;
 use crate::happening::Happening;
 use crate::model::{Grain, Model};
 use crate::state::{DigestedEnvelope, SearchState};
 
+/// Messages to deliver, each with its sender and receiver.
+type MessageQueue = VecDeque<(ServerId, ServerId, Message)>;
+
 /// The result of an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum ActResult {
+pub(crate) enum ActionResult {
     /// The schedule can continue from the new state.
     Continues,
     /// The action leads to no state worth exploring, such as an election lost beyond the bound.
@@ -36,129 +39,141 @@ pub(crate) enum ActResult {
 /// Returns the request value with this index. If the goal names no values, the index is the number
 /// of earlier requests.
 fn value(nth: u8, cache: &StepCache) -> Value {
-    if let Some(watch) = &cache.watch {
-        return watch.value(nth);
+    if let Some(monitor) = &cache.monitor {
+        return monitor.value(nth);
     }
     let letter = char::from(cache.first_letter + nth);
-    Value::new(letter.encode_utf8(&mut [0; 4])).expect("a letter is a fit value")
+    Value::new(letter.encode_utf8(&mut [0; 4])).expect("a letter is a valid value")
 }
 
-impl SearchAct {
+impl Action {
     /// Executes the action and appends its events to `happened`, if given.
-    pub(crate) fn carry_out(
+    pub(crate) fn execute(
         self,
         state: &mut SearchState,
         cache: &mut StepCache,
         happened: Option<&mut Vec<Happening>>,
-    ) -> ActResult {
+    ) -> ActionResult {
         cache.sent.clear();
         let mut ignored = Vec::new();
-        let mut scene = Scene { state, cache, happened: happened.unwrap_or(&mut ignored) };
-        let came = scene.play(self).unwrap_or_else(|end| end);
-        if came == ActResult::Continues {
-            scene.keep_notes();
-            scene.clear_table();
+        let mut execution = Execution { state, cache, happened: happened.unwrap_or(&mut ignored) };
+        let result = execution.play(self).unwrap_or_else(|end| end);
+        if result == ActionResult::Continues {
+            execution.retain_messages();
+            execution.sync_simulation();
         }
-        came
+        result
     }
 }
 
 /// The context of an action while it executes.
-struct Scene<'a> {
+struct Execution<'a> {
     state: &'a mut SearchState,
     cache: &'a mut StepCache,
     happened: &'a mut Vec<Happening>,
 }
 
-impl Scene<'_> {
+impl Execution<'_> {
     /// Checks the state after an event. Ends the action early if the goal is reached or the cluster
     /// stops.
-    fn look(&mut self, event: Result<(), Violation>) -> Result<(), ActResult> {
-        let fallen = event.err();
-        match &self.cache.watch {
-            None if fallen.is_none() => Ok(()),
-            None => Err(ActResult::Reached),
-            Some(watch) if watch.look(self.state, fallen) => Err(ActResult::Reached),
-            Some(_) => fallen.map_or(Ok(()), |_| Err(ActResult::Stopped)),
+    fn check(&mut self, event: Result<(), Violation>) -> Result<(), ActionResult> {
+        let violation = event.err();
+        match &self.cache.monitor {
+            None if violation.is_none() => Ok(()),
+            None => Err(ActionResult::Reached),
+            Some(monitor) if monitor.check(self.state, violation) => Err(ActionResult::Reached),
+            Some(_) => violation.map_or(Ok(()), |_| Err(ActionResult::Stopped)),
         }
     }
 
     /// Applies an event to the full simulation if there is one, and calls `directly` otherwise.
-    fn happen(
+    fn apply_event(
         &mut self,
         happening: Happening,
-        without_table: impl FnOnce(&mut Self) -> Result<(), ActResult>,
-    ) -> Result<(), ActResult> {
-        if self.state.table.is_some() {
-            return self.on_table(happening);
+        directly: impl FnOnce(&mut Self) -> Result<(), ActionResult>,
+    ) -> Result<(), ActionResult> {
+        if self.state.simulation.is_some() {
+            return self.simulate(happening);
         }
         self.happened.push(happening);
-        without_table(self)
+        directly(self)
     }
 
-    fn step(&mut self, server: ServerId, input: Input<'_>) -> Result<(), ActResult> {
+    fn step(&mut self, server: ServerId, input: Input<'_>) -> Result<(), ActionResult> {
         let event = self.state.step(self.cache, server, input);
-        self.look(event)
+        self.check(event)
     }
 
-    fn play(&mut self, act: SearchAct) -> Result<ActResult, ActResult> {
-        match act {
-            SearchAct::Elect { candidate, times, asked } => {
+    fn play(&mut self, action: Action) -> Result<ActionResult, ActionResult> {
+        match action {
+            Action::Elect { candidate, times, asked } => {
                 return self.elect(candidate, times, asked);
             }
-            SearchAct::Exchange { leader, follower } => return self.exchange(leader, follower),
-            SearchAct::Tell { leader, follower } => self.tell(leader, follower)?,
-            SearchAct::Request(leader, nth) => self.request(leader, nth)?,
-            SearchAct::Repeat(leader) => self.repeat(leader)?,
-            SearchAct::Crash(server) => self.crash(server)?,
-            SearchAct::Restart(server) => self.restart(server)?,
-            SearchAct::Wipe(server) => self.wipe(server)?,
-            SearchAct::Members(target) => return self.change_members(target),
-            SearchAct::Late(nth) => {
+            Action::Exchange { leader, follower } => return self.exchange(leader, follower),
+            Action::UnansweredHeartbeat { leader, follower } => {
+                self.unanswered_heartbeat(leader, follower)?
+            }
+            Action::Request(leader, nth) => self.request(leader, nth)?,
+            Action::Repeat(leader) => self.repeat(leader)?,
+            Action::Crash(server) => self.crash(server)?,
+            Action::Restart(server) => self.restart(server)?,
+            Action::Wipe(server) => self.wipe(server)?,
+            Action::Members(target) => return self.change_members(target),
+            Action::Late(nth) => {
                 self.state.used.late += 1;
-                self.deliver_note(nth)?;
+                self.deliver_at(nth)?;
             }
-            SearchAct::Deliver(nth) if self.cache.model.grain == Grain::SingleEvents => {
-                self.deliver_note(nth)?;
+            Action::Deliver(nth) if self.cache.model.grain == Grain::SingleEvents => {
+                self.deliver_at(nth)?;
             }
-            SearchAct::Deliver(nth) => self.deliver_with_answer(nth)?,
-            SearchAct::Duplicate(nth) => self.duplicate(nth)?,
-            SearchAct::Timeout(server) => self.time_out(server)?,
-            SearchAct::Heartbeat(leader) => {
+            Action::Deliver(nth) => self.deliver_with_reply(nth)?,
+            Action::Duplicate(nth) => self.duplicate(nth)?,
+            Action::Timeout(server) => self.time_out(server)?,
+            Action::Heartbeat(leader) => {
                 self.state.used.heartbeats += 1;
-                self.beat(leader)?;
+                self.heartbeat(leader)?;
             }
-            SearchAct::Read(server) if self.state.table.is_some() => {
+            Action::Read(server) if self.state.simulation.is_some() => {
                 self.read_among(server, self.state.servers())?;
-                return Ok(ActResult::Skipped);
+                return Ok(ActionResult::Skipped);
             }
-            SearchAct::Read(server) => return self.read(server),
-            SearchAct::Confirm { leader, asked } => return self.confirm(leader, asked),
-            SearchAct::Wait(server) => self.wait_for(server)?,
-            SearchAct::Canvass { candidate, asked, answered } => {
-                self.canvass(candidate, asked, answered)?;
+            Action::Read(server) => return self.probe_read(server, None),
+            Action::DelayedRead(leader) => return self.delay_read(leader),
+            Action::ReadWithLateReplies(leader) => {
+                return self.probe_read(leader, Some(self.late_replies_to(leader)));
             }
-            SearchAct::ReadAmong { server, asked } => self.read_among(server, asked)?,
-            SearchAct::Snapshot(server) => self.on_table(Happening::Snapshot(server))?,
-            SearchAct::Transfer(from, to) => self.on_table(Happening::Transfer(from, to))?,
-            SearchAct::Demote(server) => {
+            Action::Confirm { leader, asked } => return self.confirm(leader, asked),
+            Action::Wait(server) => self.wait_for(server)?,
+            Action::PartialElection { candidate, asked, answered } => {
+                self.partial_election(candidate, asked, answered)?;
+            }
+            Action::ReadAmong { server, asked } => self.read_among(server, asked)?,
+            Action::Snapshot(server) => self.simulate(Happening::Snapshot(server))?,
+            Action::Transfer(from, to) => self.simulate(Happening::Transfer(from, to))?,
+            Action::Demote(server) => {
                 self.state.used.changes += 1;
-                self.on_table(Happening::Demote(server))?;
+                self.simulate(Happening::Demote(server))?;
             }
-            SearchAct::Stall(server) => {
+            Action::Stall(server) => {
                 self.state.used.stalls += 1;
-                self.on_table(Happening::Stall(server))?;
+                self.simulate(Happening::Stall(server))?;
             }
-            SearchAct::Write(server) => self.on_table(Happening::Write(server))?,
-            SearchAct::PassTime => self.wait(self.cache.time_to_goal(self.state).unwrap_or(0))?,
-            SearchAct::Arrange => self.look_at_table(false)?,
+            Action::Write(server) => self.simulate(Happening::Write(server))?,
+            Action::PassTime => self.wait(self.cache.time_to_goal(self.state).unwrap_or(0))?,
+            Action::Arrange => self.check_simulation(false)?,
         }
-        Ok(ActResult::Continues)
+        Ok(ActionResult::Continues)
     }
 
     /// Probes for a stale read on copies of the servers. The state is left unchanged: a read that
     /// is not stale need not be part of the schedule.
-    fn read(&mut self, server: ServerId) -> Result<ActResult, ActResult> {
+    ///
+    /// If `late` is given, those messages are delivered instead of the ones that the read causes.
+    fn probe_read(
+        &mut self,
+        server: ServerId,
+        late: Option<MessageQueue>,
+    ) -> Result<ActionResult, ActionResult> {
         self.happened.push(Happening::Read(server));
         let known = self.state.history.safety.furthest_answer(0);
         let number = u64::from(self.state.used.requests) + 1;
@@ -166,25 +181,30 @@ impl Scene<'_> {
         let mut step_events = Vec::new();
         let now = self.state.now;
         step_node(&mut nodes[server.slot()], (now, Input::ReadHere(number)), &mut step_events);
-        let mut notes = VecDeque::new();
+        let delivers_new = late.is_none();
+        let mut queue = late.unwrap_or_default();
         loop {
             for (from, event) in step_events.drain(..) {
                 match event.effect {
-                    Effect::ReadReady { .. }
-                    | Effect::ReadByLease { .. }
-                    | Effect::ReadFromApplied { .. } => {
+                    Effect::ReadReady { id, .. }
+                    | Effect::ReadByLease { id, .. }
+                    | Effect::ReadFromApplied { id, .. }
+                        if id == number =>
+                    {
                         let index =
                             nodes[server.slot()].up().map_or(0, |it| it.volatile().last_applied);
                         let answer = ClientAnswer { server, at: 0, to_read: true, index };
-                        self.look(self.state.history.safety.check_read(answer, known))?;
-                        return Ok(ActResult::Skipped);
+                        self.check(self.state.history.safety.check_read(answer, known))?;
+                        return Ok(ActionResult::Skipped);
                     }
-                    Effect::Sent { to, message, .. } => notes.push_back((from, to, message)),
+                    Effect::Sent { to, message, .. } if delivers_new => {
+                        queue.push_back((from, to, message))
+                    }
                     _ => {}
                 }
             }
-            let Some((from, to, message)) = notes.pop_front() else {
-                return Ok(ActResult::Skipped);
+            let Some((from, to, message)) = queue.pop_front() else {
+                return Ok(ActionResult::Skipped);
             };
             if nodes[to.slot()].is_up() {
                 let input = Input::Receive { from, message: &message };
@@ -194,27 +214,49 @@ impl Scene<'_> {
         }
     }
 
+    /// Starts a read and leaves its ReadIndex messages in flight. Skips the action if the leader
+    /// sends none, because it has not committed an entry in its term yet.
+    fn delay_read(&mut self, leader: ServerId) -> Result<ActionResult, ActionResult> {
+        // Count down from the top so that the ID never equals that of a probe.
+        let id = u64::MAX - u64::from(self.state.used.reads);
+        self.state.used.reads += 1;
+        self.apply_event(Happening::Read(leader), |it| it.step(leader, Input::Read(id)))?;
+        Ok(if self.cache.sent.is_empty() { ActionResult::Skipped } else { ActionResult::Continues })
+    }
+
+    /// Returns as many of the in-flight replies to `leader` as the bound on late messages allows.
+    fn late_replies_to(&self, leader: ServerId) -> MessageQueue {
+        let allowed = self.cache.model.bounds.late - self.state.used.late;
+        let in_flight = self.state.envelopes.iter();
+        let replies = in_flight.filter(|it| it.to == leader && it.message.kind().is_reply());
+        replies.take(allowed.into()).map(|it| (it.from, it.to, it.message.clone())).collect()
+    }
+
     /// Has `asked` confirm the leader so that it acquires a lease. The result of the read is
     /// checked separately, by [`Action::Read`].
-    fn confirm(&mut self, leader: ServerId, asked: ServerSet) -> Result<ActResult, ActResult> {
-        self.happen(Happening::Read(leader), |it| it.step(leader, Input::Read(0)))?;
+    fn confirm(
+        &mut self,
+        leader: ServerId,
+        asked: ServerSet,
+    ) -> Result<ActionResult, ActionResult> {
+        self.apply_event(Happening::Read(leader), |it| it.step(leader, Input::Read(0)))?;
         for follower in asked.iter() {
             for (from, to) in [(leader, follower), (follower, leader)] {
-                self.take_last(from, to).map_or(Ok(()), |note| self.deliver(&note))?;
+                self.take_last(from, to).map_or(Ok(()), |envelope| self.deliver(&envelope))?;
             }
         }
         let lease = self.state.up(leader).and_then(|it| it.lease_ends_at(self.state.now));
-        Ok(if lease.is_some() { ActResult::Continues } else { ActResult::Skipped })
+        Ok(if lease.is_some() { ActionResult::Continues } else { ActionResult::Skipped })
     }
 
-    fn wait_for(&mut self, server: ServerId) -> Result<(), ActResult> {
-        let until = self.state.bound_until(server).ok_or(ActResult::Skipped)?;
+    fn wait_for(&mut self, server: ServerId) -> Result<(), ActionResult> {
+        let until = self.state.bound_until(server).ok_or(ActionResult::Skipped)?;
         self.state.used.waits += 1;
         self.wait(until - self.state.now)
     }
 
-    fn wait(&mut self, span: Micros) -> Result<(), ActResult> {
-        self.happen(Happening::Wait(span), |it| {
+    fn wait(&mut self, span: Micros) -> Result<(), ActionResult> {
+        self.apply_event(Happening::Wait(span), |it| {
             it.state.now += span;
             Ok(())
         })
@@ -222,7 +264,7 @@ impl Scene<'_> {
 
     /// Waits until none of `asked` has heard from a leader recently, since they would otherwise
     /// deny a pre-vote (dissertation §9.6). With leases, that wait is a separate action.
-    fn wait_for_silence(&mut self, asked: ServerSet) -> Result<(), ActResult> {
+    fn wait_for_silence(&mut self, asked: ServerSet) -> Result<(), ActionResult> {
         let silent_at = |id| {
             let server = self.state.up(id)?;
             Some(server.volatile().leader_contact_at? + server.config().election_timeout_min_us)
@@ -234,52 +276,57 @@ impl Scene<'_> {
 
     /// Delivers the requests of this kind that were just sent to `asked`, and optionally their
     /// replies.
-    fn call(
+    fn deliver_requests(
         &mut self,
         kind: MessageKind,
         asked: ServerSet,
         answered: bool,
-    ) -> Result<(), ActResult> {
-        let is_call =
+    ) -> Result<(), ActionResult> {
+        let is_request =
             |it: &&Arc<DigestedEnvelope>| asked.contains(it.to) && it.message.kind() == kind;
-        let calls: Vec<_> = self.cache.sent.iter().filter(is_call).cloned().collect();
-        for call in calls {
-            self.deliver(&call)?;
-            if answered && let Some(reply) = self.take_last(call.to, call.from) {
+        let requests: Vec<_> = self.cache.sent.iter().filter(is_request).cloned().collect();
+        for request in requests {
+            self.deliver(&request)?;
+            if answered && let Some(reply) = self.take_last(request.to, request.from) {
                 self.deliver(&reply)?;
             }
         }
         Ok(())
     }
 
-    fn canvass(
+    fn partial_election(
         &mut self,
         candidate: ServerId,
         asked: ServerSet,
         answered: bool,
-    ) -> Result<(), ActResult> {
+    ) -> Result<(), ActionResult> {
         self.state.used.lost_elections += 1;
         self.time_out(candidate)?;
-        let asks_first = self.cache.settings.raft.pre_vote;
-        let kind = if asks_first { MessageKind::PreVote } else { MessageKind::RequestVote };
-        self.call(kind, asked, answered)
+        let uses_pre_vote = self.cache.settings.raft.pre_vote;
+        let kind = if uses_pre_vote { MessageKind::PreVote } else { MessageKind::RequestVote };
+        self.deliver_requests(kind, asked, answered)
     }
 
     /// Times the candidate out until its term has grown by `times`. A denied pre-vote can advance
     /// it by several terms at once.
-    fn stand(&mut self, candidate: ServerId, times: u8, asked: ServerSet) -> Result<(), ActResult> {
-        let term = |scene: &Self| scene.state.up(candidate).map_or(0, Server::current_term);
-        let stands_in = term(self) + Term::from(times);
-        let asks_first = self.cache.settings.raft.pre_vote;
-        if asks_first {
+    fn campaign(
+        &mut self,
+        candidate: ServerId,
+        times: u8,
+        asked: ServerSet,
+    ) -> Result<(), ActionResult> {
+        let term = |execution: &Self| execution.state.up(candidate).map_or(0, Server::current_term);
+        let election_term = term(self) + Term::from(times);
+        let uses_pre_vote = self.cache.settings.raft.pre_vote;
+        if uses_pre_vote {
             self.wait_for_silence(asked)?;
         }
         for _ in 0..times {
             self.cache.sent.clear();
             self.time_out(candidate)?;
-            if asks_first {
-                self.call(MessageKind::PreVote, asked, true)?;
-                if term(self) >= stands_in {
+            if uses_pre_vote {
+                self.deliver_requests(MessageKind::PreVote, asked, true)?;
+                if term(self) >= election_term {
                     break;
                 }
             }
@@ -292,62 +339,72 @@ impl Scene<'_> {
         candidate: ServerId,
         times: u8,
         asked: ServerSet,
-    ) -> Result<ActResult, ActResult> {
-        self.stand(candidate, times, asked)?;
-        self.call(MessageKind::RequestVote, asked, true)?;
+    ) -> Result<ActionResult, ActionResult> {
+        self.campaign(candidate, times, asked)?;
+        self.deliver_requests(MessageKind::RequestVote, asked, true)?;
         if self.leads(candidate) {
-            return Ok(ActResult::Continues);
+            return Ok(ActionResult::Continues);
         }
         let used = &mut self.state.used.lost_elections;
         if *used == self.cache.model.bounds.lost_elections {
-            return Ok(ActResult::Skipped);
+            return Ok(ActionResult::Skipped);
         }
         *used += 1;
-        Ok(ActResult::Continues)
+        Ok(ActionResult::Continues)
     }
 
-    fn tell(&mut self, leader: ServerId, follower: ServerId) -> Result<(), ActResult> {
+    fn unanswered_heartbeat(
+        &mut self,
+        leader: ServerId,
+        follower: ServerId,
+    ) -> Result<(), ActionResult> {
         self.state.used.unanswered += 1;
-        self.beat(leader)?;
-        self.take_last(leader, follower).map_or(Ok(()), |call| self.deliver(&call))
+        self.heartbeat(leader)?;
+        self.take_last(leader, follower).map_or(Ok(()), |request| self.deliver(&request))
     }
 
     fn leads(&self, server: ServerId) -> bool {
         self.state.up(server).is_some_and(Server::is_leader)
     }
 
-    fn exchange(&mut self, leader: ServerId, follower: ServerId) -> Result<ActResult, ActResult> {
-        self.beat(leader)?;
+    fn exchange(
+        &mut self,
+        leader: ServerId,
+        follower: ServerId,
+    ) -> Result<ActionResult, ActionResult> {
+        self.heartbeat(leader)?;
         // A follower with a stalled disk accepts the entries but does not reply yet.
-        let is_stalled = self.state.table.as_ref().is_some_and(|it| it.is_stalled(follower));
-        let mut came = if is_stalled { ActResult::Continues } else { ActResult::Skipped };
+        let is_stalled = self.state.simulation.as_ref().is_some_and(|it| it.is_stalled(follower));
+        let mut result = if is_stalled { ActionResult::Continues } else { ActionResult::Skipped };
         // Every round trip moves nextIndex, so the loop terminates.
-        while let Some(call) = self.take_last(leader, follower) {
-            self.deliver(&call)?;
+        while let Some(request) = self.take_last(leader, follower) {
+            self.deliver(&request)?;
             let Some(reply) = self.take_last(follower, leader) else {
                 break;
             };
             self.deliver(&reply)?;
-            came = ActResult::Continues;
+            result = ActionResult::Continues;
         }
-        Ok(came)
+        Ok(result)
     }
 
-    fn request(&mut self, leader: ServerId, nth: u8) -> Result<(), ActResult> {
+    fn request(&mut self, leader: ServerId, nth: u8) -> Result<(), ActionResult> {
         self.state.used.requests += 1;
         if self.cache.model.has_sessions() {
             self.state.used.value = nth;
         }
-        self.happen(Happening::Request(leader, value(nth, self.cache)), |it| it.ask(leader, nth))
+        self.apply_event(Happening::Request(leader, value(nth, self.cache)), |it| {
+            it.ask(leader, nth)
+        })
     }
 
-    fn repeat(&mut self, leader: ServerId) -> Result<(), ActResult> {
+    fn repeat(&mut self, leader: ServerId) -> Result<(), ActionResult> {
         self.state.used.repeats += 1;
-        self.happen(Happening::Repeat(leader), |it| it.ask(leader, it.state.used.value))
+        self.apply_event(Happening::Repeat(leader), |it| it.ask(leader, it.state.used.value))
     }
 
     /// Sends the most recent client's request to this leader.
-    fn ask(&mut self, leader: ServerId, nth: u8) -> Result<(), ActResult> {
+    fn ask(&mut self, leader: ServerId, nth: u8) -> Result<(), ActionResult> {
         let client = ClientId(self.state.used.requests.into());
         let session = ClientSession { client, serial: 1 };
         let value = value(nth, self.cache);
@@ -359,74 +416,74 @@ impl Scene<'_> {
         self.step(leader, input)
     }
 
-    fn crash(&mut self, server: ServerId) -> Result<(), ActResult> {
+    fn crash(&mut self, server: ServerId) -> Result<(), ActionResult> {
         // If only logs matter, every crash is followed by an election, so the term bound also
         // limits crashes.
         self.state.used.crashes += u8::from(!self.cache.only_logs_matter);
-        self.happen(Happening::Crash(server), |it| it.change(server, Node::crashed))
+        self.apply_event(Happening::Crash(server), |it| it.change(server, Node::crashed))
     }
 
-    fn restart(&mut self, server: ServerId) -> Result<(), ActResult> {
+    fn restart(&mut self, server: ServerId) -> Result<(), ActionResult> {
         let (config, now) = (self.cache.settings.config_of(server), self.state.now);
         let restarted = |node: Node| node.restarted(config, now);
-        self.happen(Happening::Restart(server), |it| it.change(server, restarted))
+        self.apply_event(Happening::Restart(server), |it| it.change(server, restarted))
     }
 
-    fn wipe(&mut self, server: ServerId) -> Result<(), ActResult> {
+    fn wipe(&mut self, server: ServerId) -> Result<(), ActionResult> {
         self.state.used.wipes += 1;
         let (config, now) = (self.cache.settings.config_of(server), self.state.now);
         let wiped = |node: Node| {
             if node.is_up() { node.wiped().restarted(config, now) } else { node.wiped() }
         };
-        self.happen(Happening::Wipe(server), |it| it.change(server, wiped))
+        self.apply_event(Happening::Wipe(server), |it| it.change(server, wiped))
     }
 
     fn change(
         &mut self,
         server: ServerId,
         change: impl FnOnce(Node) -> Node,
-    ) -> Result<(), ActResult> {
+    ) -> Result<(), ActionResult> {
         let node = change(self.state.server_state(server).node.clone());
         self.state.put(self.cache, node);
-        self.look(Ok(()))
+        self.check(Ok(()))
     }
 
-    fn change_members(&mut self, target: ServerSet) -> Result<ActResult, ActResult> {
+    fn change_members(&mut self, target: ServerSet) -> Result<ActionResult, ActionResult> {
         let Some(leader) = newest_leader(self.state) else {
-            return Ok(ActResult::Skipped);
+            return Ok(ActionResult::Skipped);
         };
         let refusal = self.state.up(leader).and_then(|it| it.reason_to_refuse_change(target));
         if refusal.is_some() {
-            return Ok(ActResult::Skipped);
+            return Ok(ActionResult::Skipped);
         }
         self.state.used.changes += 1;
-        self.happen(Happening::Members(target), |it| {
+        self.apply_event(Happening::Members(target), |it| {
             it.step(leader, Input::ChangeMembers(target))
         })?;
-        Ok(ActResult::Continues)
+        Ok(ActionResult::Continues)
     }
 
-    fn deliver_note(&mut self, nth: u16) -> Result<(), ActResult> {
+    fn deliver_at(&mut self, nth: u16) -> Result<(), ActionResult> {
         let envelope = self.state.envelopes.remove(usize::from(nth));
         self.deliver(&envelope)
     }
 
-    fn deliver_with_answer(&mut self, nth: u16) -> Result<(), ActResult> {
+    fn deliver_with_reply(&mut self, nth: u16) -> Result<(), ActionResult> {
         let DigestedEnvelope { from, to, .. } = *self.state.envelopes[usize::from(nth)];
-        self.deliver_note(nth)?;
+        self.deliver_at(nth)?;
         self.take_last(to, from).map_or(Ok(()), |answer| self.deliver(&answer))
     }
 
-    fn duplicate(&mut self, nth: u16) -> Result<(), ActResult> {
+    fn duplicate(&mut self, nth: u16) -> Result<(), ActionResult> {
         self.state.used.duplicates += 1;
         let envelope = self.state.envelopes[usize::from(nth)].clone();
         let copied = Happening::Duplicate(envelope.from, envelope.to, envelope.message.clone());
         self.cache.sent.push(envelope);
-        self.happen(copied, |_| Ok(()))
+        self.apply_event(copied, |_| Ok(()))
     }
 
-    fn time_out(&mut self, server: ServerId) -> Result<(), ActResult> {
-        if self.cache.has_old_notes && self.state.used.waits > 0 {
+    fn time_out(&mut self, server: ServerId) -> Result<(), ActionResult> {
+        if self.cache.has_initial_messages && self.state.used.waits > 0 {
             // As in the simulation, these messages are overdue and would arrive before any timer
             // fires, so they are dropped.
             self.state.envelopes.clear();
@@ -436,17 +493,17 @@ impl Scene<'_> {
         let Model { leases, broken, .. } = self.cache.model;
         let forced = leases.is_none() && is_forced_election_heeded(nodes, server, broken);
         let input = if forced { Input::ForceElection } else { Input::Timer(Timer::Election) };
-        self.happen(Happening::Timeout(server), |it| it.step(server, input))
+        self.apply_event(Happening::Timeout(server), |it| it.step(server, input))
     }
 
-    fn beat(&mut self, leader: ServerId) -> Result<(), ActResult> {
+    fn heartbeat(&mut self, leader: ServerId) -> Result<(), ActionResult> {
         let due = Input::Timer(Timer::Heartbeat);
-        self.happen(Happening::Heartbeat(leader), |it| it.step(leader, due))
+        self.apply_event(Happening::Heartbeat(leader), |it| it.step(leader, due))
     }
 
-    fn deliver(&mut self, envelope: &DigestedEnvelope) -> Result<(), ActResult> {
-        if self.state.table.is_some() {
-            return self.deliver_on_table(envelope);
+    fn deliver(&mut self, envelope: &DigestedEnvelope) -> Result<(), ActionResult> {
+        if self.state.simulation.is_some() {
+            return self.deliver_simulated(envelope);
         }
         self.happened.push(Happening::Deliver(
             envelope.from,
@@ -454,7 +511,7 @@ impl Scene<'_> {
             envelope.message.clone(),
         ));
         let event = self.state.receive(self.cache, envelope);
-        self.look(event)
+        self.check(event)
     }
 
     /// Removes and returns the newest message that this action sent on this link.
@@ -466,7 +523,7 @@ impl Scene<'_> {
     }
 
     /// Decides which undelivered messages stay in flight. The rest are lost.
-    fn keep_notes(&mut self) {
+    fn retain_messages(&mut self) {
         let Self { state, cache, .. } = self;
         match cache.model.grain {
             Grain::SingleEvents => state.envelopes.append(&mut cache.sent),
@@ -478,17 +535,23 @@ impl Scene<'_> {
                 }
                 let servers = &state.servers;
                 state.envelopes.retain(|envelope| {
+                    if is_about_reads(envelope) {
+                        // A stale ReadIndex is kept too, since its rejection may arrive late.
+                        return cache.model.delays_reads();
+                    }
                     let receiver = servers[envelope.to.slot()].node.persistent();
                     // A request from an earlier term would only be rejected, and actions drop that
                     // reply.
-                    carries_entries(envelope) && envelope.message.term() >= receiver.current_term
+                    !cache.only_reads_are_late
+                        && carries_entries(envelope)
+                        && envelope.message.term() >= receiver.current_term
                 });
             }
-            Grain::Acts if cache.has_old_notes => {}
+            Grain::Acts if cache.has_initial_messages => {}
             Grain::Acts => state.envelopes.clear(),
         }
         // If a crash can lower a server's term, a stale reply can become current again.
-        if !cache.model.forgets_terms() && state.table.is_none() {
+        if !cache.model.forgets_terms() && state.simulation.is_none() {
             let (servers, model) = (&state.servers, &cache.model);
             state
                 .envelopes
@@ -498,82 +561,98 @@ impl Scene<'_> {
 }
 
 /// Methods for states that hold a full simulation.
-impl Scene<'_> {
+impl Execution<'_> {
     /// Applies an event and checks the result. Skips the action if the simulator rejects the event.
-    fn on_table(&mut self, happening: Happening) -> Result<(), ActResult> {
-        if self.perform(happening) { self.look_at_table(true) } else { Err(ActResult::Skipped) }
+    fn simulate(&mut self, happening: Happening) -> Result<(), ActionResult> {
+        if self.perform(happening) {
+            self.check_simulation(true)
+        } else {
+            Err(ActionResult::Skipped)
+        }
     }
 
     fn perform(&mut self, happening: Happening) -> bool {
-        let Some(table) = self.state.table.as_mut().map(Rc::make_mut) else { return false };
-        let is_done = table.perform(&happening);
-        self.cache.sent.extend(table.take_sent().map(|note| DigestedEnvelope::of(&note)));
-        self.state.now = table.cluster().now();
+        let Some(simulation) = self.state.simulation.as_mut().map(Rc::make_mut) else {
+            return false;
+        };
+        let is_done = simulation.perform(&happening);
+        self.cache
+            .sent
+            .extend(simulation.take_sent().map(|envelope| DigestedEnvelope::of(&envelope)));
+        self.state.now = simulation.cluster().now();
         self.happened.extend(is_done.then_some(happening));
         is_done
     }
 
-    fn look_at_table(&mut self, is_within_act: bool) -> Result<(), ActResult> {
-        let SearchState { table: Some(table), used, .. } = &mut *self.state else { return Ok(()) };
-        let has_fallen = table.violation().is_some();
-        let is_reached = self.cache.watch.as_ref().map_or(has_fallen, |watch| {
-            watch.look_at_table(table, &mut used.reached, is_within_act, self.happened)
+    fn check_simulation(&mut self, is_mid_action: bool) -> Result<(), ActionResult> {
+        let SearchState { simulation: Some(simulation), used, .. } = &mut *self.state else {
+            return Ok(());
+        };
+        let is_violated = simulation.violation().is_some();
+        let is_reached = self.cache.monitor.as_ref().map_or(is_violated, |monitor| {
+            monitor.check_simulation(simulation, &mut used.reached, is_mid_action, self.happened)
         });
-        match (is_reached, has_fallen) {
-            (true, _) => Err(ActResult::Reached),
-            (false, true) => Err(ActResult::Stopped),
+        match (is_reached, is_violated) {
+            (true, _) => Err(ActionResult::Reached),
+            (false, true) => Err(ActionResult::Stopped),
             (false, false) => Ok(()),
         }
     }
 
-    fn notes(&self) -> &[Rc<Envelope>] {
-        self.state.table.as_ref().map_or(&[], |table| table.cluster().network().envelopes())
+    fn envelopes(&self) -> &[Rc<Envelope>] {
+        self.state
+            .simulation
+            .as_ref()
+            .map_or(&[], |simulation| simulation.cluster().network().envelopes())
     }
 
-    fn use_of(&self, note: &Envelope) -> Option<u64> {
-        self.cache.watch.as_ref()?.use_of(note, self.state.used.reached)
+    fn use_of(&self, envelope: &Envelope) -> Option<u64> {
+        self.cache.monitor.as_ref()?.use_of(envelope, self.state.used.reached)
     }
 
     /// Delivers a message, keeping a copy in flight if the goal may need it.
-    fn deliver_on_table(&mut self, envelope: &DigestedEnvelope) -> Result<(), ActResult> {
-        let note = self.notes().iter().find(|note| envelope.is(note)).ok_or(ActResult::Skipped)?;
+    fn deliver_simulated(&mut self, envelope: &DigestedEnvelope) -> Result<(), ActionResult> {
+        let held =
+            self.envelopes().iter().find(|held| envelope.is(held)).ok_or(ActionResult::Skipped)?;
         let DigestedEnvelope { from, to, ref message, .. } = *envelope;
-        if self.use_of(note).is_some() {
+        if self.use_of(held).is_some() {
             self.perform(Happening::Duplicate(from, to, message.clone()));
         }
-        self.on_table(Happening::Deliver(from, to, message.clone()))
+        self.simulate(Happening::Deliver(from, to, message.clone()))
     }
 
-    fn read_among(&mut self, server: ServerId, asked: ServerSet) -> Result<(), ActResult> {
+    fn read_among(&mut self, server: ServerId, asked: ServerSet) -> Result<(), ActionResult> {
         self.state.used.reads += 1;
-        self.on_table(Happening::Read(server))?;
+        self.simulate(Happening::Read(server))?;
         let among = asked.with(server);
-        while let Some(nth) = self.cache.sent.iter().position(|note| among.contains(note.to)) {
-            let note = self.cache.sent.remove(nth);
-            self.deliver(&note)?;
+        while let Some(nth) =
+            self.cache.sent.iter().position(|envelope| among.contains(envelope.to))
+        {
+            let envelope = self.cache.sent.remove(nth);
+            self.deliver(&envelope)?;
         }
         Ok(())
     }
 
     /// Finishes an action. Drops every message except those that may still be delivered and one for
     /// each use that the goal has for messages, then updates the state from the simulation.
-    fn clear_table(&mut self) {
-        if self.state.table.is_none() {
+    fn sync_simulation(&mut self) {
+        if self.state.simulation.is_none() {
             return;
         }
         let (mut uses, mut lost) = (Vec::new(), Vec::new());
-        for note in self.notes() {
-            if let Some(new) = self.use_of(note).filter(|it| !uses.contains(it)) {
+        for envelope in self.envelopes() {
+            if let Some(new) = self.use_of(envelope).filter(|it| !uses.contains(it)) {
                 uses.push(new);
-            } else if !self.state.envelopes.iter().any(|kept| kept.is(note)) {
-                lost.push(Happening::Drop(note.from, note.to, note.message.clone()));
+            } else if !self.state.envelopes.iter().any(|kept| kept.is(envelope)) {
+                lost.push(Happening::Drop(envelope.from, envelope.to, envelope.message.clone()));
             }
         }
         for loss in lost {
             self.perform(loss);
         }
         uses.sort_unstable();
-        self.state.follow_table(self.cache, &uses);
+        self.state.update_from_simulation(self.cache, &uses);
     }
 }
 
@@ -589,6 +668,10 @@ fn step_node(
         server.step(now, input, &mut events);
     }
     step_events.extend(events.into_iter().map(|event| (id, event)));
+}
+
+fn is_about_reads(envelope: &DigestedEnvelope) -> bool {
+    matches!(envelope.message, Message::ReadIndex(_) | Message::ReadIndexReply(_))
 }
 
 /// Returns whether the message can change a log.

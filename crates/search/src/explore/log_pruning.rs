@@ -2,15 +2,15 @@
 
 use raft::{Index, Log, Term};
 
-use crate::goal::{SearchGoal, SoughtEntry};
+use crate::goal::{RequiredEntry, SearchGoal};
 use crate::model::Model;
 use crate::state::SearchState;
 
 /// The logs that a goal requires, each with the index of its stage.
 #[derive(Debug)]
-pub(crate) struct SoughtLogs(Vec<(usize, Vec<SoughtEntry>)>);
+pub(crate) struct RequiredLogs(Vec<(usize, Vec<RequiredEntry>)>);
 
-impl SoughtLogs {
+impl RequiredLogs {
     pub(crate) fn new(goal: &SearchGoal) -> Self {
         Self(goal.logs().collect())
     }
@@ -23,9 +23,9 @@ impl SoughtLogs {
     pub(crate) fn are_within_reach(&self, state: &SearchState, model: &Model) -> bool {
         let to_come = self.0.iter().filter(|(nth, _)| *nth >= usize::from(state.used.reached));
         let mut missing: Vec<(Index, Option<Term>)> = Vec::new();
-        for (_, sought) in to_come {
-            let had = logs(state).map(|log| count_common(log, sought)).max().unwrap_or(0);
-            let (had, lacks) = sought.split_at(had);
+        for (_, required) in to_come {
+            let had = logs(state).map(|log| count_common(log, required)).max().unwrap_or(0);
+            let (had, lacks) = required.split_at(had);
             if !lacks.first().is_none_or(|next| can_be_added(next, had, state)) {
                 return false;
             }
@@ -42,12 +42,12 @@ fn logs(state: &SearchState) -> impl Iterator<Item = &Log> {
 }
 
 /// Returns the length of the common prefix.
-fn count_common(log: &Log, sought: &[SoughtEntry]) -> usize {
-    sought.iter().zip(log.entries()).take_while(|(sought, entry)| sought.is(entry)).count()
+fn count_common(log: &Log, required: &[RequiredEntry]) -> usize {
+    required.iter().zip(log.entries()).take_while(|(required, entry)| required.is(entry)).count()
 }
 
 /// Returns whether a current or future leader can append `next` directly after `had`.
-fn can_be_added(next: &SoughtEntry, had: &[SoughtEntry], state: &SearchState) -> bool {
+fn can_be_added(next: &RequiredEntry, had: &[RequiredEntry], state: &SearchState) -> bool {
     let Some(term) = next.term else { return true };
     let can_add =
         |log: &Log| log.entries().count() == had.len() && count_common(log, had) == had.len();

@@ -7,10 +7,10 @@ use raft::{MAX_SERVERS, Micros, ServerId, ServerSet, Term, Value};
 use script::{Condition, Conditions, Fact};
 
 use crate::goal::SearchGoal;
-use crate::goal::arrange::{arrangement, counts, sleeper, time_to, wants_notes};
+use crate::goal::arrange::{arrangement, counts, needs_messages, server_to_pause, time_to};
 use crate::happening::Happening;
 use crate::model::Model;
-use crate::replay::ScheduleStage;
+use crate::replay::Simulation;
 use crate::state::SearchState;
 use crate::state::fingerprint::mix;
 
@@ -19,8 +19,8 @@ use crate::state::fingerprint::mix;
 /// A condition on one server is evaluated once per distinct state of that server and cached as a
 /// bit. Only cluster-wide conditions have to examine every server.
 #[derive(Debug)]
-pub(crate) struct Watch {
-    course: Vec<Watched>,
+pub(crate) struct GoalMonitor {
+    stages: Vec<Stage>,
     /// The conditions on single servers, indexed by bit.
     of_one: Vec<(ServerId, Conditions)>,
     /// The servers that the goal names.
@@ -35,7 +35,7 @@ pub(crate) struct Watch {
 
 /// One stage of the goal: conditions that must hold at the same time.
 #[derive(Debug)]
-struct Watched {
+struct Stage {
     /// For each server, the bits that must be set.
     bits: [u32; MAX_SERVERS],
     /// The cluster-wide conditions.
@@ -44,12 +44,12 @@ struct Watched {
     whole: Conditions,
 }
 
-impl Watch {
+impl GoalMonitor {
     pub(crate) fn new(goal: &SearchGoal, model: &Model) -> Self {
         let settings = model.broken_settings();
         let cluster = Cluster::new(settings).expect("a valid model has valid settings");
-        let mut watch = Self {
-            course: Vec::new(),
+        let mut monitor = Self {
+            stages: Vec::new(),
             of_one: Vec::new(),
             named: goal.servers(),
             alike: [None; MAX_SERVERS],
@@ -57,19 +57,19 @@ impl Watch {
             settings,
             fresh: cluster.nodes().to_vec(),
         };
-        for server in watch.named.iter() {
-            let is_alike = |other: &ServerId| goal.says_the_same_of(server, *other);
-            watch.alike[server.slot()] = watch.named.iter().find(is_alike);
+        for server in monitor.named.iter() {
+            let is_alike = |other: &ServerId| goal.is_symmetric_in(server, *other);
+            monitor.alike[server.slot()] = monitor.named.iter().find(is_alike);
         }
-        for conditions in goal.course() {
-            let watched = watch.watched(conditions);
-            watch.course.push(watched);
+        for conditions in goal.stages() {
+            let stage = monitor.stage(conditions);
+            monitor.stages.push(stage);
         }
-        watch
+        monitor
     }
 
-    fn watched(&mut self, conditions: &Conditions) -> Watched {
-        let mut watched = Watched {
+    fn stage(&mut self, conditions: &Conditions) -> Stage {
+        let mut stage = Stage {
             bits: [0; MAX_SERVERS],
             of_all: Conditions(Vec::new()),
             whole: conditions.clone(),
@@ -77,13 +77,13 @@ impl Watch {
         for condition in &conditions.0 {
             match only_server(condition) {
                 Some(server) if self.of_one.len() < u32::BITS as usize => {
-                    watched.bits[server.slot()] |= 1 << self.of_one.len();
+                    stage.bits[server.slot()] |= 1 << self.of_one.len();
                     self.of_one.push((server, condition.clone().into()));
                 }
-                _ => watched.of_all.0.push(condition.clone()),
+                _ => stage.of_all.0.push(condition.clone()),
             }
         }
-        watched
+        stage
     }
 
     /// Returns a number that is equal for interchangeable servers.
@@ -99,16 +99,16 @@ impl Watch {
         let mut nodes = self.fresh.clone();
         nodes[node.id().slot()] = node.clone();
         let picture = Cluster::picture(self.settings, nodes, Safety::default(), None);
-        let is_so = |(server, conditions): &(ServerId, Conditions)| {
+        let satisfied = |(server, conditions): &(ServerId, Conditions)| {
             *server == node.id() && conditions.hold(&picture)
         };
-        self.of_one.iter().rev().fold(0, |bits, said| bits << 1 | u32::from(is_so(said)))
+        self.of_one.iter().rev().fold(0, |bits, stated| bits << 1 | u32::from(satisfied(stated)))
     }
 
     /// Advances past the stages that now hold. Returns whether the whole goal has been reached.
-    pub(crate) fn look(&self, state: &mut SearchState, fallen: Option<Violation>) -> bool {
-        while let Some(next) = self.course.get(usize::from(state.used.reached)) {
-            if !self.holds(next, state, fallen) {
+    pub(crate) fn check(&self, state: &mut SearchState, violation: Option<Violation>) -> bool {
+        while let Some(next) = self.stages.get(usize::from(state.used.reached)) {
+            if !self.holds(next, state, violation) {
                 return false;
             }
             state.used.reached += 1;
@@ -116,15 +116,15 @@ impl Watch {
         true
     }
 
-    fn holds(&self, watched: &Watched, state: &SearchState, fallen: Option<Violation>) -> bool {
+    fn holds(&self, stage: &Stage, state: &SearchState, violation: Option<Violation>) -> bool {
         let of_one =
-            state.servers.iter().zip(watched.bits).all(|(it, bits)| it.is_so & bits == bits);
-        of_one && (watched.of_all.0.is_empty() || watched.of_all.hold(&self.picture(state, fallen)))
+            state.servers.iter().zip(stage.bits).all(|(it, bits)| it.satisfied & bits == bits);
+        of_one && (stage.of_all.0.is_empty() || stage.of_all.hold(&self.picture(state, violation)))
     }
 
-    fn picture(&self, state: &SearchState, fallen: Option<Violation>) -> Cluster {
+    fn picture(&self, state: &SearchState, violation: Option<Violation>) -> Cluster {
         let nodes = state.servers.iter().map(|it| it.node.clone()).collect();
-        Cluster::picture(self.settings, nodes, state.history.safety.clone(), fallen)
+        Cluster::picture(self.settings, nodes, state.history.safety.clone(), violation)
     }
 
     pub(crate) fn value(&self, nth: u8) -> Value {
@@ -134,17 +134,17 @@ impl Watch {
     /// Returns the indexes of the values that clients may request in this term. Values that the
     /// goal cannot distinguish count as one.
     pub(crate) fn values_in(&self, term: Term) -> impl Iterator<Item = u8> {
-        let fits = move |said: &Option<Term>| said.is_none_or(|said| said == term);
+        let fits = move |stated: &Option<Term>| stated.is_none_or(|stated| stated == term);
         let numbered = (0..=u8::MAX).zip(&self.values);
-        numbered.filter(move |(_, (_, said))| fits(said)).map(|(nth, _)| nth)
+        numbered.filter(move |(_, (_, stated))| fits(stated)).map(|(nth, _)| nth)
     }
 }
 
 /// Methods for states that hold a full simulation.
-impl Watch {
+impl GoalMonitor {
     /// Returns the number of leading stages that hold in this cluster.
-    pub(crate) fn held_by(&self, table: &Cluster) -> u16 {
-        self.course.iter().take_while(|next| next.whole.hold(table)).count() as u16
+    pub(crate) fn held_by(&self, cluster: &Cluster) -> u16 {
+        self.stages.iter().take_while(|next| next.whole.hold(cluster)).count() as u16
     }
 
     /// Advances past the stages that hold or can be arranged, and applies those arrangements.
@@ -152,31 +152,34 @@ impl Watch {
     ///
     /// In the middle of an action, messages are dropped only for the last stage, since the action
     /// may still need them.
-    pub(crate) fn look_at_table(
+    pub(crate) fn check_simulation(
         &self,
-        table: &mut Rc<ScheduleStage>,
+        simulation: &mut Rc<Simulation>,
         reached: &mut u16,
-        is_within_act: bool,
+        is_mid_action: bool,
         happened: &mut Vec<Happening>,
     ) -> bool {
-        while let Some(Watched { whole, .. }) = self.course.get(usize::from(*reached)) {
-            let is_wanted_later = |note: &Envelope| self.use_of(note, *reached + 1).is_some();
-            let Some(mut happenings) = arrangement(whole, table.cluster(), is_wanted_later) else {
+        while let Some(Stage { whole, .. }) = self.stages.get(usize::from(*reached)) {
+            let is_wanted_later =
+                |envelope: &Envelope| self.use_of(envelope, *reached + 1).is_some();
+            let Some(mut happenings) = arrangement(whole, simulation.cluster(), is_wanted_later)
+            else {
                 return false;
             };
-            let goes_on = is_within_act && usize::from(*reached) + 1 < self.course.len();
-            if goes_on && happenings.iter().any(|it| matches!(it, Happening::Drop(..))) {
+            let has_later_stage = is_mid_action && usize::from(*reached) + 1 < self.stages.len();
+            if has_later_stage && happenings.iter().any(|it| matches!(it, Happening::Drop(..))) {
                 return false;
             }
-            let mut arranged = ScheduleStage::clone(table);
+            let mut arranged = Simulation::clone(simulation);
             happenings.retain(|happening| arranged.perform(happening));
             if !whole.hold(arranged.cluster()) {
                 return false;
             }
             // Resume the paused servers: a running server can do everything that a paused one can.
-            let woken = whole.0.iter().filter_map(sleeper).map(Happening::Resume);
-            happened.extend(happenings.into_iter().chain(woken.filter(|it| arranged.perform(it))));
-            *table = Rc::new(arranged);
+            let resumed = whole.0.iter().filter_map(server_to_pause).map(Happening::Resume);
+            happened
+                .extend(happenings.into_iter().chain(resumed.filter(|it| arranged.perform(it))));
+            *simulation = Rc::new(arranged);
             *reached += 1;
         }
         true
@@ -184,15 +187,15 @@ impl Watch {
 
     /// Returns how much time must pass before the next stage can hold, or `None` if it is too late.
     pub(crate) fn time_to_next(&self, state: &SearchState) -> Option<Micros> {
-        time_to(&self.course.get(usize::from(state.used.reached))?.whole, state.now)
+        time_to(&self.stages.get(usize::from(state.used.reached))?.whole, state.now)
     }
 
     /// Returns a number that is equal for messages that the remaining stages cannot distinguish, or
     /// `None` if they do not need this message.
-    pub(crate) fn use_of(&self, note: &Envelope, reached: u16) -> Option<u64> {
-        let rest = self.course.iter().skip(reached.into()).flat_map(|next| &next.whole.0);
-        let counting = (0..).zip(rest).filter(|(_, condition)| counts(condition, note));
-        let is_wanted = counting.clone().any(|(_, condition)| wants_notes(condition));
+    pub(crate) fn use_of(&self, envelope: &Envelope, reached: u16) -> Option<u64> {
+        let rest = self.stages.iter().skip(reached.into()).flat_map(|next| &next.whole.0);
+        let counting = (0..).zip(rest).filter(|(_, condition)| counts(condition, envelope));
+        let is_wanted = counting.clone().any(|(_, condition)| needs_messages(condition));
         is_wanted.then(|| counting.map(|(nth, _)| nth).fold(0, mix))
     }
 }

@@ -12,7 +12,7 @@ use raft::{
 };
 use script::{Comparison, Condition, Conditions, Fact, Field, Sentence, parse_course};
 
-use crate::goal::arrange::{MAX_ARRANGED_NOTES, sleeper, wants_notes};
+use crate::goal::arrange::{MAX_ARRANGED_MESSAGES, needs_messages, server_to_pause};
 use crate::goal::preset::GoalPreset;
 use crate::model::extras::{Extras, entries_in, fields_in, kind_in, members_in};
 use crate::model::{Bounds, LeaseClocks, MAX_BOUND, Model};
@@ -21,7 +21,7 @@ use crate::model::{Bounds, LeaseClocks, MAX_BOUND, Model};
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SearchGoal {
     /// The conditions that must hold, one stage after another. Empty if the goal is any violation.
-    course: Vec<Conditions>,
+    stages: Vec<Conditions>,
 }
 
 impl SearchGoal {
@@ -34,7 +34,7 @@ impl SearchGoal {
     pub fn read(text: &str, servers: usize) -> Result<Self, Sentence> {
         let preset = GoalPreset::ALL.into_iter().find(|preset| preset.name() == text.trim());
         let conditions = preset.map(|preset| preset.conditions(servers));
-        let goal = Self { course: parse_course(conditions.as_deref().unwrap_or(text))? };
+        let goal = Self { stages: parse_course(conditions.as_deref().unwrap_or(text))? };
         let present = ServerSet::first(servers);
         match goal.servers().iter().find(|&server| !present.contains(server)) {
             Some(missing) => Err(Refusal::NoSuchServer(missing).into()),
@@ -43,24 +43,24 @@ impl SearchGoal {
     }
 
     /// Returns the goal of violating this property.
-    pub(crate) fn fall_of(property: Property) -> Self {
-        let falls = Condition { negated: false, fact: Fact::Violated(property) };
-        Self { course: vec![falls.into()] }
+    pub(crate) fn violation_of(property: Property) -> Self {
+        let violated = Condition { negated: false, fact: Fact::Violated(property) };
+        Self { stages: vec![violated.into()] }
     }
 
     /// Returns whether the goal is a violation of any safety property.
     #[must_use]
     pub fn is_any_fall(&self) -> bool {
-        self.course.is_empty()
+        self.stages.is_empty()
     }
 
     /// Returns the conditions that must hold, one stage after another.
-    pub(crate) fn course(&self) -> &[Conditions] {
-        &self.course
+    pub(crate) fn stages(&self) -> &[Conditions] {
+        &self.stages
     }
 
     fn conditions(&self) -> impl Iterator<Item = &Condition> {
-        self.course.iter().flat_map(|conditions| &conditions.0)
+        self.stages.iter().flat_map(|conditions| &conditions.0)
     }
 
     /// Returns the facts that must hold. Negated facts are skipped, except that `not … <= n` counts
@@ -72,16 +72,17 @@ impl SearchGoal {
     }
 
     /// Returns whether checking or reaching the goal requires a full simulation in each state.
-    pub(crate) fn needs_table(&self) -> bool {
-        self.conditions().any(|it| sleeper(it).is_some() || needs_table(&it.fact))
+    pub(crate) fn needs_simulation(&self) -> bool {
+        self.conditions().any(|it| server_to_pause(it).is_some() || needs_simulation(&it.fact))
     }
 
     /// Returns the maximum number of messages that the search arranges, if the goal counts
     /// messages.
     #[must_use]
     pub fn most_notes(&self) -> Option<usize> {
-        let counts_notes = |it: &Condition| matches!(it.fact, Fact::Notes(..)) && wants_notes(it);
-        self.conditions().any(counts_notes).then_some(MAX_ARRANGED_NOTES)
+        let counts_notes =
+            |it: &Condition| matches!(it.fact, Fact::Notes(..)) && needs_messages(it);
+        self.conditions().any(counts_notes).then_some(MAX_ARRANGED_MESSAGES)
     }
 
     /// Returns the number of requests that the goal may need: one per entry, and one to outgrow
@@ -97,13 +98,13 @@ impl SearchGoal {
 
     /// Returns the servers that the goal names.
     pub(crate) fn servers(&self) -> ServerSet {
-        let named = self.course.iter().map(Conditions::servers);
+        let named = self.stages.iter().map(Conditions::servers);
         let members = self.conditions().flat_map(|it| members_in(&it.fact)).map(|it| it.everyone());
         named.chain(members).fold(ServerSet::default(), ServerSet::union)
     }
 
     /// Returns whether swapping these two servers leaves the goal unchanged.
-    pub(crate) fn says_the_same_of(&self, one: ServerId, other: ServerId) -> bool {
+    pub(crate) fn is_symmetric_in(&self, one: ServerId, other: ServerId) -> bool {
         let (one, other) = (one.to_string(), other.to_string());
         let renamed = |word: &str| match word {
             word if word == one => other.clone(),
@@ -112,19 +113,19 @@ impl SearchGoal {
             word if one != other && (word.contains(&one) || word.contains(&other)) => String::new(),
             word => word.to_owned(),
         };
-        self.course.iter().all(|conditions| {
+        self.stages.iter().all(|conditions| {
             let words = conditions.0.iter().map(|it| it.to_string());
-            let said: Vec<Vec<String>> =
+            let stated: Vec<Vec<String>> =
                 words.map(|it| it.split(' ').map(str::to_owned).collect()).collect();
-            let is_said = |words: &Vec<String>| {
-                said.contains(&words.iter().map(|word| renamed(word)).collect())
+            let is_stated = |words: &Vec<String>| {
+                stated.contains(&words.iter().map(|word| renamed(word)).collect())
             };
-            said.iter().all(is_said)
+            stated.iter().all(is_stated)
         })
     }
 
     /// Returns whether the goal depends on which leader each follower knows of.
-    pub(crate) fn minds_known_leaders(&self) -> bool {
+    pub(crate) fn depends_on_known_leaders(&self) -> bool {
         self.conditions().any(|condition| condition.fact == Fact::Agreed)
     }
 
@@ -157,33 +158,33 @@ impl SearchGoal {
     }
 
     /// Returns the required logs, each with the index of the stage that requires it.
-    pub(crate) fn logs(&self) -> impl Iterator<Item = (usize, Vec<SoughtEntry>)> {
+    pub(crate) fn logs(&self) -> impl Iterator<Item = (usize, Vec<RequiredEntry>)> {
         let of_log =
             |it: &&Condition| !it.negated && matches!(it.fact, Fact::Log(..) | Fact::Terms(..));
-        self.course.iter().enumerate().flat_map(move |(nth, Conditions(conditions))| {
+        self.stages.iter().enumerate().flat_map(move |(nth, Conditions(conditions))| {
             conditions.iter().filter(of_log).map(move |it| (nth, entries_of(&it.fact)))
         })
     }
 
     /// Returns the required entries, without duplicates.
-    pub(crate) fn entries(&self) -> Vec<SoughtEntry> {
-        let mut all: Vec<SoughtEntry> = self.facts().flat_map(|fact| entries_of(&fact)).collect();
+    pub(crate) fn entries(&self) -> Vec<RequiredEntry> {
+        let mut all: Vec<RequiredEntry> = self.facts().flat_map(|fact| entries_of(&fact)).collect();
         // Sort the most specific entries first, so that they subsume the less specific ones.
         all.sort_by_key(|entry| (entry.term.is_none(), entry.value.is_none()));
-        let mut sought: Vec<SoughtEntry> = Vec::new();
+        let mut required: Vec<RequiredEntry> = Vec::new();
         for entry in all {
-            if !sought.iter().any(|other| other.is_also(&entry)) {
-                sought.push(entry);
+            if !required.iter().any(|other| other.subsumes(&entry)) {
+                required.push(entry);
             }
         }
-        sought
+        required
     }
 }
 
 impl fmt::Display for SearchGoal {
     /// Formats the goal in the syntax that [`SearchGoal::read`] accepts.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.course.iter().enumerate().try_for_each(|(nth, conditions)| {
+        self.stages.iter().enumerate().try_for_each(|(nth, conditions)| {
             write!(f, "{}{conditions}", if nth == 0 { "" } else { " then " })
         })
     }
@@ -191,13 +192,13 @@ impl fmt::Display for SearchGoal {
 
 /// An entry that the goal requires. Its term and value may be unspecified.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct SoughtEntry {
+pub(crate) struct RequiredEntry {
     pub(crate) index: Index,
     pub(crate) term: Option<Term>,
     pub(crate) value: Option<Value>,
 }
 
-impl SoughtEntry {
+impl RequiredEntry {
     /// Returns whether `entry` matches.
     pub(crate) fn is(&self, entry: &Entry) -> bool {
         self.term.is_none_or(|term| term == entry.term)
@@ -205,34 +206,34 @@ impl SoughtEntry {
     }
 
     /// Returns whether an entry that matches `self` also matches `other`.
-    fn is_also(&self, other: &Self) -> bool {
+    fn subsumes(&self, other: &Self) -> bool {
         self.index == other.index
             && (other.term.is_none() || self.term == other.term)
             && (other.value.is_none() || self.value == other.value)
     }
 }
 
-fn entries_of(fact: &Fact) -> Vec<SoughtEntry> {
-    let sought = |wanted: Vec<(Option<Term>, Option<Value>)>| {
-        let entry = |(index, (term, value))| SoughtEntry { index, term, value };
+fn entries_of(fact: &Fact) -> Vec<RequiredEntry> {
+    let required = |wanted: Vec<(Option<Term>, Option<Value>)>| {
+        let entry = |(index, (term, value))| RequiredEntry { index, term, value };
         (1..).zip(wanted).map(entry).collect()
     };
     match fact {
-        Fact::Log(_, entries) => {
-            sought(entries.iter().map(|it| (Some(it.term), it.payload.value().copied())).collect())
-        }
-        Fact::Terms(_, terms) => sought(terms.iter().map(|&term| (Some(term), None)).collect()),
+        Fact::Log(_, entries) => required(
+            entries.iter().map(|it| (Some(it.term), it.payload.value().copied())).collect(),
+        ),
+        Fact::Terms(_, terms) => required(terms.iter().map(|&term| (Some(term), None)).collect()),
         Fact::LogText(_, text)
         | Fact::Applied(_, text)
         | Fact::Committed(text)
         | Fact::Read(text) => {
             let value = |letter: char| Value::new(letter.encode_utf8(&mut [0; 4])).ok();
-            sought(text.chars().map(|letter| (None, value(letter))).collect())
+            required(text.chars().map(|letter| (None, value(letter))).collect())
         }
         Fact::Commit(_, number) | Fact::Match(_, _, number) | Fact::Written(_, number) => {
-            sought(any_entries(number.value))
+            required(any_entries(number.value))
         }
-        Fact::Next(_, _, number) => sought(any_entries(number.value.saturating_sub(1))),
+        Fact::Next(_, _, number) => required(any_entries(number.value.saturating_sub(1))),
         Fact::Note(_, fields) => {
             let before = fields.iter().find_map(|field| match field {
                 Field::Prev(prev) => Some(prev.index),
@@ -248,7 +249,7 @@ fn entries_of(fact: &Fact) -> Vec<SoughtEntry> {
             }
             let last = fields.iter().map(|field| place_in(field).index).max().unwrap_or(0);
             wanted.extend(any_entries(last.saturating_sub(wanted.len() as Index)));
-            sought(wanted)
+            required(wanted)
         }
         _ => Vec::new(),
     }
@@ -291,7 +292,7 @@ fn above(mut fact: Fact) -> Option<Fact> {
     (number.comparison == Comparison::AtMost).then_some(fact)
 }
 
-fn needs_table(fact: &Fact) -> bool {
+fn needs_simulation(fact: &Fact) -> bool {
     matches!(
         fact,
         Fact::Role(_, RoleKind::PreCandidate)
@@ -315,17 +316,17 @@ impl Model {
             _ => broken,
         });
         let model = Self::for_rules(broken, servers);
-        let is_about_falls =
+        let is_about_safety =
             |fact: &Fact| matches!(fact, Fact::Violated(_) | Fact::Safe | Fact::Broken(_));
         if goal.is_any_fall() {
             return model;
         }
-        let bounds = with_room_for_table(bounds_for(goal, servers), goal);
+        let bounds = with_room_for_simulation(bounds_for(goal, servers), goal);
         let extras = Extras::for_facts(goal.conditions().map(|condition| &condition.fact));
-        let minds_rules = !broken.is_empty()
-            || goal.conditions().any(|condition| is_about_falls(&condition.fact));
+        let involves_rules = !broken.is_empty()
+            || goal.conditions().any(|condition| is_about_safety(&condition.fact));
         Self {
-            bounds: if minds_rules { bounds.max(model.bounds) } else { bounds },
+            bounds: if involves_rules { bounds.max(model.bounds) } else { bounds },
             extras,
             ..model
         }
@@ -342,7 +343,7 @@ impl Model {
     ) -> Self {
         let mut model = Self::for_goal(goal, broken, servers);
         let is_enough =
-            goal.is_any_fall() || *goal == SearchGoal::fall_of(Property::Linearizability);
+            goal.is_any_fall() || *goal == SearchGoal::violation_of(Property::Linearizability);
         if is_enough && broken.is_empty() && clocks.first != clocks.others {
             // A stale read needs two leaders that each commit an entry.
             model.bounds = Bounds { terms: 2, requests: 2, ..Bounds::default() };
@@ -363,16 +364,16 @@ fn bound(count: usize) -> u8 {
 }
 
 /// Raises the bounds to make room for the messages, reads, snapshots and disks in the goal.
-fn with_room_for_table(bounds: Bounds, goal: &SearchGoal) -> Bounds {
+fn with_room_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
     use MessageKind::{AppendEntriesReply, PreVote, PreVoteReply, ReadIndex, ReadIndexReply};
     use MessageKind::{InstallSnapshotReply, RequestVote, RequestVoteReply};
-    let notes = |kinds: &[MessageKind]| {
-        let wanted = goal.conditions().filter(|it| wants_notes(it));
+    let envelopes = |kinds: &[MessageKind]| {
+        let wanted = goal.conditions().filter(|it| needs_messages(it));
         // If any kind of message will do, RequestVote is the quickest to produce.
         wanted.filter(|it| kinds.contains(&kind_in(&it.fact).unwrap_or(RequestVote))).count()
     };
     let small = |number: u64| number.min(MAX_BOUND.into()) as usize;
-    let (mut reads, mut slow) = (notes(&[ReadIndex, ReadIndexReply]), ServerSet::default());
+    let (mut reads, mut slow) = (envelopes(&[ReadIndex, ReadIndexReply]), ServerSet::default());
     for Condition { fact, .. } in goal.conditions() {
         reads += usize::from(matches!(fact, Fact::Read(_)));
         if let Fact::Written(server, _) = fact {
@@ -389,13 +390,13 @@ fn with_room_for_table(bounds: Bounds, goal: &SearchGoal) -> Bounds {
         Fact::Snapshot(_, number) => Some(small(number.value)),
         _ => None,
     });
-    let minds_logs = goal
+    let involves_logs = goal
         .conditions()
         .any(|it| matches!(it.fact, Fact::Log(..) | Fact::LogText(..) | Fact::Terms(..)));
     bounds.max(Bounds {
-        requests: bound(goal.requests().max(minds_logs.into()) + compacted.max().unwrap_or(0)),
-        lost_elections: bound(notes(&[RequestVote, RequestVoteReply, PreVote, PreVoteReply])),
-        unanswered: bound(notes(&[AppendEntriesReply, InstallSnapshotReply])),
+        requests: bound(goal.requests().max(involves_logs.into()) + compacted.max().unwrap_or(0)),
+        lost_elections: bound(envelopes(&[RequestVote, RequestVoteReply, PreVote, PreVoteReply])),
+        unanswered: bound(envelopes(&[AppendEntriesReply, InstallSnapshotReply])),
         reads: bound(reads),
         stalls: bound(slow.len()),
         ..bounds
@@ -404,7 +405,7 @@ fn with_room_for_table(bounds: Bounds, goal: &SearchGoal) -> Bounds {
 
 /// Returns whether a crash, which resets a server's role and commit index, can make this condition
 /// hold. A condition that a fresh server fails (`not S1 commit 0`) is not helped by a crash.
-fn may_come_of_crash(Condition { negated, fact }: &Condition) -> bool {
+fn may_follow_crash(Condition { negated, fact }: &Condition) -> bool {
     match fact {
         Fact::Applied(_, text) => !negated || !text.is_empty(),
         Fact::Commit(_, number) | Fact::Match(_, _, number) | Fact::Leaders(number) if *negated => {
@@ -421,29 +422,29 @@ fn may_come_of_crash(Condition { negated, fact }: &Condition) -> bool {
 /// Returns the number of crashes to allow: one for each later stage that a crash can help, and at
 /// least one if it can help any stage.
 fn crashes_to_forget(goal: &SearchGoal) -> usize {
-    let later = goal.course.iter().skip(1).filter(|it| it.0.iter().any(may_come_of_crash));
-    later.count().max(goal.conditions().any(may_come_of_crash).into())
+    let later = goal.stages.iter().skip(1).filter(|it| it.0.iter().any(may_follow_crash));
+    later.count().max(goal.conditions().any(may_follow_crash).into())
 }
 
 /// Returns the bounds needed to reach the goal, with some slack.
 fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
     let count = |is_it: fn(&Fact) -> bool| goal.facts().filter(is_it).count();
     let entries = goal.entries();
-    let terms_said = goal.facts().filter_map(|fact| match fact {
+    let stated_terms = goal.facts().filter_map(|fact| match fact {
         Fact::Term(_, number) | Fact::Leaderless(number) => Some(number.value),
         Fact::Leaders(number) => number.value.checked_sub(1).filter(|&older| older > 2),
         _ => fields_in(&fact).iter().map(|field| place_in(field).term).max(),
     });
-    let newest = entries.iter().filter_map(|entry| entry.term).chain(terms_said).max();
+    let newest = entries.iter().filter_map(|entry| entry.term).chain(stated_terms).max();
     // Count each server that may have lost an election once.
-    let stood = goal.facts().filter_map(|fact| match fact {
+    let candidates = goal.facts().filter_map(|fact| match fact {
         Fact::Role(server, RoleKind::Candidate | RoleKind::PreCandidate)
         | Fact::Term(server, _) => Some(server),
         Fact::Voted(_, candidate) => candidate,
         _ => None,
     });
-    let stood =
-        stood.collect::<ServerSet>().len() + count(|fact| matches!(fact, Fact::Leaderless(_)));
+    let candidates =
+        candidates.collect::<ServerSet>().len() + count(|fact| matches!(fact, Fact::Leaderless(_)));
     let longest = entries.iter().map(|entry| entry.index).max().unwrap_or(0);
     // A server that knows of fewer entries than exist has missed a reply.
     let missed = goal.facts().filter(|fact| match fact {
@@ -459,7 +460,7 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
     };
     // Entries can be replicated in a later term, and each stage may need another term to undo the
     // previous one.
-    let later = goal.course.len() as Term;
+    let later = goal.stages.len() as Term;
     let terms = newest.unwrap_or(0).saturating_add(later).clamp(3, MAX_BOUND.into()) as u8;
     // A leader has to crash to become a candidate again, unless another server starts an election.
     let returns = if goal.is_about_logs() { terms.into() } else { usize::from(newest > Some(1)) };
@@ -467,8 +468,8 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
         terms,
         requests: bound(goal.requests().max(1)),
         crashes: bound(crashes.max(returns).max(crashes_to_forget(goal))),
-        changes: bound(goal.course.iter().filter_map(changes_for).sum()),
-        lost_elections: bound(stood.min(servers)),
+        changes: bound(goal.stages.iter().filter_map(changes_for).sum()),
+        lost_elections: bound(candidates.min(servers)),
         unanswered: bound(missed.count().min(2)),
         ..Bounds::default()
     }

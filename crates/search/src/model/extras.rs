@@ -23,9 +23,9 @@ const NAMES: [(Extra, &str); 9] = [
     (Extra::BackUpByTerms, "back-up by terms"),
     (Extra::Snapshots, "snapshots"),
     (Extra::SmallChunks, "chunks of one value"),
-    (Extra::Transfers, "transfers"),
+    (Extra::Transfers, "leadership transfers"),
     (Extra::Learners, "learners"),
-    (Extra::FollowerReads, "reads at followers"),
+    (Extra::FollowerReads, "follower reads"),
     (Extra::Time, "a clock"),
 ];
 
@@ -114,11 +114,11 @@ pub(crate) fn fields_in(fact: &Fact) -> &[Field] {
 /// Returns the entries that a fact lists, in a log or in a message.
 pub(crate) fn entries_in(fact: &Fact) -> impl Iterator<Item = &Entry> {
     let in_log = if let Fact::Log(_, entries) = fact { entries.as_slice() } else { &[] };
-    let on_note = fields_in(fact).iter().filter_map(|field| match field {
+    let in_message = fields_in(fact).iter().filter_map(|field| match field {
         Field::Entries(entries) => Some(entries.iter()),
         _ => None,
     });
-    in_log.iter().chain(on_note.flatten())
+    in_log.iter().chain(in_message.flatten())
 }
 
 /// Returns every configuration that a fact mentions.
@@ -127,9 +127,9 @@ pub(crate) fn members_in(fact: &Fact) -> impl Iterator<Item = Configuration> {
         Fact::Members(members) | Fact::MembersOf(_, members) => Some(*members),
         _ => None,
     };
-    let on_note = fields_in(fact).iter().filter_map(|field| match field {
+    let in_message = fields_in(fact).iter().filter_map(|field| match field {
         Field::Members(members) => Some(*members),
         _ => None,
     });
-    entries_in(fact).filter_map(|entry| entry.payload.members()).chain(on_note).chain(own)
+    entries_in(fact).filter_map(|entry| entry.payload.members()).chain(in_message).chain(own)
 }

@@ -1,6 +1,7 @@
 //! The model to search: the cluster size, the disabled rules and the bounds.
 
 pub(crate) mod extras;
+pub(crate) mod omissions;
 
 use std::fmt;
 
@@ -202,14 +203,12 @@ pub enum ModelError {
 impl fmt::Display for ModelError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Servers => write!(
-                f,
-                "a search has {MIN_SEARCH_SERVERS} to {MAX_SEARCH_SERVERS} servers: with more \
-                 there are too many schedules"
-            ),
-            Self::Bound => write!(f, "a bound of a search is at most {MAX_BOUND}"),
-            Self::NoTerms => write!(f, "without a term to stand in nothing can happen"),
-            Self::NoRoom => write!(f, "a search needs room for at least one state"),
+            Self::Servers => {
+                write!(f, "a search needs {MIN_SEARCH_SERVERS} to {MAX_SEARCH_SERVERS} servers")
+            }
+            Self::Bound => write!(f, "every bound must be 0 to {MAX_BOUND}"),
+            Self::NoTerms => write!(f, "the maximum term must be 1 to {MAX_BOUND}"),
+            Self::NoRoom => write!(f, "the state limit and the memory limit must be at least 1"),
             Self::Settings(error) => error.fmt(f),
         }
     }
@@ -302,6 +301,15 @@ impl Model {
         !self.broken.is_empty() && self.broken.without(BreakableRule::RandomTimeouts).is_empty()
     }
 
+    /// Returns whether actions may delay ReadIndex messages and their replies across terms.
+    ///
+    /// Such a model is usually too large to exhaust, so a search first tries the part of it in which
+    /// only those messages are delayed. A schedule found there may not be the shortest in the model.
+    #[must_use]
+    pub fn delays_reads(&self) -> bool {
+        self.grain == Grain::Acts && self.bounds.reads > 0 && self.bounds.late > 0
+    }
+
     /// Returns whether all rules are enabled and the only actions are requests, exchanges, crashes
     /// and successful elections.
     pub(crate) fn is_plain(&self) -> bool {
@@ -315,7 +323,7 @@ impl Model {
     }
 
     /// Returns whether the model has actions that need a full simulation.
-    pub(crate) fn needs_table(&self) -> bool {
+    pub(crate) fn needs_simulation(&self) -> bool {
         self.bounds.reads > 0 || self.bounds.stalls > 0 || self.extras.has(Extra::Learners)
     }
 
@@ -343,7 +351,7 @@ impl Model {
 
     /// Returns whether a follower's known leader matters: for redirecting clients, ignoring removed
     /// servers, answering pre-votes or serving reads.
-    pub(crate) fn minds_known_leaders(&self) -> bool {
+    pub(crate) fn depends_on_known_leaders(&self) -> bool {
         self.has_sessions()
             || self.bounds.changes > 0
             || self.extras.has(Extra::PreVote)

@@ -21,17 +21,17 @@ const MAX_WAIT_US: Micros = 40_000;
 
 /// The time after which servers are paused during a wait, so that their heartbeats do not fill the
 /// network.
-const MAX_AWAKE_US: Micros = 1_000_000;
+const MAX_UNPAUSED_US: Micros = 1_000_000;
 
 /// Returns this cluster with all pending writes completed, and the script lines that complete them.
 /// Call it before converting a cluster to a starting state, which would lose the replies that are
 /// waiting for those writes.
 #[must_use]
 pub fn written_out(cluster: &Cluster) -> (Cluster, String) {
-    let mut stage = ScheduleStage::on(cluster.clone());
-    stage.prepare(cluster.writing().map(Command::Resume));
-    let lines = stage.head.iter().map(|line| line.to_string() + "\n").collect();
-    (stage.cluster, lines)
+    let mut simulation = Simulation::on(cluster.clone());
+    simulation.prepare(cluster.writing().map(Command::Resume));
+    let lines = simulation.head.iter().map(|line| line.to_string() + "\n").collect();
+    (simulation.cluster, lines)
 }
 
 /// A line of the recorded script.
@@ -44,7 +44,7 @@ pub(crate) struct Line {
 
 /// A simulated cluster and the script that has been run on it.
 #[derive(Clone, Debug)]
-pub(crate) struct ScheduleStage {
+pub(crate) struct Simulation {
     cluster: Cluster,
     /// The setup instructions at the start of the script.
     head: Vec<script::Instruction>,
@@ -52,18 +52,18 @@ pub(crate) struct ScheduleStage {
     /// The number of goal stages reached.
     reached: usize,
     /// Whether to avoid forced elections, which would invalidate any lease.
-    minds_leases: bool,
+    respects_leases: bool,
     /// Whether the script creates its own cluster.
-    begins_anew: bool,
+    creates_cluster: bool,
     /// Whether time has passed with all servers paused, so that messages may be overdue.
-    has_slept: bool,
+    has_waited_paused: bool,
     /// The time at which the last wait ended.
     waited_until: Micros,
     /// The servers with stalled disks. All other disks complete each write before the next event.
     stalled: ServerSet,
 }
 
-impl ScheduleStage {
+impl Simulation {
     /// Creates a fresh cluster of the model, with its rules disabled and its messages held.
     ///
     /// # Panics
@@ -71,14 +71,17 @@ impl ScheduleStage {
     pub(crate) fn new(model: &Model) -> Self {
         let settings = model.settings();
         let cluster = Cluster::new(settings).expect("a valid model has valid settings");
-        let mut stage =
-            Self { minds_leases: model.leases.is_some(), begins_anew: true, ..Self::on(cluster) };
-        stage.head.push(script::Instruction::Cluster(model.servers));
+        let mut simulation = Self {
+            respects_leases: model.leases.is_some(),
+            creates_cluster: true,
+            ..Self::on(cluster)
+        };
+        simulation.head.push(script::Instruction::Cluster(model.servers));
         let settings = Setting::changes(&Settings::default(), &settings);
-        stage.head.extend(settings.into_iter().map(script::Instruction::Set));
+        simulation.head.extend(settings.into_iter().map(script::Instruction::Set));
         let broken = model.broken.iter().map(Command::Break);
-        stage.prepare(broken.chain([Command::Hold]));
-        stage
+        simulation.prepare(broken.chain([Command::Hold]));
+        simulation
     }
 
     /// Creates a simulation like [`Self::new`] for use in search states, which need no script.
@@ -88,17 +91,18 @@ impl ScheduleStage {
 
     /// Creates a simulation from an existing cluster, with messages held, all servers resumed and
     /// random duplication off. Partitions can stay, because explicit deliveries ignore them.
-    pub(crate) fn on_table(cluster: &Cluster, model: &Model) -> Self {
-        let mut stage = Self { minds_leases: model.leases.is_some(), ..Self::on(cluster.clone()) };
+    pub(crate) fn from_cluster(cluster: &Cluster, model: &Model) -> Self {
+        let mut simulation =
+            Self { respects_leases: model.leases.is_some(), ..Self::on(cluster.clone()) };
         let resumed = cluster.servers().iter().map(Command::Resume);
-        stage.prepare([Command::Hold].into_iter().chain(resumed));
+        simulation.prepare([Command::Hold].into_iter().chain(resumed));
         let settings = cluster.settings();
         // Changing the settings would end every lease.
-        if settings.duplication_percent > 0 && !stage.minds_leases {
+        if settings.duplication_percent > 0 && !simulation.respects_leases {
             let uncopied = Settings { duplication_percent: 0, ..*settings };
-            stage.prepare([Command::Set(uncopied)].into_iter());
+            simulation.prepare([Command::Set(uncopied)].into_iter());
         }
-        stage
+        simulation
     }
 
     fn on(cluster: Cluster) -> Self {
@@ -107,9 +111,9 @@ impl ScheduleStage {
             head: Vec::new(),
             lines: Vec::new(),
             reached: 0,
-            minds_leases: false,
-            begins_anew: false,
-            has_slept: false,
+            respects_leases: false,
+            creates_cluster: false,
+            has_waited_paused: false,
             waited_until: 0,
             stalled: ServerSet::default(),
         }
@@ -118,7 +122,7 @@ impl ScheduleStage {
     /// Applies the commands that the cluster accepts and adds them to the script's setup.
     fn prepare(&mut self, commands: impl Iterator<Item = Command>) {
         for command in commands {
-            self.does(command);
+            self.try_command(command);
         }
         self.finish_writes();
         let lines = std::mem::take(&mut self.lines);
@@ -130,8 +134,8 @@ impl ScheduleStage {
     }
 
     /// Returns whether the script creates its own cluster rather than continuing an existing one.
-    pub(crate) fn begins_anew(&self) -> bool {
-        self.begins_anew
+    pub(crate) fn creates_cluster(&self) -> bool {
+        self.creates_cluster
     }
 
     pub(crate) fn is_stalled(&self, server: ServerId) -> bool {
@@ -141,7 +145,7 @@ impl ScheduleStage {
     /// Clears the recorded lines and returns the messages that they sent.
     pub(crate) fn take_sent(&mut self) -> impl Iterator<Item = Rc<Envelope>> {
         self.lines.drain(..).flat_map(|line| line.events).filter_map(|event| match event.kind {
-            EventKind::Network(NetworkEvent::Sent(note)) => Some(note),
+            EventKind::Network(NetworkEvent::Sent(envelope)) => Some(envelope),
             _ => None,
         })
     }
@@ -160,8 +164,8 @@ impl ScheduleStage {
     }
 
     /// Records an `expect` line for each stage of the goal that now holds.
-    pub(crate) fn look(&mut self, goal: &SearchGoal) {
-        while let Some(next) = goal.course().get(self.reached)
+    pub(crate) fn record_stages(&mut self, goal: &SearchGoal) {
+        while let Some(next) = goal.stages().get(self.reached)
             && next.hold(&self.cluster)
         {
             let command = script::Instruction::Expect(next.clone());
@@ -175,7 +179,7 @@ impl ScheduleStage {
         if goal.is_any_fall() {
             return self.violation().is_some();
         }
-        self.reached == goal.course().len()
+        self.reached == goal.stages().len()
     }
 
     /// Applies an event and returns whether it was possible. If it was not, nothing has changed,
@@ -189,7 +193,7 @@ impl ScheduleStage {
     fn finish_writes(&mut self) {
         for server in self.cluster.writing().collect::<ServerSet>().difference(self.stalled).iter()
         {
-            while self.does(Command::FinishWrite(server)) {}
+            while self.try_command(Command::FinishWrite(server)) {}
         }
     }
 
@@ -200,37 +204,39 @@ impl ScheduleStage {
 
     fn begin(&mut self, happening: &Happening) -> bool {
         match *happening {
-            Happening::Timeout(server) if self.minds_leases => self.let_timer_run_out(server),
-            Happening::Timeout(server) => self.does(Command::Timeout(server)),
-            Happening::Heartbeat(leader) => self.does(Command::Heartbeat(leader)),
+            Happening::Timeout(server) if self.respects_leases => self.let_timer_run_out(server),
+            Happening::Timeout(server) => self.try_command(Command::Timeout(server)),
+            Happening::Heartbeat(leader) => self.try_command(Command::Heartbeat(leader)),
             Happening::Deliver(from, to, ref message) => {
-                self.with_note(from, to, message, NoteAct::Deliver)
+                self.with_message(from, to, message, NoteAct::Deliver)
             }
             Happening::Duplicate(from, to, ref message) => {
-                self.with_note(from, to, message, NoteAct::Duplicate)
+                self.with_message(from, to, message, NoteAct::Duplicate)
             }
             Happening::Request(leader, value) => self.request(leader, value),
             Happening::Repeat(leader) => self.repeat(leader),
             Happening::Crash(server) => {
                 self.stalled = self.stalled.without(server);
-                self.does(Command::Crash(server))
+                self.try_command(Command::Crash(server))
             }
-            Happening::Restart(server) => self.does(Command::Restart(server)),
-            Happening::Read(server) if self.leads(server) => self.does(Command::Read(Some(server))),
-            Happening::Read(server) => self.does(Command::ReadHere(server)),
-            Happening::Wipe(server) => self.does(Command::Wipe(server)),
-            Happening::Members(target) => self.does(Command::ChangeMembers(target)),
+            Happening::Restart(server) => self.try_command(Command::Restart(server)),
+            Happening::Read(server) if self.leads(server) => {
+                self.try_command(Command::Read(Some(server)))
+            }
+            Happening::Read(server) => self.try_command(Command::ReadHere(server)),
+            Happening::Wipe(server) => self.try_command(Command::Wipe(server)),
+            Happening::Members(target) => self.try_command(Command::ChangeMembers(target)),
             Happening::Wait(span) => self.wait(span),
             Happening::Drop(from, to, ref message) => {
-                self.with_note(from, to, message, NoteAct::Drop)
+                self.with_message(from, to, message, NoteAct::Drop)
             }
-            Happening::SetTimer(server, left) => self.does(Command::SetTimer(server, left)),
-            Happening::Pause(server) => self.does(Command::Pause(server)),
-            Happening::Resume(server) => self.does(Command::Resume(server)),
-            Happening::Snapshot(server) => self.does(Command::TakeSnapshot(server)),
-            Happening::Transfer(from, to) => self.does(Command::Transfer(from, to)),
+            Happening::SetTimer(server, left) => self.try_command(Command::SetTimer(server, left)),
+            Happening::Pause(server) => self.try_command(Command::Pause(server)),
+            Happening::Resume(server) => self.try_command(Command::Resume(server)),
+            Happening::Snapshot(server) => self.try_command(Command::TakeSnapshot(server)),
+            Happening::Transfer(from, to) => self.try_command(Command::Transfer(from, to)),
             Happening::Demote(server) => {
-                self.does(Command::ChangeLearner(LearnerChange::Demote, server))
+                self.try_command(Command::ChangeLearner(LearnerChange::Demote, server))
             }
             Happening::Stall(server) => self.set_stalled(self.stalled.with(server)),
             Happening::Write(server) => self.set_stalled(self.stalled.without(server)),
@@ -242,10 +248,10 @@ impl ScheduleStage {
     fn let_timer_run_out(&mut self, id: ServerId) -> bool {
         let server = self.cluster.node(id).and_then(Node::up);
         let is_free = server.is_some_and(|it| it.owes_lease_until(self.cluster.now()).is_none());
-        if !is_free || !self.does(Command::SetTimer(id, 0)) {
+        if !is_free || !self.try_command(Command::SetTimer(id, 0)) {
             return false;
         }
-        if self.has_slept {
+        if self.has_waited_paused {
             self.drop_all();
         }
         self.run(0)
@@ -253,7 +259,7 @@ impl ScheduleStage {
 
     fn drop_all(&mut self) {
         let mut events = Vec::new();
-        while let Some(id) = self.cluster.network().envelopes().first().map(|note| note.id)
+        while let Some(id) = self.cluster.network().envelopes().first().map(|envelope| envelope.id)
             && self.cluster.apply(&Command::Drop(id), &mut events).is_ok()
         {}
         let all = Selector::Matching(NoteFilter::default());
@@ -263,18 +269,18 @@ impl ScheduleStage {
 
     /// Advances the clock with all servers paused, so that no message arrives and no write
     /// completes.
-    fn sleep_until(&mut self, until: Micros) {
+    fn wait_paused(&mut self, until: Micros) {
         let servers = self.cluster.servers();
-        let asleep: ServerSet =
-            servers.iter().filter(|&id| self.does(Command::Pause(id))).collect();
+        let paused: ServerSet =
+            servers.iter().filter(|&id| self.try_command(Command::Pause(id))).collect();
         while self.cluster.now() < until && self.run(MAX_RUN_US.min(until - self.cluster.now())) {}
-        for id in asleep.iter() {
-            self.does(Command::Resume(id));
-            if self.minds_leases || self.has_sessions() {
-                self.does(Command::SetTimer(id, MAX_WAIT_US));
+        for id in paused.iter() {
+            self.try_command(Command::Resume(id));
+            if self.respects_leases || self.has_sessions() {
+                self.try_command(Command::SetTimer(id, MAX_WAIT_US));
             }
         }
-        self.has_slept = true;
+        self.has_waited_paused = true;
     }
 
     /// Advances the clock, postponing election timers that would fire in the meantime.
@@ -282,54 +288,67 @@ impl ScheduleStage {
         let until = self.cluster.now().saturating_add(span);
         // Retrying clients cannot be paused and would fill the logs of running servers.
         let is_asked = self.has_sessions() && self.cluster.clients().waiting() > 0;
-        if until > MAX_TIME_US || (is_asked && span > MAX_AWAKE_US) {
+        if until > MAX_TIME_US || (is_asked && span > MAX_UNPAUSED_US) {
             return false;
         }
         self.waited_until = until;
-        if is_asked || !self.begins_anew || until > MAX_AWAKE_US || !self.stalled.is_empty() {
-            self.sleep_until(until);
+        if is_asked || !self.creates_cluster || until > MAX_UNPAUSED_US || !self.stalled.is_empty()
+        {
+            self.wait_paused(until);
             return true;
         }
         for id in self.cluster.servers().iter() {
             let timer = self.cluster.node(id).and_then(|it| it.up()?.role().election_timer());
             if timer.is_some_and(|timer| timer.ends_at <= until) {
-                self.does(Command::SetTimer(id, span + MAX_WAIT_US));
+                self.try_command(Command::SetTimer(id, span + MAX_WAIT_US));
             }
         }
         self.run(span)
     }
 
     fn run(&mut self, span: Micros) -> bool {
-        self.does_as(script::Instruction::Run(span), &Command::Run(self.cluster.now() + span))
+        self.try_command_as(
+            script::Instruction::Run(span),
+            &Command::Run(self.cluster.now() + span),
+        )
     }
 
-    fn does(&mut self, act: Command) -> bool {
-        self.does_as(script::Instruction::apply(act.clone()), &act)
+    fn try_command(&mut self, command: Command) -> bool {
+        self.try_command_as(script::Instruction::apply(command.clone()), &command)
     }
 
     /// Applies `command` and records it as `instruction`. Returns whether the cluster accepted it.
-    fn does_as(&mut self, say: script::Instruction, command: &Command) -> bool {
+    fn try_command_as(&mut self, instruction: script::Instruction, command: &Command) -> bool {
         let mut events = Vec::new();
         let done = self.cluster.apply(command, &mut events).is_ok();
         if done {
-            self.lines.push(Line { command: say, events });
+            self.lines.push(Line { command: instruction, events });
         }
         done
     }
 
-    /// Applies `act` to the oldest matching message.
-    fn with_note(&mut self, from: ServerId, to: ServerId, message: &Message, act: NoteAct) -> bool {
-        let says_it = |envelope: &&Rc<Envelope>| {
+    /// Applies `action` to the oldest matching message.
+    fn with_message(
+        &mut self,
+        from: ServerId,
+        to: ServerId,
+        message: &Message,
+        action: NoteAct,
+    ) -> bool {
+        let is_match = |envelope: &&Rc<Envelope>| {
             (envelope.from, envelope.to) == (from, to) && envelope.message == *message
         };
         let Some(id) =
-            self.cluster.network().envelopes().iter().find(says_it).map(|envelope| envelope.id)
+            self.cluster.network().envelopes().iter().find(is_match).map(|envelope| envelope.id)
         else {
             return false;
         };
         let kind = Some(message.kind());
         let filter = NoteFilter { from: Some(from), to: Some(to), kind };
-        self.does_as(script::Instruction::Notes(act, self.selector(id, filter)), &act.to(id))
+        self.try_command_as(
+            script::Instruction::Notes(action, self.selector(id, filter)),
+            &action.to(id),
+        )
     }
 
     /// Returns a selector for this message: oldest or newest of its kind if possible, otherwise its
@@ -357,7 +376,7 @@ impl ScheduleStage {
     }
 
     fn request(&mut self, leader: ServerId, value: Value) -> bool {
-        self.leads(leader) && self.does(Command::Request(Some(leader), value))
+        self.leads(leader) && self.try_command(Command::Request(Some(leader), value))
     }
 
     /// Lets the client retry one server after another until it reaches this leader. Fails if

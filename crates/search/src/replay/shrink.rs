@@ -5,7 +5,7 @@ use cluster::Violation;
 use crate::goal::SearchGoal;
 use crate::happening::Happening;
 use crate::model::Model;
-use crate::replay::ScheduleStage;
+use crate::replay::Simulation;
 
 /// The number of events that may be replayed to shrink one schedule. The cost is cubic in the
 /// schedule's length.
@@ -29,42 +29,46 @@ pub struct PlayedSchedule {
 /// Panics if the model is invalid.
 #[must_use]
 pub fn play(model: &Model, goal: &SearchGoal, schedule: &[Happening]) -> PlayedSchedule {
-    play_from(&ScheduleStage::new(model), goal, schedule)
+    play_from(&Simulation::new(model), goal, schedule)
 }
 
 /// Replays a schedule starting from `start`.
 pub(crate) fn play_from(
-    start: &ScheduleStage,
+    start: &Simulation,
     goal: &SearchGoal,
     schedule: &[Happening],
 ) -> PlayedSchedule {
-    let (stage, happened) = perform(start, goal, schedule);
-    PlayedSchedule { happened, violation: stage.violation(), is_reached: stage.is_reached(goal) }
+    let (simulation, happened) = perform(start, goal, schedule);
+    PlayedSchedule {
+        happened,
+        violation: simulation.violation(),
+        is_reached: simulation.is_reached(goal),
+    }
 }
 
 pub(crate) fn perform(
-    start: &ScheduleStage,
+    start: &Simulation,
     goal: &SearchGoal,
     schedule: &[Happening],
-) -> (ScheduleStage, Vec<Happening>) {
-    let mut stage = start.clone();
-    stage.look(goal);
+) -> (Simulation, Vec<Happening>) {
+    let mut simulation = start.clone();
+    simulation.record_stages(goal);
     let mut happened = Vec::new();
     for happening in schedule {
-        if stage.is_reached(goal) || stage.violation().is_some() {
+        if simulation.is_reached(goal) || simulation.violation().is_some() {
             break;
         }
-        if stage.perform(happening) {
+        if simulation.perform(happening) {
             happened.push(happening.clone());
         }
-        stage.look(goal);
+        simulation.record_stages(goal);
     }
-    (stage, happened)
+    (simulation, happened)
 }
 
 /// A budget of [`MAX_TRIED_EVENTS`] for replaying shorter schedules.
 struct Trials<'a> {
-    start: &'a ScheduleStage,
+    start: &'a Simulation,
     goal: &'a SearchGoal,
     events_left: usize,
 }
@@ -80,7 +84,7 @@ impl Trials<'_> {
 /// Returns a subsequence of the schedule that reaches the same goal, and whether each of its events
 /// is known to be necessary. Returns `None` if the full schedule does not reach the goal.
 pub(crate) fn shrink(
-    start: &ScheduleStage,
+    start: &Simulation,
     goal: &SearchGoal,
     schedule: Vec<Happening>,
 ) -> Option<(Vec<Happening>, bool)> {
@@ -88,7 +92,7 @@ pub(crate) fn shrink(
     let mut schedule = played.is_reached.then_some(played.happened)?;
     let mut trials = Trials { start, goal, events_left: MAX_TRIED_EVENTS };
     loop {
-        schedule = without_needless(&mut trials, schedule);
+        schedule = without_unnecessary(&mut trials, schedule);
         let needs_every_event = trials.events_left > 0;
         match without_copy(&mut trials, &schedule) {
             Some(shorter) => schedule = shorter,
@@ -98,7 +102,7 @@ pub(crate) fn shrink(
 }
 
 /// Removes unnecessary events, trying longer runs first as in delta debugging.
-fn without_needless(trials: &mut Trials<'_>, mut schedule: Vec<Happening>) -> Vec<Happening> {
+fn without_unnecessary(trials: &mut Trials<'_>, mut schedule: Vec<Happening>) -> Vec<Happening> {
     let mut part = schedule.len() / 2;
     while part > 0 {
         let shorter = without_parts(trials, &schedule, part);

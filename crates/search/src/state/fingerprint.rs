@@ -80,11 +80,11 @@ fn add_members(names: &mut Names, position: u64, configuration: Configuration) {
 
 /// The optional parts of a server's state that the fingerprint includes.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Minds {
+pub(crate) struct Tracked {
     /// The leader that the server knows of.
     pub(crate) known_leaders: bool,
     /// The time it last heard from a leader, which decides whether it ignores candidates.
-    pub(crate) hearing: bool,
+    pub(crate) leader_contact: bool,
     /// Its lease, and its rate among these clocks.
     pub(crate) clocks: Option<ClockDrifts>,
     /// Its initial configuration, which is usually the same for all servers.
@@ -92,16 +92,16 @@ pub(crate) struct Minds {
 }
 
 /// Returns the digests of a node: one for the data that names no server, and one per server.
-pub(crate) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
+pub(crate) fn of_node(node: &Node, tracked: Tracked) -> (u64, Names) {
     let mut about = [0; MAX_SERVERS];
     let persistent = node.persistent();
     let mut local = mix(persistent.current_term, u64::from(node.is_up()));
-    if minds.first_members {
+    if tracked.first_members {
         for member in node.first_members().iter() {
             add_bit(&mut about, member, 5);
         }
     }
-    if let Some(clocks) = minds.clocks {
+    if let Some(clocks) = tracked.clocks {
         let leader = node.up().and_then(|server| server.role().as_leader());
         // Pending reads contain server names, but none is pending between two actions.
         let lease = leader.map(|leader| (leader.lease, leader.read_round, &leader.reads));
@@ -121,8 +121,8 @@ pub(crate) fn of_node(node: &Node, minds: Minds) -> (u64, Names) {
         local = mix(local, volatile.commit_index);
         local = mix(local, volatile.last_applied);
         local = mix(local, hash_of(&volatile.state_machine));
-        local = mix(local, add_role(&volatile.role, node.id(), minds.known_leaders, &mut about));
-        let contact_at = volatile.leader_contact_at.filter(|_| minds.hearing);
+        local = mix(local, add_role(&volatile.role, node.id(), tracked.known_leaders, &mut about));
+        let contact_at = volatile.leader_contact_at.filter(|_| tracked.leader_contact);
         local = mix(local, contact_at.map_or(0, |at| at + 1));
         if let Some(incoming) = &volatile.incoming {
             local = mix(local, hash_of(&(incoming.last, incoming.values.len())));
@@ -180,10 +180,10 @@ pub(crate) fn of_logs(node: &Node) -> (u64, Names) {
 }
 
 /// Returns a number for the role, and mixes what the role records about other servers into `about`.
-fn add_role(role: &Role, own: ServerId, minds_leaders: bool, about: &mut Names) -> u64 {
+fn add_role(role: &Role, own: ServerId, tracks_leaders: bool, about: &mut Names) -> u64 {
     match role {
         Role::Follower { leader, .. } => {
-            if let Some(leader) = leader.filter(|_| minds_leaders) {
+            if let Some(leader) = leader.filter(|_| tracks_leaders) {
                 add_bit(about, leader, 1);
             }
             1
@@ -239,7 +239,7 @@ pub(crate) fn with_names(id: ServerId, local: u64, about: &Names) -> u64 {
 }
 
 /// Returns a digest of the checker's history that includes the names, for use as a cache key.
-pub(crate) fn of_account(safety: &Safety, local: u64, about: &Names) -> u64 {
+pub(crate) fn of_named_history(safety: &Safety, local: u64, about: &Names) -> u64 {
     let named = about.iter().fold(local, |digest, &about| mix(digest, about));
     safety.log_digests().fold(named, |digest, (len, last)| mix(digest, mix(len as u64, last)))
 }

@@ -10,8 +10,8 @@ use arrayvec::ArrayVec;
 use cluster::{Envelope, Node, Safety};
 use raft::{Input, MAX_SERVERS, Message, Micros, Server, ServerId, ServerSet};
 
-use crate::replay::ScheduleStage;
-use crate::state::fingerprint::{self, Names};
+use crate::replay::Simulation;
+use crate::state::fingerprint::Names;
 
 /// A server's state, with the digests that the fingerprint needs.
 #[derive(Debug)]
@@ -19,7 +19,7 @@ pub(crate) struct ServerState {
     /// A unique ID, used as a cache key.
     pub(crate) id: u32,
     /// The goal's conditions that hold for this server, one bit per condition.
-    pub(crate) is_so: u32,
+    pub(crate) satisfied: u32,
     pub(crate) node: Node,
     /// A digest of the data that names no server.
     pub(crate) local: u64,
@@ -48,13 +48,13 @@ impl DigestedEnvelope {
         Self { from, to, message, content, about: about.map(Box::new), input }
     }
 
-    pub(crate) fn of(note: &Envelope) -> Arc<Self> {
-        Arc::new(Self::new(note.from, note.to, note.message.clone()))
+    pub(crate) fn of(envelope: &Envelope) -> Arc<Self> {
+        Arc::new(Self::new(envelope.from, envelope.to, envelope.message.clone()))
     }
 
     /// Returns whether this is the same message as the simulator's `envelope`.
-    pub(crate) fn is(&self, note: &Envelope) -> bool {
-        (self.from, self.to) == (note.from, note.to) && self.message == note.message
+    pub(crate) fn is(&self, envelope: &Envelope) -> bool {
+        (self.from, self.to) == (envelope.from, envelope.to) && self.message == envelope.message
     }
 
     /// Returns whether the two have the same sender, receiver and content.
@@ -110,10 +110,10 @@ pub(crate) struct SearchState {
     pub(crate) now: Micros,
     /// The full simulation, if the goal or the model needs more than the servers. The other fields
     /// are updated from it after each action.
-    pub(crate) table: Option<Rc<ScheduleStage>>,
+    pub(crate) simulation: Option<Rc<Simulation>>,
     /// A digest of the rest of the simulation that matters to the goal: messages and the last read
     /// result.
-    pub(crate) on_table: u64,
+    pub(crate) simulation_digest: u64,
 }
 
 impl SearchState {
@@ -123,8 +123,8 @@ impl SearchState {
 
     /// Returns the server if it is up.
     pub(crate) fn up(&self, server: ServerId) -> Option<&Server> {
-        match &self.table {
-            Some(table) => table.cluster().node(server)?.up(),
+        match &self.simulation {
+            Some(simulation) => simulation.cluster().node(server)?.up(),
             None => self.server_state(server).node.up(),
         }
     }
@@ -153,14 +153,14 @@ impl SearchState {
             + self.envelopes.len() * size_of::<Arc<DigestedEnvelope>>()
             + STATE_HEAP_BYTES
             + self
-                .table
+                .simulation
                 .as_ref()
-                .map_or(0, |_| TABLE_BYTES + self.servers.len() * size_of::<Node>())
+                .map_or(0, |_| SIMULATION_BYTES + self.servers.len() * size_of::<Node>())
     }
 }
 
 /// The approximate size of a full simulation in bytes, excluding its servers.
-const TABLE_BYTES: usize = 4_096;
+const SIMULATION_BYTES: usize = 4_096;
 
 /// The average heap memory that a state owns, in bytes: an occasional server state or history that
 /// the cache has evicted.

@@ -18,7 +18,8 @@ impl SearchState {
         let mut order: [usize; MAX_SERVERS] = std::array::from_fn(|slot| slot);
         let order = &mut order[..count];
         order.sort_unstable_by_key(|&slot| colors[slot]);
-        let common = mix(self.history.local, hash_of(&(self.used, self.now, self.on_table)));
+        let common =
+            mix(self.history.local, hash_of(&(self.used, self.now, self.simulation_digest)));
         if orders(order, &colors) > MAX_ORDERS {
             return self.digest_in(order, common);
         }
@@ -43,8 +44,8 @@ impl SearchState {
         let mut refined = *colors;
         for (one, server_state) in self.servers.iter().enumerate() {
             for (other, _) in self.servers.iter().enumerate().filter(|&(other, _)| other != one) {
-                let says = mix(colors[other], server_state.about[other]);
-                let both_ways = mix(says, self.servers[other].about[one]);
+                let records = mix(colors[other], server_state.about[other]);
+                let both_ways = mix(records, self.servers[other].about[one]);
                 refined[one] = refined[one].wrapping_add(mix(both_ways, 1));
             }
         }
@@ -95,12 +96,12 @@ impl SearchState {
         let mut envelopes: u64 = 0;
         for envelope in &self.envelopes {
             let link = names[envelope.from.slot()] * 16 + names[envelope.to.slot()];
-            let mut note_digest = mix(envelope.content, link);
+            let mut message_digest = mix(envelope.content, link);
             if let Some(about) = &envelope.about {
-                note_digest =
-                    order.iter().fold(note_digest, |digest, &slot| mix(digest, about[slot]));
+                message_digest =
+                    order.iter().fold(message_digest, |digest, &slot| mix(digest, about[slot]));
             }
-            envelopes = envelopes.wrapping_add(mix(note_digest, 4));
+            envelopes = envelopes.wrapping_add(mix(message_digest, 4));
         }
         mix(digest, envelopes)
     }

@@ -9,17 +9,17 @@ use search::{Model, Outcome, Search, SearchGoal};
 
 fn pages(slug: &str) -> Vec<Page> {
     let path = format!("{}/../../static/lessons/en/{slug}.md", env!("CARGO_MANIFEST_DIR"));
-    let text = std::fs::read_to_string(path).expect("there is such a lesson");
-    lesson::read(slug, &text).expect("it is in order").pages
+    let text = std::fs::read_to_string(path).expect("the lesson exists");
+    lesson::read(slug, &text).expect("the lesson is valid").pages
 }
 
 /// Returns the commands that a reader can apply to this cluster's servers and messages.
-fn acts(table: &Cluster) -> impl Iterator<Item = Command> {
+fn acts(cluster: &Cluster) -> impl Iterator<Item = Command> {
     use Command::{
         Crash, Deliver, Duplicate, Heartbeat, ReadHere, Request, Restart, Timeout, Wipe,
     };
-    let value = Value::new("x").expect("it is fit");
-    let by_hand = table.nodes().iter().flat_map(move |node| {
+    let value = Value::new("x").expect("the value is valid");
+    let by_hand = cluster.nodes().iter().flat_map(move |node| {
         let id = node.id();
         let by_role = if node.is_leader() {
             vec![Heartbeat(id), Request(Some(id), value)]
@@ -28,24 +28,24 @@ fn acts(table: &Cluster) -> impl Iterator<Item = Command> {
         };
         by_role.into_iter().chain([Crash(id), Restart(id), Wipe(id), ReadHere(id)])
     });
-    let notes = table.network().envelopes().iter();
+    let notes = cluster.network().envelopes().iter();
     notes.flat_map(|note| [Deliver(note.id), Duplicate(note.id)]).chain(by_hand)
 }
 
 /// Returns whether the goal is reachable in `steps` steps, by trying everything that the page
 /// allows.
-fn is_within(steps: u64, table: &Cluster, page: &Page, done: ActCounts) -> bool {
+fn is_within(steps: u64, cluster: &Cluster, page: &Page, done: ActCounts) -> bool {
     if page.limits().is_some_and(|limits| limits.exceeded_by(&done).is_some()) {
         return false;
     }
     if steps == 0 {
-        return page.goal().is_some_and(|(_, goal)| goal.hold(table));
+        return page.goal().is_some_and(|(_, goal)| goal.hold(cluster));
     }
-    acts(table).any(|command| {
-        let (mut next, mut done) = (table.clone(), done);
+    acts(cluster).any(|command| {
+        let (mut next, mut done) = (cluster.clone(), done);
         let is_done = next.apply(&command, &mut Vec::new()).is_ok();
         done.count(&command);
-        done.count_arrivals(table, &next);
+        done.count_arrivals(cluster, &next);
         is_done && is_within(steps - 1, &next, page, done)
     })
 }
@@ -65,9 +65,9 @@ fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
         return Some((written, fewer.unwrap_or(written)));
     }
     let (servers, broken) = (cluster.nodes().len(), cluster.settings().raft.broken);
-    let goal = SearchGoal::read(&goal.to_string(), servers).expect("a search can look for it");
+    let goal = SearchGoal::read(&goal.to_string(), servers).expect("the goal parses");
     let model = Model::for_goal(&goal, broken, servers);
-    let mut search = Search::until(goal, model).expect("the model is sound");
+    let mut search = Search::until(goal, model).expect("the model is valid");
     match search.advance(u64::MAX) {
         Some(Outcome::Found(found)) => Some((page.steps_to_goal()?, found.events.len() as u64)),
         outcome => panic!("{outcome:?}"),
@@ -75,7 +75,7 @@ fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
 }
 
 #[test]
-fn no_search_knows_a_shorter_way_than_the_one_that_is_written() {
+fn every_written_solution_is_a_shortest_one() {
     let mut runner = Runner::new();
     let pages = ["challenges", "saboteur"].into_iter().flat_map(pages);
     let pars: Vec<_> = pages.filter_map(|page| par(&page, &mut runner)).collect();
@@ -84,7 +84,7 @@ fn no_search_knows_a_shorter_way_than_the_one_that_is_written() {
 }
 
 #[test]
-fn crashes_restarts_copies_and_reads_are_tried_where_they_are_allowed() {
+fn brute_force_tries_crashes_restarts_duplicates_and_reads() {
     for (task, steps) in [
         ("goal S1 crashed\ntimeout S2\ncrash S1", 1),
         ("crash S1\nlimit wipe 0\ngoal S1 up\ntimeout S2\nrestart S1", 1),

@@ -2,12 +2,12 @@
 
 use search::{Bounds, Grain, Model, Outcome, SearchGoal, SearchProgress};
 
-use super::{outcome_of, sound_model};
+use super::{correct_model, outcome_of};
 
-fn searched_through(model: Model) -> SearchProgress {
+fn exhaust(model: Model) -> SearchProgress {
     match outcome_of(model) {
         Outcome::Nothing(progress) => progress,
-        other => panic!("{}", other.tell(&model, &SearchGoal::default())),
+        other => panic!("{}", other.describe(&model, &SearchGoal::default())),
     }
 }
 
@@ -15,8 +15,8 @@ fn searched_through(model: Model) -> SearchProgress {
 #[test]
 fn every_order_of_single_events_is_safe() {
     let bounds = Bounds { terms: 2, requests: 1, ..Bounds::default() };
-    let model = Model { bounds, grain: Grain::SingleEvents, ..sound_model() };
-    let progress = searched_through(model);
+    let model = Model { bounds, grain: Grain::SingleEvents, ..correct_model() };
+    let progress = exhaust(model);
     assert!(progress.states > 100_000, "{progress}");
 }
 
@@ -31,26 +31,26 @@ fn every_order_of_single_events_with_faults_is_safe() {
         duplicates: 1,
         ..Bounds::default()
     };
-    let model = Model { bounds, grain: Grain::SingleEvents, ..sound_model() };
-    let progress = searched_through(model);
+    let model = Model { bounds, grain: Grain::SingleEvents, ..correct_model() };
+    let progress = exhaust(model);
     assert!(progress.states > 10_000, "{progress}");
 }
 
 /// Three servers, three terms, two requests and one crash.
 #[test]
-fn a_larger_model_in_acts_is_safe() {
-    let progress = searched_through(sound_model());
+fn a_larger_model_in_actions_is_safe() {
+    let progress = exhaust(correct_model());
     assert!(progress.states > 20_000, "{progress}");
 }
 
 #[test]
-fn what_only_some_models_have_is_safe_too() {
+fn membership_changes_retries_and_late_messages_are_safe() {
     let some = Bounds { terms: 2, requests: 1, ..Bounds::default() };
     for bounds in [
         Bounds { changes: 1, ..some },
         Bounds { repeats: 2, ..some },
         Bounds { late: 2, requests: 2, ..some },
     ] {
-        searched_through(Model { bounds, ..sound_model() });
+        exhaust(Model { bounds, ..correct_model() });
     }
 }

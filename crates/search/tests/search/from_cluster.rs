@@ -5,21 +5,21 @@ use script::{Runner, lines};
 use search::{FoundSchedule, Limit, Outcome, Search, SearchProgress, written_out};
 
 /// Runs a script, on `before` if given, and returns the resulting cluster.
-fn table(before: Option<&Cluster>, script: &str) -> Cluster {
+fn cluster_after(before: Option<&Cluster>, script: &str) -> Cluster {
     let mut runner = Runner::new();
     if let Some(before) = before {
         runner.adopt(before.clone());
     }
     for line in lines(script) {
-        let line = line.expect("this is a line");
+        let line = line.expect("the line parses");
         runner.run_line(&line, &mut Vec::new()).unwrap_or_else(|error| panic!("{error}\n{script}"));
     }
     runner.into_cluster()
 }
 
 /// Runs the searches from this cluster until one finds a violation, and combines their outcomes.
-fn outcome(table: &Cluster) -> Outcome {
-    let searches = Search::from_table(table).expect("this table can be searched");
+fn outcome(cluster: &Cluster) -> Outcome {
+    let searches = Search::from_table(cluster).expect("the cluster can be searched");
     let mut last: Option<Outcome> = None;
     for mut search in searches {
         let outcome = search.advance(u64::MAX).expect("there is an outcome").clone();
@@ -31,8 +31,8 @@ fn outcome(table: &Cluster) -> Outcome {
     last.expect("there are two searches")
 }
 
-fn harm(table: &Cluster) -> FoundSchedule {
-    match outcome(table) {
+fn counterexample(cluster: &Cluster) -> FoundSchedule {
+    match outcome(cluster) {
         Outcome::Found(found) => *found,
         other => panic!("{other:?}"),
     }
@@ -42,48 +42,61 @@ const TWO_CANDIDATES: &str = "cluster 5\nhold\ntimeout S1 S2\ndeliver S1->S3\n";
 
 #[test]
 fn a_second_vote_can_make_a_second_leader() {
-    let after = table(None, &format!("{TWO_CANDIDATES}deviate S3 granted\ndeliver S2->S3\n"));
-    let found = harm(&after);
-    assert_eq!(found.violation.expect("it falls").property(), Property::ElectionSafety);
-    let end = table(Some(&after), &found.script);
+    let after =
+        cluster_after(None, &format!("{TWO_CANDIDATES}deviate S3 granted\ndeliver S2->S3\n"));
+    let found = counterexample(&after);
+    assert_eq!(
+        found.violation.expect("a property is violated").property(),
+        Property::ElectionSafety
+    );
+    let end = cluster_after(Some(&after), &found.script);
     assert!(end.violation().is_some(), "it can be played from there:\n{}", found.script);
 }
 
 #[test]
-fn a_vote_for_a_short_log_can_lose_what_was_committed() {
-    let after = table(
+fn a_vote_for_a_short_log_can_lose_a_committed_entry() {
+    let after = cluster_after(
         None,
         "cluster 5\nflow\nrun 1ms\nhold\ntimeout S1\ndeliver S1->S2\ndeliver S1->S3\ndeliver *->S1\n\
          request S1 \"a\"\ndeliver S1->S2 AppendEntries\ndeliver S1->S3 AppendEntries\n\
          deliver S1->S2 AppendEntries\ndeliver S1->S3 AppendEntries\ndeliver *->S1\n\
          expect S1 commit 1\ntimeout S5\ntimeout S5\ndeviate S3 granted\ndeliver newest S5->S3\n",
     );
-    let found = harm(&after);
-    assert_eq!(found.violation.expect("it falls").property(), Property::LeaderCompleteness);
-    assert!(table(Some(&after), &found.script).violation().is_some());
+    let found = counterexample(&after);
+    assert_eq!(
+        found.violation.expect("a property is violated").property(),
+        Property::LeaderCompleteness
+    );
+    assert!(cluster_after(Some(&after), &found.script).violation().is_some());
 }
 
 #[test]
-fn a_vote_that_is_refused_without_a_reason_does_no_harm() {
-    let after = table(None, &format!("{TWO_CANDIDATES}deviate S4 refused\ndeliver S2->S4\n"));
+fn a_wrongly_denied_vote_is_safe() {
+    let after =
+        cluster_after(None, &format!("{TWO_CANDIDATES}deviate S4 refused\ndeliver S2->S4\n"));
     assert!(!matches!(outcome(&after), Outcome::Found(_)));
 }
 
 /// Returns the property that can be violated after this script. Like the page, it searches from a
 /// starting state, which has different random numbers.
-fn falls_after(script: &str) -> Property {
-    let after = table(None, script);
+fn violated_after(script: &str) -> Property {
+    let after = cluster_after(None, script);
     let (written, lines) = written_out(&after);
-    let (settings, start) = written.starting_state().expect("nothing has fallen");
-    let found = harm(&Cluster::starting_from(settings, &start).expect("it can begin"));
-    table(Some(&after), &(lines + &found.script)).violation().expect("it falls").property()
+    let (settings, start) = written.starting_state().expect("no property is violated");
+    let found = counterexample(
+        &Cluster::starting_from(settings, &start).expect("the starting state is valid"),
+    );
+    cluster_after(Some(&after), &(lines + &found.script))
+        .violation()
+        .expect("a property is violated")
+        .property()
 }
 
 #[test]
-fn a_second_vote_that_waits_for_its_disk_does_harm_too() {
+fn a_second_vote_is_unsafe_while_its_write_is_pending() {
     let script = "cluster 5\nset disk 5ms..10ms\nhold\ntimeout S1 S2\nwrite S1\nwrite S2\n\
                   deliver S1->S3\ndeviate S3 granted\ndeliver S2->S3\n";
-    assert_eq!(falls_after(script), Property::ElectionSafety);
+    assert_eq!(violated_after(script), Property::ElectionSafety);
 }
 
 /// S2 has granted S1 a lease, and S3 starts an election that is not forced.
@@ -91,37 +104,37 @@ const LEASED: &str = "cluster 3\nset lease on\nhold\ntimeout S1\nsettle\nrequest
                       settle\ntimer S3 0ms\nrun 0ms\n";
 
 #[test]
-fn a_vote_while_a_lease_holds_can_give_a_read_from_the_past() {
+fn a_vote_during_a_lease_can_cause_a_stale_read() {
     let script = format!("{LEASED}deviate S2 granted\ndeliver S3->S2\n");
-    assert_eq!(falls_after(&script), Property::Linearizability);
-    let honest = outcome(&table(None, &format!("{LEASED}deliver S3->S2\ndrop all\n")));
+    assert_eq!(violated_after(&script), Property::Linearizability);
+    let honest = outcome(&cluster_after(None, &format!("{LEASED}deliver S3->S2\ndrop all\n")));
     assert!(matches!(honest, Outcome::Nothing(it) if it.unplayable == 0), "{honest:?}");
 }
 
 #[test]
-fn a_lease_is_waited_out_on_a_table_whose_notes_are_fast() {
+fn a_lease_can_expire_in_a_cluster_with_low_latency() {
     let drifting = LEASED.replace("hold", "set clock S1 -30%\nhold") + "drop all\n";
-    assert_eq!(falls_after(&drifting), Property::Linearizability);
+    assert_eq!(violated_after(&drifting), Property::Linearizability);
 }
 
 #[test]
-fn elections_are_held_on_a_table_with_pre_vote() {
+fn elections_work_in_a_cluster_with_pre_vote() {
     let script = "cluster 3\nset pre-vote on\nhold\ntimeout S1\nsettle\nrequest \"a\"\n\
                   deliver S1->S2\ndeliver S2->S1\ndrop all\nbreak up-to-date-check\n";
-    assert_eq!(falls_after(script), Property::LeaderCompleteness);
+    assert_eq!(violated_after(script), Property::LeaderCompleteness);
 }
 
 #[test]
-fn what_can_not_be_searched_is_not() {
-    let fallen = table(
+fn a_cluster_with_a_violation_is_not_searched() {
+    let violated = cluster_after(
         None,
         "cluster 3\nbreak vote-once\nhold\ntimeout S1 S2\ndeliver S1->S3\ndeliver S2->S3\ndeliver S3->*\n",
     );
-    assert!(fallen.violation().is_some() && Search::from_table(&fallen).is_none());
+    assert!(violated.violation().is_some() && Search::from_table(&violated).is_none());
 }
 
 #[test]
-fn several_searches_vouch_for_the_least_depth_at_which_one_gave_up() {
+fn combined_outcomes_report_the_smallest_depth_given_up_at() {
     let at = |depth| SearchProgress {
         states: 9,
         generated: 9,

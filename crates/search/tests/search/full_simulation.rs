@@ -1,25 +1,27 @@
 //! Goals that need a full simulation in each state. Every schedule found is also run as a script.
 
+use expect_test::expect;
 use raft::{BreakableRule, BrokenRules, MessageKind};
 use search::{Bounds, Model, Outcome, Search, SearchGoal};
 
-use super::goals::{found, nothing_broken, search_for};
-use super::{outcome_of, sound_model};
+use super::goals::{found, found_with_all_rules, search_for};
+use super::{correct_model, outcome_of, summary};
 
 /// Asserts that each goal is reached in the given number of actions.
-fn assert_acts(goals: &[(&str, usize)]) {
+fn assert_action_counts(goals: &[(&str, usize)]) {
     for &(text, acts) in goals {
-        let found = nothing_broken(text, 3);
+        let found = found_with_all_rules(text, 3);
         let counts = (found.acts.len(), found.progress.unplayable);
         assert_eq!(counts, (acts, 0), "{:?}\n{}", found.acts, found.script);
     }
 }
 
 #[test]
-fn every_condition_that_the_language_shows_is_found() {
-    let shown = include_str!("../../../script/src/lib.rs").lines();
+fn every_documented_condition_is_found() {
+    let shown = include_str!("../../../../docs/scripts.md").split("```raft-syntax").skip(1);
+    let shown = shown.filter_map(|block| block.split("```").next()).flat_map(str::lines);
     let shown: Vec<_> =
-        shown.filter_map(|it| it.strip_prefix("//! expect ")?.split('#').next()).collect();
+        shown.filter_map(|it| it.strip_prefix("expect ")?.split('#').next()).collect();
     assert!(shown.len() > 30);
     // A conjunction is not a separate kind of condition.
     for text in shown.into_iter().filter(|text| !text.contains(" and ")) {
@@ -29,15 +31,15 @@ fn every_condition_that_the_language_shows_is_found() {
 }
 
 #[test]
-fn every_kind_of_note_is_found() {
+fn every_message_kind_is_found() {
     for kind in MessageKind::ALL {
-        nothing_broken(&format!("note S3->S2 {}", kind.name()), 3);
+        found_with_all_rules(&format!("note S3->S2 {}", kind.name()), 3);
     }
 }
 
 #[test]
-fn notes_are_found_by_what_they_say() {
-    assert_acts(&[
+fn messages_are_found_by_their_fields() {
+    assert_action_counts(&[
         ("note S1->S2 RequestVoteReply refused", 2),
         ("note S1->S2 AppendEntries prev 1@1 entries x@1 commit 1", 4),
         ("note S2->S1 AppendEntriesReply refused end 0", 5),
@@ -48,8 +50,8 @@ fn notes_are_found_by_what_they_say() {
 }
 
 #[test]
-fn notes_stay_and_are_lost_and_copied_as_the_goal_needs() {
-    assert_acts(&[
+fn messages_are_kept_dropped_and_duplicated_as_the_goal_needs() {
+    assert_action_counts(&[
         ("notes 0 and committed \"a\"", 3),
         ("notes 2 and notes S1->S2 2", 1),
         ("notes *->S1 RequestVoteReply 2 and S1 candidate and S2 voted S1 and S3 voted S1", 1),
@@ -58,13 +60,13 @@ fn notes_stay_and_are_lost_and_copied_as_the_goal_needs() {
         ("notes >= 1 then notes 0 then not notes <= 6", 3),
         ("notes 1 then leader S1 and S1 term 1", 2),
     ]);
-    let plain = nothing_broken("leader S1 and notes 2", 3).script;
+    let plain = found_with_all_rules("leader S1 and notes 2", 3).script;
     assert!(!plain.contains("duplicate"), "{plain}");
 }
 
 #[test]
 fn times_timers_and_pauses_are_found() {
-    assert_acts(&[
+    assert_action_counts(&[
         ("time 5s and leader S2", 2),
         ("leader S1 and time 0ms then time 7200s and S1 leader", 2),
         ("S1 timer 7ms and not S2 timer <= 1s and leader", 1),
@@ -77,8 +79,8 @@ fn times_timers_and_pauses_are_found() {
 }
 
 #[test]
-fn the_model_gets_the_settings_and_acts_that_the_goal_needs() {
-    assert_acts(&[
+fn the_model_gets_the_extras_that_the_goal_needs() {
+    assert_action_counts(&[
         ("S1 pre-candidate and S2 candidate and S3 candidate", 3),
         ("committed \"a\" then leaders 2 and S3 pre-candidate", 5),
         ("S1 snapshot 1 and S1 log x@1", 5),
@@ -93,8 +95,8 @@ fn the_model_gets_the_settings_and_acts_that_the_goal_needs() {
 }
 
 #[test]
-fn a_slow_disk_is_behind_and_a_crash_loses_what_it_lacks() {
-    assert_acts(&[
+fn a_crash_loses_the_writes_of_a_stalled_disk() {
+    assert_action_counts(&[
         ("S1 commit 1 and S1 written 0 and leader S1", 5),
         ("S1 log a@1 and S1 written 0 then S1 crashed and S1 log empty", 4),
     ]);
@@ -104,19 +106,19 @@ fn a_slow_disk_is_behind_and_a_crash_loses_what_it_lacks() {
 #[test]
 fn slow_disks_and_crashes_break_no_property() {
     let bounds = Bounds { terms: 2, requests: 1, crashes: 1, stalls: 1, ..Bounds::default() };
-    let outcome = outcome_of(Model { bounds, ..sound_model() });
+    let outcome = outcome_of(Model { bounds, ..correct_model() });
     assert!(matches!(outcome, Outcome::Nothing(it) if it.unplayable == 0), "{outcome:?}");
     let broken = [BreakableRule::PersistLog].into_iter().collect();
-    assert!(super::found(Model { bounds, broken, ..sound_model() }).script.contains("\nwrite"));
+    assert!(super::found(Model { bounds, broken, ..correct_model() }).script.contains("\nwrite"));
 }
 
 #[test]
-fn whole_tables_have_the_same_states() {
+fn a_full_simulation_adds_no_states() {
     let [without, with] = ["leaders 3", "leaders 3 and notes 0"].map(|text| {
         let bounds = Bounds { terms: 2, requests: 1, crashes: 1, ..Bounds::default() };
-        let goal = SearchGoal::read(text, 3).expect("these are conditions");
+        let goal = SearchGoal::read(text, 3).expect("the goal parses");
         let mut search =
-            Search::until(goal, Model { bounds, ..sound_model() }).expect("it is sound");
+            Search::until(goal, Model { bounds, ..correct_model() }).expect("the model is valid");
         assert!(matches!(search.advance(u64::MAX), Some(Outcome::Nothing(_))));
         search.progress().states
     });
@@ -124,7 +126,7 @@ fn whole_tables_have_the_same_states() {
 }
 
 #[test]
-fn what_no_table_can_show_is_not_found() {
+fn impossible_times_and_messages_are_not_found() {
     for text in ["time 1s then time 0ms", "time >= 90000s", "note S1->S1 AppendEntries"] {
         let (.., outcome) = search_for(text, BrokenRules::default(), 2);
         assert!(matches!(outcome, Outcome::Nothing(it) if it.unplayable == 0), "{text}");
@@ -133,7 +135,7 @@ fn what_no_table_can_show_is_not_found() {
 
 /// The script of every schedule found must reach the goal too.
 #[test]
-fn any_two_kinds_go_together() {
+fn any_two_kinds_of_condition_can_be_combined() {
     let kinds = [
         "notes 3",
         "note S2->S1 AppendEntriesReply",
@@ -151,16 +153,16 @@ fn any_two_kinds_go_together() {
         for text in [format!("{one} and {other}"), format!("{one} then {other}")] {
             let (goal, model, outcome) = search_for(&text, BrokenRules::default(), 3);
             let is_played = matches!(&outcome, Outcome::Found(it) if it.progress.unplayable == 0);
-            assert!(is_played, "{}", outcome.tell(&model, &goal));
+            assert!(is_played, "{}", outcome.describe(&model, &goal));
         }
     }
 }
 
 #[test]
-fn notes_are_spared_for_what_is_to_hold_later() {
+fn messages_are_kept_for_later_stages() {
     for first in ["notes S1->S2 RequestVote 2", "notes 1"] {
         for to in ["S2", "S3"] {
-            nothing_broken(
+            found_with_all_rules(
                 &format!("{first} and S1 term 1 then note S1->{to} RequestVote term 1"),
                 3,
             );
@@ -169,16 +171,15 @@ fn notes_are_spared_for_what_is_to_hold_later() {
 }
 
 #[test]
-fn shrinking_a_long_schedule_is_given_up() {
+fn shrinking_gives_up_on_a_long_schedule() {
     let text = ["notes 100 then notes 1"; 5].join(" then ");
     let (goal, model, outcome) = search_for(&text, BrokenRules::default(), 3);
-    let said = outcome.tell(&model, &goal);
-    assert!(said.contains("some of which may not be needed"), "{said}");
+    let Outcome::Found(found) = &outcome else { panic!("{}", outcome.describe(&model, &goal)) };
+    assert!(!found.needs_every_event);
 }
 
 #[test]
-fn the_most_notes_that_are_laid_out_are_named() {
+fn the_limit_on_arranged_messages_is_reported() {
     let (goal, model, outcome) = search_for("notes 200", BrokenRules::default(), 2);
-    let said = outcome.tell(&model, &goal);
-    assert!(said.ends_with("At most 100 notes are laid out."), "{said}");
+    expect!["No schedule of this model reaches `notes 200`. Searched [statistics]. The search puts at most 100 messages in flight."].assert_eq(&summary(&outcome, &model, &goal));
 }

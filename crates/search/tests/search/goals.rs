@@ -1,14 +1,17 @@
 //! Searches for conditions: a found schedule makes them hold, and impossible ones are not found.
 
+use expect_test::expect;
 use raft::{BreakableRule, BrokenRules};
 use script::{Instruction, Runner, lines, parse};
 use search::{FoundSchedule, GoalPreset, Limit, Model, Outcome, Search, SearchGoal, play};
 
+use super::summary;
+
 pub fn search_for(text: &str, broken: BrokenRules, servers: usize) -> (SearchGoal, Model, Outcome) {
     let goal = SearchGoal::read(text, servers).unwrap_or_else(|wrong| panic!("{text}: {wrong}"));
     let model = Model::for_goal(&goal, broken, servers);
-    let mut search = Search::until(goal.clone(), model).expect("the model is sound");
-    let outcome = search.advance(u64::MAX).expect("there is an end").clone();
+    let mut search = Search::until(goal.clone(), model).expect("the model is valid");
+    let outcome = search.advance(u64::MAX).expect("the search ends").clone();
     (goal, model, outcome)
 }
 
@@ -16,7 +19,7 @@ pub fn search_for(text: &str, broken: BrokenRules, servers: usize) -> (SearchGoa
 /// no unnecessary event.
 pub fn found(text: &str, broken: BrokenRules, servers: usize) -> FoundSchedule {
     let (goal, model, outcome) = search_for(text, broken, servers);
-    let Outcome::Found(found) = &outcome else { panic!("{}", outcome.tell(&model, &goal)) };
+    let Outcome::Found(found) = &outcome else { panic!("{}", outcome.describe(&model, &goal)) };
     let last = parse(&found.script).expect("the script parses").lines.pop().expect("it has lines");
     let Instruction::Expect(conditions) = last.command else { panic!("{}", found.script) };
     assert!(goal.to_string().ends_with(&conditions.to_string()), "{}", found.script);
@@ -39,20 +42,20 @@ fn assert_plays(script: &str) {
     }
 }
 
-pub fn nothing_broken(text: &str, servers: usize) -> FoundSchedule {
+pub fn found_with_all_rules(text: &str, servers: usize) -> FoundSchedule {
     found(text, BrokenRules::default(), servers)
 }
 
 #[test]
-fn logs_that_part_after_a_common_entry_are_found() {
-    let found = nothing_broken("S1 log a@1 b@3 and S2 log a@1 c@2", 3);
+fn logs_that_diverge_after_a_common_entry_are_found() {
+    let found = found_with_all_rules("S1 log a@1 b@3 and S2 log a@1 c@2", 3);
     // Three elections, three requests, and one exchange that replicates the first entry.
     assert_eq!(found.acts.len(), 7, "{}", found.script);
 }
 
 #[test]
-fn what_holds_from_the_start_takes_no_act() {
-    let found = nothing_broken("S1 follower and S2 log empty", 3);
+fn a_goal_that_holds_initially_needs_no_action() {
+    let found = found_with_all_rules("S1 follower and S2 log empty", 3);
     assert_eq!((found.acts.len(), found.events.len()), (0, 0));
     assert!(
         found.script.ends_with("hold\nexpect S1 follower and S2 log empty\n"),
@@ -70,14 +73,15 @@ fn every_preset_is_found_among_three_to_five_servers() {
         (GoalPreset::Rollback, [6, 6, 6]),
         (GoalPreset::LostEntry, [8, 9, 9]),
     ] {
-        let found = [3, 4, 5].map(|servers| nothing_broken(preset.name(), servers).acts.len());
+        let found =
+            [3, 4, 5].map(|servers| found_with_all_rules(preset.name(), servers).acts.len());
         assert_eq!(found, acts, "{}", preset.name());
     }
 }
 
 #[test]
-fn one_thing_can_be_looked_for_after_another() {
-    let found = nothing_broken("S1 log a@1 then S1 log b@2", 3);
+fn a_goal_can_have_several_stages() {
+    let found = found_with_all_rules("S1 log a@1 then S1 log b@2", 3);
     assert_eq!(found.acts.len(), 5, "{}", found.script);
     let lines: Vec<&str> = found.script.lines().filter(|line| line.starts_with("expect")).collect();
     assert_eq!(lines, ["expect S1 log a@1", "expect S1 log b@2"]);
@@ -85,66 +89,66 @@ fn one_thing_can_be_looked_for_after_another() {
 
 /// A deposed leader can still believe that it leads, but no term has two leaders.
 #[test]
-fn two_lead_only_in_two_terms() {
-    assert_eq!(nothing_broken("leaders 2", 3).acts.len(), 2);
+fn two_leaders_need_two_terms() {
+    assert_eq!(found_with_all_rules("leaders 2", 3).acts.len(), 2);
     let in_one_term = "S1 leader and S2 leader and S1 term 1 and S2 term 1";
     let (goal, model, outcome) = search_for(in_one_term, BrokenRules::default(), 3);
-    assert!(matches!(outcome, Outcome::Nothing(_)), "{}", outcome.tell(&model, &goal));
+    assert!(matches!(outcome, Outcome::Nothing(_)), "{}", outcome.describe(&model, &goal));
     let broken: BrokenRules = [BreakableRule::VoteOnce].into_iter().collect();
     let found = found("violated election-safety", broken, 3);
     assert_eq!((found.acts.len(), found.violation.is_some()), (2, true));
 }
 
 #[test]
-fn where_an_answer_is_lost_the_leader_does_not_commit() {
+fn a_lost_reply_keeps_the_leader_from_committing() {
     let both_have_it = "S1 log a@1 and S2 log a@1 and S1 commit 0 and S2 commit 0 and leaders 2";
-    let found = nothing_broken(both_have_it, 3);
+    let found = found_with_all_rules(both_have_it, 3);
     assert!(found.acts.iter().any(|act| act.ends_with("not answered")), "{:?}", found.acts);
 }
 
 #[test]
-fn what_can_not_be_is_not_found_within_so_many_states_and_acts() {
+fn impossible_goals_are_not_found() {
+    let mut reports = String::new();
     for (text, servers) in [
         ("S1 log a@1 b@1 and S2 log a@1 c@1", 3),
         ("S1 log a@2 b@1", 3),
         ("S1 commit 1 and S2 log empty and S3 log empty", 3),
     ] {
         let (goal, model, outcome) = search_for(text, BrokenRules::default(), servers);
-        let Outcome::Nothing(progress) = &outcome else {
-            panic!("{}", outcome.tell(&model, &goal))
-        };
-        let report = outcome.tell(&model, &goal);
-        let start = format!("Not within {} states, {} acts", progress.states, progress.depth);
-        assert!(report.starts_with(&start) && report.ends_with(&format!("{goal}.")), "{report}");
+        assert!(matches!(outcome, Outcome::Nothing(_)), "{}", outcome.describe(&model, &goal));
+        reports += &(summary(&outcome, &model, &goal) + "\n");
     }
+    expect![[r#"
+        No schedule of this model reaches `S1 log a@1 b@1 and S2 log a@1 c@1`. Searched [statistics].
+        No schedule of this model reaches `S1 log a@2 b@1`. Searched [statistics].
+        No schedule of this model reaches `S1 commit 1 and S2 log empty and S3 log empty`. Searched [statistics].
+    "#]].assert_eq(&reports);
 }
 
 #[test]
-fn a_search_for_a_condition_is_given_up_at_its_limit() {
+fn a_search_for_a_condition_gives_up_at_its_limit() {
     let goal = SearchGoal::read("S1 leader and S1 follower", 3).expect("this can be searched");
     let model = Model { max_states: 50, ..Model::for_goal(&goal, BrokenRules::default(), 3) };
-    let mut search = Search::until(goal.clone(), model).expect("the model is sound");
-    let outcome = search.advance(u64::MAX).expect("there is an end");
+    let mut search = Search::until(goal.clone(), model).expect("the model is valid");
+    let outcome = search.advance(u64::MAX).expect("the search ends");
     assert!(matches!(outcome, Outcome::GaveUp(Limit::States(50), _)));
-    assert!(outcome.tell(&model, &goal).starts_with("Not within 5"));
+    expect!["Gave up at the limit of 50 states. No schedule of this model with up to 2 actions reaches `S1 leader and S1 follower`, but a longer one may. Searched [statistics]."].assert_eq(&summary(outcome, &model, &goal));
 }
 
 #[test]
-fn what_is_no_goal_is_said() {
-    for (text, sentence) in [
-        ("S4 leader", "there is no server S4"),
-        ("S1 leads", "there is no condition of a server `leads`"),
-        ("leader then", "expected a condition"),
-        ("", "expected a condition"),
-        ("S1 leader leader", "`leader` is too much here"),
-    ] {
-        let wrong = SearchGoal::read(text, 3).expect_err(text).to_string();
-        assert!(wrong.starts_with(sentence), "{text}: {wrong}");
-    }
+fn invalid_goals_are_rejected() {
+    let goals = ["S4 leader", "S1 leads", "leader then", "", "S1 leader leader"];
+    let errors = goals.map(|text| SearchGoal::read(text, 3).expect_err(text).to_string());
+    expect![[r#"
+        there is no server S4
+        unknown server condition `leads`; did you mean `leader`?
+        expected a condition (leader, leaders, agreed, committed, leaderless, notes, note, time, safe, violated, members, read, broken), found the end of the line
+        expected a condition (leader, leaders, agreed, committed, leaderless, notes, note, time, safe, violated, members, read, broken), found the end of the line
+        unexpected `leader`; the line should end here"#]].assert_eq(&errors.join("\n"));
 }
 
 #[test]
-fn whatever_can_be_read_can_be_looked_for() {
+fn any_goal_that_parses_can_be_searched() {
     let long = format!("S1 terms{}", " 1".repeat(100));
     let many_values = format!("committed \"{}\"", ('一'..).take(260).collect::<String>());
     for text in [
@@ -161,7 +165,7 @@ fn whatever_can_be_read_can_be_looked_for() {
         for broken in [BrokenRules::default(), [BreakableRule::Majority].into_iter().collect()] {
             let goal = SearchGoal::read(text, 3).unwrap_or_else(|wrong| panic!("{text}: {wrong}"));
             let model = Model::for_goal(&goal, broken, 3);
-            let mut search = Search::until(goal, model).expect("the model is sound");
+            let mut search = Search::until(goal, model).expect("the model is valid");
             search.advance(20_000);
             assert_eq!(search.progress().unplayable, 0, "{text}");
         }
@@ -169,18 +173,18 @@ fn whatever_can_be_read_can_be_looked_for() {
 }
 
 #[test]
-fn a_server_crashes_where_it_is_to_forget() {
+fn a_server_crashes_if_the_goal_needs_it_to_lose_state() {
     for text in [
         "S1 commit 1 then S1 commit 0",
         "S1 commit 1 then S1 applied \"\"",
         "S1 term 1 and S1 leader then S1 term 1 and S1 follower",
         "committed \"a\" and S1 commit 0 and S2 commit 0 and S3 commit 0",
     ] {
-        assert!(nothing_broken(text, 3).script.contains("\ncrash "), "{text}");
+        assert!(found_with_all_rules(text, 3).script.contains("\ncrash "), "{text}");
     }
 }
 
 #[test]
-fn a_log_outgrows_what_it_must_not_be() {
-    nothing_broken("not S1 log empty and not S1 terms 1 and S1 term 1", 3);
+fn a_log_outgrows_a_negated_condition() {
+    found_with_all_rules("not S1 log empty and not S1 terms 1 and S1 term 1", 3);
 }

@@ -5,13 +5,13 @@ use raft::{BreakableRule, BrokenRules};
 use script::{Runner, lines};
 use search::{Bounds, LeaseClocks, Model, ModelError, Outcome, SearchGoal};
 
-use super::{found, outcome_of, sound_model};
+use super::{correct_model, found, outcome_of};
 
 /// Returns a model in which a second leader can commit unnoticed by the first, and a voter can
 /// crash.
 fn model(first: i8, others: i8) -> Model {
     let bounds = Bounds { terms: 2, requests: 2, crashes: 1, ..Bounds::default() };
-    Model { bounds, ..sound_model() }.with_leases(LeaseClocks { first, others })
+    Model { bounds, ..correct_model() }.with_leases(LeaseClocks { first, others })
 }
 
 fn played(script: &str) -> Result<Cluster, script::Error> {
@@ -23,20 +23,20 @@ fn played(script: &str) -> Result<Cluster, script::Error> {
 }
 
 #[test]
-fn a_clock_that_drifts_gives_a_read_from_the_past() {
+fn clock_drift_causes_a_stale_read() {
     for (first, others) in [(0, 1), (-50, 0), (10, 0)] {
         let (goal, clocks) = (SearchGoal::default(), LeaseClocks { first, others });
         let script = found(Model::for_leases(&goal, BrokenRules::default(), 3, clocks)).script;
         let end = played(&script).unwrap_or_else(|error| panic!("{error}\n{script}"));
         assert_eq!(end.violation().map(|it| it.property()), Some(Property::Linearizability));
-        assert!(script.contains("answers by its lease"), "{script}");
+        assert!(script.contains("set lease on"), "{script}");
         assert!(!script.contains("\ntimeout"), "a forced election needs no drift:\n{script}");
         assert!(script.contains("\nrun 1"), "nor does a timer that runs out too soon:\n{script}");
     }
 }
 
 #[test]
-fn equal_clocks_give_none() {
+fn equal_clocks_cause_no_stale_read() {
     found(model(0, 30));
     for percent in [0, 30] {
         let outcome = outcome_of(model(percent, percent));
@@ -45,12 +45,12 @@ fn equal_clocks_give_none() {
 }
 
 #[test]
-fn a_clock_that_can_not_be_is_told() {
+fn an_invalid_clock_is_rejected() {
     assert_eq!(model(-100, 0).validate(), Err(ModelError::Settings(SettingsError::ClockRange)));
 }
 
 #[test]
-fn of_a_table_the_slowest_and_the_fastest_clock_count() {
+fn lease_clocks_are_the_slowest_and_fastest_of_a_cluster() {
     let clocks = |script: &str| LeaseClocks::of(&played(script).expect("it runs"));
     let drifting = "cluster 7\nset clock S2 +5% S6 -10% S7 +20%\n";
     assert_eq!(clocks(drifting), None);

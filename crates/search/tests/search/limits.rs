@@ -1,38 +1,36 @@
 //! The limits of a search, and how they are reported.
 
-use search::{Limit, Model, ModelError, Outcome, Search, SearchGoal};
+use expect_test::expect;
+use search::{Bounds, Limit, Model, ModelError, Outcome, Search, SearchGoal};
 
-use super::{outcome_of, sound_model};
+use super::{correct_model, outcome_of, summary};
 
 #[test]
-fn a_search_ends_at_its_number_of_states_and_says_so() {
-    let model = Model { max_states: 500, ..sound_model() };
+fn a_search_reports_its_state_limit() {
+    let model = Model { max_states: 500, ..correct_model() };
     let Outcome::GaveUp(limit, progress) = outcome_of(model) else {
         panic!("there are more states than that")
     };
     assert_eq!(limit, Limit::States(500));
     assert!((501..600).contains(&progress.states), "{progress}");
-    let report = outcome_of(model).tell(&model, &SearchGoal::default());
-    assert!(report.starts_with("Given up at the limit of 500 states"), "{report}");
-    assert!(report.contains("No property falls on any schedule of up to"), "{report}");
+    expect!["Gave up at the limit of 500 states. No schedule of this model with up to 4 actions violates a safety property, but a longer one may. Searched [statistics]."].assert_eq(&summary(&outcome_of(model), &model, &SearchGoal::default()));
 }
 
 #[test]
-fn a_search_ends_at_its_memory_limit_and_names_it() {
-    let model = Model { max_bytes: 1 << 20, ..sound_model() };
+fn a_search_reports_its_memory_limit() {
+    let model = Model { max_bytes: 1 << 20, ..correct_model() };
     let outcome = outcome_of(model);
     let Outcome::GaveUp(limit, progress) = &outcome else {
         panic!("it takes more memory than that")
     };
     assert_eq!(*limit, Limit::Bytes(1 << 20));
     assert!(progress.bytes > 1 << 20 && progress.bytes < 2 << 20, "{progress}");
-    let report = outcome.tell(&model, &SearchGoal::default());
-    assert!(report.starts_with("Given up at the memory limit of 1 MB"), "{report}");
+    expect!["Gave up at the memory limit of 1 MB. No schedule of this model with up to 5 actions violates a safety property, but a longer one may. Searched [statistics]."].assert_eq(&summary(&outcome, &model, &SearchGoal::default()));
 }
 
 #[test]
-fn a_model_that_makes_no_sense_is_refused() {
-    let model = sound_model();
+fn an_invalid_model_is_rejected() {
+    let model = correct_model();
     let mut no_terms = model;
     no_terms.bounds.terms = 0;
     let mut high_bound = model;
@@ -47,4 +45,38 @@ fn a_model_that_makes_no_sense_is_refused() {
         assert_eq!(Search::new(model).err(), Some(error));
         assert!(!error.to_string().is_empty());
     }
+}
+
+#[test]
+fn omissions_follow_the_model() {
+    let omits = |model: Model, name: &str| model.omissions().iter().any(|it| it.name() == name);
+    let plain = correct_model();
+    let with = |bounds| Model { bounds, ..plain };
+    let reads = with(Bounds { reads: 2, late: 2, ..plain.bounds });
+    for (name, omitting, covering) in [
+        ("reads", plain, reads),
+        ("delayed-messages", plain, reads),
+        ("some-delayed-messages", reads, reads.in_single_events()),
+        ("reads-in-every-term", reads, with(Bounds { requests: 3, ..reads.bounds })),
+        ("interleavings", plain, plain.in_single_events()),
+        ("crashes", with(Bounds { crashes: 0, ..plain.bounds }), plain),
+    ] {
+        assert!(omits(omitting, name) && !omits(covering, name), "{name}");
+    }
+    expect!["Not searched: schedules beyond the bounds; other interleavings of the events within an action; delayed messages; duplicated messages; lost elections; lost replies; reads; disk loss; slow disks; client retries; membership changes; leases; pre-vote; no-op entries; snapshots; leadership transfer; backing up by terms; pipelining; RPC retries and check quorum; liveness."].assert_eq(&plain.omissions_sentence().to_string());
+}
+
+/// The passes that delay only reads find nothing here, so the full search has to follow them.
+#[test]
+fn a_search_with_delayed_reads_still_covers_the_whole_model() {
+    let bounds =
+        Bounds { terms: 1, requests: 1, crashes: 1, reads: 2, late: 2, ..Bounds::default() };
+    let model = Model { bounds, ..correct_model() };
+    let mut sliced = Search::new(model).expect("the model is valid");
+    while sliced.advance(100).is_none() {}
+    assert_eq!(sliced.outcome(), Some(&outcome_of(model)));
+    let goal = SearchGoal::read("leaders 2", 3).expect("the goal parses");
+    let mut single_pass = Search::until(goal, model).expect("the model is valid");
+    assert!(matches!(single_pass.advance(u64::MAX), Some(Outcome::Nothing(_))));
+    assert_eq!(sliced.progress().states, single_pass.progress().states);
 }

@@ -1,14 +1,15 @@
 //! The property that is violated when each rule is disabled.
 
 use cluster::{Event, EventKind, Mode, Property};
+use expect_test::expect;
 use raft::BreakableRule;
 use script::{Condition, Fact, Instruction, Runner, lines, parse};
 use search::{DEFAULT_SERVERS, FoundSchedule, Model, Outcome, SearchGoal};
 
-use super::{found, model_of, model_with, outcome_of};
+use super::{found, model_of, model_with, outcome_of, summary};
 
 fn property_of(found: &FoundSchedule) -> Property {
-    found.violation.expect("a property falls").property()
+    found.violation.expect("a property is violated").property()
 }
 
 /// Asserts that the script runs in hold mode and that only its last command violates the property.
@@ -22,7 +23,7 @@ fn assert_plays(found: &FoundSchedule, model: &Model) {
     for line in lines(&found.script) {
         let line = line.expect("the script parses");
         if line.number == before[before.len() - 1].number {
-            assert!(runner.cluster().violation().is_none(), "it falls early: {}", found.script);
+            assert!(runner.cluster().violation().is_none(), "violated too early: {}", found.script);
         }
         runner
             .run_line(&line, &mut events)
@@ -35,7 +36,7 @@ fn assert_plays(found: &FoundSchedule, model: &Model) {
     assert!(matches!(events.last().map(|event| &event.kind), Some(EventKind::Violated(_))));
 }
 
-fn assert_falls(rule: BreakableRule, servers: usize, property: Property, acts: usize) {
+fn assert_violates(rule: BreakableRule, servers: usize, property: Property, acts: usize) {
     let model = model_with(rule, servers);
     let found = found(model);
     assert_plays(&found, &model);
@@ -45,30 +46,30 @@ fn assert_falls(rule: BreakableRule, servers: usize, property: Property, acts: u
 }
 
 #[test]
-fn a_leader_that_does_not_step_down_leads_beside_another() {
+fn not_stepping_down_gives_a_term_two_leaders() {
     let rule = BreakableRule::StepDownOnNewerTerm;
-    assert_falls(rule, 3, Property::ElectionSafety, 2);
+    assert_violates(rule, 3, Property::ElectionSafety, 2);
 }
 
 #[test]
-fn who_votes_twice_elects_two() {
-    assert_falls(BreakableRule::VoteOnce, 3, Property::ElectionSafety, 2);
-    assert_falls(BreakableRule::VoteOnce, 5, Property::ElectionSafety, 2);
+fn voting_twice_elects_two_leaders() {
+    assert_violates(BreakableRule::VoteOnce, 3, Property::ElectionSafety, 2);
+    assert_violates(BreakableRule::VoteOnce, 5, Property::ElectionSafety, 2);
 }
 
 #[test]
-fn who_forgets_its_vote_votes_again() {
-    assert_falls(BreakableRule::PersistVote, 3, Property::ElectionSafety, 4);
+fn an_unpersisted_vote_elects_two_leaders() {
+    assert_violates(BreakableRule::PersistVote, 3, Property::ElectionSafety, 4);
 }
 
 #[test]
-fn who_forgets_its_log_lets_somebody_win_without_it() {
-    assert_falls(BreakableRule::PersistLog, 3, Property::LeaderCompleteness, 6);
+fn an_unpersisted_log_loses_a_committed_entry() {
+    assert_violates(BreakableRule::PersistLog, 3, Property::LeaderCompleteness, 6);
 }
 
 /// An empty disk violates safety even with every rule enabled.
 #[test]
-fn an_emptied_disk_loses_what_was_committed() {
+fn a_wiped_disk_loses_a_committed_entry() {
     let mut model = Model::for_rules(Default::default(), DEFAULT_SERVERS);
     model.bounds.crashes = 0;
     model.bounds.wipes = 1;
@@ -78,88 +79,84 @@ fn an_emptied_disk_loses_what_was_committed() {
 }
 
 #[test]
-fn two_halves_elect_two() {
-    assert_falls(BreakableRule::Majority, 3, Property::ElectionSafety, 2);
-    assert_falls(BreakableRule::Majority, 4, Property::ElectionSafety, 2);
+fn a_minority_quorum_elects_two_leaders() {
+    assert_violates(BreakableRule::Majority, 3, Property::ElectionSafety, 2);
+    assert_violates(BreakableRule::Majority, 4, Property::ElectionSafety, 2);
 }
 
 #[test]
-fn entries_behind_a_gap_end_up_in_the_wrong_place() {
-    assert_falls(BreakableRule::LogMatchingCheck, 3, Property::StateMachineSafety, 7);
+fn entries_after_a_gap_get_the_wrong_index() {
+    assert_violates(BreakableRule::LogMatchingCheck, 3, Property::StateMachineSafety, 7);
 }
 
 #[test]
-fn a_late_note_removes_what_is_committed() {
+fn a_late_message_truncates_a_committed_entry() {
     let rule = BreakableRule::TruncateOnlyOnConflict;
-    assert_falls(rule, 3, Property::LeaderCompleteness, 6);
+    assert_violates(rule, 3, Property::LeaderCompleteness, 6);
 }
 
 #[test]
-fn who_is_behind_wins_and_lacks_what_is_committed() {
-    assert_falls(BreakableRule::UpToDateCheck, 3, Property::LeaderCompleteness, 4);
-    assert_falls(BreakableRule::UpToDateCheck, 5, Property::LeaderCompleteness, 5);
+fn a_candidate_with_a_stale_log_loses_a_committed_entry() {
+    assert_violates(BreakableRule::UpToDateCheck, 3, Property::LeaderCompleteness, 4);
+    assert_violates(BreakableRule::UpToDateCheck, 5, Property::LeaderCompleteness, 5);
 }
 
 #[test]
 fn an_old_entry_that_is_counted_is_lost_with_three_servers() {
     let rule = BreakableRule::CurrentTermCommit;
-    assert_falls(rule, 3, Property::LeaderCompleteness, 7);
+    assert_violates(rule, 3, Property::LeaderCompleteness, 7);
 }
 
 /// Figure 8.
 #[test]
 fn an_old_entry_that_is_counted_is_lost_with_five_servers() {
     let rule = BreakableRule::CurrentTermCommit;
-    assert_falls(rule, 5, Property::LeaderCompleteness, 8);
+    assert_violates(rule, 5, Property::LeaderCompleteness, 8);
 }
 
 #[test]
-fn old_and_new_members_decide_apart() {
-    assert_falls(BreakableRule::JointConsensus, 3, Property::LeaderCompleteness, 3);
-    assert_falls(BreakableRule::JointConsensus, 5, Property::LeaderCompleteness, 3);
+fn old_and_new_configurations_form_disjoint_majorities() {
+    assert_violates(BreakableRule::JointConsensus, 3, Property::LeaderCompleteness, 3);
+    assert_violates(BreakableRule::JointConsensus, 5, Property::LeaderCompleteness, 3);
 }
 
 /// The bug in single-server changes that Ongaro reported in 2015, with two removals.
 #[test]
-fn two_changes_that_do_not_know_of_each_other_lose_what_was_committed() {
+fn concurrent_single_server_changes_lose_a_committed_entry() {
     let rule = BreakableRule::CommitBeforeChange;
-    assert_falls(rule, 4, Property::LeaderCompleteness, 6);
+    assert_violates(rule, 4, Property::LeaderCompleteness, 6);
 }
 
 #[test]
 fn a_repeated_command_is_applied_twice() {
-    assert_falls(BreakableRule::SessionDedup, 3, Property::ExactlyOnce, 4);
+    assert_violates(BreakableRule::SessionDedup, 3, Property::ExactlyOnce, 4);
 }
 
 #[test]
-fn a_follower_that_asks_nobody_reads_from_the_past() {
-    assert_falls(BreakableRule::ReadConfirmation, 3, Property::Linearizability, 4);
+fn an_unconfirmed_read_is_stale() {
+    assert_violates(BreakableRule::ReadConfirmation, 3, Property::Linearizability, 4);
 }
 
 #[test]
-fn a_new_leader_that_does_not_wait_reads_from_the_past() {
-    assert_falls(BreakableRule::CommitBeforeRead, 3, Property::Linearizability, 5);
+fn a_read_before_the_first_commit_of_a_term_is_stale() {
+    assert_violates(BreakableRule::CommitBeforeRead, 3, Property::Linearizability, 5);
 }
 
 #[test]
-fn without_random_timeouts_nothing_falls_and_the_outcome_says_why() {
+fn fixed_timeouts_are_safe_and_the_outcome_explains_why() {
     let model = model_of(BreakableRule::RandomTimeouts);
     assert!(model.is_about_liveness_only());
     let outcome = outcome_of(model);
     assert!(
         matches!(outcome, Outcome::Nothing(_)),
         "{}",
-        outcome.tell(&model, &SearchGoal::default())
+        outcome.describe(&model, &SearchGoal::default())
     );
-    let report = outcome.tell(&model, &SearchGoal::default());
-    assert!(
-        report.contains("This rule is for liveness") && report.contains("No property falls"),
-        "{report}"
-    );
+    expect!["No schedule of this model violates a safety property. Searched [statistics]. Randomized timeouts are needed for liveness, not safety: without them, split votes can repeat forever."].assert_eq(&summary(&outcome, &model, &SearchGoal::default()));
 }
 
 #[test]
-fn every_rule_falls_with_four_servers_and_with_five() {
+fn every_rule_is_needed_with_four_and_five_servers() {
     let rules = BreakableRule::ALL.into_iter().filter(|&it| it != BreakableRule::RandomTimeouts);
     // This case would take half a minute, so `src/tests.rs` follows its schedule instead.
     let is_quick = |case: &_| *case != (BreakableRule::CommitBeforeChange, 5);

@@ -19,11 +19,11 @@ fn every_event_is_needed() {
         for nth in 0..found.events.len() {
             let mut fewer = found.events.clone();
             fewer.remove(nth);
-            let falls = |violation: Option<Violation>| violation.map(|it| it.property());
+            let property_of = |violation: Option<Violation>| violation.map(|it| it.property());
             let played = play(&model, &SearchGoal::default(), &fewer);
             assert_ne!(
-                falls(played.violation),
-                falls(found.violation),
+                property_of(played.violation),
+                property_of(found.violation),
                 "{rule:?}: event {nth} of\n{}",
                 found.script
             );
@@ -35,18 +35,18 @@ fn every_event_is_needed() {
 fn nothing_is_found_at_a_smaller_depth() {
     let model = model_of(BreakableRule::CurrentTermCommit);
     let found = found(model);
-    let mut search = Search::new(model).expect("the model is sound");
+    let mut search = Search::new(model).expect("the model is valid");
     while search.progress().depth + 1 < found.acts.len() as u32 {
         assert_eq!(search.advance(1), None);
     }
 }
 
 #[test]
-fn slices_give_the_same_as_one_go() {
-    for model in [model_of(BreakableRule::LogMatchingCheck), small_sound_model()] {
-        let mut whole = Search::new(model).expect("the model is sound");
+fn the_outcome_does_not_depend_on_the_slice_size() {
+    for model in [model_of(BreakableRule::LogMatchingCheck), small_correct_model()] {
+        let mut whole = Search::new(model).expect("the model is valid");
         let outcome = whole.advance(u64::MAX).cloned();
-        let mut sliced = Search::new(model).expect("the model is sound");
+        let mut sliced = Search::new(model).expect("the model is valid");
         let mut slices = 0;
         let in_slices = loop {
             slices += 1;
@@ -66,14 +66,14 @@ fn slices_give_the_same_as_one_go() {
 #[test]
 fn a_search_can_be_canceled() {
     let model = model_of(BreakableRule::CurrentTermCommit);
-    let mut search = Search::new(model).expect("the model is sound");
+    let mut search = Search::new(model).expect("the model is valid");
     assert_eq!(search.advance(100), None);
     drop(search);
     assert!(matches!(super::outcome_of(model), Outcome::Found(_)));
 }
 
-fn small_sound_model() -> Model {
-    let mut model = super::sound_model();
+fn small_correct_model() -> Model {
+    let mut model = super::correct_model();
     model.bounds.terms = 2;
     model
 }
