@@ -1,4 +1,4 @@
-//! Puts the built page into the program, if it is a release and `dist/` is there.
+//! Embeds the built web page in release binaries, if `dist/` exists.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -7,9 +7,9 @@ use std::{env, fs, io};
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=build.rs");
     let mut files = String::new();
-    // For tests and while one works on the program, `--dir` will do.
+    // Debug builds and tests use `serve --dir` instead.
     if env::var("PROFILE").is_ok_and(|profile| profile == "release") {
-        // Also where it is not there yet: then Cargo looks each time.
+        // If the folder does not exist yet, Cargo reruns this script on every build.
         println!("cargo::rerun-if-changed=../dist");
         let dist = fs::canonicalize("../dist").unwrap_or_default();
         if dist.join("index.html").is_file() {
@@ -20,7 +20,7 @@ fn main() -> io::Result<()> {
     fs::write(folder.join("page.rs"), format!("&[{files}]"))
 }
 
-/// Names all files below a folder, with what is in them.
+/// Appends a `(path, contents)` pair to `files` for every file below `folder`.
 fn add(folder: &Path, prefix: &str, files: &mut String) -> io::Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;

@@ -1,4 +1,4 @@
-//! `raft-workshop completions`: what a shell needs to complete what is typed.
+//! `raft-workshop completions`: generates shell completion scripts.
 
 use std::io::{self, Write};
 use std::process::ExitCode;
@@ -8,11 +8,11 @@ use clap_complete::Shell;
 
 use crate::output::MaybeUnread;
 
-/// Print a script that makes a shell complete commands and options.
+/// Print a shell completion script
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct CompletionsArguments {
-    /// The shell
+    /// The shell to generate the script for
     shell: Shell,
 }
 
@@ -22,22 +22,23 @@ Examples:
   raft-workshop completions zsh > ~/.zfunc/_raft-workshop
   raft-workshop completions fish > ~/.config/fish/completions/raft-workshop.fish
 
-Exit codes: 0 if it is printed, 2 if not.";
+Exit codes: 0 on success, 2 for a usage or I/O error.";
 
-/// Prints the script that completes what is typed for `program`.
+/// Prints the completion script for `program`.
 ///
 /// # Errors
-/// When it can't be written.
+/// Fails if cannot write the completion script.
 pub fn run(arguments: &CompletionsArguments, mut program: clap::Command) -> Result<ExitCode> {
     let mut script = Vec::new();
     let name = program.get_name().to_owned();
     clap_complete::generate(arguments.shell, &mut program, name, &mut script);
-    // For bash clap_complete 4.6 spells a name with a hyphen in two ways, and then finds no command's options.
+    // clap_complete 4.6 escapes a hyphenated program name inconsistently for bash, which breaks the
+    // completion of subcommand options.
     let script =
         String::from_utf8_lossy(&script).replace("raft__subcmd__workshop", "raft__workshop");
     let mut out = MaybeUnread(io::stdout());
     out.write_all(script.as_bytes())
         .and_then(|()| out.flush())
-        .context("the script cannot be written")?;
+        .context("cannot write the completion script")?;
     Ok(ExitCode::SUCCESS)
 }

@@ -1,7 +1,18 @@
-//! Tests the examples in README.md, docs/ and `--help`: every code block is tried, and every
-//! command line is parsed as the program parses it. Blocks of command lines are run in
-//! `cli/tests/program/docs.rs`, the recipes for web servers in `tests/browser/hosting.rs`, and the
-//! frame for slides is shown in `tests/browser/embed.rs`.
+//! Tests the examples in README.md, `docs/` and `--help`, and generates `docs/cli.md`.
+//!
+//! A code block is checked according to the language after its opening fence:
+//!
+//! | Language | Check |
+//! | --- | --- |
+//! | none, `raft`, `markdown` | It runs to its end as a script or lesson. |
+//! | `json` | It is a valid room message, trace, saved run or transcript line. |
+//! | `patterns`, `words` | It parses the preceding `log` block. |
+//! | any, starting with `raft-workshop` or `cargo` | It is run by `cli/tests/program/docs.rs`. |
+//! | one of [`UNCHECKED`] | None here. Use `text` for output and fragments. |
+//!
+//! Every `raft-workshop` command line, in a block or in running text, must also parse.
+
+use std::fmt::Write;
 
 use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser};
@@ -14,7 +25,7 @@ use crate::check::in_words;
 use crate::output::Format;
 use crate::player::{Transcript, Wanted, play};
 
-/// Plays a script from the docs, which must run to its end, and returns its transcript.
+/// Runs a script from the docs, which must succeed, and returns its transcript.
 fn played(place: &str, script: &str, format: Format) -> String {
     let mut out = Vec::new();
     let transcript = Some(Transcript { format, out: &mut out });
@@ -23,51 +34,64 @@ fn played(place: &str, script: &str, format: Format) -> String {
     String::from_utf8(out).expect("a transcript is text")
 }
 
-/// A block of a new kind has to be added here.
+/// The languages that this file does not check. `raft-syntax` is checked by the tests of `script`, and
+/// the proxy configurations and the iframe by the browser tests.
+const UNCHECKED: &[&str] = &[
+    "text",
+    "console",
+    "mermaid",
+    "raft-syntax",
+    "nginx",
+    "caddy",
+    "html",
+    "rust",
+    "go",
+    "python",
+    "toml",
+    "yaml",
+    "ini",
+    "ftl",
+];
+
 #[test]
-fn every_block_of_code_can_be_used_as_it_stands() {
+fn every_code_block_is_valid() {
     let mut counts = [0; 3];
     let mut log = String::new();
-    let is_recipe = |block: &CodeBlock| {
-        ["nginx", "caddy"].contains(&&*block.language)
-            && ["hosting.md", "room.md"].contains(&block.page())
+    let is_checked = |block: &CodeBlock| {
+        !block.has_calls() && !block.is_frame() && !UNCHECKED.contains(&&*block.language)
     };
-    let blocks =
-        blocks().into_iter().filter(|it| !it.has_calls() && !it.is_frame() && !is_recipe(it));
-    for CodeBlock { place, language, text } in blocks {
-        let kind = match language.as_str() {
-            "json" => {
+    for CodeBlock { place, language, text } in blocks().into_iter().filter(is_checked) {
+        match language.as_str() {
+            "json" | "jsonl" => {
                 check_json(&place, &text);
-                0
+                counts[0] += 1;
             }
-            "log" => {
-                log = text;
-                continue;
+            "log" => log = text,
+            "patterns" | "words" => {
+                check_patterns(&place, &text, &log);
+                counts[1] += 1;
             }
-            "words" => {
-                check_words(&place, &text, &log);
-                1
-            }
-            // A lesson, or a script.
             "" | "raft" | "markdown" => {
                 played(&place, &text, Format::Text);
-                2
+                counts[2] += 1;
             }
-            other => panic!("{place}: what is {other}?"),
-        };
-        counts[kind] += 1;
+            other => {
+                panic!("{place}: no check for `{other}` blocks; add one, or list it in UNCHECKED")
+            }
+        }
     }
-    assert!(counts.iter().all(|count| *count > 0), "blocks of all kinds were found: {counts:?}");
+    assert!(counts.iter().all(|count| *count > 0), "a kind of block is missing: {counts:?}");
 }
 
-/// JSON is what pages and the host of rooms say, a trace whose breaches the text tells, a saved run, or a line of
-/// a transcript that a few notes make.
+/// Checks a JSON block as room messages, a trace, a saved run or a transcript line, depending on
+/// its page and content.
 fn check_json(place: &str, text: &str) {
     if place.contains("room-protocol") {
-        let is_said = |line: &str| {
+        let is_message = |line: &str| {
             ToHost::read(line).is_ok() || serde_json::from_str::<FromHost>(line).is_ok()
         };
-        text.lines().for_each(|line| assert!(is_said(line), "{place}: nobody says {line}"));
+        text.lines()
+            .for_each(|line| assert!(is_message(line), "{place}: not a room message: {line}"));
         return;
     }
     if place.contains("trace-format") {
@@ -83,26 +107,30 @@ fn check_json(place: &str, text: &str) {
     assert!(printed.contains(text), "{place}: not in the transcript of {script:?}:\n{printed}");
 }
 
-/// A description reads the log before it.
-fn check_words(place: &str, text: &str, log: &str) {
+/// Checks that the patterns parse the log.
+fn check_patterns(place: &str, text: &str, log: &str) {
     let description = TraceDescription::of(text);
     let description = description.unwrap_or_else(|it| panic!("{place}: {it:?}"));
     check_trace(place, TraceReader::described(description), ("run.log", log));
 }
 
-/// Checks that the docs quote every breach found in an example trace.
+/// Checks that the docs quote every violation found in an example trace. Line breaks do not matter.
 fn check_trace(place: &str, reader: TraceReader, (name, trace): (&str, &str)) {
-    let docs = include_str!("../../docs/trace-format.md");
+    let words = |text: &str| {
+        text.split_whitespace().filter(|word| *word != ">").collect::<Vec<_>>().join(" ")
+    };
+    let docs = words(include_str!("../../docs/trace-format.md"));
     let find_in_docs = |line, breach| {
         let sentence = in_words(&breach, &text::Texts::english());
-        let quote = format!("\n> {name}:{line}: {sentence}\n");
-        assert!(docs.contains(&quote), "{place}: not in the text:{quote}");
+        let quote = words(&format!("{name}:{line}: {sentence}"));
+        assert!(docs.contains(&quote), "{place}: trace-format.md should quote: {quote}");
     };
     check_read_by(reader, &mut trace.as_bytes(), find_in_docs)
         .unwrap_or_else(|it| panic!("{place}: {it:?}"));
 }
 
-/// Reads a call as the program does. It may ask for help, or only name the program or a command.
+/// Checks that a command line parses. It may also ask for help, or only name the program or a
+/// subcommand.
 fn check_call(place: &str, arguments: &[String]) {
     let words = ["raft-workshop"].into_iter().chain(arguments.iter().map(String::as_str));
     let Err(error) = Cli::try_parse_from(words) else { return };
@@ -116,26 +144,26 @@ fn check_call(place: &str, arguments: &[String]) {
 }
 
 #[test]
-fn every_call_on_a_page_is_one_that_the_program_takes() {
+fn every_documented_command_line_parses() {
     let own = calls_of("raft-workshop");
-    assert!(own.len() > 8, "the calls were found");
+    assert!(own.len() > 8, "too few command lines were found");
     own.iter().for_each(|call| check_call(&call.place, &call.arguments));
-    // These two are handed on; those of `cargo xtask` itself are tried there.
-    let handed_on = calls_of("cargo xtask").into_iter().filter(|call| {
+    // `cargo xtask` forwards these two subcommands. Its own tests cover the others.
+    let forwarded = calls_of("cargo xtask").into_iter().filter(|call| {
         call.arguments.first().is_some_and(|name| ["play", "search"].contains(&name.as_str()))
     });
-    handed_on.for_each(|call| check_call(&call.place, &call.arguments));
+    forwarded.for_each(|call| check_call(&call.place, &call.arguments));
 }
 
 #[test]
-fn every_example_of_a_help_is_a_call_that_the_program_takes() {
+fn every_help_example_parses() {
     let commands = Cli::command().get_subcommands().cloned().collect::<Vec<_>>();
     for mut command in commands.into_iter().chain([Cli::command()]) {
         let help = command.render_long_help().to_string();
         let (_, examples) = help.split_once("\nExamples:\n").expect("every help has examples");
         for line in examples.lines().take_while(|line| !line.is_empty()) {
             let calls = calls_in("raft-workshop", line);
-            assert!(!calls.is_empty(), "no call: {line}");
+            assert!(!calls.is_empty(), "not a command line: {line}");
             calls.iter().for_each(|arguments| check_call(line, arguments));
         }
     }
@@ -151,4 +179,64 @@ fn a_wrong_option_is_found() {
 #[should_panic(expected = "here:1: error: invalid value 'gravity'")]
 fn a_wrong_value_is_found() {
     check_call("here:1", &["search", "--break", "gravity"].map(str::to_owned));
+}
+
+/// Run this with `UPDATE_EXPECT=1` after changing any help text.
+#[test]
+fn the_cli_reference_matches_the_help() {
+    let mut cli = Cli::command();
+    cli.build();
+    let mut page = String::from(
+        "# Command-line reference\n\n\
+         <!-- Generated from the help text. To update it, run:\n\
+         UPDATE_EXPECT=1 cargo test -p raft-workshop-cli --bin raft-workshop cli_reference -->\n\n",
+    );
+    write_command(&mut page, &cli);
+    for command in cli.get_subcommands().filter(|command| command.get_name() != "help") {
+        let _ = write!(page, "\n## {}\n\n", command.get_name());
+        write_command(&mut page, command);
+    }
+    expect_test::expect_file!["../../docs/cli.md"].assert_eq(&page);
+}
+
+/// Appends a command's help to `page` as Markdown.
+fn write_command(page: &mut String, command: &clap::Command) {
+    let about = command.get_long_about().or(command.get_about()).unwrap_or_default();
+    let _ = write!(page, "{about}\n\n```text\n{}\n```\n", command.clone().render_usage());
+    if command.has_subcommands() {
+        *page += "\n| Command | Description |\n| --- | --- |\n";
+    }
+    for subcommand in command.get_subcommands().filter(|it| it.get_name() != "help") {
+        let (name, about) = (subcommand.get_name(), subcommand.get_about().unwrap_or_default());
+        let _ = writeln!(page, "| [`{name}`](#{name}) | {about} |");
+    }
+    let is_listed = |it: &&clap::Arg| !it.is_hide_set() && it.get_id() != "help";
+    let arguments: Vec<_> = command.get_arguments().filter(is_listed).collect();
+    for group in arguments.chunk_by(|one, next| one.get_help_heading() == next.get_help_heading()) {
+        if let Some(heading) = group[0].get_help_heading() {
+            let _ = write!(page, "\n{heading}:\n");
+        }
+        *page += "\n| Argument | Description |\n| --- | --- |\n";
+        group.iter().for_each(|argument| *page += &table_row(argument));
+    }
+    let _ = write!(page, "\n```text\n{}\n```\n", command.get_after_help().unwrap_or_default());
+}
+
+fn table_row(argument: &clap::Arg) -> String {
+    let mut help = argument.get_long_help().or(argument.get_help()).unwrap_or_default().to_string();
+    if argument.get_action().takes_values() {
+        let values = argument.get_possible_values();
+        if !values.is_empty() && !argument.is_hide_possible_values_set() {
+            let names: Vec<_> = values.iter().map(|value| value.get_name()).collect();
+            let _ = write!(help, " [possible values: {}]", names.join(", "));
+        }
+        for default in argument.get_default_values() {
+            let _ = write!(help, " [default: {}]", default.display());
+        }
+    }
+    for alias in argument.get_aliases().unwrap_or_default() {
+        let _ = write!(help, " [old name: `--{alias}`]");
+    }
+    let cell = |text: &str| text.replace('|', "\\|").replace('\n', " ");
+    format!("| `{}` | {} |\n", cell(&argument.to_string()), cell(&help))
 }

@@ -1,4 +1,4 @@
-//! The input to play: a script, a lesson or a saved run, from a file or from standard input.
+//! Reads input from a file or from standard input.
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read};
@@ -7,14 +7,13 @@ use std::path::Path;
 use anyhow::{Result, anyhow, bail};
 use share::file::{MAX_FILE_BYTES, reason_to_refuse};
 
-/// The name that stands for standard input.
+/// The file name that means standard input.
 const STDIN: &str = "-";
 
-/// Reads a file, or standard input for `-`.
+/// Reads a script, lesson or saved run from a file, or from standard input for `-`.
 ///
 /// # Errors
-/// When there is no such file, it can't be read, or nothing that is in it can be played: a picture,
-/// say, or nothing at all.
+/// Fails if the input cannot be read, is too large, is empty or is not text.
 pub fn read(path: &Path) -> Result<String> {
     let mut bytes = Vec::new();
     open(path)?
@@ -22,7 +21,11 @@ pub fn read(path: &Path) -> Result<String> {
         .read_to_end(&mut bytes)
         .map_err(|error| unreadable(path, error))?;
     if bytes.len() > MAX_FILE_BYTES {
-        bail!("{} has more than {} MB", path.display(), MAX_FILE_BYTES >> 20);
+        bail!(
+            "cannot read {}: the file exceeds the limit of {} MB",
+            path.display(),
+            MAX_FILE_BYTES >> 20
+        );
     }
     let text = String::from_utf8_lossy(&bytes).into_owned();
     match reason_to_refuse(&text) {
@@ -34,34 +37,35 @@ pub fn read(path: &Path) -> Result<String> {
 /// Opens a file, or standard input for `-`.
 ///
 /// # Errors
-/// When there is no such file, or it can't be read.
+/// Fails if the file cannot be read.
 pub fn open(path: &Path) -> Result<Box<dyn BufRead>> {
     if is_stdin(path) {
         return Ok(Box::new(io::stdin().lock()));
     }
     let mut file = BufReader::new(File::open(path).map_err(|error| unreadable(path, error))?);
-    // A folder can be opened like a file; only reading tells them apart.
+    // Opening a directory succeeds, so read once to detect that.
     file.fill_buf().map_err(|error| unreadable(path, error))?;
     Ok(Box::new(file))
 }
 
-/// Whether the name stands for standard input.
+/// Returns whether the path means standard input.
 pub fn is_stdin(path: &Path) -> bool {
     path.as_os_str() == STDIN
 }
 
-/// Why a file can't be read, in a sentence.
+/// Builds the error for a file that cannot be read.
 pub fn unreadable(path: &Path, error: io::Error) -> anyhow::Error {
     let path = path.display();
     match error.kind() {
-        ErrorKind::NotFound => anyhow!("there is no file {path}"),
-        ErrorKind::IsADirectory => anyhow!("{path} is a folder, not a file"),
-        ErrorKind::PermissionDenied => anyhow!("{path} may not be read"),
-        _ => anyhow!(error).context(format!("{path} cannot be read")),
+        ErrorKind::NotFound => anyhow!("cannot read {path}: no such file"),
+        ErrorKind::IsADirectory => anyhow!("cannot read {path}: it is a directory"),
+        ErrorKind::PermissionDenied => anyhow!("cannot read {path}: permission denied"),
+        _ => anyhow!(error).context(format!("cannot read {path}")),
     }
 }
 
-/// Whether it is a saved run: no line of a script begins with a brace, and every saved run does.
+/// Returns whether the text is a saved run. Those start with a brace, which no script or lesson
+/// does.
 pub fn is_saved_run(text: &str) -> bool {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     text.trim_start().starts_with('{')

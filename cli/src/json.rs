@@ -1,4 +1,4 @@
-//! An event as a JSON object: `docs/transcript-json.md` says what stands in it.
+//! Formats events as JSON objects. The format is described in `docs/transcript-json.md`.
 
 use cluster::{
     ClientEvent, DiskNews, Envelope, Event, EventKind, Loss, NetworkEvent, OperatorEvent, Origin,
@@ -8,9 +8,8 @@ use raft::{Configuration, Effect, EntryId, Reason, ServerId, ServerSet, Tally, T
 use script::{Field, Setting, transcript};
 use serde_json::{Map, Value, json};
 
-/// The object that tells of an event, in one line.
-///
-/// It is text at once: a `Value` that is written piece by piece panics where nobody reads it.
+/// Returns an event as one line of JSON. It returns a string because writing a `Value` directly to
+/// a closed pipe panics.
 pub fn event(event: &Event) -> String {
     let (name, fields) = describe(&event.kind);
     let mut object = Map::new();
@@ -24,7 +23,7 @@ pub fn event(event: &Event) -> String {
     Value::Object(object).to_string()
 }
 
-/// The name of what happened, and the fields that go with it.
+/// Returns the event's name and its fields.
 fn describe(kind: &EventKind) -> (&'static str, Value) {
     match kind {
         EventKind::Network(event) => network(event),
@@ -39,14 +38,14 @@ fn describe(kind: &EventKind) -> (&'static str, Value) {
 
 fn network(event: &NetworkEvent) -> (&'static str, Value) {
     match event {
-        NetworkEvent::Delivered(note) => ("delivered", json!({ "note": message(note) })),
-        NetworkEvent::Lost(note, loss) => {
-            ("lost", json!({ "note": message(note), "loss": lost(*loss) }))
+        NetworkEvent::Delivered(envelope) => ("delivered", json!({ "note": message(envelope) })),
+        NetworkEvent::Lost(envelope, loss) => {
+            ("lost", json!({ "note": message(envelope), "loss": lost(*loss) }))
         }
-        NetworkEvent::Sent(note) => ("sent", sent(note)),
+        NetworkEvent::Sent(envelope) => ("sent", sent(envelope)),
         NetworkEvent::NoRoom(server) => ("table-full", of(*server)),
-        NetworkEvent::Duplicated(note, copy) => {
-            ("duplicated", json!({ "note": note.0, "copy": copy.0 }))
+        NetworkEvent::Duplicated(envelope, copy) => {
+            ("duplicated", json!({ "note": envelope.0, "copy": copy.0 }))
         }
     }
 }
@@ -97,8 +96,9 @@ fn operator(event: &OperatorEvent) -> (&'static str, Value) {
         OperatorEvent::Resumed(server) => ("resumed", of(*server)),
         OperatorEvent::Booted(server) => ("booted", of(*server)),
         OperatorEvent::Set(settings) => {
-            let said = Setting::all_of(settings).into_iter().filter(|it| !it.goes_without_saying());
-            let settings: Vec<String> = said.map(|setting| setting.to_string()).collect();
+            let listed =
+                Setting::all_of(settings).into_iter().filter(|it| !it.goes_without_saying());
+            let settings: Vec<String> = listed.map(|setting| setting.to_string()).collect();
             ("settings", json!({ "settings": settings }))
         }
         OperatorEvent::TimerSet(server, us) => {
@@ -179,8 +179,8 @@ fn read(read: u64, server: ServerId, news: &ReadNews) -> (&'static str, Value) {
     (name, fields)
 }
 
-/// A server's effect as JSON: its name and its fields.
-#[expect(clippy::too_many_lines, reason = "an arm an effect")]
+/// Returns the name and the fields of a server's effect.
+#[expect(clippy::too_many_lines, reason = "one match arm per variant")]
 fn effect(effect: &Effect) -> (&'static str, Value) {
     match effect {
         Effect::TermAdvanced { from, to } => ("term-advanced", json!({ "from": from, "to": to })),
@@ -202,22 +202,22 @@ fn effect(effect: &Effect) -> (&'static str, Value) {
             ("timer-started", json!({ "timeout_us": timeout_us }))
         }
         Effect::Appended { id, payload } => {
-            ("appended", json!({ "entry": place(*id), "payload": payload.to_string() }))
+            ("appended", json!({ "entry": position(*id), "payload": payload.to_string() }))
         }
         Effect::Truncated { first, last } => {
-            ("truncated", json!({ "first": place(*first), "last": place(*last) }))
+            ("truncated", json!({ "first": position(*first), "last": position(*last) }))
         }
         Effect::CommitAdvanced { from, to } => {
             ("commit-advanced", json!({ "from": from, "to": to }))
         }
         Effect::CommitHeldBack { id, term } => {
-            ("commit-held-back", json!({ "entry": place(*id), "term": term }))
+            ("commit-held-back", json!({ "entry": position(*id), "term": term }))
         }
         Effect::Applied { id, payload } => {
-            ("applied", json!({ "entry": place(*id), "payload": payload.to_string() }))
+            ("applied", json!({ "entry": position(*id), "payload": payload.to_string() }))
         }
         Effect::SkippedDuplicate { id, session } => {
-            ("skipped-duplicate", json!({ "entry": place(*id), "session": session.to_string() }))
+            ("skipped-duplicate", json!({ "entry": position(*id), "session": session.to_string() }))
         }
         Effect::KnowsAnswer { session, value } => {
             let fields = json!({ "session": session.to_string(), "value": value.to_string() });
@@ -232,12 +232,12 @@ fn effect(effect: &Effect) -> (&'static str, Value) {
         Effect::CatchUpEnded { learners } => {
             ("catch-up-ended", json!({ "newcomers": ids(*learners) }))
         }
-        Effect::SnapshotTaken { last } => ("snapshot-taken", json!({ "last": place(*last) })),
+        Effect::SnapshotTaken { last } => ("snapshot-taken", json!({ "last": position(*last) })),
         Effect::ChunkStored { last, received } => {
-            ("chunk-stored", json!({ "last": place(*last), "received": received }))
+            ("chunk-stored", json!({ "last": position(*last), "received": received }))
         }
         Effect::SnapshotInstalled { last, kept_log } => {
-            ("snapshot-installed", json!({ "last": place(*last), "kept_log": kept_log }))
+            ("snapshot-installed", json!({ "last": position(*last), "kept_log": kept_log }))
         }
         Effect::TransferStarted { target } => {
             ("transfer-started", json!({ "target": id(*target) }))
@@ -276,7 +276,7 @@ fn effect(effect: &Effect) -> (&'static str, Value) {
             ("redirected", json!({ "value": value.to_string(), "leader": leader }))
         }
         Effect::Sent { to, message, reason } => {
-            let mut fields = json!({ "to": id(*to), "message": said(message) });
+            let mut fields = json!({ "to": id(*to), "message": message_fields(message) });
             if let Some(reason) = reason {
                 fields["reason"] = self::reason(**reason);
             }
@@ -285,7 +285,7 @@ fn effect(effect: &Effect) -> (&'static str, Value) {
     }
 }
 
-/// Why something was refused or ignored.
+/// Returns the reason for rejecting or ignoring a message.
 fn reason(reason: Reason) -> Value {
     match reason {
         Reason::StaleTerm { theirs, ours } => {
@@ -295,13 +295,13 @@ fn reason(reason: Reason) -> Value {
             json!({ "name": "already-voted", "candidate": id(candidate) })
         }
         Reason::LogBehind { theirs, ours } => {
-            json!({ "name": "log-behind", "theirs": place(theirs), "ours": place(ours) })
+            json!({ "name": "log-behind", "theirs": position(theirs), "ours": position(ours) })
         }
         Reason::PrevEntryMissing { prev, ours } => {
-            json!({ "name": "prev-entry-missing", "prev": place(prev), "ours": place(ours) })
+            json!({ "name": "prev-entry-missing", "prev": position(prev), "ours": position(ours) })
         }
         Reason::PrevEntryConflicts { prev, ours } => {
-            json!({ "name": "prev-entry-conflicts", "prev": place(prev), "ours": place(ours) })
+            json!({ "name": "prev-entry-conflicts", "prev": position(prev), "ours": position(ours) })
         }
         Reason::NotCandidate => json!({ "name": "not-candidate" }),
         Reason::NotLeader => json!({ "name": "not-leader" }),
@@ -315,13 +315,13 @@ fn reason(reason: Reason) -> Value {
             json!({ "name": "chunk-missing", "received": received })
         }
         Reason::NoSuchRead(round) => json!({ "name": "no-such-read", "round": round }),
-        Reason::OtherSnapshot(last) => json!({ "name": "other-snapshot", "last": place(last) }),
+        Reason::OtherSnapshot(last) => json!({ "name": "other-snapshot", "last": position(last) }),
     }
 }
 
-fn sent(note: &Envelope) -> Value {
-    let mut fields = json!({ "note": message(note) });
-    match note.origin {
+fn sent(envelope: &Envelope) -> Value {
+    let mut fields = json!({ "note": message(envelope) });
+    match envelope.origin {
         Origin::Sent(rule) => {
             fields["rule"] = rule.name().into();
             fields["section"] = rule.section().into();
@@ -329,23 +329,23 @@ fn sent(note: &Envelope) -> Value {
         Origin::CopyOf(original) => fields["copy_of"] = original.0.into(),
         Origin::Forged => fields["forged"] = true.into(),
     }
-    if let Some(reason) = &note.reason {
+    if let Some(reason) = &envelope.reason {
         fields["reason"] = self::reason(**reason);
     }
     fields
 }
 
-/// A message under way.
-fn message(note: &Envelope) -> Value {
-    let mut object = said(&note.message);
-    object["number"] = note.id.0.into();
-    object["from"] = id(note.from);
-    object["to"] = id(note.to);
+/// Returns an in-flight message with its number, sender and receiver.
+fn message(envelope: &Envelope) -> Value {
+    let mut object = message_fields(&envelope.message);
+    object["number"] = envelope.id.0.into();
+    object["from"] = id(envelope.from);
+    object["to"] = id(envelope.to);
     object
 }
 
-/// A message as JSON, with the names that scripts use.
-fn said(message: &raft::Message) -> Value {
+/// Returns the fields of a message, under their script keywords.
+fn message_fields(message: &raft::Message) -> Value {
     let mut object = json!({ "kind": message.kind().name() });
     for field in Field::all_of(message) {
         let value = match &field {
@@ -357,7 +357,7 @@ fn said(message: &raft::Message) -> Value {
             | Field::Offset(number)
             | Field::Received(number)
             | Field::Round(number) => number.value.into(),
-            Field::Last(id) | Field::Prev(id) | Field::Conflict(id) => place(*id),
+            Field::Last(id) | Field::Prev(id) | Field::Conflict(id) => position(*id),
             Field::Entries(entries) => {
                 entries.iter().map(|entry| Value::from(entry.to_string())).collect()
             }
@@ -412,7 +412,7 @@ fn ids(servers: ServerSet) -> Value {
     servers.iter().map(id).collect()
 }
 
-fn place(id: EntryId) -> Value {
+fn position(id: EntryId) -> Value {
     json!({ "index": id.index, "term": id.term })
 }
 
@@ -420,7 +420,7 @@ fn tally(tally: &Tally) -> Value {
     json!({ "have": tally.have, "needed": tally.needed })
 }
 
-/// The members, and in a joint configuration those that will be.
+/// Returns a configuration: its members, its learners and, if it is joint, the new members.
 fn members(configuration: Configuration) -> Value {
     let mut object = json!({ "members": ids(configuration.old()) });
     if !configuration.learners().is_empty() {

@@ -1,4 +1,4 @@
-//! Writing to standard output, standard error and files, whether or not somebody reads.
+//! Writes to standard output, standard error and files.
 
 use std::fmt;
 use std::fs::File;
@@ -9,53 +9,52 @@ use std::process::ExitCode;
 use anyhow::{Result, anyhow};
 use clap::ValueEnum;
 
-/// The format in which results are written.
+/// An output format.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, ValueEnum)]
 pub enum Format {
-    /// Text for people.
+    /// Human-readable text.
     #[default]
     Text,
-    /// JSON for programs.
+    /// Machine-readable JSON.
     Json,
 }
 
-/// Opens a file to write to, and empties it.
+/// Creates or truncates a file.
 ///
 /// # Errors
-/// When it can't be written to.
+/// Fails if the file cannot be opened for writing.
 pub fn create(path: &Path) -> Result<File> {
     File::create(path).map_err(|error| {
         let path = path.display();
         match error.kind() {
-            ErrorKind::NotFound => anyhow!("there is no folder for {path}"),
-            ErrorKind::IsADirectory => anyhow!("{path} is a folder, not a file"),
-            ErrorKind::PermissionDenied => anyhow!("{path} may not be written"),
-            _ => anyhow!(error).context(format!("{path} cannot be written")),
+            ErrorKind::NotFound => anyhow!("cannot write {path}: its directory does not exist"),
+            ErrorKind::IsADirectory => anyhow!("cannot write {path}: it is a directory"),
+            ErrorKind::PermissionDenied => anyhow!("cannot write {path}: permission denied"),
+            _ => anyhow!(error).context(format!("cannot write {path}")),
         }
     })
 }
 
-/// Standard output, buffered: it has to be flushed.
+/// Returns buffered standard output. The caller must flush it.
 pub fn stdout() -> impl Write {
     BufWriter::new(io::stdout().lock())
 }
 
-/// Writes a line to standard error. Nothing can be done if that fails.
+/// Writes a line to standard error, ignoring write errors.
 pub fn complain(line: fmt::Arguments) {
     let _ = writeln!(io::stderr(), "{line}");
 }
 
-/// How the program ends when it was called wrongly, or something can't be read or written. What
-/// other codes mean stands in each command's help.
-pub const TROUBLE: u8 = 2;
+/// The exit code for an I/O error or an invalid argument. Clap uses the same code for usage errors.
+const ERROR_EXIT_CODE: u8 = 2;
 
-/// Says what went wrong, and how the program is to end.
-pub fn trouble(error: &anyhow::Error) -> ExitCode {
+/// Prints an error and returns the exit code for it.
+pub fn report_error(error: &anyhow::Error) -> ExitCode {
     complain(format_args!("error: {error:#}"));
-    ExitCode::from(TROUBLE)
+    ExitCode::from(ERROR_EXIT_CODE)
 }
 
-/// A writer to a pipe that may be closed: what is written after that is dropped without an error.
+/// A writer that discards its output, instead of failing, once the reader has closed the pipe.
 pub struct MaybeUnread<W>(pub W);
 
 impl<W: Write> Write for MaybeUnread<W> {

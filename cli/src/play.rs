@@ -1,30 +1,33 @@
-//! `raft-workshop play`: runs a script, a lesson or a saved run and prints what happened.
+//! `raft-workshop play`: runs a script, lesson or saved run and prints its transcript.
 
+use std::fmt::Display;
 use std::fs;
 use std::io::BufWriter;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, bail};
 
+use crate::diagnostic::{excerpt, whole_line};
 use crate::input::{is_saved_run, read};
-use crate::output::{Format, MaybeUnread, complain, create, stdout, trouble};
+use crate::output::{Format, MaybeUnread, complain, create, report_error, stdout};
 use crate::player::{Stop, Tracing, Transcript, Wanted, play, play_saved};
 
-/// Run a script, a lesson or a saved run, and print what happened
+/// Run a script, lesson or saved run and print its transcript
 ///
-/// The transcript goes to standard output while the run goes on, a line an event. A lesson is run as
-/// if its reader did all that is asked for. At the first line that does not parse, can't be carried
-/// out, or expects what is not so, FILE:LINE and a sentence go to standard error.
+/// The transcript is streamed to standard output, one line per event. In a lesson, every step that
+/// asks the reader to act is performed automatically. The run stops at the first syntax error,
+/// rejected command or failed expectation, which is reported on standard error as FILE:LINE.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct PlayArguments {
-    /// The script, the lesson or the saved run; - for standard input
+    /// The script, lesson or saved run, or - for standard input
     file: PathBuf,
-    /// How the transcript is written: text, or a JSON object a line (docs/transcript-json.md)
-    #[arg(long, default_value = "text", hide_possible_values = true)]
+    /// The transcript format; json prints one object per line (see docs/transcript-json.md)
+    #[arg(long, default_value = "text", value_name = "text|json", hide_possible_values = true)]
     format: Format,
-    /// Also write what can be checked against raft.tla to this file; of a script or a lesson only
+    /// Also write a trace for raft.tla to this file (scripts and lessons only)
     #[arg(long, value_name = "OUT")]
     trace: Option<PathBuf>,
 }
@@ -37,19 +40,19 @@ Examples:
   raft-workshop play run.json --format json | jq 'select(.event == \"became-leader\")'
   raft-workshop play first.raft --trace first.jsonl
 
-Exit codes: 0 if all of it was carried out, 1 if something in it is wrong or not as expected, 2 if
-the call is wrong or something can't be read or written.";
+Exit codes: 0 on success, 1 if the input has an error or an expectation fails, 2 for a usage or
+I/O error.";
 
-/// The text to play, with the name of its source.
+/// A script, lesson or saved run, with the file name to use in errors.
 pub struct PlaySource<'a> {
     name: &'a Path,
     pub text: String,
 }
 
-/// Plays what the arguments name. If it can't be played to its end, no trace is left.
+/// Runs the `play` command. If the run fails, no trace file is left behind.
 ///
 /// # Errors
-/// When it can't be read, or what comes of it can't be written.
+/// Fails if the input cannot be read or the output cannot be written.
 pub fn run(arguments: &PlayArguments) -> Result<ExitCode> {
     let source = PlaySource::read(&arguments.file)?;
     let (format, mut out) = (arguments.format, stdout());
@@ -65,93 +68,110 @@ pub fn run(arguments: &PlayArguments) -> Result<ExitCode> {
 }
 
 impl<'a> PlaySource<'a> {
-    /// Reads what is to be played.
+    /// Reads the input.
     ///
     /// # Errors
-    /// When it can't be read, or nothing that is in it can be played.
+    /// Fails if the input cannot be read, is too large, is empty or is not text.
     pub fn read(name: &'a Path) -> Result<Self> {
         Ok(Self { name, text: read(name)? })
     }
 
-    /// Plays a script and writes its trace to the file that is at `path`: all of it, or none and
-    /// the file is gone. Its transcript is written in this format, if in any.
+    /// Runs the script and writes its trace to `path`, removing the file if the run fails. Also
+    /// prints the transcript if a format is given.
     ///
     /// # Errors
-    /// When it has no trace, or it can't be written.
+    /// Fails if the input is a saved run or the file cannot be created.
     pub fn trace_to_file(&self, path: &Path, transcript: Option<Format>) -> Result<ExitCode> {
         self.refuse_without_a_trace()?;
         refuse_to_overwrite(self.name, path)?;
         let mut trace = BufWriter::new(create(path)?);
-        // The trace is wanted whether or not somebody reads the transcript to its end.
+        // Finish the trace even if the reader of the transcript closes the pipe.
         let mut out = MaybeUnread(stdout());
         let transcript = transcript.map(|format| Transcript { format, out: &mut out });
         let tracing = Some(Tracing::to(&mut trace));
         let done = play(&self.text, Wanted { transcript, tracing });
         let failed = done.is_err();
-        let end = self.end(done).unwrap_or_else(|error| trouble(&error));
+        let end = self.end(done).unwrap_or_else(|error| report_error(&error));
         if failed {
-            // What it still holds is not written to a file that is gone.
+            // Discard the buffer instead of flushing it to a file that is about to be removed.
             drop(trace.into_parts());
             remove(path)?;
-            complain(format_args!("{}", what_is_left(path)));
+            complain(format_args!("{}", describe_leftover(path)));
         }
         Ok(end)
     }
 
-    /// Checks that a trace can be written of it.
+    /// Checks that the input can be traced.
     ///
     /// # Errors
-    /// When it is a saved run.
+    /// Fails if it is a saved run.
     pub fn refuse_without_a_trace(&self) -> Result<()> {
         if is_saved_run(&self.text) {
-            bail!("a trace is written of a script only");
+            bail!("cannot trace a saved run: only scripts and lessons can be traced");
         }
         Ok(())
     }
 
-    /// Says what is wrong with it, if something is.
+    /// Prints an error with its source line, in which `span` selects the part to underline.
+    fn report(
+        &self,
+        line: usize,
+        message: &dyn Display,
+        span: impl Fn(&str) -> Range<usize>,
+    ) -> ExitCode {
+        // Editors recognize `file:line:` only at the start of a line, so there is no `error:` prefix.
+        complain(format_args!("{}:{line}: {message}", self.name.display()));
+        if let Some(excerpt) = excerpt(&self.text, line, span) {
+            complain(format_args!("{excerpt}"));
+        }
+        ExitCode::FAILURE
+    }
+
+    /// Reports any error in the input and returns the exit code.
     ///
     /// # Errors
-    /// When what comes of it could not be written.
+    /// Fails if the output could not be written.
     pub fn end(&self, done: Result<(), Stop>) -> Result<ExitCode> {
         match done {
             Ok(()) => Ok(ExitCode::SUCCESS),
-            Err(Stop::Unread) => Ok(ExitCode::SUCCESS),
-            Err(Stop::Unwritten(error)) => Err(error),
-            Err(Stop::Mistake(mistake)) => {
-                let space = if is_saved_run(&self.text) { " " } else { "" };
-                // The line is the message: nothing may stand before it.
-                complain(format_args!("{}:{space}{mistake}", self.name.display()));
+            Err(Stop::PipeClosed) => Ok(ExitCode::SUCCESS),
+            Err(Stop::WriteFailed(error)) => Err(error),
+            Err(Stop::InSavedRun(message)) => {
+                complain(format_args!("{}: {message}", self.name.display()));
                 Ok(ExitCode::FAILURE)
             }
+            Err(Stop::AtLine(error)) => {
+                Ok(self.report(error.line, &error.sentence, |line| error.span(line)))
+            }
+            Err(Stop::Untraceable(line, reason)) => Ok(self.report(line, &reason, whole_line)),
         }
     }
 }
 
-/// A trace written over its script would be the end of the script.
+/// Fails if writing the trace would overwrite the script.
 fn refuse_to_overwrite(file: &Path, trace: &Path) -> Result<()> {
     let places = (fs::canonicalize(file), fs::canonicalize(trace));
     match places {
         (Ok(file), Ok(trace)) if file == trace => {
-            bail!("{} is the script; name another file for its trace", trace.display())
+            bail!("cannot write the trace to {}: that would overwrite the script", trace.display())
         }
         _ => Ok(()),
     }
 }
 
-/// Removes half a trace. What is no plain file, such as a pipe, is not ours to remove.
+/// Removes a partial trace, unless the path is a pipe, a device or a symbolic link.
 fn remove(path: &Path) -> Result<()> {
     if path.is_file() && !path.is_symlink() {
-        fs::remove_file(path).with_context(|| format!("{} cannot be removed", path.display()))?;
+        fs::remove_file(path).with_context(|| format!("cannot remove {}", path.display()))?;
     }
     Ok(())
 }
 
-/// Says in a sentence whether a failure has left a partial trace file.
-fn what_is_left(path: &Path) -> String {
+/// Describes the state of the trace file after a failure.
+fn describe_leftover(path: &Path) -> String {
     if path.exists() {
-        format!("what has been written to {} is half a trace", path.display())
+        format!("the trace written to {} is incomplete", path.display())
     } else {
-        "no trace is written".to_owned()
+        "no trace was written".to_owned()
     }
 }

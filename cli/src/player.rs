@@ -1,5 +1,5 @@
-//! Carrying out a script, a lesson or a saved run, with what comes of it given out as it comes: it
-//! takes as much memory for an hour as for a second.
+//! Runs a script, lesson or saved run and streams its output, so that memory use does not grow with
+//! the length of the run.
 
 use std::error::Error;
 use std::io::{self, ErrorKind, Write};
@@ -15,45 +15,49 @@ use trace::Tracer;
 use crate::json;
 use crate::output::Format;
 
-/// The most work that a script can make here, counted in events. On the page it is
-/// [`script::MAX_EVENTS_PER_SCRIPT`]: there strangers' scripts are opened, and all that happens is
-/// kept. A day of nine servers, the longest that a clock goes, has some 70 million events.
+/// The work limit for a script, measured in events. It is far above the page's
+/// [`script::MAX_EVENTS_PER_SCRIPT`], because the page opens untrusted scripts and keeps every
+/// event. Nine servers produce about 70 million events in a day, the longest possible run.
 const MAX_EVENTS: usize = 1_000_000_000;
 
-/// Why something was not played to its end.
+/// The reason why a run ended early.
 #[derive(Debug)]
 pub enum Stop {
-    /// An error in the input, with its place: `2: expected S2 up, but S2 is crashed`.
-    Mistake(String),
-    /// Nobody reads the transcript any more.
-    Unread,
-    /// The transcript or the trace can't be written.
-    Unwritten(anyhow::Error),
+    /// An error in a saved run, with its location: `acts[0].do: S2 is not crashed`.
+    InSavedRun(String),
+    /// An error in a script or lesson.
+    AtLine(script::Error),
+    /// The line with this number does something that `raft.tla` does not model.
+    Untraceable(usize, String),
+    /// The reader of the transcript closed the pipe.
+    PipeClosed,
+    /// The transcript or the trace cannot be written.
+    WriteFailed(anyhow::Error),
 }
 
 impl Stop {
-    /// A reader who stops reading a transcript has seen enough: that is no error.
+    /// Converts a failed write of the transcript. A closed pipe, as with `| head`, is not an error.
     fn in_transcript(error: io::Error) -> Self {
         match error.kind() {
-            ErrorKind::BrokenPipe => Self::Unread,
-            _ => Self::Unwritten(anyhow!(error).context("the transcript could not be written")),
+            ErrorKind::BrokenPipe => Self::PipeClosed,
+            _ => Self::WriteFailed(anyhow!(error).context("cannot write the transcript")),
         }
     }
 
-    /// Half a trace is of no use to anybody, whatever the reason.
+    /// Converts a failed write of the trace. A partial trace is useless, so even a closed pipe is
+    /// an error.
     fn in_trace(error: io::Error) -> Self {
-        Self::Unwritten(anyhow!(error).context("the trace could not be written"))
+        Self::WriteFailed(anyhow!(error).context("cannot write the trace"))
     }
 }
 
-/// Where the transcript goes, and in which format.
+/// The destination and format of a transcript.
 pub struct Transcript<'a> {
     pub format: Format,
     pub out: &'a mut dyn Write,
 }
 
 impl Transcript<'_> {
-    /// Writes what happened.
     fn write(&mut self, events: &[Event]) -> Result<(), Stop> {
         events
             .iter()
@@ -64,20 +68,19 @@ impl Transcript<'_> {
             .map_err(Stop::in_transcript)
     }
 
-    /// Writes what is still buffered.
     fn flush(&mut self) -> Result<(), Stop> {
         self.out.flush().map_err(Stop::in_transcript)
     }
 }
 
-/// A trace for `raft.tla`, and where it goes.
+/// A trace for `raft.tla` and its destination.
 pub struct Tracing<'a> {
     tracer: Tracer,
     out: &'a mut dyn Write,
 }
 
 impl<'a> Tracing<'a> {
-    /// A trace that begins with the script.
+    /// Creates a trace that starts at the beginning of a script.
     pub fn to(out: &'a mut dyn Write) -> Self {
         let servers = Settings::default().servers;
         Self { tracer: Tracer::new(servers), out }
@@ -90,7 +93,7 @@ impl<'a> Tracing<'a> {
                 written = writeln!(self.out, "{record}");
             }
         };
-        self.tracer.follow(events, &mut write).map_err(|unfit| cannot_be_traced(line, &unfit))?;
+        self.tracer.follow(events, &mut write).map_err(|reason| cannot_be_traced(line, &reason))?;
         written.map_err(Stop::in_trace)
     }
 
@@ -99,49 +102,52 @@ impl<'a> Tracing<'a> {
     }
 }
 
-fn cannot_be_traced(line: &Statement, unfit: &trace::Untraceable) -> Stop {
-    Stop::Mistake(format!("{}: {unfit}", line.number))
+fn cannot_be_traced(line: &Statement, reason: &trace::Untraceable) -> Stop {
+    Stop::Untraceable(line.number, reason.to_string())
 }
 
-/// The outputs to write while a script is played.
+/// The outputs to write while a script runs.
 #[derive(Default)]
 pub struct Wanted<'a> {
     pub transcript: Option<Transcript<'a>>,
     pub tracing: Option<Tracing<'a>>,
 }
 
-/// Carries out a script, or a lesson as if its reader did all that is asked for.
+/// Runs a script or a lesson. In a lesson, the reader's steps are performed automatically.
 ///
 /// # Errors
-/// The first line that does not parse, can't be carried out, expects what is not so or can't be
-/// traced; or that something can't be written. What came before it has been.
+/// Stops at the first line that fails to parse, execute or be traced, or when the output cannot be
+/// written. The output up to that point has been written.
 pub fn play(script: &str, mut wanted: Wanted<'_>) -> Result<(), Stop> {
     let mut runner = Runner::with_limit(MAX_EVENTS);
     let mut last = 1;
     for line in lines(script) {
-        let line = line.map_err(|error| Stop::Mistake(error.to_string()))?;
+        let line = line.map_err(Stop::AtLine)?;
         wanted.begin(&line)?;
-        let mut given_out = Ok(());
+        let mut written = Ok(());
         let done = runner.run_line_to(&line, &mut |_, events| {
-            given_out = wanted.write(&line, events);
-            if given_out.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+            written = wanted.write(&line, events);
+            if written.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
         });
-        given_out?;
-        // A line that broke off has been dealt with.
-        let _ = done.map_err(|error| Stop::Mistake(error.to_string()))?;
+        written?;
+        // The listener only stops a line after a write error, which was returned above.
+        let _ = done.map_err(Stop::AtLine)?;
         wanted.end(&line, runner.cluster())?;
         last = line.number;
     }
     runner
         .check_table()
-        .map_err(|sentence| Stop::Mistake(script::Error { line: last, sentence }.to_string()))?;
+        .map_err(|sentence| Stop::AtLine(script::Error { line: last, sentence }))?;
     wanted.tracing.map_or(Ok(()), |mut tracing| tracing.flush())
 }
 
 impl Wanted<'_> {
     fn begin(&mut self, line: &Statement) -> Result<(), Stop> {
         let Some(tracing) = &mut self.tracing else { return Ok(()) };
-        tracing.tracer.begin_command(&line.command).map_err(|unfit| cannot_be_traced(line, &unfit))
+        tracing
+            .tracer
+            .begin_command(&line.command)
+            .map_err(|reason| cannot_be_traced(line, &reason))
     }
 
     fn write(&mut self, line: &Statement, events: &[Event]) -> Result<(), Stop> {
@@ -154,11 +160,11 @@ impl Wanted<'_> {
 
     fn end(&self, line: &Statement, cluster: &Cluster) -> Result<(), Stop> {
         let Some(tracing) = &self.tracing else { return Ok(()) };
-        tracing.tracer.end_command(cluster).map_err(|unfit| cannot_be_traced(line, &unfit))
+        tracing.tracer.end_command(cluster).map_err(|reason| cannot_be_traced(line, &reason))
     }
 }
 
-/// The lines of a script, or of a lesson.
+/// Parses a script, or the script blocks of a lesson.
 fn lines(text: &str) -> Box<dyn Iterator<Item = Result<Statement, script::Error>> + '_> {
     if !lesson::is_lesson(text) {
         return Box::new(script::lines(text));
@@ -171,38 +177,42 @@ fn lines(text: &str) -> Box<dyn Iterator<Item = Result<Statement, script::Error>
     }
 }
 
-/// Carries out a saved run.
+/// Replays a saved run.
 ///
 /// # Errors
-/// If the file is invalid, in which case none of it is carried out; or if output can't be written.
+/// Fails without any output if the file is invalid. Also fails if the output cannot be written.
 pub fn play_saved(file: &str, transcript: &mut Transcript<'_>) -> Result<(), Stop> {
-    let mistake = |error: &dyn Error| Stop::Mistake(error.to_string());
-    let run = from_json(file.as_bytes()).map_err(|error| mistake(&error))?.run;
-    transcript.write(&run.stage().map_err(|error| mistake(&error))?)?;
-    let mut given_out = Ok(());
+    let invalid = |error: &dyn Error| Stop::InSavedRun(error.to_string());
+    let run = from_json(file.as_bytes()).map_err(|error| invalid(&error))?.run;
+    transcript.write(&run.stage().map_err(|error| invalid(&error))?)?;
+    let mut written = Ok(());
     run.play_while(|_, events| {
-        given_out = transcript.write(events);
-        given_out.is_ok()
+        written = transcript.write(events);
+        written.is_ok()
     })
-    .map_err(|error| mistake(&error))?;
-    given_out?;
+    .map_err(|error| invalid(&error))?;
+    written?;
     transcript.flush()
 }
 
 #[cfg(test)]
 mod tests {
+    use expect_test::expect;
+
     use super::*;
 
     fn in_text(out: &mut dyn Write) -> Transcript<'_> {
         Transcript { format: Format::Text, out }
     }
 
-    /// The transcript as text, and the error in the input, if any.
+    /// Returns the transcript and the error in the input, if any.
     fn printed_and_error(transcript: Vec<u8>, done: Result<(), Stop>) -> (String, Option<String>) {
         let transcript = String::from_utf8(transcript).expect("a transcript is text");
         match done {
             Ok(()) => (transcript, None),
-            Err(Stop::Mistake(mistake)) => (transcript, Some(mistake)),
+            Err(Stop::InSavedRun(error)) => (transcript, Some(error)),
+            Err(Stop::AtLine(error)) => (transcript, Some(error.to_string())),
+            Err(Stop::Untraceable(line, reason)) => (transcript, Some(format!("{line}: {reason}"))),
             Err(stop) => panic!("writing to memory does not fail: {stop:?}"),
         }
     }
@@ -215,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn a_transcript_is_what_happened() {
+    fn a_script_prints_its_transcript() {
         let (transcript, error) = played("cluster 3\ncrash S2\nexpect S2 crashed\n");
         assert_eq!((transcript.as_str(), error), ("     0.000ms  S2 crashes\n", None));
     }
@@ -224,23 +234,23 @@ mod tests {
     fn the_first_error_ends_the_run_with_its_line() {
         let (transcript, error) = played("crash S2\nexpect S2 up\nno such line\n");
         assert_eq!(transcript, "     0.000ms  S2 crashes\n");
-        assert_eq!(error.as_deref(), Some("2: expected S2 up, but S2 is crashed"));
+        expect!["2: expected S2 up, but S2 is crashed"].assert_eq(&error.unwrap_or_default());
     }
 
     #[test]
-    fn a_script_that_ends_with_its_sheets_is_told_if_no_run_leads_to_them() {
-        let sheets = "cluster 3\nboot S1 term 2 log a@2\nboot S2 term 2 log a@1 b@2\n";
-        let (_, error) = played(sheets);
+    fn an_unreachable_booted_state_is_reported_at_the_end_of_a_script() {
+        let boots = "cluster 3\nboot S1 term 2 log a@2\nboot S2 term 2 log a@1 b@2\n";
+        let (_, error) = played(boots);
         let error = error.expect("term 2 had one leader");
-        assert!(error.starts_with("3: no run of Raft leads to this table: "), "{error}");
-        assert_eq!(played(&sheets.replace("boot S1", "boot! S1")).1, None);
+        expect!["3: Raft cannot reach this state: the entries of term 2 start at two different positions, but a term has at most one leader (Election Safety); use `boot!` to start from it anyway"].assert_eq(&error);
+        assert_eq!(played(&boots.replace("boot S1", "boot! S1")).1, None);
     }
 
     #[test]
-    fn what_happened_before_an_error_in_the_same_line_is_told() {
+    fn events_before_an_error_in_the_same_line_are_printed() {
         let (transcript, error) = played("crash S2 S3\ncrash S1 S2\n");
         assert_eq!(transcript.lines().last(), Some("     0.000ms  S1 crashes"));
-        assert_eq!(error.as_deref(), Some("2: S2 is crashed"));
+        expect!["2: S2 is crashed"].assert_eq(&error.unwrap_or_default());
     }
 
     fn played_saved(file: &str) -> (String, Option<String>) {
@@ -261,23 +271,24 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_with_a_saved_run_is_told_with_its_place() {
+    fn an_error_in_a_saved_run_has_its_location() {
         let file = r#"{"format": "raft-workshop-run", "version": 1, "settings": {},
             "acts": [{"after": 0, "at_us": 0, "do": "restart S2"}], "events": 1}"#;
-        let error = "acts[0].do: S2 is not crashed".to_string();
-        assert_eq!(played_saved(file), (String::new(), Some(error)));
+        let (transcript, error) = played_saved(file);
+        assert_eq!(transcript, "");
+        expect!["acts[0].do: S2 is not crashed"].assert_eq(&error.unwrap_or_default());
     }
 
     #[test]
-    fn a_lesson_is_played_and_its_reader_does_what_is_asked_for() {
+    fn the_readers_steps_in_a_lesson_are_performed() {
         let front = "---\ntitle: T\nsummary: S\nminutes: 1\norder: 1\n---\n\n";
         let page = "Crash *S2*.\n\n```raft\nyou crash S2\n```\n\n---\n\nSo?\n\n";
         let lesson = format!("{front}{page}```raft\nexpect S2 up\n```\n");
         let (transcript, error) = played(&lesson);
         assert_eq!(transcript, "     0.000ms  S2 crashes\n");
-        assert_eq!(error.as_deref(), Some("19: expected S2 up, but S2 is crashed"));
+        expect!["19: expected S2 up, but S2 is crashed"].assert_eq(&error.unwrap_or_default());
         let (_, error) = played(&format!("{front}{page}```raft\nfly\n```\n"));
-        assert!(error.is_some_and(|error| error.starts_with("19: there is no command `fly`")));
+        expect!["19: unknown command `fly`; expected one of: flow, hold, boot, timeout, timer, heartbeat, request, deliver, drop, duplicate, forge, crash, restart, pause, resume, split, cut, heal, split-vote, read, add, remove, promote, demote, members, snapshot, transfer, break, mend, deviate, wipe, fail-write, write, cluster, seed, set, run, step, until, boot!, settle, trouble, expect, goal, limit, ask, you"].assert_eq(&error.unwrap_or_default());
     }
 
     fn traced(script: &str) -> (String, Option<String>) {
@@ -288,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn a_trace_has_a_line_for_what_raft_tla_knows() {
+    fn a_trace_has_only_the_events_that_raft_tla_models() {
         let script = "cluster 1\nset max-entries 1\npause S1\nresume S1\ncrash S1\nrestart S1\n";
         let st = r#"{"term":1,"role":"follower","voted":"nil","log":[],"commit":0}"#;
         let line = format!("{{\"e\":\"Restart\",\"i\":\"s1\",\"st\":{st}}}\n");
@@ -296,10 +307,10 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_traced_is_told_with_its_line() {
+    fn an_untraceable_line_is_reported() {
         let (_, error) = traced("cluster 3\nset max-entries 2\n");
         let error = error.expect("more than one entry cannot be traced");
-        assert!(error.starts_with("2: the trace cannot be checked: "), "{error}");
+        expect!["2: the trace cannot be checked: raft.tla sends one entry at a time, and max-entries is 2; set it to 1 at the start of the script"].assert_eq(&error);
         assert_eq!(played("cluster 3\nset max-entries 2\n"), (String::new(), None));
     }
 }

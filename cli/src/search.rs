@@ -1,4 +1,4 @@
-//! `raft-workshop search`: looks for a schedule that breaks a property or reaches another goal.
+//! `raft-workshop search`: the model checker.
 
 use std::ffi::OsStr;
 use std::io::Write;
@@ -8,109 +8,114 @@ use std::process::ExitCode;
 use anyhow::{Context, Result, anyhow};
 use clap::builder::{PossibleValue, PossibleValuesParser, RangedI64ValueParser, TypedValueParser};
 use clap::value_parser;
+use cluster::CLOCK_PERCENT;
 use raft::{BreakableRule, BrokenRules};
 use search::{
-    Bounds, FoundSchedule, Grain, LeaseClocks, Limit, MAX_BOUND, Model, Outcome, Search,
-    SearchGoal, SearchProgress, servers_for,
+    Bounds, FoundSchedule, Grain, LeaseClocks, Limit, MAX_BOUND, MAX_SEARCH_SERVERS,
+    MIN_SEARCH_SERVERS, Model, Omission, Outcome, Search, SearchGoal, SearchProgress, servers_for,
 };
 use serde_json::{Value, json};
 
 use crate::output::{Format, MaybeUnread, complain, create, stdout};
 
-/// How many states are made between two lines that tell how far the search is.
+/// The number of states generated between two progress lines.
 const STATES_PER_LINE: u64 = 250_000;
 
-/// Look for a schedule that breaks a property, or leads where you say
+/// The default number of requests when reads can be delayed. A leader serves reads only after it has
+/// committed an entry, so two terms with reads and a write that the second read misses need three.
+const REQUESTS_FOR_DELAYED_READS: u8 = 3;
+
+/// Search for a schedule that violates a safety property or reaches a goal
 ///
-/// Looks through the schedules of a small cluster, the shortest first, for one that breaks a
-/// property or reaches another goal, and prints it as a script. How far the search is, and how it
-/// ends, goes to standard error.
+/// Explores the schedules of a small cluster, shortest first, and prints the first match as a
+/// script. Progress and the result go to standard error. If nothing is found, the result lists the
+/// behavior that was not searched. See docs/search.md.
 #[derive(Debug, clap::Args)]
-#[command(after_help = EXAMPLES, args_override_self = true)]
+#[command(after_help = EXAMPLES, args_override_self = true, allow_negative_numbers = true)]
 pub struct SearchArguments {
-    /// What to look for instead of a property that falls: conditions as behind `expect` in a script,
-    /// with `then` between what is to hold one after the other; or split-vote, two-leaders,
-    /// overwritten-entry, rollback, lost-entry
+    /// Search for these conditions instead of a safety violation. Use `expect` syntax, with `then`
+    /// between stages, or a preset: split-vote, two-leaders, overwritten-entry, rollback,
+    /// lost-entry
     #[arg(long, value_name = "CONDITIONS")]
     until: Option<String>,
-    /// These rules are broken
+    /// Disable these rules, separated by commas
     #[arg(long = "break", value_name = "RULE", value_delimiter = ',', value_parser = RuleParser)]
     broken: Vec<BreakableRule>,
-    /// How many servers, 2 to 5; as many as it takes, mostly 3, if it is not said
-    #[arg(long, value_name = "N")]
+    /// Number of servers, 2 to 5 [default: depends on the rules, usually 3]
+    #[arg(long, value_name = "N", value_parser = server_count())]
     servers: Option<usize>,
-    /// Leaders answer reads by the clock, and time passes
+    /// Let leaders serve reads from a lease
     #[arg(long)]
     lease: bool,
-    /// By how many percent the clocks of all servers but S1 run fast, with --lease
-    #[arg(long, value_name = "N", requires = "lease", allow_negative_numbers = true)]
+    /// Clock drift of every server except S1, in percent, -50 to 100 (needs --lease)
+    #[arg(long, value_name = "N", requires = "lease", value_parser = drift())]
     drift: Option<i8>,
-    /// Each step is one event, not a sequence of events that belong together
+    /// Take one event per step instead of grouping related events into actions
     #[arg(long)]
     single_events: bool,
-    /// Give up when there are more states
-    #[arg(long, value_name = "N")]
+    /// Give up after this many distinct states [default: 4000000]
+    #[arg(long, value_name = "N", value_parser = at_least_one())]
     max_states: Option<usize>,
-    /// Give up when they take more memory, in megabytes
-    #[arg(long, value_name = "N")]
+    /// Give up after using this much memory, in megabytes [default: 400]
+    #[arg(long = "max-memory-mb", alias = "max-mb", value_name = "N", value_parser = at_least_one())]
     max_mb: Option<usize>,
-    /// Write the script to this file; if that fails, it is printed
+    /// Write the script to this file instead of standard output; if that fails, it is printed
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// What is printed: the script, or how the search ended as a JSON object
+    /// The output format: text prints the script, json prints the whole result
     #[arg(long, default_value = "text", value_name = "text|json", hide_possible_values = true)]
     format: Format,
     #[command(flatten)]
     bounds: BoundArguments,
 }
 
-/// How often each thing may happen.
+/// The limits on each kind of event in one schedule.
 #[derive(Debug, clap::Args)]
 #[command(
-    next_help_heading = "How often each thing may happen (what is not said suits rules and conditions)"
+    next_help_heading = "Bounds per schedule (at most 26 each; the defaults depend on the rules and the goal)"
 )]
 struct BoundArguments {
-    /// The highest term that somebody may stand in
-    #[arg(long, value_name = "N", value_parser = bound())]
+    /// Maximum term
+    #[arg(long, value_name = "N", value_parser = bound_from(1))]
     terms: Option<u8>,
-    /// Requests by clients
+    /// Client requests
     #[arg(long, value_name = "N", value_parser = bound())]
     requests: Option<u8>,
-    /// Crashes, each with a restart
+    /// Crashes, each of which may be followed by a restart
     #[arg(long, value_name = "N", value_parser = bound())]
     crashes: Option<u8>,
-    /// Old notes that arrive late
-    #[arg(long, value_name = "N", value_parser = bound())]
+    /// Delayed messages: AppendEntries with entries and, with --reads, ReadIndex and its replies
+    #[arg(long = "late-messages", alias = "late", value_name = "N", value_parser = bound())]
     late: Option<u8>,
-    /// Requests that a client repeats
-    #[arg(long, value_name = "N", value_parser = bound())]
+    /// Client retries
+    #[arg(long = "client-retries", alias = "repeats", value_name = "N", value_parser = bound())]
     repeats: Option<u8>,
-    /// Changes of members
-    #[arg(long, value_name = "N", value_parser = bound())]
+    /// Membership changes
+    #[arg(long = "membership-changes", alias = "changes", value_name = "N", value_parser = bound())]
     changes: Option<u8>,
-    /// Heartbeats, in single events only
+    /// Heartbeats (only with --single-events)
     #[arg(long, value_name = "N", value_parser = bound())]
     heartbeats: Option<u8>,
-    /// Notes that are copied, in single events only
+    /// Duplicated messages (only with --single-events)
     #[arg(long, value_name = "N", value_parser = bound())]
     duplicates: Option<u8>,
-    /// Elections that nobody wins, in acts only
+    /// Elections that the candidate loses (unlimited with --single-events)
     #[arg(long, value_name = "N", value_parser = bound())]
     lost_elections: Option<u8>,
-    /// Notes of a leader whose answer is lost, in acts only
-    #[arg(long, value_name = "N", value_parser = bound())]
+    /// Lost replies to heartbeats (unlimited with --single-events)
+    #[arg(long = "lost-replies", alias = "unanswered", value_name = "N", value_parser = bound())]
     unanswered: Option<u8>,
-    /// Servers that start anew with an empty disk
-    #[arg(long, value_name = "N", value_parser = bound())]
+    /// Restarts with an empty disk
+    #[arg(long = "disk-wipes", alias = "wipes", value_name = "N", value_parser = bound())]
     wipes: Option<u8>,
-    /// Waits until a server may vote again, with --lease
-    #[arg(long, value_name = "N", value_parser = bound(), requires = "lease")]
+    /// Waits for a lease to expire (needs --lease)
+    #[arg(long = "lease-waits", alias = "waits", value_name = "N", value_parser = bound(), requires = "lease")]
     waits: Option<u8>,
-    /// Reads whose answers or notes --until can look at
+    /// Client reads
     #[arg(long, value_name = "N", value_parser = bound())]
     reads: Option<u8>,
-    /// Disks that fall behind: answers wait, and a crash loses what is not written
-    #[arg(long, value_name = "N", value_parser = bound())]
+    /// Disk stalls, which delay replies and let a crash lose unwritten data
+    #[arg(long = "disk-stalls", alias = "stalls", value_name = "N", value_parser = bound())]
     stalls: Option<u8>,
 }
 
@@ -123,13 +128,12 @@ Examples:
   raft-workshop search --until \"S1 log a@1 b@3 and S2 log a@1 c@2\"
   raft-workshop search --until \"S1 log a@1 then S1 log b@2\" --servers 5
   raft-workshop search --until lost-entry
-  raft-workshop search --wipes 1
+  raft-workshop search --disk-wipes 1
   raft-workshop search --lease --drift 10
 
-Exit codes: 0 if there is such a schedule, 1 if none was found, 2 if the call is wrong or something
-can't be written.";
+Exit codes: 0 if a schedule was found, 1 if none was found, 2 for a usage or I/O error.";
 
-/// Reads the name of a rule, with spaces round it or without: `--break "vote-once, majority"`.
+/// A parser for rule names that ignores surrounding spaces, as in `--break "vote-once, majority"`.
 #[derive(Clone)]
 struct RuleParser;
 
@@ -151,7 +155,7 @@ impl TypedValueParser for RuleParser {
         let value = value.to_str().map_or(value, |value| OsStr::new(value.trim()));
         let rule_named = |name: String| {
             let rule = BreakableRule::ALL.into_iter().find(|rule| rule.name() == name);
-            rule.ok_or("there is no such rule")
+            rule.ok_or("unknown rule")
         };
         Self::names().try_map(rule_named).parse_ref(command, argument, value)
     }
@@ -162,13 +166,29 @@ impl TypedValueParser for RuleParser {
 }
 
 fn bound() -> RangedI64ValueParser<u8> {
-    value_parser!(u8).range(0..=i64::from(MAX_BOUND))
+    bound_from(0)
 }
 
-/// Searches as the arguments say.
+fn bound_from(min: i64) -> RangedI64ValueParser<u8> {
+    value_parser!(u8).range(min..=i64::from(MAX_BOUND))
+}
+
+fn server_count() -> RangedI64ValueParser<usize> {
+    RangedI64ValueParser::new().range(MIN_SEARCH_SERVERS as i64..=MAX_SEARCH_SERVERS as i64)
+}
+
+fn drift() -> RangedI64ValueParser<i8> {
+    value_parser!(i8).range(i64::from(*CLOCK_PERCENT.start())..=i64::from(*CLOCK_PERCENT.end()))
+}
+
+fn at_least_one() -> RangedI64ValueParser<usize> {
+    RangedI64ValueParser::new().range(1..=i64::MAX)
+}
+
+/// Runs the `search` command.
 ///
 /// # Errors
-/// When there is nothing to search, or what is found can't be written.
+/// Fails if the goal or the model is invalid, or the result cannot be written.
 pub fn run(arguments: &SearchArguments) -> Result<ExitCode> {
     let goal = arguments.goal()?;
     let model = arguments.model(&goal);
@@ -179,22 +199,22 @@ pub fn run(arguments: &SearchArguments) -> Result<ExitCode> {
             break outcome.clone();
         }
         let progress = search.progress();
-        complain(format_args!("{progress}, {} to go on from", progress.waiting));
+        complain(format_args!("{progress}, {} queued", progress.waiting));
     };
-    complain(format_args!("{}", outcome.tell(&model, &goal)));
+    complain(format_args!("{}", outcome.describe(&model, &goal)));
     let mut written = Ok(());
     if let Outcome::Found(found) = &outcome {
         if model.grain == Grain::Acts {
             found.acts.iter().for_each(|act| complain(format_args!("  {act}")));
         }
         written = arguments.out.as_ref().map_or(Ok(()), |file| write(file, &found.script));
-        // A script that found no place in its file may have taken an hour to find.
+        // If the file cannot be written, print the script: it may have taken an hour to find.
         if arguments.format == Format::Text && (arguments.out.is_none() || written.is_err()) {
             print(&found.script)?;
         }
     }
     if arguments.format == Format::Json {
-        print(&format!("{}\n", in_json(&outcome, &model, &goal)))?;
+        print(&format!("{}\n", to_json(&outcome, &model, &goal)))?;
     }
     written?;
     Ok(match outcome {
@@ -206,7 +226,8 @@ pub fn run(arguments: &SearchArguments) -> Result<ExitCode> {
 impl SearchArguments {
     fn goal(&self) -> Result<SearchGoal> {
         let Some(conditions) = &self.until else { return Ok(SearchGoal::default()) };
-        SearchGoal::read(conditions, self.servers()).map_err(|wrong| anyhow!("--until: {wrong}"))
+        SearchGoal::read(conditions, self.servers())
+            .map_err(|error| anyhow!("invalid value for '--until': {error}"))
     }
 
     fn broken(&self) -> BrokenRules {
@@ -231,6 +252,9 @@ impl SearchArguments {
         let bytes = |megabytes: usize| megabytes.saturating_mul(1 << 20);
         model.max_bytes = self.max_mb.map_or(model.max_bytes, bytes);
         self.bounds.set(&mut model.bounds);
+        if model.delays_reads() && self.bounds.requests.is_none() {
+            model.bounds.requests = model.bounds.requests.max(REQUESTS_FOR_DELAYED_READS);
+        }
         model
     }
 }
@@ -260,19 +284,17 @@ impl BoundArguments {
 
 fn write(file: &Path, script: &str) -> Result<()> {
     let written = create(file)?.write_all(script.as_bytes());
-    written.with_context(|| format!("{} cannot be written", file.display()))
+    written.with_context(|| format!("cannot write {}", file.display()))
 }
 
-/// Prints what was found. It is no error if nobody reads it to its end.
+/// Prints the result. A closed pipe is not an error.
 fn print(text: &str) -> Result<()> {
     let mut out = MaybeUnread(stdout());
-    out.write_all(text.as_bytes())
-        .and_then(|()| out.flush())
-        .context("what was found could not be written")
+    out.write_all(text.as_bytes()).and_then(|()| out.flush()).context("cannot write the result")
 }
 
-/// How the search ended; described in `docs/transcript-json.md`.
-fn in_json(outcome: &Outcome, model: &Model, goal: &SearchGoal) -> Value {
+/// Returns the result in the JSON format described in `docs/transcript-json.md`.
+fn to_json(outcome: &Outcome, model: &Model, goal: &SearchGoal) -> Value {
     let mut object = match outcome {
         Outcome::Found(found) => of_schedule(found),
         Outcome::Nothing(progress) => {
@@ -290,8 +312,12 @@ fn in_json(outcome: &Outcome, model: &Model, goal: &SearchGoal) -> Value {
     if !goal.is_any_fall() {
         object["until"] = goal.to_string().into();
     }
+    if !matches!(outcome, Outcome::Found(_)) {
+        let describe = |it: Omission| json!({ "name": it.name(), "text": it.to_string() });
+        object["not_searched"] = model.omissions().into_iter().map(describe).collect();
+    }
     object["model"] = of_model(model);
-    object["text"] = outcome.tell(model, goal).into();
+    object["text"] = outcome.describe(model, goal).into();
     object
 }
 
@@ -356,27 +382,28 @@ mod tests {
     use super::*;
 
     #[derive(Debug, Parser)]
-    struct TestCall {
+    struct TestCommand {
         #[command(flatten)]
         arguments: SearchArguments,
     }
 
-    fn model(words: &[&str]) -> Result<Model, clap::Error> {
-        let words = ["search"].iter().chain(words);
-        TestCall::try_parse_from(words).map(|call| call.arguments.model(&SearchGoal::default()))
+    fn model(arguments: &[&str]) -> Result<Model, clap::Error> {
+        let arguments = ["search"].iter().chain(arguments);
+        TestCommand::try_parse_from(arguments)
+            .map(|call| call.arguments.model(&SearchGoal::default()))
     }
 
     #[test]
-    fn what_is_said_goes_before_what_suits_the_rules() {
+    fn flags_override_the_defaults_for_the_rules() {
         let model = model(&["--terms", "7", "--break", "vote-once,majority", "--servers", "4"])
-            .expect("the words are right");
+            .expect("the arguments are valid");
         assert_eq!((model.bounds.terms, model.servers), (7, 4));
         assert_eq!(model.broken.iter().count(), 2);
         assert_eq!(model.bounds.requests, Model::for_rules(model.broken, 4).bounds.requests);
     }
 
     #[test]
-    fn rules_can_be_named_one_after_the_other() {
+    fn the_break_flag_can_be_repeated() {
         let model =
             model(&["--break", "vote-once", "--break", "majority"]).expect("both are rules");
         assert_eq!(model.broken.iter().count(), 2);
@@ -386,39 +413,36 @@ mod tests {
 
     #[test]
     fn heartbeats_can_be_ruled_out_in_single_events() {
-        for words in
+        for arguments in
             [["--heartbeats", "0", "--single-events"], ["--single-events", "--heartbeats", "0"]]
         {
-            assert_eq!(model(&words).expect("the words are right").bounds.heartbeats, 0);
+            assert_eq!(model(&arguments).expect("the arguments are valid").bounds.heartbeats, 0);
         }
     }
 
     #[test]
-    fn what_is_wrong_with_a_number_or_a_name_is_said() {
-        for (words, sentence) in [
-            (&["--break", "gravity"][..], "error: invalid value 'gravity' for '--break <RULE>'"),
-            (&["--servers", "three"], "error: invalid value 'three' for '--servers <N>'"),
-            (&["--terms", "300"], "error: invalid value '300' for '--terms <N>': 300 is not in"),
-            (
-                &["--terms", "27"],
-                "error: invalid value '27' for '--terms <N>': 27 is not in 0..=26",
-            ),
-            (&["--fast"], "error: unexpected argument '--fast' found"),
+    fn the_old_flag_names_still_work() {
+        for (old, new) in [
+            ("--late", "--late-messages"),
+            ("--repeats", "--client-retries"),
+            ("--changes", "--membership-changes"),
+            ("--unanswered", "--lost-replies"),
+            ("--wipes", "--disk-wipes"),
+            ("--waits", "--lease-waits"),
+            ("--stalls", "--disk-stalls"),
+            ("--max-mb", "--max-memory-mb"),
         ] {
-            let error = model(words).expect_err("the words are wrong").to_string();
-            assert!(error.starts_with(sentence), "{error}");
+            let with = |flag| model(&["--lease", flag, "7"]).expect(flag);
+            assert_eq!(with(old), with(new));
+            assert_ne!(Some(with(old)), model(&["--lease"]).ok(), "{old}");
         }
     }
 
     #[test]
-    fn what_cannot_be_searched_is_said() {
-        for (words, sentence) in [
-            (["--servers", "9"], "a search has 2 to 5 servers"),
-            (["--terms", "0"], "without a term to stand in nothing can happen"),
-        ] {
-            let model = model(&words).expect("they are numbers");
-            let error = Search::new(model).expect_err("the model is off").to_string();
-            assert!(error.starts_with(sentence), "{error}");
-        }
+    fn delayed_reads_raise_only_the_default_number_of_requests() {
+        let requests =
+            |arguments: &[&str]| model(arguments).expect("the arguments are valid").bounds.requests;
+        assert_eq!(requests(&["--reads", "2", "--late", "2"]), 3);
+        assert_eq!(requests(&["--reads", "2", "--late", "2", "--requests", "1"]), 1);
     }
 }

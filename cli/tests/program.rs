@@ -1,4 +1,4 @@
-//! The program as it is called: what it prints, where, and how it ends.
+//! End-to-end tests of the binary: its output and its exit codes.
 
 mod program {
     mod call;
@@ -7,12 +7,12 @@ mod program {
     mod completions;
     #[cfg(unix)]
     mod docs;
+    mod errors;
     mod host;
     mod hosts;
-    mod long;
-    mod mistakes;
     mod play;
     mod search;
     mod serve;
+    mod streaming;
     mod trace;
 }

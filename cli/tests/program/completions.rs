@@ -8,7 +8,7 @@ fn every_shell_gets_a_script_that_knows_commands_and_options() {
         for word in ["raft-workshop", "search", "single-events"] {
             assert!(done.out.contains(word), "{shell} does not complete {word}");
         }
-        // The others complete no values.
+        // The other shells do not complete values.
         if ["bash", "zsh", "fish"].contains(&shell) {
             assert!(done.out.contains("vote-once"), "{shell} does not complete rules");
         }
@@ -28,7 +28,7 @@ fn bash_completes_an_option_of_a_command() {
 }
 
 #[test]
-fn help_and_version_are_there() {
+fn help_and_version_are_printed() {
     for arguments in [&["--help"][..], &["-h"], &["help", "play"], &["search", "--help"]] {
         let done = call(arguments);
         assert_eq!((done.code, done.err.as_str()), (Some(0), ""), "{arguments:?}");

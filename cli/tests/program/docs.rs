@@ -1,5 +1,8 @@
-//! The blocks of calls in README.md and docs/ are run by `sh`: each page from top to bottom, in a folder of
-//! its own with the files that it speaks of.
+//! Runs the shell examples in README.md and `docs/` with `sh`. Each page runs from top to bottom in its
+//! own directory, which contains the example [`FILES`].
+//!
+//! A command must exit with 0, unless its line ends with the comment `# exits with 1` or it is one of
+//! the `check` examples in [`expected_code`].
 
 use std::path::Path;
 use std::process::Command;
@@ -8,47 +11,46 @@ use std::{env, fs};
 use test_support::docs::{CodeBlock, blocks};
 use test_support::programs::{Folder, Nats, start_host};
 
-/// The calls that can't run in a test, and why. The tests of `xtask` read the arguments of its own.
-const NOT_RUN: [(&str, &str); 5] = [
-    ("cargo xtask test", "it runs this test"),
-    ("cargo xtask serve", "it builds the page and opens a browser"),
-    ("cargo xtask dist", "it builds a release, as the step `dist` of the tests does"),
-    ("cargo xtask bench", "it takes minutes, and the machine for itself"),
-    ("cargo install", "it builds a release, and puts it among the user's programs"),
+/// The commands that cannot run in a test, and why. The tests of `xtask` check its arguments.
+const NOT_RUN: &[(&str, &str)] = &[
+    ("cargo xtask", "apart from `play` and `search`, its tasks build, test or measure everything"),
+    ("cargo install", "it builds a release and installs it for the user"),
+    ("cargo build", "it would replace the binary while other tests run it"),
+    ("cargo test", "it would run this test"),
 ];
 
-/// The calls that are shown for what they find, so that they end with 1. All others end with 0.
-const FINDING: [(&str, &str); 3] = [
-    ("lab.md", "raft-workshop check run.jsonl"),
-    ("trace-format.md", "raft-workshop check run.jsonl --compare earlier.jsonl"),
-    ("trace-format.md", "raft-workshop check run.log --words words.txt"),
+/// The name of an example file, its page, and a test that finds its block. The first match is used.
+type ExampleFile = (&'static str, &'static str, fn(&CodeBlock) -> bool);
+
+const FILES: &[ExampleFile] = &[
+    ("first.raft", "scripts.md", |it| it.language == "raft"),
+    ("my-lesson.md", "lessons.md", |it| it.text.starts_with("---")),
+    ("run.json", "run-format.md", |it| it.language == "json"),
+    ("run.jsonl", "trace-format.md", |it| it.language.starts_with("json")),
+    ("run.log", "trace-format.md", |it| it.language == "log"),
+    ("patterns.txt", "trace-format.md", is_patterns),
+    ("words.txt", "trace-format.md", is_patterns),
 ];
 
-/// The files that are blocks themselves: the name, the page, and how the block begins.
-const FILES: [(&str, &str, &str); 6] = [
-    ("first.raft", "README.md", "cluster "),
-    ("my-lesson.md", "lessons.md", "---"),
-    ("run.json", "run-format.md", "{"),
-    ("run.jsonl", "trace-format.md", "{"),
-    ("run.log", "trace-format.md", "008258 "),
-    ("words.txt", "trace-format.md", "# "),
-];
+fn is_patterns(block: &CodeBlock) -> bool {
+    ["patterns", "words"].contains(&&*block.language)
+}
 
-/// Stands in for Cargo, which would build the program anew while other tests run it. Cargo gives these tests
-/// no program of another package, but the lab is small and depends on nothing.
+/// A shell function that replaces Cargo, which would rebuild the binary while other tests run it. These
+/// tests have no access to other packages' binaries, but the lab is small and has no dependencies.
 const CARGO: &str = r#"cargo() {
     case "$*" in
         "xtask play "* | "xtask search "*) shift; raft-workshop "$@" ;;
         "run -p lab -- "*) shift 4; rustc --edition 2024 -o lab "$LAB" && ./lab "$@" ;;
-        *) echo "this call of cargo is neither run nor in NOT_RUN" >&2; return 127 ;;
+        *) echo "add this cargo command to CARGO or NOT_RUN" >&2; return 127 ;;
     esac
 }"#;
 
 #[test]
-fn every_block_of_calls_runs() {
+fn every_shell_example_runs() {
     let blocks = blocks();
     let calls: Vec<&CodeBlock> = blocks.iter().filter(|block| block.has_calls()).collect();
-    assert!(calls.len() > 15, "the blocks were found");
+    assert!(calls.len() > 15, "too few shell examples were found");
     for page in calls.chunk_by(|one, next| one.page() == next.page()) {
         let folder = folder_with_files(&blocks);
         for block in page {
@@ -59,9 +61,9 @@ fn every_block_of_calls_runs() {
 
 fn folder_with_files(blocks: &[CodeBlock]) -> Folder {
     let folder = Folder::new("docs");
-    for (name, page, start) in FILES {
-        let block = blocks.iter().find(|it| it.page() == page && it.text.starts_with(start));
-        let block = block.unwrap_or_else(|| panic!("{page} does not show {name}"));
+    for &(name, page, is_file) in FILES {
+        let block = blocks.iter().find(|it| it.page() == page && is_file(it));
+        let block = block.unwrap_or_else(|| panic!("{page} has no block for {name}"));
         fs::write(folder.0.join(name), &block.text).expect("the folder can be written to");
     }
     let other_vote = r#"sed '2s/"votedFor":1/"votedFor":3/' run.jsonl > earlier.jsonl"#;
@@ -72,14 +74,32 @@ fn folder_with_files(blocks: &[CodeBlock]) -> Folder {
 fn try_call(folder: &Folder, block: &CodeBlock, line: &str) {
     if line.starts_with("raft-workshop serve") {
         try_host(folder, &block.place, line);
-    } else if !NOT_RUN.iter().any(|(call, _why)| line.starts_with(call)) {
-        run(folder, &block.place, line, FINDING.contains(&(block.page(), line)).into());
+    } else if is_run(line) {
+        run(folder, &block.place, line, expected_code(block.page(), line));
     }
 }
 
-/// A host starts, answers, and is ended.
+fn is_run(line: &str) -> bool {
+    let is_forwarded =
+        ["cargo xtask play ", "cargo xtask search "].iter().any(|it| line.starts_with(it));
+    is_forwarded || !NOT_RUN.iter().any(|(call, _why)| line.starts_with(call))
+}
+
+fn expected_code(page: &str, line: &str) -> i32 {
+    // These examples exist to show a finding: the lab has a bug, and so have the two example logs.
+    let finds_something = match page {
+        "lab.md" => line.starts_with("raft-workshop check "),
+        "trace-format.md" => {
+            ["--compare", "--patterns", "--words"].iter().any(|flag| line.contains(flag))
+        }
+        _ => false,
+    };
+    (finds_something || line.ends_with("# exits with 1")).into()
+}
+
+/// Starts a host, checks that it serves a page, and stops it.
 fn try_host(folder: &Folder, place: &str, line: &str) {
-    // Seen only if the test fails: a host that does not start knows no place.
+    // Shown only if the test fails, because `start_host` does not know the example's location.
     println!("{place}: {line}");
     let is_secure = line.contains("--cert");
     if is_secure {
@@ -92,7 +112,7 @@ fn try_host(folder: &Folder, place: &str, line: &str) {
     run(folder, place, &format!("curl -sS --noproxy '*' --max-time 30 {scheme}://{address}/"), 0);
 }
 
-/// The call of a host with the addresses of a test: it lets no network in, takes a free port, and has this NATS.
+/// Rewrites a `serve` command to listen on a free loopback port and to use the test's NATS server.
 fn on_the_loopback(line: &str, nats: Option<&Nats>) -> String {
     let mut words = line.split_whitespace().take_while(|word| *word != "#");
     let mut call = Vec::new();
@@ -107,14 +127,14 @@ fn on_the_loopback(line: &str, nats: Option<&Nats>) -> String {
     call.join(" ") + " --port 0"
 }
 
-/// Runs a line, which has to end with this code.
+/// Runs a line and asserts its exit code.
 fn run(folder: &Folder, place: &str, line: &str, code: i32) {
     let output = shell(folder, line).output().expect("sh starts");
-    let complaint = String::from_utf8_lossy(&output.stderr);
-    assert_eq!(output.status.code(), Some(code), "{place}: {line}\n{complaint}");
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(code), "{place}: {line}\n{stderr}");
 }
 
-/// A shell for this line, which finds the built program by its name.
+/// Returns a shell for this line, with the built binary on its `PATH`.
 fn shell(folder: &Folder, line: &str) -> Command {
     let built = Path::new(env!("CARGO_BIN_EXE_raft-workshop")).parent().expect("it is in a folder");
     let mut command = Command::new("sh");

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::call::{call, call_with, file};
 
-/// The objects of a transcript.
+/// Runs a script and returns its JSON transcript.
 fn objects(script: &[u8]) -> Vec<Value> {
     let done = call_with(&["play", "-", "--format", "json"], script);
     assert_eq!((done.code, done.err.as_str()), (Some(0), ""));
@@ -34,7 +34,7 @@ fn a_lesson_and_a_saved_run_are_played() {
 }
 
 #[test]
-fn in_json_every_event_is_an_object_that_says_what_the_line_says() {
+fn json_and_text_transcripts_agree() {
     let script = b"cluster 3\nset pre-vote on\nset client-retry 300ms\nset loss 10%\n\
         until leader\nrequest \"x\"\nread\nrun 500ms\nadd S4\nrun 1s\ncrash S2\nsnapshot S1\n\
         restart S2\nsplit S1 S2 | S3 S4\nrun 1s\nheal\nforge S1->S2 TimeoutNow term 1\nrun 1s\n";
@@ -44,7 +44,7 @@ fn in_json_every_event_is_an_object_that_says_what_the_line_says() {
     for (object, line) in objects.iter().zip(text.lines()) {
         let at = object["at_us"].as_u64().expect("there is a time");
         let time = format!("{}.{:03}ms", at / 1_000, at % 1_000);
-        let words = object["text"].as_str().expect("there are words");
+        let words = object["text"].as_str().expect("there is a text");
         assert_eq!(format!("{time:>12}  {words}"), line);
         assert!(object["step"].is_u64() && object["event"].is_string(), "{object}");
     }
@@ -54,7 +54,7 @@ fn in_json_every_event_is_an_object_that_says_what_the_line_says() {
 }
 
 #[test]
-fn an_object_has_the_fields_that_are_described() {
+fn json_events_have_the_documented_fields() {
     let objects = objects(b"cluster 3\nhold\ntimeout S1\ndeliver S1->S2\ndrop S1->S3\n");
     let of = |name: &str| {
         let found = objects.iter().find(|object| object["event"] == name);
@@ -73,19 +73,18 @@ fn an_object_has_the_fields_that_are_described() {
 }
 
 #[test]
-fn every_event_that_is_described_has_a_name_of_its_own_in_the_description() {
+fn every_json_event_name_is_documented() {
     let described = include_str!("../../../docs/transcript-json.md");
-    // Where a name stands in the code: `("became-leader", …)`, and `"name": "log-behind"`.
+    // Names appear in the source as `("became-leader", …)` and as `"name": "log-behind"`.
     let code = include_str!("../../src/json.rs");
-    let behind =
-        |opening| code.split(opening).skip(1).filter_map(|rest: &str| rest.split_once('"'));
-    let events = behind("(\"").filter(|(_, rest)| rest.starts_with(", ")).map(|(name, _)| name);
-    let reasons = behind("\"name\": \"").map(|(name, _)| name);
+    let after = |opening| code.split(opening).skip(1).filter_map(|rest: &str| rest.split_once('"'));
+    let events = after("(\"").filter(|(_, rest)| rest.starts_with(", ")).map(|(name, _)| name);
+    let reasons = after("\"name\": \"").map(|(name, _)| name);
     let names = events.chain(reasons);
     let mut count = 0;
     for name in names {
         assert!(described.contains(&format!("`{name}`")), "`{name}` is not described");
         count += 1;
     }
-    assert!(count > 60, "{count} names were looked for");
+    assert!(count > 60, "{count} names were found");
 }

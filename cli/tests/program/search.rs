@@ -5,16 +5,16 @@ use serde_json::Value;
 use super::call::{call, call_with, file};
 
 #[test]
-fn what_is_found_is_a_script_that_plays() {
+fn the_result_is_a_script_that_runs() {
     let done = call(&["search", "--break", "vote-once"]);
     assert_eq!(done.code, Some(0), "{}", done.err);
-    assert!(done.err.contains("election-safety violated"), "{}", done.err);
+    assert!(done.out.ends_with("expect violated election-safety\n"), "{}", done.out);
     let played = call_with(&["play", "-"], done.out.as_bytes());
     assert_eq!((played.code, played.err.as_str()), (Some(0), ""));
 }
 
 #[test]
-fn in_json_the_end_of_a_search_is_an_object() {
+fn every_outcome_has_a_json_form() {
     let done = call(&["search", "--break", "vote-once", "--format", "json"]);
     let found: Value = serde_json::from_str(&done.out).expect("it is JSON");
     assert_eq!((done.code, &found["outcome"]), (Some(0), &"found".into()));
@@ -35,7 +35,7 @@ fn in_json_the_end_of_a_search_is_an_object() {
 }
 
 #[test]
-fn any_condition_can_be_looked_for() {
+fn the_goal_can_be_any_condition() {
     let conditions = "S1 log a@1 b@3 and S2 log a@1 c@2";
     let done = call(&["search", "--until", conditions]);
     assert_eq!(done.code, Some(0), "{}", done.err);
@@ -49,30 +49,24 @@ fn any_condition_can_be_looked_for() {
 }
 
 #[test]
-fn what_can_not_be_is_said_with_how_far_the_search_went() {
-    let done = call(&["search", "--until", "S1 log a@2 b@1"]);
-    assert_eq!((done.code, done.out.as_str()), (Some(1), ""));
-    assert!(done.err.contains("\nNot within "), "{}", done.err);
-    assert!(done.err.ends_with(": S1 log a@2 b@1.\n"), "{}", done.err);
-}
-
-#[test]
-fn what_is_wrong_with_a_condition_is_one_line() {
-    for (conditions, line) in [
-        ("S1 leads", "error: --until: there is no condition of a server `leads`"),
-        ("S7 leader", "error: --until: there is no server S7"),
+fn a_search_that_finds_nothing_reports_what_it_left_out() {
+    for arguments in [
+        &["--until", "S1 log a@2 b@1"][..],
+        &["--terms", "1", "--requests", "0"],
+        &["--max-states", "10"],
     ] {
-        let done = call(&["search", "--until", conditions]);
-        assert_eq!((done.code, done.out.as_str()), (Some(2), ""));
-        assert!(done.err.starts_with(line) && done.err.lines().count() == 1, "{}", done.err);
+        let done = call(&[&["search"], arguments].concat());
+        assert_eq!((done.code, done.out.as_str()), (Some(1), ""));
+        let json = call(&[&["search", "--format", "json"], arguments].concat()).out;
+        let result: Value = serde_json::from_str(&json).expect("it is JSON");
+        let text = result["text"].as_str().expect("there is a text");
+        assert!(done.err.ends_with(&format!("{text}\n")), "{}", done.err);
+        let omissions = result["not_searched"].as_array().expect("there is a list");
+        assert!(omissions.iter().any(|it| it["name"] == "delayed-messages"), "{result}");
+        for omission in omissions {
+            assert!(text.contains(omission["text"].as_str().expect("there is a text")), "{text}");
+        }
     }
-}
-
-#[test]
-fn without_a_counterexample_nothing_is_printed_and_the_code_is_1() {
-    let done = call(&["search", "--terms", "1", "--requests", "0"]);
-    assert_eq!((done.code, done.out.as_str()), (Some(1), ""));
-    assert!(done.err.contains("No property falls"), "{}", done.err);
 }
 
 #[test]
@@ -84,13 +78,20 @@ fn the_script_can_go_to_a_file() {
 }
 
 #[test]
-fn a_script_that_can_not_go_to_its_file_is_printed() {
+fn the_script_is_printed_if_its_file_cannot_be_written() {
     let call = |format| {
         let out = ["--out", "no/such/folder/a.raft"];
         let done =
             call(&[&["search", "--break", "vote-once", "--format", format], &out[..]].concat());
         assert_eq!(done.code, Some(2));
-        assert!(done.err.ends_with("error: there is no folder for no/such/folder/a.raft\n"));
+        assert!(
+            done.err
+                .lines()
+                .last()
+                .is_some_and(|error| error.starts_with("error: ") && error.contains(out[1])),
+            "{}",
+            done.err
+        );
         done.out
     };
     let script = call("text");

@@ -3,12 +3,14 @@
 use std::io::{BufRead, BufReader, Read};
 use std::process::{Child, Stdio};
 
+use expect_test::expect;
+
 use super::call::{file, program};
 
-/// A run of hours, which takes this test longer than it has.
+/// A script that would run far longer than any test.
 const LONG: &[u8] = b"cluster 9\nset heartbeat 1ms\nrun 3600s\nrun 3600s\n";
 
-/// Starts to play a script that takes long.
+/// Starts playing the long script.
 fn start(name: &str, arguments: &[&str]) -> Child {
     let script = file(name, LONG);
     let mut command = program(&["play", &script]);
@@ -22,30 +24,30 @@ fn the_first_lines_come_long_before_the_end() {
     let out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
     let lines: Vec<String> = out.lines().take(50).map_while(Result::ok).collect();
     assert_eq!(lines.len(), 50);
-    assert!(child.try_wait().is_ok_and(|ended| ended.is_none()), "it goes on");
+    assert!(child.try_wait().is_ok_and(|ended| ended.is_none()), "the run should still be going");
     child.kill().and_then(|()| child.wait()).expect("it can be stopped");
 }
 
 #[test]
-fn who_stops_reading_ends_it_without_a_word() {
+fn a_closed_pipe_ends_the_run_silently() {
     for arguments in [&[][..], &["--format", "json"]] {
         let mut child = start("unread.raft", arguments);
         let mut out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
         let mut line = String::new();
         out.read_line(&mut line).expect("there is a line");
         drop(out);
-        // It would take hours to the end: that it ends at all says that it has noticed.
+        // The full run would take hours, so exiting at all shows that it noticed the closed pipe.
         let status = child.wait().expect("it ends");
-        let mut complaint = String::new();
+        let mut stderr = String::new();
         let mut err = child.stderr.take().expect("standard error is a pipe");
-        err.read_to_string(&mut complaint).expect("it is text");
-        assert_eq!((status.code(), complaint.as_str()), (Some(0), ""));
+        err.read_to_string(&mut stderr).expect("it is text");
+        assert_eq!((status.code(), stderr.as_str()), (Some(0), ""));
     }
 }
 
-/// Half a transcript says what it says; half a trace would be checked as if it were whole.
+/// A partial transcript is still accurate, but a partial trace could be mistaken for a whole one.
 #[test]
-fn half_a_trace_is_no_success() {
+fn a_partial_trace_is_an_error() {
     let script = file("half-read.raft", &[b"set max-entries 1\n", LONG].concat());
     let mut command = program(&["trace", &script]);
     let mut child =
@@ -54,15 +56,16 @@ fn half_a_trace_is_no_success() {
     out.read_line(&mut String::new()).expect("there is a line");
     drop(out);
     let done = child.wait_with_output().expect("it ends");
-    let complaint = String::from_utf8_lossy(&done.stderr);
-    assert_eq!(done.status.code(), Some(2), "{complaint}");
-    assert!(complaint.starts_with("error: the trace could not be written: "), "{complaint}");
-    assert_eq!(complaint.lines().count(), 1, "{complaint}");
+    let stderr = String::from_utf8_lossy(&done.stderr);
+    assert_eq!(done.status.code(), Some(2), "{stderr}");
+    expect!["error: cannot write the trace"]
+        .assert_eq(stderr.rsplit_once(": ").map_or("", |(context, _os_error)| context));
+    assert_eq!(stderr.lines().count(), 1, "{stderr}");
 }
 
 #[cfg(target_os = "linux")]
 #[test]
-fn after_a_million_events_it_takes_no_more_memory_than_before() {
+fn memory_does_not_grow_over_a_million_events() {
     let mut child = start("memory.raft", &[]);
     let out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
     let mut lines = out.lines();
@@ -75,11 +78,11 @@ fn after_a_million_events_it_takes_no_more_memory_than_before() {
     assert!(late < early + 2_000, "{early} kB at first, then {late} kB");
 }
 
-/// The most memory that a process has had, in kB.
+/// Returns the peak resident memory of a process, in kB.
 #[cfg(target_os = "linux")]
 fn peak_kb(id: u32) -> u64 {
     let status = std::fs::read_to_string(format!("/proc/{id}/status")).expect("it is running");
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
     let peak = peak.and_then(|peak| peak.trim().strip_suffix(" kB")?.parse().ok());
-    peak.expect("Linux tells it")
+    peak.expect("Linux reports VmHWM")
 }

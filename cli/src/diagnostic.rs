@@ -1,0 +1,25 @@
+//! Shows an error in a script or lesson with its source line and a caret.
+
+use std::ops::Range;
+
+use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
+
+/// Returns line `number` of `source`, with the part that `span` selects underlined. Returns
+/// `None` if that line is blank or does not exist.
+pub fn excerpt(source: &str, number: usize, span: impl Fn(&str) -> Range<usize>) -> Option<String> {
+    let source = source.strip_prefix('\u{feff}').unwrap_or(source);
+    let line = source.lines().nth(number.checked_sub(1)?)?;
+    // A line over the limit was never parsed, and may be megabytes long.
+    if line.trim().is_empty() || line.len() > script::MAX_LINE_BYTES {
+        return None;
+    }
+    let underline = AnnotationKind::Primary.span(span(line));
+    let snippet = Snippet::source(line).line_start(number).annotation(underline);
+    Some(Renderer::plain().render(&[Group::with_level(Level::ERROR).element(snippet)]))
+}
+
+/// Returns the span of a line without its leading and trailing whitespace.
+pub fn whole_line(line: &str) -> Range<usize> {
+    let end = line.trim_end().len();
+    end - line.trim().len()..end
+}
