@@ -1,6 +1,6 @@
-//! Telling what happened, a line an event: when, what, to whom, and by which rule.
+//! Text transcripts: one line per event, with its time and the rule that caused it.
 //!
-//! It is stable text. Notes are written as scripts write them.
+//! The wording is a stable interface and must not change. Messages are printed in script syntax.
 
 use std::fmt;
 
@@ -10,29 +10,29 @@ use cluster::{
 };
 use raft::{Effect, EntryId, Message, Micros, Reason, Rule, ServerId, Tallies, Timer};
 
-use super::instruction::Setting;
-use super::notation::{MessageText, Span};
-use super::print::Groups;
+use crate::language::instruction::Setting;
+use crate::language::notation::{MessageText, Span};
+use crate::language::print::Groups;
 
-/// The line that tells of an event.
+/// Returns the transcript line for an event.
 #[must_use]
 pub fn line(event: &Event) -> String {
     format!("{:>12}  {}", Clock(event.at).to_string(), describe(&event.kind))
 }
 
-/// The text of an event's line, without the time.
+/// Returns the transcript line for an event, without the time.
 #[must_use]
 pub fn words(event: &Event) -> String {
     describe(&event.kind)
 }
 
-/// The lines that tell of events, each with a line feed behind it.
+/// Returns the transcript of these events. Every line ends with a newline.
 #[must_use]
 pub fn text(events: &[Event]) -> String {
     events.iter().map(|event| line(event) + "\n").collect()
 }
 
-/// A point in time, in milliseconds.
+/// A time that displays in milliseconds.
 struct Clock(Micros);
 
 impl fmt::Display for Clock {
@@ -53,18 +53,18 @@ fn describe(kind: &EventKind) -> String {
 
 fn network(event: &NetworkEvent) -> String {
     match event {
-        NetworkEvent::Delivered(note) => {
-            format!("delivered {}", note_text(note))
+        NetworkEvent::Delivered(envelope) => {
+            format!("delivered {}", envelope_text(envelope))
         }
-        NetworkEvent::Lost(note, loss) => {
-            format!("lost {}: {}", note_text(note), loss_text(*loss))
+        NetworkEvent::Lost(envelope, loss) => {
+            format!("lost {}: {}", envelope_text(envelope), loss_text(*loss))
         }
-        NetworkEvent::Sent(note) => sent(note),
+        NetworkEvent::Sent(envelope) => sent(envelope),
         NetworkEvent::NoRoom(server) => {
             format!("the table is full: a note of {server} is lost")
         }
-        NetworkEvent::Duplicated(note, copy) => {
-            format!("copied {note} as {copy}")
+        NetworkEvent::Duplicated(envelope, copy) => {
+            format!("copied {envelope} as {copy}")
         }
     }
 }
@@ -201,18 +201,19 @@ fn read_news(id: u64, server: ServerId, news: &ReadNews) -> String {
     }
 }
 
-fn sent(note: &Envelope) -> String {
-    match note.origin {
-        Origin::Sent(rule) => format!("sent {} {}", note_text(note), by(rule)),
-        Origin::CopyOf(original) => format!("copied {original} as {}", note_text(note)),
-        Origin::Forged => format!("forged {}", note_text(note)),
+fn sent(envelope: &Envelope) -> String {
+    match envelope.origin {
+        Origin::Sent(rule) => format!("sent {} {}", envelope_text(envelope), by(rule)),
+        Origin::CopyOf(original) => format!("copied {original} as {}", envelope_text(envelope)),
+        Origin::Forged => format!("forged {}", envelope_text(envelope)),
     }
 }
 
-/// `S1->S2 #12 RequestVote term 3 last 4@2`; behind a refusal its reason.
-fn note_text(note: &Envelope) -> String {
-    let Envelope { id, from, to, message, .. } = note;
-    let reason = note
+/// Formats a message as in `S1->S2 #12 RequestVote term 3 last 4@2`, followed by the reason if it
+/// is a rejection.
+fn envelope_text(envelope: &Envelope) -> String {
+    let Envelope { id, from, to, message, .. } = envelope;
+    let reason = envelope
         .reason
         .as_ref()
         .map_or(String::new(), |reason| format!(" ({})", reason_text(**reason)));
@@ -238,7 +239,7 @@ fn timer_text(timer: Timer) -> &'static str {
     }
 }
 
-/// The rule that fired and where the paper states it.
+/// Formats a rule and its section in the paper.
 fn by(rule: Rule) -> String {
     format!("[{} {}]", rule.name(), rule.section())
 }
@@ -247,7 +248,7 @@ fn describe_step(event: &raft::StepEvent) -> String {
     format!("{} {}", effect(&event.effect), by(event.rule))
 }
 
-#[expect(clippy::too_many_lines, reason = "an arm a kind")]
+#[expect(clippy::too_many_lines, reason = "one match arm per variant")]
 fn effect(effect: &Effect) -> String {
     match effect {
         Effect::TermAdvanced { from, to } => format!("goes from term {from} to term {to}"),
@@ -343,12 +344,13 @@ fn effect(effect: &Effect) -> String {
     }
 }
 
-/// Describes a server's report of sending a message; in a cluster it is a numbered envelope.
+/// Describes a send by a standalone server. In a cluster, sends are reported as numbered envelopes
+/// instead.
 fn sent_message(message: &Message, to: raft::ServerId) -> String {
     format!("sends {to} {}", MessageText(message))
 }
 
-/// `2 of 3`; in a joint configuration `2 of 3 / 1 of 2`.
+/// Formats vote counts as `2 of 3`, or as `2 of 3 / 1 of 2` in a joint configuration.
 fn tallies_text(tallies: &Tallies) -> String {
     let texts: Vec<String> =
         tallies.iter().map(|tally| format!("{} of {}", tally.have, tally.needed)).collect();
@@ -359,7 +361,7 @@ fn range(first: EntryId, last: EntryId) -> String {
     if first == last { first.to_string() } else { format!("{first} to {last}") }
 }
 
-/// Why something was refused or ignored.
+/// Describes why a message was rejected or ignored.
 fn reason_text(reason: Reason) -> String {
     match reason {
         Reason::StaleTerm { theirs, ours } => format!("stale term {theirs} < {ours}"),
@@ -382,7 +384,7 @@ fn reason_text(reason: Reason) -> String {
 }
 
 fn settings_text(settings: &Settings) -> String {
-    let said = Setting::all_of(settings).into_iter().filter(|it| !it.goes_without_saying());
-    let said: Vec<String> = said.map(|setting| setting.to_string()).collect();
-    format!("settings: {}", said.join(", "))
+    let listed = Setting::all_of(settings).into_iter().filter(|it| !it.goes_without_saying());
+    let listed: Vec<String> = listed.map(|setting| setting.to_string()).collect();
+    format!("settings: {}", listed.join(", "))
 }

@@ -1,4 +1,4 @@
-//! The search itself: breadth first, so that the first schedule found is a shortest one.
+//! The search loop. It is breadth-first, so the first schedule that it finds is a shortest one.
 
 use std::collections::{HashSet, VecDeque};
 use std::hash::{BuildHasherDefault, Hasher};
@@ -8,75 +8,78 @@ use cluster::{Cluster, Violation};
 use raft::ServerSet;
 use script::{Runner, lines};
 
-use super::act::{SearchAct, possible};
-use super::goal::SearchGoal;
-use super::happening::Happening;
-use super::model::{LeaseClocks, Model, ModelError};
-use super::scene::ActResult;
-use super::shrink::{perform, play_from, shrink};
-use super::stage::ScheduleStage;
-use super::state::SearchState;
-use super::steps::StepCache;
+use crate::explore::action::{Action, possible};
+use crate::explore::cache::StepCache;
+use crate::explore::execute::ActionResult;
+use crate::goal::SearchGoal;
+use crate::happening::Happening;
+use crate::model::{Bounds, LeaseClocks, Model, ModelError};
+use crate::replay::Simulation;
+use crate::replay::shrink::{perform, play_from, shrink};
+use crate::state::SearchState;
 
-/// A search for a schedule that breaks a property, or reaches another goal. It is a value that goes
-/// on when it is told to: who wants to stop it drops it, and it takes the same course however it is
-/// sliced.
+/// A search for a schedule that violates a safety property or reaches another goal.
+///
+/// The search only runs inside [`Search::advance`]; drop it to cancel it. Its result does not
+/// depend on how the work is divided between calls.
 #[derive(Debug)]
 pub struct Search {
     goal: SearchGoal,
     cache: StepCache,
-    /// Where schedules begin, to the search and on a real cluster.
+    /// The initial state, for the search and (in `simulation`) for replaying schedules.
     start: SearchState,
-    stage: ScheduleStage,
-    /// All states found, in the order in which they were.
+    simulation: Simulation,
+    /// Every state found so far, in order of discovery.
     nodes: Vec<SearchNode>,
-    /// Their fingerprints.
-    seen: HashSet<u64, BuildHasherDefault<AsItIs>>,
-    waiting: VecDeque<Waiting>,
+    /// The fingerprints of those states.
+    seen: HashSet<u64, BuildHasherDefault<IdentityHasher>>,
+    waiting: VecDeque<Queued>,
     generated: u64,
     depth: u32,
-    /// The memory of the states that those waiting come from.
+    /// The memory used by the parents of the queued states.
     parents_bytes: usize,
     unplayable: u64,
     end: Option<Outcome>,
-    acts: Vec<SearchAct>,
-    /// Whether acts are left out that could have come before the last one. They can't where several
-    /// things are to happen one after the other, nor on whole tables.
-    leaves_out_orders: bool,
+    actions: Vec<Action>,
+    /// Whether partial-order reduction is on. It is unsound for goals with several stages and for
+    /// states that hold a full simulation.
+    reduces_orders: bool,
+    /// Searches of small parts of the model, which run first. See [`Model::delays_reads`].
+    first_passes: VecDeque<Self>,
 }
 
-/// How a state was found. The start, which is number 0, is its own parent.
+/// The edge by which a state was reached. The initial state, number 0, is its own parent.
 #[derive(Clone, Copy, Debug)]
 struct SearchNode {
     parent: u32,
-    act: SearchAct,
+    action: Action,
 }
 
-/// A state that has been found and not gone on from. It is made anew from the one before it when
-/// its turn comes: that one is shared by all that come from it, which takes a tenth of the memory.
+/// A state that has been found but not yet expanded. It is recomputed from its parent when its turn
+/// comes; siblings share the parent, which cuts memory use to about a tenth.
 #[derive(Debug)]
-struct Waiting {
+struct Queued {
     node: u32,
     depth: u32,
-    /// The state before and the act that led on; none for the start.
-    from: Option<(Rc<SearchState>, SearchAct)>,
+    /// The parent state and the action taken from it; `None` for the initial state.
+    from: Option<(Rc<SearchState>, Action)>,
 }
 
-/// How far a search is.
+/// The progress of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SearchProgress {
-    /// How many different states were found, up to the names of the servers.
+    /// The number of distinct states found, up to renaming of servers.
     pub states: usize,
-    /// How many states were made, equal ones included.
+    /// The number of states generated, including duplicates.
     pub generated: u64,
-    /// How long the longest schedule is, in acts.
+    /// The length of the longest schedule, in actions.
     pub depth: u32,
-    /// From how many states the search has yet to go on.
+    /// The number of states that are still to be expanded.
     pub waiting: usize,
-    /// About how much memory the search takes, in bytes.
+    /// The approximate memory use, in bytes.
     pub bytes: usize,
-    /// How many schedules reached the goal in the search and could not be played on a cluster: a
-    /// client did not ask whom it was to ask. They are not counted as found.
+    /// The number of schedules that reached the goal but could not be replayed in the simulator,
+    /// because a client retried at a different server than intended. They do not count as found.
     pub unplayable: u64,
 }
 
@@ -89,21 +92,22 @@ pub enum Limit {
     Bytes(usize),
 }
 
-/// How a search ended.
+/// The result of a search.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Outcome {
-    /// The goal can be reached: by default, a property can be broken.
+    /// A schedule reaches the goal. With the default goal, it violates a safety property.
     Found(Box<FoundSchedule>),
-    /// All schedules of the model were looked through, and none reaches the goal.
+    /// The model was searched exhaustively and no schedule reaches the goal. [`Model::omissions`]
+    /// lists the behavior that the model does not cover.
     Nothing(SearchProgress),
-    /// The search was given up at a limit. No schedule that is shorter than the depth reaches the
-    /// goal.
+    /// The search stopped at a limit. No schedule of the model that is shorter than the depth
+    /// reaches the goal.
     GaveUp(Limit, SearchProgress),
 }
 
 impl Outcome {
-    /// Combines this outcome with that of the next search from the same cluster: a found schedule,
-    /// or else the outcome of the search that was given up at the least depth.
+    /// Combines this outcome with that of the next search from the same cluster. A found schedule
+    /// takes precedence, then the search that gave up at the smallest depth.
     #[must_use]
     pub fn together_with(self, next: Self) -> Self {
         match (&self, &next) {
@@ -117,31 +121,34 @@ impl Outcome {
 /// A schedule that reaches the goal, as a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FoundSchedule {
-    /// Commands with comments that say what happens; the last line expects what was looked for.
+    /// The commands, with comments that describe their effects. The last line is an `expect` for
+    /// the goal.
     pub script: String,
-    /// The acts of the schedule as it was found, in words. There is none with fewer.
+    /// Descriptions of the actions as the search found them. No schedule has fewer, unless
+    /// [`Model::delays_reads`] is true.
     pub acts: Vec<String>,
-    /// The events that are left of it.
+    /// The events that remain after shrinking.
     pub events: Vec<Happening>,
-    /// Whether the goal is known to be missed without any one of them. With hundreds not all are tried.
+    /// Whether every event is known to be necessary. Shrinking stops early on schedules with
+    /// hundreds of events.
     pub needs_every_event: bool,
-    /// Which property falls, and how; none where something else was looked for.
+    /// The safety violation, if the schedule ends in one.
     pub violation: Option<Violation>,
-    /// How far the search was.
+    /// The progress of the search when it found the schedule.
     pub progress: SearchProgress,
 }
 
-/// A fingerprint is as good a hash as any.
+/// A hasher that passes fingerprints through, since they are already hashes.
 #[derive(Clone, Copy, Default, Debug)]
-struct AsItIs(u64);
+struct IdentityHasher(u64);
 
-impl Hasher for AsItIs {
+impl Hasher for IdentityHasher {
     fn finish(&self) -> u64 {
         self.0
     }
 
     fn write(&mut self, _: &[u8]) {
-        unreachable!("only fingerprints are hashed so");
+        unreachable!("this hasher only accepts u64 fingerprints");
     }
 
     fn write_u64(&mut self, fingerprint: u64) {
@@ -150,52 +157,73 @@ impl Hasher for AsItIs {
 }
 
 impl Search {
-    /// A search for a schedule that breaks a property. It has not begun.
+    /// Creates a search for a schedule that violates a safety property.
     ///
     /// # Errors
-    /// If the model is not valid.
+    /// Fails if the model is invalid.
     pub fn new(model: Model) -> Result<Self, ModelError> {
         Self::until(SearchGoal::default(), model)
     }
 
-    /// A search for a schedule that reaches this goal. It has not begun.
+    /// Creates a search for a schedule that reaches `goal`.
     ///
     /// # Errors
-    /// If the model is not valid.
+    /// Fails if the model is invalid.
     pub fn until(goal: SearchGoal, model: Model) -> Result<Self, ModelError> {
         model.validate()?;
         let mut cache = StepCache::new(model, &goal);
         let start = SearchState::start(&mut cache);
-        Ok(Self::begin(goal, cache, start, ScheduleStage::new(&model)))
+        let mut search = Self::begin(goal, cache, start, Simulation::new(&model));
+        if search.goal.is_any_fall() && model.delays_reads() {
+            search.first_passes = (1..=model.bounds.terms)
+                .map(|terms| Self::for_delayed_reads(model, terms))
+                .collect();
+        }
+        Ok(search)
     }
 
-    /// Searches for any fall that can come of this table, to be made one after the other: in the first
-    /// one only what lies there already goes on. None of them has begun. `None` where a property has
-    /// fallen.
+    /// Creates a search of the part of `model` that has at most `terms` terms and delays only read
+    /// messages. A stale confirmation is over a dozen actions deep, beyond the reach of the full search.
+    fn for_delayed_reads(mut model: Model, terms: u8) -> Self {
+        // Disk stalls need a full simulation.
+        model.bounds = Bounds { terms, stalls: 0, ..model.bounds };
+        let mut cache = StepCache::for_delayed_reads(model);
+        let start = SearchState::start(&mut cache);
+        Self::begin(SearchGoal::default(), cache, start, Simulation::new(&model))
+    }
+
+    /// Creates searches for any violation that is reachable from this cluster, to be run in order.
+    /// The first one starts no election and sends no client request. Returns `None` if a property
+    /// is already violated.
     #[must_use]
     pub fn from_table(cluster: &Cluster) -> Option<Vec<Self>> {
         if cluster.violation().is_some() {
             return None;
         }
         let search = |model| {
-            let stage = ScheduleStage::on_table(cluster, &model);
-            let mut cache = StepCache::from_table(model, stage.cluster());
-            let start = SearchState::of_table(stage.cluster(), &mut cache);
-            Self::begin(SearchGoal::default(), cache, start, stage)
+            let simulation = Simulation::from_cluster(cluster, &model);
+            let mut cache = StepCache::from_cluster(model, simulation.cluster());
+            let start = SearchState::of_cluster(simulation.cluster(), &mut cache);
+            Self::begin(SearchGoal::default(), cache, start, simulation)
         };
         let [near, far] = Model::from_table(cluster);
-        // Leases have a search of their own, in which no election is forced: that would break any lease.
+        // Leases get a separate search without forced elections, which would invalidate any lease.
         let by_clocks = LeaseClocks::of(cluster).map(|clocks| far.with_leases(clocks));
         Some([near, far].into_iter().chain(by_clocks).map(search).collect())
     }
 
-    fn begin(goal: SearchGoal, cache: StepCache, start: SearchState, stage: ScheduleStage) -> Self {
-        let leaves_out_orders = goal.course().len() < 2 && start.table.is_none();
+    fn begin(
+        goal: SearchGoal,
+        cache: StepCache,
+        start: SearchState,
+        simulation: Simulation,
+    ) -> Self {
+        let reduces_orders = goal.stages().len() < 2 && start.simulation.is_none();
         let mut search = Self {
             goal,
             cache,
             start,
-            stage,
+            simulation,
             nodes: Vec::new(),
             seen: HashSet::default(),
             waiting: VecDeque::new(),
@@ -204,49 +232,53 @@ impl Search {
             parents_bytes: 0,
             unplayable: 0,
             end: None,
-            acts: Vec::new(),
-            leaves_out_orders,
+            actions: Vec::new(),
+            reduces_orders,
+            first_passes: VecDeque::new(),
         };
         search.seen.insert(search.start.fingerprint());
-        search.nodes.push(SearchNode { parent: 0, act: SearchAct::Members(ServerSet::default()) });
-        search.waiting.push_back(Waiting { node: 0, depth: 0, from: None });
-        let steps = search.goal.course().len();
+        search.nodes.push(SearchNode { parent: 0, action: Action::Members(ServerSet::default()) });
+        search.waiting.push_back(Queued { node: 0, depth: 0, from: None });
+        let steps = search.goal.stages().len();
         if steps > 0 && usize::from(search.start.used.reached) == steps {
             search.end = search.found(0, None).map(|it| Outcome::Found(Box::new(it)));
         }
         search
     }
 
-    /// This search without its shortcut: acts that don't get in each other's way are tried in every
-    /// order.
+    /// Disables partial-order reduction.
     #[cfg(test)]
-    pub(super) fn in_all_orders(mut self) -> Self {
-        self.leaves_out_orders = false;
+    pub(crate) fn in_all_orders(mut self) -> Self {
+        self.reduces_orders = false;
         self
     }
 
-    /// This search without its shortcut where only logs matter.
+    /// Disables the reductions for goals that only concern logs.
     #[cfg(test)]
-    pub(super) fn with_all_elections(mut self) -> Self {
+    pub(crate) fn with_all_elections(mut self) -> Self {
         self.cache.only_logs_matter = false;
         self
     }
 
-    /// The goal of the search.
+    /// Returns the goal of the search.
     #[must_use]
     pub fn goal(&self) -> &SearchGoal {
         &self.goal
     }
 
-    /// The model that is searched.
+    /// Returns the model being searched.
     #[must_use]
     pub fn model(&self) -> &Model {
         &self.cache.model
     }
 
-    /// How far the search is.
+    /// Returns the progress of the current pass. Only models that [delay reads](Model::delays_reads)
+    /// have more than one.
     #[must_use]
     pub fn progress(&self) -> SearchProgress {
+        if let Some(pass) = self.first_passes.front() {
+            return pass.progress();
+        }
         SearchProgress {
             states: self.nodes.len(),
             generated: self.generated,
@@ -257,63 +289,72 @@ impl Search {
         }
     }
 
-    /// How the search ended, if it has.
+    /// Returns the outcome, or `None` if the search has not ended.
     #[must_use]
     pub fn outcome(&self) -> Option<&Outcome> {
         self.end.as_ref()
     }
 
     fn bytes(&self) -> usize {
-        // A hash set keeps a byte of its own for each place and is at most seven eighths full.
+        // A hash set has one control byte per slot and is at most seven eighths full.
         self.nodes.capacity() * size_of::<SearchNode>()
             + self.seen.capacity() * (size_of::<u64>() + 1) * 8 / 7
-            + self.waiting.capacity() * size_of::<Waiting>()
+            + self.waiting.capacity() * size_of::<Queued>()
             + self.parents_bytes
             + self.cache.bytes()
     }
 
-    /// Goes on until about this many more states have been made; gives the outcome once there is
-    /// one.
+    /// Generates about `budget` more states. Returns the outcome once the search has ended.
     pub fn advance(&mut self, budget: u64) -> Option<&Outcome> {
+        while self.end.is_none()
+            && let Some(pass) = self.first_passes.front_mut()
+        {
+            match pass.advance(budget)? {
+                found @ Outcome::Found(_) => self.end = Some(found.clone()),
+                Outcome::Nothing(_) => _ = self.first_passes.pop_front(),
+                // The remaining passes are larger and would hit the same limit.
+                Outcome::GaveUp(..) => self.first_passes.clear(),
+            }
+        }
         let until = self.generated.saturating_add(budget);
         while self.end.is_none() && self.generated < until {
             match self.waiting.pop_front() {
-                Some(next) => self.go_on_from(next),
+                Some(next) => self.expand(next),
                 None => self.end = Some(Outcome::Nothing(self.progress())),
             }
         }
         self.end.as_ref()
     }
 
-    /// Makes all states that can come next.
-    fn go_on_from(&mut self, next: Waiting) {
-        let now = self.remade(&next);
-        let mut acts = std::mem::take(&mut self.acts);
-        acts.clear();
-        possible(&now, &self.cache, &mut acts);
+    /// Generates the successors of a queued state.
+    fn expand(&mut self, next: Queued) {
+        let now = self.recompute(&next);
+        let mut actions = std::mem::take(&mut self.actions);
+        actions.clear();
+        possible(&now, &self.cache, &mut actions);
         let now = Rc::new(now);
         let mut has_children = false;
-        for &act in &acts {
+        for &action in &actions {
             if let Some((before, last)) = &next.from
-                && self.leaves_out_orders
-                && act.could_have_come_before(*last, before, &self.cache.model)
+                && self.reduces_orders
+                && action.commutes_with(*last, before, &self.cache.model)
             {
                 continue;
             }
             let mut state = SearchState::clone(&now);
-            match act.carry_out(&mut state, &mut self.cache, None) {
-                ActResult::Skipped | ActResult::Stopped => continue,
-                ActResult::Reached => {
+            match action.execute(&mut state, &mut self.cache, None) {
+                ActionResult::Skipped | ActionResult::Stopped => continue,
+                ActionResult::Reached => {
                     self.generated += 1;
                     self.end =
-                        self.found(next.node, Some(act)).map(|it| Outcome::Found(Box::new(it)));
+                        self.found(next.node, Some(action)).map(|it| Outcome::Found(Box::new(it)));
                     self.unplayable += u64::from(self.end.is_none());
                 }
-                ActResult::Continues => {
+                ActionResult::Continues => {
                     self.generated += 1;
                     if self.seen.insert(state.fingerprint()) && self.cache.is_within_reach(&state) {
                         has_children = true;
-                        self.add(next.node, act, next.depth + 1, &now);
+                        self.add(next.node, action, next.depth + 1, &now);
                     }
                 }
             }
@@ -329,26 +370,26 @@ impl Search {
         {
             self.parents_bytes -= before.bytes();
         }
-        self.acts = acts;
+        self.actions = actions;
         self.check_limits();
     }
 
-    fn remade(&mut self, next: &Waiting) -> SearchState {
+    fn recompute(&mut self, next: &Queued) -> SearchState {
         match &next.from {
             None => self.start.clone(),
-            Some((before, act)) => {
+            Some((before, action)) => {
                 let mut state = SearchState::clone(before);
-                act.carry_out(&mut state, &mut self.cache, None);
+                action.execute(&mut state, &mut self.cache, None);
                 state
             }
         }
     }
 
-    fn add(&mut self, parent: u32, act: SearchAct, depth: u32, before: &Rc<SearchState>) {
+    fn add(&mut self, parent: u32, action: Action, depth: u32, before: &Rc<SearchState>) {
         let node = self.nodes.len() as u32;
-        self.nodes.push(SearchNode { parent, act });
+        self.nodes.push(SearchNode { parent, action });
         self.depth = depth;
-        self.waiting.push_back(Waiting { node, depth, from: Some((before.clone(), act)) });
+        self.waiting.push_back(Queued { node, depth, from: Some((before.clone(), action)) });
     }
 
     fn check_limits(&mut self) {
@@ -367,40 +408,43 @@ impl Search {
         }
     }
 
-    /// The acts that led to a state.
-    fn path_to(&self, mut node: u32) -> Vec<SearchAct> {
+    /// Returns the actions that lead to a state.
+    fn path_to(&self, mut node: u32) -> Vec<Action> {
         let mut path = Vec::new();
         while node != 0 {
-            let SearchNode { parent, act } = self.nodes[node as usize];
-            path.push(act);
+            let SearchNode { parent, action } = self.nodes[node as usize];
+            path.push(action);
             node = parent;
         }
         path.reverse();
         path
     }
 
-    /// The schedule that ends with this act; `None` if no cluster can play it.
-    fn found(&mut self, node: u32, last: Option<SearchAct>) -> Option<FoundSchedule> {
+    /// Builds the schedule that leads to `node` and ends with `last`. Returns `None` if it cannot
+    /// be replayed in the simulator.
+    fn found(&mut self, node: u32, last: Option<Action>) -> Option<FoundSchedule> {
         let model = self.cache.model;
-        let mut acts = self.path_to(node);
-        acts.extend(last);
+        let mut actions = self.path_to(node);
+        actions.extend(last);
         let mut state = self.start.clone();
         let (mut schedule, mut descriptions) = (Vec::new(), Vec::new());
-        for act in acts {
-            descriptions.push(act.in_words(&state));
-            act.carry_out(&mut state, &mut self.cache, Some(&mut schedule));
+        for action in actions {
+            descriptions.push(action.describe(&state));
+            action.execute(&mut state, &mut self.cache, Some(&mut schedule));
         }
         let goal = if self.goal.is_any_fall() {
-            // What is left of the schedule is to break the same property.
-            SearchGoal::fall_of(play_from(&self.stage, &self.goal, &schedule).violation?.property())
+            // The shrunk schedule must violate the same property.
+            SearchGoal::violation_of(
+                play_from(&self.simulation, &self.goal, &schedule).violation?.property(),
+            )
         } else {
             self.goal.clone()
         };
-        let (events, needs_every_event) = shrink(&self.stage, &goal, schedule)?;
-        let (stage, events) = perform(&self.stage, &goal, &events);
-        let violation = stage.violation();
-        let script = stage.script(&model, &goal);
-        can_be_run(&script, &self.stage).then(|| FoundSchedule {
+        let (events, needs_every_event) = shrink(&self.simulation, &goal, schedule)?;
+        let (simulation, events) = perform(&self.simulation, &goal, &events);
+        let violation = simulation.violation();
+        let script = simulation.script(&model, &goal);
+        can_be_run(&script, &self.simulation).then(|| FoundSchedule {
             script,
             acts: descriptions,
             events,
@@ -411,10 +455,10 @@ impl Search {
     }
 }
 
-/// Whether the script runs through, up to its last line, which expects what was looked for.
-fn can_be_run(script: &str, start: &ScheduleStage) -> bool {
+/// Returns whether the script runs to its end, including the final `expect`.
+fn can_be_run(script: &str, start: &Simulation) -> bool {
     let mut runner = Runner::new();
-    if !start.begins_anew() {
+    if !start.creates_cluster() {
         runner.adopt(start.cluster().clone());
     }
     let mut events = Vec::new();

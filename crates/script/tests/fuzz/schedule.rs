@@ -1,4 +1,4 @@
-//! Bytes as commands to a cluster.
+//! Interprets random bytes as commands to a cluster.
 
 use cluster::{Cluster, Command, EnvelopeId, MAX_ENVELOPES, Refusal, Settings};
 use proptest::collection::vec;
@@ -8,10 +8,10 @@ use test_support::value;
 
 use super::cases;
 
-/// The most bytes of a schedule. A command takes one to three.
+/// The maximum size of a schedule. A command takes one to three bytes.
 const MAX_BYTES: usize = 600;
 
-/// Reads what to do from bytes; at their end everything is 0.
+/// A source of decisions. It returns 0 once the bytes run out.
 struct Reader<'a>(std::slice::Iter<'a, u8>);
 
 impl Reader<'_> {
@@ -33,10 +33,10 @@ impl Reader<'_> {
         ServerSet::first(8).iter().filter(|id| bits >> id.slot() & 1 == 1).collect()
     }
 
-    fn note(&mut self, cluster: &Cluster) -> EnvelopeId {
-        let notes = cluster.network().envelopes();
-        let at = self.number(notes.len().max(1));
-        notes.get(at).map_or(EnvelopeId(0), |note| note.id)
+    fn envelope(&mut self, cluster: &Cluster) -> EnvelopeId {
+        let envelopes = cluster.network().envelopes();
+        let at = self.number(envelopes.len().max(1));
+        envelopes.get(at).map_or(EnvelopeId(0), |envelope| envelope.id)
     }
 
     fn switch(&mut self) -> bool {
@@ -64,15 +64,15 @@ impl Reader<'_> {
         }
     }
 
-    /// Every command that a person can give, except those that cheat: forged notes, sheets that
-    /// were never written, broken rules.
+    /// Returns a command that respects Raft's fault model, so no forged messages, booted states or
+    /// disabled rules.
     fn command(&mut self, cluster: &Cluster) -> Command {
         match self.number(28) {
             0..=3 => Command::Step,
             4 | 5 => Command::Run(cluster.now() + u64::from(self.byte()) * 2_000),
-            6 | 7 => Command::Deliver(self.note(cluster)),
-            8 => Command::Drop(self.note(cluster)),
-            9 => Command::Duplicate(self.note(cluster)),
+            6 | 7 => Command::Deliver(self.envelope(cluster)),
+            8 => Command::Drop(self.envelope(cluster)),
+            9 => Command::Duplicate(self.envelope(cluster)),
             10 | 11 => Command::Timeout(self.server()),
             12 => Command::Heartbeat(self.server()),
             13 | 14 => Command::Request(None, value("x")),
@@ -104,9 +104,9 @@ proptest! {
 
     /// The safety properties hold under any sequence of commands.
     #[test]
-    fn no_schedule_makes_a_property_fall(bytes in vec(any::<u8>(), 0..MAX_BYTES)) {
+    fn no_schedule_violates_a_property(bytes in vec(any::<u8>(), 0..MAX_BYTES)) {
         let mut reader = Reader(bytes.iter());
-        let mut cluster = Cluster::new(reader.settings()).expect("these settings are sound");
+        let mut cluster = Cluster::new(reader.settings()).expect("these settings are valid");
         let mut events = Vec::new();
         while reader.0.len() > 0 {
             let command = reader.command(&cluster);
@@ -115,7 +115,7 @@ proptest! {
             let done = cluster.apply(&command, &mut events);
             prop_assert_eq!(cluster.violation(), None, "after {:?}", command);
             prop_assert!(cluster.network().envelopes().len() <= MAX_ENVELOPES);
-            // Half a second is short: something would happen again and again.
+            // A run of half a second can only hit this limit through a livelock.
             prop_assert_ne!(done, Err(Refusal::TooManyEvents), "{:?}", command);
             if done.is_err() {
                 prop_assert!(events.is_empty(), "{:?} was refused and did {:?}", command, events);

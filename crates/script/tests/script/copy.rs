@@ -1,4 +1,4 @@
-//! Copying the commands given on the page as a script that repeats them.
+//! A run that is copied as a script must replay identically.
 
 use cluster::{Cluster, Command, EnvelopeId, Event, Settings};
 use proptest::collection::vec;
@@ -48,11 +48,11 @@ fn group() -> impl Strategy<Value = ServerSet> {
         .prop_map(|servers| servers.into_iter().collect())
 }
 
-fn note() -> impl Strategy<Value = EnvelopeId> {
+fn envelope() -> impl Strategy<Value = EnvelopeId> {
     (1..40_u64).prop_map(EnvelopeId)
 }
 
-/// Any command that a person can give on the page. Times are durations.
+/// Generates any command that the page can issue. `Run` holds a duration here, not an end time.
 fn any_command() -> impl Strategy<Value = Command> {
     let forged = |term, granted| Message::RequestVoteReply(RequestVoteReply { term, granted });
     prop_oneof![
@@ -71,9 +71,9 @@ fn any_command() -> impl Strategy<Value = Command> {
         (option::of(server()), "[a-z]").prop_filter_map("a value", |(server, text)| {
             Value::new(&text).ok().map(|value| Command::Request(server, value))
         }),
-        note().prop_map(Command::Deliver),
-        note().prop_map(Command::Drop),
-        note().prop_map(Command::Duplicate),
+        envelope().prop_map(Command::Deliver),
+        envelope().prop_map(Command::Drop),
+        envelope().prop_map(Command::Duplicate),
         (server(), server(), 1..4_u64, any::<bool>()).prop_map(move |(from, to, term, granted)| {
             Command::Forge(from, to, forged(term, granted))
         }),
@@ -102,11 +102,11 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, cases: 300, ..Default::default() })]
 
     #[test]
-    fn the_copy_makes_the_same_run(settings in settings(), commands in vec(any_command(), 1..60)) {
-        let mut cluster = Cluster::new(settings).expect("the settings are sound");
+    fn a_copied_script_replays_the_run(settings in settings(), commands in vec(any_command(), 1..60)) {
+        let mut cluster = Cluster::new(settings).expect("the settings are valid");
         let mut happened: Vec<Event> = Vec::new();
         let mut script = copy::preamble(&settings);
-        // What is set before the first event would make the timers of the copy be drawn anew.
+        // Start the clock first, or a `set` line would redraw the timers of the copy.
         let first = Command::Run(1);
         for command in std::iter::once(first).chain(commands) {
             let command = match command {

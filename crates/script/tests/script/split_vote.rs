@@ -1,4 +1,4 @@
-//! A split vote on demand, for every size of a cluster and from many states.
+//! Forced split votes, for every cluster size and from many states.
 
 use cluster::Cluster;
 use script::{Runner, parse};
@@ -14,8 +14,8 @@ fn play(script: &str) -> Cluster {
     runner.into_cluster()
 }
 
-/// Carries out the script, then splits a vote, and makes sure that a new term ended without a
-/// leader, that nothing is held back any more, and that the cluster is none the worse for it.
+/// Runs the script and forces a split vote. Checks that a new term ends without a leader, that no
+/// message is still held back, and that the cluster then elects a leader.
 fn check(before: &str) {
     let newest = |cluster: &Cluster| {
         cluster.nodes().iter().map(|node| node.persistent().current_term).max().unwrap_or(0)
@@ -28,7 +28,7 @@ fn check(before: &str) {
     play(&format!("{before}\nsplit-vote\nuntil leader\nexpect safe"));
 }
 
-/// States that every cluster can be in.
+/// Scripts that set up a state in a cluster of any size.
 const STATES: [&str; 7] = [
     "",
     "until leader",
@@ -51,7 +51,7 @@ fn from_every_state_with_every_size() {
 }
 
 #[test]
-fn with_as_many_crashed_as_can_be() {
+fn with_the_largest_minority_crashed() {
     for servers in 3..=9_usize {
         let spare = (servers - 1) / 2;
         let crashed: String = (1..=spare).map(|server| format!(" S{server}")).collect();
@@ -64,7 +64,7 @@ fn with_as_many_crashed_as_can_be() {
 }
 
 #[test]
-fn one_after_the_other() {
+fn twice_in_a_row() {
     for servers in 2..=9 {
         check(&format!("cluster {servers}\nhold\nsplit-vote\nflow\nsplit-vote"));
     }

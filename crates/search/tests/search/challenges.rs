@@ -1,4 +1,5 @@
-//! The way that is written behind the goal of a challenge is its par: whoever needs more steps is told.
+//! Checks that the solution in each challenge is a shortest one. Its length is the par that readers
+//! are compared with.
 
 use cluster::{Cluster, Command};
 use lesson::Page;
@@ -6,20 +7,19 @@ use raft::Value;
 use script::{ActCounts, Runner};
 use search::{Model, Outcome, Search, SearchGoal};
 
-/// The pages of a lesson.
 fn pages(slug: &str) -> Vec<Page> {
     let path = format!("{}/../../static/lessons/en/{slug}.md", env!("CARGO_MANIFEST_DIR"));
-    let text = std::fs::read_to_string(path).expect("there is such a lesson");
-    lesson::read(slug, &text).expect("it is in order").pages
+    let text = std::fs::read_to_string(path).expect("the lesson exists");
+    lesson::read(slug, &text).expect("the lesson is valid").pages
 }
 
-/// The commands that a reader can give to the servers and messages of this cluster.
-fn acts(table: &Cluster) -> impl Iterator<Item = Command> {
+/// Returns the commands that a reader can apply to this cluster's servers and messages.
+fn acts(cluster: &Cluster) -> impl Iterator<Item = Command> {
     use Command::{
         Crash, Deliver, Duplicate, Heartbeat, ReadHere, Request, Restart, Timeout, Wipe,
     };
-    let value = Value::new("x").expect("it is fit");
-    let by_hand = table.nodes().iter().flat_map(move |node| {
+    let value = Value::new("x").expect("the value is valid");
+    let by_hand = cluster.nodes().iter().flat_map(move |node| {
         let id = node.id();
         let by_role = if node.is_leader() {
             vec![Heartbeat(id), Request(Some(id), value)]
@@ -28,28 +28,29 @@ fn acts(table: &Cluster) -> impl Iterator<Item = Command> {
         };
         by_role.into_iter().chain([Crash(id), Restart(id), Wipe(id), ReadHere(id)])
     });
-    let notes = table.network().envelopes().iter();
+    let notes = cluster.network().envelopes().iter();
     notes.flat_map(|note| [Deliver(note.id), Duplicate(note.id)]).chain(by_hand)
 }
 
-/// Whether so many steps are enough to get from this table to the goal, by trying all that the page allows.
-fn is_within(steps: u64, table: &Cluster, page: &Page, done: ActCounts) -> bool {
+/// Returns whether the goal is reachable in `steps` steps, by trying everything that the page
+/// allows.
+fn is_within(steps: u64, cluster: &Cluster, page: &Page, done: ActCounts) -> bool {
     if page.limits().is_some_and(|limits| limits.exceeded_by(&done).is_some()) {
         return false;
     }
     if steps == 0 {
-        return page.goal().is_some_and(|(_, goal)| goal.hold(table));
+        return page.goal().is_some_and(|(_, goal)| goal.hold(cluster));
     }
-    acts(table).any(|command| {
-        let (mut next, mut done) = (table.clone(), done);
+    acts(cluster).any(|command| {
+        let (mut next, mut done) = (cluster.clone(), done);
         let is_done = next.apply(&command, &mut Vec::new()).is_ok();
         done.count(&command);
-        done.count_arrivals(table, &next);
+        done.count_arrivals(cluster, &next);
         is_done && is_within(steps - 1, &next, page, done)
     })
 }
 
-/// How many steps it takes to get to the goal of this page, and how many a search needs.
+/// Returns the length of the page's solution and that of the shortest solution found.
 fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
     let (nth, goal) = page.goal()?;
     for line in &page.lines[..nth] {
@@ -57,16 +58,16 @@ fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
     }
     let cluster = runner.cluster();
     if cluster.nodes().iter().any(|node| node.persistent().current_term > 0) {
-        // No `Search` for a goal begins with a table on which something has happened.
+        // A `Search` for a goal can only start from a fresh cluster, so use brute force.
         let written = page.steps_to_goal()?;
         let fewer =
             (0..written).find(|&steps| is_within(steps, cluster, page, ActCounts::default()));
         return Some((written, fewer.unwrap_or(written)));
     }
     let (servers, broken) = (cluster.nodes().len(), cluster.settings().raft.broken);
-    let goal = SearchGoal::read(&goal.to_string(), servers).expect("a search can look for it");
+    let goal = SearchGoal::read(&goal.to_string(), servers).expect("the goal parses");
     let model = Model::for_goal(&goal, broken, servers);
-    let mut search = Search::until(goal, model).expect("the model is sound");
+    let mut search = Search::until(goal, model).expect("the model is valid");
     match search.advance(u64::MAX) {
         Some(Outcome::Found(found)) => Some((page.steps_to_goal()?, found.events.len() as u64)),
         outcome => panic!("{outcome:?}"),
@@ -74,7 +75,7 @@ fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
 }
 
 #[test]
-fn no_search_knows_a_shorter_way_than_the_one_that_is_written() {
+fn every_written_solution_is_a_shortest_one() {
     let mut runner = Runner::new();
     let pages = ["challenges", "saboteur"].into_iter().flat_map(pages);
     let pars: Vec<_> = pages.filter_map(|page| par(&page, &mut runner)).collect();
@@ -83,7 +84,7 @@ fn no_search_knows_a_shorter_way_than_the_one_that_is_written() {
 }
 
 #[test]
-fn crashes_restarts_copies_and_reads_are_tried_where_they_are_allowed() {
+fn brute_force_tries_crashes_restarts_duplicates_and_reads() {
     for (task, steps) in [
         ("goal S1 crashed\ntimeout S2\ncrash S1", 1),
         ("crash S1\nlimit wipe 0\ngoal S1 up\ntimeout S2\nrestart S1", 1),

@@ -1,0 +1,88 @@
+//! A long run streams its output, and needs no more memory than a short one.
+
+use std::io::{BufRead, BufReader, Read};
+use std::process::{Child, Stdio};
+
+use expect_test::expect;
+
+use super::call::{file, program};
+
+/// A script that would run far longer than any test.
+const LONG: &[u8] = b"cluster 9\nset heartbeat 1ms\nrun 3600s\nrun 3600s\n";
+
+/// Starts playing the long script.
+fn start(name: &str, arguments: &[&str]) -> Child {
+    let script = file(name, LONG);
+    let mut command = program(&["play", &script]);
+    command.args(arguments).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.spawn().expect("the program starts")
+}
+
+#[test]
+fn the_first_lines_come_long_before_the_end() {
+    let mut child = start("first-lines.raft", &[]);
+    let out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
+    let lines: Vec<String> = out.lines().take(50).map_while(Result::ok).collect();
+    assert_eq!(lines.len(), 50);
+    assert!(child.try_wait().is_ok_and(|ended| ended.is_none()), "the run should still be going");
+    child.kill().and_then(|()| child.wait()).expect("it can be stopped");
+}
+
+#[test]
+fn a_closed_pipe_ends_the_run_silently() {
+    for arguments in [&[][..], &["--format", "json"]] {
+        let mut child = start("unread.raft", arguments);
+        let mut out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
+        let mut line = String::new();
+        out.read_line(&mut line).expect("there is a line");
+        drop(out);
+        // The full run would take hours, so exiting at all shows that it noticed the closed pipe.
+        let status = child.wait().expect("it ends");
+        let mut stderr = String::new();
+        let mut err = child.stderr.take().expect("standard error is a pipe");
+        err.read_to_string(&mut stderr).expect("it is text");
+        assert_eq!((status.code(), stderr.as_str()), (Some(0), ""));
+    }
+}
+
+/// A partial transcript is still accurate, but a partial trace could be mistaken for a whole one.
+#[test]
+fn a_partial_trace_is_an_error() {
+    let script = file("half-read.raft", &[b"set max-entries 1\n", LONG].concat());
+    let mut command = program(&["trace", &script]);
+    let mut child =
+        command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it starts");
+    let mut out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
+    out.read_line(&mut String::new()).expect("there is a line");
+    drop(out);
+    let done = child.wait_with_output().expect("it ends");
+    let stderr = String::from_utf8_lossy(&done.stderr);
+    assert_eq!(done.status.code(), Some(2), "{stderr}");
+    expect!["error: cannot write the trace"]
+        .assert_eq(stderr.rsplit_once(": ").map_or("", |(context, _os_error)| context));
+    assert_eq!(stderr.lines().count(), 1, "{stderr}");
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn memory_does_not_grow_over_a_million_events() {
+    let mut child = start("memory.raft", &[]);
+    let out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
+    let mut lines = out.lines();
+    let mut peak_after = |count: usize| {
+        assert_eq!(lines.by_ref().take(count).filter(Result::is_ok).count(), count);
+        peak_kb(child.id())
+    };
+    let (early, late) = (peak_after(10_000), peak_after(1_000_000));
+    child.kill().and_then(|()| child.wait()).expect("it can be stopped");
+    assert!(late < early + 2_000, "{early} kB at first, then {late} kB");
+}
+
+/// Returns the peak resident memory of a process, in kB.
+#[cfg(target_os = "linux")]
+fn peak_kb(id: u32) -> u64 {
+    let status = std::fs::read_to_string(format!("/proc/{id}/status")).expect("it is running");
+    let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
+    let peak = peak.and_then(|peak| peak.trim().strip_suffix(" kB")?.parse().ok());
+    peak.expect("Linux reports VmHWM")
+}

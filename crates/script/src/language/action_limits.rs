@@ -1,0 +1,139 @@
+//! Limits on the actions that a reader may use to reach a lesson's goal.
+
+use std::fmt;
+
+use cluster::{Cluster, Command};
+
+/// A kind of action that a lesson can limit.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ActKind {
+    /// An election timer is fired.
+    Timeout,
+    /// A heartbeat is sent early.
+    Heartbeat,
+    /// A client sends a request.
+    Request,
+    /// A message arrives, whether manually or as time passes.
+    Deliver,
+    /// A message is dropped manually.
+    Drop,
+    /// A message is duplicated.
+    Duplicate,
+    /// A message is forged.
+    Forge,
+    /// A server crashes.
+    Crash,
+    /// A server is paused.
+    Pause,
+    /// A disk is wiped.
+    Wipe,
+    /// The network is partitioned or a link is cut.
+    Cut,
+    /// A membership change is requested.
+    Members,
+    /// Any other action, except repairs and commands that only advance the run.
+    Other,
+}
+
+/// The keyword of each kind, in the order of the variants.
+pub(crate) const KINDS: [(&str, ActKind); 13] = [
+    ("timeout", ActKind::Timeout),
+    ("heartbeat", ActKind::Heartbeat),
+    ("request", ActKind::Request),
+    ("deliver", ActKind::Deliver),
+    ("drop", ActKind::Drop),
+    ("duplicate", ActKind::Duplicate),
+    ("forge", ActKind::Forge),
+    ("crash", ActKind::Crash),
+    ("pause", ActKind::Pause),
+    ("wipe", ActKind::Wipe),
+    ("cut", ActKind::Cut),
+    ("members", ActKind::Members),
+    ("others", ActKind::Other),
+];
+
+/// The keyword that forbids all actions that are not listed.
+pub(crate) const ONLY: &str = "only";
+
+/// The number of times that each kind of action may be used to reach a goal.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ActLimits {
+    /// Whether actions that are not listed are forbidden.
+    pub is_only: bool,
+    /// The listed kinds of action, each with its maximum count if it has one.
+    pub named: Vec<(ActKind, Option<u64>)>,
+}
+
+impl ActLimits {
+    /// Returns the limit for this kind, or `None` if it is unlimited.
+    fn limit(&self, kind: ActKind) -> Option<u64> {
+        let named = self.named.iter().find(|(it, _)| *it == kind);
+        named.map_or(self.is_only.then_some(0), |(_, limit)| *limit)
+    }
+
+    /// Returns the first kind of action whose limit is exceeded.
+    #[must_use]
+    pub fn exceeded_by(&self, done: &ActCounts) -> Option<ActKind> {
+        let is_over =
+            |kind: &ActKind| self.limit(*kind).is_some_and(|limit| done.of(*kind) > limit);
+        KINDS.into_iter().map(|(_, kind)| kind).find(is_over)
+    }
+}
+
+impl fmt::Display for ActLimits {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(if self.is_only { ONLY } else { "" })?;
+        for (nth, (kind, limit)) in self.named.iter().enumerate() {
+            f.write_str(if nth > 0 || self.is_only { " " } else { "" })?;
+            f.write_str(KINDS[*kind as usize].0)?;
+            limit.map_or(Ok(()), |limit| write!(f, " {limit}"))?;
+        }
+        Ok(())
+    }
+}
+
+/// The number of times that each kind of action was used.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct ActCounts([u64; KINDS.len()]);
+
+impl ActCounts {
+    /// Returns the count for this kind.
+    #[must_use]
+    pub fn of(&self, kind: ActKind) -> u64 {
+        self.0[kind as usize]
+    }
+
+    /// Counts an applied command. Deliveries are counted by [`Self::count_arrivals`] instead.
+    pub fn count(&mut self, command: &Command) {
+        let kind = match command {
+            Command::Timeout(_) => ActKind::Timeout,
+            Command::Heartbeat(_) => ActKind::Heartbeat,
+            Command::Request(..) => ActKind::Request,
+            Command::Drop(_) => ActKind::Drop,
+            Command::Duplicate(_) => ActKind::Duplicate,
+            Command::Forge(..) => ActKind::Forge,
+            Command::Crash(_) => ActKind::Crash,
+            Command::Pause(_) => ActKind::Pause,
+            Command::Wipe(_) => ActKind::Wipe,
+            Command::Split(_) | Command::Cut(..) => ActKind::Cut,
+            Command::ChangeMembers(_) | Command::ChangeLearner(..) => ActKind::Members,
+            Command::Deliver(_)
+            | Command::Hold
+            | Command::Flow
+            | Command::Run(_)
+            | Command::Step
+            | Command::Restart(_)
+            | Command::Resume(_)
+            | Command::Heal
+            | Command::HealLink(..)
+            | Command::FinishWrite(_) => return,
+            _ => ActKind::Other,
+        };
+        self.0[kind as usize] += 1;
+    }
+
+    /// Counts the messages that arrived between two states of a run.
+    pub fn count_arrivals(&mut self, before: &Cluster, after: &Cluster) {
+        self.0[ActKind::Deliver as usize] += after.deliveries().saturating_sub(before.deliveries());
+    }
+}

@@ -1,0 +1,652 @@
+//! Conditions on a cluster, and descriptions of its actual state for error messages.
+
+use std::rc::Rc;
+
+use cluster::{Cluster, Envelope, Node, NodeState, Property, Refusal, Safety};
+use raft::{
+    BreakableRule, Configuration, Entry, Log, Micros, Payload, Persistent, Progress, Role,
+    RoleKind, Server, ServerId, ServerSet, Term, Value,
+};
+use text::{Key, key};
+
+use crate::language::notation::{Comparison, Field, MessageText, NoteFilter, Number, Span};
+use crate::sentence::{Sentence, SentencePart};
+
+/// The maximum number of characters of a log or list that an error quotes.
+const MAX_SHOWN: usize = 200;
+
+/// The maximum number of in-flight messages that an error lists.
+const MAX_SHOWN_MESSAGES: usize = 5;
+
+/// Conditions that must all hold at the same time.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Conditions(pub Vec<Condition>);
+
+/// A fact or its negation.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Condition {
+    /// Whether the condition starts with `not`.
+    pub negated: bool,
+    /// The fact to check.
+    pub fact: Fact,
+}
+
+/// A statement that is true or false of a cluster.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Fact {
+    /// A running server is leader. If a server is given, it must be that one.
+    Leader(Option<ServerId>),
+    /// The number of running servers that believe they are leader.
+    Leaders(Number),
+    /// All running members have the same leader, term and log.
+    Agreed,
+    /// The server has this role.
+    Role(ServerId, RoleKind),
+    /// The server is up, paused or crashed.
+    State(ServerId, NodeState),
+    /// The server's term.
+    Term(ServerId, Number),
+    /// The candidate that the server voted for in its term, if any.
+    Voted(ServerId, Option<ServerId>),
+    /// The values in the server's log, concatenated.
+    LogText(ServerId, String),
+    /// The entries of the server's log.
+    Log(ServerId, Vec<Entry>),
+    /// The terms of the entries of the server's log.
+    Terms(ServerId, Vec<Term>),
+    /// The server's commit index.
+    Commit(ServerId, Number),
+    /// The values that the server has applied, concatenated.
+    Applied(ServerId, String),
+    /// The values that any leader has committed, concatenated.
+    Committed(String),
+    /// A leader's matchIndex for another server.
+    Match(ServerId, ServerId, Number),
+    /// A leader's nextIndex for another server.
+    Next(ServerId, ServerId, Number),
+    /// The term has ended without a leader.
+    Leaderless(Number),
+    /// The number of in-flight messages that match the filter.
+    Notes(NoteFilter, Number),
+    /// Some in-flight message matches the filter and has all these fields.
+    Note(NoteFilter, Vec<Field>),
+    /// The virtual time.
+    Time(Number),
+    /// The time left on the server's election timer.
+    Timer(ServerId, Number),
+    /// The leader's configuration or, if there is no leader, that of the most up-to-date log.
+    Members(Configuration),
+    /// The configuration in the server's log.
+    MembersOf(ServerId, Configuration),
+    /// The last index in the server's snapshot, or 0 if it has none.
+    Snapshot(ServerId, Number),
+    /// The last log index that the server has persisted.
+    Written(ServerId, Number),
+    /// The result of the last read, with its values concatenated.
+    Read(String),
+    /// The rule is disabled.
+    Broken(BreakableRule),
+    /// No property has been violated.
+    Safe,
+    /// This property has been violated.
+    Violated(Property),
+}
+
+impl From<Condition> for Conditions {
+    fn from(condition: Condition) -> Self {
+        Self(vec![condition])
+    }
+}
+
+impl Conditions {
+    /// Returns whether every condition holds in the cluster.
+    #[must_use]
+    pub fn hold(&self, cluster: &Cluster) -> bool {
+        self.0.iter().all(|condition| condition.holds(cluster))
+    }
+
+    /// Describes the cluster's actual state with respect to the first condition that does not hold.
+    #[must_use]
+    pub fn actual(&self, cluster: &Cluster) -> Sentence {
+        let fails = |condition: &&Condition| !condition.holds(cluster);
+        let wrong = self.0.iter().find(fails).or(self.0.first());
+        wrong.map_or_else(|| describe_leaders(cluster), |condition| condition.fact.actual(cluster))
+    }
+
+    /// Returns the next time at which the passage of time alone could make a condition hold.
+    #[must_use]
+    pub fn next_moment(&self, cluster: &Cluster) -> Option<Micros> {
+        self.0.iter().filter_map(|condition| condition.next_moment(cluster)).min()
+    }
+
+    /// Returns the cost of evaluating the conditions, as the number of entries, terms or messages
+    /// to examine.
+    #[must_use]
+    pub fn weight(&self, cluster: &Cluster) -> usize {
+        self.0.iter().map(|condition| condition.weight(cluster)).sum()
+    }
+
+    /// Returns the servers that the conditions name.
+    #[must_use]
+    pub fn servers(&self) -> ServerSet {
+        let named = self.0.iter().map(Condition::servers);
+        named.fold(ServerSet::default(), ServerSet::union)
+    }
+}
+
+impl Condition {
+    /// Returns whether the condition holds in the cluster. A fact about a server that does not
+    /// exist is false.
+    #[must_use]
+    pub fn holds(&self, cluster: &Cluster) -> bool {
+        self.fact.holds(cluster) != self.negated
+    }
+
+    /// Returns the next time at which the passage of time alone could make the condition hold.
+    fn next_moment(&self, cluster: &Cluster) -> Option<Micros> {
+        let turning_point = match &self.fact {
+            Fact::Time(number) => number.value,
+            Fact::Timer(server, number) => {
+                let timer = server_of(cluster, *server)?.role().election_timer()?;
+                timer.ends_at.saturating_sub(number.value)
+            }
+            _ => return None,
+        };
+        let moments = [turning_point, turning_point.saturating_add(1)];
+        moments.into_iter().find(|moment| *moment > cluster.now())
+    }
+
+    /// Returns the number of entries, terms or messages to examine when evaluating the condition.
+    fn weight(&self, cluster: &Cluster) -> usize {
+        let log = |node: &Node| node.persistent().log.entries().len();
+        match &self.fact {
+            Fact::Agreed => cluster.nodes().iter().map(log).sum(),
+            Fact::Log(server, _) | Fact::LogText(server, _) | Fact::Terms(server, _) => {
+                cluster.node(*server).map_or(0, log)
+            }
+            Fact::Applied(server, _) => {
+                server_of(cluster, *server).map_or(0, |server| server.applied().count())
+            }
+            Fact::Committed(_) => cluster.safety().map_or(0, |safety| safety.committed_len()),
+            Fact::Leaderless(_) => cluster.safety().map_or(0, |safety| safety.elections()),
+            Fact::Notes(..) => cluster.network().envelopes().len(),
+            Fact::Note(_, fields) => cluster.network().envelopes().len() * message_weight(fields),
+            _ => 1,
+        }
+    }
+
+    /// Returns the servers that the condition names.
+    #[must_use]
+    pub fn servers(&self) -> ServerSet {
+        match &self.fact {
+            Fact::Leader(server) => server.iter().copied().collect(),
+            Fact::Role(server, _)
+            | Fact::State(server, _)
+            | Fact::Term(server, _)
+            | Fact::LogText(server, _)
+            | Fact::Log(server, _)
+            | Fact::Terms(server, _)
+            | Fact::Commit(server, _)
+            | Fact::Applied(server, _)
+            | Fact::Snapshot(server, _)
+            | Fact::Written(server, _)
+            | Fact::Timer(server, _) => ServerSet::from_iter([*server]),
+            Fact::Members(members) => members.everyone(),
+            Fact::MembersOf(server, members) => {
+                members.everyone().union(ServerSet::from_iter([*server]))
+            }
+            Fact::Voted(server, candidate) => [*server].into_iter().chain(*candidate).collect(),
+            Fact::Match(leader, other, _) | Fact::Next(leader, other, _) => {
+                ServerSet::from_iter([*leader, *other])
+            }
+            Fact::Notes(filter, _) | Fact::Note(filter, _) => filter.servers(),
+            Fact::Leaders(_)
+            | Fact::Agreed
+            | Fact::Committed(_)
+            | Fact::Leaderless(_)
+            | Fact::Time(_)
+            | Fact::Read(_)
+            | Fact::Broken(_)
+            | Fact::Safe
+            | Fact::Violated(_) => ServerSet::default(),
+        }
+    }
+}
+
+impl Fact {
+    fn holds(&self, cluster: &Cluster) -> bool {
+        let persistent = |server| cluster.node(server).map(Node::persistent);
+        match self {
+            Self::Leader(None) => cluster.leader().is_some(),
+            Self::Leader(Some(leader)) => cluster.leaders().any(|server| server.id() == *leader),
+            Self::Leaders(number) => number.holds(cluster.leaders().count() as u64),
+            Self::Agreed => disagreement(cluster).is_none(),
+            Self::Role(server, role) => {
+                server_of(cluster, *server).is_some_and(|server| server.role().kind() == *role)
+            }
+            Self::State(server, state) => {
+                cluster.node(*server).is_some_and(|node| node.state() == *state)
+            }
+            Self::Term(server, number) => {
+                persistent(*server).is_some_and(|persistent| number.holds(persistent.current_term))
+            }
+            Self::Voted(server, candidate) => {
+                persistent(*server).is_some_and(|persistent| persistent.voted_for == *candidate)
+            }
+            Self::LogText(server, text) => persistent(*server)
+                .is_some_and(|persistent| joins_to(values_in(&persistent.log), text)),
+            Self::Log(server, entries) => {
+                persistent(*server).is_some_and(|persistent| persistent.log.entries().eq(entries))
+            }
+            Self::Terms(server, terms) => persistent(*server).is_some_and(|persistent| {
+                persistent.log.entries().map(|entry| entry.term).eq(terms.iter().copied())
+            }),
+            Self::Commit(server, number) => server_of(cluster, *server)
+                .is_some_and(|server| number.holds(server.volatile().commit_index)),
+            Self::Applied(server, text) => server_of(cluster, *server)
+                .is_some_and(|server| joins_to(server.applied().map(Value::as_str), text)),
+            Self::Committed(text) => joins_to(values(committed(cluster)), text),
+            Self::Match(leader, other, number) => progress(cluster, *leader, *other)
+                .is_some_and(|progress| number.holds(progress.match_index)),
+            Self::Next(leader, other, number) => progress(cluster, *leader, *other)
+                .is_some_and(|progress| number.holds(progress.next_index)),
+            Self::Leaderless(number) => some_term_is_leaderless(cluster, *number),
+            Self::Notes(filter, number) => number.holds(envelopes(cluster, *filter).count() as u64),
+            Self::Note(filter, fields) => envelopes(cluster, *filter)
+                .any(|envelope| Field::are_said_by(fields, &envelope.message)),
+            Self::Time(number) => number.holds(cluster.now()),
+            Self::Timer(server, number) => {
+                time_left(cluster, *server).is_some_and(|left| number.holds(left))
+            }
+            Self::Members(members) => are_members(cluster.configuration(), *members),
+            Self::MembersOf(server, members) => cluster
+                .node(*server)
+                .is_some_and(|node| are_members(node.configuration(), *members)),
+            Self::Snapshot(server, number) => persistent(*server)
+                .is_some_and(|persistent| number.holds(persistent.log.start().index)),
+            Self::Written(server, number) => {
+                cluster.written_index(*server).is_some_and(|index| number.holds(index))
+            }
+            Self::Read(text) => cluster.clients().last_read() == Some(text.as_str()),
+            Self::Broken(rule) => cluster.settings().raft.broken.contains(*rule),
+            Self::Safe => cluster.violation().is_none(),
+            Self::Violated(property) => {
+                cluster.violation().is_some_and(|violation| violation.property() == *property)
+            }
+        }
+    }
+
+    #[expect(clippy::too_many_lines, reason = "one match arm per variant")]
+    fn actual(&self, cluster: &Cluster) -> Sentence {
+        match self {
+            Self::Leader(_) | Self::Leaders(_) => describe_leaders(cluster),
+            Self::Agreed => disagreement(cluster).unwrap_or_else(|| {
+                Sentence::with(
+                    key!("actual-agreed"),
+                    [("leaders", describe_leaders(cluster).into())],
+                )
+            }),
+            Self::Role(server, _) => {
+                describe_server(cluster, *server, |node| match node.server() {
+                    Some(server) => role_text(server.role().kind()),
+                    None => state_text(node.state()),
+                })
+            }
+            Self::State(server, _) => {
+                describe_server(cluster, *server, |node| state_text(node.state()))
+            }
+            Self::Term(server, _) => of_persistent(cluster, *server, |persistent| {
+                about(*server, key!("actual-term"), [("term", persistent.current_term.into())])
+            }),
+            Self::Voted(server, _) => {
+                of_persistent(cluster, *server, |persistent| match persistent.voted_for {
+                    Some(candidate) => {
+                        about(*server, key!("actual-voted"), [("candidate", candidate.into())])
+                    }
+                    None => about(*server, key!("actual-voted-nobody"), []),
+                })
+            }
+            Self::LogText(server, _) | Self::Log(server, _) | Self::Terms(server, _) => {
+                of_persistent(cluster, *server, |persistent| {
+                    about(*server, key!("actual-log"), [("log", entries_text(&persistent.log))])
+                })
+            }
+            Self::Commit(server, _) => of_server(cluster, *server, |actor| {
+                let index = actor.volatile().commit_index.into();
+                about(*server, key!("actual-commit"), [("index", index)])
+            }),
+            Self::Applied(server, _) => of_server(cluster, *server, |actor| {
+                let values = quoted(actor.applied().map(Value::as_str)).into();
+                about(*server, key!("actual-applied"), [("values", values)])
+            }),
+            Self::Committed(_) => {
+                let values = quoted(values(committed(cluster))).into();
+                Sentence::with(key!("actual-committed"), [("values", values)])
+            }
+            Self::Match(leader, other, _) | Self::Next(leader, other, _) => {
+                describe_progress(cluster, *leader, *other)
+            }
+            Self::Leaderless(number) => describe_term(cluster, *number),
+            Self::Notes(filter, _) => match envelopes(cluster, *filter).count() {
+                0 => Sentence::of(key!("actual-no-notes")),
+                1 => Sentence::of(key!("actual-one-note")),
+                count => Sentence::with(key!("actual-notes"), [("count", count.into())]),
+            },
+            Self::Note(filter, _) => describe_messages(cluster, *filter),
+            Self::Time(_) => {
+                let now = Span(cluster.now()).to_string();
+                Sentence::with(key!("actual-time"), [("time", now.into())])
+            }
+            Self::Timer(server, _) => match time_left(cluster, *server) {
+                Some(left) => {
+                    about(*server, key!("actual-timer"), [("time", Span(left).to_string().into())])
+                }
+                None => {
+                    of_server(cluster, *server, |_| about(*server, key!("actual-no-timer"), []))
+                }
+            },
+            Self::Members(_) => {
+                let members = cluster.configuration().to_string().into();
+                Sentence::with(key!("actual-members"), [("members", members)])
+            }
+            Self::MembersOf(server, _) => match cluster.node(*server) {
+                Some(node) => {
+                    let members = node.configuration().to_string().into();
+                    about(*server, key!("actual-members-of"), [("members", members)])
+                }
+                None => no_server(*server),
+            },
+            Self::Snapshot(server, _) => of_persistent(cluster, *server, |persistent| {
+                about(
+                    *server,
+                    key!("actual-snapshot"),
+                    [("index", persistent.log.start().index.into())],
+                )
+            }),
+            Self::Written(server, _) => match cluster.written_index(*server) {
+                Some(index) => about(*server, key!("actual-written"), [("index", index.into())]),
+                None => no_server(*server),
+            },
+            Self::Read(_) => match cluster.clients().last_read() {
+                Some(text) => {
+                    let values = quoted([text].into_iter()).into();
+                    Sentence::with(key!("actual-read"), [("values", values)])
+                }
+                None => Sentence::of(key!("actual-no-read")),
+            },
+            Self::Broken(rule) => {
+                let is_broken = cluster.settings().raft.broken.contains(*rule);
+                let key = if is_broken { key!("actual-broken") } else { key!("actual-not-broken") };
+                Sentence::with(key, [("rule", rule.name().into())])
+            }
+            Self::Safe | Self::Violated(_) => match cluster.violation() {
+                Some(violation) => Sentence::Violation(*violation),
+                None => Sentence::of(key!("actual-safe")),
+            },
+        }
+    }
+}
+
+/// Builds a sentence whose `server` placeholder is this server.
+fn about<const N: usize>(
+    server: ServerId,
+    key: Key,
+    parts: [(&'static str, SentencePart); N],
+) -> Sentence {
+    Sentence::Text(key, [("server", server.into())].into_iter().chain(parts).collect())
+}
+
+/// Describes a server with the role or state that `word` selects.
+fn describe_server(cluster: &Cluster, id: ServerId, word: impl Fn(&Node) -> Key) -> Sentence {
+    match cluster.node(id) {
+        Some(node) => about(id, key!("actual-is"), [("state", Sentence::of(word(node)).into())]),
+        None => no_server(id),
+    }
+}
+
+fn role_text(role: RoleKind) -> Key {
+    match role {
+        RoleKind::Follower => key!("actual-follower"),
+        RoleKind::PreCandidate => key!("actual-pre-candidate"),
+        RoleKind::Candidate => key!("actual-candidate"),
+        RoleKind::Leader => key!("actual-leader"),
+    }
+}
+
+fn state_text(state: NodeState) -> Key {
+    match state {
+        NodeState::Up => key!("actual-up"),
+        NodeState::Paused => key!("actual-paused"),
+        NodeState::Crashed => key!("actual-crashed"),
+    }
+}
+
+/// Returns the cost of matching one message against these fields.
+fn message_weight(fields: &[Field]) -> usize {
+    let entries = |field: &Field| match field {
+        Field::Entries(entries) => entries.len(),
+        _ => 1,
+    };
+    4 + fields.iter().map(entries).sum::<usize>() / 4
+}
+
+fn server_of(cluster: &Cluster, server: ServerId) -> Option<&Server> {
+    cluster.node(server).and_then(Node::server)
+}
+
+fn envelopes(cluster: &Cluster, filter: NoteFilter) -> impl Iterator<Item = &Envelope> {
+    cluster
+        .network()
+        .envelopes()
+        .iter()
+        .map(Rc::as_ref)
+        .filter(move |envelope| filter.fits(envelope))
+}
+
+fn committed(cluster: &Cluster) -> impl Iterator<Item = &Payload> {
+    cluster.safety().into_iter().flat_map(Safety::committed)
+}
+
+fn values<'a>(payloads: impl Iterator<Item = &'a Payload>) -> impl Iterator<Item = &'a str> {
+    payloads.filter_map(Payload::value).map(Value::as_str)
+}
+
+fn values_in(log: &Log) -> impl Iterator<Item = &str> {
+    values(log.entries().map(|entry| &entry.payload))
+}
+
+/// Returns whether the concatenation of `parts` equals `text`.
+fn joins_to<'a>(mut parts: impl Iterator<Item = &'a str>, text: &str) -> bool {
+    let left = parts.try_fold(text, |left, part| left.strip_prefix(part));
+    left.is_some_and(str::is_empty)
+}
+
+fn progress(cluster: &Cluster, leader: ServerId, other: ServerId) -> Option<Progress> {
+    let server = server_of(cluster, leader)?;
+    let leader = server.role().as_leader()?;
+    // A leader tracks no progress for itself.
+    server.receivers().contains(other).then(|| leader.progress[other.slot()])
+}
+
+fn time_left(cluster: &Cluster, server: ServerId) -> Option<Micros> {
+    let timer = server_of(cluster, server)?.role().election_timer()?;
+    Some(timer.ends_at.saturating_sub(cluster.now()))
+}
+
+/// Returns whether a term that matches `number` has ended without a leader.
+///
+/// The scan starts at the highest term that a majority has moved past and goes down. It ends
+/// quickly, because such a term is leaderless unless it had a leader or still has a candidate.
+fn some_term_is_leaderless(cluster: &Cluster, number: Number) -> bool {
+    let mut terms: Vec<Term> =
+        cluster.nodes().iter().map(|node| node.persistent().current_term).collect();
+    terms.sort_unstable();
+    let reached_by_majority = terms[terms.len() - cluster.members().majority()];
+    let (lowest, highest) = match number.comparison {
+        Comparison::Equal => (number.value, number.value),
+        Comparison::AtLeast => (number.value, Term::MAX),
+        Comparison::AtMost => (1, number.value),
+    };
+    let left = highest.min(reached_by_majority.saturating_sub(1));
+    (lowest.max(1)..=left).rev().any(|term| cluster.is_leaderless(term))
+}
+
+/// Describes the first disagreement among the running members, if there is one.
+fn disagreement(cluster: &Cluster) -> Option<Sentence> {
+    let members = cluster.members();
+    let up = || cluster.nodes().iter().filter_map(Node::up).filter(|it| members.contains(it.id()));
+    let mut leaders = cluster.leaders();
+    let (Some(leader), None) = (leaders.next(), leaders.next()) else {
+        return Some(describe_leaders(cluster));
+    };
+    let id = leader.id();
+    let term = leader.current_term();
+    let others = || up().filter(|server| server.id() != id);
+    let pair = |other: &Server| [("leader", id.into()), ("other", other.id().into())];
+    if let Some(other) = others().find(|server| server.current_term() != term) {
+        let [leader, of] = pair(other);
+        let parts = [leader, ("term", term.into()), of, ("theirs", other.current_term().into())];
+        return Some(Sentence::with(key!("actual-other-term"), parts));
+    }
+    let follows = |server: &&Server| matches!(server.role(), Role::Follower { leader: Some(l), .. } if *l == id);
+    if let Some(other) = others().find(|server| !follows(server)) {
+        return Some(Sentence::with(key!("actual-unheard"), pair(other)));
+    }
+    let log = &leader.persistent().log;
+    let other = others().find(|server| !log.agrees_with(&server.persistent().log))?;
+    let [leader, of] = pair(other);
+    let theirs = entries_text(&other.persistent().log);
+    let parts = [leader, of, ("ours", entries_text(log)), ("theirs", theirs)];
+    Some(Sentence::with(key!("actual-logs-differ"), parts))
+}
+
+fn describe_leaders(cluster: &Cluster) -> Sentence {
+    let leads = |server: &Server| {
+        about(server.id(), key!("actual-leads"), [("term", server.current_term().into())])
+    };
+    let and = |first: Sentence, second: Sentence| {
+        Sentence::with(key!("actual-and"), [("first", first.into()), ("second", second.into())])
+    };
+    let leaders = cluster.leaders().map(leads).reduce(and);
+    leaders.unwrap_or_else(|| Sentence::of(key!("actual-nobody-leads")))
+}
+
+fn describe_progress(cluster: &Cluster, leader: ServerId, other: ServerId) -> Sentence {
+    match progress(cluster, leader, other) {
+        Some(Progress { match_index, next_index, .. }) => {
+            let parts = [
+                ("leader", leader.into()),
+                ("match", match_index.into()),
+                ("next", next_index.into()),
+                ("other", other.into()),
+            ];
+            Sentence::with(key!("actual-progress"), parts)
+        }
+        None if leader == other => {
+            Sentence::with(key!("actual-of-itself"), [("leader", leader.into())])
+        }
+        None => of_server(cluster, leader, |_| about(leader, key!("actual-not-leader"), [])),
+    }
+}
+
+fn describe_term(cluster: &Cluster, number: Number) -> Sentence {
+    if number.comparison != Comparison::Equal {
+        let newest = cluster.nodes().iter().map(|node| node.persistent().current_term).max();
+        let term = newest.unwrap_or(0).into();
+        let parts = [("term", term), ("leaders", describe_leaders(cluster).into())];
+        return Sentence::with(key!("actual-newest-term"), parts);
+    }
+    let term = ("term", number.value.into());
+    match cluster.safety().and_then(|safety| safety.leader_of(number.value)) {
+        Some(leader) => Sentence::with(key!("actual-elected"), [("leader", leader.into()), term]),
+        None if cluster.is_leaderless(number.value) => {
+            Sentence::with(key!("actual-leaderless"), [term])
+        }
+        None => Sentence::with(key!("actual-not-over"), [term]),
+    }
+}
+
+fn describe_messages(cluster: &Cluster, filter: NoteFilter) -> Sentence {
+    let mut texts: Vec<String> = envelopes(cluster, filter)
+        .map(|envelope| {
+            format!("{}->{} {}", envelope.from, envelope.to, MessageText(&envelope.message))
+        })
+        .map(|text| shortened(&text))
+        .collect();
+    if texts.is_empty() {
+        let envelopes = filter.to_string().into();
+        return Sentence::with(key!("actual-no-such-note"), [("notes", envelopes)]);
+    }
+    let more = texts.len().saturating_sub(MAX_SHOWN_MESSAGES);
+    texts.truncate(MAX_SHOWN_MESSAGES);
+    let envelopes = ("notes", texts.join("; ").into());
+    match more {
+        0 => Sentence::with(key!("actual-these-notes"), [envelopes]),
+        more => {
+            Sentence::with(key!("actual-these-notes-and-more"), [envelopes, ("more", more.into())])
+        }
+    }
+}
+
+/// Describes a server's persistent state with `describe`, even if the server has crashed.
+fn of_persistent(
+    cluster: &Cluster,
+    id: ServerId,
+    describe: impl Fn(&Persistent) -> Sentence,
+) -> Sentence {
+    cluster.node(id).map_or_else(|| no_server(id), |node| describe(node.persistent()))
+}
+
+/// Describes a server's volatile state with `describe`, unless the server has crashed.
+fn of_server(cluster: &Cluster, id: ServerId, describe: impl Fn(&Server) -> Sentence) -> Sentence {
+    match cluster.node(id) {
+        Some(node) => node.server().map_or_else(|| Refusal::IsCrashed(id).into(), describe),
+        None => no_server(id),
+    }
+}
+
+pub(crate) fn no_server(id: ServerId) -> Sentence {
+    Refusal::NoSuchServer(id).into()
+}
+
+fn entries_text(log: &Log) -> SentencePart {
+    let entries = log.entries();
+    if entries.len() == 0 {
+        return Sentence::of(key!("actual-empty")).into();
+    }
+    // An entry takes at least three characters, so any further entries would be cut off anyway.
+    let texts: Vec<String> = entries.take(MAX_SHOWN).map(|entry| entry.to_string()).collect();
+    shortened(&texts.join(" ")).into()
+}
+
+fn quoted<'a>(parts: impl Iterator<Item = &'a str>) -> String {
+    let text: String = parts.take(MAX_SHOWN + 1).collect();
+    format!("\"{}\"", shortened(&text))
+}
+
+fn shortened(text: &str) -> String {
+    match text.char_indices().nth(MAX_SHOWN) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_string(),
+    }
+}
+
+/// Returns whether the voters match. The learners are compared only if `wanted` lists any.
+fn are_members(present: Configuration, wanted: Configuration) -> bool {
+    let is_open = wanted.learners().is_empty();
+    wanted == if is_open { present.with_learners(ServerSet::default()) } else { present }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parts_join_to_a_text_only_as_a_whole() {
+        let joins = |parts: &[&str], text| joins_to(parts.iter().copied(), text);
+        assert!(joins(&[], ""));
+        assert!(joins(&["a", "bc"], "abc"));
+        assert!(!joins(&["a"], "ab"));
+        assert!(!joins(&["ab"], "a"));
+    }
+}

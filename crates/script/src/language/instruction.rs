@@ -1,0 +1,361 @@
+//! The parsed form of a script line.
+
+use cluster::{ClockDrifts, Command, EnvelopeId, Settings};
+use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
+
+use crate::language::action_limits::ActLimits;
+use crate::language::condition::Conditions;
+use crate::language::notation::NoteFilter;
+
+/// The instruction on one line. It displays as a line that parses back to it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Instruction {
+    /// Creates a new cluster at time 0, with the current seed and settings.
+    Cluster(usize),
+    /// Sets the seed for timeouts, latencies and message loss.
+    Seed(u64),
+    /// Changes one setting.
+    Set(Setting),
+    /// Runs the clock for this long, even in hold mode.
+    Run(Micros),
+    /// Executes this many events.
+    Step(u64),
+    /// Runs the clock until the conditions hold, even in hold mode.
+    Until(Conditions),
+    /// Applies one command, or the same command to several servers in order.
+    ///
+    /// The list is never empty and never contains a command that has its own variant. Outside this
+    /// crate, build it with [`Instruction::apply`] or [`Instruction::apply_to_each`].
+    #[non_exhaustive]
+    Apply {
+        /// The commands, at least one.
+        commands: Vec<Command>,
+    },
+    /// Starts a server from this persistent state without checking that Raft can reach it.
+    BootAnyway(ServerId, Persistent),
+    /// Delivers, drops or duplicates messages.
+    Notes(NoteAct, Selector),
+    /// Delivers messages, oldest first, until no deliverable message is left.
+    Settle,
+    /// Injects random faults at this rate, in percent, while the clock runs. `None` stops the
+    /// injection and repairs the faults.
+    Trouble(Option<u8>),
+    /// Forces a split vote and runs until its term has ended.
+    ///
+    /// `split-vote begin` (`Command::SplitVote`) only sets it up. That form is used to copy a split
+    /// vote that the user stepped through.
+    SplitVote,
+    /// Asks the leader to add these members.
+    Add(ServerSet),
+    /// Asks the leader to remove these members.
+    Remove(ServerSet),
+    /// Fails unless the conditions hold.
+    Expect(Conditions),
+    /// Sets a goal that the reader of a lesson may reach in any way. The lines after it are a
+    /// sample solution.
+    Goal(Conditions),
+    /// Limits the actions that the reader may use to reach the next goal.
+    Limit(ActLimits),
+    /// Makes the reader answer for these servers: messages to them wait for the reader's decision.
+    /// It has no effect outside a lesson.
+    Ask(ServerSet),
+    /// Asks the reader of a lesson to perform this instruction. Elsewhere it is simply executed.
+    You(Box<Self>),
+}
+
+impl Instruction {
+    /// Returns the instruction that applies this command.
+    ///
+    /// # Panics
+    /// Panics for [`Command::Set`], [`Command::Run`] and [`Command::Step`], which have their own
+    /// instructions. See [`copy::lines`](crate::copy::lines).
+    #[must_use]
+    pub fn apply(command: Command) -> Self {
+        let has_own_variant = matches!(command, Command::Set(_) | Command::Run(_) | Command::Step);
+        assert!(!has_own_variant, "this command has its own Instruction variant");
+        Self::Apply { commands: vec![command] }
+    }
+
+    /// Returns the instruction that applies a command to each of these servers.
+    ///
+    /// # Panics
+    /// Panics if `servers` is empty.
+    #[must_use]
+    pub fn apply_to_each(servers: &[ServerId], command: fn(ServerId) -> Command) -> Self {
+        assert!(!servers.is_empty(), "the list of servers is empty");
+        Self::Apply { commands: servers.iter().map(|server| command(*server)).collect() }
+    }
+
+    /// Returns whether the instruction only configures the cluster, without advancing the run.
+    #[must_use]
+    pub fn sets_the_stage(&self) -> bool {
+        match self {
+            Self::Cluster(_)
+            | Self::Seed(_)
+            | Self::Set(_)
+            | Self::BootAnyway(..)
+            | Self::Trouble(Some(_)) => true,
+            Self::Apply { commands } => commands.iter().all(|command| {
+                matches!(command, Command::Flow | Command::Hold | Command::Boot(..))
+            }),
+            _ => false,
+        }
+    }
+
+    /// Returns whether the instruction starts the run, so that the booted state must be checked
+    /// first.
+    #[must_use]
+    pub fn begins(&self) -> bool {
+        let is_prepared = |command: &Command| {
+            let is_rule = matches!(command, Command::Break(_) | Command::Mend(_));
+            is_rule || matches!(command, Command::Flow | Command::Hold | Command::Boot(..))
+        };
+        match self {
+            Self::Apply { commands } => !commands.iter().all(is_prepared),
+            // The instruction inside `you` is checked when it is executed.
+            Self::Expect(_) | Self::Goal(_) | Self::Limit(_) | Self::Ask(_) | Self::You(_) => false,
+            _ => !self.sets_the_stage(),
+        }
+    }
+}
+
+/// An operation on messages in flight.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum NoteAct {
+    /// Delivers the messages to their receivers.
+    Deliver,
+    /// Drops the messages.
+    Drop,
+    /// Duplicates the messages.
+    Duplicate,
+}
+
+impl NoteAct {
+    /// All operations.
+    pub const ALL: [Self; 3] = [Self::Deliver, Self::Drop, Self::Duplicate];
+
+    /// Returns the operation's script keyword.
+    #[must_use]
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Deliver => "deliver",
+            Self::Drop => "drop",
+            Self::Duplicate => "duplicate",
+        }
+    }
+
+    /// Returns the command that applies the operation to this message.
+    #[must_use]
+    pub fn to(self, envelope: EnvelopeId) -> Command {
+        match self {
+            Self::Deliver => Command::Deliver(envelope),
+            Self::Drop => Command::Drop(envelope),
+            Self::Duplicate => Command::Duplicate(envelope),
+        }
+    }
+}
+
+/// One setting of a cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Setting {
+    /// The minimum and maximum election timeout.
+    ElectionTimeout(Micros, Micros),
+    /// The time between heartbeats.
+    Heartbeat(Micros),
+    /// The time that a server waits for a reply before it resends a request.
+    Retry(Micros),
+    /// The minimum and maximum one-way latency.
+    Latency(Micros, Micros),
+    /// The percentage of messages that are lost.
+    Loss(u8),
+    /// The percentage of messages that are duplicated.
+    Duplication(u8),
+    /// The maximum number of entries in one `AppendEntries`.
+    MaxEntries(usize),
+    /// Whether a new leader appends a no-op entry.
+    NoOp(bool),
+    /// Whether a server runs a pre-vote before it starts an election.
+    PreVote(bool),
+    /// Whether a server that has recently heard from a leader ignores candidates.
+    LeaderStickiness(bool),
+    /// Whether a leader steps down when it does not hear from a majority.
+    CheckQuorum(bool),
+    /// The number of applied entries that triggers a snapshot, or `None` for no automatic
+    /// snapshots.
+    SnapshotAt(Option<usize>),
+    /// The maximum number of values in one snapshot chunk.
+    SnapshotChunk(usize),
+    /// The time after which a client retries, or `None` for no retries.
+    ClientRetry(Option<Micros>),
+    /// The minimum and maximum write latency, or `None` for instant writes.
+    Disk(Option<(Micros, Micros)>),
+    /// The exact set of servers whose disks acknowledge writes without persisting them.
+    DiskLies(ServerSet),
+    /// The honesty of these servers' disks. Other disks are unchanged.
+    DiskOf(ServerSet, Honesty),
+    /// Whether a leader serves reads from its lease, without a round of confirmation.
+    Lease(bool),
+    /// The clock drift of some servers.
+    Clock(ClockRates),
+    /// Whether a leader backs up by a whole term after a rejection, rather than by one entry.
+    BackUpByTerms(bool),
+    /// The maximum number of `AppendEntries` with entries in flight to one follower.
+    Pipeline(usize),
+    /// Whether the membership changes one server at a time, rather than by joint consensus.
+    SingleServerChanges(bool),
+}
+
+/// Whether a disk persists the writes that it acknowledges.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Honesty {
+    /// Acknowledged writes are durable.
+    Honest,
+    /// Writes are acknowledged at once but not persisted.
+    Lies,
+}
+
+/// The clock drift of some servers, in percent. An empty value resets every clock.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct ClockRates([Option<i8>; MAX_SERVERS]);
+
+impl ClockRates {
+    /// Returns each listed server with its drift.
+    pub fn iter(self) -> impl Iterator<Item = (ServerId, i8)> {
+        let named = (1..).zip(self.0);
+        named.filter_map(|(number, percent)| ServerId::new(number).zip(percent))
+    }
+
+    /// Returns the drifts in `after` that differ from those in `before`.
+    fn between(before: &Settings, after: &Settings) -> Self {
+        let servers = ServerSet::first(MAX_SERVERS);
+        let changed = servers.iter().filter(|it| before.clocks.of(*it) != after.clocks.of(*it));
+        changed.map(|server| (server, after.clocks.of(server))).collect()
+    }
+}
+
+impl FromIterator<(ServerId, i8)> for ClockRates {
+    fn from_iter<I: IntoIterator<Item = (ServerId, i8)>>(rates: I) -> Self {
+        let mut all = Self::default();
+        rates.into_iter().for_each(|(server, percent)| all.0[server.slot()] = Some(percent));
+        all
+    }
+}
+
+impl Setting {
+    /// Splits a cluster's settings into individual settings.
+    #[must_use]
+    pub fn all_of(settings: &Settings) -> [Self; 21] {
+        let Settings { raft, latency_min_us, latency_max_us, .. } = *settings;
+        [
+            Self::ElectionTimeout(raft.election_timeout_min_us, raft.election_timeout_max_us),
+            Self::Heartbeat(raft.heartbeat_us),
+            Self::Retry(raft.retry_us),
+            Self::Latency(latency_min_us, latency_max_us),
+            Self::Loss(settings.loss_percent),
+            Self::Duplication(settings.duplication_percent),
+            Self::MaxEntries(raft.max_entries),
+            Self::NoOp(raft.no_op),
+            Self::PreVote(raft.pre_vote),
+            Self::LeaderStickiness(raft.leader_stickiness),
+            Self::CheckQuorum(raft.check_quorum),
+            Self::SnapshotAt(raft.snapshot_at),
+            Self::SnapshotChunk(raft.snapshot_chunk),
+            Self::ClientRetry(settings.client_retry_us),
+            Self::Disk(settings.disk_us),
+            Self::DiskLies(settings.disk_lies),
+            Self::Lease(raft.lease),
+            Self::Clock(ClockRates::between(&Settings::default(), settings)),
+            Self::BackUpByTerms(raft.back_up_by_terms),
+            Self::Pipeline(raft.pipeline),
+            Self::SingleServerChanges(raft.single_server_changes),
+        ]
+    }
+
+    /// Returns whether the setting is omitted from the transcript's list of settings. Newer
+    /// settings are omitted while they are off, so that older transcripts stay unchanged.
+    #[must_use]
+    pub fn goes_without_saying(self) -> bool {
+        match self {
+            Self::Disk(time) => time.is_none(),
+            Self::DiskLies(servers) => servers.is_empty(),
+            Self::Lease(on) => !on,
+            Self::Clock(rates) => rates == ClockRates::default(),
+            Self::BackUpByTerms(by_terms) => !by_terms,
+            Self::Pipeline(depth) => depth == 1,
+            Self::SingleServerChanges(on) => !on,
+            _ => false,
+        }
+    }
+
+    /// Returns the individual settings that turn `before` into `after`.
+    #[must_use]
+    pub fn changes(before: &Settings, after: &Settings) -> Vec<Self> {
+        let pairs = Self::all_of(before).into_iter().zip(Self::all_of(after));
+        let changed = pairs.filter(|(before, after)| before != after).map(|(_, after)| after);
+        let in_full = |setting| match setting {
+            Self::Clock(_) => Self::Clock(ClockRates::between(before, after)),
+            setting => setting,
+        };
+        changed.map(in_full).collect()
+    }
+
+    /// Returns `settings` with this setting changed. The result is not validated.
+    #[must_use]
+    pub fn applied_to(self, mut settings: Settings) -> Settings {
+        match self {
+            Self::ElectionTimeout(min, max) => {
+                settings.raft.election_timeout_min_us = min;
+                settings.raft.election_timeout_max_us = max;
+            }
+            Self::Heartbeat(time) => settings.raft.heartbeat_us = time,
+            Self::Retry(time) => settings.raft.retry_us = time,
+            Self::Latency(min, max) => {
+                settings.latency_min_us = min;
+                settings.latency_max_us = max;
+            }
+            Self::Loss(percent) => settings.loss_percent = percent,
+            Self::Duplication(percent) => settings.duplication_percent = percent,
+            Self::MaxEntries(count) => settings.raft.max_entries = count,
+            Self::NoOp(on) => settings.raft.no_op = on,
+            Self::PreVote(on) => settings.raft.pre_vote = on,
+            Self::LeaderStickiness(on) => settings.raft.leader_stickiness = on,
+            Self::Lease(on) => settings.raft.lease = on,
+            Self::Clock(rates) if rates == ClockRates::default() => {
+                settings.clocks = ClockDrifts::default();
+            }
+            Self::Clock(rates) => {
+                for (server, percent) in rates.iter() {
+                    settings.clocks = settings.clocks.with(server, percent);
+                }
+            }
+            Self::CheckQuorum(on) => settings.raft.check_quorum = on,
+            Self::SnapshotAt(length) => settings.raft.snapshot_at = length,
+            Self::SnapshotChunk(count) => settings.raft.snapshot_chunk = count,
+            Self::ClientRetry(time) => settings.client_retry_us = time,
+            Self::Disk(time) => settings.disk_us = time,
+            Self::DiskLies(servers) => settings.disk_lies = servers,
+            Self::DiskOf(servers, Honesty::Lies) => {
+                settings.disk_lies = settings.disk_lies.union(servers);
+            }
+            Self::DiskOf(servers, Honesty::Honest) => {
+                settings.disk_lies = settings.disk_lies.difference(servers);
+            }
+            Self::BackUpByTerms(on) => settings.raft.back_up_by_terms = on,
+            Self::Pipeline(depth) => settings.raft.pipeline = depth,
+            Self::SingleServerChanges(on) => settings.raft.single_server_changes = on,
+        }
+        settings
+    }
+}
+
+/// The in-flight messages that a line applies to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Selector {
+    /// The message with this number.
+    Number(EnvelopeId),
+    /// The oldest matching message if both sender and receiver are given; otherwise all matching
+    /// messages.
+    Matching(NoteFilter),
+    /// The newest matching message.
+    Newest(NoteFilter),
+}

@@ -1,0 +1,649 @@
+//! Executes scripts.
+
+use std::ops::ControlFlow;
+use std::rc::Rc;
+
+use cluster::{
+    self, ClientEvent, Cluster, Envelope, EnvelopeId, Event, EventKind, MAX_TIME_US, Mode,
+    NetworkEvent, Node, ReadNews, Refusal, Settings, SettingsError, next_trouble_at,
+};
+use raft::{
+    AppendEntries, InstallSnapshot, LearnerChange, Message, Micros, Persistent, ServerId, ServerSet,
+};
+use text::key;
+
+use crate::language::condition::{Conditions, no_server};
+use crate::language::instruction::{Instruction, NoteAct, Selector, Setting};
+use crate::language::notation::NoteFilter;
+use crate::limits::{MAX_EVENTS_PER_SCRIPT, MAX_RUN_US, MAX_STEPS_PER_LINE, MAX_UNTIL_US};
+use crate::runner::sink::{EndOfLine, EventSink, Listener};
+use crate::runner::statement::{Error, Statement};
+use crate::sentence::{Sentence, SentencePart};
+
+/// The number of items that can be examined for the cost of one event.
+const ITEMS_PER_EVENT: usize = 64;
+
+/// The number of entries in a message that cost as much as one event.
+const ENTRIES_PER_EVENT: usize = 4;
+
+/// The number of bytes in a read result that cost as much as one event.
+const BYTES_PER_EVENT: usize = 256;
+
+/// An interpreter for scripts. It owns a cluster, which initially has five servers.
+#[derive(Clone, Debug)]
+pub struct Runner {
+    cluster: Cluster,
+    /// The booted states. They are applied again whenever a setting before the first event rebuilds
+    /// the cluster.
+    boots: Vec<(ServerId, Persistent)>,
+    /// Whether `boot!` has disabled the reachability check.
+    skips_reachability_check: bool,
+    /// Whether the clock has been started, even by `run 0ms`.
+    begun: bool,
+    /// The fault injection rate, in percent.
+    trouble: Option<u8>,
+    /// The work done so far, measured in events.
+    spent: usize,
+    /// The work limit, measured in events.
+    limit: usize,
+    /// The changes made to the cluster since [`Runner::record`].
+    record: Option<Vec<Played>>,
+}
+
+/// A change that a line made to the cluster.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Played {
+    /// The cluster was recreated with these settings, and the commands restored its booted states
+    /// and mode.
+    Fresh(Settings, Vec<cluster::Command>),
+    /// A command was applied.
+    Command(cluster::Command),
+}
+
+impl Default for Runner {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
+impl Runner {
+    /// Creates a runner with the default cluster and a work limit of [`MAX_EVENTS_PER_SCRIPT`].
+    #[must_use]
+    pub fn new() -> Self {
+        Self::with_limit(MAX_EVENTS_PER_SCRIPT)
+    }
+
+    /// Creates a runner with the default cluster and this work limit, measured in events.
+    #[must_use]
+    pub fn with_limit(limit: usize) -> Self {
+        let cluster = Cluster::new(Settings::default()).expect("the default settings are valid");
+        Self {
+            cluster,
+            boots: Vec::new(),
+            skips_reachability_check: false,
+            begun: false,
+            trouble: None,
+            spent: 0,
+            limit,
+            record: None,
+        }
+    }
+
+    /// Returns the current cluster.
+    #[must_use]
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    /// Replaces the runner's cluster, so that later lines continue from `cluster`.
+    pub fn adopt(&mut self, cluster: Cluster) {
+        self.cluster = cluster;
+    }
+
+    /// Starts recording the changes made to the cluster.
+    pub fn record(&mut self) {
+        self.record = Some(Vec::new());
+    }
+
+    /// Returns the changes made to the cluster since [`Runner::record`], and stops recording.
+    pub fn take_record(&mut self) -> Vec<Played> {
+        self.record.take().unwrap_or_default()
+    }
+
+    /// Consumes the runner and returns its cluster.
+    #[must_use]
+    pub fn into_cluster(self) -> Cluster {
+        self.cluster
+    }
+
+    /// Executes a line and appends its events to `events`.
+    ///
+    /// # Errors
+    /// Fails if the line cannot be executed or an expectation does not hold. The events before the
+    /// failure are still appended.
+    pub fn run_line(&mut self, line: &Statement, events: &mut Vec<Event>) -> Result<(), Error> {
+        let done = (line.interpreter.run)(self, &line.command, events);
+        done.map_err(|sentence| Error { line: line.number, sentence })
+    }
+
+    /// Executes a line and streams its events to `listener` in batches, so that memory use does not
+    /// grow with the length of the run. Returns `Break` if the listener stopped the line.
+    ///
+    /// # Errors
+    /// Fails if the line cannot be executed or an expectation does not hold. The events before the
+    /// failure are still passed to the listener.
+    pub fn run_line_to(
+        &mut self,
+        line: &Statement,
+        listener: &mut Listener<'_>,
+    ) -> Result<ControlFlow<()>, Error> {
+        let mut sink = EventSink { events: &mut Vec::new(), listener: Some(listener) };
+        let done = self.execute(&line.command, &mut sink);
+        let flushed = sink.flush(&self.cluster);
+        EndOfLine::into_flow(done.and(flushed))
+            .map_err(|sentence| Error { line: line.number, sentence })
+    }
+
+    /// Executes an instruction and appends its events to `events`.
+    ///
+    /// # Errors
+    /// Fails if the instruction cannot be executed or an expectation does not hold.
+    pub fn run(&mut self, command: &Instruction, events: &mut Vec<Event>) -> Result<(), Sentence> {
+        let mut sink = EventSink { events, listener: None };
+        EndOfLine::into_flow(self.execute(command, &mut sink)).map(|_| ())
+    }
+
+    fn execute(
+        &mut self,
+        command: &Instruction,
+        events: &mut EventSink<'_>,
+    ) -> Result<(), EndOfLine> {
+        self.spend(1)?;
+        if command.begins() {
+            self.check_table()?;
+        }
+        match command {
+            Instruction::Cluster(servers) => {
+                let settings = Settings { servers: *servers, ..*self.cluster.settings() };
+                self.boots.clear();
+                self.trouble = None;
+                self.skips_reachability_check = false;
+                self.begun = false;
+                Ok(self.rebuild(settings)?)
+            }
+            Instruction::Seed(seed) => Ok(self.seed(*seed)?),
+            Instruction::Set(setting) => self.set(*setting, events),
+            Instruction::Run(time) => self.run_for(*time, events),
+            Instruction::Step(count) => self.step(*count, events),
+            Instruction::Until(condition) => self.until(condition, events),
+            Instruction::Apply { commands } => self.apply_all(commands, events),
+            Instruction::BootAnyway(server, persistent) => {
+                self.skips_reachability_check = true;
+                self.apply_all(&[cluster::Command::Boot(*server, persistent.clone())], events)
+            }
+            Instruction::Notes(NoteAct::Deliver, selector) => self.deliver(selector, events),
+            Instruction::Notes(action, selector) => {
+                let envelopes = self.select(selector)?;
+                envelopes
+                    .into_iter()
+                    .try_for_each(|envelope| self.apply(&action.to(envelope), events))
+            }
+            Instruction::Settle => self.settle(events),
+            Instruction::Trouble(percent) => self.set_fault_rate(*percent, events),
+            Instruction::SplitVote => self.split_vote(events),
+            Instruction::Add(servers) => {
+                let target = self.present_members().union(*servers);
+                self.apply(&cluster::Command::ChangeMembers(target), events)
+            }
+            Instruction::Remove(servers) => {
+                let target = self.present_members().difference(*servers);
+                let change = match self.only_learner(*servers) {
+                    Some(learner) => {
+                        cluster::Command::ChangeLearner(LearnerChange::Remove, learner)
+                    }
+                    None => cluster::Command::ChangeMembers(target),
+                };
+                self.apply(&change, events)
+            }
+            Instruction::Expect(condition) => Ok(self.expect(condition)?),
+            Instruction::Goal(goal) => Ok(self.check_servers(goal.servers())?),
+            Instruction::Limit(_) => Ok(()),
+            Instruction::Ask(servers) => Ok(self.check_servers(*servers)?),
+            Instruction::You(action) => self.execute(action, events),
+        }
+    }
+
+    fn apply(
+        &mut self,
+        command: &cluster::Command,
+        events: &mut EventSink<'_>,
+    ) -> Result<(), EndOfLine> {
+        let before = events.events.len();
+        let applied = self.apply_and_record(command, events);
+        self.spend(work(&self.cluster, &events.events[before..]))?;
+        applied?;
+        events.flush_if_full(&self.cluster)
+    }
+
+    fn apply_and_record(
+        &mut self,
+        command: &cluster::Command,
+        events: &mut EventSink<'_>,
+    ) -> Result<(), Refusal> {
+        self.cluster.apply(command, events.events)?;
+        if let Some(record) = &mut self.record {
+            record.push(Played::Command(command.clone()));
+        }
+        Ok(())
+    }
+
+    /// Returns the server in `servers` if it is the only one and is a learner.
+    fn only_learner(&self, servers: ServerSet) -> Option<ServerId> {
+        let learners = self.cluster.configuration().learners();
+        servers.iter().next().filter(|&it| servers.len() == 1 && learners.contains(it))
+    }
+
+    /// Returns the members that `add` and `remove` start from. During a change, that is the new
+    /// configuration.
+    fn present_members(&self) -> ServerSet {
+        let configuration = self.cluster.configuration();
+        configuration.new_members().unwrap_or(configuration.old())
+    }
+
+    fn spend(&mut self, work: usize) -> Result<(), Sentence> {
+        self.spent = self.spent.saturating_add(work);
+        if self.spent <= self.limit {
+            return Ok(());
+        }
+        Err(Sentence::with(key!("error-too-much-work"), [("most", self.limit.into())]))
+    }
+
+    /// Checks, before the first event, that Raft can reach the booted state. Any line that starts
+    /// the run does this itself; call it if a script may end right after its `boot` lines.
+    ///
+    /// # Errors
+    /// Returns the Raft invariant that the booted state violates.
+    pub fn check_table(&self) -> Result<(), Sentence> {
+        if self.skips_reachability_check
+            || self.boots.is_empty()
+            || self.has_begun()
+            || self.is_stopped()
+        {
+            return Ok(());
+        }
+        self.cluster.reason_unreachable().map_or(Ok(()), |why| {
+            let why = SentencePart::from(Sentence::from(why));
+            Err(Sentence::with(key!("error-unreachable"), [("why", why)]))
+        })
+    }
+
+    fn refuse_if_stopped(&self) -> Result<(), Sentence> {
+        match self.cluster.violation() {
+            Some(violation) => Err(Refusal::Stopped(violation.property()).into()),
+            None => Ok(()),
+        }
+    }
+
+    fn is_stopped(&self) -> bool {
+        self.cluster.violation().is_some()
+    }
+
+    /// Returns whether the run has started.
+    fn has_begun(&self) -> bool {
+        self.begun || self.cluster.steps() > 0 || self.cluster.now() > 0
+    }
+
+    /// Recreates the cluster with these settings, keeping the mode and the booted states.
+    fn rebuild(&mut self, settings: Settings) -> Result<(), Sentence> {
+        let mut fresh = Cluster::new(settings)?;
+        let mode = in_mode(self.cluster.mode());
+        let boots = self
+            .boots
+            .iter()
+            .map(|(id, persistent)| cluster::Command::Boot(*id, persistent.clone()));
+        let setup: Vec<_> = boots.chain([mode]).collect();
+        // These events were already reported when the original lines ran.
+        let mut discarded = Vec::new();
+        for command in &setup {
+            fresh.apply(command, &mut discarded)?;
+        }
+        self.cluster = fresh;
+        if let Some(record) = &mut self.record {
+            record.push(Played::Fresh(settings, setup));
+        }
+        Ok(())
+    }
+
+    fn seed(&mut self, seed: u64) -> Result<(), Sentence> {
+        if self.has_begun() {
+            return Err(Sentence::of(key!("error-seed-too-late")));
+        }
+        self.rebuild(Settings { seed, ..*self.cluster.settings() })
+    }
+
+    /// Changes a setting. Before the first event this rebuilds the cluster and redraws its timers,
+    /// so that the order of setup lines does not matter.
+    fn set(&mut self, setting: Setting, events: &mut EventSink<'_>) -> Result<(), EndOfLine> {
+        let settings = setting.applied_to(*self.cluster.settings());
+        if self.has_begun() {
+            return self.apply(&cluster::Command::Set(settings), events);
+        }
+        Ok(self.rebuild(settings)?)
+    }
+
+    /// Disables or restores a rule. Like a setting, it rebuilds the cluster before the first event,
+    /// because one rule controls how timers are drawn.
+    fn switch(
+        &mut self,
+        command: &cluster::Command,
+        events: &mut EventSink<'_>,
+    ) -> Result<(), EndOfLine> {
+        self.apply(command, events)?;
+        if !self.has_begun() {
+            self.rebuild(*self.cluster.settings())?;
+        }
+        Ok(())
+    }
+
+    /// Applies the commands in order, stopping at a safety violation.
+    fn apply_all(
+        &mut self,
+        commands: &[cluster::Command],
+        events: &mut EventSink<'_>,
+    ) -> Result<(), EndOfLine> {
+        for command in commands {
+            match command {
+                cluster::Command::Break(_) | cluster::Command::Mend(_) => {
+                    self.switch(command, events)?;
+                }
+                cluster::Command::Boot(server, persistent) => {
+                    self.apply(command, events)?;
+                    self.boots.push((*server, persistent.clone()));
+                }
+                _ => self.apply(command, events)?,
+            }
+            if self.is_stopped() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    fn step(&mut self, count: u64, events: &mut EventSink<'_>) -> Result<(), EndOfLine> {
+        if count > MAX_STEPS_PER_LINE {
+            let parts = [("most", MAX_STEPS_PER_LINE.into())];
+            return Err(Sentence::with(key!("error-too-many-steps"), parts).into());
+        }
+        for _ in 0..count {
+            self.apply(&cluster::Command::Step, events)?;
+            if self.is_stopped() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    fn run_for(&mut self, time: Micros, events: &mut EventSink<'_>) -> Result<(), EndOfLine> {
+        if time > MAX_RUN_US {
+            let hours = MAX_RUN_US / 3_600_000_000;
+            return Err(Sentence::with(key!("error-run-too-long"), [("most", hours.into())]).into());
+        }
+        self.refuse_if_stopped()?;
+        self.begun = true;
+        self.run_clock(time, None, events)
+    }
+
+    fn until(
+        &mut self,
+        conditions: &Conditions,
+        events: &mut EventSink<'_>,
+    ) -> Result<(), EndOfLine> {
+        self.check_servers(conditions.servers())?;
+        self.run_clock(MAX_UNTIL_US, Some(conditions), events)?;
+        if conditions.hold(&self.cluster) {
+            return Ok(());
+        }
+        self.refuse_if_stopped()?;
+        let parts = [
+            ("condition", conditions.to_string().into()),
+            ("seconds", (MAX_UNTIL_US / 1_000_000).into()),
+            ("actual", conditions.actual(&self.cluster).into()),
+        ];
+        Err(Sentence::with(key!("error-not-within"), parts).into())
+    }
+
+    /// Runs the clock for `time` or until `goal` holds, even in hold mode.
+    fn run_clock(
+        &mut self,
+        time: Micros,
+        goal: Option<&Conditions>,
+        events: &mut EventSink<'_>,
+    ) -> Result<(), EndOfLine> {
+        let end = self.cluster.now() + time;
+        if end > MAX_TIME_US {
+            return Err(Refusal::TimeTooLong.into());
+        }
+        let mode = in_mode(self.cluster.mode());
+        self.apply(&cluster::Command::Flow, events)?;
+        let ran = self.flow_to(end, goal, events);
+        self.apply_and_record(&mode, events)?;
+        ran
+    }
+
+    fn flow_to(
+        &mut self,
+        end: Micros,
+        goal: Option<&Conditions>,
+        events: &mut EventSink<'_>,
+    ) -> Result<(), EndOfLine> {
+        while !self.is_stopped() && !self.is_reached(goal)? {
+            let next = self.cluster.next().map(|(at, _)| at).filter(|at| *at <= end);
+            let moment = goal.and_then(|goal| goal.next_moment(&self.cluster));
+            let pause = moment.filter(|moment| *moment <= end).unwrap_or(end);
+            let trouble = self.trouble.map(|_| next_trouble_at(self.cluster.now()));
+            let pause = trouble.map_or(pause, |at| at.min(pause));
+            if next.is_some_and(|at| at <= pause) {
+                self.apply(&cluster::Command::Step, events)?;
+            } else if self.cluster.now() < pause {
+                self.apply(&cluster::Command::Run(pause), events)?;
+                if trouble == Some(pause) {
+                    self.inject_fault(events)?;
+                }
+            } else {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Sets the fault injection rate. Turning injection off repairs all faults.
+    fn set_fault_rate(
+        &mut self,
+        percent: Option<u8>,
+        events: &mut EventSink<'_>,
+    ) -> Result<(), EndOfLine> {
+        // The parser rejects this too, but an instruction can also be built directly.
+        if percent.is_some_and(|percent| percent > 100) {
+            return Err(Sentence::from(SettingsError::Percent).into());
+        }
+        let was_on = std::mem::replace(&mut self.trouble, percent).is_some();
+        while was_on
+            && percent.is_none()
+            && !self.is_stopped()
+            && let Some(mending) = self.cluster.mending()
+        {
+            self.apply(&mending, events)?;
+        }
+        Ok(())
+    }
+
+    fn inject_fault(&mut self, events: &mut EventSink<'_>) -> Result<(), EndOfLine> {
+        let command = self.trouble.and_then(|percent| self.cluster.trouble(percent));
+        command.map_or(Ok(()), |command| self.apply(&command, events))
+    }
+
+    fn is_reached(&mut self, goal: Option<&Conditions>) -> Result<bool, Sentence> {
+        let Some(goal) = goal else {
+            return Ok(false);
+        };
+        self.spend(goal.weight(&self.cluster) / ITEMS_PER_EVENT)?;
+        Ok(goal.hold(&self.cluster))
+    }
+
+    fn expect(&mut self, conditions: &Conditions) -> Result<(), Sentence> {
+        self.check_servers(conditions.servers())?;
+        self.spend(conditions.weight(&self.cluster) / ITEMS_PER_EVENT)?;
+        if conditions.hold(&self.cluster) {
+            return Ok(());
+        }
+        let parts = [
+            ("condition", conditions.to_string().into()),
+            ("actual", conditions.actual(&self.cluster).into()),
+        ];
+        Err(Sentence::with(key!("error-not-so"), parts))
+    }
+
+    fn check_servers(&self, servers: ServerSet) -> Result<(), Sentence> {
+        match servers.iter().find(|server| self.cluster.node(*server).is_none()) {
+            Some(server) => Err(no_server(server)),
+            None => Ok(()),
+        }
+    }
+
+    /// Returns the IDs of the in-flight messages that a selector matches.
+    ///
+    /// # Errors
+    /// Fails if the selector names an unknown server or its filter matches no message.
+    pub fn select(&self, selector: &Selector) -> Result<Vec<EnvelopeId>, Sentence> {
+        let filter = match selector {
+            Selector::Number(envelope) => return Ok(vec![*envelope]),
+            Selector::Matching(filter) | Selector::Newest(filter) => *filter,
+        };
+        self.check_servers(filter.servers())?;
+        let envelopes = || self.envelopes(filter);
+        // Prefer a message that can be delivered now to one that is blocked.
+        let ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
+        let selected: Vec<EnvelopeId> = match selector {
+            Selector::Newest(_) => {
+                let newest = envelopes().rev().find(ready).or_else(|| envelopes().next_back());
+                newest.map(|envelope| envelope.id).into_iter().collect()
+            }
+            _ if filter.names_one_link() => {
+                let oldest = envelopes().find(ready).or_else(|| envelopes().next());
+                oldest.map(|envelope| envelope.id).into_iter().collect()
+            }
+            _ => envelopes().map(|envelope| envelope.id).collect(),
+        };
+        if selected.is_empty() {
+            return Err(no_message(filter));
+        }
+        Ok(selected)
+    }
+
+    fn envelopes(&self, filter: NoteFilter) -> impl DoubleEndedIterator<Item = &Envelope> {
+        let envelopes = self.cluster.network().envelopes().iter().map(Rc::as_ref);
+        envelopes.filter(move |envelope| filter.fits(envelope))
+    }
+
+    /// Delivers the selected messages, skipping blocked ones. Fails if all of them are blocked.
+    fn deliver(
+        &mut self,
+        selector: &Selector,
+        events: &mut EventSink<'_>,
+    ) -> Result<(), EndOfLine> {
+        self.refuse_if_stopped()?;
+        let selected = self.select(selector)?;
+        let all_blocked = selected.iter().all(|envelope| self.waits(*envelope));
+        for envelope in selected {
+            if self.is_stopped() {
+                break;
+            }
+            if all_blocked || !self.waits(envelope) {
+                self.apply(&cluster::Command::Deliver(envelope), events)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn waits(&self, envelope: EnvelopeId) -> bool {
+        self.cluster
+            .network()
+            .envelope(envelope)
+            .is_some_and(|envelope| self.cluster.waits(envelope))
+    }
+
+    fn settle(&mut self, events: &mut EventSink<'_>) -> Result<(), EndOfLine> {
+        self.refuse_if_stopped()?;
+        for _ in 0..MAX_STEPS_PER_LINE {
+            let ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
+            let oldest =
+                self.envelopes(NoteFilter::default()).find(ready).map(|envelope| envelope.id);
+            // Once no message is left, a pending write may release another one.
+            let is_up = |server: &ServerId| self.cluster.node(*server).is_some_and(Node::is_up);
+            let writes = || self.cluster.writing().find(is_up).map(cluster::Command::FinishWrite);
+            let next = oldest.map(cluster::Command::Deliver).or_else(writes);
+            let Some(next) = next.filter(|_| !self.is_stopped()) else {
+                return Ok(());
+            };
+            self.apply(&next, events)?;
+        }
+        Err(Sentence::with(key!("error-not-settled"), [("count", MAX_STEPS_PER_LINE.into())])
+            .into())
+    }
+
+    fn split_vote(&mut self, events: &mut EventSink<'_>) -> Result<(), EndOfLine> {
+        self.apply(&cluster::Command::SplitVote, events)?;
+        for _ in 0..MAX_STEPS_PER_LINE {
+            if self.cluster.split_vote().is_none() || self.is_stopped() {
+                return Ok(());
+            }
+            self.apply(&cluster::Command::Step, events)?;
+        }
+        Err(Sentence::with(key!("error-vote-not-over"), [("count", MAX_STEPS_PER_LINE.into())])
+            .into())
+    }
+}
+
+fn in_mode(mode: Mode) -> cluster::Command {
+    match mode {
+        Mode::Flow => cluster::Command::Flow,
+        Mode::Hold => cluster::Command::Hold,
+    }
+}
+
+fn no_message(filter: NoteFilter) -> Sentence {
+    if filter == NoteFilter::default() {
+        Sentence::of(key!("error-no-notes"))
+    } else {
+        Sentence::with(key!("error-no-such-notes"), [("notes", filter.to_string().into())])
+    }
+}
+
+/// Returns the cost of these events in this cluster, in the units of the work limit.
+pub fn work(cluster: &Cluster, events: &[Event]) -> usize {
+    let happened: usize = events.iter().map(weight).sum();
+    happened + cluster.network().envelopes().len() / ITEMS_PER_EVENT
+}
+
+/// Returns the cost of one event. Events that hold a lot of memory cost more.
+fn weight(event: &Event) -> usize {
+    match &event.kind {
+        EventKind::Network(NetworkEvent::Sent(envelope))
+        | EventKind::Network(NetworkEvent::Delivered(envelope))
+        | EventKind::Network(NetworkEvent::Lost(envelope, _)) => match &envelope.message {
+            Message::AppendEntries(AppendEntries { entries, .. }) => {
+                1 + entries.len() / ENTRIES_PER_EVENT
+            }
+            Message::InstallSnapshot(InstallSnapshot { chunk, .. }) => {
+                1 + chunk.values().len() / ENTRIES_PER_EVENT
+            }
+            _ => 1,
+        },
+        EventKind::Client(ClientEvent::Read(
+            _,
+            _,
+            ReadNews::Answered(text) | ReadNews::Stale(text),
+        )) => 1 + text.len() / BYTES_PER_EVENT,
+        _ => 1,
+    }
+}

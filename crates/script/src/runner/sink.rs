@@ -1,0 +1,67 @@
+//! The destination of a line's events, and the reasons why a line can end early.
+
+use std::ops::ControlFlow;
+
+use cluster::{Cluster, Event};
+
+use crate::sentence::Sentence;
+
+/// The number of events per batch: large enough to amortize the call, small enough to use little
+/// memory.
+const BATCH_EVENTS: usize = 1_000;
+
+/// A callback that receives each batch of events, with the cluster's state after them. Returning
+/// `Break` stops the line.
+pub type Listener<'a> = dyn FnMut(&Cluster, &[Event]) -> ControlFlow<()> + 'a;
+
+/// A buffer for a line's events. It holds at most one batch if there is a listener, and all events
+/// otherwise.
+pub(crate) struct EventSink<'a> {
+    /// The events that the listener has not received yet.
+    pub(crate) events: &'a mut Vec<Event>,
+    pub(crate) listener: Option<&'a mut Listener<'a>>,
+}
+
+impl EventSink<'_> {
+    /// Passes the buffered events to the listener if they fill a batch.
+    pub(crate) fn flush_if_full(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
+        if self.events.len() < BATCH_EVENTS { Ok(()) } else { self.flush(cluster) }
+    }
+
+    /// Passes the buffered events to the listener, if there is one.
+    pub(crate) fn flush(&mut self, cluster: &Cluster) -> Result<(), EndOfLine> {
+        let Some(listener) = &mut self.listener else { return Ok(()) };
+        if self.events.is_empty() {
+            return Ok(());
+        }
+        let flow = listener(cluster, self.events);
+        self.events.clear();
+        if flow.is_break() { Err(EndOfLine::Stopped) } else { Ok(()) }
+    }
+}
+
+/// The reason why a line ended early.
+pub(crate) enum EndOfLine {
+    /// The line cannot be executed, or an expectation does not hold.
+    Failed(Sentence),
+    /// The listener wants no more events.
+    Stopped,
+}
+
+impl<T: Into<Sentence>> From<T> for EndOfLine {
+    fn from(why: T) -> Self {
+        Self::Failed(why.into())
+    }
+}
+
+impl EndOfLine {
+    /// Converts a line's result to the public form, in which a stop by the listener is not an
+    /// error.
+    pub(crate) fn into_flow(done: Result<(), Self>) -> Result<ControlFlow<()>, Sentence> {
+        match done {
+            Ok(()) => Ok(ControlFlow::Continue(())),
+            Err(Self::Stopped) => Ok(ControlFlow::Break(())),
+            Err(Self::Failed(sentence)) => Err(sentence),
+        }
+    }
+}

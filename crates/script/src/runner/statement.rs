@@ -1,0 +1,95 @@
+//! Parsed scripts: instructions with their line numbers.
+
+use std::fmt;
+
+use cluster::Event;
+
+use crate::language::instruction::Instruction;
+use crate::runner::execute::Runner;
+use crate::sentence::Sentence;
+
+/// A parsed script.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Script {
+    /// The lines that contain an instruction, in order.
+    pub lines: Vec<Statement>,
+}
+
+/// An instruction with its line number.
+///
+/// A statement holds pointers to the functions that execute it. Code that only passes statements
+/// around, such as the page's initial bundle, therefore does not link in the interpreter.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Statement {
+    /// The line number, starting at 1.
+    pub number: usize,
+    /// The instruction on the line.
+    pub command: Instruction,
+    pub(crate) interpreter: Interpreter,
+}
+
+/// The functions that execute a line and check that the booted state is reachable.
+// Cycle of 2 files: a runner executes statements, and a statement points to the runner's methods.
+#[derive(Clone, Copy)]
+pub(crate) struct Interpreter {
+    pub(crate) run: fn(&mut Runner, &Instruction, &mut Vec<Event>) -> Result<(), Sentence>,
+    pub(crate) check_table: fn(&Runner) -> Result<(), Sentence>,
+}
+
+impl PartialEq for Interpreter {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for Interpreter {}
+
+impl fmt::Debug for Interpreter {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Interpreter")
+    }
+}
+
+impl Statement {
+    /// Creates a statement for line `number`.
+    #[must_use]
+    pub fn new(number: usize, command: Instruction) -> Self {
+        let interpreter = Interpreter { run: Runner::run, check_table: Runner::check_table };
+        Self { number, command, interpreter }
+    }
+
+    /// Creates a statement that is only for inspection. Running it does nothing.
+    #[must_use]
+    pub fn to_read(number: usize, command: Instruction) -> Self {
+        let interpreter = Interpreter { run: |_, _, _| Ok(()), check_table: |_| Ok(()) };
+        Self { number, command, interpreter }
+    }
+
+    /// Checks that the state booted so far is reachable. See [`Runner::check_table`].
+    ///
+    /// # Errors
+    /// Returns the Raft invariant that the booted state violates.
+    pub fn check_table(&self, runner: &Runner) -> Result<(), Error> {
+        let result = (self.interpreter.check_table)(runner);
+        result.map_err(|sentence| Error { line: self.number, sentence })
+    }
+}
+
+/// An error in a script. It displays as `line: message`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Error {
+    /// The line number, starting at 1.
+    pub line: usize,
+    /// The error message.
+    pub sentence: Sentence,
+}
+
+#[cfg(feature = "english")]
+impl fmt::Display for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.line, self.sentence)
+    }
+}
+
+#[cfg(feature = "english")]
+impl std::error::Error for Error {}

@@ -1,0 +1,589 @@
+//! Parsers for the arguments of a line: servers, messages, values, persistent state and conditions.
+
+use std::sync::Arc;
+
+use cluster::{EnvelopeId, NodeState, Property};
+use raft::{
+    AppendEntries, AppendEntriesReply, BackUpHint, BreakableRule, Configuration, Entries, EntryId,
+    Index, InstallSnapshot, InstallSnapshotReply, Log, Message, MessageKind, Payload, Persistent,
+    PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply, RoleKind,
+    ServerId, ServerSet, StateMachine, Term, TimeoutNow, Value,
+};
+use text::key;
+
+use crate::language::action_limits::{ActLimits, KINDS, ONLY};
+use crate::language::condition::{Condition, Conditions, Fact};
+use crate::language::instruction::{ClockRates, Honesty, Selector, Setting};
+use crate::language::notation::{Comparison, Field, NoteFilter, Number};
+use crate::sentence::Sentence;
+use crate::syntax::cursor::{AND, Cursor, ENTRY_DESCRIPTION, out_of_range, unknown};
+
+pub(crate) fn set(cursor: &mut Cursor<'_>) -> Result<ServerSet, Sentence> {
+    Ok(cursor.servers()?.into_iter().collect())
+}
+
+pub(crate) fn rule(cursor: &mut Cursor<'_>) -> Result<BreakableRule, Sentence> {
+    cursor.one_of(key!("error-what-rule"), &BreakableRule::ALL.map(|rule| (rule.name(), rule)))
+}
+
+fn switch(cursor: &mut Cursor<'_>) -> Result<bool, Sentence> {
+    cursor.one_of(key!("error-what-switch"), &[("on", true), ("off", false)])
+}
+
+/// Parses the word `off` as `None`, and anything else with `read`.
+pub(crate) fn unless_off<'a, T>(
+    cursor: &mut Cursor<'a>,
+    read: impl Fn(&mut Cursor<'a>) -> Result<T, Sentence>,
+) -> Result<Option<T>, Sentence> {
+    if cursor.eat_word("off") { Ok(None) } else { read(cursor).map(Some) }
+}
+
+pub(crate) fn count(cursor: &mut Cursor<'_>) -> Result<usize, Sentence> {
+    let count = cursor.whole_number()?;
+    usize::try_from(count).map_err(|_| out_of_range(&count.to_string(), 0, usize::MAX))
+}
+
+/// A parser for the value of a setting.
+type ReadSetting = fn(&mut Cursor<'_>) -> Result<Setting, Sentence>;
+
+const SETTINGS: [(&str, ReadSetting); 21] = [
+    ("election-timeout", |cursor| {
+        cursor.times().map(|(min, max)| Setting::ElectionTimeout(min, max))
+    }),
+    ("heartbeat", |cursor| cursor.time().map(Setting::Heartbeat)),
+    ("retry", |cursor| cursor.time().map(Setting::Retry)),
+    ("latency", |cursor| cursor.times().map(|(min, max)| Setting::Latency(min, max))),
+    ("loss", |cursor| cursor.percent().map(Setting::Loss)),
+    ("duplication", |cursor| cursor.percent().map(Setting::Duplication)),
+    ("max-entries", |cursor| count(cursor).map(Setting::MaxEntries)),
+    ("no-op", |cursor| switch(cursor).map(Setting::NoOp)),
+    ("pre-vote", |cursor| switch(cursor).map(Setting::PreVote)),
+    ("leader-stickiness", |cursor| switch(cursor).map(Setting::LeaderStickiness)),
+    ("check-quorum", |cursor| switch(cursor).map(Setting::CheckQuorum)),
+    ("snapshot-at", |cursor| unless_off(cursor, count).map(Setting::SnapshotAt)),
+    ("snapshot-chunk", |cursor| count(cursor).map(Setting::SnapshotChunk)),
+    ("client-retry", |cursor| unless_off(cursor, Cursor::time).map(Setting::ClientRetry)),
+    ("disk", disk),
+    ("disk-lies", |cursor| Ok(Setting::DiskLies(unless_off(cursor, set)?.unwrap_or_default()))),
+    ("lease", |cursor| switch(cursor).map(Setting::Lease)),
+    ("clock", |cursor| clocks(cursor).map(Setting::Clock)),
+    ("pipeline", |cursor| Ok(Setting::Pipeline(unless_off(cursor, count)?.unwrap_or(1)))),
+    ("backup", |cursor| {
+        let known = [("entries", false), ("terms", true)];
+        cursor.one_of(key!("error-what-backup"), &known).map(Setting::BackUpByTerms)
+    }),
+    ("membership", |cursor| {
+        let known = [("joint", false), ("single", true)];
+        cursor.one_of(key!("error-what-membership"), &known).map(Setting::SingleServerChanges)
+    }),
+];
+
+/// Parses the write latency, or `lies` or `honest` followed by servers.
+fn disk(cursor: &mut Cursor<'_>) -> Result<Setting, Sentence> {
+    let honesty = [("lies", Honesty::Lies), ("honest", Honesty::Honest)];
+    for (word, honesty) in honesty {
+        if cursor.eat_word(word) {
+            return Ok(Setting::DiskOf(set(cursor)?, honesty));
+        }
+    }
+    unless_off(cursor, Cursor::times).map(Setting::Disk)
+}
+
+/// Parses one or more drifts such as `S2 +10%`, or `off` to reset every clock.
+fn clocks(cursor: &mut Cursor<'_>) -> Result<ClockRates, Sentence> {
+    if cursor.eat_word("off") {
+        return Ok(ClockRates::default());
+    }
+    let mut rates = vec![(cursor.server()?, cursor.signed_percent()?)];
+    while cursor.at_server() {
+        rates.push((cursor.server()?, cursor.signed_percent()?));
+    }
+    Ok(rates.into_iter().collect())
+}
+
+pub(crate) fn setting(cursor: &mut Cursor<'_>) -> Result<Setting, Sentence> {
+    cursor.one_of(key!("error-what-setting"), &SETTINGS)?(cursor)
+}
+
+/// Fills an empty slot. Fails with `twice` if the line has already filled it.
+fn put<T>(
+    place: &mut Option<T>,
+    value: T,
+    twice: impl FnOnce() -> Sentence,
+) -> Result<(), Sentence> {
+    match place.replace(value) {
+        None => Ok(()),
+        Some(_) => Err(twice()),
+    }
+}
+
+fn repeated(name: &str) -> Sentence {
+    Sentence::with(key!("error-said-twice"), [("name", name.into())])
+}
+
+/// A field of the persistent state in a `boot` line.
+#[derive(Clone, Copy)]
+enum BootPart {
+    Term,
+    Voted,
+    Log,
+}
+
+const BOOT_PARTS: [(&str, BootPart); 3] =
+    [("term", BootPart::Term), ("voted", BootPart::Voted), ("log", BootPart::Log)];
+
+/// Parses the persistent state of a `boot` line. The fields may come in any order.
+pub(crate) fn persistent(cursor: &mut Cursor<'_>) -> Result<Persistent, Sentence> {
+    let (mut term, mut voted, mut log) = (None, None, None);
+    while !cursor.is_done() {
+        match cursor.one_of(key!("error-what-sheet-part"), &BOOT_PARTS)? {
+            BootPart::Term => put(&mut term, cursor.whole_number()?, || repeated("term"))?,
+            BootPart::Voted => put(&mut voted, candidate(cursor)?, || repeated("voted"))?,
+            BootPart::Log => {
+                put(&mut log, Log::from_iter(entries(cursor)?), || repeated("log"))?;
+            }
+        }
+    }
+    Ok(Persistent {
+        current_term: term.ok_or_else(|| Sentence::of(key!("error-sheet-without-term")))?,
+        voted_for: voted.flatten(),
+        log: log.unwrap_or_default(),
+        snapshot: None,
+    })
+}
+
+fn candidate(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> {
+    if cursor.eat_word("nobody") {
+        return Ok(None);
+    }
+    cursor.server().map(Some)
+}
+
+/// Parses one or more entries, or the word `empty`.
+fn entries(cursor: &mut Cursor<'_>) -> Result<Vec<raft::Entry>, Sentence> {
+    if cursor.eat_word("empty") {
+        return Ok(Vec::new());
+    }
+    if !cursor.at_entry() {
+        return Err(cursor.expected(ENTRY_DESCRIPTION));
+    }
+    cursor.entries()
+}
+
+pub(crate) fn named_server(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> {
+    let is_named = !cursor.peek().is_empty() && !cursor.is_at_end_of_part();
+    is_named.then(|| cursor.server()).transpose()
+}
+
+pub(crate) fn value(cursor: &mut Cursor<'_>) -> Result<Value, Sentence> {
+    Ok(Value::new(cursor.text()?)?)
+}
+
+pub(crate) fn groups(cursor: &mut Cursor<'_>) -> Result<Vec<ServerSet>, Sentence> {
+    let mut groups = Vec::new();
+    loop {
+        groups.push(set(cursor)?);
+        if !cursor.eat_symbol("|") {
+            return Ok(groups);
+        }
+    }
+}
+
+fn arrow(cursor: &mut Cursor<'_>) -> Result<(), Sentence> {
+    if cursor.eat_symbol("->") { Ok(()) } else { Err(cursor.expected(key!("error-what-arrow"))) }
+}
+
+/// Parses a link such as `S1->S2` into its sender and receiver.
+pub(crate) fn link(cursor: &mut Cursor<'_>) -> Result<(ServerId, ServerId), Sentence> {
+    let from = cursor.server()?;
+    arrow(cursor)?;
+    Ok((from, cursor.server()?))
+}
+
+/// Parses one end of a link: a server, or `*` for any server (`None`).
+fn end_of_link(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> {
+    if cursor.eat_word("*") { Ok(None) } else { cursor.server().map(Some) }
+}
+
+fn kind(cursor: &mut Cursor<'_>) -> Result<MessageKind, Sentence> {
+    cursor.one_of(key!("error-what-note-kind"), &MessageKind::ALL.map(|kind| (kind.name(), kind)))
+}
+
+/// Parses a message kind if the next word is not a number.
+fn optional_kind(cursor: &mut Cursor<'_>) -> Result<Option<MessageKind>, Sentence> {
+    let is_word = cursor.peek().starts_with(|c: char| !c.is_ascii_digit());
+    let is_next = is_word && !cursor.is_at_end_of_part();
+    if is_next { kind(cursor).map(Some) } else { Ok(None) }
+}
+
+/// Parses a link such as `S1->S2` or `S1->*`, followed by an optional message kind.
+fn filter(cursor: &mut Cursor<'_>) -> Result<NoteFilter, Sentence> {
+    let from = end_of_link(cursor)?;
+    arrow(cursor)?;
+    let to = end_of_link(cursor)?;
+    Ok(NoteFilter { from, to, kind: optional_kind(cursor)? })
+}
+
+pub(crate) fn selector(cursor: &mut Cursor<'_>) -> Result<Selector, Sentence> {
+    if cursor.eat_symbol("#") {
+        return Ok(Selector::Number(EnvelopeId(cursor.whole_number()?)));
+    }
+    if cursor.eat_word("all") {
+        let kind = optional_kind(cursor)?;
+        return Ok(Selector::Matching(NoteFilter { kind, ..NoteFilter::default() }));
+    }
+    let newest = cursor.eat_word("newest");
+    if !cursor.at_server() && cursor.peek() != "*" {
+        return Err(cursor.expected(key!("error-what-notes")));
+    }
+    let filter = filter(cursor)?;
+    Ok(if newest { Selector::Newest(filter) } else { Selector::Matching(filter) })
+}
+
+/// Parses the message of a `forge` line: its kind and its fields.
+pub(crate) fn forgery(cursor: &mut Cursor<'_>) -> Result<Message, Sentence> {
+    let kind = kind(cursor)?;
+    message(kind, fields(cursor, kind)?)
+}
+
+/// Parses the fields of a message of this kind. They may come in any order, but only once each.
+fn fields(cursor: &mut Cursor<'_>, kind: MessageKind) -> Result<Vec<Field>, Sentence> {
+    let mut fields: Vec<Field> = Vec::new();
+    while !cursor.is_at_end_of_part() {
+        let field = field(cursor, kind)?;
+        if fields.iter().any(|actual| actual.name() == field.name()) {
+            return Err(repeated(field.name()));
+        }
+        fields.push(field);
+    }
+    Ok(fields)
+}
+
+/// A parser for the value of a message field.
+type ReadField = fn(&mut Cursor<'_>) -> Result<Field, Sentence>;
+
+const FIELDS: [(&str, ReadField); 20] = [
+    ("term", |cursor| cursor.number().map(Field::Term)),
+    ("last", |cursor| cursor.place().map(Field::Last)),
+    ("prev", |cursor| cursor.place().map(Field::Prev)),
+    ("entries", |cursor| Ok(Field::Entries(Entries::from(entries(cursor)?)))),
+    ("commit", |cursor| cursor.number().map(Field::Commit)),
+    ("match", |cursor| cursor.number().map(Field::Match)),
+    ("at", |cursor| cursor.number().map(Field::At)),
+    ("conflict", |cursor| cursor.place().map(Field::Conflict)),
+    ("end", |cursor| cursor.number().map(Field::End)),
+    ("members", |cursor| members(cursor).map(Field::Members)),
+    ("offset", |cursor| cursor.number().map(Field::Offset)),
+    ("values", |cursor| values(cursor).map(Field::Values)),
+    ("received", |cursor| cursor.number().map(Field::Received)),
+    ("round", |cursor| cursor.number().map(Field::Round)),
+    ("done", |_| Ok(Field::Done)),
+    ("forced", |_| Ok(Field::Forced)),
+    ("follower", |_| Ok(Field::Follower)),
+    ("granted", |_| Ok(Field::Granted)),
+    ("accepted", |_| Ok(Field::Accepted)),
+    ("refused", |_| Ok(Field::Refused)),
+];
+
+fn field(cursor: &mut Cursor<'_>, kind: MessageKind) -> Result<Field, Sentence> {
+    let known = Field::names_of(kind);
+    let name = cursor.peek();
+    if name.is_empty() {
+        let known = [("known", known.join(", ").into())];
+        return Err(cursor.expected_thing(Sentence::with(key!("error-what-one-of"), known)));
+    }
+    let field = FIELDS.iter().find(|(field, _)| *field == name && known.contains(field));
+    let Some((name, read)) = field else {
+        let what = Sentence::with(key!("error-what-field"), [("kind", kind.name().into())]);
+        return Err(unknown(what, name, known));
+    };
+    cursor.skip(name);
+    read(cursor)
+}
+
+/// Parses `S1,S2`, or `S1,S2/S2,S3` for a joint configuration.
+fn members(cursor: &mut Cursor<'_>) -> Result<Configuration, Sentence> {
+    let item = cursor.peek_item();
+    let payload = format!("members:{item}").parse::<Payload>();
+    let members = payload.ok().and_then(|payload| payload.members());
+    let members = members.ok_or_else(|| cursor.expected(key!("error-what-members")))?;
+    cursor.skip(item);
+    Ok(members)
+}
+
+/// Parses one or more quoted values, or the word `empty`.
+fn values(cursor: &mut Cursor<'_>) -> Result<Vec<Value>, Sentence> {
+    if cursor.eat_word("empty") {
+        return Ok(Vec::new());
+    }
+    let mut values = vec![value(cursor)?];
+    while cursor.at_text() {
+        values.push(value(cursor)?);
+    }
+    Ok(values)
+}
+
+/// The fields of a forged message. Omitted fields are zero, empty or false, but the term and the
+/// result of a reply are required.
+#[derive(Default)]
+struct MessageFields {
+    term: Term,
+    last: EntryId,
+    prev: EntryId,
+    entries: Entries,
+    commit: Option<Index>,
+    match_index: Index,
+    hint: Option<BackUpHint>,
+    members: Configuration,
+    offset: u64,
+    values: Vec<Value>,
+    received: u64,
+    done: bool,
+    forced: bool,
+    follower: bool,
+    round: u64,
+    answer: Option<bool>,
+}
+
+impl MessageFields {
+    fn of(fields: Vec<Field>) -> Result<Self, Sentence> {
+        let mut message = Self::default();
+        let mut term = None;
+        let two_answers = || Sentence::of(key!("error-two-answers"));
+        for field in fields {
+            match field {
+                Field::Term(number) => term = Some(exact(number)?),
+                Field::Last(place) => message.last = place,
+                Field::Prev(place) => message.prev = place,
+                Field::Entries(entries) => message.entries = entries,
+                Field::Commit(number) => message.commit = Some(exact(number)?),
+                Field::Match(number) | Field::At(number) => message.match_index = exact(number)?,
+                Field::Conflict(first) => message.hint = Some(BackUpHint::Conflict(first)),
+                Field::End(last) => message.hint = Some(BackUpHint::End(exact(last)?)),
+                Field::Members(members) => message.members = members,
+                Field::Offset(number) => message.offset = exact(number)?,
+                Field::Values(values) => message.values = values,
+                Field::Received(number) => message.received = exact(number)?,
+                Field::Round(number) => message.round = exact(number)?,
+                Field::Done => message.done = true,
+                Field::Forced => message.forced = true,
+                Field::Follower => message.follower = true,
+                Field::Granted | Field::Accepted => put(&mut message.answer, true, two_answers)?,
+                Field::Refused => put(&mut message.answer, false, two_answers)?,
+            }
+        }
+        message.term = term.ok_or_else(|| Sentence::of(key!("error-note-without-term")))?;
+        Ok(message)
+    }
+
+    /// Returns whether the reply is positive. `yes` is the keyword to suggest if the result is
+    /// missing.
+    fn answer(&self, yes: &str) -> Result<bool, Sentence> {
+        let none = || Sentence::with(key!("error-note-without-answer"), [("yes", yes.into())]);
+        self.answer.ok_or_else(none)
+    }
+}
+
+fn message(kind: MessageKind, fields: Vec<Field>) -> Result<Message, Sentence> {
+    let fields = MessageFields::of(fields)?;
+    let (term, last) = (fields.term, fields.last);
+    Ok(match kind {
+        MessageKind::RequestVote => RequestVote { term, last, forced: fields.forced }.into(),
+        MessageKind::RequestVoteReply => {
+            RequestVoteReply { term, granted: fields.answer("granted")? }.into()
+        }
+        MessageKind::AppendEntries => {
+            let MessageFields { prev, entries, commit, .. } = fields;
+            AppendEntries { term, prev, entries, commit: commit.unwrap_or_default() }.into()
+        }
+        MessageKind::AppendEntriesReply => {
+            let (accepted, match_index) = (fields.answer("accepted")?, fields.match_index);
+            let hint = fields.hint.filter(|_| !accepted);
+            AppendEntriesReply { term, accepted, match_index, hint }.into()
+        }
+        MessageKind::PreVote => PreVote { term, last }.into(),
+        MessageKind::PreVoteReply => {
+            PreVoteReply { term, granted: fields.answer("granted")? }.into()
+        }
+        MessageKind::InstallSnapshot => InstallSnapshot {
+            term,
+            last,
+            configuration: fields.members,
+            offset: fields.offset,
+            chunk: Arc::new(StateMachine::of(fields.values)),
+            done: fields.done,
+        }
+        .into(),
+        MessageKind::InstallSnapshotReply => {
+            let MessageFields { received, done, .. } = fields;
+            InstallSnapshotReply { term, last, received, done }.into()
+        }
+        MessageKind::TimeoutNow => TimeoutNow { term }.into(),
+        MessageKind::ReadIndex => {
+            ReadIndex { term, round: fields.round, follower: fields.follower }.into()
+        }
+        MessageKind::ReadIndexReply => {
+            ReadIndexReply { term, round: fields.round, commit: fields.commit }.into()
+        }
+    })
+}
+
+fn exact(number: Number) -> Result<u64, Sentence> {
+    match number.comparison {
+        Comparison::Equal => Ok(number.value),
+        _ => Err(Sentence::of(key!("error-comparison"))),
+    }
+}
+
+/// Parses conditions separated by `and`.
+pub(crate) fn conditions(cursor: &mut Cursor<'_>) -> Result<Conditions, Sentence> {
+    let mut conditions = Conditions::from(condition(cursor)?);
+    while cursor.eat_word(AND) {
+        conditions.0.push(condition(cursor)?);
+    }
+    Ok(conditions)
+}
+
+fn condition(cursor: &mut Cursor<'_>) -> Result<Condition, Sentence> {
+    let negated = cursor.eat_word("not");
+    let fact = if cursor.at_server() { fact_about_server(cursor)? } else { fact(cursor)? };
+    Ok(Condition { negated, fact })
+}
+
+/// A parser for the rest of a condition after its first word.
+type ReadFact = fn(&mut Cursor<'_>) -> Result<Fact, Sentence>;
+
+/// The conditions that do not start with a server.
+const FACTS: [(&str, ReadFact); 13] = [
+    ("leader", |cursor| named_server(cursor).map(Fact::Leader)),
+    ("leaders", |cursor| cursor.number().map(Fact::Leaders)),
+    ("agreed", |_| Ok(Fact::Agreed)),
+    ("committed", |cursor| text(cursor).map(Fact::Committed)),
+    ("leaderless", |cursor| cursor.number().map(Fact::Leaderless)),
+    ("notes", message_count),
+    ("note", message_pattern),
+    ("time", |cursor| cursor.time_number().map(Fact::Time)),
+    ("safe", |_| Ok(Fact::Safe)),
+    ("violated", |cursor| property(cursor).map(Fact::Violated)),
+    ("members", |cursor| listed_members(cursor).map(Fact::Members)),
+    ("read", |cursor| text(cursor).map(Fact::Read)),
+    ("broken", |cursor| rule(cursor).map(Fact::Broken)),
+];
+
+fn fact(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
+    cursor.one_of(key!("error-what-condition"), &FACTS)?(cursor)
+}
+
+fn property(cursor: &mut Cursor<'_>) -> Result<Property, Sentence> {
+    let known = Property::ALL.map(|property| (property.name(), property));
+    cursor.one_of(key!("error-what-property"), &known)
+}
+
+/// Parses `S1 S2 S3`, or `S1 S2 / S2 S3` for C-old,new, optionally followed by learners as in `+
+/// S4`.
+fn listed_members(cursor: &mut Cursor<'_>) -> Result<Configuration, Sentence> {
+    let old = set(cursor)?;
+    let voters = if cursor.eat_symbol("/") {
+        Configuration::joint(old, set(cursor)?)
+    } else {
+        Configuration::simple(old)
+    };
+    let learners = if cursor.eat_symbol("+") { set(cursor)? } else { ServerSet::default() };
+    Ok(voters.with_learners(learners))
+}
+
+/// A parser for the rest of a condition after its server and keyword.
+type ReadServerFact = fn(ServerId, &mut Cursor<'_>) -> Result<Fact, Sentence>;
+
+/// The conditions that start with a server.
+const SERVER_FACTS: [(&str, ReadServerFact); 19] = [
+    ("follower", |server, _| Ok(Fact::Role(server, RoleKind::Follower))),
+    ("pre-candidate", |server, _| Ok(Fact::Role(server, RoleKind::PreCandidate))),
+    ("candidate", |server, _| Ok(Fact::Role(server, RoleKind::Candidate))),
+    ("leader", |server, _| Ok(Fact::Role(server, RoleKind::Leader))),
+    ("up", |server, _| Ok(Fact::State(server, NodeState::Up))),
+    ("crashed", |server, _| Ok(Fact::State(server, NodeState::Crashed))),
+    ("paused", |server, _| Ok(Fact::State(server, NodeState::Paused))),
+    ("term", |server, cursor| Ok(Fact::Term(server, cursor.number()?))),
+    ("voted", |server, cursor| Ok(Fact::Voted(server, candidate(cursor)?))),
+    ("log", log),
+    ("terms", |server, cursor| Ok(Fact::Terms(server, terms(cursor)?))),
+    ("commit", |server, cursor| Ok(Fact::Commit(server, cursor.number()?))),
+    ("applied", |server, cursor| Ok(Fact::Applied(server, text(cursor)?))),
+    ("match", |server, cursor| Ok(Fact::Match(server, cursor.server()?, cursor.number()?))),
+    ("next", |server, cursor| Ok(Fact::Next(server, cursor.server()?, cursor.number()?))),
+    ("timer", |server, cursor| Ok(Fact::Timer(server, cursor.time_number()?))),
+    ("snapshot", |server, cursor| Ok(Fact::Snapshot(server, cursor.number()?))),
+    ("members", |server, cursor| Ok(Fact::MembersOf(server, listed_members(cursor)?))),
+    ("written", |server, cursor| Ok(Fact::Written(server, cursor.number()?))),
+];
+
+fn fact_about_server(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
+    let server = cursor.server()?;
+    cursor.one_of(key!("error-what-server-condition"), &SERVER_FACTS)?(server, cursor)
+}
+
+/// Parses a quoted string, or `empty` for the empty string.
+fn text(cursor: &mut Cursor<'_>) -> Result<String, Sentence> {
+    if cursor.eat_word("empty") {
+        return Ok(String::new());
+    }
+    cursor.text().map(str::to_string)
+}
+
+/// Parses an expected log: `"ab"`, `a@1 b@2` or `empty`.
+fn log(server: ServerId, cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
+    if cursor.at_text() {
+        return Ok(Fact::LogText(server, cursor.text()?.to_string()));
+    }
+    if !cursor.at_entry() && cursor.peek() != "empty" {
+        return Err(cursor.expected(key!("error-what-log")));
+    }
+    Ok(Fact::Log(server, entries(cursor)?))
+}
+
+fn terms(cursor: &mut Cursor<'_>) -> Result<Vec<Term>, Sentence> {
+    if cursor.eat_word("empty") {
+        return Ok(Vec::new());
+    }
+    let mut terms = vec![cursor.whole_number()?];
+    while !cursor.is_at_end_of_part() {
+        terms.push(cursor.whole_number()?);
+    }
+    Ok(terms)
+}
+
+/// Parses the rest of `notes 4`, `notes S1->S2 1` or `notes S2->S1 AppendEntriesReply 1`.
+fn message_count(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
+    let filtered = cursor.at_server() || cursor.peek() == "*";
+    let filter = if filtered { filter(cursor)? } else { NoteFilter::default() };
+    Ok(Fact::Notes(filter, cursor.number()?))
+}
+
+/// Parses the rest of `note S2->S1 AppendEntriesReply term 1 accepted match 3`.
+fn message_pattern(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
+    let filter = filter(cursor)?;
+    let fields = match filter.kind {
+        Some(kind) => fields(cursor, kind)?,
+        None => Vec::new(),
+    };
+    Ok(Fact::Note(filter, fields))
+}
+
+/// Parses `crash 2 forge 0` or `only timeout 1 deliver`.
+pub(crate) fn action_limits(cursor: &mut Cursor<'_>) -> Result<ActLimits, Sentence> {
+    let is_only = cursor.eat_word(ONLY);
+    let mut named = Vec::new();
+    while named.is_empty() || !cursor.is_done() {
+        let kind = cursor.one_of(key!("error-what-act"), &KINDS)?;
+        // Two limits for one kind would be ambiguous.
+        if named.iter().any(|(other, _)| *other == kind) {
+            let action = KINDS[kind as usize].0;
+            return Err(Sentence::with(key!("error-limited-twice"), [("act", action.into())]));
+        }
+        let has_number = cursor.peek().starts_with(|symbol: char| symbol.is_ascii_digit());
+        let limit = if has_number || !is_only { Some(cursor.whole_number()?) } else { None };
+        named.push((kind, limit));
+    }
+    Ok(ActLimits { is_only, named })
+}

@@ -1,0 +1,465 @@
+//! The single declaration of every [`Command`]: its keyword, parser, printer, button and labels.
+//!
+//! Scripts, lessons, links, files, undo and the page's buttons all use these declarations. The
+//! `cluster` crate defines what each command does.
+
+use std::fmt;
+
+use cluster::{Command, Deviation};
+use raft::{LearnerChange, ServerId, ServerSet};
+use text::{Key, key};
+
+use self::ButtonPlace::{More, Sheet};
+use crate::language::instruction::{Instruction, NoteAct};
+use crate::language::notation::{MessageText, Span};
+use crate::language::print::{Groups, PersistentText};
+use crate::sentence::{Sentence, SentencePart};
+use crate::syntax::arguments::{
+    forgery, groups, link, named_server, persistent, rule, selector, set, value,
+};
+use crate::syntax::cursor::Cursor;
+
+/// A parser for the rest of a line after its keyword.
+pub(crate) type Read = fn(&mut Cursor<'_>) -> Result<Instruction, Sentence>;
+
+/// The location of a command's button on the page.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ButtonPlace {
+    /// On this server's card.
+    Sheet(ServerId),
+    /// In this server's details panel.
+    More(ServerId),
+    /// On the message that the command applies to.
+    Note,
+    /// In the toolbar below the stage.
+    Bar,
+    /// In the network partition panel.
+    Split,
+    /// In the link grid of the network partition panel.
+    Links,
+    /// In the membership panel.
+    Members,
+    /// In the rules panel.
+    Rules,
+}
+
+/// Builds a placeholder name and its value from `server` or `server = to`.
+macro_rules! part {
+    ($gap:ident) => {
+        part!($gap = $gap)
+    };
+    ($gap:ident = $value:expr) => {
+        (stringify!($gap), SentencePart::from($value))
+    };
+}
+
+/// Generates one function per attribute of the declarations, so that a binary links only the
+/// attributes that it uses.
+///
+/// - `name`, `read`: the script keyword and the parser for the rest of the line. Commands that
+///   share a keyword must be adjacent and share a parser.
+/// - `print`: the rest of the line, as arguments to `write!`. It must parse back to the same
+///   command.
+/// - `button`: the button's location, and its label or that of the button that opens its panel.
+/// - `undo`, `task`: the texts for undoing the command and for asking a reader to perform it.
+/// - `with`: the values of the placeholders in those texts.
+///
+/// A command that has no button ends after `print`. Share links store commands as script lines, so
+/// a new command needs no link encoding.
+macro_rules! commands {
+    ($($command:pat => {
+        name: $name:expr, read: $read:expr, print: ($($print:expr),+),
+        $(
+            button: $place:expr, $label:expr,
+            undo: $undo:expr, $(task: $task:expr,)?
+            $(with: ($($gap:ident $(= $value:expr)?),+),)?
+        )?
+    })*) => {
+        /// The keyword and parser of each command.
+        pub(crate) const COMMANDS: &[(&str, Read)] = &[$(($name, $read)),*];
+
+        /// Returns the command's script keyword.
+        #[must_use]
+        #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
+        pub fn name(command: &Command) -> &'static str {
+            match *command {
+                $($command => $name,)*
+                Command::Set(_) => "set",
+                Command::Run(_) => "run",
+                Command::Step => "step",
+            }
+        }
+
+        /// Writes the command as a script line.
+        pub(crate) fn write(f: &mut fmt::Formatter<'_>, command: &Command) -> fmt::Result {
+            f.write_str(name(command))?;
+            match *command {
+                $($command => write!(f, $($print),+),)*
+                // These have their own `Instruction` variants, which print them.
+                Command::Set(_) | Command::Run(_) | Command::Step => Ok(()),
+            }
+        }
+
+        /// Returns the location and label of the command's button, if it has one.
+        #[must_use]
+        #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
+        pub fn button(command: &Command) -> Option<(ButtonPlace, Key)> {
+            match *command {
+                $($($command => Some(($place, $label)),)?)*
+                _ => None,
+            }
+        }
+
+        #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
+        fn undo_key(command: &Command) -> Key {
+            match *command {
+                $($($command => $undo,)?)*
+                Command::Set(_) => key!("did-settings"),
+                _ => key!("did-something"),
+            }
+        }
+
+        #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
+        fn task_key(command: &Command) -> Option<Key> {
+            match *command {
+                $($($($command => Some($task),)?)?)*
+                _ => None,
+            }
+        }
+
+        #[expect(unused_variables, reason = "not every declaration uses all its arguments")]
+        fn parts(command: &Command) -> Vec<(&'static str, SentencePart)> {
+            match *command {
+                $($($($command => vec![$(part!($gap $(= $value)?)),+],)?)?)*
+                _ => Vec::new(),
+            }
+        }
+    };
+}
+
+commands! {
+    Command::Flow => {
+        name: "flow", read: |_| apply(Command::Flow), print: (""),
+        button: ButtonPlace::Bar, key!("button-hold"),
+        undo: key!("did-flow"), task: key!("task-flow"),
+    }
+    Command::Hold => {
+        name: "hold", read: |_| apply(Command::Hold), print: (""),
+        button: ButtonPlace::Bar, key!("button-hold"),
+        undo: key!("did-hold"), task: key!("task-hold"),
+    }
+    Command::Boot(server, ref persistent) => {
+        name: "boot", read: boot, print: (" {server}{}", PersistentText(persistent)),
+    }
+    Command::Timeout(server) => {
+        name: "timeout", read: |cursor| each(cursor, Command::Timeout), print: (" {server}"),
+        button: Sheet(server), key!("server-timeout"),
+        undo: key!("did-timeout"), task: key!("task-timeout"), with: (server),
+    }
+    Command::SetTimer(server, time) => {
+        name: "timer",
+        read: |cursor| apply(Command::SetTimer(cursor.server()?, cursor.time()?)),
+        print: (" {server} {}", Span(time)),
+    }
+    Command::Heartbeat(server) => {
+        name: "heartbeat",
+        read: |cursor| apply(Command::Heartbeat(cursor.server()?)),
+        print: (" {server}"),
+        button: Sheet(server), key!("server-heartbeat"),
+        undo: key!("did-heartbeat"), task: key!("task-heartbeat"), with: (server),
+    }
+    Command::Request(None, value) => {
+        name: "request", read: request, print: (" \"{value}\""),
+        button: ButtonPlace::Bar, key!("button-request"),
+        undo: key!("did-request"), task: key!("task-request"), with: (value = value.as_str()),
+    }
+    Command::Request(Some(server), value) => {
+        name: "request", read: request, print: (" {server} \"{value}\""),
+        button: Sheet(server), key!("server-request"),
+        undo: key!("did-request"), task: key!("task-request-of"),
+        with: (server, value = value.as_str()),
+    }
+    Command::Deliver(envelope) => {
+        name: NoteAct::Deliver.word(),
+        read: |cursor| messages(cursor, NoteAct::Deliver),
+        print: (" {envelope}"),
+        button: ButtonPlace::Note, key!("note-deliver"),
+        undo: key!("did-deliver"),
+    }
+    Command::Drop(envelope) => {
+        name: NoteAct::Drop.word(),
+        read: |cursor| messages(cursor, NoteAct::Drop),
+        print: (" {envelope}"),
+        button: ButtonPlace::Note, key!("note-drop"),
+        undo: key!("did-drop"),
+    }
+    Command::Duplicate(envelope) => {
+        name: NoteAct::Duplicate.word(),
+        read: |cursor| messages(cursor, NoteAct::Duplicate),
+        print: (" {envelope}"),
+        button: ButtonPlace::Note, key!("note-duplicate"),
+        undo: key!("did-duplicate"),
+    }
+    Command::Forge(from, to, ref message) => {
+        name: "forge", read: forge, print: (" {from}->{to} {}", MessageText(message)),
+    }
+    Command::Crash(server) => {
+        name: "crash", read: |cursor| each(cursor, Command::Crash), print: (" {server}"),
+        button: Sheet(server), key!("server-crash"),
+        undo: key!("did-crash"), task: key!("task-crash"), with: (server),
+    }
+    Command::Restart(server) => {
+        name: "restart", read: |cursor| each(cursor, Command::Restart), print: (" {server}"),
+        button: Sheet(server), key!("server-restart"),
+        undo: key!("did-restart"), task: key!("task-restart"), with: (server),
+    }
+    Command::Pause(server) => {
+        name: "pause", read: |cursor| each(cursor, Command::Pause), print: (" {server}"),
+        button: Sheet(server), key!("server-pause"),
+        undo: key!("did-pause"), task: key!("task-pause"), with: (server),
+    }
+    Command::Resume(server) => {
+        name: "resume", read: |cursor| each(cursor, Command::Resume), print: (" {server}"),
+        button: Sheet(server), key!("server-resume"),
+        undo: key!("did-resume"), task: key!("task-resume"), with: (server),
+    }
+    Command::Split(ref sides) => {
+        name: "split",
+        read: |cursor| apply(Command::Split(groups(cursor)?)),
+        print: (" {}", Groups(sides)),
+        button: ButtonPlace::Split, key!("button-split"),
+        undo: key!("did-split"), task: key!("task-split"),
+        with: (groups = Groups(sides).to_string()),
+    }
+    Command::Cut(from, to) => {
+        name: "cut", read: |cursor| on_link(cursor, Command::Cut), print: (" {from}->{to}"),
+        button: ButtonPlace::Links, key!("button-split"),
+        undo: key!("did-cut"), task: key!("task-cut"), with: (from, to),
+    }
+    Command::Heal => {
+        name: "heal", read: heal, print: (""),
+        button: ButtonPlace::Bar, key!("button-heal"),
+        undo: key!("did-heal"), task: key!("task-heal"),
+    }
+    Command::HealLink(from, to) => {
+        name: "heal", read: heal, print: (" {from}->{to}"),
+        button: ButtonPlace::Links, key!("button-split"),
+        undo: key!("did-heal-link"), task: key!("task-heal-link"), with: (from, to),
+    }
+    Command::SplitVote => {
+        name: "split-vote", read: split_vote, print: (" begin"),
+        button: ButtonPlace::Bar, key!("button-split-vote"),
+        undo: key!("did-split-vote"), task: key!("task-split-vote"),
+    }
+    Command::Read(None) => {
+        name: "read", read: read, print: (""),
+        button: ButtonPlace::Bar, key!("button-read"),
+        undo: key!("did-read"), task: key!("task-read"),
+    }
+    Command::Read(Some(server)) => {
+        name: "read", read: read, print: (" {server}"),
+        button: More(server), key!("server-read"),
+        undo: key!("did-read"), task: key!("task-read-of"), with: (server),
+    }
+    Command::ReadHere(server) => {
+        name: "read", read: read, print: (" {server} follower"),
+        button: More(server), key!("server-read-itself"),
+        undo: key!("did-read"), task: key!("task-read-here"), with: (server),
+    }
+    Command::ChangeLearner(LearnerChange::Add, server) => {
+        name: "add",
+        read: |cursor| members(cursor, LearnerChange::Add, Instruction::Add),
+        print: (" learner {server}"),
+        button: ButtonPlace::Members, key!("button-members"),
+        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "add"),
+    }
+    Command::ChangeLearner(LearnerChange::Remove, server) => {
+        name: "remove",
+        read: |cursor| members(cursor, LearnerChange::Remove, Instruction::Remove),
+        print: (" learner {server}"),
+        button: ButtonPlace::Members, key!("button-members"),
+        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "remove"),
+    }
+    Command::ChangeLearner(LearnerChange::Promote, server) => {
+        name: "promote", read: |cursor| learner(cursor, LearnerChange::Promote), print: (" {server}"),
+        button: ButtonPlace::Members, key!("button-members"),
+        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "promote"),
+    }
+    Command::ChangeLearner(LearnerChange::Demote, server) => {
+        name: "demote", read: |cursor| learner(cursor, LearnerChange::Demote), print: (" {server}"),
+        button: ButtonPlace::Members, key!("button-members"),
+        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "demote"),
+    }
+    Command::ChangeMembers(servers) => {
+        name: "members",
+        read: |cursor| apply(Command::ChangeMembers(set(cursor)?)),
+        print: (" {servers}"),
+        button: ButtonPlace::Members, key!("button-members"),
+        undo: key!("did-members"), task: key!("task-members"),
+        with: (servers = listed(servers.iter())),
+    }
+    Command::TakeSnapshot(server) => {
+        name: "snapshot", read: |cursor| each(cursor, Command::TakeSnapshot), print: (" {server}"),
+        button: More(server), key!("server-snapshot"),
+        undo: key!("did-snapshot"), task: key!("task-snapshot"), with: (server),
+    }
+    Command::Transfer(from, to) => {
+        name: "transfer",
+        read: |cursor| apply(Command::Transfer(cursor.server()?, cursor.server()?)),
+        print: (" {from} {to}"),
+        button: More(from), key!("server-transfer"),
+        undo: key!("did-transfer"), task: key!("task-transfer"), with: (from, to, server = to),
+    }
+    Command::Break(broken) => {
+        name: "break",
+        read: |cursor| apply(Command::Break(rule(cursor)?)),
+        print: (" {}", broken.name()),
+        button: ButtonPlace::Rules, key!("button-rules"),
+        undo: key!("did-break"), task: key!("task-break"), with: (rule = Sentence::Rule(broken)),
+    }
+    Command::Mend(mended) => {
+        name: "mend",
+        read: |cursor| apply(Command::Mend(rule(cursor)?)),
+        print: (" {}", mended.name()),
+        button: ButtonPlace::Rules, key!("button-rules"),
+        undo: key!("did-mend"), task: key!("task-mend"), with: (rule = Sentence::Rule(mended)),
+    }
+    Command::Deviate(server, how) => {
+        name: "deviate", read: deviate, print: (" {server} {}", word_for(how)),
+        button: More(server), key!("server-more"),
+        undo: key!("did-deviate"), task: key!("task-deviate"), with: (server),
+    }
+    Command::Wipe(server) => {
+        name: "wipe", read: |cursor| each(cursor, Command::Wipe), print: (" {server}"),
+        button: More(server), key!("server-wipe"),
+        undo: key!("did-wipe"), task: key!("task-wipe"), with: (server),
+    }
+    Command::FailWrite(server) => {
+        name: "fail-write", read: |cursor| each(cursor, Command::FailWrite), print: (" {server}"),
+        button: More(server), key!("server-fail-write"),
+        undo: key!("did-fail-write"), task: key!("task-fail-write"), with: (server),
+    }
+    Command::FinishWrite(server) => {
+        name: "write", read: |cursor| each(cursor, Command::FinishWrite), print: (" {server}"),
+        button: More(server), key!("server-write"),
+        undo: key!("did-write"), task: key!("task-write"), with: (server),
+    }
+}
+
+/// Returns the command's description in the undo history. It is worded to follow a colon.
+#[must_use]
+pub fn undo_words(command: &Command) -> Sentence {
+    Sentence::Text(undo_key(command), parts(command))
+}
+
+/// Returns the text that asks a reader to perform one command, or the same command on several
+/// servers. Returns `None` if the command has no such text.
+#[must_use]
+pub fn task_words(commands: &[Command]) -> Option<Sentence> {
+    let first = commands.first()?;
+    let mut parts = parts(first);
+    if first.server().is_some() {
+        let servers = listed(commands.iter().filter_map(Command::server));
+        parts.extend([part!(servers), part!(count = commands.len())]);
+    }
+    Some(Sentence::Text(task_key(first)?, parts))
+}
+
+/// Returns the label of the command's button, if it has one.
+#[must_use]
+pub fn button_words(command: &Command) -> Option<Sentence> {
+    button(command).map(|(_, label)| Sentence::Text(label, parts(command)))
+}
+
+fn listed(servers: impl Iterator<Item = ServerId>) -> String {
+    servers.map(|server| server.to_string()).collect::<Vec<_>>().join(", ")
+}
+
+/// The keywords of `deviate`. If a deviation has several, the first one is printed.
+const DEVIATIONS: [(&str, Deviation); 4] = [
+    ("granted", Deviation::Yes),
+    ("accepted", Deviation::Yes),
+    ("refused", Deviation::No),
+    ("silent", Deviation::Silence),
+];
+
+fn word_for(how: Deviation) -> &'static str {
+    DEVIATIONS.iter().find(|(_, it)| *it == how).map_or("", |(word, _)| word)
+}
+
+fn deviate(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let server = cursor.server()?;
+    apply(Command::Deviate(server, cursor.one_of(key!("error-what-deviation"), &DEVIATIONS)?))
+}
+
+fn boot(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    apply(Command::Boot(cursor.server()?, persistent(cursor)?))
+}
+
+fn request(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    apply(Command::Request(named_server(cursor)?, value(cursor)?))
+}
+
+fn forge(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let (from, to) = link(cursor)?;
+    apply(Command::Forge(from, to, forgery(cursor)?))
+}
+
+/// Parses the rest of `read`, `read S2` or `read S2 follower`. In the last form, S2 serves the read
+/// itself.
+fn read(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let server = named_server(cursor)?;
+    match server.filter(|_| cursor.eat_word("follower")) {
+        Some(server) => apply(Command::ReadHere(server)),
+        None => apply(Command::Read(server)),
+    }
+}
+
+fn apply(command: Command) -> Result<Instruction, Sentence> {
+    Ok(Instruction::apply(command))
+}
+
+/// Parses a list of servers and applies `command` to each.
+fn each(
+    cursor: &mut Cursor<'_>,
+    command: fn(ServerId) -> Command,
+) -> Result<Instruction, Sentence> {
+    Ok(Instruction::apply_to_each(&cursor.servers()?, command))
+}
+
+/// Parses a list of voters, or `learner` followed by one server.
+fn members(
+    cursor: &mut Cursor<'_>,
+    change: LearnerChange,
+    of: fn(ServerSet) -> Instruction,
+) -> Result<Instruction, Sentence> {
+    if cursor.eat_word("learner") { learner(cursor, change) } else { set(cursor).map(of) }
+}
+
+fn learner(cursor: &mut Cursor<'_>, change: LearnerChange) -> Result<Instruction, Sentence> {
+    apply(Command::ChangeLearner(change, cursor.server()?))
+}
+
+fn messages(cursor: &mut Cursor<'_>, action: NoteAct) -> Result<Instruction, Sentence> {
+    Ok(Instruction::Notes(action, selector(cursor)?))
+}
+
+/// Parses a link and applies `command` to it.
+fn on_link(
+    cursor: &mut Cursor<'_>,
+    command: fn(ServerId, ServerId) -> Command,
+) -> Result<Instruction, Sentence> {
+    link(cursor).and_then(|(from, to)| apply(command(from, to)))
+}
+
+/// Parses the rest of `heal`, which heals the whole network, or `heal S1->S2`.
+fn heal(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    if cursor.is_done() {
+        return apply(Command::Heal);
+    }
+    on_link(cursor, Command::HealLink)
+}
+
+fn split_vote(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    if cursor.eat_word("begin") { apply(Command::SplitVote) } else { Ok(Instruction::SplitVote) }
+}

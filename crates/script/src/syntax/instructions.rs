@@ -1,0 +1,134 @@
+//! Parses and prints instructions.
+//!
+//! To add an instruction, add a row to [`VERBS`] and an arm to its `Display`. The printed line must
+//! parse back to the same instruction. Cluster commands are declared in [`commands`] instead.
+
+use std::fmt;
+
+use cluster::{Command, USUAL_TROUBLE};
+use raft::ServerSet;
+use text::key;
+
+use crate::language::instruction::Instruction;
+use crate::syntax::arguments::{
+    action_limits, conditions, count, persistent, set, setting, unless_off,
+};
+use crate::syntax::commands::{self, COMMANDS, Read};
+
+use crate::language::notation::Span;
+use crate::language::print::PersistentText;
+use crate::sentence::Sentence;
+use crate::syntax::cursor::Cursor;
+
+/// The keyword and parser of each instruction that is not a cluster command.
+const VERBS: &[(&str, Read)] = &[
+    ("cluster", |cursor| count(cursor).map(Instruction::Cluster)),
+    ("seed", |cursor| cursor.whole_number().map(Instruction::Seed)),
+    ("set", |cursor| setting(cursor).map(Instruction::Set)),
+    ("run", |cursor| cursor.time().map(Instruction::Run)),
+    ("step", step),
+    ("until", |cursor| conditions(cursor).map(Instruction::Until)),
+    ("boot!", |cursor| Ok(Instruction::BootAnyway(cursor.server()?, persistent(cursor)?))),
+    ("settle", |_| Ok(Instruction::Settle)),
+    ("trouble", |cursor| {
+        let percent = |cursor: &mut Cursor<'_>| {
+            if cursor.eat_word("on") { Ok(USUAL_TROUBLE) } else { cursor.percent() }
+        };
+        unless_off(cursor, percent).map(Instruction::Trouble)
+    }),
+    ("expect", |cursor| conditions(cursor).map(Instruction::Expect)),
+    ("goal", |cursor| conditions(cursor).map(Instruction::Goal)),
+    ("limit", |cursor| action_limits(cursor).map(Instruction::Limit)),
+    ("ask", ask),
+    ("you", you),
+];
+
+pub(crate) fn command(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let mut verbs = [COMMANDS, VERBS].concat();
+    // An error lists the valid keywords, and each should appear once.
+    verbs.dedup_by_key(|(name, _)| *name);
+    cursor.one_of(key!("error-what-command"), &verbs)?(cursor)
+}
+
+fn step(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    Ok(Instruction::Step(if cursor.is_done() { 1 } else { cursor.whole_number()? }))
+}
+
+fn ask(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let servers = if cursor.eat_word("nobody") { ServerSet::default() } else { set(cursor)? };
+    Ok(Instruction::Ask(servers))
+}
+
+/// Parses the rest of a `you` line. The instruction must be one that the page has a button for.
+fn you(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    if cursor.peek() == "you" {
+        return Err(Sentence::of(key!("error-two-you")));
+    }
+    let instruction = command(cursor)?;
+    if instruction.has_a_button() {
+        return Ok(Instruction::You(Box::new(instruction)));
+    }
+    Err(Sentence::with(key!("error-no-act"), [("act", instruction.to_string().into())]))
+}
+
+impl Instruction {
+    /// Returns whether the page has a button for this instruction, so that a lesson can ask the
+    /// reader to perform it.
+    #[must_use]
+    pub fn has_a_button(&self) -> bool {
+        match self {
+            Self::Set(_) | Self::Step(_) | Self::Notes(..) | Self::Add(_) | Self::Remove(_) => true,
+            Self::Apply { commands } => commands.iter().all(|it| commands::button(it).is_some()),
+            Self::Cluster(_)
+            | Self::Seed(_)
+            | Self::BootAnyway(..)
+            | Self::Run(_)
+            | Self::Until(_)
+            | Self::Settle
+            | Self::Trouble(_)
+            | Self::SplitVote
+            | Self::Expect(_)
+            | Self::Goal(_)
+            | Self::Limit(_)
+            | Self::Ask(_)
+            | Self::You(_) => false,
+        }
+    }
+}
+
+impl fmt::Display for Instruction {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Cluster(servers) => write!(f, "cluster {servers}"),
+            Self::Seed(seed) => write!(f, "seed {seed}"),
+            Self::Set(setting) => write!(f, "set {setting}"),
+            Self::Run(time) => write!(f, "run {}", Span(*time)),
+            Self::Step(count) => write!(f, "step {count}"),
+            Self::Until(goal) => write!(f, "until {goal}"),
+            Self::Apply { commands } => write_commands(f, commands),
+            Self::BootAnyway(server, persistent) => {
+                write!(f, "boot! {server}{}", PersistentText(persistent))
+            }
+            Self::Notes(instruction, selector) => write!(f, "{} {selector}", instruction.word()),
+            Self::Settle => write!(f, "settle"),
+            Self::Trouble(None) => write!(f, "trouble off"),
+            Self::Trouble(Some(percent)) => write!(f, "trouble {percent}%"),
+            Self::SplitVote => write!(f, "split-vote"),
+            Self::Add(servers) => write!(f, "add {servers}"),
+            Self::Remove(servers) => write!(f, "remove {servers}"),
+            Self::Expect(conditions) => write!(f, "expect {conditions}"),
+            Self::Goal(conditions) => write!(f, "goal {conditions}"),
+            Self::Limit(limits) => write!(f, "limit {limits}"),
+            Self::Ask(servers) if servers.is_empty() => write!(f, "ask nobody"),
+            Self::Ask(servers) => write!(f, "ask {servers}"),
+            Self::You(instruction) => write!(f, "you {instruction}"),
+        }
+    }
+}
+
+/// Writes one command, or the same command for several servers.
+fn write_commands(f: &mut fmt::Formatter<'_>, commands: &[Command]) -> fmt::Result {
+    let (first, others) = commands.split_first().expect("an instruction has a command");
+    commands::write(f, first)?;
+    others.iter().filter_map(Command::server).try_for_each(|server| write!(f, " {server}"))
+}

@@ -1,0 +1,513 @@
+//! The actions that are enabled in a search state.
+//!
+//! An [`Action`] is one step of the search; a [`Happening`](crate::Happening) is one event in the
+//! cluster. With [`Grain::SingleEvents`] every action is one event. Otherwise an action is a short
+//! sequence of related events, and the messages that it does not deliver are lost unless the model
+//! lets them arrive late.
+
+use std::sync::Arc;
+
+use raft::{BreakableRule, Server, ServerId, ServerSet};
+
+use crate::explore::cache::StepCache;
+use crate::model::extras::Extra;
+use crate::model::{Grain, Model};
+use crate::replay::Simulation;
+use crate::state::{DigestedEnvelope, SearchState};
+
+/// One step of the search.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) enum Action {
+    /// The candidate times out `times` times. Exactly the servers in `asked` receive its last
+    /// RequestVote and reply.
+    Elect { candidate: ServerId, times: u8, asked: ServerSet },
+    /// The leader sends a heartbeat to one follower, and the two exchange messages until there is
+    /// nothing left to send.
+    Exchange { leader: ServerId, follower: ServerId },
+    /// The leader's heartbeat reaches one follower, but the reply is lost.
+    UnansweredHeartbeat { leader: ServerId, follower: ServerId },
+    /// A client sends the leader a request. The number is an index into the list of values.
+    Request(ServerId, u8),
+    /// The most recent client retries its request at this leader.
+    Repeat(ServerId),
+    /// A server crashes.
+    Crash(ServerId),
+    /// A crashed server restarts.
+    Restart(ServerId),
+    /// The leader is asked to change the membership to these servers.
+    Members(ServerSet),
+    /// The delayed message with this index is delivered. Its reply is not delivered in this action.
+    Late(u16),
+    /// The in-flight message with this index is delivered. With [`Grain::Acts`], so is its reply.
+    Deliver(u16),
+    /// The in-flight message with this index is duplicated.
+    Duplicate(u16),
+    /// An election timer fires.
+    Timeout(ServerId),
+    /// A heartbeat timer fires.
+    Heartbeat(ServerId),
+    /// A client reads from this server, and all the resulting messages are delivered at once.
+    Read(ServerId),
+    /// A client reads from the leader, and all the leader's ReadIndex messages are delayed.
+    DelayedRead(ServerId),
+    /// A client reads from the leader, which then receives only delayed ReadIndex replies.
+    ReadWithLateReplies(ServerId),
+    /// A server restarts with an empty disk.
+    Wipe(ServerId),
+    /// A client reads from the leader and exactly these servers confirm it, which grants a lease.
+    Confirm { leader: ServerId, asked: ServerSet },
+    /// Time passes until, by this server's clock, every lease that it has granted has expired.
+    Wait(ServerId),
+    /// A partial election: the candidate times out and `asked` receive its first request. The
+    /// action ends there, or after the replies if `answered` is set.
+    PartialElection { candidate: ServerId, asked: ServerSet, answered: bool },
+    /// A client reads from `server`. Only the messages to `server` and to `asked` are delivered.
+    ReadAmong { server: ServerId, asked: ServerSet },
+    /// A server compacts its applied entries into a snapshot.
+    Snapshot(ServerId),
+    /// A leader is asked to transfer leadership to another server.
+    Transfer(ServerId, ServerId),
+    /// The leader is asked to demote this member to a learner.
+    Demote(ServerId),
+    /// A server's disk stalls and stops completing writes.
+    Stall(ServerId),
+    /// A stalled disk completes its writes.
+    Write(ServerId),
+    /// Time advances to the time that the goal requires.
+    PassTime,
+    /// Nothing happens except the events that [`crate::goal::arrange`] adds for the goal.
+    Arrange,
+}
+
+/// Fills the empty vector `actions` with the actions that are enabled in `state`.
+pub(crate) fn possible(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+    let model = &cache.model;
+    if let Some(simulation) = &state.simulation {
+        let Some(span) = cache.time_to_goal(state) else { return };
+        if span > 0 {
+            actions.push(Action::PassTime);
+            // If no other action takes time, we lose nothing by advancing the clock first.
+            if !model.has_waits() {
+                return;
+            }
+        }
+        actions.push(Action::Arrange);
+        partial_elections(state, cache, actions);
+        reads(state, model, actions);
+        operations(state, cache, actions);
+        disks(state, simulation, model, actions);
+    }
+    match model.grain {
+        Grain::Acts => {
+            faults(state, cache, actions);
+            elections(state, cache, actions);
+            clients(state, cache, actions);
+            exchanges(state, model, actions);
+            if cache.has_initial_messages {
+                actions.extend(envelopes(state).map(Action::Deliver));
+            }
+            if cache.only_reads_are_late {
+                delayed_reads(state, model, actions);
+            } else {
+                late_messages(state, model, actions);
+            }
+        }
+        Grain::SingleEvents => {
+            faults(state, cache, actions);
+            clients(state, cache, actions);
+            timers(state, cache, actions);
+            deliveries(state, model, actions);
+        }
+    }
+    if model.leases.is_some() {
+        leases(state, model, actions);
+    }
+}
+
+/// Returns the other members that are up.
+fn peers_up(server: &Server, state: &SearchState) -> ServerSet {
+    server.peers().iter().filter(|&peer| state.up(peer).is_some()).collect()
+}
+
+/// Adds the partial elections.
+fn partial_elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+    let model = &cache.model;
+    if model.grain != Grain::Acts || state.used.lost_elections == model.bounds.lost_elections {
+        return;
+    }
+    let may_campaign =
+        |it: &&Server| may_time_out(it, state, model) && it.current_term() < cache.last_term;
+    for server in state.all_up().filter(may_campaign) {
+        for asked in subsets(peers_up(server, state)) {
+            let partial_election =
+                |answered| Action::PartialElection { candidate: server.id(), asked, answered };
+            actions.push(partial_election(false));
+            // Without pre-vote, a partial election with replies is the same as `Elect`.
+            actions.extend(model.extras.has(Extra::PreVote).then(|| partial_election(true)));
+        }
+    }
+}
+
+fn reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+    if state.used.reads == model.bounds.reads {
+        return;
+    }
+    let followers_serve_reads = model.extras.has(Extra::FollowerReads)
+        || model.broken.contains(BreakableRule::ReadConfirmation);
+    for server in state.all_up().filter(|it| followers_serve_reads || it.is_leader()) {
+        let sets = subsets(peers_up(server, state));
+        let sets = sets.filter(|asked| model.grain == Grain::Acts || asked.is_empty());
+        actions.extend(sets.map(|asked| Action::ReadAmong { server: server.id(), asked }));
+    }
+}
+
+/// Adds the actions that an operator can request.
+fn operations(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+    let Model { extras, bounds, .. } = cache.model;
+    if extras.has(Extra::Snapshots) {
+        let able = state.all_up().filter(|server| server.last_to_compact().is_some());
+        actions.extend(able.map(Server::id).map(Action::Snapshot));
+    }
+    if extras.has(Extra::Transfers) {
+        for leader in state.leaders().filter(|it| it.current_term() < cache.last_term) {
+            actions.extend(leader.peers().iter().map(|to| Action::Transfer(leader.id(), to)));
+        }
+    }
+    if extras.has(Extra::Learners) && state.used.changes < bounds.changes {
+        actions.extend(state.servers().iter().map(Action::Demote));
+    }
+}
+
+fn disks(state: &SearchState, simulation: &Simulation, model: &Model, actions: &mut Vec<Action>) {
+    for server in state.all_up().map(Server::id) {
+        if simulation.is_stalled(server) {
+            actions.push(Action::Write(server));
+        } else if state.used.stalls < model.bounds.stalls {
+            actions.push(Action::Stall(server));
+        }
+    }
+}
+
+/// Adds the actions that acquire a lease or wait for one to expire (dissertation §6.4.1).
+///
+/// Expiry times are the only times worth waiting for: no new action becomes enabled between them.
+fn leases(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+    for server in state.leaders().filter(|it| it.lease_ends_at(state.now).is_none()) {
+        let leader = server.id();
+        let peers = peers_up(server, state);
+        actions.extend(subsets(peers).map(|asked| Action::Confirm { leader, asked }));
+    }
+    if state.used.waits < model.bounds.waits {
+        let bound = state.servers().iter().filter(|&it| state.bound_until(it).is_some());
+        actions.extend(bound.map(Action::Wait));
+    }
+}
+
+fn faults(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+    let may_crash = |server: &Server| {
+        // A crash affects the logs only by letting a leader become a candidate again.
+        state.used.crashes < cache.model.bounds.crashes
+            && (!cache.only_logs_matter || server.is_leader())
+    };
+    for server in state.servers().iter() {
+        match state.up(server) {
+            None => actions.push(Action::Restart(server)),
+            Some(up) if may_crash(up) => actions.push(Action::Crash(server)),
+            Some(_) => {}
+        }
+        if state.used.wipes < cache.model.bounds.wipes {
+            actions.push(Action::Wipe(server));
+        }
+    }
+}
+
+fn clients(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+    let (used, bounds) = (state.used, cache.model.bounds);
+    for leader in state.leaders() {
+        if used.requests < bounds.requests {
+            match &cache.monitor {
+                None => actions.push(Action::Request(leader.id(), used.requests)),
+                Some(monitor) => {
+                    let request = |nth| Action::Request(leader.id(), nth);
+                    actions.extend(monitor.values_in(leader.current_term()).map(request));
+                }
+            }
+        }
+        if used.requests > 0 && used.repeats < bounds.repeats {
+            actions.push(Action::Repeat(leader.id()));
+        }
+    }
+    if cache.model.has_reads() {
+        // A follower that consults its leader returns what the leader would, so it is worth trying
+        // only when confirmation is disabled.
+        let skips_confirmation = cache.model.broken.contains(BreakableRule::ReadConfirmation);
+        let is_asked =
+            |id: &ServerId| state.up(*id).is_some_and(|it| skips_confirmation || it.is_leader());
+        actions.extend(state.servers().iter().filter(is_asked).map(Action::Read));
+    }
+    if used.changes < bounds.changes && newest_leader(state).is_some() {
+        actions.extend(
+            subsets(state.servers()).filter(|target| !target.is_empty()).map(Action::Members),
+        );
+    }
+}
+
+/// Returns the leader of the highest term, which receives membership changes as it does in the
+/// simulator.
+pub(crate) fn newest_leader(state: &SearchState) -> Option<ServerId> {
+    let newest_first = |leader: &&Server| (std::cmp::Reverse(leader.current_term()), leader.id());
+    state.leaders().min_by_key(newest_first).map(Server::id)
+}
+
+fn subsets(of: ServerSet) -> impl Iterator<Item = ServerSet> {
+    let servers: Vec<ServerId> = of.iter().collect();
+    (0..1_u32 << servers.len()).map(move |chosen| {
+        let is_chosen = |nth: usize| chosen & (1 << nth) != 0;
+        servers.iter().enumerate().filter(|&(nth, _)| is_chosen(nth)).map(|(_, &it)| it).collect()
+    })
+}
+
+/// Adds an election for every possible candidate, every set of voters that would form a quorum, and
+/// every term that matters: the highest term among those voters, and the next one.
+///
+/// If elections may be lost, the voters need not form a quorum. If only the logs matter, only
+/// minimal quorums are tried.
+fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+    let model = &cache.model;
+    let may_be_lost = state.used.lost_elections < model.bounds.lost_elections;
+    for candidate in state.servers().iter() {
+        let Some(server) = state.up(candidate).filter(|server| may_time_out(server, state, model))
+        else {
+            continue;
+        };
+        let term = server.current_term();
+        for asked in subsets(peers_up(server, state)) {
+            let would_win = |asked: ServerSet| {
+                let voters = asked.union(ServerSet::from_iter([candidate]));
+                server.configuration().has_quorum(voters, model.broken)
+            };
+            let could_ask_fewer = || {
+                // A leader is always worth asking: it steps down and can then become a candidate
+                // again.
+                let leads = |server: &ServerId| state.up(*server).is_some_and(Server::is_leader);
+                let others: ServerSet = asked.iter().filter(|it| !leads(it)).collect();
+                let without = |one| others.iter().filter(|&it| it != one).collect();
+                others.iter().any(|one| would_win(without(one)))
+            };
+            if (!may_be_lost && !would_win(asked)) || (cache.only_logs_matter && could_ask_fewer())
+            {
+                continue;
+            }
+            let terms = asked.iter().filter_map(|it| state.up(it)).map(Server::current_term);
+            let latest = terms.max().unwrap_or(0);
+            let high = (term + 1).max(latest + 1);
+            // If every election is won, any term that a server has reached already has a leader.
+            let low = if cache.only_logs_matter { high } else { (term + 1).max(latest) };
+            for election_term in low..=high.min(cache.last_term) {
+                // A server that is more than 255 terms behind has to catch up some other way.
+                if let Ok(times) = u8::try_from(election_term - term) {
+                    actions.push(Action::Elect { candidate, times, asked });
+                }
+            }
+        }
+    }
+}
+
+/// Returns whether the server can start an election. Leases rely on no timer firing within the
+/// minimum election timeout after a message from the leader.
+fn may_time_out(server: &Server, state: &SearchState, model: &Model) -> bool {
+    let is_too_soon = model.leases.is_some() && state.bound_until(server.id()).is_some();
+    !server.is_leader() && server.may_campaign() && !is_too_soon
+}
+
+fn exchanges(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+    let may_be_unanswered = state.used.unanswered < model.bounds.unanswered;
+    for leader in state.leaders() {
+        for follower in leader.receivers().iter().filter(|&server| state.up(server).is_some()) {
+            let leader = leader.id();
+            actions.push(Action::Exchange { leader, follower });
+            if may_be_unanswered {
+                actions.push(Action::UnansweredHeartbeat { leader, follower });
+            }
+        }
+    }
+}
+
+fn late_messages(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+    if state.used.late < model.bounds.late {
+        actions.extend(envelopes(state).map(Action::Late));
+    }
+}
+
+/// Adds the actions that carry a ReadIndex round over into a later term. One read and one late
+/// delivery are reserved for the final probe, which adds no states to the search.
+fn delayed_reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+    if state.used.reads + 1 < model.bounds.reads {
+        actions.extend(state.leaders().map(Server::id).map(Action::DelayedRead));
+    }
+    for nth in envelopes(state) {
+        let envelope = &state.envelopes[usize::from(nth)];
+        if envelope.message.kind().is_reply() {
+            let leader = state.up(envelope.to).filter(|server| server.is_leader());
+            actions.extend(leader.map(Server::id).map(Action::ReadWithLateReplies));
+        } else if state.used.late + 1 < model.bounds.late {
+            actions.push(Action::Late(nth));
+        }
+    }
+}
+
+fn timers(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+    for server in state.all_up() {
+        if may_time_out(server, state, &cache.model) && server.current_term() < cache.last_term {
+            actions.push(Action::Timeout(server.id()));
+        }
+        if server.is_leader() && state.used.heartbeats < cache.model.bounds.heartbeats {
+            actions.push(Action::Heartbeat(server.id()));
+        }
+    }
+}
+
+fn deliveries(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+    actions.extend(envelopes(state).map(Action::Deliver));
+    if state.used.duplicates < model.bounds.duplicates {
+        actions.extend(envelopes(state).map(Action::Duplicate));
+    }
+}
+
+/// Returns the indexes of the in-flight messages whose receiver is up. Identical messages count
+/// once.
+fn envelopes(state: &SearchState) -> impl Iterator<Item = u16> {
+    let is_first = |nth: usize, envelope: &DigestedEnvelope| {
+        !state.envelopes[..nth].iter().any(|earlier| earlier.equals(envelope))
+    };
+    let wanted = move |&(nth, envelope): &(usize, &Arc<DigestedEnvelope>)| {
+        state.up(envelope.to).is_some() && is_first(nth, envelope)
+    };
+    state.envelopes.iter().enumerate().filter(wanted).map(|(nth, _)| nth as u16)
+}
+
+impl Action {
+    /// Describes this action. `state` is the state before it.
+    pub(crate) fn describe(self, state: &SearchState) -> String {
+        let envelope = |nth: u16| {
+            let DigestedEnvelope { from, to, message, .. } = &*state.envelopes[usize::from(nth)];
+            format!("{from}->{to} {}", message.kind().name())
+        };
+        match self {
+            Self::Elect { candidate, asked, .. } if asked.is_empty() => {
+                format!("elect {candidate}, asking nobody")
+            }
+            Self::Elect { candidate, asked, .. } => format!("elect {candidate}, asking {asked}"),
+            Self::Exchange { leader, follower } => format!("exchange {leader}->{follower}"),
+            Self::UnansweredHeartbeat { leader, follower } => {
+                format!("heartbeat {leader}->{follower}, not answered")
+            }
+            Self::Request(leader, _) => format!("request at {leader}"),
+            Self::Repeat(leader) => format!("request at {leader} again"),
+            Self::Crash(server) => format!("crash {server}"),
+            Self::Restart(server) => format!("restart {server}"),
+            Self::Members(members) => format!("members {members}"),
+            Self::Late(nth) => format!("late {}", envelope(nth)),
+            Self::Deliver(nth) => format!("deliver {}", envelope(nth)),
+            Self::Duplicate(nth) => format!("duplicate {}", envelope(nth)),
+            Self::Timeout(server) => format!("timeout {server}"),
+            Self::Heartbeat(leader) => format!("heartbeat {leader}"),
+            Self::Read(server) => format!("read at {server}"),
+            Self::DelayedRead(leader) => format!("read at {leader}, messages delayed"),
+            Self::ReadWithLateReplies(leader) => format!("read at {leader}, with late replies"),
+            Self::Wipe(server) => format!("wipe {server}"),
+            Self::Confirm { leader, asked } => {
+                format!("read at {leader}, confirmed by {}", asked.with(leader))
+            }
+            Self::Wait(server) => format!("wait until {server} may vote again"),
+            Self::PartialElection { candidate, asked, .. } if asked.is_empty() => {
+                format!("timeout {candidate}")
+            }
+            Self::PartialElection { candidate, asked, answered } => {
+                let end = if answered { "" } else { ", not answered" };
+                format!("timeout {candidate}, asking {asked}{end}")
+            }
+            Self::ReadAmong { server, asked } => {
+                format!("read at {server}, among {}", asked.with(server))
+            }
+            Self::Snapshot(server) => format!("snapshot {server}"),
+            Self::Transfer(leader, to) => format!("transfer {leader} {to}"),
+            Self::Demote(server) => format!("demote {server}"),
+            Self::Stall(server) => format!("the disk of {server} stalls"),
+            Self::Write(server) => format!("the disk of {server} recovers"),
+            Self::PassTime => "time passes".into(),
+            Self::Arrange => "set up the remaining conditions".into(),
+        }
+    }
+
+    /// Returns the rank for partial-order reduction. Independent actions are explored only in order
+    /// of ascending rank.
+    fn rank(self) -> u8 {
+        match self {
+            Self::Crash(_) => 0,
+            Self::Restart(_) => 1,
+            Self::Timeout(_) => 2,
+            _ => 3,
+        }
+    }
+
+    /// Returns the servers whose state this action reads or changes.
+    fn concerns(self, state: &SearchState, grain: Grain) -> ServerSet {
+        let only = |server: ServerId| ServerSet::from_iter([server]);
+        match self {
+            Self::Elect { candidate, asked, .. } => {
+                asked.union(only(candidate)).union(servers_deciding_membership(state))
+            }
+            Self::Timeout(server) => only(server).union(servers_deciding_membership(state)),
+            Self::Exchange { leader, follower }
+            | Self::UnansweredHeartbeat { leader, follower } => only(leader).union(only(follower)),
+            Self::Late(nth) => only(state.envelopes[usize::from(nth)].to),
+            Self::Deliver(nth) => {
+                let envelope = &state.envelopes[usize::from(nth)];
+                let is_answered = grain == Grain::Acts && !envelope.message.kind().is_reply();
+                let asks = is_answered.then_some(envelope.from);
+                only(envelope.to).union(asks.into_iter().collect())
+            }
+            Self::Duplicate(_) => ServerSet::default(),
+            Self::Request(server, _)
+            | Self::Repeat(server)
+            | Self::Crash(server)
+            | Self::Restart(server)
+            | Self::Wipe(server)
+            | Self::Heartbeat(server) => only(server),
+            Self::Confirm { leader, asked } => asked.with(leader),
+            // Any server can affect who receives a membership change. Assume the same for the
+            // remaining actions.
+            _ => state.servers(),
+        }
+    }
+
+    /// Returns whether this action can be skipped because running it before `last` leads to the
+    /// same state. `before` is the state in which `last` ran.
+    ///
+    /// That is the case if the action has a lower rank, touches a single server that `last` did not
+    /// touch, and is invisible to the safety checker. No state is lost: the other order is either
+    /// explored or skipped in favor of one that starts with a still lower rank, and ranks cannot
+    /// decrease forever. Ranks do not depend on server names, so this is compatible with symmetry
+    /// reduction. A skipped action cannot violate a property.
+    pub(crate) fn commutes_with(self, last: Self, before: &SearchState, model: &Model) -> bool {
+        let server = match self {
+            Self::Crash(server) | Self::Restart(server) => server,
+            // A timeout alone can elect a leader if the majority rule is disabled or only one
+            // member is left.
+            Self::Timeout(server)
+                if !model.broken.contains(BreakableRule::Majority) && model.bounds.changes == 0 =>
+            {
+                server
+            }
+            _ => return false,
+        };
+        self.rank() < last.rank() && !last.concerns(before, model.grain).contains(server)
+    }
+}
+
+/// Returns the servers that determine whether a forced election is heeded. That depends on whether
+/// the candidate is a member, which after a membership change depends on every server.
+fn servers_deciding_membership(state: &SearchState) -> ServerSet {
+    if state.used.changes == 0 { ServerSet::default() } else { state.servers() }
+}

@@ -1,0 +1,719 @@
+//! Executes an action on a search state.
+//!
+//! Normally the servers are stepped directly through the [`StepCache`]. If the state holds a full
+//! simulation, the same events are applied to that instead.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use cluster::{ClientAnswer, Envelope, Node, Violation, is_forced_election_heeded};
+use raft::{
+    self, AppendEntries, AppendEntriesReply, Candidate, ClientId, ClientSession, Effect, Input,
+    Message, MessageKind, Micros, Progress, RequestVoteReply, Role, Server, ServerId, ServerSet,
+    Term, Timer, Value,
+};
+
+use crate::explore::action::{Action, newest_leader};
+use crate::explore::cache::StepCache;
+use crate::happening::Happening;
+use crate::model::{Grain, Model};
+use crate::state::{DigestedEnvelope, SearchState};
+
+/// Messages to deliver, each with its sender and receiver.
+type MessageQueue = VecDeque<(ServerId, ServerId, Message)>;
+
+/// The result of an action.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ActionResult {
+    /// The schedule can continue from the new state.
+    Continues,
+    /// The action leads to no state worth exploring, such as an election lost beyond the bound.
+    Skipped,
+    /// The goal was reached.
+    Reached,
+    /// A property other than the goal was violated, which stops the cluster.
+    Stopped,
+}
+
+/// Returns the request value with this index. If the goal names no values, the index is the number
+/// of earlier requests.
+fn value(nth: u8, cache: &StepCache) -> Value {
+    if let Some(monitor) = &cache.monitor {
+        return monitor.value(nth);
+    }
+    let letter = char::from(cache.first_letter + nth);
+    Value::new(letter.encode_utf8(&mut [0; 4])).expect("a letter is a valid value")
+}
+
+impl Action {
+    /// Executes the action and appends its events to `happened`, if given.
+    pub(crate) fn execute(
+        self,
+        state: &mut SearchState,
+        cache: &mut StepCache,
+        happened: Option<&mut Vec<Happening>>,
+    ) -> ActionResult {
+        cache.sent.clear();
+        let mut ignored = Vec::new();
+        let mut execution = Execution { state, cache, happened: happened.unwrap_or(&mut ignored) };
+        let result = execution.play(self).unwrap_or_else(|end| end);
+        if result == ActionResult::Continues {
+            execution.retain_messages();
+            execution.sync_simulation();
+        }
+        result
+    }
+}
+
+/// The context of an action while it executes.
+struct Execution<'a> {
+    state: &'a mut SearchState,
+    cache: &'a mut StepCache,
+    happened: &'a mut Vec<Happening>,
+}
+
+impl Execution<'_> {
+    /// Checks the state after an event. Ends the action early if the goal is reached or the cluster
+    /// stops.
+    fn check(&mut self, event: Result<(), Violation>) -> Result<(), ActionResult> {
+        let violation = event.err();
+        match &self.cache.monitor {
+            None if violation.is_none() => Ok(()),
+            None => Err(ActionResult::Reached),
+            Some(monitor) if monitor.check(self.state, violation) => Err(ActionResult::Reached),
+            Some(_) => violation.map_or(Ok(()), |_| Err(ActionResult::Stopped)),
+        }
+    }
+
+    /// Applies an event to the full simulation if there is one, and calls `directly` otherwise.
+    fn apply_event(
+        &mut self,
+        happening: Happening,
+        directly: impl FnOnce(&mut Self) -> Result<(), ActionResult>,
+    ) -> Result<(), ActionResult> {
+        if self.state.simulation.is_some() {
+            return self.simulate(happening);
+        }
+        self.happened.push(happening);
+        directly(self)
+    }
+
+    fn step(&mut self, server: ServerId, input: Input<'_>) -> Result<(), ActionResult> {
+        let event = self.state.step(self.cache, server, input);
+        self.check(event)
+    }
+
+    fn play(&mut self, action: Action) -> Result<ActionResult, ActionResult> {
+        match action {
+            Action::Elect { candidate, times, asked } => {
+                return self.elect(candidate, times, asked);
+            }
+            Action::Exchange { leader, follower } => return self.exchange(leader, follower),
+            Action::UnansweredHeartbeat { leader, follower } => {
+                self.unanswered_heartbeat(leader, follower)?
+            }
+            Action::Request(leader, nth) => self.request(leader, nth)?,
+            Action::Repeat(leader) => self.repeat(leader)?,
+            Action::Crash(server) => self.crash(server)?,
+            Action::Restart(server) => self.restart(server)?,
+            Action::Wipe(server) => self.wipe(server)?,
+            Action::Members(target) => return self.change_members(target),
+            Action::Late(nth) => {
+                self.state.used.late += 1;
+                self.deliver_at(nth)?;
+            }
+            Action::Deliver(nth) if self.cache.model.grain == Grain::SingleEvents => {
+                self.deliver_at(nth)?;
+            }
+            Action::Deliver(nth) => self.deliver_with_reply(nth)?,
+            Action::Duplicate(nth) => self.duplicate(nth)?,
+            Action::Timeout(server) => self.time_out(server)?,
+            Action::Heartbeat(leader) => {
+                self.state.used.heartbeats += 1;
+                self.heartbeat(leader)?;
+            }
+            Action::Read(server) if self.state.simulation.is_some() => {
+                self.read_among(server, self.state.servers())?;
+                return Ok(ActionResult::Skipped);
+            }
+            Action::Read(server) => return self.probe_read(server, None),
+            Action::DelayedRead(leader) => return self.delay_read(leader),
+            Action::ReadWithLateReplies(leader) => {
+                return self.probe_read(leader, Some(self.late_replies_to(leader)));
+            }
+            Action::Confirm { leader, asked } => return self.confirm(leader, asked),
+            Action::Wait(server) => self.wait_for(server)?,
+            Action::PartialElection { candidate, asked, answered } => {
+                self.partial_election(candidate, asked, answered)?;
+            }
+            Action::ReadAmong { server, asked } => self.read_among(server, asked)?,
+            Action::Snapshot(server) => self.simulate(Happening::Snapshot(server))?,
+            Action::Transfer(from, to) => self.simulate(Happening::Transfer(from, to))?,
+            Action::Demote(server) => {
+                self.state.used.changes += 1;
+                self.simulate(Happening::Demote(server))?;
+            }
+            Action::Stall(server) => {
+                self.state.used.stalls += 1;
+                self.simulate(Happening::Stall(server))?;
+            }
+            Action::Write(server) => self.simulate(Happening::Write(server))?,
+            Action::PassTime => self.wait(self.cache.time_to_goal(self.state).unwrap_or(0))?,
+            Action::Arrange => self.check_simulation(false)?,
+        }
+        Ok(ActionResult::Continues)
+    }
+
+    /// Probes for a stale read on copies of the servers. The state is left unchanged: a read that
+    /// is not stale need not be part of the schedule.
+    ///
+    /// If `late` is given, those messages are delivered instead of the ones that the read causes.
+    fn probe_read(
+        &mut self,
+        server: ServerId,
+        late: Option<MessageQueue>,
+    ) -> Result<ActionResult, ActionResult> {
+        self.happened.push(Happening::Read(server));
+        let known = self.state.history.safety.furthest_answer(0);
+        let number = u64::from(self.state.used.requests) + 1;
+        let mut nodes: Vec<Node> = self.state.servers.iter().map(|it| it.node.clone()).collect();
+        let mut step_events = Vec::new();
+        let now = self.state.now;
+        step_node(&mut nodes[server.slot()], (now, Input::ReadHere(number)), &mut step_events);
+        let delivers_new = late.is_none();
+        let mut queue = late.unwrap_or_default();
+        loop {
+            for (from, event) in step_events.drain(..) {
+                match event.effect {
+                    Effect::ReadReady { id, .. }
+                    | Effect::ReadByLease { id, .. }
+                    | Effect::ReadFromApplied { id, .. }
+                        if id == number =>
+                    {
+                        let index =
+                            nodes[server.slot()].up().map_or(0, |it| it.volatile().last_applied);
+                        let answer = ClientAnswer { server, at: 0, to_read: true, index };
+                        self.check(self.state.history.safety.check_read(answer, known))?;
+                        return Ok(ActionResult::Skipped);
+                    }
+                    Effect::Sent { to, message, .. } if delivers_new => {
+                        queue.push_back((from, to, message))
+                    }
+                    _ => {}
+                }
+            }
+            let Some((from, to, message)) = queue.pop_front() else {
+                return Ok(ActionResult::Skipped);
+            };
+            if nodes[to.slot()].is_up() {
+                let input = Input::Receive { from, message: &message };
+                step_node(&mut nodes[to.slot()], (now, input), &mut step_events);
+                self.happened.push(Happening::Deliver(from, to, message));
+            }
+        }
+    }
+
+    /// Starts a read and leaves its ReadIndex messages in flight. Skips the action if the leader
+    /// sends none, because it has not committed an entry in its term yet.
+    fn delay_read(&mut self, leader: ServerId) -> Result<ActionResult, ActionResult> {
+        // Count down from the top so that the ID never equals that of a probe.
+        let id = u64::MAX - u64::from(self.state.used.reads);
+        self.state.used.reads += 1;
+        self.apply_event(Happening::Read(leader), |it| it.step(leader, Input::Read(id)))?;
+        Ok(if self.cache.sent.is_empty() { ActionResult::Skipped } else { ActionResult::Continues })
+    }
+
+    /// Returns as many of the in-flight replies to `leader` as the bound on late messages allows.
+    fn late_replies_to(&self, leader: ServerId) -> MessageQueue {
+        let allowed = self.cache.model.bounds.late - self.state.used.late;
+        let in_flight = self.state.envelopes.iter();
+        let replies = in_flight.filter(|it| it.to == leader && it.message.kind().is_reply());
+        replies.take(allowed.into()).map(|it| (it.from, it.to, it.message.clone())).collect()
+    }
+
+    /// Has `asked` confirm the leader so that it acquires a lease. The result of the read is
+    /// checked separately, by [`Action::Read`].
+    fn confirm(
+        &mut self,
+        leader: ServerId,
+        asked: ServerSet,
+    ) -> Result<ActionResult, ActionResult> {
+        self.apply_event(Happening::Read(leader), |it| it.step(leader, Input::Read(0)))?;
+        for follower in asked.iter() {
+            for (from, to) in [(leader, follower), (follower, leader)] {
+                self.take_last(from, to).map_or(Ok(()), |envelope| self.deliver(&envelope))?;
+            }
+        }
+        let lease = self.state.up(leader).and_then(|it| it.lease_ends_at(self.state.now));
+        Ok(if lease.is_some() { ActionResult::Continues } else { ActionResult::Skipped })
+    }
+
+    fn wait_for(&mut self, server: ServerId) -> Result<(), ActionResult> {
+        let until = self.state.bound_until(server).ok_or(ActionResult::Skipped)?;
+        self.state.used.waits += 1;
+        self.wait(until - self.state.now)
+    }
+
+    fn wait(&mut self, span: Micros) -> Result<(), ActionResult> {
+        self.apply_event(Happening::Wait(span), |it| {
+            it.state.now += span;
+            Ok(())
+        })
+    }
+
+    /// Waits until none of `asked` has heard from a leader recently, since they would otherwise
+    /// deny a pre-vote (dissertation §9.6). With leases, that wait is a separate action.
+    fn wait_for_silence(&mut self, asked: ServerSet) -> Result<(), ActionResult> {
+        let silent_at = |id| {
+            let server = self.state.up(id)?;
+            Some(server.volatile().leader_contact_at? + server.config().election_timeout_min_us)
+        };
+        let span =
+            asked.iter().filter_map(silent_at).max().unwrap_or(0).saturating_sub(self.state.now);
+        if span > 0 && self.cache.model.leases.is_none() { self.wait(span) } else { Ok(()) }
+    }
+
+    /// Delivers the requests of this kind that were just sent to `asked`, and optionally their
+    /// replies.
+    fn deliver_requests(
+        &mut self,
+        kind: MessageKind,
+        asked: ServerSet,
+        answered: bool,
+    ) -> Result<(), ActionResult> {
+        let is_request =
+            |it: &&Arc<DigestedEnvelope>| asked.contains(it.to) && it.message.kind() == kind;
+        let requests: Vec<_> = self.cache.sent.iter().filter(is_request).cloned().collect();
+        for request in requests {
+            self.deliver(&request)?;
+            if answered && let Some(reply) = self.take_last(request.to, request.from) {
+                self.deliver(&reply)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn partial_election(
+        &mut self,
+        candidate: ServerId,
+        asked: ServerSet,
+        answered: bool,
+    ) -> Result<(), ActionResult> {
+        self.state.used.lost_elections += 1;
+        self.time_out(candidate)?;
+        let uses_pre_vote = self.cache.settings.raft.pre_vote;
+        let kind = if uses_pre_vote { MessageKind::PreVote } else { MessageKind::RequestVote };
+        self.deliver_requests(kind, asked, answered)
+    }
+
+    /// Times the candidate out until its term has grown by `times`. A denied pre-vote can advance
+    /// it by several terms at once.
+    fn campaign(
+        &mut self,
+        candidate: ServerId,
+        times: u8,
+        asked: ServerSet,
+    ) -> Result<(), ActionResult> {
+        let term = |execution: &Self| execution.state.up(candidate).map_or(0, Server::current_term);
+        let election_term = term(self) + Term::from(times);
+        let uses_pre_vote = self.cache.settings.raft.pre_vote;
+        if uses_pre_vote {
+            self.wait_for_silence(asked)?;
+        }
+        for _ in 0..times {
+            self.cache.sent.clear();
+            self.time_out(candidate)?;
+            if uses_pre_vote {
+                self.deliver_requests(MessageKind::PreVote, asked, true)?;
+                if term(self) >= election_term {
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn elect(
+        &mut self,
+        candidate: ServerId,
+        times: u8,
+        asked: ServerSet,
+    ) -> Result<ActionResult, ActionResult> {
+        self.campaign(candidate, times, asked)?;
+        self.deliver_requests(MessageKind::RequestVote, asked, true)?;
+        if self.leads(candidate) {
+            return Ok(ActionResult::Continues);
+        }
+        let used = &mut self.state.used.lost_elections;
+        if *used == self.cache.model.bounds.lost_elections {
+            return Ok(ActionResult::Skipped);
+        }
+        *used += 1;
+        Ok(ActionResult::Continues)
+    }
+
+    fn unanswered_heartbeat(
+        &mut self,
+        leader: ServerId,
+        follower: ServerId,
+    ) -> Result<(), ActionResult> {
+        self.state.used.unanswered += 1;
+        self.heartbeat(leader)?;
+        self.take_last(leader, follower).map_or(Ok(()), |request| self.deliver(&request))
+    }
+
+    fn leads(&self, server: ServerId) -> bool {
+        self.state.up(server).is_some_and(Server::is_leader)
+    }
+
+    fn exchange(
+        &mut self,
+        leader: ServerId,
+        follower: ServerId,
+    ) -> Result<ActionResult, ActionResult> {
+        self.heartbeat(leader)?;
+        // A follower with a stalled disk accepts the entries but does not reply yet.
+        let is_stalled = self.state.simulation.as_ref().is_some_and(|it| it.is_stalled(follower));
+        let mut result = if is_stalled { ActionResult::Continues } else { ActionResult::Skipped };
+        // Every round trip moves nextIndex, so the loop terminates.
+        while let Some(request) = self.take_last(leader, follower) {
+            self.deliver(&request)?;
+            let Some(reply) = self.take_last(follower, leader) else {
+                break;
+            };
+            self.deliver(&reply)?;
+            result = ActionResult::Continues;
+        }
+        Ok(result)
+    }
+
+    fn request(&mut self, leader: ServerId, nth: u8) -> Result<(), ActionResult> {
+        self.state.used.requests += 1;
+        if self.cache.model.has_sessions() {
+            self.state.used.value = nth;
+        }
+        self.apply_event(Happening::Request(leader, value(nth, self.cache)), |it| {
+            it.ask(leader, nth)
+        })
+    }
+
+    fn repeat(&mut self, leader: ServerId) -> Result<(), ActionResult> {
+        self.state.used.repeats += 1;
+        self.apply_event(Happening::Repeat(leader), |it| it.ask(leader, it.state.used.value))
+    }
+
+    /// Sends the most recent client's request to this leader.
+    fn ask(&mut self, leader: ServerId, nth: u8) -> Result<(), ActionResult> {
+        let client = ClientId(self.state.used.requests.into());
+        let session = ClientSession { client, serial: 1 };
+        let value = value(nth, self.cache);
+        let input = if self.cache.model.has_sessions() {
+            Input::Command(session, value)
+        } else {
+            Input::Request(value)
+        };
+        self.step(leader, input)
+    }
+
+    fn crash(&mut self, server: ServerId) -> Result<(), ActionResult> {
+        // If only logs matter, every crash is followed by an election, so the term bound also
+        // limits crashes.
+        self.state.used.crashes += u8::from(!self.cache.only_logs_matter);
+        self.apply_event(Happening::Crash(server), |it| it.change(server, Node::crashed))
+    }
+
+    fn restart(&mut self, server: ServerId) -> Result<(), ActionResult> {
+        let (config, now) = (self.cache.settings.config_of(server), self.state.now);
+        let restarted = |node: Node| node.restarted(config, now);
+        self.apply_event(Happening::Restart(server), |it| it.change(server, restarted))
+    }
+
+    fn wipe(&mut self, server: ServerId) -> Result<(), ActionResult> {
+        self.state.used.wipes += 1;
+        let (config, now) = (self.cache.settings.config_of(server), self.state.now);
+        let wiped = |node: Node| {
+            if node.is_up() { node.wiped().restarted(config, now) } else { node.wiped() }
+        };
+        self.apply_event(Happening::Wipe(server), |it| it.change(server, wiped))
+    }
+
+    fn change(
+        &mut self,
+        server: ServerId,
+        change: impl FnOnce(Node) -> Node,
+    ) -> Result<(), ActionResult> {
+        let node = change(self.state.server_state(server).node.clone());
+        self.state.put(self.cache, node);
+        self.check(Ok(()))
+    }
+
+    fn change_members(&mut self, target: ServerSet) -> Result<ActionResult, ActionResult> {
+        let Some(leader) = newest_leader(self.state) else {
+            return Ok(ActionResult::Skipped);
+        };
+        let refusal = self.state.up(leader).and_then(|it| it.reason_to_refuse_change(target));
+        if refusal.is_some() {
+            return Ok(ActionResult::Skipped);
+        }
+        self.state.used.changes += 1;
+        self.apply_event(Happening::Members(target), |it| {
+            it.step(leader, Input::ChangeMembers(target))
+        })?;
+        Ok(ActionResult::Continues)
+    }
+
+    fn deliver_at(&mut self, nth: u16) -> Result<(), ActionResult> {
+        let envelope = self.state.envelopes.remove(usize::from(nth));
+        self.deliver(&envelope)
+    }
+
+    fn deliver_with_reply(&mut self, nth: u16) -> Result<(), ActionResult> {
+        let DigestedEnvelope { from, to, .. } = *self.state.envelopes[usize::from(nth)];
+        self.deliver_at(nth)?;
+        self.take_last(to, from).map_or(Ok(()), |answer| self.deliver(&answer))
+    }
+
+    fn duplicate(&mut self, nth: u16) -> Result<(), ActionResult> {
+        self.state.used.duplicates += 1;
+        let envelope = self.state.envelopes[usize::from(nth)].clone();
+        let copied = Happening::Duplicate(envelope.from, envelope.to, envelope.message.clone());
+        self.cache.sent.push(envelope);
+        self.apply_event(copied, |_| Ok(()))
+    }
+
+    fn time_out(&mut self, server: ServerId) -> Result<(), ActionResult> {
+        if self.cache.has_initial_messages && self.state.used.waits > 0 {
+            // As in the simulation, these messages are overdue and would arrive before any timer
+            // fires, so they are dropped.
+            self.state.envelopes.clear();
+        }
+        // As in the simulator, a forced election by a removed server is ignored.
+        let nodes = self.state.servers.iter().map(|it| &it.node);
+        let Model { leases, broken, .. } = self.cache.model;
+        let forced = leases.is_none() && is_forced_election_heeded(nodes, server, broken);
+        let input = if forced { Input::ForceElection } else { Input::Timer(Timer::Election) };
+        self.apply_event(Happening::Timeout(server), |it| it.step(server, input))
+    }
+
+    fn heartbeat(&mut self, leader: ServerId) -> Result<(), ActionResult> {
+        let due = Input::Timer(Timer::Heartbeat);
+        self.apply_event(Happening::Heartbeat(leader), |it| it.step(leader, due))
+    }
+
+    fn deliver(&mut self, envelope: &DigestedEnvelope) -> Result<(), ActionResult> {
+        if self.state.simulation.is_some() {
+            return self.deliver_simulated(envelope);
+        }
+        self.happened.push(Happening::Deliver(
+            envelope.from,
+            envelope.to,
+            envelope.message.clone(),
+        ));
+        let event = self.state.receive(self.cache, envelope);
+        self.check(event)
+    }
+
+    /// Removes and returns the newest message that this action sent on this link.
+    fn take_last(&mut self, from: ServerId, to: ServerId) -> Option<Arc<DigestedEnvelope>> {
+        let sent = &mut self.cache.sent;
+        let position =
+            sent.iter().rposition(|envelope| (envelope.from, envelope.to) == (from, to))?;
+        Some(sent.remove(position))
+    }
+
+    /// Decides which undelivered messages stay in flight. The rest are lost.
+    fn retain_messages(&mut self) {
+        let Self { state, cache, .. } = self;
+        match cache.model.grain {
+            Grain::SingleEvents => state.envelopes.append(&mut cache.sent),
+            Grain::Acts if state.used.late < cache.model.bounds.late => {
+                for envelope in cache.sent.drain(..) {
+                    if !state.envelopes.iter().any(|other| other.equals(&envelope)) {
+                        state.envelopes.push(envelope);
+                    }
+                }
+                let servers = &state.servers;
+                state.envelopes.retain(|envelope| {
+                    if is_about_reads(envelope) {
+                        // A stale ReadIndex is kept too, since its rejection may arrive late.
+                        return cache.model.delays_reads();
+                    }
+                    let receiver = servers[envelope.to.slot()].node.persistent();
+                    // A request from an earlier term would only be rejected, and actions drop that
+                    // reply.
+                    !cache.only_reads_are_late
+                        && carries_entries(envelope)
+                        && envelope.message.term() >= receiver.current_term
+                });
+            }
+            Grain::Acts if cache.has_initial_messages => {}
+            Grain::Acts => state.envelopes.clear(),
+        }
+        // If a crash can lower a server's term, a stale reply can become current again.
+        if !cache.model.forgets_terms() && state.simulation.is_none() {
+            let (servers, model) = (&state.servers, &cache.model);
+            state
+                .envelopes
+                .retain(|envelope| !is_inert(envelope, &servers[envelope.to.slot()].node, model));
+        }
+    }
+}
+
+/// Methods for states that hold a full simulation.
+impl Execution<'_> {
+    /// Applies an event and checks the result. Skips the action if the simulator rejects the event.
+    fn simulate(&mut self, happening: Happening) -> Result<(), ActionResult> {
+        if self.perform(happening) {
+            self.check_simulation(true)
+        } else {
+            Err(ActionResult::Skipped)
+        }
+    }
+
+    fn perform(&mut self, happening: Happening) -> bool {
+        let Some(simulation) = self.state.simulation.as_mut().map(Rc::make_mut) else {
+            return false;
+        };
+        let is_done = simulation.perform(&happening);
+        self.cache
+            .sent
+            .extend(simulation.take_sent().map(|envelope| DigestedEnvelope::of(&envelope)));
+        self.state.now = simulation.cluster().now();
+        self.happened.extend(is_done.then_some(happening));
+        is_done
+    }
+
+    fn check_simulation(&mut self, is_mid_action: bool) -> Result<(), ActionResult> {
+        let SearchState { simulation: Some(simulation), used, .. } = &mut *self.state else {
+            return Ok(());
+        };
+        let is_violated = simulation.violation().is_some();
+        let is_reached = self.cache.monitor.as_ref().map_or(is_violated, |monitor| {
+            monitor.check_simulation(simulation, &mut used.reached, is_mid_action, self.happened)
+        });
+        match (is_reached, is_violated) {
+            (true, _) => Err(ActionResult::Reached),
+            (false, true) => Err(ActionResult::Stopped),
+            (false, false) => Ok(()),
+        }
+    }
+
+    fn envelopes(&self) -> &[Rc<Envelope>] {
+        self.state
+            .simulation
+            .as_ref()
+            .map_or(&[], |simulation| simulation.cluster().network().envelopes())
+    }
+
+    fn use_of(&self, envelope: &Envelope) -> Option<u64> {
+        self.cache.monitor.as_ref()?.use_of(envelope, self.state.used.reached)
+    }
+
+    /// Delivers a message, keeping a copy in flight if the goal may need it.
+    fn deliver_simulated(&mut self, envelope: &DigestedEnvelope) -> Result<(), ActionResult> {
+        let held =
+            self.envelopes().iter().find(|held| envelope.is(held)).ok_or(ActionResult::Skipped)?;
+        let DigestedEnvelope { from, to, ref message, .. } = *envelope;
+        if self.use_of(held).is_some() {
+            self.perform(Happening::Duplicate(from, to, message.clone()));
+        }
+        self.simulate(Happening::Deliver(from, to, message.clone()))
+    }
+
+    fn read_among(&mut self, server: ServerId, asked: ServerSet) -> Result<(), ActionResult> {
+        self.state.used.reads += 1;
+        self.simulate(Happening::Read(server))?;
+        let among = asked.with(server);
+        while let Some(nth) =
+            self.cache.sent.iter().position(|envelope| among.contains(envelope.to))
+        {
+            let envelope = self.cache.sent.remove(nth);
+            self.deliver(&envelope)?;
+        }
+        Ok(())
+    }
+
+    /// Finishes an action. Drops every message except those that may still be delivered and one for
+    /// each use that the goal has for messages, then updates the state from the simulation.
+    fn sync_simulation(&mut self) {
+        if self.state.simulation.is_none() {
+            return;
+        }
+        let (mut uses, mut lost) = (Vec::new(), Vec::new());
+        for envelope in self.envelopes() {
+            if let Some(new) = self.use_of(envelope).filter(|it| !uses.contains(it)) {
+                uses.push(new);
+            } else if !self.state.envelopes.iter().any(|kept| kept.is(envelope)) {
+                lost.push(Happening::Drop(envelope.from, envelope.to, envelope.message.clone()));
+            }
+        }
+        for loss in lost {
+            self.perform(loss);
+        }
+        uses.sort_unstable();
+        self.state.update_from_simulation(self.cache, &uses);
+    }
+}
+
+/// Steps a copy of a server that is not part of any search state.
+fn step_node(
+    node: &mut Node,
+    (now, input): (Micros, Input<'_>),
+    step_events: &mut Vec<(ServerId, raft::StepEvent)>,
+) {
+    let id = node.id();
+    let mut events = Vec::new();
+    if let Some(server) = node.up_mut() {
+        server.step(now, input, &mut events);
+    }
+    step_events.extend(events.into_iter().map(|event| (id, event)));
+}
+
+fn is_about_reads(envelope: &DigestedEnvelope) -> bool {
+    matches!(envelope.message, Message::ReadIndex(_) | Message::ReadIndexReply(_))
+}
+
+/// Returns whether the message can change a log.
+fn carries_entries(envelope: &DigestedEnvelope) -> bool {
+    matches!(&envelope.message, Message::AppendEntries(AppendEntries { entries, .. }) if !entries.is_empty())
+}
+
+/// Returns whether the message is a reply that can never have an effect, so that it is safe to
+/// drop. This relies on terms never decreasing, and on a follower never becoming candidate or
+/// leader again in the same term.
+fn is_inert(envelope: &DigestedEnvelope, receiver: &Node, model: &Model) -> bool {
+    let ours = receiver.persistent().current_term;
+    let role = receiver.server().map(Server::role);
+    match envelope.message {
+        Message::RequestVoteReply(RequestVoteReply { term, granted }) => {
+            let lacks = |candidate: &Candidate| !candidate.votes.contains(envelope.from);
+            let counts = granted && role.and_then(Role::as_candidate).is_some_and(lacks);
+            term < ours || (term == ours && !counts)
+        }
+        Message::AppendEntriesReply(AppendEntriesReply { term, accepted, match_index, .. }) => {
+            let counts = match role {
+                // It may become leader before the reply arrives.
+                Some(Role::Candidate(_) | Role::PreCandidate(_)) => true,
+                Some(Role::Leader(leader)) => {
+                    let Progress { next_index, match_index: known, .. } =
+                        leader.progress[envelope.from.slot()];
+                    // Any reply may unblock a membership change.
+                    let waits = model.bounds.changes > 0;
+                    // Once nextIndex has come down to matchIndex + 1 it goes no lower, and it never
+                    // again follows an index that it has backed up from.
+                    let is_refused = || match_index + 1 == next_index;
+                    waits
+                        || if accepted {
+                            match_index > known
+                        } else {
+                            next_index > known + 1 && is_refused()
+                        }
+                }
+                Some(Role::Follower { .. }) | None => false,
+            };
+            term < ours || (term == ours && !counts)
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,62 @@
+//! Prunes states from which the logs in the goal are unreachable.
+
+use raft::{Index, Log, Term};
+
+use crate::goal::{RequiredEntry, SearchGoal};
+use crate::model::Model;
+use crate::state::SearchState;
+
+/// The logs that a goal requires, each with the index of its stage.
+#[derive(Debug)]
+pub(crate) struct RequiredLogs(Vec<(usize, Vec<RequiredEntry>)>);
+
+impl RequiredLogs {
+    pub(crate) fn new(goal: &SearchGoal) -> Self {
+        Self(goal.logs().collect())
+    }
+
+    /// Returns whether the logs of all remaining stages are still reachable.
+    ///
+    /// Only a leader creates entries, in its own term, and logs that share an entry are identical
+    /// up to it (Figure 3). So the leader that creates the next missing entry must hold all earlier
+    /// ones.
+    pub(crate) fn are_within_reach(&self, state: &SearchState, model: &Model) -> bool {
+        let to_come = self.0.iter().filter(|(nth, _)| *nth >= usize::from(state.used.reached));
+        let mut missing: Vec<(Index, Option<Term>)> = Vec::new();
+        for (_, required) in to_come {
+            let had = logs(state).map(|log| count_common(log, required)).max().unwrap_or(0);
+            let (had, lacks) = required.split_at(had);
+            if !lacks.first().is_none_or(|next| can_be_added(next, had, state)) {
+                return false;
+            }
+            missing.extend(lacks.iter().map(|entry| (entry.index, entry.term)));
+        }
+        missing.sort_unstable();
+        missing.dedup();
+        missing.len() <= usize::from(model.bounds.requests - state.used.requests)
+    }
+}
+
+fn logs(state: &SearchState) -> impl Iterator<Item = &Log> {
+    state.servers.iter().map(|it| &it.node.persistent().log)
+}
+
+/// Returns the length of the common prefix.
+fn count_common(log: &Log, required: &[RequiredEntry]) -> usize {
+    required.iter().zip(log.entries()).take_while(|(required, entry)| required.is(entry)).count()
+}
+
+/// Returns whether a current or future leader can append `next` directly after `had`.
+fn can_be_added(next: &RequiredEntry, had: &[RequiredEntry], state: &SearchState) -> bool {
+    let Some(term) = next.term else { return true };
+    let can_add =
+        |log: &Log| log.entries().count() == had.len() && count_common(log, had) == had.len();
+    let mut leaders = state.leaders().filter(|leader| leader.current_term() == term);
+    if leaders.any(|leader| can_add(&leader.persistent().log)) {
+        return true;
+    }
+    let may_vote = state.servers.iter().map(|it| it.node.persistent()).filter(|voter| {
+        voter.current_term < term || (voter.current_term == term && voter.voted_for.is_none())
+    });
+    2 * may_vote.count() > state.servers.len()
+}

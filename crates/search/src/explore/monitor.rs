@@ -1,0 +1,242 @@
+//! Checks search states against the goal.
+
+use std::rc::Rc;
+
+use cluster::{Cluster, Envelope, Node, Safety, Settings, Violation};
+use raft::{MAX_SERVERS, Micros, ServerId, ServerSet, Term, Value};
+use script::{Condition, Conditions, Fact};
+
+use crate::goal::SearchGoal;
+use crate::goal::arrange::{arrangement, counts, needs_messages, server_to_pause, time_to};
+use crate::happening::Happening;
+use crate::model::Model;
+use crate::replay::Simulation;
+use crate::state::SearchState;
+use crate::state::fingerprint::mix;
+
+/// The conditions of a goal, prepared for fast evaluation.
+///
+/// A condition on one server is evaluated once per distinct state of that server and cached as a
+/// bit. Only cluster-wide conditions have to examine every server.
+#[derive(Debug)]
+pub(crate) struct GoalMonitor {
+    stages: Vec<Stage>,
+    /// The conditions on single servers, indexed by bit.
+    of_one: Vec<(ServerId, Conditions)>,
+    /// The servers that the goal names.
+    named: ServerSet,
+    /// For each named server, the first server that the goal treats identically. Only such servers
+    /// are interchangeable.
+    alike: [Option<ServerId>; MAX_SERVERS],
+    values: Vec<(Value, Option<Term>)>,
+    settings: Settings,
+    fresh: Vec<Node>,
+}
+
+/// One stage of the goal: conditions that must hold at the same time.
+#[derive(Debug)]
+struct Stage {
+    /// For each server, the bits that must be set.
+    bits: [u32; MAX_SERVERS],
+    /// The cluster-wide conditions.
+    of_all: Conditions,
+    /// All conditions of the stage, for evaluation on a full simulation.
+    whole: Conditions,
+}
+
+impl GoalMonitor {
+    pub(crate) fn new(goal: &SearchGoal, model: &Model) -> Self {
+        let settings = model.broken_settings();
+        let cluster = Cluster::new(settings).expect("a valid model has valid settings");
+        let mut monitor = Self {
+            stages: Vec::new(),
+            of_one: Vec::new(),
+            named: goal.servers(),
+            alike: [None; MAX_SERVERS],
+            values: values(goal, model),
+            settings,
+            fresh: cluster.nodes().to_vec(),
+        };
+        for server in monitor.named.iter() {
+            let is_alike = |other: &ServerId| goal.is_symmetric_in(server, *other);
+            monitor.alike[server.slot()] = monitor.named.iter().find(is_alike);
+        }
+        for conditions in goal.stages() {
+            let stage = monitor.stage(conditions);
+            monitor.stages.push(stage);
+        }
+        monitor
+    }
+
+    fn stage(&mut self, conditions: &Conditions) -> Stage {
+        let mut stage = Stage {
+            bits: [0; MAX_SERVERS],
+            of_all: Conditions(Vec::new()),
+            whole: conditions.clone(),
+        };
+        for condition in &conditions.0 {
+            match only_server(condition) {
+                Some(server) if self.of_one.len() < u32::BITS as usize => {
+                    stage.bits[server.slot()] |= 1 << self.of_one.len();
+                    self.of_one.push((server, condition.clone().into()));
+                }
+                _ => stage.of_all.0.push(condition.clone()),
+            }
+        }
+        stage
+    }
+
+    /// Returns a number that is equal for interchangeable servers.
+    pub(crate) fn kind(&self, server: ServerId) -> u64 {
+        self.alike[server.slot()].map_or(0, |first| first.number() as u64)
+    }
+
+    /// Returns the bits of the single-server conditions that hold for this node.
+    pub(crate) fn bits(&self, node: &Node) -> u32 {
+        if !self.named.contains(node.id()) {
+            return 0;
+        }
+        let mut nodes = self.fresh.clone();
+        nodes[node.id().slot()] = node.clone();
+        let picture = Cluster::picture(self.settings, nodes, Safety::default(), None);
+        let satisfied = |(server, conditions): &(ServerId, Conditions)| {
+            *server == node.id() && conditions.hold(&picture)
+        };
+        self.of_one.iter().rev().fold(0, |bits, stated| bits << 1 | u32::from(satisfied(stated)))
+    }
+
+    /// Advances past the stages that now hold. Returns whether the whole goal has been reached.
+    pub(crate) fn check(&self, state: &mut SearchState, violation: Option<Violation>) -> bool {
+        while let Some(next) = self.stages.get(usize::from(state.used.reached)) {
+            if !self.holds(next, state, violation) {
+                return false;
+            }
+            state.used.reached += 1;
+        }
+        true
+    }
+
+    fn holds(&self, stage: &Stage, state: &SearchState, violation: Option<Violation>) -> bool {
+        let of_one =
+            state.servers.iter().zip(stage.bits).all(|(it, bits)| it.satisfied & bits == bits);
+        of_one && (stage.of_all.0.is_empty() || stage.of_all.hold(&self.picture(state, violation)))
+    }
+
+    fn picture(&self, state: &SearchState, violation: Option<Violation>) -> Cluster {
+        let nodes = state.servers.iter().map(|it| it.node.clone()).collect();
+        Cluster::picture(self.settings, nodes, state.history.safety.clone(), violation)
+    }
+
+    pub(crate) fn value(&self, nth: u8) -> Value {
+        self.values[usize::from(nth)].0
+    }
+
+    /// Returns the indexes of the values that clients may request in this term. Values that the
+    /// goal cannot distinguish count as one.
+    pub(crate) fn values_in(&self, term: Term) -> impl Iterator<Item = u8> {
+        let fits = move |stated: &Option<Term>| stated.is_none_or(|stated| stated == term);
+        let numbered = (0..=u8::MAX).zip(&self.values);
+        numbered.filter(move |(_, (_, stated))| fits(stated)).map(|(nth, _)| nth)
+    }
+}
+
+/// Methods for states that hold a full simulation.
+impl GoalMonitor {
+    /// Returns the number of leading stages that hold in this cluster.
+    pub(crate) fn held_by(&self, cluster: &Cluster) -> u16 {
+        self.stages.iter().take_while(|next| next.whole.hold(cluster)).count() as u16
+    }
+
+    /// Advances past the stages that hold or can be arranged, and applies those arrangements.
+    /// Returns whether the whole goal has been reached.
+    ///
+    /// In the middle of an action, messages are dropped only for the last stage, since the action
+    /// may still need them.
+    pub(crate) fn check_simulation(
+        &self,
+        simulation: &mut Rc<Simulation>,
+        reached: &mut u16,
+        is_mid_action: bool,
+        happened: &mut Vec<Happening>,
+    ) -> bool {
+        while let Some(Stage { whole, .. }) = self.stages.get(usize::from(*reached)) {
+            let is_wanted_later =
+                |envelope: &Envelope| self.use_of(envelope, *reached + 1).is_some();
+            let Some(mut happenings) = arrangement(whole, simulation.cluster(), is_wanted_later)
+            else {
+                return false;
+            };
+            let has_later_stage = is_mid_action && usize::from(*reached) + 1 < self.stages.len();
+            if has_later_stage && happenings.iter().any(|it| matches!(it, Happening::Drop(..))) {
+                return false;
+            }
+            let mut arranged = Simulation::clone(simulation);
+            happenings.retain(|happening| arranged.perform(happening));
+            if !whole.hold(arranged.cluster()) {
+                return false;
+            }
+            // Resume the paused servers: a running server can do everything that a paused one can.
+            let resumed = whole.0.iter().filter_map(server_to_pause).map(Happening::Resume);
+            happened
+                .extend(happenings.into_iter().chain(resumed.filter(|it| arranged.perform(it))));
+            *simulation = Rc::new(arranged);
+            *reached += 1;
+        }
+        true
+    }
+
+    /// Returns how much time must pass before the next stage can hold, or `None` if it is too late.
+    pub(crate) fn time_to_next(&self, state: &SearchState) -> Option<Micros> {
+        time_to(&self.stages.get(usize::from(state.used.reached))?.whole, state.now)
+    }
+
+    /// Returns a number that is equal for messages that the remaining stages cannot distinguish, or
+    /// `None` if they do not need this message.
+    pub(crate) fn use_of(&self, envelope: &Envelope, reached: u16) -> Option<u64> {
+        let rest = self.stages.iter().skip(reached.into()).flat_map(|next| &next.whole.0);
+        let counting = (0..).zip(rest).filter(|(_, condition)| counts(condition, envelope));
+        let is_wanted = counting.clone().any(|(_, condition)| needs_messages(condition));
+        is_wanted.then(|| counting.map(|(nth, _)| nth).fold(0, mix))
+    }
+}
+
+/// Returns the server that the condition depends on, if there is only one.
+fn only_server(condition: &Condition) -> Option<ServerId> {
+    match condition.fact {
+        Fact::Leader(server) => server,
+        Fact::Role(server, _)
+        | Fact::State(server, _)
+        | Fact::Term(server, _)
+        | Fact::Voted(server, _)
+        | Fact::LogText(server, _)
+        | Fact::Log(server, _)
+        | Fact::Terms(server, _)
+        | Fact::Commit(server, _)
+        | Fact::Applied(server, _)
+        | Fact::Match(server, ..)
+        | Fact::Next(server, ..)
+        | Fact::MembersOf(server, _) => Some(server),
+        _ => None,
+    }
+}
+
+/// Returns the values that clients may request, each with its required term: those that the goal
+/// names, and one more if the bound allows further requests.
+fn values(goal: &SearchGoal, model: &Model) -> Vec<(Value, Option<Term>)> {
+    let entries = goal.entries();
+    let mut named: Vec<(Value, Option<Term>)> =
+        entries.iter().filter_map(|entry| Some((entry.value?, entry.term))).collect();
+    let has_others = usize::from(model.bounds.requests) > named.len();
+    // If a value is allowed in any term, drop its entries for specific terms.
+    let anywhere: Vec<Value> = named.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
+    named.retain(|(value, term)| term.is_none() || !anywhere.contains(value));
+    named.sort_unstable();
+    named.dedup();
+    if has_others {
+        let letters = ('a'..='z').chain('A'..='Z').chain('0'..='9');
+        let value = |letter: char| Value::new(letter.encode_utf8(&mut [0; 4])).ok();
+        let other = letters.filter_map(value).find(|&value| !goal.names(value));
+        named.extend(other.map(|value| (value, None)));
+    }
+    named
+}

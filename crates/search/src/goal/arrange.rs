@@ -1,0 +1,183 @@
+//! Conditions that need no search because they can be satisfied at any time: by dropping or
+//! duplicating messages, setting a timer or pausing a server. They are arranged as soon as the rest
+//! of the goal holds.
+
+use cluster::{Cluster, Envelope, NodeState};
+use raft::{Micros, ServerId};
+use script::{Condition, Conditions, Fact, Field, Number};
+
+use crate::happening::Happening;
+use crate::model::extras::fields_in;
+
+/// The maximum number of in-flight messages that are arranged for a goal.
+pub(crate) const MAX_ARRANGED_MESSAGES: usize = 100;
+
+/// The constraint that a condition puts on a number.
+#[derive(Clone, Copy)]
+struct Constraint {
+    number: Number,
+    negated: bool,
+}
+
+impl Constraint {
+    fn is_met_by(self, actual: u64) -> bool {
+        self.number.holds(actual) != self.negated
+    }
+
+    /// Returns the condition's constraint on the number of messages, if it has one.
+    fn on_messages(&Condition { negated, ref fact }: &Condition) -> Option<Self> {
+        match *fact {
+            Fact::Notes(_, number) => Some(Self { number, negated }),
+            Fact::Note(..) => Some(Self { number: Number::exactly(0), negated: !negated }),
+            _ => None,
+        }
+    }
+}
+
+/// Returns the smallest number that is at least `from` and satisfies every constraint.
+fn least(constraints: &[Constraint], from: u64) -> Option<u64> {
+    let edges =
+        constraints.iter().flat_map(|it| [it.number.value, it.number.value.saturating_add(1)]);
+    let fits = |&number: &u64| number >= from && constraints.iter().all(|it| it.is_met_by(number));
+    edges.chain([from]).filter(fits).min()
+}
+
+fn constraints(
+    conditions: &Conditions,
+    number_in: impl Fn(&Fact) -> Option<Number>,
+) -> Vec<Constraint> {
+    let constraint =
+        |it: &Condition| Some(Constraint { number: number_in(&it.fact)?, negated: it.negated });
+    conditions.0.iter().filter_map(constraint).collect()
+}
+
+/// Returns how much time must pass to satisfy the conditions, or `None` if it is already too late.
+pub(crate) fn time_to(conditions: &Conditions, now: Micros) -> Option<Micros> {
+    let time = |fact: &Fact| if let Fact::Time(number) = fact { Some(*number) } else { None };
+    Some(least(&constraints(conditions, time), now)? - now)
+}
+
+/// Returns whether the condition counts this message.
+pub(crate) fn counts(condition: &Condition, envelope: &Envelope) -> bool {
+    let (Fact::Note(filter, _) | Fact::Notes(filter, _)) = &condition.fact else {
+        return false;
+    };
+    filter.fits(envelope) && Field::are_said_by(fields_in(&condition.fact), &envelope.message)
+}
+
+/// Returns whether the condition requires at least one message.
+pub(crate) fn needs_messages(condition: &Condition) -> bool {
+    Constraint::on_messages(condition).is_some_and(|constraint| !constraint.is_met_by(0))
+}
+
+/// Returns events that may make the conditions hold in this cluster, or `None` if some unmet
+/// condition cannot be arranged.
+pub(crate) fn arrangement(
+    conditions: &Conditions,
+    cluster: &Cluster,
+    is_wanted_later: impl Fn(&Envelope) -> bool,
+) -> Option<Vec<Happening>> {
+    let unmet = || conditions.0.iter().filter(|condition| !condition.holds(cluster));
+    let pauses_servers = conditions.0.iter().any(|condition| server_to_pause(condition).is_some());
+    let can_be_arranged = |condition: &Condition| match condition.fact {
+        Fact::Note(..) | Fact::Notes(..) | Fact::Timer(..) => true,
+        // These conditions ignore paused servers, so a pause can change them.
+        Fact::Leader(_) | Fact::Leaders(_) | Fact::Agreed | Fact::Members(_) => pauses_servers,
+        _ => server_to_pause(condition).is_some(),
+    };
+    if !unmet().all(can_be_arranged) {
+        return None;
+    }
+    let counts_messages = unmet().any(|condition| Constraint::on_messages(condition).is_some());
+    let mut happenings =
+        if counts_messages { envelopes(conditions, cluster, is_wanted_later)? } else { Vec::new() };
+    for condition in unmet() {
+        if let Fact::Timer(server, _) = condition.fact {
+            happenings.push(Happening::SetTimer(server, time_left(conditions, server)?));
+        }
+    }
+    happenings.extend(unmet().filter_map(server_to_pause).map(Happening::Pause));
+    Some(happenings)
+}
+
+/// Returns the server that has to be paused to satisfy the condition, if any.
+pub(crate) fn server_to_pause(condition: &Condition) -> Option<ServerId> {
+    match (condition.negated, &condition.fact) {
+        (false, Fact::State(server, NodeState::Paused))
+        | (true, Fact::State(server, NodeState::Up)) => Some(*server),
+        _ => None,
+    }
+}
+
+fn time_left(conditions: &Conditions, server: ServerId) -> Option<Micros> {
+    let left = |fact: &Fact| match *fact {
+        Fact::Timer(whose, number) if whose == server => Some(number),
+        _ => None,
+    };
+    least(&constraints(conditions, left), 0)
+}
+
+/// Returns the drops and duplications that leave the required number of each kind of message.
+fn envelopes(
+    conditions: &Conditions,
+    cluster: &Cluster,
+    is_wanted_later: impl Fn(&Envelope) -> bool,
+) -> Option<Vec<Happening>> {
+    let mut happenings = Vec::new();
+    let needed = times_needed(conditions, cluster, is_wanted_later)?;
+    for (envelope, times) in cluster.network().envelopes().iter().zip(needed) {
+        let Envelope { from, to, ref message, .. } = **envelope;
+        happenings.extend((times == 0).then(|| Happening::Drop(from, to, message.clone())));
+        happenings.extend((1..times).map(|_| Happening::Duplicate(from, to, message.clone())));
+    }
+    Some(happenings)
+}
+
+/// Returns how many copies of each in-flight message should remain.
+///
+/// The choice is greedy: each round picks the message that helps the most conditions without
+/// exceeding any, and prefers an existing message to a duplicate. Messages that a later stage of
+/// the goal needs win ties, and are kept unless they would break a condition.
+fn times_needed(
+    conditions: &Conditions,
+    cluster: &Cluster,
+    is_wanted_later: impl Fn(&Envelope) -> bool,
+) -> Option<Vec<usize>> {
+    let envelopes = cluster.network().envelopes();
+    let mut times = vec![0; envelopes.len()];
+    let tally = |condition| Some((condition, Constraint::on_messages(condition)?, 0));
+    let mut tallies: Vec<_> = conditions.0.iter().filter_map(tally).collect();
+    for _ in 0..=MAX_ARRANGED_MESSAGES {
+        if tallies.iter().all(|&(_, constraint, count)| constraint.is_met_by(count)) {
+            for (envelope, times) in envelopes.iter().zip(&mut times) {
+                let mut counting = tallies.iter().filter(|it| counts(it.0, envelope));
+                let has_room =
+                    counting.all(|&(_, constraint, count)| constraint.is_met_by(count + 1));
+                if *times == 0 && has_room && is_wanted_later(envelope) {
+                    *times = 1;
+                    count_in(&mut tallies, envelope);
+                }
+            }
+            return Some(times);
+        }
+        let score = |nth: usize| {
+            let mut helped = 0;
+            for &(_, constraint, count) in tallies.iter().filter(|it| counts(it.0, &envelopes[nth]))
+            {
+                least(&[constraint], count + 1)?;
+                helped += usize::from(!constraint.is_met_by(count));
+            }
+            (helped > 0).then_some((helped, times[nth] == 0, is_wanted_later(&envelopes[nth]), nth))
+        };
+        let (.., best) = (0..envelopes.len()).filter_map(score).max()?;
+        times[best] += 1;
+        count_in(&mut tallies, &envelopes[best]);
+    }
+    None
+}
+
+fn count_in(tallies: &mut [(&Condition, Constraint, u64)], envelope: &Envelope) {
+    for (condition, _, count) in tallies {
+        *count += u64::from(counts(condition, envelope));
+    }
+}

@@ -1,0 +1,476 @@
+//! Search goals, and the bounds that each goal needs.
+
+pub(crate) mod arrange;
+pub(crate) mod preset;
+
+use std::fmt;
+
+use cluster::{NodeState, Property, Refusal};
+use raft::{
+    BreakableRule, BrokenRules, Configuration, Entry, EntryId, Index, MessageKind, RoleKind,
+    ServerId, ServerSet, Term, Value,
+};
+use script::{Comparison, Condition, Conditions, Fact, Field, Sentence, parse_course};
+
+use crate::goal::arrange::{MAX_ARRANGED_MESSAGES, needs_messages, server_to_pause};
+use crate::goal::preset::GoalPreset;
+use crate::model::extras::{Extras, entries_in, fields_in, kind_in, members_in};
+use crate::model::{Bounds, LeaseClocks, MAX_BOUND, Model};
+
+/// The goal of a search. The default is a violation of any safety property.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct SearchGoal {
+    /// The conditions that must hold, one stage after another. Empty if the goal is any violation.
+    stages: Vec<Conditions>,
+}
+
+impl SearchGoal {
+    /// Parses a goal for a cluster of `servers` servers: conditions in `expect` syntax, or the name
+    /// of a [`GoalPreset`]. Conditions separated by `then` must hold in that order, as in `S1 log
+    /// a@1 then S1 log b@2`.
+    ///
+    /// # Errors
+    /// Fails if the conditions do not parse or name a server that is not in the cluster.
+    pub fn read(text: &str, servers: usize) -> Result<Self, Sentence> {
+        let preset = GoalPreset::ALL.into_iter().find(|preset| preset.name() == text.trim());
+        let conditions = preset.map(|preset| preset.conditions(servers));
+        let goal = Self { stages: parse_course(conditions.as_deref().unwrap_or(text))? };
+        let present = ServerSet::first(servers);
+        match goal.servers().iter().find(|&server| !present.contains(server)) {
+            Some(missing) => Err(Refusal::NoSuchServer(missing).into()),
+            None => Ok(goal),
+        }
+    }
+
+    /// Returns the goal of violating this property.
+    pub(crate) fn violation_of(property: Property) -> Self {
+        let violated = Condition { negated: false, fact: Fact::Violated(property) };
+        Self { stages: vec![violated.into()] }
+    }
+
+    /// Returns whether the goal is a violation of any safety property.
+    #[must_use]
+    pub fn is_any_fall(&self) -> bool {
+        self.stages.is_empty()
+    }
+
+    /// Returns the conditions that must hold, one stage after another.
+    pub(crate) fn stages(&self) -> &[Conditions] {
+        &self.stages
+    }
+
+    fn conditions(&self) -> impl Iterator<Item = &Condition> {
+        self.stages.iter().flat_map(|conditions| &conditions.0)
+    }
+
+    /// Returns the facts that must hold. Negated facts are skipped, except that `not … <= n` counts
+    /// as a demand for `n + 1`.
+    fn facts(&self) -> impl Iterator<Item = Fact> {
+        self.conditions().filter_map(|Condition { negated, fact }| {
+            if *negated { above(fact.clone()) } else { Some(fact.clone()) }
+        })
+    }
+
+    /// Returns whether checking or reaching the goal requires a full simulation in each state.
+    pub(crate) fn needs_simulation(&self) -> bool {
+        self.conditions().any(|it| server_to_pause(it).is_some() || needs_simulation(&it.fact))
+    }
+
+    /// Returns the maximum number of messages that the search arranges, if the goal counts
+    /// messages.
+    #[must_use]
+    pub fn most_notes(&self) -> Option<usize> {
+        let counts_notes =
+            |it: &Condition| matches!(it.fact, Fact::Notes(..)) && needs_messages(it);
+        self.conditions().any(counts_notes).then_some(MAX_ARRANGED_MESSAGES)
+    }
+
+    /// Returns the number of requests that the goal may need: one per entry, and one to outgrow
+    /// each negated log.
+    fn requests(&self) -> usize {
+        use Fact::{Applied, Committed, Log, LogText, Read, Terms};
+        let is_of_entries = |fact: &Fact| {
+            matches!(fact, Log(..) | LogText(..) | Terms(..) | Applied(..) | Committed(_) | Read(_))
+        };
+        self.entries().len()
+            + self.conditions().filter(|it| it.negated && is_of_entries(&it.fact)).count()
+    }
+
+    /// Returns the servers that the goal names.
+    pub(crate) fn servers(&self) -> ServerSet {
+        let named = self.stages.iter().map(Conditions::servers);
+        let members = self.conditions().flat_map(|it| members_in(&it.fact)).map(|it| it.everyone());
+        named.chain(members).fold(ServerSet::default(), ServerSet::union)
+    }
+
+    /// Returns whether swapping these two servers leaves the goal unchanged.
+    pub(crate) fn is_symmetric_in(&self, one: ServerId, other: ServerId) -> bool {
+        let (one, other) = (one.to_string(), other.to_string());
+        let renamed = |word: &str| match word {
+            word if word == one => other.clone(),
+            word if word == other => one.clone(),
+            // A server named inside a link or a list is never treated as interchangeable.
+            word if one != other && (word.contains(&one) || word.contains(&other)) => String::new(),
+            word => word.to_owned(),
+        };
+        self.stages.iter().all(|conditions| {
+            let words = conditions.0.iter().map(|it| it.to_string());
+            let stated: Vec<Vec<String>> =
+                words.map(|it| it.split(' ').map(str::to_owned).collect()).collect();
+            let is_stated = |words: &Vec<String>| {
+                stated.contains(&words.iter().map(|word| renamed(word)).collect())
+            };
+            stated.iter().all(is_stated)
+        })
+    }
+
+    /// Returns whether the goal depends on which leader each follower knows of.
+    pub(crate) fn depends_on_known_leaders(&self) -> bool {
+        self.conditions().any(|condition| condition.fact == Fact::Agreed)
+    }
+
+    /// Returns whether leases are worth their cost in this search: the goal is a stale read, or it
+    /// is any violation and no disabled rule could cause another one (dissertation §6.4.1).
+    #[must_use]
+    pub fn depends_on_leases(&self, broken: BrokenRules) -> bool {
+        let is_sound = broken.without(BreakableRule::RandomTimeouts).is_empty();
+        (self.is_any_fall() && is_sound)
+            || self.facts().any(|fact| fact == Fact::Violated(Property::Linearizability))
+    }
+
+    /// Returns whether the goal only concerns logs, matchIndex, and conditions that can be arranged
+    /// whatever the logs are.
+    pub(crate) fn is_about_logs(&self) -> bool {
+        use Fact::{Log, LogText, Match, State, Terms, Time};
+        let is_of_log = |fact: &Fact| matches!(fact, Log(..) | LogText(..) | Terms(..));
+        !self.is_any_fall()
+            && self.conditions().all(|Condition { negated, fact }| {
+                is_of_log(fact)
+                    || (!negated
+                        && matches!(fact, Match(..) | Time(_) | State(_, NodeState::Paused)))
+            })
+    }
+
+    /// Returns whether any condition, negated or not, mentions this value.
+    pub(crate) fn names(&self, value: Value) -> bool {
+        let mut entries = self.conditions().flat_map(|condition| entries_of(&condition.fact));
+        entries.any(|entry| entry.value == Some(value))
+    }
+
+    /// Returns the required logs, each with the index of the stage that requires it.
+    pub(crate) fn logs(&self) -> impl Iterator<Item = (usize, Vec<RequiredEntry>)> {
+        let of_log =
+            |it: &&Condition| !it.negated && matches!(it.fact, Fact::Log(..) | Fact::Terms(..));
+        self.stages.iter().enumerate().flat_map(move |(nth, Conditions(conditions))| {
+            conditions.iter().filter(of_log).map(move |it| (nth, entries_of(&it.fact)))
+        })
+    }
+
+    /// Returns the required entries, without duplicates.
+    pub(crate) fn entries(&self) -> Vec<RequiredEntry> {
+        let mut all: Vec<RequiredEntry> = self.facts().flat_map(|fact| entries_of(&fact)).collect();
+        // Sort the most specific entries first, so that they subsume the less specific ones.
+        all.sort_by_key(|entry| (entry.term.is_none(), entry.value.is_none()));
+        let mut required: Vec<RequiredEntry> = Vec::new();
+        for entry in all {
+            if !required.iter().any(|other| other.subsumes(&entry)) {
+                required.push(entry);
+            }
+        }
+        required
+    }
+}
+
+impl fmt::Display for SearchGoal {
+    /// Formats the goal in the syntax that [`SearchGoal::read`] accepts.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.stages.iter().enumerate().try_for_each(|(nth, conditions)| {
+            write!(f, "{}{conditions}", if nth == 0 { "" } else { " then " })
+        })
+    }
+}
+
+/// An entry that the goal requires. Its term and value may be unspecified.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct RequiredEntry {
+    pub(crate) index: Index,
+    pub(crate) term: Option<Term>,
+    pub(crate) value: Option<Value>,
+}
+
+impl RequiredEntry {
+    /// Returns whether `entry` matches.
+    pub(crate) fn is(&self, entry: &Entry) -> bool {
+        self.term.is_none_or(|term| term == entry.term)
+            && self.value.is_none_or(|value| entry.payload.value() == Some(&value))
+    }
+
+    /// Returns whether an entry that matches `self` also matches `other`.
+    fn subsumes(&self, other: &Self) -> bool {
+        self.index == other.index
+            && (other.term.is_none() || self.term == other.term)
+            && (other.value.is_none() || self.value == other.value)
+    }
+}
+
+fn entries_of(fact: &Fact) -> Vec<RequiredEntry> {
+    let required = |wanted: Vec<(Option<Term>, Option<Value>)>| {
+        let entry = |(index, (term, value))| RequiredEntry { index, term, value };
+        (1..).zip(wanted).map(entry).collect()
+    };
+    match fact {
+        Fact::Log(_, entries) => required(
+            entries.iter().map(|it| (Some(it.term), it.payload.value().copied())).collect(),
+        ),
+        Fact::Terms(_, terms) => required(terms.iter().map(|&term| (Some(term), None)).collect()),
+        Fact::LogText(_, text)
+        | Fact::Applied(_, text)
+        | Fact::Committed(text)
+        | Fact::Read(text) => {
+            let value = |letter: char| Value::new(letter.encode_utf8(&mut [0; 4])).ok();
+            required(text.chars().map(|letter| (None, value(letter))).collect())
+        }
+        Fact::Commit(_, number) | Fact::Match(_, _, number) | Fact::Written(_, number) => {
+            required(any_entries(number.value))
+        }
+        Fact::Next(_, _, number) => required(any_entries(number.value.saturating_sub(1))),
+        Fact::Note(_, fields) => {
+            let before = fields.iter().find_map(|field| match field {
+                Field::Prev(prev) => Some(prev.index),
+                Field::Offset(offset) => Some(offset.value),
+                _ => None,
+            });
+            let mut wanted = any_entries(before.unwrap_or(0));
+            wanted.extend(entries_in(fact).map(|it| (Some(it.term), it.payload.value().copied())));
+            for field in fields {
+                if let Field::Values(values) = field {
+                    wanted.extend(values.iter().map(|&value| (None, Some(value))));
+                }
+            }
+            let last = fields.iter().map(|field| place_in(field).index).max().unwrap_or(0);
+            wanted.extend(any_entries(last.saturating_sub(wanted.len() as Index)));
+            required(wanted)
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn any_entries(count: Index) -> Vec<(Option<Term>, Option<Value>)> {
+    vec![(None, None); count.min(MAX_BOUND.into()) as usize]
+}
+
+/// Returns the index and term that some log must have reached for a message to have this field.
+fn place_in(field: &Field) -> EntryId {
+    match *field {
+        Field::Last(id) | Field::Prev(id) => id,
+        // The leader has a different entry at that index, or a longer log.
+        Field::Conflict(id) => {
+            EntryId { index: id.index.saturating_add(1), term: id.term.saturating_add(1) }
+        }
+        Field::End(end) => EntryId { index: end.value.saturating_add(1), term: 0 },
+        Field::Commit(it) | Field::Match(it) | Field::At(it) | Field::Received(it) => {
+            EntryId { index: it.value, term: 0 }
+        }
+        Field::Term(term) => EntryId { index: 0, term: term.value },
+        _ => EntryId { index: 0, term: 0 },
+    }
+}
+
+/// Returns the fact with its number increased by one if it is an upper bound, and `None` otherwise.
+fn above(mut fact: Fact) -> Option<Fact> {
+    let (Fact::Term(_, number)
+    | Fact::Commit(_, number)
+    | Fact::Match(_, _, number)
+    | Fact::Next(_, _, number)
+    | Fact::Snapshot(_, number)
+    | Fact::Written(_, number)
+    | Fact::Leaders(number)) = &mut fact
+    else {
+        return None;
+    };
+    number.value = number.value.saturating_add(1);
+    (number.comparison == Comparison::AtMost).then_some(fact)
+}
+
+fn needs_simulation(fact: &Fact) -> bool {
+    matches!(
+        fact,
+        Fact::Role(_, RoleKind::PreCandidate)
+            | Fact::Written(..)
+            | Fact::Notes(..)
+            | Fact::Note(..)
+            | Fact::Time(_)
+            | Fact::Timer(..)
+            | Fact::Snapshot(..)
+            | Fact::Read(_)
+    )
+}
+
+impl Model {
+    /// Returns a small model in which the goal is likely to be reached if it is reachable. Rules
+    /// that the goal requires to be `broken` are disabled as well.
+    #[must_use]
+    pub fn for_goal(goal: &SearchGoal, broken: BrokenRules, servers: usize) -> Self {
+        let broken = goal.facts().fold(broken, |broken, fact| match fact {
+            Fact::Broken(rule) => broken.with(rule),
+            _ => broken,
+        });
+        let model = Self::for_rules(broken, servers);
+        let is_about_safety =
+            |fact: &Fact| matches!(fact, Fact::Violated(_) | Fact::Safe | Fact::Broken(_));
+        if goal.is_any_fall() {
+            return model;
+        }
+        let bounds = with_room_for_simulation(bounds_for(goal, servers), goal);
+        let extras = Extras::for_facts(goal.conditions().map(|condition| &condition.fact));
+        let involves_rules = !broken.is_empty()
+            || goal.conditions().any(|condition| is_about_safety(&condition.fact));
+        Self {
+            bounds: if involves_rules { bounds.max(model.bounds) } else { bounds },
+            extras,
+            ..model
+        }
+    }
+
+    /// Returns a model like [`Self::for_goal`] in which leaders serve lease reads using these
+    /// clocks.
+    #[must_use]
+    pub fn for_leases(
+        goal: &SearchGoal,
+        broken: BrokenRules,
+        servers: usize,
+        clocks: LeaseClocks,
+    ) -> Self {
+        let mut model = Self::for_goal(goal, broken, servers);
+        let is_enough =
+            goal.is_any_fall() || *goal == SearchGoal::violation_of(Property::Linearizability);
+        if is_enough && broken.is_empty() && clocks.first != clocks.others {
+            // A stale read needs two leaders that each commit an entry.
+            model.bounds = Bounds { terms: 2, requests: 2, ..Bounds::default() };
+        }
+        model.with_leases(clocks)
+    }
+}
+
+/// Returns the number of membership changes that lead to this configuration: one to remove servers,
+/// one per learner, and one for a change in progress.
+fn changes_to(members: Configuration, servers: usize) -> usize {
+    let removes = members.old().union(members.learners()).len() < servers;
+    (usize::from(removes) + members.learners().len() + usize::from(members.is_joint())).max(1)
+}
+
+fn bound(count: usize) -> u8 {
+    count.min(MAX_BOUND.into()) as u8
+}
+
+/// Raises the bounds to make room for the messages, reads, snapshots and disks in the goal.
+fn with_room_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
+    use MessageKind::{AppendEntriesReply, PreVote, PreVoteReply, ReadIndex, ReadIndexReply};
+    use MessageKind::{InstallSnapshotReply, RequestVote, RequestVoteReply};
+    let envelopes = |kinds: &[MessageKind]| {
+        let wanted = goal.conditions().filter(|it| needs_messages(it));
+        // If any kind of message will do, RequestVote is the quickest to produce.
+        wanted.filter(|it| kinds.contains(&kind_in(&it.fact).unwrap_or(RequestVote))).count()
+    };
+    let small = |number: u64| number.min(MAX_BOUND.into()) as usize;
+    let (mut reads, mut slow) = (envelopes(&[ReadIndex, ReadIndexReply]), ServerSet::default());
+    for Condition { fact, .. } in goal.conditions() {
+        reads += usize::from(matches!(fact, Fact::Read(_)));
+        if let Fact::Written(server, _) = fact {
+            slow.insert(*server);
+        }
+        for field in fields_in(fact) {
+            if let Field::Round(round) = field {
+                reads = reads.max(small(round.value));
+            }
+        }
+    }
+    // A log starts after its snapshot, so compacted entries need requests too.
+    let compacted = goal.facts().filter_map(|fact| match fact {
+        Fact::Snapshot(_, number) => Some(small(number.value)),
+        _ => None,
+    });
+    let involves_logs = goal
+        .conditions()
+        .any(|it| matches!(it.fact, Fact::Log(..) | Fact::LogText(..) | Fact::Terms(..)));
+    bounds.max(Bounds {
+        requests: bound(goal.requests().max(involves_logs.into()) + compacted.max().unwrap_or(0)),
+        lost_elections: bound(envelopes(&[RequestVote, RequestVoteReply, PreVote, PreVoteReply])),
+        unanswered: bound(envelopes(&[AppendEntriesReply, InstallSnapshotReply])),
+        reads: bound(reads),
+        stalls: bound(slow.len()),
+        ..bounds
+    })
+}
+
+/// Returns whether a crash, which resets a server's role and commit index, can make this condition
+/// hold. A condition that a fresh server fails (`not S1 commit 0`) is not helped by a crash.
+fn may_follow_crash(Condition { negated, fact }: &Condition) -> bool {
+    match fact {
+        Fact::Applied(_, text) => !negated || !text.is_empty(),
+        Fact::Commit(_, number) | Fact::Match(_, _, number) | Fact::Leaders(number) if *negated => {
+            !number.holds(0)
+        }
+        Fact::Commit(_, number) => number.comparison != Comparison::AtLeast,
+        Fact::Leaders(number) => number.holds(0) || number.holds(1),
+        Fact::Role(_, role) => *negated != (*role == RoleKind::Follower),
+        Fact::Leader(_) | Fact::Agreed | Fact::State(..) => *negated,
+        _ => false,
+    }
+}
+
+/// Returns the number of crashes to allow: one for each later stage that a crash can help, and at
+/// least one if it can help any stage.
+fn crashes_to_forget(goal: &SearchGoal) -> usize {
+    let later = goal.stages.iter().skip(1).filter(|it| it.0.iter().any(may_follow_crash));
+    later.count().max(goal.conditions().any(may_follow_crash).into())
+}
+
+/// Returns the bounds needed to reach the goal, with some slack.
+fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
+    let count = |is_it: fn(&Fact) -> bool| goal.facts().filter(is_it).count();
+    let entries = goal.entries();
+    let stated_terms = goal.facts().filter_map(|fact| match fact {
+        Fact::Term(_, number) | Fact::Leaderless(number) => Some(number.value),
+        Fact::Leaders(number) => number.value.checked_sub(1).filter(|&older| older > 2),
+        _ => fields_in(&fact).iter().map(|field| place_in(field).term).max(),
+    });
+    let newest = entries.iter().filter_map(|entry| entry.term).chain(stated_terms).max();
+    // Count each server that may have lost an election once.
+    let candidates = goal.facts().filter_map(|fact| match fact {
+        Fact::Role(server, RoleKind::Candidate | RoleKind::PreCandidate)
+        | Fact::Term(server, _) => Some(server),
+        Fact::Voted(_, candidate) => candidate,
+        _ => None,
+    });
+    let candidates =
+        candidates.collect::<ServerSet>().len() + count(|fact| matches!(fact, Fact::Leaderless(_)));
+    let longest = entries.iter().map(|entry| entry.index).max().unwrap_or(0);
+    // A server that knows of fewer entries than exist has missed a reply.
+    let missed = goal.facts().filter(|fact| match fact {
+        Fact::Commit(_, number) | Fact::Match(_, _, number) => number.value < longest,
+        Fact::Applied(_, text) | Fact::Committed(text) => (text.chars().count() as u64) < longest,
+        Fact::Next(..) => true,
+        _ => false,
+    });
+    let crashes = count(|fact| matches!(fact, Fact::State(_, NodeState::Crashed)));
+    let changes_for = |conditions: &Conditions| {
+        let lists = conditions.0.iter().flat_map(|condition| members_in(&condition.fact));
+        lists.map(|members| changes_to(members, servers)).max()
+    };
+    // Entries can be replicated in a later term, and each stage may need another term to undo the
+    // previous one.
+    let later = goal.stages.len() as Term;
+    let terms = newest.unwrap_or(0).saturating_add(later).clamp(3, MAX_BOUND.into()) as u8;
+    // A leader has to crash to become a candidate again, unless another server starts an election.
+    let returns = if goal.is_about_logs() { terms.into() } else { usize::from(newest > Some(1)) };
+    Bounds {
+        terms,
+        requests: bound(goal.requests().max(1)),
+        crashes: bound(crashes.max(returns).max(crashes_to_forget(goal))),
+        changes: bound(goal.stages.iter().filter_map(changes_for).sum()),
+        lost_elections: bound(candidates.min(servers)),
+        unanswered: bound(missed.count().min(2)),
+        ..Bounds::default()
+    }
+}

@@ -1,0 +1,425 @@
+//! The model to search: the cluster size, the disabled rules and the bounds.
+
+pub(crate) mod extras;
+pub(crate) mod omissions;
+
+use std::fmt;
+
+use cluster::{ClockDrifts, Cluster, MAX_LATENCY_US, Settings, SettingsError};
+use raft::{BreakableRule, BrokenRules, Config, Micros, ServerSet};
+
+use crate::model::extras::{Extra, Extras};
+
+/// The smallest cluster that can be searched.
+pub const MIN_SEARCH_SERVERS: usize = 2;
+
+/// The largest cluster that can be searched. Larger ones have too many schedules.
+pub const MAX_SEARCH_SERVERS: usize = 5;
+
+/// The cluster size that shows the purpose of most rules. See [`servers_for`] for the exception.
+pub const DEFAULT_SERVERS: usize = 3;
+
+/// Returns the cluster size needed to show the effect of disabling these rules.
+#[must_use]
+pub fn servers_for(broken: BrokenRules) -> usize {
+    // With three members, two single-server removals cannot produce disjoint majorities.
+    if broken.contains(BreakableRule::CommitBeforeChange) { 4 } else { DEFAULT_SERVERS }
+}
+
+/// The maximum value of any bound. Requests are named by the letters of the alphabet.
+pub const MAX_BOUND: u8 = 26;
+
+/// The default limit on the number of distinct states.
+pub const DEFAULT_MAX_STATES: usize = 4_000_000;
+
+/// The default memory limit, in bytes. It fits in a WebAssembly worker alongside the page.
+pub const DEFAULT_MAX_BYTES: usize = 400 << 20;
+
+/// The state limit for a search from an existing cluster. It is low because a user is waiting.
+pub const MAX_STATES_FROM_TABLE: usize = 150_000;
+
+/// The client retry interval. It is far shorter than any server timer, so nothing else happens
+/// while the search waits for a retry.
+pub(crate) const CLIENT_RETRY_US: Micros = 1_000;
+
+/// The message latency in models with client retries. It is longer than clients ever wait.
+pub(crate) const LATENCY_WITH_CLIENTS_US: Micros = 1_000_000;
+
+/// The write latency in models with disk stalls. Scripts complete the writes explicitly.
+const WRITE_US: Micros = 10_000;
+
+/// The size of one search step.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub enum Grain {
+    /// An action: a short sequence of related events, such as an election with its votes.
+    #[default]
+    Acts,
+    /// A single event, such as a message delivery or a timeout.
+    SingleEvents,
+}
+
+/// The limits on how often each kind of event may occur in one schedule.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Bounds {
+    /// The maximum term. In a search from an existing cluster, the number of additional terms.
+    pub terms: u8,
+    /// Client requests.
+    pub requests: u8,
+    /// Crashes. Each may be followed by a restart.
+    pub crashes: u8,
+    /// Deliveries of delayed messages. Only for [`Grain::Acts`]; single events can delay any
+    /// message.
+    pub late: u8,
+    /// Client retries of an unanswered request (§8).
+    pub repeats: u8,
+    /// Membership changes (§6), to any subset of the servers.
+    pub changes: u8,
+    /// Heartbeats. Only for [`Grain::SingleEvents`]; actions send as many as they need.
+    pub heartbeats: u8,
+    /// Duplicated messages. Only for [`Grain::SingleEvents`].
+    pub duplicates: u8,
+    /// Elections that the candidate does not win. Only for [`Grain::Acts`]; single events can lose
+    /// any election.
+    pub lost_elections: u8,
+    /// Heartbeats that arrive but whose reply is lost. Only for [`Grain::Acts`]; single events can
+    /// lose any reply.
+    pub unanswered: u8,
+    /// Restarts with an empty disk.
+    pub wipes: u8,
+    /// Waits for a lease to expire so that a server may vote again. Only with leases.
+    pub waits: u8,
+    /// Client reads.
+    pub reads: u8,
+    /// Disk stalls. A stalled disk completes no writes until it recovers, and a crash loses them.
+    pub stalls: u8,
+}
+
+impl Bounds {
+    /// Returns the larger value of each bound.
+    #[must_use]
+    pub fn max(self, other: Self) -> Self {
+        Self {
+            terms: self.terms.max(other.terms),
+            requests: self.requests.max(other.requests),
+            crashes: self.crashes.max(other.crashes),
+            late: self.late.max(other.late),
+            repeats: self.repeats.max(other.repeats),
+            changes: self.changes.max(other.changes),
+            heartbeats: self.heartbeats.max(other.heartbeats),
+            duplicates: self.duplicates.max(other.duplicates),
+            lost_elections: self.lost_elections.max(other.lost_elections),
+            unanswered: self.unanswered.max(other.unanswered),
+            wipes: self.wipes.max(other.wipes),
+            waits: self.waits.max(other.waits),
+            reads: self.reads.max(other.reads),
+            stalls: self.stalls.max(other.stalls),
+        }
+    }
+
+    fn all(self) -> [u8; 14] {
+        let Self { terms, requests, crashes, late, repeats, changes, heartbeats, .. } = self;
+        let Self { duplicates, lost_elections, unanswered, wipes, waits, reads, stalls, .. } = self;
+        [
+            terms,
+            requests,
+            crashes,
+            late,
+            repeats,
+            changes,
+            heartbeats,
+            duplicates,
+            lost_elections,
+            unanswered,
+            wipes,
+            waits,
+            reads,
+            stalls,
+        ]
+    }
+}
+
+/// The clock drift, in percent, in a model with lease reads (dissertation §6.4.1). The worst case
+/// for a lease is that its holder has the slowest clock and all other servers have the fastest.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct LeaseClocks {
+    /// The drift of `S1`.
+    pub first: i8,
+    /// The drift of every other server.
+    pub others: i8,
+}
+
+impl LeaseClocks {
+    /// Returns the slowest and the fastest clock in this cluster, or `None` if lease reads are off.
+    #[must_use]
+    pub fn of(cluster: &Cluster) -> Option<Self> {
+        let Settings { raft, clocks, .. } = cluster.settings();
+        let drifts = || cluster.servers().iter().map(|server| clocks.of(server));
+        raft.lease.then_some(Self { first: drifts().min()?, others: drifts().max()? })
+    }
+
+    fn among(self, servers: usize) -> ClockDrifts {
+        ServerSet::first(servers).iter().fold(ClockDrifts::default(), |clocks, server| {
+            clocks.with(server, if server.number() == 1 { self.first } else { self.others })
+        })
+    }
+}
+
+/// A small cluster and the events that may occur in it.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Model {
+    /// The disabled rules.
+    pub broken: BrokenRules,
+    /// The number of servers, from [`MIN_SEARCH_SERVERS`] to [`MAX_SEARCH_SERVERS`].
+    pub servers: usize,
+    /// The size of one search step.
+    pub grain: Grain,
+    /// The limits on each kind of event.
+    pub bounds: Bounds,
+    /// The clocks for lease reads, or `None` if a majority confirms every read.
+    pub leases: Option<LeaseClocks>,
+    /// The optional settings and actions that the goal needs.
+    pub extras: Extras,
+    /// The number of distinct states at which the search gives up.
+    pub max_states: usize,
+    /// The approximate memory use, in bytes, at which the search gives up.
+    pub max_bytes: usize,
+}
+
+/// The reason why a [`Model`] is invalid.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ModelError {
+    /// The number of servers is out of range.
+    Servers,
+    /// A bound exceeds [`MAX_BOUND`].
+    Bound,
+    /// The maximum term is 0, so no election can start.
+    NoTerms,
+    /// The state limit or the memory limit is 0.
+    NoRoom,
+    /// The resulting cluster settings are invalid.
+    Settings(SettingsError),
+}
+
+impl fmt::Display for ModelError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Servers => {
+                write!(f, "a search needs {MIN_SEARCH_SERVERS} to {MAX_SEARCH_SERVERS} servers")
+            }
+            Self::Bound => write!(f, "every bound must be 0 to {MAX_BOUND}"),
+            Self::NoTerms => write!(f, "the maximum term must be 1 to {MAX_BOUND}"),
+            Self::NoRoom => write!(f, "the state limit and the memory limit must be at least 1"),
+            Self::Settings(error) => error.fmt(f),
+        }
+    }
+}
+
+impl std::error::Error for ModelError {}
+
+impl Model {
+    /// Returns a small model that shows the effect of disabling these rules, given at least
+    /// [`servers_for`] servers. With no rule disabled, a search of it must find nothing.
+    #[must_use]
+    pub fn for_rules(broken: BrokenRules, servers: usize) -> Self {
+        let bounds = broken.iter().map(|rule| bounds_for(rule, servers)).reduce(Bounds::max);
+        let default = Bounds { terms: 3, requests: 2, crashes: 1, ..Bounds::default() };
+        Self {
+            broken,
+            servers,
+            grain: Grain::Acts,
+            bounds: bounds.unwrap_or(default),
+            leases: None,
+            extras: Extras::default(),
+            max_states: DEFAULT_MAX_STATES,
+            max_bytes: DEFAULT_MAX_BYTES,
+        }
+    }
+
+    /// Returns the two models for a search from this cluster, the smaller one first. The smaller
+    /// one starts no election and sends no client request.
+    #[must_use]
+    pub fn from_table(cluster: &Cluster) -> [Self; 2] {
+        let settings = cluster.settings();
+        let near = Bounds::default();
+        // The search cannot allocate sessions, so it sends no requests if clients retry.
+        let requests = u8::from(settings.client_retry_us.is_none());
+        let far = Bounds { terms: 2, requests, ..Bounds::default() };
+        [near, far].map(|bounds| Self {
+            broken: settings.raft.broken,
+            servers: cluster.nodes().len(),
+            grain: Grain::Acts,
+            bounds,
+            leases: None,
+            extras: Extras::default(),
+            max_states: MAX_STATES_FROM_TABLE,
+            max_bytes: DEFAULT_MAX_BYTES,
+        })
+    }
+
+    /// Returns this model with one event per step. Heartbeats become separate events, so at least
+    /// one is allowed.
+    #[must_use]
+    pub fn in_single_events(mut self) -> Self {
+        self.grain = Grain::SingleEvents;
+        self.bounds.heartbeats = self.bounds.heartbeats.max(1);
+        self
+    }
+
+    /// Returns this model with lease reads using these clocks. Elections are then never forced, so
+    /// every election after the first may have to wait for a lease to expire.
+    #[must_use]
+    pub fn with_leases(mut self, clocks: LeaseClocks) -> Self {
+        self.leases = Some(clocks);
+        self.bounds.waits = self.bounds.terms.saturating_sub(1);
+        self
+    }
+
+    /// Checks that the model can be searched.
+    ///
+    /// # Errors
+    /// Returns the first problem found.
+    pub fn validate(&self) -> Result<(), ModelError> {
+        let checks = [
+            (
+                (MIN_SEARCH_SERVERS..=MAX_SEARCH_SERVERS).contains(&self.servers),
+                ModelError::Servers,
+            ),
+            (self.bounds.all().iter().all(|&bound| bound <= MAX_BOUND), ModelError::Bound),
+            (self.bounds.terms > 0, ModelError::NoTerms),
+            (self.max_states > 0 && self.max_bytes > 0, ModelError::NoRoom),
+        ];
+        checks.into_iter().find(|(holds, _)| !holds).map_or(Ok(()), |(_, error)| Err(error))?;
+        self.settings().validate().map_err(ModelError::Settings)
+    }
+
+    /// Returns whether the only disabled rule affects liveness rather than safety.
+    ///
+    /// Without randomized timeouts, elections can fail forever, but no safety property forbids
+    /// that. The search fires timers in any order, so the rule makes no difference to it.
+    #[must_use]
+    pub fn is_about_liveness_only(&self) -> bool {
+        !self.broken.is_empty() && self.broken.without(BreakableRule::RandomTimeouts).is_empty()
+    }
+
+    /// Returns whether actions may delay ReadIndex messages and their replies across terms.
+    ///
+    /// Such a model is usually too large to exhaust, so a search first tries the part of it in which
+    /// only those messages are delayed. A schedule found there may not be the shortest in the model.
+    #[must_use]
+    pub fn delays_reads(&self) -> bool {
+        self.grain == Grain::Acts && self.bounds.reads > 0 && self.bounds.late > 0
+    }
+
+    /// Returns whether all rules are enabled and the only actions are requests, exchanges, crashes
+    /// and successful elections.
+    pub(crate) fn is_plain(&self) -> bool {
+        let Bounds { terms, requests, crashes, .. } = self.bounds;
+        let plain = Bounds { terms, requests, crashes, ..Bounds::default() };
+        self.broken.is_empty()
+            && self.leases.is_none()
+            && self.grain == Grain::Acts
+            && self.bounds == plain
+            && !self.extras.has(Extra::NoOp)
+    }
+
+    /// Returns whether the model has actions that need a full simulation.
+    pub(crate) fn needs_simulation(&self) -> bool {
+        self.bounds.reads > 0 || self.bounds.stalls > 0 || self.extras.has(Extra::Learners)
+    }
+
+    /// Returns whether the model has actions that advance the clock.
+    pub(crate) fn has_waits(&self) -> bool {
+        self.leases.is_some() || self.has_sessions() || self.extras.has(Extra::PreVote)
+    }
+
+    /// Returns whether to probe every state for a stale read. That is worthwhile if a rule about
+    /// reads is disabled or leaders rely on leases.
+    pub(crate) fn has_reads(&self) -> bool {
+        let rules = [BreakableRule::ReadConfirmation, BreakableRule::CommitBeforeRead];
+        self.leases.is_some() || rules.into_iter().any(|rule| self.broken.contains(rule))
+    }
+
+    /// Returns whether a server can restart with a lower term.
+    pub(crate) fn forgets_terms(&self) -> bool {
+        self.broken.contains(BreakableRule::PersistVote) || self.bounds.wipes > 0
+    }
+
+    /// Returns whether clients have sessions.
+    pub(crate) fn has_sessions(&self) -> bool {
+        self.bounds.repeats > 0
+    }
+
+    /// Returns whether a follower's known leader matters: for redirecting clients, ignoring removed
+    /// servers, answering pre-votes or serving reads.
+    pub(crate) fn depends_on_known_leaders(&self) -> bool {
+        self.has_sessions()
+            || self.bounds.changes > 0
+            || self.extras.has(Extra::PreVote)
+            || self.extras.has(Extra::FollowerReads)
+    }
+
+    /// Returns whether the membership changes one server at a time, which is the only case in which
+    /// the `commit-before-change` rule matters.
+    fn has_single_server_changes(&self) -> bool {
+        self.broken.contains(BreakableRule::CommitBeforeChange)
+            && !self.broken.contains(BreakableRule::JointConsensus)
+    }
+
+    /// Returns the cluster settings for replaying a schedule.
+    pub(crate) fn settings(&self) -> Settings {
+        let single_server_changes = self.has_single_server_changes();
+        let lease = self.leases.is_some();
+        let settings = Settings {
+            servers: self.servers,
+            raft: Config { single_server_changes, lease, ..self.extras.config() },
+            clocks: self.leases.unwrap_or_default().among(self.servers),
+            client_retry_us: self.has_sessions().then_some(CLIENT_RETRY_US),
+            disk_us: (self.bounds.stalls > 0).then_some((WRITE_US, WRITE_US)),
+            ..Settings::default()
+        };
+        let waits_long = lease || self.extras.has(Extra::Time) || self.extras.has(Extra::PreVote);
+        if !waits_long && !self.has_sessions() {
+            return settings;
+        }
+        // No message may arrive on its own while the clock runs.
+        let latency = if waits_long { MAX_LATENCY_US } else { LATENCY_WITH_CLIENTS_US };
+        Settings { latency_min_us: latency, latency_max_us: latency, ..settings }
+    }
+
+    /// Returns the cluster settings with the model's rules disabled.
+    pub(crate) fn broken_settings(&self) -> Settings {
+        let mut settings = self.settings();
+        settings.raft.broken = self.broken;
+        settings
+    }
+}
+
+/// Returns the bounds needed to show the effect of disabling one rule, with some slack.
+fn bounds_for(rule: BreakableRule, servers: usize) -> Bounds {
+    let bounds = Bounds { terms: 3, requests: 2, ..Bounds::default() };
+    // Any two majorities share a server. In a cluster of even size they share two, and both must
+    // misbehave.
+    let overlap = if servers.is_multiple_of(2) { 2 } else { 1 };
+    match rule {
+        BreakableRule::StepDownOnNewerTerm
+        | BreakableRule::VoteOnce
+        | BreakableRule::Majority
+        | BreakableRule::UpToDateCheck
+        | BreakableRule::LogMatchingCheck
+        | BreakableRule::ReadConfirmation
+        | BreakableRule::CommitBeforeRead => bounds,
+        BreakableRule::PersistVote | BreakableRule::PersistLog | BreakableRule::RandomTimeouts => {
+            Bounds { crashes: overlap, ..bounds }
+        }
+        BreakableRule::TruncateOnlyOnConflict => Bounds { late: overlap, ..bounds },
+        // Figure 8 needs four terms.
+        BreakableRule::CurrentTermCommit => Bounds { terms: 4, ..bounds },
+        BreakableRule::JointConsensus => Bounds { changes: 1, requests: 1, ..bounds },
+        // Two concurrent changes are needed. A cluster of odd size must first remove a member.
+        BreakableRule::CommitBeforeChange => {
+            let changes = if servers.is_multiple_of(2) { 2 } else { 3 };
+            Bounds { changes, requests: 0, ..bounds }
+        }
+        BreakableRule::SessionDedup => Bounds { repeats: 1, ..bounds },
+    }
+}

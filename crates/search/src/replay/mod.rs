@@ -1,0 +1,422 @@
+//! Replays a schedule in the simulator, with messages held, and records it as a script.
+
+pub(crate) mod shrink;
+
+use std::rc::Rc;
+
+use cluster::{
+    Cluster, Command, Envelope, EnvelopeId, Event, EventKind, MAX_TIME_US, NetworkEvent, Node,
+    ServerEvent, Settings, Violation,
+};
+use raft::{Effect, LearnerChange, Message, Micros, ServerId, ServerSet, Value};
+use script::{MAX_RUN_US, NoteAct, NoteFilter, Selector, Setting};
+
+use crate::goal::SearchGoal;
+use crate::happening::Happening;
+use crate::model::{CLIENT_RETRY_US, Model};
+
+/// The total time that may pass while waiting for client retries. No server timer fires and no
+/// message arrives within it.
+const MAX_WAIT_US: Micros = 40_000;
+
+/// The time after which servers are paused during a wait, so that their heartbeats do not fill the
+/// network.
+const MAX_UNPAUSED_US: Micros = 1_000_000;
+
+/// Returns this cluster with all pending writes completed, and the script lines that complete them.
+/// Call it before converting a cluster to a starting state, which would lose the replies that are
+/// waiting for those writes.
+#[must_use]
+pub fn written_out(cluster: &Cluster) -> (Cluster, String) {
+    let mut simulation = Simulation::on(cluster.clone());
+    simulation.prepare(cluster.writing().map(Command::Resume));
+    let lines = simulation.head.iter().map(|line| line.to_string() + "\n").collect();
+    (simulation.cluster, lines)
+}
+
+/// A line of the recorded script.
+#[derive(Clone, Debug)]
+pub(crate) struct Line {
+    pub(crate) command: script::Instruction,
+    /// The events that the line caused.
+    pub(crate) events: Vec<Event>,
+}
+
+/// A simulated cluster and the script that has been run on it.
+#[derive(Clone, Debug)]
+pub(crate) struct Simulation {
+    cluster: Cluster,
+    /// The setup instructions at the start of the script.
+    head: Vec<script::Instruction>,
+    lines: Vec<Line>,
+    /// The number of goal stages reached.
+    reached: usize,
+    /// Whether to avoid forced elections, which would invalidate any lease.
+    respects_leases: bool,
+    /// Whether the script creates its own cluster.
+    creates_cluster: bool,
+    /// Whether time has passed with all servers paused, so that messages may be overdue.
+    has_waited_paused: bool,
+    /// The time at which the last wait ended.
+    waited_until: Micros,
+    /// The servers with stalled disks. All other disks complete each write before the next event.
+    stalled: ServerSet,
+}
+
+impl Simulation {
+    /// Creates a fresh cluster of the model, with its rules disabled and its messages held.
+    ///
+    /// # Panics
+    /// Panics if the model is invalid.
+    pub(crate) fn new(model: &Model) -> Self {
+        let settings = model.settings();
+        let cluster = Cluster::new(settings).expect("a valid model has valid settings");
+        let mut simulation = Self {
+            respects_leases: model.leases.is_some(),
+            creates_cluster: true,
+            ..Self::on(cluster)
+        };
+        simulation.head.push(script::Instruction::Cluster(model.servers));
+        let settings = Setting::changes(&Settings::default(), &settings);
+        simulation.head.extend(settings.into_iter().map(script::Instruction::Set));
+        let broken = model.broken.iter().map(Command::Break);
+        simulation.prepare(broken.chain([Command::Hold]));
+        simulation
+    }
+
+    /// Creates a simulation like [`Self::new`] for use in search states, which need no script.
+    pub(crate) fn unscripted(model: &Model) -> Self {
+        Self { head: Vec::new(), ..Self::new(model) }
+    }
+
+    /// Creates a simulation from an existing cluster, with messages held, all servers resumed and
+    /// random duplication off. Partitions can stay, because explicit deliveries ignore them.
+    pub(crate) fn from_cluster(cluster: &Cluster, model: &Model) -> Self {
+        let mut simulation =
+            Self { respects_leases: model.leases.is_some(), ..Self::on(cluster.clone()) };
+        let resumed = cluster.servers().iter().map(Command::Resume);
+        simulation.prepare([Command::Hold].into_iter().chain(resumed));
+        let settings = cluster.settings();
+        // Changing the settings would end every lease.
+        if settings.duplication_percent > 0 && !simulation.respects_leases {
+            let uncopied = Settings { duplication_percent: 0, ..*settings };
+            simulation.prepare([Command::Set(uncopied)].into_iter());
+        }
+        simulation
+    }
+
+    fn on(cluster: Cluster) -> Self {
+        Self {
+            cluster,
+            head: Vec::new(),
+            lines: Vec::new(),
+            reached: 0,
+            respects_leases: false,
+            creates_cluster: false,
+            has_waited_paused: false,
+            waited_until: 0,
+            stalled: ServerSet::default(),
+        }
+    }
+
+    /// Applies the commands that the cluster accepts and adds them to the script's setup.
+    fn prepare(&mut self, commands: impl Iterator<Item = Command>) {
+        for command in commands {
+            self.try_command(command);
+        }
+        self.finish_writes();
+        let lines = std::mem::take(&mut self.lines);
+        self.head.extend(lines.into_iter().map(|line| line.command));
+    }
+
+    pub(crate) fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    /// Returns whether the script creates its own cluster rather than continuing an existing one.
+    pub(crate) fn creates_cluster(&self) -> bool {
+        self.creates_cluster
+    }
+
+    pub(crate) fn is_stalled(&self, server: ServerId) -> bool {
+        self.stalled.contains(server)
+    }
+
+    /// Clears the recorded lines and returns the messages that they sent.
+    pub(crate) fn take_sent(&mut self) -> impl Iterator<Item = Rc<Envelope>> {
+        self.lines.drain(..).flat_map(|line| line.events).filter_map(|event| match event.kind {
+            EventKind::Network(NetworkEvent::Sent(envelope)) => Some(envelope),
+            _ => None,
+        })
+    }
+
+    /// Returns the setup instructions at the start of the script.
+    pub(crate) fn head(&self) -> &[script::Instruction] {
+        &self.head
+    }
+
+    pub(crate) fn violation(&self) -> Option<Violation> {
+        self.cluster.violation().copied()
+    }
+
+    pub(crate) fn lines(&self) -> &[Line] {
+        &self.lines
+    }
+
+    /// Records an `expect` line for each stage of the goal that now holds.
+    pub(crate) fn record_stages(&mut self, goal: &SearchGoal) {
+        while let Some(next) = goal.stages().get(self.reached)
+            && next.hold(&self.cluster)
+        {
+            let command = script::Instruction::Expect(next.clone());
+            self.lines.push(Line { command, events: Vec::new() });
+            self.reached += 1;
+        }
+    }
+
+    /// Returns whether every stage of the goal has been reached.
+    pub(crate) fn is_reached(&self, goal: &SearchGoal) -> bool {
+        if goal.is_any_fall() {
+            return self.violation().is_some();
+        }
+        self.reached == goal.stages().len()
+    }
+
+    /// Applies an event and returns whether it was possible. If it was not, nothing has changed,
+    /// except that a client may have waited.
+    pub(crate) fn perform(&mut self, happening: &Happening) -> bool {
+        let is_done = self.begin(happening);
+        self.finish_writes();
+        is_done
+    }
+
+    fn finish_writes(&mut self) {
+        for server in self.cluster.writing().collect::<ServerSet>().difference(self.stalled).iter()
+        {
+            while self.try_command(Command::FinishWrite(server)) {}
+        }
+    }
+
+    /// Sets the stalled disks and returns whether the set changed.
+    fn set_stalled(&mut self, stalled: ServerSet) -> bool {
+        std::mem::replace(&mut self.stalled, stalled) != stalled
+    }
+
+    fn begin(&mut self, happening: &Happening) -> bool {
+        match *happening {
+            Happening::Timeout(server) if self.respects_leases => self.let_timer_run_out(server),
+            Happening::Timeout(server) => self.try_command(Command::Timeout(server)),
+            Happening::Heartbeat(leader) => self.try_command(Command::Heartbeat(leader)),
+            Happening::Deliver(from, to, ref message) => {
+                self.with_message(from, to, message, NoteAct::Deliver)
+            }
+            Happening::Duplicate(from, to, ref message) => {
+                self.with_message(from, to, message, NoteAct::Duplicate)
+            }
+            Happening::Request(leader, value) => self.request(leader, value),
+            Happening::Repeat(leader) => self.repeat(leader),
+            Happening::Crash(server) => {
+                self.stalled = self.stalled.without(server);
+                self.try_command(Command::Crash(server))
+            }
+            Happening::Restart(server) => self.try_command(Command::Restart(server)),
+            Happening::Read(server) if self.leads(server) => {
+                self.try_command(Command::Read(Some(server)))
+            }
+            Happening::Read(server) => self.try_command(Command::ReadHere(server)),
+            Happening::Wipe(server) => self.try_command(Command::Wipe(server)),
+            Happening::Members(target) => self.try_command(Command::ChangeMembers(target)),
+            Happening::Wait(span) => self.wait(span),
+            Happening::Drop(from, to, ref message) => {
+                self.with_message(from, to, message, NoteAct::Drop)
+            }
+            Happening::SetTimer(server, left) => self.try_command(Command::SetTimer(server, left)),
+            Happening::Pause(server) => self.try_command(Command::Pause(server)),
+            Happening::Resume(server) => self.try_command(Command::Resume(server)),
+            Happening::Snapshot(server) => self.try_command(Command::TakeSnapshot(server)),
+            Happening::Transfer(from, to) => self.try_command(Command::Transfer(from, to)),
+            Happening::Demote(server) => {
+                self.try_command(Command::ChangeLearner(LearnerChange::Demote, server))
+            }
+            Happening::Stall(server) => self.set_stalled(self.stalled.with(server)),
+            Happening::Write(server) => self.set_stalled(self.stalled.without(server)),
+        }
+    }
+
+    /// Lets the election timer fire without forcing the election. Fails if the server has heard
+    /// from a leader too recently.
+    fn let_timer_run_out(&mut self, id: ServerId) -> bool {
+        let server = self.cluster.node(id).and_then(Node::up);
+        let is_free = server.is_some_and(|it| it.owes_lease_until(self.cluster.now()).is_none());
+        if !is_free || !self.try_command(Command::SetTimer(id, 0)) {
+            return false;
+        }
+        if self.has_waited_paused {
+            self.drop_all();
+        }
+        self.run(0)
+    }
+
+    fn drop_all(&mut self) {
+        let mut events = Vec::new();
+        while let Some(id) = self.cluster.network().envelopes().first().map(|envelope| envelope.id)
+            && self.cluster.apply(&Command::Drop(id), &mut events).is_ok()
+        {}
+        let all = Selector::Matching(NoteFilter::default());
+        let command = script::Instruction::Notes(NoteAct::Drop, all);
+        self.lines.extend((!events.is_empty()).then_some(Line { command, events }));
+    }
+
+    /// Advances the clock with all servers paused, so that no message arrives and no write
+    /// completes.
+    fn wait_paused(&mut self, until: Micros) {
+        let servers = self.cluster.servers();
+        let paused: ServerSet =
+            servers.iter().filter(|&id| self.try_command(Command::Pause(id))).collect();
+        while self.cluster.now() < until && self.run(MAX_RUN_US.min(until - self.cluster.now())) {}
+        for id in paused.iter() {
+            self.try_command(Command::Resume(id));
+            if self.respects_leases || self.has_sessions() {
+                self.try_command(Command::SetTimer(id, MAX_WAIT_US));
+            }
+        }
+        self.has_waited_paused = true;
+    }
+
+    /// Advances the clock, postponing election timers that would fire in the meantime.
+    fn wait(&mut self, span: Micros) -> bool {
+        let until = self.cluster.now().saturating_add(span);
+        // Retrying clients cannot be paused and would fill the logs of running servers.
+        let is_asked = self.has_sessions() && self.cluster.clients().waiting() > 0;
+        if until > MAX_TIME_US || (is_asked && span > MAX_UNPAUSED_US) {
+            return false;
+        }
+        self.waited_until = until;
+        if is_asked || !self.creates_cluster || until > MAX_UNPAUSED_US || !self.stalled.is_empty()
+        {
+            self.wait_paused(until);
+            return true;
+        }
+        for id in self.cluster.servers().iter() {
+            let timer = self.cluster.node(id).and_then(|it| it.up()?.role().election_timer());
+            if timer.is_some_and(|timer| timer.ends_at <= until) {
+                self.try_command(Command::SetTimer(id, span + MAX_WAIT_US));
+            }
+        }
+        self.run(span)
+    }
+
+    fn run(&mut self, span: Micros) -> bool {
+        self.try_command_as(
+            script::Instruction::Run(span),
+            &Command::Run(self.cluster.now() + span),
+        )
+    }
+
+    fn try_command(&mut self, command: Command) -> bool {
+        self.try_command_as(script::Instruction::apply(command.clone()), &command)
+    }
+
+    /// Applies `command` and records it as `instruction`. Returns whether the cluster accepted it.
+    fn try_command_as(&mut self, instruction: script::Instruction, command: &Command) -> bool {
+        let mut events = Vec::new();
+        let done = self.cluster.apply(command, &mut events).is_ok();
+        if done {
+            self.lines.push(Line { command: instruction, events });
+        }
+        done
+    }
+
+    /// Applies `action` to the oldest matching message.
+    fn with_message(
+        &mut self,
+        from: ServerId,
+        to: ServerId,
+        message: &Message,
+        action: NoteAct,
+    ) -> bool {
+        let is_match = |envelope: &&Rc<Envelope>| {
+            (envelope.from, envelope.to) == (from, to) && envelope.message == *message
+        };
+        let Some(id) =
+            self.cluster.network().envelopes().iter().find(is_match).map(|envelope| envelope.id)
+        else {
+            return false;
+        };
+        let kind = Some(message.kind());
+        let filter = NoteFilter { from: Some(from), to: Some(to), kind };
+        self.try_command_as(
+            script::Instruction::Notes(action, self.selector(id, filter)),
+            &action.to(id),
+        )
+    }
+
+    /// Returns a selector for this message: oldest or newest of its kind if possible, otherwise its
+    /// number.
+    fn selector(&self, id: EnvelopeId, filter: NoteFilter) -> Selector {
+        let mut alike =
+            self.cluster.network().envelopes().iter().filter(|envelope| filter.fits(envelope));
+        let oldest = alike.next().map(|envelope| envelope.id);
+        let newest = alike.next_back().map(|envelope| envelope.id).or(oldest);
+        if oldest == Some(id) {
+            Selector::Matching(filter)
+        } else if newest == Some(id) {
+            Selector::Newest(filter)
+        } else {
+            Selector::Number(id)
+        }
+    }
+
+    fn has_sessions(&self) -> bool {
+        self.cluster.settings().client_retry_us.is_some()
+    }
+
+    fn leads(&self, server: ServerId) -> bool {
+        self.cluster.leaders().any(|leader| leader.id() == server)
+    }
+
+    fn request(&mut self, leader: ServerId, value: Value) -> bool {
+        self.leads(leader) && self.try_command(Command::Request(Some(leader), value))
+    }
+
+    /// Lets the client retry one server after another until it reaches this leader. Fails if
+    /// another server accepts the command first.
+    fn repeat(&mut self, leader: ServerId) -> bool {
+        if !self.leads(leader) || self.cluster.clients().waiting() == 0 {
+            return false;
+        }
+        let before = self.clone();
+        let mut events = Vec::new();
+        let mut waited = 0;
+        while self.cluster.now() + CLIENT_RETRY_US <= self.waited_until + MAX_WAIT_US {
+            waited += CLIENT_RETRY_US;
+            let until = self.cluster.now() + CLIENT_RETRY_US;
+            let from = events.len();
+            if self.cluster.apply(&Command::Run(until), &mut events).is_err() {
+                break;
+            }
+            let who = events[from..].iter().find_map(who_appends);
+            if who == Some(leader) {
+                self.lines.push(Line { command: script::Instruction::Run(waited), events });
+                return true;
+            }
+            if who.is_some() {
+                break;
+            }
+        }
+        *self = before;
+        false
+    }
+}
+
+/// Returns the server that appended an entry in this event, if any.
+fn who_appends(event: &Event) -> Option<ServerId> {
+    match &event.kind {
+        EventKind::Server(ServerEvent::Acted(server, acted))
+            if matches!(acted.effect, Effect::Appended { .. }) =>
+        {
+            Some(*server)
+        }
+        _ => None,
+    }
+}

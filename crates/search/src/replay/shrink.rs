@@ -1,0 +1,155 @@
+//! Shrinks a schedule that reaches a goal until every event is necessary.
+
+use cluster::Violation;
+
+use crate::goal::SearchGoal;
+use crate::happening::Happening;
+use crate::model::Model;
+use crate::replay::Simulation;
+
+/// The number of events that may be replayed to shrink one schedule. The cost is cubic in the
+/// schedule's length.
+const MAX_TRIED_EVENTS: usize = 300_000;
+
+/// The result of replaying a schedule.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PlayedSchedule {
+    /// The events that could be applied, up to the goal or the first violation.
+    pub happened: Vec<Happening>,
+    /// The safety violation, if any.
+    pub violation: Option<Violation>,
+    /// Whether the goal was reached.
+    pub is_reached: bool,
+}
+
+/// Replays a schedule on a fresh cluster of the model. Events whose preconditions do not hold are
+/// skipped.
+///
+/// # Panics
+/// Panics if the model is invalid.
+#[must_use]
+pub fn play(model: &Model, goal: &SearchGoal, schedule: &[Happening]) -> PlayedSchedule {
+    play_from(&Simulation::new(model), goal, schedule)
+}
+
+/// Replays a schedule starting from `start`.
+pub(crate) fn play_from(
+    start: &Simulation,
+    goal: &SearchGoal,
+    schedule: &[Happening],
+) -> PlayedSchedule {
+    let (simulation, happened) = perform(start, goal, schedule);
+    PlayedSchedule {
+        happened,
+        violation: simulation.violation(),
+        is_reached: simulation.is_reached(goal),
+    }
+}
+
+pub(crate) fn perform(
+    start: &Simulation,
+    goal: &SearchGoal,
+    schedule: &[Happening],
+) -> (Simulation, Vec<Happening>) {
+    let mut simulation = start.clone();
+    simulation.record_stages(goal);
+    let mut happened = Vec::new();
+    for happening in schedule {
+        if simulation.is_reached(goal) || simulation.violation().is_some() {
+            break;
+        }
+        if simulation.perform(happening) {
+            happened.push(happening.clone());
+        }
+        simulation.record_stages(goal);
+    }
+    (simulation, happened)
+}
+
+/// A budget of [`MAX_TRIED_EVENTS`] for replaying shorter schedules.
+struct Trials<'a> {
+    start: &'a Simulation,
+    goal: &'a SearchGoal,
+    events_left: usize,
+}
+
+impl Trials<'_> {
+    /// Replays a schedule, or returns `None` if the budget is exhausted.
+    fn play(&mut self, schedule: &[Happening]) -> Option<PlayedSchedule> {
+        self.events_left = self.events_left.saturating_sub(schedule.len());
+        (self.events_left > 0).then(|| play_from(self.start, self.goal, schedule))
+    }
+}
+
+/// Returns a subsequence of the schedule that reaches the same goal, and whether each of its events
+/// is known to be necessary. Returns `None` if the full schedule does not reach the goal.
+pub(crate) fn shrink(
+    start: &Simulation,
+    goal: &SearchGoal,
+    schedule: Vec<Happening>,
+) -> Option<(Vec<Happening>, bool)> {
+    let played = play_from(start, goal, &schedule);
+    let mut schedule = played.is_reached.then_some(played.happened)?;
+    let mut trials = Trials { start, goal, events_left: MAX_TRIED_EVENTS };
+    loop {
+        schedule = without_unnecessary(&mut trials, schedule);
+        let needs_every_event = trials.events_left > 0;
+        match without_copy(&mut trials, &schedule) {
+            Some(shorter) => schedule = shorter,
+            None => return Some((schedule, needs_every_event)),
+        }
+    }
+}
+
+/// Removes unnecessary events, trying longer runs first as in delta debugging.
+fn without_unnecessary(trials: &mut Trials<'_>, mut schedule: Vec<Happening>) -> Vec<Happening> {
+    let mut part = schedule.len() / 2;
+    while part > 0 {
+        let shorter = without_parts(trials, &schedule, part);
+        let has_shrunk = shorter.is_some();
+        schedule = shorter.unwrap_or(schedule);
+        // Repeat with single events until none can be removed.
+        if !has_shrunk || part > 1 {
+            part /= 2;
+        }
+    }
+    schedule
+}
+
+/// Removes a duplication together with a later delivery or drop. If the goal counts messages,
+/// neither can be removed alone.
+fn without_copy(trials: &mut Trials<'_>, schedule: &[Happening]) -> Option<Vec<Happening>> {
+    let copies = (0..schedule.len()).filter(|&at| matches!(schedule[at], Happening::Duplicate(..)));
+    let takes = |&at: &usize| matches!(schedule[at], Happening::Deliver(..) | Happening::Drop(..));
+    copies
+        .flat_map(|copy| (copy + 1..schedule.len()).filter(takes).map(move |end| (copy, end)))
+        .map(|(copy, end)| {
+            [&schedule[..copy], &schedule[copy + 1..end], &schedule[end + 1..]].concat()
+        })
+        .map_while(|shorter| trials.play(&shorter))
+        .find_map(|played| played.is_reached.then_some(played.happened))
+}
+
+/// Removes each run of `part` events without which the goal is still reached.
+fn without_parts(
+    trials: &mut Trials<'_>,
+    schedule: &[Happening],
+    part: usize,
+) -> Option<Vec<Happening>> {
+    let mut shortest: Option<Vec<Happening>> = None;
+    let mut at = 0;
+    loop {
+        let present = shortest.as_deref().unwrap_or(schedule);
+        if at >= present.len() {
+            return shortest;
+        }
+        let end = (at + part).min(present.len());
+        let candidate = [&present[..at], &present[end..]].concat();
+        let Some(played) = trials.play(&candidate) else { return shortest };
+        if played.is_reached {
+            shortest = Some(played.happened);
+        } else {
+            at = end;
+        }
+    }
+}

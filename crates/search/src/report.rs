@@ -1,0 +1,203 @@
+//! Formats models and outcomes as English text, and schedules as scripts.
+
+use std::fmt;
+
+use cluster::{Event, EventKind, ServerEvent};
+use raft::{Effect, Rule};
+use script::Instruction;
+
+use crate::engine::{FoundSchedule, Limit, Outcome, SearchProgress};
+use crate::goal::SearchGoal;
+use crate::model::{Grain, LeaseClocks, Model};
+use crate::replay::{Line, Simulation};
+
+/// The column at which script comments start.
+const COMMENT_AT: usize = 36;
+
+impl Simulation {
+    /// Returns the recorded script, with comments that describe the effect of each line.
+    pub(crate) fn script(&self, model: &Model, goal: &SearchGoal) -> String {
+        let what = self.violation().map_or_else(|| goal.to_string(), |it| it.to_string());
+        let found = [format!("# Found by the search: {model}."), format!("# {what}.")];
+        let head = self.head().iter().map(Instruction::to_string);
+        let lines = found.into_iter().chain(head).chain(self.lines().iter().map(line));
+        lines.map(|line| line + "\n").collect()
+    }
+}
+
+fn line(Line { command, events }: &Line) -> String {
+    let remarks: Vec<String> = events.iter().filter_map(remark).collect();
+    let command = command.to_string();
+    match remarks.is_empty() {
+        true => command,
+        false => format!("{command:<COMMENT_AT$} # {}", remarks.join("; ")),
+    }
+}
+
+/// Describes an event briefly, or returns `None` if it is not worth a comment.
+fn remark(event: &Event) -> Option<String> {
+    let (server, acted) = match &event.kind {
+        EventKind::Server(ServerEvent::Acted(server, acted)) => (server, acted),
+        EventKind::Violated(violation) => return Some(violation.to_string()),
+        _ => return None,
+    };
+    let text = match &acted.effect {
+        Effect::BecameCandidate { term } => format!("{server} becomes a candidate in term {term}"),
+        // The new term and the vote for itself are implied by becoming a candidate.
+        _ if acted.rule == Rule::ElectionTimeout => return None,
+        Effect::Voted { candidate } => format!("{server} votes for {candidate}"),
+        Effect::BecameLeader { term, .. } => format!("{server} becomes leader of term {term}"),
+        Effect::TermAdvanced { to, .. } => format!("{server} moves to term {to}"),
+        Effect::SteppedDown { .. } => format!("{server} steps down"),
+        Effect::Appended { id, payload } => {
+            format!("{server} appends {payload}@{} at {}", id.term, id.index)
+        }
+        Effect::Truncated { first, last } if first == last => format!("{server} truncates {first}"),
+        Effect::Truncated { first, last } => format!("{server} truncates {first} to {last}"),
+        Effect::CommitAdvanced { to, .. } => format!("{server} commits up to {to}"),
+        Effect::ReadByLease { .. } => format!("{server} serves the read from its lease"),
+        Effect::Refused { kind, .. } => format!("{server} rejects the {}", kind.name()),
+        Effect::MembersChanged { to, .. } => format!("{server} adopts the configuration {to}"),
+        _ => return None,
+    };
+    Some(text)
+}
+
+impl fmt::Display for Model {
+    /// Formats the model as in `3 servers with vote-once disabled, in actions, at most 3 terms`.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} servers with ", self.servers)?;
+        for (nth, rule) in self.broken.iter().enumerate() {
+            write!(f, "{}{}", if nth == 0 { "" } else { " and " }, rule.name())?;
+        }
+        f.write_str(if self.broken.is_empty() { "every rule enabled, " } else { " disabled, " })?;
+        match self.leases {
+            Some(LeaseClocks { first, others }) if first != others => {
+                write!(f, "leases with clock drift {first:+}% (S1) and {others:+}% (others), ")?;
+            }
+            Some(_) => f.write_str("leases with equal clocks, ")?,
+            None => {}
+        }
+        self.extras.names().try_for_each(|name| write!(f, "{name}, "))?;
+        f.write_str(match self.grain {
+            Grain::Acts => "in actions, at most ",
+            Grain::SingleEvents => "in single events, at most ",
+        })?;
+        let bounds = self.bounds;
+        for (nth, (bound, one, more)) in [
+            (bounds.terms, "term", "terms"),
+            (bounds.requests, "request", "requests"),
+            (bounds.crashes, "crash", "crashes"),
+            (bounds.late, "late message", "late messages"),
+            (bounds.repeats, "client retry", "client retries"),
+            (bounds.changes, "membership change", "membership changes"),
+            (bounds.heartbeats, "heartbeat", "heartbeats"),
+            (bounds.duplicates, "duplicated message", "duplicated messages"),
+            (bounds.lost_elections, "lost election", "lost elections"),
+            (bounds.unanswered, "lost reply", "lost replies"),
+            (bounds.wipes, "disk wipe", "disk wipes"),
+            (bounds.waits, "lease wait", "lease waits"),
+            (bounds.reads, "read", "reads"),
+            (bounds.stalls, "disk stall", "disk stalls"),
+        ]
+        .into_iter()
+        .filter(|&(bound, ..)| bound > 0)
+        .enumerate()
+        {
+            let comma = if nth == 0 { "" } else { ", " };
+            write!(f, "{comma}{bound} {}", if bound == 1 { one } else { more })?;
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Display for SearchProgress {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "{} states ({} generated), depth {}, {} MB",
+            self.states,
+            self.generated,
+            self.depth,
+            self.bytes.div_ceil(1 << 20)
+        )
+    }
+}
+
+impl Outcome {
+    /// Describes this outcome in English. Unless a schedule was found, the last line lists the behavior
+    /// that the model leaves out.
+    #[must_use]
+    pub fn describe(&self, model: &Model, goal: &SearchGoal) -> String {
+        let steps = steps_of(model);
+        let target = match goal.is_any_fall() {
+            true => "violates a safety property".to_owned(),
+            false => format!("reaches `{goal}`"),
+        };
+        let mut text = match self {
+            Self::Found(found) => return describe_schedule(found, model, goal),
+            Self::Nothing(progress) => {
+                format!("No schedule of this model {target}. Searched {progress}.")
+            }
+            Self::GaveUp(limit, progress) => format!(
+                "Gave up at {limit}. No schedule of this model with up to {} {steps} {target}, \
+                 but a longer one may. Searched {progress}.",
+                progress.depth.saturating_sub(1)
+            ),
+        };
+        if goal.is_any_fall() && model.is_about_liveness_only() {
+            text += " Randomized timeouts are needed for liveness, not safety: without them, \
+                     split votes can repeat forever.";
+        }
+        if let Some(limit) = goal.most_notes() {
+            text += &format!(" The search puts at most {limit} messages in flight.");
+        }
+        let omissions: Vec<String> = model.omissions().iter().map(ToString::to_string).collect();
+        format!("{text}\nNot searched: {}.", omissions.join("; "))
+    }
+
+    /// Describes this outcome in English.
+    #[must_use]
+    #[deprecated(note = "renamed to `describe`")]
+    pub fn tell(&self, model: &Model, goal: &SearchGoal) -> String {
+        self.describe(model, goal)
+    }
+}
+
+fn describe_schedule(found: &FoundSchedule, model: &Model, goal: &SearchGoal) -> String {
+    let result = match found.violation.filter(|_| goal.is_any_fall()) {
+        Some(violation) => violation.to_string(),
+        None => format!("Reached `{goal}`"),
+    };
+    let length = match goal.is_any_fall() && model.delays_reads() {
+        true => "A shorter schedule may exist",
+        false => "This model has no shorter schedule",
+    };
+    let need = match found.needs_every_event {
+        true => "all of them necessary",
+        false => "some of which may be unnecessary",
+    };
+    format!(
+        "{result}, after {} {}. {length}. The script has {} events, {need}. Searched {}.",
+        found.acts.len(),
+        steps_of(model),
+        found.events.len(),
+        found.progress
+    )
+}
+
+fn steps_of(model: &Model) -> &'static str {
+    match model.grain {
+        Grain::Acts => "actions",
+        Grain::SingleEvents => "events",
+    }
+}
+
+impl fmt::Display for Limit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::States(states) => write!(f, "the limit of {states} states"),
+            Self::Bytes(bytes) => write!(f, "the memory limit of {} MB", bytes >> 20),
+        }
+    }
+}

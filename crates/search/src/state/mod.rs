@@ -1,0 +1,167 @@
+//! A search state: the servers, the in-flight messages and the safety checker's history.
+
+pub(crate) mod fingerprint;
+mod symmetry;
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use arrayvec::ArrayVec;
+use cluster::{Envelope, Node, Safety};
+use raft::{Input, MAX_SERVERS, Message, Micros, Server, ServerId, ServerSet};
+
+use crate::replay::Simulation;
+use crate::state::fingerprint::Names;
+
+/// A server's state, with the digests that the fingerprint needs.
+#[derive(Debug)]
+pub(crate) struct ServerState {
+    /// A unique ID, used as a cache key.
+    pub(crate) id: u32,
+    /// The goal's conditions that hold for this server, one bit per condition.
+    pub(crate) satisfied: u32,
+    pub(crate) node: Node,
+    /// A digest of the data that names no server.
+    pub(crate) local: u64,
+    /// For each server, a digest of what this server records about it.
+    pub(crate) about: Names,
+}
+
+/// An in-flight message, with the digests that the fingerprint needs.
+#[derive(Debug)]
+pub(crate) struct DigestedEnvelope {
+    pub(crate) from: ServerId,
+    pub(crate) to: ServerId,
+    pub(crate) message: Message,
+    /// A digest of the fields that name no server.
+    pub(crate) content: u64,
+    /// For each server, a digest of what the message says about it. `None` if it names no server.
+    pub(crate) about: Option<Box<Names>>,
+    /// A digest of the message as an input to its receiver, including names.
+    pub(crate) input: u64,
+}
+
+impl DigestedEnvelope {
+    pub(crate) fn new(from: ServerId, to: ServerId, message: Message) -> Self {
+        let (content, about) = fingerprint::of_message(&message);
+        let input = fingerprint::of_input(Input::Receive { from, message: &message });
+        Self { from, to, message, content, about: about.map(Box::new), input }
+    }
+
+    pub(crate) fn of(envelope: &Envelope) -> Arc<Self> {
+        Arc::new(Self::new(envelope.from, envelope.to, envelope.message.clone()))
+    }
+
+    /// Returns whether this is the same message as the simulator's `envelope`.
+    pub(crate) fn is(&self, envelope: &Envelope) -> bool {
+        (self.from, self.to) == (envelope.from, envelope.to) && self.message == envelope.message
+    }
+
+    /// Returns whether the two have the same sender, receiver and content.
+    pub(crate) fn equals(&self, other: &Self) -> bool {
+        (self.from, self.to, self.content) == (other.from, other.to, other.content)
+            && self.message == other.message
+    }
+}
+
+/// The safety checker's history, with the digests that the fingerprint needs.
+#[derive(Debug)]
+pub(crate) struct CheckerHistory {
+    /// A unique ID, used as a cache key.
+    pub(crate) id: u32,
+    pub(crate) safety: Safety,
+    /// A digest of the data that names no server.
+    pub(crate) local: u64,
+    /// For each server, a digest of what the checker has recorded about it.
+    pub(crate) about: Names,
+}
+
+/// The amount of each bound that a schedule has used, and its progress toward the goal.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) struct Used {
+    pub(crate) requests: u8,
+    pub(crate) crashes: u8,
+    pub(crate) late: u8,
+    pub(crate) repeats: u8,
+    pub(crate) changes: u8,
+    pub(crate) heartbeats: u8,
+    pub(crate) duplicates: u8,
+    pub(crate) lost_elections: u8,
+    pub(crate) unanswered: u8,
+    pub(crate) wipes: u8,
+    pub(crate) waits: u8,
+    pub(crate) reads: u8,
+    pub(crate) stalls: u8,
+    /// The index of the most recently requested value, if the request may be retried.
+    pub(crate) value: u8,
+    /// The number of goal stages reached.
+    pub(crate) reached: u16,
+}
+
+/// One state in a schedule.
+#[derive(Clone, Debug)]
+pub(crate) struct SearchState {
+    pub(crate) servers: ArrayVec<Arc<ServerState>, MAX_SERVERS>,
+    /// The in-flight messages, oldest first. The fingerprint treats them as a multiset.
+    pub(crate) envelopes: Vec<Arc<DigestedEnvelope>>,
+    pub(crate) history: Arc<CheckerHistory>,
+    pub(crate) used: Used,
+    /// The virtual time. It advances only when an action waits.
+    pub(crate) now: Micros,
+    /// The full simulation, if the goal or the model needs more than the servers. The other fields
+    /// are updated from it after each action.
+    pub(crate) simulation: Option<Rc<Simulation>>,
+    /// A digest of the rest of the simulation that matters to the goal: messages and the last read
+    /// result.
+    pub(crate) simulation_digest: u64,
+}
+
+impl SearchState {
+    pub(crate) fn server_state(&self, server: ServerId) -> &Arc<ServerState> {
+        &self.servers[server.slot()]
+    }
+
+    /// Returns the server if it is up.
+    pub(crate) fn up(&self, server: ServerId) -> Option<&Server> {
+        match &self.simulation {
+            Some(simulation) => simulation.cluster().node(server)?.up(),
+            None => self.server_state(server).node.up(),
+        }
+    }
+
+    pub(crate) fn all_up(&self) -> impl Iterator<Item = &Server> {
+        self.servers.iter().filter_map(|server_state| server_state.node.up())
+    }
+
+    /// Returns the time until which this server may neither vote nor start an election, because a
+    /// leader's lease may depend on it.
+    pub(crate) fn bound_until(&self, server: ServerId) -> Option<Micros> {
+        self.up(server)?.owes_lease_until(self.now)
+    }
+
+    pub(crate) fn servers(&self) -> ServerSet {
+        ServerSet::first(self.servers.len())
+    }
+
+    pub(crate) fn leaders(&self) -> impl Iterator<Item = &Server> {
+        self.all_up().filter(|server| server.is_leader())
+    }
+
+    /// Returns the approximate size of this state in bytes, excluding shared data.
+    pub(crate) fn bytes(&self) -> usize {
+        size_of::<Self>()
+            + self.envelopes.len() * size_of::<Arc<DigestedEnvelope>>()
+            + STATE_HEAP_BYTES
+            + self
+                .simulation
+                .as_ref()
+                .map_or(0, |_| SIMULATION_BYTES + self.servers.len() * size_of::<Node>())
+    }
+}
+
+/// The approximate size of a full simulation in bytes, excluding its servers.
+const SIMULATION_BYTES: usize = 4_096;
+
+/// The average heap memory that a state owns, in bytes: an occasional server state or history that
+/// the cache has evicted.
+const STATE_HEAP_BYTES: usize = 320;
