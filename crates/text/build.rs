@@ -1,8 +1,8 @@
-//! Gives every text of `static/texts/en` a number: its place among their names in order.
+//! Numbers the texts in `static/texts/en` in order of their names.
 //!
-//! `key!("button-play")` finds that number while the program is compiled; a name that is not in the
-//! file does not compile, and no names travel with the page. The page's tables of texts go by the
-//! same numbers; a fingerprint tells whether a table was made for this program.
+//! `key!("button-play")` looks up that number at compile time, so an unknown name is a compile
+//! error and the names stay out of the page's binary. The compiled tables use the same numbers, and
+//! a fingerprint detects a table that was built for another version.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -20,40 +20,40 @@ fn main() {
         .map(|path| fs::read_to_string(path).expect("the catalog can be read") + "\n")
         .collect();
     let names: BTreeSet<&str> = source.lines().filter_map(name).collect();
-    let agreed = names.iter().copied().chain(named_things(&source));
+    let hashed = names.iter().copied().chain(variable_names(&source));
     let mut generated = format!(
-        "/// A number for what a table of texts and the program have to agree on: the names of the\n\
-         /// texts, in order, and of what is filled in.\n\
+        "/// A hash of what a table and the binary must agree on: the sorted names of the\n\
+         /// texts and of their variables.\n\
          pub(super) const FINGERPRINT: u64 = {:#x};\n\n\
          static NAMES: [&str; {}] = [\n",
-        fingerprint(agreed),
+        fingerprint(hashed),
         names.len(),
     );
     for name in names {
         generated.push_str(&format!("    {name:?},\n"));
     }
     generated.push_str("];\n");
-    let folder = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo names a folder"));
+    let folder = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo sets OUT_DIR"));
     fs::write(folder.join("names.rs"), generated).expect("the names can be written");
 }
 
-/// The name of the text that begins in this line. Fluent's other lines begin with `#`, `-`, a space
-/// or a brace.
+/// Returns the name of the text that starts on this line. All other Fluent lines start with `#`,
+/// `-`, a space or a brace.
 fn name(line: &str) -> Option<&str> {
     let (name, _) = line.split_once('=')?;
     let name = name.trim_end();
     name.starts_with(|c: char| c.is_ascii_alphabetic()).then_some(name)
 }
 
-/// The names behind `$`, in order.
-fn named_things(source: &str) -> BTreeSet<&str> {
-    let is_over = |c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_';
+/// Returns the variable names, sorted.
+fn variable_names(source: &str) -> BTreeSet<&str> {
+    let ends_name = |c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_';
     let texts = source.lines().filter(|line| !line.starts_with('#'));
-    let behind = texts.flat_map(|line| line.split('$').skip(1));
-    behind.filter_map(|rest| rest.split(is_over).next()).collect()
+    let after_dollar = texts.flat_map(|line| line.split('$').skip(1));
+    after_dollar.filter_map(|rest| rest.split(ends_name).next()).collect()
 }
 
-/// FNV-1a: the same on every machine and with every compiler.
+/// Hashes with FNV-1a, which gives the same result on every machine and compiler.
 fn fingerprint<'a>(words: impl Iterator<Item = &'a str>) -> u64 {
     let bytes = words.flat_map(|word| word.bytes().chain([b'\n']));
     bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| {

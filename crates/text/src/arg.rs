@@ -1,23 +1,23 @@
-//! The arguments that are filled into a text.
+//! Arguments for texts.
 
 use std::fmt;
 
 use raft::{EntryId, ServerId};
 
-/// Something that a text names: a number, which can choose a plural form, or words.
+/// An argument for a text: a number, which can select a plural form, or a string.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Arg {
     /// A number.
     Number(u64),
-    /// Words, shown as they are.
+    /// A string, shown as is.
     Words(String),
 }
 
 impl Arg {
-    /// An argument that prints the same in every language, such as the number of a note.
+    /// Creates an argument that looks the same in every language, such as a message ID.
     #[must_use]
-    pub fn of(named: impl fmt::Display) -> Self {
-        Self::Words(named.to_string())
+    pub fn of(value: impl fmt::Display) -> Self {
+        Self::Words(value.to_string())
     }
 }
 

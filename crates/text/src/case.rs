@@ -1,24 +1,24 @@
-//! Small letters for capitals, in the alphabets of the page's languages. Unicode's tables for all
-//! alphabets would come with the page, and half of what is said in it has no such letters.
+//! Lowercasing for the alphabets of the supported languages. The standard library's version would
+//! add Unicode's full case tables to the page's download.
 
-/// How far behind a capital its small letter stands, in ASCII and from А to Я.
-const TO_SMALL: u32 = 0x20;
+/// The offset from an uppercase letter to its lowercase form, for A to Z and А to Я.
+const BASIC_OFFSET: u32 = 0x20;
 
-/// How far behind a capital its small letter stands, from Ѐ to Џ: the Russian Ё is among them.
-const TO_SMALL_OUTSIDE: u32 = 0x50;
+/// The same offset for Ѐ to Џ, which includes the Russian Ё.
+const EXTENDED_OFFSET: u32 = 0x50;
 
-/// The small letter for a capital of the Latin alphabet or the Cyrillic one; anything else as it is.
+/// Lowercases an ASCII or Cyrillic letter. Any other character is returned unchanged.
 #[must_use]
 pub fn small(letter: char) -> char {
-    let distance = match letter {
-        'A'..='Z' | 'А'..='Я' => TO_SMALL,
-        'Ѐ'..='Џ' => TO_SMALL_OUTSIDE,
+    let offset = match letter {
+        'A'..='Z' | 'А'..='Я' => BASIC_OFFSET,
+        'Ѐ'..='Џ' => EXTENDED_OFFSET,
         _ => 0,
     };
-    char::from_u32(letter as u32 + distance).unwrap_or(letter)
+    char::from_u32(letter as u32 + offset).unwrap_or(letter)
 }
 
-/// A text in small letters, as far as [`small`] knows them.
+/// Lowercases a text with [`small`].
 #[must_use]
 pub fn in_small_letters(text: &str) -> String {
     text.chars().map(small).collect()

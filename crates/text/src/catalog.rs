@@ -1,20 +1,12 @@
-//! The Fluent source of each language, for programs that run without a browser.
+//! The Fluent sources as constants. [`Language::catalog`] covers every language.
 
-/// Concatenates the files of one language's folder in `static/texts`.
-macro_rules! catalog {
-    ($language:literal) => {
-        catalog!($language: "interface" "scripts" "files" "rooms" "traces")
-    };
-    ($language:literal: $($area:literal)*) => {
-        concat!($(include_str!(concat!("../../../static/texts/", $language, "/", $area, ".ftl")), "\n"),*)
-    };
-}
+use super::language::Language;
 
 /// The English catalog, in Fluent.
-pub const ENGLISH: &str = catalog!("en");
+pub const ENGLISH: &str = Language::English.catalog();
 
 /// The Russian catalog, in Fluent.
-pub const RUSSIAN: &str = catalog!("ru");
+pub const RUSSIAN: &str = Language::Russian.catalog();
 
 /// The Chinese catalog, in Fluent.
-pub const CHINESE: &str = catalog!("zh");
+pub const CHINESE: &str = Language::Chinese.catalog();

@@ -1,4 +1,4 @@
-//! Reads a file of texts, which is written in Fluent.
+//! Parses a Fluent catalog and compiles it to tables.
 
 use std::fmt;
 use std::sync::LazyLock;
@@ -9,67 +9,71 @@ use fluent_syntax::unicode::unescape_unicode_to_string;
 
 use super::catalog::ENGLISH;
 use super::keys::{COUNT, Key};
+use super::language::Language;
 use super::later::comes_later;
 use super::pattern::{self, Pattern, PatternPart, PatternSelector};
-use super::plural;
 use super::table::{self, CHOICE};
 use super::texts::Texts;
 
-/// How deep texts can name other texts; deeper is a circle.
+/// The maximum depth of references between texts. Anything deeper is treated as a cycle.
 const MAX_DEPTH: usize = 5;
 
-/// Why a file of texts can't be used.
+/// The reason why a catalog is invalid.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TextError {
-    /// Nobody has told the program yet how this language counts.
+    /// There is no plural rule for this language.
     UnknownLanguage(String),
-    /// The file is not Fluent.
+    /// The file is not valid Fluent.
     Syntax {
-        /// The line of the first mistake, from 1.
+        /// The line of the first error, starting at 1.
         line: usize,
-        /// The description of the mistake, in English.
+        /// The parser's error message, in English.
         mistake: String,
     },
-    /// A text uses a part of Fluent that the page does without, such as a function.
+    /// A text uses an unsupported Fluent feature, such as a function.
     Unsupported {
-        /// The text.
+        /// The key of the text.
         key: String,
-        /// Which part, in English.
+        /// The name of the feature, in English.
         part: &'static str,
     },
-    /// This text occurs twice in the file.
+    /// This key is defined twice.
     Twice(String),
-    /// English has no such text: nobody asks for it.
+    /// This key is not in the English catalog, so no code can use it.
     Idle(String),
-    /// A text names another one that isn't there.
+    /// A text references a text that does not exist.
     NoSuchText {
-        /// The text.
+        /// The key of the referencing text.
         key: String,
         /// The key of the missing text.
         named: String,
     },
-    /// A text names something that it is not given, because the English text doesn't name it.
+    /// A text uses an argument that the English text does not use, so the code never passes it.
     NoSuchArg {
-        /// The text.
+        /// The key of the text.
         key: String,
         /// The name of the unknown argument.
         named: String,
     },
-    /// This text names itself, by way of others.
+    /// This text references itself, directly or through other texts.
     Circle(String),
 }
 
 impl fmt::Display for TextError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::UnknownLanguage(lang) => write!(f, "no plural forms are known for {lang:?}"),
+            Self::UnknownLanguage(lang) => write!(f, "unsupported language {lang:?}"),
             Self::Syntax { line, mistake } => write!(f, "line {line}: {mistake}"),
-            Self::Unsupported { key, part } => write!(f, "{key}: texts can't contain {part}"),
-            Self::Twice(key) => write!(f, "the text {key} occurs twice"),
-            Self::Idle(key) => write!(f, "English has no text {key}"),
-            Self::NoSuchText { key, named } => write!(f, "{key}: there is no text {named}"),
-            Self::NoSuchArg { key, named } => write!(f, "{key}: English doesn't name ${named}"),
-            Self::Circle(key) => write!(f, "the text {key} names itself"),
+            Self::Unsupported { key, part } => write!(f, "{key}: {part} are not supported"),
+            Self::Twice(key) => write!(f, "{key} is defined twice"),
+            Self::Idle(key) => write!(f, "{key} is not in the English catalog"),
+            Self::NoSuchText { key, named } => {
+                write!(f, "{key} references the unknown text {named}")
+            }
+            Self::NoSuchArg { key, named } => {
+                write!(f, "{key} uses ${named}, but the English text does not")
+            }
+            Self::Circle(key) => write!(f, "{key} references itself"),
         }
     }
 }
@@ -77,64 +81,69 @@ impl fmt::Display for TextError {
 impl std::error::Error for TextError {}
 
 impl Texts {
-    /// The English texts.
+    /// Returns the English texts.
     ///
     /// # Panics
-    /// If `static/texts/en` was broken when the program was compiled; a test reads it.
+    ///
+    /// Panics if `static/texts/en` was invalid at compile time. A test checks that it is valid.
     #[must_use]
     pub fn english() -> Self {
         static TABLES: LazyLock<[String; 2]> =
-            LazyLock::new(|| tables("en", ENGLISH).expect("the English texts are in order"));
+            LazyLock::new(|| tables("en", ENGLISH).expect("the English catalog is valid"));
         Self::from_tables(TABLES.clone())
     }
 
-    /// The texts of a language, from the content of its file; English answers for what is missing
-    /// in it.
+    /// Parses the Fluent catalog of a language. Missing texts fall back to English.
     ///
     /// # Errors
-    /// Why the file can't be used.
+    ///
+    /// Returns an error if the language is unknown or the catalog is invalid.
     pub fn from_ftl(lang: &str, source: &str) -> Result<Self, TextError> {
         tables(lang, source).map(Self::from_tables)
     }
 
     fn from_tables([first, later]: [String; 2]) -> Self {
-        let texts = Self::from_table(first).expect("what is written as a table is one");
-        texts.complete(later).expect("so is the other one");
+        let texts = Self::from_table(first).expect("a compiled table is valid");
+        texts.complete(later).expect("a compiled table is valid");
         texts
     }
 }
 
-/// The tables of the texts of a language, from the content of its file: what the first picture needs,
-/// for [`Texts::from_table`], and the rest, for [`Texts::complete`]. English answers for what is missing
-/// in the file.
+/// Compiles the Fluent catalog of a language to two tables: the texts needed for the first paint,
+/// for [`Texts::from_table`], and the deferred texts, for [`Texts::complete`]. Missing texts fall
+/// back to English.
 ///
 /// # Errors
-/// Why the file can't be used.
+///
+/// Returns an error if the language is unknown or the catalog is invalid.
 ///
 /// # Panics
-/// If `static/texts/en` was broken when the program was compiled; a test reads it.
+///
+/// Panics if `static/texts/en` was invalid at compile time. A test checks that it is valid.
 pub fn tables(lang: &str, source: &str) -> Result<[String; 2], TextError> {
-    if plural::rule(lang).is_none() {
+    if Language::from_tag(lang).is_none() {
         return Err(TextError::UnknownLanguage(lang.to_owned()));
     }
     let english = english();
     let mut patterns = english.clone();
-    for (there, read) in patterns.iter_mut().zip(read(source)?) {
+    for (slot, read) in patterns.iter_mut().zip(read(source)?) {
         if let Some(read) = read {
-            *there = read;
+            *slot = read;
         }
     }
-    check_circles(&patterns)?;
+    check_cycles(&patterns)?;
     for key in Key::all() {
-        let pattern = &patterns[key.place()];
-        let given = pattern::args(&english, &english[key.place()]);
+        let pattern = &patterns[key.index()];
+        let given = pattern::args(&english, &english[key.index()]);
         let named = pattern::args(&patterns, pattern);
         if let Some(named) = named.difference(&given).next() {
             let (key, named) = (key.name().to_owned(), (*named).to_owned());
             return Err(TextError::NoSuchArg { key, named });
         }
         if pattern::depth(&patterns, pattern) > table::MAX_DEPTH {
-            return Err(Wrong::Unsupported("choices so deep in each other").within(key.name()));
+            return Err(
+                PatternError::Unsupported("selectors nested this deeply").in_text(key.name())
+            );
         }
     }
     let table = |is_later: bool| {
@@ -144,23 +153,23 @@ pub fn tables(lang: &str, source: &str) -> Result<[String; 2], TextError> {
     Ok([table(false), table(true)])
 }
 
-/// The English texts, by the places of their keys.
+/// Returns the English patterns, indexed by key.
 fn english() -> Vec<Pattern> {
-    let patterns = read(ENGLISH).expect("the English texts are in order");
+    let patterns = read(ENGLISH).expect("the English catalog is valid");
     let patterns = patterns.into_iter().collect::<Option<Vec<_>>>();
-    let patterns = patterns.expect("every key is that of an English text");
-    check_circles(&patterns).expect("no English text names itself");
+    let patterns = patterns.expect("every key has an English text");
+    check_cycles(&patterns).expect("the English catalog has no cycles");
     patterns
 }
 
-/// All texts of a file, by the places of their keys.
+/// Parses a catalog into patterns, indexed by key.
 fn read(source: &str) -> Result<Vec<Option<Pattern>>, TextError> {
-    let file = parse_runtime(source).map_err(|(_, mistakes)| syntax_error(source, &mistakes))?;
+    let file = parse_runtime(source).map_err(|(_, errors)| syntax_error(source, &errors))?;
     let mut patterns = vec![None; COUNT];
     for entry in file.body {
         if let Some((name, pattern)) = read_entry(entry)? {
             let key = Key::find(name).ok_or_else(|| TextError::Idle(name.to_owned()))?;
-            if patterns[key.place()].replace(pattern).is_some() {
+            if patterns[key.index()].replace(pattern).is_some() {
                 return Err(TextError::Twice(name.to_owned()));
             }
         }
@@ -168,23 +177,23 @@ fn read(source: &str) -> Result<Vec<Option<Pattern>>, TextError> {
     Ok(patterns)
 }
 
-fn syntax_error(source: &str, mistakes: &[ParserError]) -> TextError {
-    let first = mistakes.first();
-    let at = first.map_or(0, |mistake| mistake.pos.start);
+fn syntax_error(source: &str, errors: &[ParserError]) -> TextError {
+    let first = errors.first();
+    let at = first.map_or(0, |error| error.pos.start);
     TextError::Syntax {
         line: source.bytes().take(at).filter(|&byte| byte == b'\n').count() + 1,
         mistake: first.map(ToString::to_string).unwrap_or_default(),
     }
 }
 
-/// Why a text can't be used, before the text is named.
-enum Wrong {
+/// An error in a pattern, before the text's key is attached.
+enum PatternError {
     Unsupported(&'static str),
     NoSuchText(String),
 }
 
-impl Wrong {
-    fn within(self, key: &str) -> TextError {
+impl PatternError {
+    fn in_text(self, key: &str) -> TextError {
         let key = key.to_owned();
         match self {
             Self::Unsupported(part) => TextError::Unsupported { key, part },
@@ -193,18 +202,18 @@ impl Wrong {
     }
 }
 
-/// Reads an entry of a file; `None` for what is no text.
+/// Parses one catalog entry. Returns `None` for comments.
 fn read_entry(entry: ast::Entry<&str>) -> Result<Option<(&str, Pattern)>, TextError> {
     match entry {
         ast::Entry::Message(message) => {
             let name = message.id.name;
             let pattern = match message.value {
                 Some(value) if message.attributes.is_empty() => read_pattern(value),
-                _ => Err(Wrong::Unsupported("attributes")),
+                _ => Err(PatternError::Unsupported("attributes")),
             };
-            Ok(Some((name, pattern.map_err(|wrong| wrong.within(name))?)))
+            Ok(Some((name, pattern.map_err(|error| error.in_text(name))?)))
         }
-        ast::Entry::Term(term) => Err(Wrong::Unsupported("terms").within(term.id.name)),
+        ast::Entry::Term(term) => Err(PatternError::Unsupported("terms").in_text(term.id.name)),
         ast::Entry::Comment(_)
         | ast::Entry::GroupComment(_)
         | ast::Entry::ResourceComment(_)
@@ -212,7 +221,7 @@ fn read_entry(entry: ast::Entry<&str>) -> Result<Option<(&str, Pattern)>, TextEr
     }
 }
 
-fn read_pattern(pattern: ast::Pattern<&str>) -> Result<Pattern, Wrong> {
+fn read_pattern(pattern: ast::Pattern<&str>) -> Result<Pattern, PatternError> {
     let part = |element: ast::PatternElement<&str>| match element {
         ast::PatternElement::TextElement { value } => words(value),
         ast::PatternElement::Placeable { expression } => read_expression(expression),
@@ -220,14 +229,14 @@ fn read_pattern(pattern: ast::Pattern<&str>) -> Result<Pattern, Wrong> {
     pattern.elements.into_iter().map(part).collect()
 }
 
-fn words(words: &str) -> Result<PatternPart, Wrong> {
+fn words(words: &str) -> Result<PatternPart, PatternError> {
     if words.chars().any(|c| c <= CHOICE) {
-        return Err(Wrong::Unsupported("the signs of a table"));
+        return Err(PatternError::Unsupported("the control characters U+0000 to U+0002"));
     }
     Ok(PatternPart::Words(words.to_owned()))
 }
 
-fn read_expression(expression: ast::Expression<&str>) -> Result<PatternPart, Wrong> {
+fn read_expression(expression: ast::Expression<&str>) -> Result<PatternPart, PatternError> {
     match expression {
         ast::Expression::Inline(inline) => read_inline(inline),
         ast::Expression::Select {
@@ -235,50 +244,55 @@ fn read_expression(expression: ast::Expression<&str>) -> Result<PatternPart, Wro
             variants,
         } => read_choice(id.name, variants),
         ast::Expression::Select { .. } => {
-            Err(Wrong::Unsupported("choices by anything but what they are given"))
+            Err(PatternError::Unsupported("selectors other than variables"))
         }
     }
 }
 
-fn read_inline(inline: ast::InlineExpression<&str>) -> Result<PatternPart, Wrong> {
+fn read_inline(inline: ast::InlineExpression<&str>) -> Result<PatternPart, PatternError> {
     match inline {
         ast::InlineExpression::StringLiteral { value } => words(&unescape_unicode_to_string(value)),
         ast::InlineExpression::NumberLiteral { value } => Ok(PatternPart::Words(value.to_owned())),
         ast::InlineExpression::VariableReference { id } => Ok(PatternPart::Arg(id.name.to_owned())),
         ast::InlineExpression::MessageReference { id, attribute: None } => {
-            let key = Key::find(id.name).ok_or_else(|| Wrong::NoSuchText(id.name.to_owned()))?;
+            let key =
+                Key::find(id.name).ok_or_else(|| PatternError::NoSuchText(id.name.to_owned()))?;
             Ok(PatternPart::Text(key))
         }
         ast::InlineExpression::Placeable { expression } => read_expression(*expression),
-        ast::InlineExpression::FunctionReference { .. } => Err(Wrong::Unsupported("functions")),
-        ast::InlineExpression::MessageReference { .. } => Err(Wrong::Unsupported("attributes")),
-        ast::InlineExpression::TermReference { .. } => Err(Wrong::Unsupported("terms")),
+        ast::InlineExpression::FunctionReference { .. } => {
+            Err(PatternError::Unsupported("functions"))
+        }
+        ast::InlineExpression::MessageReference { .. } => {
+            Err(PatternError::Unsupported("attributes"))
+        }
+        ast::InlineExpression::TermReference { .. } => Err(PatternError::Unsupported("terms")),
     }
 }
 
-fn read_choice(arg: &str, variants: Vec<ast::Variant<&str>>) -> Result<PatternPart, Wrong> {
+fn read_choice(arg: &str, variants: Vec<ast::Variant<&str>>) -> Result<PatternPart, PatternError> {
     let otherwise = variants.iter().position(|variant| variant.default).unwrap_or_default();
-    let way = |variant: ast::Variant<&str>| {
-        Ok::<_, Wrong>((read_selector(variant.key)?, read_pattern(variant.value)?))
+    let convert = |variant: ast::Variant<&str>| {
+        Ok::<_, PatternError>((read_selector(variant.key)?, read_pattern(variant.value)?))
     };
-    let ways = variants.into_iter().map(way).collect::<Result<_, _>>()?;
-    Ok(PatternPart::Choice { arg: arg.to_owned(), ways, otherwise })
+    let variants = variants.into_iter().map(convert).collect::<Result<_, _>>()?;
+    Ok(PatternPart::Choice { arg: arg.to_owned(), variants, otherwise })
 }
 
-fn read_selector(key: ast::VariantKey<&str>) -> Result<PatternSelector, Wrong> {
+fn read_selector(key: ast::VariantKey<&str>) -> Result<PatternSelector, PatternError> {
     match key {
         ast::VariantKey::Identifier { name } => Ok(PatternSelector::Word(name.to_owned())),
         ast::VariantKey::NumberLiteral { value } => value
             .parse()
             .map(PatternSelector::Number)
-            .map_err(|_| Wrong::Unsupported("choices by anything but whole numbers")),
+            .map_err(|_| PatternError::Unsupported("variant keys that are negative or fractional")),
     }
 }
 
-fn check_circles(patterns: &[Pattern]) -> Result<(), TextError> {
+fn check_cycles(patterns: &[Pattern]) -> Result<(), TextError> {
     fn depth(patterns: &[Pattern], key: Key, above: usize) -> usize {
         let texts =
-            pattern::parts(&patterns[key.place()]).into_iter().filter_map(|part| match part {
+            pattern::parts(&patterns[key.index()]).into_iter().filter_map(|part| match part {
                 PatternPart::Text(key) => Some(*key),
                 _ => None,
             });
@@ -287,6 +301,6 @@ fn check_circles(patterns: &[Pattern]) -> Result<(), TextError> {
             _ => texts.map(|key| depth(patterns, key, above + 1)).max().unwrap_or(above),
         }
     }
-    let circle = Key::all().find(|&key| depth(patterns, key, 0) == MAX_DEPTH);
-    circle.map_or(Ok(()), |key| Err(TextError::Circle(key.name().to_owned())))
+    let cycle = Key::all().find(|&key| depth(patterns, key, 0) == MAX_DEPTH);
+    cycle.map_or(Ok(()), |key| Err(TextError::Circle(key.name().to_owned())))
 }

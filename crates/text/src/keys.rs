@@ -1,22 +1,22 @@
-//! The keys of the texts: numbers for the names in `static/texts/en`.
+//! Text keys: compile-time indexes for the names in `static/texts/en`.
 
 use std::fmt;
 
 include!(concat!(env!("OUT_DIR"), "/names.rs"));
 
-/// How many texts there are.
+/// The number of texts.
 pub(super) const COUNT: usize = NAMES.len();
 
-/// Which text. Written [`key!("button-play")`](crate::key), with the name that the text has in
-/// `static/texts/en`.
+/// The identifier of a text. Create one with [`key!("button-play")`](crate::key), using the text's
+/// name in `static/texts/en`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key(u16);
 
-/// The key of the text with this name. A name that `static/texts/en` doesn't have does not
-/// compile.
+/// Returns the key of the text with this name. A name that is not in `static/texts/en` is a compile
+/// error.
 ///
 /// ```
-/// assert_eq!(text::Texts::english().get(text::key!("button-play")), "Play");
+/// assert_eq!(text::key!("button-play").name(), "button-play");
 /// ```
 ///
 /// ```compile_fail
@@ -34,7 +34,7 @@ macro_rules! key {
 }
 
 impl Key {
-    /// The key of the text with this name; `None` if there is no such text.
+    /// Returns the key with this name, or `None` if there is no such text.
     #[must_use]
     pub const fn find(name: &str) -> Option<Self> {
         let (mut low, mut high) = (0, NAMES.len());
@@ -46,7 +46,7 @@ impl Key {
                 high = middle;
             }
         }
-        // The one at `low` is the first that isn't before the name.
+        // `low` is now the index of the first name that is not less than `name`.
         if low < NAMES.len() && !is_before(name.as_bytes(), NAMES[low].as_bytes()) {
             Some(Self(low as u16))
         } else {
@@ -54,28 +54,27 @@ impl Key {
         }
     }
 
-    /// All of them, in the order of their names.
+    /// Returns all keys, sorted by name.
     pub fn all() -> impl Iterator<Item = Self> {
         (0..).map(Self).take(COUNT)
     }
 
-    /// The name of the text.
+    /// Returns the key's name.
     #[must_use]
     pub fn name(self) -> &'static str {
-        NAMES[self.place()]
+        NAMES[self.index()]
     }
 
-    /// Its place among all of them.
-    pub(super) fn place(self) -> usize {
+    /// Returns the key's index among all keys.
+    pub(super) fn index(self) -> usize {
         usize::from(self.0)
     }
 }
 
-// The numbers would not do for more.
+// A key is a `u16`.
 const _: () = assert!(COUNT <= u16::MAX as usize);
 
-/// Whether one text comes before another, by its bytes: what `<` says, which can't be asked while
-/// the program is compiled.
+/// Compares two byte strings like `<`, which is not available in a `const fn`.
 const fn is_before(one: &[u8], other: &[u8]) -> bool {
     let mut at = 0;
     while at < one.len() && at < other.len() {
@@ -89,7 +88,7 @@ const fn is_before(one: &[u8], other: &[u8]) -> bool {
 
 impl fmt::Debug for Key {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // The names are not part of the page.
+        // Keep the names out of the page's binary.
         if cfg!(target_arch = "wasm32") {
             f.debug_tuple("Key").field(&self.0).finish()
         } else {

@@ -1,23 +1,46 @@
-//! The languages that the page speaks.
+//! The supported languages, with everything that this crate needs to know about each.
 
-use super::texts::Texts;
+use super::plural::{self, PluralRule};
 
-/// A language that the page speaks.
+/// Concatenates the files in one language's folder of `static/texts`.
+#[cfg(feature = "ftl")]
+macro_rules! catalog {
+    ($language:literal) => {
+        catalog!($language: "interface" "scripts" "files" "rooms" "traces")
+    };
+    ($language:literal: $($area:literal)*) => {
+        concat!($(include_str!(concat!("../../../static/texts/", $language, "/", $area, ".ftl")), "\n"),*)
+    };
+}
+
+/// A supported language.
+///
+/// To add a language:
+///
+/// 1. Add a variant here and to [`Language::ALL`], and fill in the `match` arms that the compiler
+///    then asks for. Add a rule to `plural.rs` if none of the existing ones fits.
+/// 2. Translate `static/texts/en` and `static/lessons/en` into folders named after its code.
+/// 3. Add the code and the startup messages to `index.html`, and the update prompt to
+///    `static/install/offline.js`. Both run before the WebAssembly has loaded.
+/// 4. Add size limits for its three generated files to `xtask/budget.txt`.
+///
+/// A language with uppercase letters outside ASCII and Cyrillic also needs them in
+/// [`small`](crate::small), and a test fails until it has them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Language {
     /// English.
     English,
     /// Russian.
     Russian,
-    /// Chinese, in simplified characters.
+    /// Simplified Chinese.
     Chinese,
 }
 
 impl Language {
-    /// All of them.
+    /// All supported languages.
     pub const ALL: [Self; 3] = [Self::English, Self::Russian, Self::Chinese];
 
-    /// Its name in the page's address.
+    /// Returns the code used in URLs and folder names.
     #[must_use]
     pub fn code(self) -> &'static str {
         match self {
@@ -27,7 +50,7 @@ impl Language {
         }
     }
 
-    /// Its name for browsers, which choose fonts by it.
+    /// Returns the BCP 47 tag, which browsers use to choose fonts.
     #[must_use]
     pub fn tag(self) -> &'static str {
         match self {
@@ -37,7 +60,7 @@ impl Language {
         }
     }
 
-    /// The language's name in that language.
+    /// Returns the language's name in that language.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -47,16 +70,30 @@ impl Language {
         }
     }
 
-    /// The language with this code or tag; `None` for one that the page doesn't speak.
+    /// Returns the Fluent source of the language's catalog.
+    #[cfg(feature = "ftl")]
+    #[must_use]
+    pub const fn catalog(self) -> &'static str {
+        match self {
+            Self::English => catalog!("en"),
+            Self::Russian => catalog!("ru"),
+            Self::Chinese => catalog!("zh"),
+        }
+    }
+
+    /// Returns the rule that selects the language's plural forms.
+    pub(crate) fn plural_rule(self) -> PluralRule {
+        match self {
+            Self::English => plural::one_or_other,
+            Self::Russian => plural::one_few_or_many,
+            Self::Chinese => plural::always_other,
+        }
+    }
+
+    /// Returns the language with this code or tag, or `None` if it is not supported.
     #[must_use]
     pub fn from_tag(tag: &str) -> Option<Self> {
         let code = tag.split('-').next()?;
         Self::ALL.into_iter().find(|language| language.code() == code)
-    }
-
-    /// The language of these texts.
-    #[must_use]
-    pub fn of(texts: &Texts) -> Self {
-        Self::from_tag(texts.lang()).unwrap_or(Self::English)
     }
 }

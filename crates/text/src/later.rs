@@ -1,8 +1,8 @@
-//! Which texts the first picture does without: they come in a table of their own, with the part of the program that
-//! speaks them.
+//! The split between the texts needed for the first paint and the deferred ones, which are
+//! downloaded later along with the code that uses them.
 
-/// How their names begin.
-const LATER: [&str; 25] = [
+/// The key prefixes of deferred texts.
+const DEFERRED_PREFIXES: [&str; 25] = [
     "bookmark",
     "diagram-",
     "exam-",
@@ -30,12 +30,12 @@ const LATER: [&str; 25] = [
     "what-",
 ];
 
-/// Those among them that the first picture has all the same.
-const FIRST: [&str; 5] =
+/// Keys that have a deferred prefix but are needed for the first paint.
+const NOT_DEFERRED: [&str; 5] =
     ["presenter-blocked", "props-button", "seat-take", "seat-you", "seat-yours"];
 
-/// Whether the first picture does without the text with this name.
+/// Returns whether the text with this key is deferred.
 #[must_use]
 pub fn comes_later(name: &str) -> bool {
-    !FIRST.contains(&name) && LATER.iter().any(|beginning| name.starts_with(beginning))
+    !NOT_DEFERRED.contains(&name) && DEFERRED_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
 }

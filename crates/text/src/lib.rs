@@ -1,13 +1,15 @@
-//! Every text the page shows, from one file per language.
+//! The page's text catalog and its localization.
 //!
-//! The files are written in Fluent: a translator can order the words of a sentence freely and
-//! choose among plural forms, by the rules of the language. English answers for every text that
-//! another language lacks.
+//! Each language has a folder of Fluent files in `static/texts`. Fluent lets a translator reorder a
+//! sentence and choose plural forms by the rules of the language. Any text that a language lacks
+//! falls back to English.
 //!
-//! The page has no reader of Fluent, and no text in it. Each file becomes two tables (`table.rs`) when
-//! the page is built: one comes beside the program, the other after the first picture, which does
-//! without its texts. All languages are alike. What runs without a
-//! browser reads Fluent itself, with the feature `ftl`.
+//! The page's binary contains neither the texts nor a Fluent parser. At build time each catalog,
+//! English included, is compiled to two tables (see `table.rs`). One is downloaded alongside the
+//! binary and the other after the first paint. Native programs parse the Fluent files themselves,
+//! using the `ftl` feature.
+//!
+//! [`Language`] lists the supported languages and explains how to add one.
 
 mod arg;
 mod case;

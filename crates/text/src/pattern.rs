@@ -1,59 +1,59 @@
-//! A text with places to fill in, as it is read from Fluent and written to a table.
+//! Patterns: parsed Fluent texts, and how they are written to a table.
 //!
-//! Of Fluent, texts use words, the things they name, other texts, and choices by number or word.
-//! That is a small part of it; the whole, with the plural rules of every language, would make the
-//! page a fifth larger. The tests hold every text against what Fluent itself makes of it.
+//! The catalogs use a small subset of Fluent: literal text, variables, references to other texts,
+//! and selectors on a number or a word. A full implementation with every language's plural rules
+//! would make the page about a fifth larger. The tests check every text against `fluent-bundle`.
 
 use std::collections::BTreeSet;
 
 use super::keys::Key;
 use super::table::{self, ARG, CHOICE, END, FIRST_NUMBER};
 
-/// A text with places to fill in.
+/// A text with placeholders.
 pub(super) type Pattern = Vec<PatternPart>;
 
-/// A part of a text.
+/// A part of a pattern.
 #[derive(Clone)]
 pub(super) enum PatternPart {
-    /// Words as they are.
+    /// Literal text.
     Words(String),
-    /// Something that the text is given.
+    /// A variable.
     Arg(String),
-    /// Another text, given the same things.
+    /// A reference to another text, which gets the same arguments.
     Text(Key),
-    /// One of several patterns, by something that the text is given; if that chooses none, the one
-    /// at this place.
-    Choice { arg: String, ways: Vec<(PatternSelector, Pattern)>, otherwise: usize },
+    /// A selector: one of several variants, chosen by a variable. `otherwise` is the index of the
+    /// default variant.
+    Choice { arg: String, variants: Vec<(PatternSelector, Pattern)>, otherwise: usize },
 }
 
-/// The key that selects a variant of a choice.
+/// The key of a variant.
 #[derive(Clone)]
 pub(super) enum PatternSelector {
     /// Exactly this number.
     Number(u64),
-    /// This word, or a number of this plural category.
+    /// This word, or any number in this plural category.
     Word(String),
 }
 
-/// All that a text names, and the texts in it. There are no circles.
+/// Returns the variables used by a pattern and the texts it references, which must have no cycles.
 pub(super) fn args<'a>(patterns: &'a [Pattern], pattern: &'a Pattern) -> BTreeSet<&'a str> {
     let named = |part: &'a PatternPart| match part {
         PatternPart::Words(_) => BTreeSet::new(),
         PatternPart::Arg(name) | PatternPart::Choice { arg: name, .. } => {
             BTreeSet::from([name.as_str()])
         }
-        PatternPart::Text(key) => args(patterns, &patterns[key.place()]),
+        PatternPart::Text(key) => args(patterns, &patterns[key.index()]),
     };
     parts(pattern).into_iter().flat_map(named).collect()
 }
 
-/// All that stands in a text: its parts, and those of its choices.
+/// Returns all parts of a pattern, including those inside its variants.
 pub(super) fn parts(pattern: &Pattern) -> Vec<&PatternPart> {
     fn add<'a>(pattern: &'a Pattern, all: &mut Vec<&'a PatternPart>) {
         for part in pattern {
             all.push(part);
-            if let PatternPart::Choice { ways, .. } = part {
-                ways.iter().for_each(|(_, way)| add(way, all));
+            if let PatternPart::Choice { variants, .. } = part {
+                variants.iter().for_each(|(_, variant)| add(variant, all));
             }
         }
     }
@@ -62,20 +62,25 @@ pub(super) fn parts(pattern: &Pattern) -> Vec<&PatternPart> {
     all
 }
 
-/// How deep choices stand in each other in a text, and in the texts in it. There are no circles.
+/// Returns how deeply selectors are nested in a pattern and the texts it references, which must
+/// have no cycles.
 pub(super) fn depth(patterns: &[Pattern], pattern: &Pattern) -> usize {
     let of_part = |part: &PatternPart| match part {
         PatternPart::Words(_) | PatternPart::Arg(_) => 0,
-        PatternPart::Text(key) => depth(patterns, &patterns[key.place()]),
-        PatternPart::Choice { ways, .. } => {
-            1 + ways.iter().map(|(_, way)| depth(patterns, way)).max().unwrap_or_default()
+        PatternPart::Text(key) => depth(patterns, &patterns[key.index()]),
+        PatternPart::Choice { variants, .. } => {
+            1 + variants
+                .iter()
+                .map(|(_, variant)| depth(patterns, variant))
+                .max()
+                .unwrap_or_default()
         }
     };
     pattern.iter().map(of_part).max().unwrap_or_default()
 }
 
-/// The table of these texts, one for every key by its place; those that are elsewhere are empty. There
-/// are no circles.
+/// Writes a table with one pattern per key. Keys for which `is_here` is false get an empty pattern.
+/// The patterns must have no cycles.
 pub(super) fn table(lang: &str, patterns: &[Pattern], is_here: impl Fn(Key) -> bool) -> String {
     let names: BTreeSet<&str> =
         patterns.iter().flat_map(|pattern| args(patterns, pattern)).collect();
@@ -84,12 +89,12 @@ pub(super) fn table(lang: &str, patterns: &[Pattern], is_here: impl Fn(Key) -> b
     let mut writer = PatternWriter { patterns, names: &names, table };
     let nothing = Pattern::new();
     for key in Key::all() {
-        writer.write(if is_here(key) { &patterns[key.place()] } else { &nothing });
+        writer.write(if is_here(key) { &patterns[key.index()] } else { &nothing });
     }
     writer.table
 }
 
-/// Writes patterns to a table.
+/// A writer that appends patterns to a table.
 struct PatternWriter<'a> {
     patterns: &'a [Pattern],
     /// The argument names, sorted.
@@ -111,12 +116,12 @@ impl PatternWriter<'_> {
                     self.table.push(ARG);
                     self.write_name(name);
                 }
-                PatternPart::Text(key) => self.write_parts(&self.patterns[key.place()]),
-                PatternPart::Choice { arg, ways, otherwise } => {
+                PatternPart::Text(key) => self.write_parts(&self.patterns[key.index()]),
+                PatternPart::Choice { arg, variants, otherwise } => {
                     self.table.push(CHOICE);
                     self.write_name(arg);
                     self.write_number(*otherwise);
-                    for (selector, pattern) in ways {
+                    for (selector, pattern) in variants {
                         match selector {
                             PatternSelector::Number(number) => {
                                 self.table.push_str(&number.to_string())
@@ -134,12 +139,12 @@ impl PatternWriter<'_> {
 
     fn write_name(&mut self, name: &str) {
         let number = self.names.binary_search(&name);
-        self.write_number(number.expect("all that is named has a number"));
+        self.write_number(number.expect("every variable is listed in the header"));
     }
 
     fn write_number(&mut self, number: usize) {
         let character = u32::try_from(number).ok();
         let character = character.and_then(|number| char::from_u32(FIRST_NUMBER as u32 + number));
-        self.table.push(character.expect("there are fewer names and ways than characters"));
+        self.table.push(character.expect("the index is a valid code point"));
     }
 }

@@ -1,102 +1,102 @@
-//! The texts of one language as the page takes them: a table, made from a file of Fluent when the
-//! page is built.
+//! The compiled form of a catalog, which is generated at build time and downloaded by the page.
 //!
-//! A table is itself a text, so that every host compresses it and the browser decodes it. Its first
-//! line names the format, the fingerprint of the keys, and the language; the second has the names of
-//! all that is filled in. Then comes a pattern for every key, in the order of the keys. Its words
-//! stand as they are; what is not words begins with a sign that no text contains:
+//! A table is plain text, so any web server compresses it and the browser decodes it. The first
+//! line gives the format, the fingerprint of the keys and the language. The second lists the
+//! variable names. One pattern per key follows, in key order. Literal text is stored as is, and
+//! everything else starts with a control character that no text may contain:
 //!
-//! | sign | and then | means |
+//! | Character | Followed by | Meaning |
 //! | --- | --- | --- |
-//! | [`END`] | | the pattern is over |
-//! | [`ARG`] | the number of a name | what the text is given by this name |
-//! | [`CHOICE`] | the numbers of a name and of a way, the ways, [`END`] | the way that fits what is given by this name; if none does, the one that was numbered |
+//! | [`END`] | | The end of the pattern |
+//! | [`ARG`] | A name index | The value of that variable |
+//! | [`CHOICE`] | A name index, the default variant's index, the variants, [`END`] | The variant that matches the variable, or else the default |
 //!
-//! A way is a number in digits, a word, or a plural category, [`END`], and a pattern. A number is one
-//! character, [`FIRST_NUMBER`] for 0. What a text of Fluent takes from other texts stands in its
-//! pattern.
+//! A variant is its key (a decimal number, a word or a plural category), [`END`] and a pattern. An
+//! index is a single character, counting from [`FIRST_NUMBER`]. References to other texts are
+//! inlined.
 //!
-//! Nothing is built from a table: texts are filled in from where they stand. It is checked once, when
-//! it comes.
+//! A table is validated once when it is loaded. After that, texts are formatted directly from it
+//! without building a syntax tree.
 
 use std::fmt::{self, Write as _};
 
 use super::arg::Arg;
 use super::keys::{COUNT, FINGERPRINT};
-use super::plural::{self, PluralRule};
+use super::language::Language;
+use super::plural::PluralRule;
 
-/// The format, with its version.
+/// The format name and version.
 const FORMAT: &str = "texts 1";
 
-/// Ends a pattern, the key of a way, and the ways of a choice.
+/// The terminator of a pattern, a variant's key or a list of variants.
 pub(super) const END: char = '\u{0}';
 
-/// Stands before the number of a name.
+/// The prefix of a variable.
 pub(super) const ARG: char = '\u{1}';
 
-/// Stands before a choice.
+/// The prefix of a selector.
 pub(super) const CHOICE: char = '\u{2}';
 
-/// The character that stands for the number 0; the next one stands for 1.
+/// The character that encodes index 0. The next character encodes 1, and so on.
 pub(super) const FIRST_NUMBER: char = ' ';
 
-/// How deep choices can stand in each other: deeper than any text goes.
+/// The maximum nesting depth of selectors, which is more than any text needs.
 pub(super) const MAX_DEPTH: usize = 8;
 
-/// Why a table of texts can't be used.
+/// The reason why a table is invalid.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TableError {
-    /// It is something else, or of another version of the format.
+    /// The input is not a table, or uses another version of the format.
     Format,
-    /// It was made for another version of the program, which has other keys.
+    /// The table was built for another version of the page, with different keys.
     Stale,
-    /// Nobody has told the program yet how this language counts.
+    /// The language is unsupported, or differs from that of the texts being completed.
     UnknownLanguage(String),
-    /// The text at this place among all of them, from 0, can't be read; what stands behind the last
-    /// one counts as one more.
+    /// The text with this index is malformed. Trailing data is reported as one more text.
     Broken(usize),
 }
 
 impl fmt::Display for TableError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Format => f.write_str("this is no table of texts of this version"),
-            Self::Stale => f.write_str("the table of texts belongs to another version of the page"),
-            Self::UnknownLanguage(lang) => write!(f, "no plural forms are known for {lang:?}"),
-            Self::Broken(place) => write!(f, "text {place} of the table can't be read"),
+            Self::Format => f.write_str("not a text table in a supported format"),
+            Self::Stale => f.write_str("the text table was built for another version of the page"),
+            Self::UnknownLanguage(lang) => write!(f, "unsupported language {lang:?}"),
+            Self::Broken(index) => write!(f, "text {index} in the table is malformed"),
         }
     }
 }
 
 impl std::error::Error for TableError {}
 
-/// The first line of a table.
+/// Returns the first line of a table.
 fn first_line(lang: &str) -> String {
     format!("{FORMAT} {FINGERPRINT:016x} {lang}")
 }
 
-/// A table of texts in this language that name these things, without its patterns.
+/// Returns the two header lines of a table with this language and these variable names.
 #[cfg(feature = "ftl")]
 pub(super) fn begin(lang: &str, names: &[&str]) -> String {
     format!("{}\n{}\n", first_line(lang), names.join(" "))
 }
 
-/// A table that has been checked.
+/// A validated table.
 pub(super) struct TextTable {
     text: String,
     pub(super) lang: String,
     plural: PluralRule,
-    /// The argument names, by number.
+    /// The variable names, by index.
     names: Vec<String>,
-    /// Where in the text the pattern of each key begins.
-    places: Vec<usize>,
+    /// The byte offset of each key's pattern in `text`.
+    offsets: Vec<usize>,
 }
 
 impl TextTable {
-    /// Checks a table.
+    /// Validates a table.
     ///
     /// # Errors
-    /// Why it can't be used.
+    ///
+    /// Returns an error if the table is malformed or was built for another version.
     pub(super) fn new(text: String) -> Result<Self, TableError> {
         let mut lines = text.splitn(3, '\n');
         let (Some(first), Some(names), Some(patterns)) = (lines.next(), lines.next(), lines.next())
@@ -110,44 +110,45 @@ impl TextTable {
         if first != first_line(lang) {
             return Err(TableError::Stale);
         }
-        let plural = plural::rule(lang);
+        let plural = Language::from_tag(lang).map(Language::plural_rule);
         let plural = plural.ok_or_else(|| TableError::UnknownLanguage(lang.to_owned()))?;
         let names: Vec<String> = names.split(' ').map(str::to_owned).collect();
-        let places = places(patterns, text.len() - patterns.len(), names.len())?;
+        let offsets = offsets(patterns, text.len() - patterns.len(), names.len())?;
         let lang = lang.to_owned();
-        Ok(Self { text, lang, plural, names, places })
+        Ok(Self { text, lang, plural, names, offsets })
     }
 
-    /// The text at this place, with these things filled in.
-    pub(super) fn write(&self, place: usize, args: &[(&str, Arg)]) -> String {
-        let mut writer = PatternFiller { table: self, args, text: String::new() };
-        let pattern = self.places.get(place).and_then(|&begin| self.text.get(begin..));
+    /// Formats the text with this index.
+    pub(super) fn write(&self, index: usize, args: &[(&str, Arg)]) -> String {
+        let mut writer = PatternFormatter { table: self, args, text: String::new() };
+        let pattern = self.offsets.get(index).and_then(|&begin| self.text.get(begin..));
         if let Some(pattern) = pattern {
-            // A table has been checked: no pattern breaks off.
+            // The table was validated, so no pattern is truncated.
             let _ = writer.write(&mut Cursor(pattern));
         }
         writer.text
     }
 }
 
-/// Where the patterns begin, the first at `begin`; all of them have been checked, with so many names.
-fn places(patterns: &str, begin: usize, names: usize) -> Result<Vec<usize>, TableError> {
+/// Validates the patterns and returns their byte offsets. `begin` is the offset of the first one,
+/// and `names` is the number of variable names.
+fn offsets(patterns: &str, begin: usize, names: usize) -> Result<Vec<usize>, TableError> {
     let mut cursor = Cursor(patterns);
-    let mut places = Vec::with_capacity(COUNT);
-    for place in 0..COUNT {
-        places.push(begin + patterns.len() - cursor.0.len());
-        cursor.pass(names, MAX_DEPTH).ok_or(TableError::Broken(place))?;
+    let mut offsets = Vec::with_capacity(COUNT);
+    for index in 0..COUNT {
+        offsets.push(begin + patterns.len() - cursor.0.len());
+        cursor.skip(names, MAX_DEPTH).ok_or(TableError::Broken(index))?;
     }
-    if cursor.0.is_empty() { Ok(places) } else { Err(TableError::Broken(COUNT)) }
+    if cursor.0.is_empty() { Ok(offsets) } else { Err(TableError::Broken(COUNT)) }
 }
 
 /// A part of a pattern.
 enum TablePart<'a> {
-    /// Words as they are.
+    /// Literal text.
     Words(&'a str),
-    /// The argument whose name has this number.
+    /// The variable with this name index.
     Arg(usize),
-    /// A choice by what is given by the name with this number; its ways follow.
+    /// A selector on the variable with this name index. Its variants follow.
     Choice { arg: usize, otherwise: usize },
 }
 
@@ -156,7 +157,8 @@ enum TablePart<'a> {
 struct Cursor<'a>(&'a str);
 
 impl<'a> Cursor<'a> {
-    /// The next part, or its end; `None` if the pattern breaks off.
+    /// Reads the next part. Returns `Some(None)` at the end of the pattern and `None` if it is
+    /// truncated.
     fn part(&mut self) -> Option<Option<TablePart<'a>>> {
         let words = self.words()?;
         if !words.is_empty() {
@@ -189,14 +191,14 @@ impl<'a> Cursor<'a> {
         (self.character()? as usize).checked_sub(FIRST_NUMBER as usize)
     }
 
-    /// The key of the next way; empty behind the last one.
-    fn way(&mut self) -> Option<&'a str> {
+    /// Reads the key of the next variant, which is empty after the last one.
+    fn variant(&mut self) -> Option<&'a str> {
         let key = self.words()?;
         (self.character()? == END).then_some(key)
     }
 
-    /// Goes on to behind this pattern. `None` if it breaks off, or holds what can't be filled in.
-    fn pass(&mut self, names: usize, depth: usize) -> Option<()> {
+    /// Skips a pattern. Returns `None` if it is truncated or invalid.
+    fn skip(&mut self, names: usize, depth: usize) -> Option<()> {
         while let Some(part) = self.part()? {
             match part {
                 TablePart::Words(_) => {}
@@ -205,12 +207,12 @@ impl<'a> Cursor<'a> {
                 }
                 TablePart::Choice { arg, otherwise } => {
                     let depth = depth.checked_sub(1)?;
-                    let mut ways = 0;
-                    while !self.way()?.is_empty() {
-                        self.pass(names, depth)?;
-                        ways += 1;
+                    let mut variants = 0;
+                    while !self.variant()?.is_empty() {
+                        self.skip(names, depth)?;
+                        variants += 1;
                     }
-                    (arg < names && otherwise < ways).then_some(())?;
+                    (arg < names && otherwise < variants).then_some(())?;
                 }
             }
         }
@@ -218,16 +220,16 @@ impl<'a> Cursor<'a> {
     }
 }
 
-/// Fills in a pattern.
-struct PatternFiller<'a> {
+/// A formatter for one pattern.
+struct PatternFormatter<'a> {
     table: &'a TextTable,
     args: &'a [(&'a str, Arg)],
     /// The output so far.
     text: String,
 }
 
-impl<'a> PatternFiller<'a> {
-    /// Writes a pattern, up to behind its end. `None` if it breaks off.
+impl<'a> PatternFormatter<'a> {
+    /// Formats a pattern and moves the cursor past it. Returns `None` if it is truncated.
     fn write(&mut self, pattern: &mut Cursor<'a>) -> Option<()> {
         while let Some(part) = pattern.part()? {
             match part {
@@ -243,26 +245,26 @@ impl<'a> PatternFiller<'a> {
         Some(())
     }
 
-    /// The pattern of the way that is chosen. Goes on to behind the choice.
+    /// Returns the pattern of the matching variant and moves the cursor past the selector.
     fn choose(
         &self,
-        ways: &mut Cursor<'a>,
+        variants: &mut Cursor<'a>,
         arg: Option<&Arg>,
         otherwise: usize,
     ) -> Option<Cursor<'a>> {
         let (mut chosen, mut default) = (None, None);
         for nth in 0.. {
-            let key = ways.way()?;
+            let key = variants.variant()?;
             if key.is_empty() {
                 break;
             }
             if chosen.is_none() && arg.is_some_and(|arg| self.is_chosen(arg, key)) {
-                chosen = Some(*ways);
+                chosen = Some(*variants);
             }
             if nth == otherwise {
-                default = Some(*ways);
+                default = Some(*variants);
             }
-            ways.pass(self.table.names.len(), MAX_DEPTH)?;
+            variants.skip(self.table.names.len(), MAX_DEPTH)?;
         }
         chosen.or(default)
     }
@@ -272,11 +274,11 @@ impl<'a> PatternFiller<'a> {
     }
 
     fn write_arg(&mut self, name: &str) {
-        // Writing to a string doesn't fail.
+        // Writing to a string cannot fail.
         match self.arg(name) {
             Some(Arg::Number(number)) => _ = write!(self.text, "{number}"),
             Some(Arg::Words(words)) => self.text.push_str(words),
-            // A hole shows as Fluent writes it.
+            // Show a missing argument the way Fluent does.
             None => _ = write!(self.text, "{{${name}}}"),
         }
     }

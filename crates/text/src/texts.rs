@@ -1,64 +1,75 @@
-//! The texts of one language, ready to be filled in.
+//! The texts of one language.
 
 use std::fmt;
 use std::sync::OnceLock;
 
 use super::arg::Arg;
 use super::keys::Key;
+use super::language::Language;
 use super::table::{TableError, TextTable};
 
-/// The texts of one language. Two are equal if their languages are.
+/// The texts of one language, ready for formatting. Two values are equal if their languages are.
 pub struct Texts {
     first: TextTable,
-    /// The texts that the first picture does not need, once they are loaded.
+    /// The deferred texts, once they have been loaded.
     later: OnceLock<TextTable>,
 }
 
 impl Texts {
-    /// The texts in a table, as they come with the page; see [`table`](mod@super::table) for what it
-    /// looks like.
+    /// Loads the texts from a compiled table, as the page does. The [`table`](mod@super::table)
+    /// module describes the format.
     ///
     /// # Errors
-    /// Why the table can't be used.
+    ///
+    /// Returns an error if the table is invalid or was built for another version.
     pub fn from_table(table: String) -> Result<Self, TableError> {
         let first = TextTable::new(table)?;
         Ok(Self { first, later: OnceLock::new() })
     }
 
-    /// Takes the texts that the first picture does without, from their table.
+    /// Adds the deferred texts, which the first paint does not need.
     ///
     /// # Errors
-    /// Why the table can't be used.
+    ///
+    /// Returns an error if the table is invalid or was built for another version or language.
     pub fn complete(&self, table: String) -> Result<(), TableError> {
         let later = TextTable::new(table)?;
         if later.lang != self.first.lang {
             return Err(TableError::UnknownLanguage(later.lang));
         }
-        // Whoever asked twice got the same twice.
+        // A second call passes the same table, so it can be ignored.
         let _ = self.later.set(later);
         Ok(())
     }
 
-    /// The language, as in the page's address: `en`.
+    /// Returns the language code as it appears in the URL, such as `en`.
     #[must_use]
     pub fn lang(&self) -> &str {
         &self.first.lang
     }
 
-    /// A text that names nothing.
+    /// Returns a text that takes no arguments.
     #[must_use]
     pub fn get(&self, key: Key) -> String {
         self.with(key, &[])
     }
 
-    /// A text that names these things.
+    /// Formats a text with these arguments.
     #[must_use]
     pub fn with(&self, key: Key, args: &[(&str, Arg)]) -> String {
-        let text = self.first.write(key.place(), args);
+        let text = self.first.write(key.index(), args);
         match self.later.get() {
-            Some(later) if text.is_empty() => later.write(key.place(), args),
+            Some(later) if text.is_empty() => later.write(key.index(), args),
             _ => text,
         }
+    }
+}
+
+impl Language {
+    /// Returns the language of these texts.
+    #[must_use]
+    pub fn of(texts: &Texts) -> Self {
+        Self::from_tag(texts.lang()).unwrap_or(Self::English)
     }
 }
 

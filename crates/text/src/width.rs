@@ -1,22 +1,21 @@
-//! How much room a text takes, before any browser has measured it.
+//! Estimates the width of a text without a browser.
 
-/// From here on characters are as wide as they are high: those of Chinese, and its punctuation.
+/// The first full-width character. Chinese characters and punctuation come after it.
 const FIRST_WIDE: char = '\u{2e80}';
 
-/// How many letters would be as wide: a Chinese character counts for two.
+/// Returns the width of a text in letters. A Chinese character counts as two.
 #[must_use]
 pub fn letters(text: &str) -> usize {
     text.chars().map(width).sum()
 }
 
-/// The beginning of a text that is as wide as so many letters at most, with dots where something
-/// is left out.
+/// Truncates a text to a width of at most `max` letters, adding an ellipsis if it was cut.
 #[must_use]
-pub fn shortened(text: &str, most: usize) -> String {
-    if letters(text) <= most {
+pub fn shortened(text: &str, max: usize) -> String {
+    if letters(text) <= max {
         return text.to_owned();
     }
-    let mut left = most.saturating_sub(1);
+    let mut left = max.saturating_sub(1);
     let has_room = |c: &char| {
         let room = left.checked_sub(width(*c));
         left = room.unwrap_or(0);

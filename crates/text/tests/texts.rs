@@ -1,5 +1,5 @@
-//! The files of texts: that there is a text for everything, in every language, and that Fluent
-//! agrees with what the page makes of it.
+//! Checks that the catalogs are complete in every language and that our formatter agrees with
+//! Fluent.
 
 mod texts {
     mod case;

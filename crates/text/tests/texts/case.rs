@@ -1,19 +1,16 @@
-//! Small letters.
+//! Lowercasing.
 
-use text::{ENGLISH, in_small_letters, small};
-
-use text::CHINESE;
-use text::RUSSIAN;
+use text::{Language, in_small_letters, small};
 
 #[test]
-fn in_all_that_the_page_says_small_letters_are_those_of_unicode() {
-    for source in [ENGLISH, RUSSIAN, CHINESE] {
+fn lowercasing_matches_unicode_for_every_catalog() {
+    for source in Language::ALL.map(Language::catalog) {
         assert_eq!(in_small_letters(source), source.to_lowercase());
     }
 }
 
 #[test]
-fn every_letter_of_both_alphabets_has_its_small_one() {
+fn all_ascii_and_cyrillic_letters_are_lowercased() {
     for letter in ('\0'..='\u{7f}').chain('\u{400}'..='\u{45f}') {
         assert_eq!(Some(small(letter)), letter.to_lowercase().next(), "{letter:?}");
     }

@@ -1,16 +1,16 @@
-//! The page fills in texts by itself; what it makes of them is what Fluent makes of them.
+//! Checks our formatter against `fluent-bundle`.
 
 use std::collections::BTreeSet;
 
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
-use text::{Arg, ENGLISH, Key, Texts, key};
+use text::{Arg, ENGLISH, Key, Language, Texts, key};
 
-/// Fluent itself, without the marks round what is filled in.
+/// Creates a Fluent bundle that does not wrap arguments in bidi isolation marks.
 fn bundle(lang: &str, source: &str) -> FluentBundle<FluentResource> {
-    let lang = lang.parse().expect("this is a language");
+    let lang = lang.parse().expect("a valid language tag");
     let mut bundle = FluentBundle::new(vec![lang]);
     bundle.set_use_isolating(false);
-    let resource = FluentResource::try_new(source.to_owned()).expect("this is Fluent");
+    let resource = FluentResource::try_new(source.to_owned()).expect("valid Fluent");
     bundle.add_resource(resource).expect("no text occurs twice");
     bundle
 }
@@ -29,37 +29,34 @@ fn by_fluent(bundle: &FluentBundle<FluentResource>, key: Key, args: &FluentArgs<
     bundle.format_pattern(pattern, Some(args), &mut Vec::new()).into_owned()
 }
 
-/// The files of all languages.
-const LANGUAGES: [(&str, &str); 3] =
-    [("en", ENGLISH), ("ru", text::RUSSIAN), ("zh", text::CHINESE)];
-
-fn texts_and_fluent((lang, source): (&str, &str)) -> (Texts, FluentBundle<FluentResource>) {
-    (Texts::from_ftl(lang, source).expect("the texts are in order"), bundle(lang, source))
+fn texts_and_fluent(language: Language) -> (Texts, FluentBundle<FluentResource>) {
+    let (lang, source) = (language.code(), language.catalog());
+    (Texts::from_ftl(lang, source).expect("the catalog is valid"), bundle(lang, source))
 }
 
-/// Every word of the file that follows this sign: the names of what is filled in behind `$`, what
-/// chooses behind `[`.
-fn words_behind(sign: char) -> BTreeSet<&'static str> {
+/// Returns every word in the English catalog that follows `prefix`: variable names after `$`, and
+/// variant keys after `[`.
+fn words_after(prefix: char) -> BTreeSet<&'static str> {
     let ends = |c: char| !c.is_ascii_alphanumeric() && c != '-';
     ENGLISH
-        .split(sign)
+        .split(prefix)
         .skip(1)
         .filter_map(|rest| rest.split(ends).next())
         .filter(|word| !word.is_empty())
         .collect()
 }
 
-fn assert_filled_in_as_fluent_does(language: (&str, &str)) {
+fn assert_formats_like_fluent(language: Language) {
     let (texts, fluent) = texts_and_fluent(language);
-    let names = words_behind('$');
-    let words: Vec<Arg> = words_behind('[').into_iter().map(Arg::from).collect();
+    let names = words_after('$');
+    let words: Vec<Arg> = words_after('[').into_iter().map(Arg::from).collect();
     let numbers = (0..=22_u64).chain([100, 101, 1_000, 1_000_000]).map(Arg::from);
-    let fillings: Vec<Arg> = numbers.chain(words).chain([Arg::from("S1")]).collect();
-    // Every name gets every filling, and its neighbors others than it does.
-    for shift in 0..fillings.len() {
-        let filling = |nth: usize| fillings[(shift + nth * 7) % fillings.len()].clone();
+    let values: Vec<Arg> = numbers.chain(words).chain([Arg::from("S1")]).collect();
+    // Every variable gets every value, and neighboring variables get different values.
+    for shift in 0..values.len() {
+        let value = |nth: usize| values[(shift + nth * 7) % values.len()].clone();
         let args: Vec<(&str, Arg)> =
-            names.iter().enumerate().map(|(nth, name)| (*name, filling(nth))).collect();
+            names.iter().enumerate().map(|(nth, name)| (*name, value(nth))).collect();
         let same = for_fluent(&args);
         for key in Key::all() {
             assert_eq!(texts.with(key, &args), by_fluent(&fluent, key, &same), "{key:?} {args:?}");
@@ -68,22 +65,12 @@ fn assert_filled_in_as_fluent_does(language: (&str, &str)) {
 }
 
 #[test]
-fn every_english_text_is_filled_in_as_fluent_does() {
-    assert_filled_in_as_fluent_does(LANGUAGES[0]);
+fn every_text_is_formatted_like_fluent_in_every_language() {
+    Language::ALL.into_iter().for_each(assert_formats_like_fluent);
 }
 
 #[test]
-fn every_russian_text_is_filled_in_as_fluent_does() {
-    assert_filled_in_as_fluent_does(LANGUAGES[1]);
-}
-
-#[test]
-fn every_chinese_text_is_filled_in_as_fluent_does() {
-    assert_filled_in_as_fluent_does(LANGUAGES[2]);
-}
-
-#[test]
-fn numbers_choose_among_forms_as_fluent_has_it_in_every_language() {
+fn plural_rules_match_fluent_in_every_language() {
     let key = key!("refusal-too-many-notes");
     let source = "\
 refusal-too-many-notes =
@@ -96,8 +83,8 @@ refusal-too-many-notes =
        *[other] other
     }
 ";
-    for lang in ["en", "ru", "zh"] {
-        let texts = Texts::from_ftl(lang, source).expect("this is Fluent");
+    for lang in Language::ALL.map(Language::code) {
+        let texts = Texts::from_ftl(lang, source).expect("valid Fluent");
         let fluent = bundle(lang, source);
         for number in (0..=1_250).chain([10_000, 10_011, 1_000_000, 1_000_001, 1_000_022]) {
             let args = [("most", Arg::Number(number))];
@@ -111,8 +98,8 @@ refusal-too-many-notes =
 }
 
 #[test]
-fn what_is_lacking_shows_as_fluent_shows_it() {
-    for (texts, fluent) in LANGUAGES.map(texts_and_fluent) {
+fn missing_arguments_are_shown_as_in_fluent() {
+    for (texts, fluent) in Language::ALL.map(texts_and_fluent) {
         for key in Key::all() {
             assert_eq!(
                 texts.get(key),

@@ -1,14 +1,14 @@
-//! Every text that is there is asked for. That every text that is asked for is there, the compiler
-//! knows.
+//! Checks that every text is used. The compiler already checks that every key used exists.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use expect_test::expect;
 use text::{ENGLISH, Key, Texts, key};
 
 /// The macro call that precedes a text's key in the source code.
-const ASKS: &str = "key!(";
+const KEY_MACRO: &str = "key!(";
 
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let paths = fs::read_dir(folder).expect("the sources can be read");
@@ -19,13 +19,13 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
         .collect()
 }
 
-/// The sources of the page and of the crates, without comments and without tests.
+/// Returns the source code of the page and the crates, without comments or integration tests.
 fn code() -> Vec<String> {
-    let top = fs::canonicalize(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
-    let top = top.expect("the project has a top");
-    let crates = fs::read_dir(top.join("crates")).expect("the crates can be listed");
+    let root = fs::canonicalize(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
+    let root = root.expect("the project root exists");
+    let crates = fs::read_dir(root.join("crates")).expect("the crates can be listed");
     let folders = crates.map(|entry| entry.expect("a crate can be read").path().join("src"));
-    let folders = folders.chain([top.join("src")]);
+    let folders = folders.chain([root.join("src")]);
     let code = |path: PathBuf| {
         let source = fs::read_to_string(&path).expect("the sources can be read");
         let lines = source.lines().filter(|line| !line.trim_start().starts_with("//"));
@@ -34,24 +34,24 @@ fn code() -> Vec<String> {
     folders.flat_map(|folder| sources(&folder)).map(code).collect()
 }
 
-/// The names of all texts that this code asks for.
-fn asked(code: &str) -> impl Iterator<Item = &str> {
-    let behind = code.split(ASKS).skip(1);
-    behind.filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next())
+/// Returns the names of all keys that this code uses.
+fn used(code: &str) -> impl Iterator<Item = &str> {
+    let calls = code.split(KEY_MACRO).skip(1);
+    calls.filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next())
 }
 
 #[test]
-fn every_text_that_is_there_is_asked_for() {
+fn every_text_is_used() {
     let code = code();
-    let asked: BTreeSet<&str> = code.iter().flat_map(|code| asked(code)).collect();
-    let is_named = |key: &Key| ENGLISH.contains(&format!("{{ {} }}", key.name()));
-    let idle = Key::all().filter(|key| !asked.contains(key.name()) && !is_named(key));
-    let idle: Vec<Key> = idle.collect();
-    assert!(idle.is_empty(), "nobody asks for these texts: {idle:#?}");
+    let used: BTreeSet<&str> = code.iter().flat_map(|code| used(code)).collect();
+    let is_referenced = |key: &Key| ENGLISH.contains(&format!("{{ {} }}", key.name()));
+    let unused = Key::all().filter(|key| !used.contains(key.name()) && !is_referenced(key));
+    let unused: Vec<Key> = unused.collect();
+    assert!(unused.is_empty(), "unused texts: {unused:#?}");
 }
 
 #[test]
-fn a_key_is_found_by_its_name_and_by_no_other() {
+fn a_key_is_found_only_by_its_exact_name() {
     let names: Vec<&str> = Key::all().map(Key::name).collect();
     assert!(names.is_sorted());
     for key in Key::all() {
@@ -61,36 +61,60 @@ fn a_key_is_found_by_its_name_and_by_no_other() {
     assert_eq!((Key::find(""), Key::find("zzz")), (None, None));
 }
 
+/// These labels are a stable interface, so they are deliberately not a snapshot.
 #[test]
-fn the_names_of_the_controls_are_those_that_others_rely_on() {
+fn the_stable_control_labels_do_not_change() {
     let texts = Texts::english();
     let names = [
-        (key!("app-title"), "Raft Workshop"),
         (key!("button-play"), "Play"),
         (key!("button-pause"), "Pause"),
         (key!("button-step"), "Step"),
         (key!("button-back"), "Back"),
-        (key!("button-hold"), "Hold notes"),
         (key!("button-crash-leader"), "Crash leader"),
         (key!("button-split"), "Split network"),
         (key!("button-heal"), "Heal network"),
         (key!("button-split-vote"), "Force split vote"),
         (key!("button-request"), "Client request"),
-        (key!("button-new"), "New cluster"),
-        (key!("server-crash"), "Crash"),
-        (key!("server-restart"), "Restart"),
-        (key!("server-pause"), "Pause server"),
-        (key!("server-resume"), "Resume server"),
-        (key!("server-timeout"), "Time out"),
-        (key!("server-request"), "Request"),
         (key!("note-deliver"), "Deliver"),
         (key!("note-drop"), "Drop"),
         (key!("note-duplicate"), "Duplicate"),
-        (key!("role-follower"), "follower"),
-        (key!("role-candidate"), "candidate"),
-        (key!("role-leader"), "leader"),
     ];
     for (key, name) in names {
         assert_eq!(texts.get(key), name);
     }
+}
+
+#[test]
+fn the_other_main_labels() {
+    let texts = Texts::english();
+    let keys = [
+        key!("app-title"),
+        key!("button-hold"),
+        key!("button-new"),
+        key!("server-crash"),
+        key!("server-restart"),
+        key!("server-pause"),
+        key!("server-resume"),
+        key!("server-timeout"),
+        key!("server-request"),
+        key!("role-follower"),
+        key!("role-candidate"),
+        key!("role-leader"),
+    ];
+    let labels = keys.map(|key| format!("{}: {}\n", key.name(), texts.get(key)));
+    expect![[r#"
+        app-title: Raft Workshop
+        button-hold: Hold notes
+        button-new: New cluster
+        server-crash: Crash
+        server-restart: Restart
+        server-pause: Pause server
+        server-resume: Resume server
+        server-timeout: Time out
+        server-request: Request
+        role-follower: follower
+        role-candidate: candidate
+        role-leader: leader
+    "#]]
+    .assert_eq(&labels.concat());
 }

@@ -1,31 +1,32 @@
-//! Files of other languages, good and bad.
+//! Parsing valid and invalid catalogs.
 
 use text::{Arg, Key, TextError, Texts, key};
 
 #[test]
-fn english_answers_for_what_a_language_lacks() {
-    let texts = Texts::from_ftl("ru", "button-play = Пуск\n").expect("this is Fluent");
+fn missing_texts_fall_back_to_english() {
+    let texts = Texts::from_ftl("ru", "button-play = Пуск\n").expect("valid Fluent");
     assert_eq!(texts.lang(), "ru");
     assert_eq!(texts.get(key!("button-play")), "Пуск");
-    assert_eq!(texts.get(key!("button-pause")), "Pause");
+    assert_eq!(texts.get(key!("button-pause")), Texts::english().get(key!("button-pause")));
     let args = [("most", Arg::from(1_u64))];
-    assert!(texts.with(key!("refusal-too-many-notes"), &args).ends_with("1 note."));
+    let key = key!("refusal-too-many-notes");
+    assert_eq!(texts.with(key, &args), Texts::english().with(key, &args));
 }
 
 #[test]
-fn a_text_can_name_other_texts_and_signs() {
+fn a_text_can_contain_references_and_literals() {
     let source = "\
 button-play = { \"\\u0041\" }{ \"{\" } { 7 }
 refusal-is-crashed = { button-play }: { button-play }, { $server }
 ";
-    let texts = Texts::from_ftl("en", source).expect("this is Fluent");
+    let texts = Texts::from_ftl("en", source).expect("valid Fluent");
     let sentence = texts.with(key!("refusal-is-crashed"), &[("server", "S1".into())]);
     assert_eq!(sentence, "A{ 7: A{ 7, S1");
 }
 
 #[test]
-fn what_is_wrong_with_a_file_is_said_with_its_place() {
-    let error = |lang, source| Texts::from_ftl(lang, source).expect_err("the file is bad");
+fn catalog_errors_name_the_key_or_line() {
+    let error = |lang, source| Texts::from_ftl(lang, source).expect_err("the catalog is invalid");
     let play = || "button-play".to_owned();
     assert_eq!(error("xx", "button-play = b"), TextError::UnknownLanguage("xx".into()));
     assert_eq!(error("", "button-play = b"), TextError::UnknownLanguage(String::new()));
@@ -56,12 +57,12 @@ fn what_is_wrong_with_a_file_is_said_with_its_place() {
 }
 
 #[test]
-fn a_translation_names_nothing_that_english_does_not_name() {
+fn a_translation_cannot_use_variables_that_english_lacks() {
     let sources = [
         "refusal-is-crashed = { $servant } упал.",
         "refusal-is-crashed =\n    { $servant ->\n       *[other] { $server }\n    }",
         "refusal-is-crashed =\n    { $server ->\n       *[other] { $servant }\n    }",
-        // By way of another text.
+        // Through a reference to another text.
         "refusal-is-crashed = { refusal-no-such-note }",
     ];
     for source in sources {
@@ -76,7 +77,7 @@ fn a_translation_names_nothing_that_english_does_not_name() {
 }
 
 #[test]
-fn texts_that_name_each_other_in_a_circle_are_a_mistake() {
+fn reference_cycles_are_rejected() {
     let sources = [
         "button-play = { button-play }\n",
         "button-play = x { button-pause }\nbutton-pause = { button-play }\n",
@@ -91,7 +92,7 @@ fn texts_that_name_each_other_in_a_circle_are_a_mistake() {
 
 #[test]
 fn texts_are_equal_if_their_languages_are() {
-    let chinese = Texts::from_ftl("zh", "").expect("an empty file is one");
+    let chinese = Texts::from_ftl("zh", "").expect("an empty catalog is valid");
     assert_eq!(Texts::english(), Texts::english());
     assert_ne!(Texts::english(), chinese);
     assert_eq!(Key::all().count(), Key::all().filter(|key| !chinese.get(*key).is_empty()).count());

@@ -1,27 +1,25 @@
-//! Tables of texts: what was made of them, and what strangers make of them.
-
-use std::sync::LazyLock;
+//! Compiled tables, including corrupt and untrusted ones.
 
 use std::fs;
 use std::path::Path;
+use std::sync::LazyLock;
 
+use expect_test::expect;
 use proptest::prelude::*;
-use text::{Arg, ENGLISH, Key, TableError, TextError, Texts, comes_later, key, tables};
-
-use text::RUSSIAN;
+use text::{Arg, ENGLISH, Key, RUSSIAN, TableError, TextError, Texts, comes_later, key, tables};
 
 fn english() -> String {
     static TABLES: LazyLock<[String; 2]> =
-        LazyLock::new(|| tables("en", ENGLISH).expect("the English texts are in order"));
+        LazyLock::new(|| tables("en", ENGLISH).expect("the English catalog is valid"));
     TABLES[0].clone()
 }
 
 fn error(table: impl Into<String>) -> TableError {
-    Texts::from_table(table.into()).expect_err("the table is bad")
+    Texts::from_table(table.into()).expect_err("the table is invalid")
 }
 
-/// Fills in every text in several ways, whatever the table has in it.
-fn fill_in(texts: &Texts) {
+/// Formats every text with several sets of arguments, to check that nothing panics.
+fn format_all(texts: &Texts) {
     for given in [Arg::Number(0), Arg::Number(21), Arg::from("yes")] {
         let args: Vec<(&str, Arg)> =
             ["server", "most", "count", "leads"].map(|name| (name, given.clone())).into();
@@ -32,43 +30,43 @@ fn fill_in(texts: &Texts) {
 }
 
 #[test]
-fn a_table_knows_its_language_and_two_have_every_text() {
-    let [first, later] = tables("ru", RUSSIAN).expect("the Russian texts are in order");
-    let texts = Texts::from_table(first).expect("it is a table");
+fn the_two_tables_together_have_every_text() {
+    let [first, later] = tables("ru", RUSSIAN).expect("the Russian catalog is valid");
+    let texts = Texts::from_table(first).expect("the first table is valid");
     assert_eq!(texts.lang(), "ru");
-    assert_eq!(texts.get(key!("button-step")), "Шаг");
+    expect!["Шаг"].assert_eq(&texts.get(key!("button-step")));
     let missing = || Key::all().filter(|key| texts.get(*key).is_empty());
     assert!(missing().all(|key| comes_later(key.name())) && missing().count() > 300);
-    let [_, english] = tables("en", ENGLISH).expect("the English texts are in order");
-    texts.complete(english).expect_err("it is of another language");
-    texts.complete(later).expect("it is the other table");
+    let [_, english] = tables("en", ENGLISH).expect("the English catalog is valid");
+    texts.complete(english).expect_err("the languages differ");
+    texts.complete(later).expect("the deferred table is valid");
     assert_eq!(missing().count(), 0);
 }
 
-/// The first picture is drawn before the rest of the program is loaded: all but the parts that
-/// `src/deferred/part.rs` names.
+/// The first paint happens before the deferred code is loaded. `src/deferred/part.rs` lists that
+/// code.
 #[test]
-fn the_first_picture_speaks_no_text_that_comes_later() {
+fn the_first_paint_uses_no_deferred_text() {
     let parts = ["why", "evidence", "script_bar", "keys", "keep", "files"];
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../src");
     let folders = ["shell", "table", "ui", "deferred"].map(|folder| source.join(folder));
-    let files = folders.iter().flat_map(|folder| fs::read_dir(folder).expect("it is there"));
-    let mut spoken = 0;
-    for file in files.map(|file| file.expect("it can be read").path()) {
+    let files = folders.iter().flat_map(|folder| fs::read_dir(folder).expect("the folder exists"));
+    let mut checked = 0;
+    for file in files.map(|file| file.expect("the entry is readable").path()) {
         if parts.iter().any(|part| file.file_stem().is_some_and(|it| it == *part)) {
             continue;
         }
-        let code = fs::read_to_string(&file).expect("it is text");
+        let code = fs::read_to_string(&file).expect("the file is UTF-8");
         for key in code.split("key!(\"").skip(1).filter_map(|rest| rest.split('"').next()) {
-            assert!(!comes_later(key), "{} speaks {key}", file.display());
-            spoken += 1;
+            assert!(!comes_later(key), "{} uses the deferred text {key}", file.display());
+            checked += 1;
         }
     }
-    assert!(spoken > 100);
+    assert!(checked > 100);
 }
 
 #[test]
-fn a_table_of_another_version_is_refused() {
+fn a_table_from_another_version_is_rejected() {
     let english = english();
     let (first, rest) = english.split_once('\n').expect("a table has lines");
     let words: Vec<&str> = first.split(' ').collect();
@@ -82,11 +80,12 @@ fn a_table_of_another_version_is_refused() {
     assert_eq!(with(format!("{format} 2 {fingerprint} {lang}")), TableError::Format);
     let unknown = TableError::UnknownLanguage("xx".into());
     assert_eq!(with(format!("{format} {version} {fingerprint} xx")), unknown);
-    assert!(TableError::Stale.to_string().contains("another version of the page"));
+    expect!["the text table was built for another version of the page"]
+        .assert_eq(&TableError::Stale.to_string());
 }
 
 #[test]
-fn what_is_no_table_is_refused() {
+fn input_that_is_not_a_table_is_rejected() {
     for text in
         ["", "\n\n", "texts", "texts 1", "<!doctype html>\n<html>\n</html>", "a\n\u{0}\n\u{1}"]
     {
@@ -95,7 +94,7 @@ fn what_is_no_table_is_refused() {
 }
 
 #[test]
-fn a_table_that_broke_off_or_goes_on_is_refused() {
+fn truncated_tables_and_trailing_data_are_rejected() {
     let table = english();
     let places: Vec<usize> = table.char_indices().map(|(place, _)| place).collect();
     for &place in places.iter().step_by(997).chain(places.last()) {
@@ -107,33 +106,33 @@ fn a_table_that_broke_off_or_goes_on_is_refused() {
 }
 
 #[test]
-fn numbers_that_lead_nowhere_are_refused() {
+fn out_of_range_indexes_are_rejected() {
     let (first, rest) =
         english().split_once('\n').map(|(a, b)| (a.to_owned(), b.to_owned())).expect("lines");
     let (_, patterns) = rest.split_once('\n').expect("more lines");
     let (_, others) = patterns.split_once('\u{0}').expect("more texts");
     let with = |pattern: &str| Texts::from_table(format!("{first}\na b\n{pattern}\u{0}")).err();
-    // One text, and none of the others.
-    let is_read = Some(TableError::Broken(1));
-    let is_refused = Some(TableError::Broken(0));
+    // The table has only one text, so a valid pattern fails at index 1 and an invalid one at 0.
+    let valid = Some(TableError::Broken(1));
+    let invalid = Some(TableError::Broken(0));
     assert!(!others.is_empty());
-    assert_eq!(with("\u{1} and \u{1}!"), is_read);
-    assert_eq!(with("\u{1}\""), is_refused);
-    assert_eq!(with("\u{1}\u{3}"), is_refused);
-    assert_eq!(with("\u{2}  one\u{0}x\u{0}\u{0}"), is_read);
-    assert_eq!(with("\u{2}\" one\u{0}x\u{0}\u{0}"), is_refused);
-    assert_eq!(with("\u{2} !one\u{0}x\u{0}\u{0}"), is_refused);
-    assert_eq!(with("\u{2}  one\u{1}x\u{0}\u{0}"), is_refused);
-    assert_eq!(with("\u{2}  \u{0}"), is_refused);
+    assert_eq!(with("\u{1} and \u{1}!"), valid);
+    assert_eq!(with("\u{1}\""), invalid);
+    assert_eq!(with("\u{1}\u{3}"), invalid);
+    assert_eq!(with("\u{2}  one\u{0}x\u{0}\u{0}"), valid);
+    assert_eq!(with("\u{2}\" one\u{0}x\u{0}\u{0}"), invalid);
+    assert_eq!(with("\u{2} !one\u{0}x\u{0}\u{0}"), invalid);
+    assert_eq!(with("\u{2}  one\u{1}x\u{0}\u{0}"), invalid);
+    assert_eq!(with("\u{2}  \u{0}"), invalid);
     let nested = |depth: usize| {
         let (open, close) = ("\u{2}  a\u{0}".repeat(depth), "\u{0}\u{0}".repeat(depth));
         with(&format!("{open}x{close}"))
     };
-    assert_eq!((nested(8), nested(9), nested(100_000)), (is_read, is_refused.clone(), is_refused));
+    assert_eq!((nested(8), nested(9), nested(100_000)), (valid, invalid.clone(), invalid));
 }
 
 #[test]
-fn what_a_table_can_not_hold_is_said_of_the_file() {
+fn a_catalog_that_a_table_cannot_encode_is_rejected() {
     let deep = |depth: usize| {
         let open = "{ $server ->\n *[a] ".repeat(depth);
         format!("refusal-is-crashed = {open}x{}\n", "\n }".repeat(depth))
@@ -149,12 +148,12 @@ fn what_a_table_can_not_hold_is_said_of_the_file() {
 
 proptest! {
     #[test]
-    fn any_text_is_a_table_or_none(text in "\\PC*|[\u{0}-\u{3}a-c \n]*") {
+    fn arbitrary_text_is_rejected(text in "\\PC*|[\u{0}-\u{3}a-c \n]*") {
         error(text);
     }
 
     #[test]
-    fn any_patterns_are_read_or_refused(patterns in "[\u{0}-\u{2} -\"a-b]{0,400}") {
+    fn arbitrary_patterns_never_panic(patterns in "[\u{0}-\u{2} -\"a-b]{0,400}") {
         let english = english();
         let first = english.lines().next().unwrap_or_default();
         let with = |ends: usize| {
@@ -162,23 +161,23 @@ proptest! {
             Texts::from_table(format!("{first}\na b\n{patterns}{ends}"))
         };
         let Err(TableError::Broken(whole)) = with(0) else { panic!("some texts are missing") };
-        // As many ends as all texts need, and what is open.
+        // Add a terminator for every missing text, plus some for selectors that are still open.
         let lacking = Key::all().count() - whole;
-        (lacking..lacking + 40).flat_map(with).for_each(|texts| fill_in(&texts));
+        (lacking..lacking + 40).flat_map(with).for_each(|texts| format_all(&texts));
     }
 
     #[test]
-    fn any_bytes_in_a_table_are_read_or_refused(
-        slips in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..20),
+    fn corrupt_bytes_never_panic(
+        corruptions in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..20),
     ) {
         let mut bytes = english().into_bytes();
-        for (place, byte) in slips {
+        for (place, byte) in corruptions {
             let place = place.index(bytes.len());
             bytes[place] = byte;
         }
-        // As a browser reads it.
+        // Decode the bytes as a browser would.
         if let Ok(texts) = Texts::from_table(String::from_utf8_lossy(&bytes).into_owned()) {
-            fill_in(&texts);
+            format_all(&texts);
         }
     }
 }

@@ -1,30 +1,44 @@
-//! Every language says everything that English says, and names nothing else.
+//! Checks that every translation has the same texts and variables as English.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
+use std::fs;
+use std::path::Path;
 
 use fluent_syntax::ast::{
     Entry, Expression, InlineExpression, Pattern, PatternElement, VariantKey,
 };
 use fluent_syntax::parser::parse;
-use text::ENGLISH;
-use text::Texts;
+use text::{Arg, ENGLISH, Language, Texts, key};
 
-/// The languages besides English, with the plural forms that whole numbers have in them.
-const LANGUAGES: [(&str, &str, &[&str]); 2] =
-    [("ru", text::RUSSIAN, &["one", "few", "many"]), ("zh", text::CHINESE, &[])];
-
-/// All plural forms that languages have.
+/// All CLDR plural categories.
 const FORMS: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
+
+/// Returns the code and the catalog of every language except English.
+fn translations() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let others = Language::ALL.into_iter().filter(|language| *language != Language::English);
+    others.map(|language| (language.code(), language.catalog()))
+}
+
+/// Returns the plural categories besides `other` that a language uses for integers.
+fn plural_forms(lang: &str) -> BTreeSet<String> {
+    let variants = FORMS.map(|form| format!("[{form}] {form}\n")).join(" ");
+    let variants = variants.replace("[other]", "*[other]");
+    let source = format!("refusal-too-many-notes = {{ $most ->\n {variants} }}\n");
+    let texts = Texts::from_ftl(lang, &source).expect("valid Fluent");
+    let form =
+        |number| texts.with(key!("refusal-too-many-notes"), &[("most", Arg::Number(number))]);
+    (0..200).map(form).filter(|form| form != "other").collect()
+}
 
 /// The variables that a text uses.
 #[derive(Default)]
 struct Names {
-    /// All of it.
+    /// All variables.
     given: BTreeSet<String>,
-    /// Those that are printed, and not only used to select a variant.
+    /// The variables that are printed, not just used in a selector.
     shown: BTreeSet<String>,
-    /// The selector of each choice, and the keys of its variants.
+    /// The variable and the variant keys of each selector.
     choices: Vec<(String, BTreeSet<String>)>,
 }
 
@@ -64,7 +78,7 @@ impl Names {
 }
 
 fn names(source: &'static str) -> BTreeMap<String, Names> {
-    let file = parse(source).unwrap_or_else(|(_, mistakes)| panic!("{mistakes:?}"));
+    let file = parse(source).unwrap_or_else(|(_, errors)| panic!("{errors:?}"));
     let texts = file.body.into_iter().filter_map(|entry| match entry {
         Entry::Message(message) => Some((message.id.name.to_owned(), message.value?)),
         _ => None,
@@ -78,7 +92,7 @@ fn names(source: &'static str) -> BTreeMap<String, Names> {
         .collect()
 }
 
-/// The source of a text in the English file, to be translated.
+/// Returns the English source of a text, to show what needs translating.
 fn english(key: &str) -> String {
     let mut lines = ENGLISH.lines().skip_while(|line| !line.starts_with(&format!("{key} =")));
     let first = lines.next().unwrap_or_default().to_owned();
@@ -87,85 +101,110 @@ fn english(key: &str) -> String {
         .fold(first, |text, line| text + "\n" + line)
 }
 
-/// Fails with all that is wrong at once: translators have it before them.
-fn assert_none(lang: &str, what: &str, wrong: &str) {
-    assert!(wrong.is_empty(), "static/texts/{lang} {what}:\n{wrong}");
+/// Fails with the full list of problems, so that a translator can fix them in one pass.
+fn assert_none(lang: &str, what: &str, problems: &str) {
+    assert!(problems.is_empty(), "static/texts/{lang} {what}:\n{problems}");
 }
 
 #[test]
-fn every_text_is_translated_and_none_is_left_over() {
-    let all = names(ENGLISH);
-    for (lang, source, _) in LANGUAGES {
-        Texts::from_ftl(lang, source).unwrap_or_else(|error| panic!("{lang}: {error}"));
-        let there = names(source);
-        let lacking = all.keys().filter(|key| !there.contains_key(*key));
-        let lacking: Vec<String> = lacking.map(|key| english(key)).collect();
-        assert_none(lang, "lacks", &lacking.join("\n"));
-        let idle = there.keys().filter(|key| !all.contains_key(*key));
-        let idle: Vec<&str> = idle.map(String::as_str).collect();
-        assert_none(lang, "has texts that English has not", &idle.join("\n"));
+fn plural_forms_are_derived_from_the_plural_rule() {
+    assert_eq!(Vec::from_iter(plural_forms("ru")), ["few", "many", "one"]);
+    assert!(plural_forms("zh").is_empty());
+}
+
+#[test]
+fn the_language_folders_match_the_supported_languages() {
+    let supported = BTreeSet::from(Language::ALL.map(|language| language.code().to_owned()));
+    for parent in ["static/texts", "static/lessons"] {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(parent);
+        let entries = fs::read_dir(path).expect("the folder exists").flatten();
+        let folders = entries.filter(|entry| entry.path().is_dir());
+        let found = folders.map(|entry| entry.file_name().to_string_lossy().into_owned());
+        assert_eq!(BTreeSet::from_iter(found), supported, "{parent}");
     }
 }
 
 #[test]
-fn a_translation_names_what_english_names() {
+fn every_language_has_exactly_the_english_keys() {
     let all = names(ENGLISH);
-    for (lang, source, _) in LANGUAGES {
-        let mut wrong = String::new();
-        for (key, there) in names(source) {
+    for (lang, source) in translations() {
+        Texts::from_ftl(lang, source).unwrap_or_else(|error| panic!("{lang}: {error}"));
+        let translated = names(source);
+        let missing = all.keys().filter(|key| !translated.contains_key(*key));
+        let missing: Vec<String> = missing.map(|key| english(key)).collect();
+        assert_none(lang, "is missing these texts", &missing.join("\n"));
+        let extra = translated.keys().filter(|key| !all.contains_key(*key));
+        let extra: Vec<&str> = extra.map(String::as_str).collect();
+        assert_none(lang, "has texts that are not in English", &extra.join("\n"));
+    }
+}
+
+#[test]
+fn translations_use_the_same_variables_as_english() {
+    let all = names(ENGLISH);
+    for (lang, source) in translations() {
+        let mut problems = String::new();
+        for (key, translated) in names(source) {
             let unknown = |name: &&String| {
                 all.get(&key).is_some_and(|english| !english.given.contains(*name))
             };
-            let strange: Vec<&String> = there.given.iter().filter(unknown).collect();
-            if !strange.is_empty() {
-                let _ = writeln!(wrong, "{key} is not given {strange:?}");
+            let unknown_names: Vec<&String> = translated.given.iter().filter(unknown).collect();
+            if !unknown_names.is_empty() {
+                let _ = writeln!(problems, "{key} uses the unknown variables {unknown_names:?}");
             }
-            let missing = all.get(&key).map(|english| english.shown.difference(&there.shown));
+            let missing = all.get(&key).map(|english| english.shown.difference(&translated.shown));
             let missing: Vec<&String> = missing.into_iter().flatten().collect();
             if !missing.is_empty() {
-                let _ = writeln!(wrong, "{key} leaves {missing:?} out");
+                let _ = writeln!(problems, "{key} omits {missing:?}");
             }
         }
-        assert_none(lang, "names other things than English", &wrong);
+        assert_none(lang, "uses different variables than English", &problems);
     }
 }
 
-/// The fault in a choice's variants, if any: one that is never selected, or a missing plural form.
-fn wrong_with(
-    ways: &BTreeSet<String>,
+/// Returns the problem with a selector's variants, if any: an unreachable variant or a missing
+/// plural form.
+fn variant_problem(
+    variants: &BTreeSet<String>,
     words: &BTreeSet<&String>,
-    forms: &[&str],
+    forms: &BTreeSet<String>,
 ) -> Option<String> {
-    let is_form = |way: &&String| FORMS.contains(&way.as_str());
-    let is_number = |way: &&String| way.bytes().all(|byte| byte.is_ascii_digit());
+    let is_form = |variant: &&String| FORMS.contains(&variant.as_str());
+    let is_number = |variant: &&String| variant.bytes().all(|byte| byte.is_ascii_digit());
     if words.is_empty() {
-        // A choice by number.
-        let counts = ways.iter().any(|way| is_form(&way)) && !ways.contains("other");
-        let lacks = forms.iter().find(|form| counts && !ways.contains(**form));
+        // The selector is on a number.
+        let counts =
+            variants.iter().any(|variant| is_form(&variant)) && !variants.contains("other");
+        let lacks = forms.iter().find(|form| counts && !variants.contains(*form));
         return lacks.map(|form| format!("has no form [{form}]"));
     }
-    let known = |way: &&String| words.contains(way) || is_form(way) || is_number(way);
-    ways.iter().find(|way| !known(way)).map(|way| format!("has a way [{way}] that never comes"))
+    let known =
+        |variant: &&String| words.contains(variant) || is_form(variant) || is_number(variant);
+    variants
+        .iter()
+        .find(|variant| !known(variant))
+        .map(|variant| format!("has an unreachable variant [{variant}]"))
 }
 
 #[test]
-fn a_choice_has_the_ways_of_english_or_the_plural_forms_of_its_language() {
+fn selectors_have_the_english_variants_or_the_language_s_plural_forms() {
     let all = names(ENGLISH);
-    for (lang, source, forms) in LANGUAGES {
-        let mut wrong = String::new();
-        for (key, there) in names(source) {
-            for (name, ways) in &there.choices {
+    for (lang, source) in translations() {
+        let forms = plural_forms(lang);
+        let mut problems = String::new();
+        for (key, translated) in names(source) {
+            for (name, variants) in &translated.choices {
                 let english = all.get(&key).into_iter().flat_map(|english| &english.choices);
                 let words: BTreeSet<&String> = english
                     .filter(|(other, _)| other == name)
-                    .flat_map(|(_, ways)| ways)
-                    .filter(|way| !FORMS.contains(&way.as_str()))
+                    .flat_map(|(_, variants)| variants)
+                    .filter(|variant| !FORMS.contains(&variant.as_str()))
                     .collect();
-                if let Some(what) = wrong_with(ways, &words, forms) {
-                    let _ = writeln!(wrong, "{key} {what} for ${name}");
+                if let Some(what) = variant_problem(variants, &words, &forms) {
+                    let _ = writeln!(problems, "{key} {what} for ${name}");
                 }
             }
         }
-        assert_none(lang, "chooses otherwise", &wrong);
+        assert_none(lang, "has invalid selectors", &problems);
     }
 }
