@@ -1,45 +1,46 @@
-//! A request whose copies get so far and no further.
+//! A scenario in which one client request is only partly replicated.
 
 use raft::{ServerId, ServerSet};
 use script::Sentence;
 
-use super::stage::Stage;
+use super::stage::Simulation;
 
-/// A client asks S1, which leads; then so many get the entry, and so many of them are heard by S1.
+/// A scenario in which the leader S1 appends an entry, some followers store it, and some of their
+/// acknowledgments reach S1.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Copies {
-    /// How many servers there are.
+    /// The cluster size.
     pub servers: usize,
-    /// How many besides S1 store the entry.
+    /// The number of followers that store the entry.
     pub stored: usize,
-    /// How many of these S1 hears.
+    /// The number of those followers whose acknowledgment reaches S1.
     pub confirmed: usize,
-    /// Whether S1 crashes before the first copy, and is elected again.
+    /// Whether S1 crashes before replicating the entry and is then reelected.
     pub led_again: bool,
 }
 
 impl Copies {
-    /// Lets it happen. Tells whether the client got its answer.
-    pub(super) fn play(self, stage: &mut Stage) -> Result<bool, Sentence> {
+    /// Plays the scenario and returns whether the client got a reply.
+    pub(super) fn play(self, simulation: &mut Simulation) -> Result<bool, Sentence> {
         let [leader, followers @ ..] =
             &ServerSet::first(self.servers).iter().collect::<Vec<_>>()[..]
         else {
             return Ok(false);
         };
-        stage.elect(*leader)?;
-        stage.request(*leader)?;
+        simulation.elect(*leader)?;
+        simulation.request(*leader)?;
         if self.led_again {
-            stage.elect(*leader)?;
+            simulation.elect(*leader)?;
         }
         let stored: &[ServerId] = &followers[..self.stored.min(followers.len())];
         let mut is_answered = false;
         for (nth, follower) in stored.iter().enumerate() {
-            stage.store(*leader, *follower, 1)?;
+            simulation.store(*leader, *follower, 1)?;
             if nth < self.confirmed {
-                is_answered |= stage.hear(*leader, *follower)?;
+                is_answered |= simulation.deliver_reply(*leader, *follower)?;
             }
         }
-        stage.clear_table()?;
+        simulation.drop_all_messages()?;
         Ok(is_answered)
     }
 }

@@ -1,28 +1,28 @@
-//! Judges a table of logs, by running real servers and by Raft's claims.
+//! Works out answers by simulating elections and checking Raft's guarantees.
 
 use cluster::{Cluster, Command, Settings, Unreachable};
 use raft::{Entry, EntryId, Index, Log, Payload, Persistent, ServerId, ServerSet, Term, Value};
 use script::Sentence;
 
-use super::stage::{Election, Stage};
+use super::stage::{Election, Simulation};
 
-/// Why a table of logs can't arise.
+/// The reason why a set of logs cannot occur.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Forbidden {
-    /// No server writes such a log: terms never go down in it.
+    /// This server's log is invalid on its own, because terms never decrease within a log.
     Log(ServerId),
-    /// The table breaks one of Raft's claims.
+    /// The logs together violate one of Raft's guarantees.
     Table(Unreachable),
 }
 
-/// Why these logs can't arise while all servers are in this term; `None` if that can't be said.
+/// Returns why these logs cannot occur with all servers in `term`, or `None` if no reason is found.
 #[must_use]
 pub fn reason_against(term: Term, logs: &[Vec<Term>]) -> Option<Forbidden> {
     let settings = Settings { servers: logs.len(), ..Settings::default() };
-    // Without the checks, which would stop at the first log that does not match.
+    // Disable the safety checks, which would stop at the first mismatched log.
     let mut cluster = Cluster::new(settings).ok()?.without_checks();
     for (server, terms) in ServerSet::first(logs.len()).iter().zip(logs) {
-        let boot = Command::Boot(server, sheet(term, terms)?);
+        let boot = Command::Boot(server, persistent_state(term, terms)?);
         if cluster.apply(&boot, &mut Vec::new()).is_err() {
             return Some(Forbidden::Log(server));
         }
@@ -30,33 +30,35 @@ pub fn reason_against(term: Term, logs: &[Vec<Term>]) -> Option<Forbidden> {
     cluster.reason_unreachable().map(Forbidden::Table)
 }
 
-/// A sheet with a log of these terms. In every log an entry of the same term at the same place is the
-/// same.
-fn sheet(current_term: Term, terms: &[Term]) -> Option<Persistent> {
+/// Builds persistent state with a log of these terms. All entries have the same value, so entries
+/// with the same index and term are equal.
+fn persistent_state(current_term: Term, terms: &[Term]) -> Option<Persistent> {
     let value = Value::new("x").ok()?;
     let entry = |&term: &Term| Entry { term, payload: Payload::Value(value) };
     let log = Log::behind(EntryId::default(), terms.iter().map(entry));
     Some(Persistent { current_term, log, ..Persistent::default() })
 }
 
-/// For each server, the result of the election if it campaigns next and asks all others.
-pub(super) fn next_elections(stage: &Stage) -> Result<Vec<Election>, Sentence> {
-    stage.cluster().servers().iter().map(|server| stage.clone().elect(server)).collect()
+/// Returns, for each server, the result if it starts the next election and reaches every peer.
+pub(super) fn next_elections(simulation: &Simulation) -> Result<Vec<Election>, Sentence> {
+    simulation.cluster().servers().iter().map(|server| simulation.clone().elect(server)).collect()
 }
 
-/// Up to which index all who can win the next election hold the same: what nobody can take away any
-/// more. And somebody who can win and has something else, or nothing, at the next index, if anybody has an
-/// entry there.
+/// Returns the index up to which all possible winners of the next election have the same log. Those
+/// entries can never be overwritten.
+///
+/// If any server has an entry at the next index, also returns a possible winner that lacks it or
+/// has a different one.
 pub(super) fn safe_up_to(logs: &[Vec<Term>], winners: ServerSet) -> (Index, Option<ServerId>) {
     let entry = |server: ServerId, index: usize| logs[server.slot()].get(index).copied();
     let agree = |index: &usize| {
-        let mut there = winners.iter().map(|winner| entry(winner, *index));
-        let first = there.next().flatten();
-        first.is_some() && there.all(|other| other == first)
+        let mut terms = winners.iter().map(|winner| entry(winner, *index));
+        let first = terms.next().flatten();
+        first.is_some() && terms.all(|other| other == first)
     };
     let safe = (0..).take_while(agree).count();
-    let most = logs.iter().map(Vec::len).max().unwrap_or(0);
+    let max_len = logs.iter().map(Vec::len).max().unwrap_or(0);
     let longest = winners.iter().filter_map(|winner| entry(winner, safe)).max();
     let other = winners.iter().find(|winner| longest.is_none() || entry(*winner, safe) != longest);
-    (safe as Index, other.filter(|_| safe < most))
+    (safe as Index, other.filter(|_| safe < max_len))
 }

@@ -1,21 +1,21 @@
-//! Questions about logs, such as the paper's Figures 7 and 8 raise them and exams ask them.
+//! Exam questions about Raft logs, in the style of the paper's Figures 7 and 8.
 //!
-//! No answer is written down anywhere. Before a question real servers are led through
-//! [`Reigns`]: elections, requests, notes that arrive and notes that don't. What they hold then is the
-//! table that is asked about, and what they do next is the answer. That a table can't arise is told by
-//! the claim of Raft that it breaks.
+//! No answer is hard-coded. To build a question, a simulated cluster plays a scenario of elections,
+//! client requests and partial replication (see [`Reigns`]). The resulting logs are the subject of
+//! the question, and what the servers do next is the answer. For logs that cannot occur, the answer
+//! names the Raft guarantee that they violate.
 //!
 //! ```
 //! use exam::{ExamAnswer, ExamQuestion};
 //!
-//! let task = exam::task(0).expect("there is one for every number");
+//! let task = exam::task(0).expect("every number has a question");
 //! assert_eq!(task.question, ExamQuestion::CanWin);
 //! assert_eq!(task.logs, [vec![1, 1, 2], vec![1, 1, 2], vec![1, 1]]);
 //! assert!(matches!(task.answer, ExamAnswer::Servers(servers) if servers.len() == 2));
 //! ```
 //!
-//! The first questions are chosen; behind them there is one for every number, drawn by chance, the same
-//! for everybody.
+//! The first questions are curated. The rest are generated randomly with the question's number as
+//! the seed, so everyone gets the same questions.
 
 mod chosen;
 mod copies;
@@ -34,9 +34,9 @@ pub use score::{ExamScore, NoExamScore};
 pub use stage::Election;
 pub use task::{ExamAnswer, ExamQuestion, Task, Why};
 
-/// The question with this number, the same for everybody: first those that were chosen, then others
-/// without end.
+/// Returns the question with this number: a curated one below [`CHOSEN`], and a generated one from
+/// there on. The result is deterministic.
 #[must_use]
 pub fn task(number: u64) -> Option<Task> {
-    chosen::chosen(number).or_else(|| drawn::drawn(number))
+    chosen::curated(number).or_else(|| drawn::random(number))
 }

@@ -4,25 +4,25 @@ use std::str::FromStr;
 
 use raft::{Index, MAX_SERVERS, ServerId, ServerSet};
 
-/// A term from its election on: a leader writes entries, and some of its log gets to others.
+/// One leader's term: it is elected, appends entries and replicates part of its log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Reign {
     /// The leader of the term.
     pub leader: ServerId,
-    /// How many entries clients ask it for.
+    /// The number of client requests that the leader appends.
     pub entries: usize,
-    /// The other servers that get its log, each with the index up to which it does.
+    /// The followers that receive the leader's log, each with the last index that it receives.
     pub reached: Vec<(ServerId, Index)>,
 }
 
-/// Reigns, one after the other; the first one is term 1.
+/// A sequence of reigns, starting in term 1.
 ///
-/// As text `S1+2 *:2 | S3+1 S2:3`: S1 leads, writes two entries and gets both to everybody; then S3
-/// leads, writes one, and S2 gets it.
+/// In the text form `S1+2 *:2 | S3+1 S2:3`, S1 becomes leader, appends two entries and replicates
+/// them to all servers. Then S3 becomes leader, appends one entry and replicates it to S2.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Reigns(pub Vec<Reign>);
 
-/// The text tells no reigns.
+/// The error for text that is not a valid sequence of reigns.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NoReigns;
 

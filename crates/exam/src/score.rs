@@ -1,29 +1,30 @@
-//! How far somebody is with the questions.
+//! A learner's progress through the exam.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// The question that is asked, and how the earlier ones were answered.
+/// The current question and the score so far.
 ///
-/// As text, which a browser keeps: `17 9 12`, and whether this question was answered rightly, if it was.
+/// The browser stores it as text, such as `17 9 12`, followed by `true` or `false` if the current
+/// question has been answered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ExamScore {
-    /// The number of the question, from 0.
+    /// The number of the current question, starting at 0.
     pub number: u64,
-    /// How many answers were right.
+    /// The number of correct answers.
     pub right: u64,
-    /// How many answers there were.
+    /// The total number of answers.
     pub answered: u64,
-    /// Whether this question was answered rightly; `None` before it is answered.
+    /// Whether the current question was answered correctly, or `None` if it is unanswered.
     pub verdict: Option<bool>,
 }
 
-/// The text is no score.
+/// The error for text that is not a valid score.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NoExamScore;
 
 impl ExamScore {
-    /// The score after this answer. A question counts once.
+    /// Returns the score after an answer. Only the first answer to a question counts.
     #[must_use]
     pub fn after(self, is_right: bool) -> Self {
         if self.verdict.is_some() {
@@ -33,7 +34,7 @@ impl ExamScore {
         Self { right, answered: self.answered + 1, verdict: Some(is_right), ..self }
     }
 
-    /// The score moved to question `number`, which has no verdict yet.
+    /// Moves to question `number`, which starts out unanswered.
     #[must_use]
     pub fn at(self, number: u64) -> Self {
         Self { number, verdict: None, ..self }

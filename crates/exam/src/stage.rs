@@ -1,4 +1,4 @@
-//! Real servers that are led through reigns, and the script that does the same on the table.
+//! Drives a simulated cluster through a scenario and records the script that reproduces it.
 
 use cluster::{ClientEvent, Cluster, Event, EventKind, Node, ServerEvent};
 use raft::{Effect, Index, ServerId, ServerSet, Term};
@@ -6,9 +6,9 @@ use script::{Condition, Fact, Runner, Sentence, parse_line};
 
 use super::reigns::{Reign, Reigns};
 
-/// How often a leader tries to get its log to a follower: it looks for the place where the two part an
-/// entry at a time.
-const MOST_NOTES: usize = 100;
+/// The maximum number of AppendEntries requests sent to bring a follower up to date. The leader
+/// backs up one entry per request.
+const MAX_ROUND_TRIPS: usize = 100;
 
 /// The values that clients request, in order.
 const VALUES: &str = "abcdefghijklmnopqrstuvwxyz";
@@ -16,25 +16,25 @@ const VALUES: &str = "abcdefghijklmnopqrstuvwxyz";
 /// The result of an election.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Election {
-    /// In which term.
+    /// The term of the election.
     pub term: Term,
     /// The candidate.
     pub leader: ServerId,
-    /// The servers that voted for it, itself included.
+    /// The servers that voted for the candidate, including itself.
     pub votes: ServerSet,
 }
 
 impl Election {
-    /// Whether these votes are a majority of so many servers.
+    /// Returns whether the votes are a majority in a cluster of this size.
     #[must_use]
     pub fn is_won(&self, servers: usize) -> bool {
         self.votes.len() > servers / 2
     }
 }
 
-/// Servers whose notes wait to be handed over, and all that was done to them.
+/// A cluster whose messages are held until delivered, and the script of everything done to it.
 #[derive(Clone, Debug)]
-pub(super) struct Stage {
+pub(super) struct Simulation {
     runner: Runner,
     script: String,
     /// The events caused by the last script line.
@@ -42,27 +42,28 @@ pub(super) struct Stage {
     requests: usize,
 }
 
-impl Stage {
-    /// Fresh servers. A note has one entry, so that a follower can get a part of what its leader has.
+impl Simulation {
+    /// Creates a new cluster. Each AppendEntries has at most one entry, so that a follower can
+    /// receive just part of the leader's log.
     pub(super) fn new(servers: usize) -> Result<Self, Sentence> {
         let (runner, script, events) = (Runner::new(), String::new(), Vec::new());
-        let mut stage = Self { runner, script, events, requests: 0 };
-        stage.say(&format!("cluster {servers}"))?;
-        stage.say("set max-entries 1")?;
-        stage.say("hold")?;
-        Ok(stage)
+        let mut simulation = Self { runner, script, events, requests: 0 };
+        simulation.run(&format!("cluster {servers}"))?;
+        simulation.run("set max-entries 1")?;
+        simulation.run("hold")?;
+        Ok(simulation)
     }
 
-    /// Leads the servers through reigns. Says how its leaders were elected.
+    /// Plays the reigns in order and returns the election that began each one.
     pub(super) fn play(&mut self, reigns: &Reigns) -> Result<Vec<Election>, Sentence> {
-        reigns.0.iter().map(|reign| self.let_reign(reign)).collect()
+        reigns.0.iter().map(|reign| self.play_reign(reign)).collect()
     }
 
     pub(super) fn cluster(&self) -> &Cluster {
         self.runner.cluster()
     }
 
-    /// The script of all that was done, ending in an `expect` of the current logs.
+    /// Returns the recorded script, followed by an `expect` for the current logs.
     pub(super) fn into_script(self) -> String {
         let log = |(server, terms): (ServerId, Vec<Term>)| match terms.as_slice() {
             [] => format!("{server} log empty"),
@@ -74,20 +75,20 @@ impl Stage {
         format!("{}expect {}\n", self.script, logs.join(" and "))
     }
 
-    /// The newest term that anybody is in.
+    /// Returns the highest term of any server.
     pub(super) fn term(&self) -> Term {
         let terms = self.cluster().nodes().iter().map(|node| node.persistent().current_term);
         terms.max().unwrap_or(0)
     }
 
-    /// The terms of the entries, log by log.
+    /// Returns the terms of the entries in each server's log.
     pub(super) fn logs(&self) -> Vec<Vec<Term>> {
         let log = |node: &Node| node.persistent().log.entries().map(|entry| entry.term).collect();
         self.cluster().nodes().iter().map(log).collect()
     }
 
-    /// Carries out a line of script.
-    pub(super) fn say(&mut self, line: &str) -> Result<(), Sentence> {
+    /// Executes and records one script line.
+    pub(super) fn run(&mut self, line: &str) -> Result<(), Sentence> {
         self.events.clear();
         if let Some(instruction) = parse_line(line)? {
             self.runner.run(&instruction, &mut self.events)?;
@@ -96,7 +97,7 @@ impl Stage {
         Ok(())
     }
 
-    fn let_reign(&mut self, reign: &Reign) -> Result<Election, Sentence> {
+    fn play_reign(&mut self, reign: &Reign) -> Result<Election, Sentence> {
         let election = self.elect(reign.leader)?;
         for _ in 0..reign.entries {
             self.request(reign.leader)?;
@@ -109,22 +110,23 @@ impl Stage {
         Ok(election)
     }
 
-    /// Lets a server stand in the next term and ask everybody. It leads if it gets the votes of a majority.
+    /// Makes a server start an election in a new term and collects all votes. It becomes leader if
+    /// it gets a majority.
     pub(super) fn elect(&mut self, candidate: ServerId) -> Result<Election, Sentence> {
         if self.cluster().node(candidate).is_some_and(Node::is_leader) {
-            self.say(&format!("crash {candidate}"))?;
-            self.say(&format!("restart {candidate}"))?;
+            self.run(&format!("crash {candidate}"))?;
+            self.run(&format!("restart {candidate}"))?;
         }
         let newest = self.term();
         while self.term_of(candidate) <= newest {
-            self.clear_table()?;
-            self.say(&format!("timeout {candidate}"))?;
+            self.drop_all_messages()?;
+            self.run(&format!("timeout {candidate}"))?;
         }
-        self.say(&format!("deliver {candidate}->* RequestVote"))?;
+        self.run(&format!("deliver {candidate}->* RequestVote"))?;
         let voted = self.events.iter().filter_map(|event| voter(event, candidate));
         let votes = voted.collect::<ServerSet>().with(candidate);
-        self.say(&format!("deliver *->{candidate} RequestVoteReply"))?;
-        self.clear_table()?;
+        self.run(&format!("deliver *->{candidate} RequestVoteReply"))?;
+        self.drop_all_messages()?;
         Ok(Election { term: newest + 1, leader: candidate, votes })
     }
 
@@ -132,69 +134,74 @@ impl Stage {
         self.cluster().node(server).map_or(0, |node| node.persistent().current_term)
     }
 
-    /// A client asks for the next letter; no note about it arrives.
+    /// Sends the leader a client request for the next letter and drops the resulting messages.
     pub(super) fn request(&mut self, leader: ServerId) -> Result<(), Sentence> {
         let value = &VALUES[self.requests % VALUES.len()..][..1];
         self.requests += 1;
-        self.say(&format!("request {leader} \"{value}\""))?;
-        self.clear_table()
+        self.run(&format!("request {leader} \"{value}\""))?;
+        self.drop_all_messages()
     }
 
-    /// Gets the leader's log to the other up to this index.
+    /// Replicates the leader's log to a follower up to `index`.
     fn replicate(&mut self, leader: ServerId, to: ServerId, index: Index) -> Result<(), Sentence> {
-        if !self.agree(leader, to, index) {
+        if !self.logs_match_at(leader, to, index) {
             self.store(leader, to, index)?;
         }
-        self.clear_table()
+        self.drop_all_messages()
     }
 
-    /// Hands notes over between the two until the follower has stored the leader's log up to this index. Its
-    /// answer is on its way then.
+    /// Delivers messages between the two servers until the follower has stored the leader's log up
+    /// to `index`. The follower's last reply is left in flight.
     pub(super) fn store(
         &mut self,
         leader: ServerId,
         to: ServerId,
         index: Index,
     ) -> Result<(), Sentence> {
-        for _ in 0..MOST_NOTES {
-            self.tell(leader, to)?;
-            if self.agree(leader, to, index) {
+        for _ in 0..MAX_ROUND_TRIPS {
+            self.deliver_request(leader, to)?;
+            if self.logs_match_at(leader, to, index) {
                 break;
             }
-            self.hear(leader, to)?;
+            self.deliver_reply(leader, to)?;
         }
         Ok(())
     }
 
-    /// A note of the leader gets to the follower.
-    fn tell(&mut self, leader: ServerId, to: ServerId) -> Result<(), Sentence> {
-        let notes = self.cluster().network().envelopes();
-        if !notes.iter().any(|note| (note.from, note.to) == (leader, to)) {
-            self.clear_table()?;
-            self.say(&format!("heartbeat {leader}"))?;
+    /// Delivers an AppendEntries from the leader to a follower.
+    fn deliver_request(&mut self, leader: ServerId, to: ServerId) -> Result<(), Sentence> {
+        let envelopes = self.cluster().network().envelopes();
+        if !envelopes.iter().any(|envelope| (envelope.from, envelope.to) == (leader, to)) {
+            self.drop_all_messages()?;
+            self.run(&format!("heartbeat {leader}"))?;
         }
-        self.say(&format!("deliver {leader}->{to} AppendEntries"))
+        self.run(&format!("deliver {leader}->{to} AppendEntries"))
     }
 
-    /// The follower's answer gets to the leader. Tells whether a client was answered then.
-    pub(super) fn hear(&mut self, leader: ServerId, from: ServerId) -> Result<bool, Sentence> {
-        self.say(&format!("deliver {from}->{leader} AppendEntriesReply"))?;
+    /// Delivers a follower's reply to the leader. Returns whether the leader then answered a
+    /// client.
+    pub(super) fn deliver_reply(
+        &mut self,
+        leader: ServerId,
+        from: ServerId,
+    ) -> Result<bool, Sentence> {
+        self.run(&format!("deliver {from}->{leader} AppendEntriesReply"))?;
         let is_answer =
             |event: &Event| matches!(event.kind, EventKind::Client(ClientEvent::Answered(..)));
         Ok(self.events.iter().any(is_answer))
     }
 
-    fn agree(&self, one: ServerId, other: ServerId, index: Index) -> bool {
+    fn logs_match_at(&self, one: ServerId, other: ServerId, index: Index) -> bool {
         let term_at = |server| self.cluster().node(server)?.persistent().log.term_at(index);
         term_at(one) == term_at(other)
     }
 
-    pub(super) fn clear_table(&mut self) -> Result<(), Sentence> {
-        if self.cluster().network().envelopes().is_empty() { Ok(()) } else { self.say("drop all") }
+    pub(super) fn drop_all_messages(&mut self) -> Result<(), Sentence> {
+        if self.cluster().network().envelopes().is_empty() { Ok(()) } else { self.run("drop all") }
     }
 }
 
-/// The voter, if the event is a vote for the candidate.
+/// Returns the voter if the event is a vote for `candidate`.
 fn voter(event: &Event, candidate: ServerId) -> Option<ServerId> {
     match &event.kind {
         EventKind::Server(ServerEvent::Acted(voter, acted)) => {

@@ -1,4 +1,4 @@
-//! A question, its answer, and why.
+//! An exam question with its answer and justification.
 
 use std::collections::BTreeSet;
 
@@ -7,18 +7,18 @@ use raft::{Index, ServerId, ServerSet, Term};
 use super::copies::Copies;
 use super::judge::{Forbidden, next_elections, reason_against, safe_up_to};
 use super::reigns::Reigns;
-use super::stage::{Election, Stage};
+use super::stage::{Election, Simulation};
 
 /// The kind of an exam question.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ExamQuestion {
-    /// Can these logs arise?
+    /// Can these logs occur?
     CanArise,
-    /// Which servers can win the next election, if nobody writes anything before?
+    /// Which servers can win the next election if no log changes first?
     CanWin,
-    /// Up to which entry can nothing be taken away any more, whoever leads next?
+    /// Up to which index can no future leader overwrite the log?
     IsSafe,
-    /// Has the client been told that its command is done?
+    /// Has the client been told that its command succeeded?
     IsAnswered(Copies),
 }
 
@@ -27,48 +27,48 @@ pub enum ExamQuestion {
 pub enum ExamAnswer {
     /// Yes or no.
     Is(bool),
-    /// These servers and no others.
+    /// Exactly these servers.
     Servers(ServerSet),
-    /// Up to this index; 0 if there is nothing of the kind.
+    /// The entries up to this index, or none if it is 0.
     UpTo(Index),
 }
 
-/// Why the answer is right.
+/// The justification for an answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Why {
-    /// The logs came about when these led, one after the other.
+    /// The logs result from this sequence of elections.
     Arose(Vec<Election>),
-    /// The logs can't come about.
+    /// The logs cannot occur.
     Forbidden(Forbidden),
     /// For each server, the result of the election if it campaigns next.
     Elections(Vec<Election>),
-    /// These can win; and one of them lacks the next entry, if there is one.
+    /// The servers that can win, and one of them that lacks the next entry, if any.
     Winners(ServerSet, Option<ServerId>),
-    /// So many servers have the entry as far as the leader knows, itself included.
+    /// The number of servers that the leader knows to have the entry, including itself.
     Known(usize),
 }
 
-/// A question about a table of logs.
+/// A question about the logs of a cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Task {
     /// The question asked.
     pub question: ExamQuestion,
-    /// The figure of the paper that shows the table, if one does.
+    /// The figure of the paper that shows these logs, if any.
     pub figure: Option<&'static str>,
-    /// The term in which all servers are.
+    /// The current term of all servers.
     pub term: Term,
-    /// The terms of the entries, log by log.
+    /// The terms of the entries in each server's log.
     pub logs: Vec<Vec<Term>>,
-    /// The right answer.
+    /// The correct answer.
     pub answer: ExamAnswer,
-    /// Why it is right.
+    /// The justification for the answer.
     pub why: Why,
-    /// How the table comes about, to be played; none if it can't.
+    /// A script that produces these logs, or `None` if they cannot occur.
     pub script: Option<String>,
 }
 
 impl Task {
-    /// The answers to choose from.
+    /// Returns the answers to choose from.
     #[must_use]
     pub fn choices(&self) -> Vec<ExamAnswer> {
         match self.answer {
@@ -84,13 +84,13 @@ impl Task {
         }
     }
 
-    /// Whether any number of choices is an answer, and none is one, too.
+    /// Returns whether the learner may select any number of choices, including none.
     #[must_use]
     pub fn takes_several(&self) -> bool {
         matches!(self.answer, ExamAnswer::Servers(_))
     }
 
-    /// The choices that are the right answer, by their places among [`Task::choices`].
+    /// Returns the indexes of the correct choices in [`Task::choices`].
     #[must_use]
     pub fn right_choices(&self) -> BTreeSet<u8> {
         let is_right = |choice| match (choice, self.answer) {
@@ -101,46 +101,52 @@ impl Task {
         choices.filter(|(_, choice)| is_right(*choice)).map(|(nth, _)| nth).collect()
     }
 
-    /// A question about what reigns lead to; `None` if one of its leaders can't be elected.
+    /// Builds a question about the logs that `reigns` produce. Returns `None` if one of the leaders
+    /// cannot be elected.
     pub(super) fn about(question: ExamQuestion, servers: usize, reigns: &Reigns) -> Option<Self> {
-        let mut stage = Stage::new(servers).ok()?;
-        let past = stage.play(reigns).ok()?;
+        let mut simulation = Simulation::new(servers).ok()?;
+        let past = simulation.play(reigns).ok()?;
         if past.iter().any(|election| !election.is_won(servers)) {
             return None;
         }
-        let elections = next_elections(&stage).ok()?;
+        let elections = next_elections(&simulation).ok()?;
         let won = elections.iter().filter(|election| election.is_won(servers));
         let winners = won.map(|election| election.leader).collect();
-        let (safe, lacks_next) = safe_up_to(&stage.logs(), winners);
+        let (safe, lacks_next) = safe_up_to(&simulation.logs(), winners);
         let (answer, why) = match question {
             ExamQuestion::CanWin => (ExamAnswer::Servers(winners), Why::Elections(elections)),
             ExamQuestion::IsSafe => (ExamAnswer::UpTo(safe), Why::Winners(winners, lacks_next)),
             _ => (ExamAnswer::Is(true), Why::Arose(past)),
         };
-        Some(Self::answered(question, stage, answer, why))
+        Some(Self::answered(question, simulation, answer, why))
     }
 
-    /// The question whether a client has its answer.
+    /// Builds the question of whether the client got a reply.
     pub(super) fn about_copies(copies: Copies) -> Option<Self> {
-        let mut stage = Stage::new(copies.servers).ok()?;
-        let is_answered = copies.play(&mut stage).ok()?;
+        let mut simulation = Simulation::new(copies.servers).ok()?;
+        let is_answered = copies.play(&mut simulation).ok()?;
         let why = Why::Known(copies.confirmed + 1);
         Some(Self::answered(
             ExamQuestion::IsAnswered(copies),
-            stage,
+            simulation,
             ExamAnswer::Is(is_answered),
             why,
         ))
     }
 
-    fn answered(question: ExamQuestion, stage: Stage, answer: ExamAnswer, why: Why) -> Self {
-        let (term, logs) = (stage.term(), stage.logs());
-        let script = Some(stage.into_script());
+    fn answered(
+        question: ExamQuestion,
+        simulation: Simulation,
+        answer: ExamAnswer,
+        why: Why,
+    ) -> Self {
+        let (term, logs) = (simulation.term(), simulation.logs());
+        let script = Some(simulation.into_script());
         Self { question, figure: None, term, logs, answer, why, script }
     }
 
-    /// The question whether these logs can arise while all servers are in this term, if it is certain that
-    /// they can't.
+    /// Builds the question of whether these logs can occur with all servers in `term`. Returns
+    /// `None` unless they provably cannot.
     pub(super) fn impossible(term: Term, logs: Vec<Vec<Term>>) -> Option<Self> {
         let why = Why::Forbidden(reason_against(term, &logs)?);
         let (question, answer) = (ExamQuestion::CanArise, ExamAnswer::Is(false));

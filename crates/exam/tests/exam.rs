@@ -1,20 +1,20 @@
-//! Every question has an answer, and it is right.
+//! Checks that every question has an answer and that the answer is correct.
 
 use exam::{CHOSEN, ExamAnswer, ExamQuestion, ExamScore, Task, reason_against};
 use raft::Term;
 use script::Runner;
 
-/// How many questions are tried behind those that were chosen.
-const DRAWN: u64 = 300;
+/// The number of generated questions to test after the curated ones.
+const GENERATED: u64 = 300;
 
 fn all() -> impl Iterator<Item = Task> {
-    (0..CHOSEN + DRAWN).map(|number| exam::task(number).unwrap_or_else(|| panic!("{number}")))
+    (0..CHOSEN + GENERATED).map(|number| exam::task(number).unwrap_or_else(|| panic!("{number}")))
 }
 
 #[test]
-fn the_table_of_every_question_that_can_arise_does_when_its_script_is_played() {
+fn every_script_produces_the_logs_of_its_question() {
     for script in all().filter_map(|task| task.script) {
-        let script = script::parse(&script).expect("it can be read");
+        let script = script::parse(&script).expect("the script parses");
         let mut runner = Runner::new();
         for line in &script.lines {
             runner.run_line(line, &mut Vec::new()).unwrap_or_else(|error| panic!("{error}"));
@@ -24,8 +24,8 @@ fn the_table_of_every_question_that_can_arise_does_when_its_script_is_played() {
 }
 
 #[test]
-fn figure_7_is_what_the_paper_prints() {
-    let figure = all().find(|task| task.figure == Some("7")).expect("it is asked");
+fn figure_7_matches_the_paper() {
+    let figure = all().find(|task| task.figure == Some("7")).expect("a question uses Figure 7");
     let logs = [
         "1114455666",
         "111445566",
@@ -42,9 +42,9 @@ fn figure_7_is_what_the_paper_prints() {
 }
 
 #[test]
-fn whatever_arises_is_never_called_impossible() {
-    let arise = all().filter(|task| task.script.is_some());
-    for Task { term, logs, .. } in arise {
+fn reachable_logs_are_never_reported_as_impossible() {
+    let reachable = all().filter(|task| task.script.is_some());
+    for Task { term, logs, .. } in reachable {
         assert_eq!(reason_against(term, &logs), None, "{logs:?}");
     }
 }
@@ -63,7 +63,7 @@ fn no_answer_can_be_guessed_from_the_kind_of_question() {
 }
 
 #[test]
-fn the_right_answer_is_among_what_there_is_to_choose_from() {
+fn the_correct_answer_is_among_the_choices() {
     for task in all() {
         let choices = task.choices();
         let chosen = task.right_choices();
@@ -81,7 +81,7 @@ fn the_right_answer_is_among_what_there_is_to_choose_from() {
 }
 
 #[test]
-fn a_score_counts_each_question_once_and_outlives_a_reload() {
+fn a_score_counts_each_question_once_and_survives_a_reload() {
     let score = ExamScore::default().after(true).after(false).at(7).after(false);
     assert_eq!(score, ExamScore { number: 7, right: 1, answered: 2, verdict: Some(false) });
     assert_eq!(score.to_string().parse(), Ok(score));

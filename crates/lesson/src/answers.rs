@@ -2,38 +2,38 @@
 
 use super::markdown::PageChoice;
 
-/// All that has been answered in a lesson, page by page.
+/// All answers given in a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Answers(Vec<PageAnswer>);
 
 /// The reader's answer to the question of one page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct PageAnswer {
-    /// The page, from 0.
+    /// The page index, starting at 0.
     pub page: usize,
-    /// Whether the question was asked once more, at the end of the lesson.
+    /// Whether this is the repeat of the question at the end of the lesson.
     pub is_repeated: bool,
-    /// Which choices have been chosen and judged, a bit each.
+    /// A bit mask of the choices that were selected and graded.
     pub judged: u8,
-    /// The choice that waits to be judged until the answer is shown.
+    /// A selected choice that is not graded until the solution is shown.
     pub marked: Option<usize>,
-    /// Whether the answer has been shown.
+    /// Whether the solution has been shown.
     pub is_shown: bool,
 }
 
 impl Answers {
-    /// The answers that were kept.
+    /// Restores stored answers.
     #[must_use]
     pub fn of_kept(answers: Vec<PageAnswer>) -> Self {
         Self(answers)
     }
 
-    /// The answers, in the order in which the questions were asked.
+    /// Iterates over the answers in the order in which the questions were asked.
     pub fn iter(&self) -> impl Iterator<Item = &PageAnswer> {
         self.0.iter()
     }
 
-    /// The answer to this page's question; an empty one if there is none yet.
+    /// Returns the answer to a page's question, or an empty answer if there is none yet.
     #[must_use]
     pub fn to(&self, page: usize, is_repeated: bool) -> PageAnswer {
         let open = PageAnswer { page, is_repeated, ..PageAnswer::default() };
@@ -41,14 +41,14 @@ impl Answers {
         self.0.iter().find(is_it).copied().unwrap_or(open)
     }
 
-    /// The answers given up to the first reading of this page.
+    /// Returns the answers up to and including this page, without repeats.
     #[must_use]
     pub fn up_to(&self, page: usize) -> Self {
         let before = self.0.iter().filter(|it| it.page <= page && !it.is_repeated);
         Self(before.copied().collect())
     }
 
-    /// Keeps an answer in the place of an earlier one to the same question.
+    /// Stores an answer, replacing any earlier answer to the same question.
     pub fn keep(&mut self, answer: PageAnswer) {
         self.0.retain(|it| (it.page, it.is_repeated) != (answer.page, answer.is_repeated));
         self.0.push(answer);
@@ -56,32 +56,32 @@ impl Answers {
 }
 
 impl PageAnswer {
-    /// Whether it has been told what is true of this choice.
+    /// Returns whether the `nth` choice has been graded, so that its feedback is shown.
     #[must_use]
     pub fn tells(&self, nth: usize) -> bool {
         self.judged & (1 << nth) != 0
     }
 
-    /// Returns this answer with the `nth` choice judged.
+    /// Returns this answer with the `nth` choice graded.
     #[must_use]
     pub fn with(self, nth: usize) -> Self {
         Self { judged: self.judged | (1 << nth), ..self }
     }
 
-    /// Returns this answer with the solution shown; a marked choice becomes judged.
+    /// Returns this answer with the solution shown and any pending choice graded.
     #[must_use]
     pub fn shown(self) -> Self {
         let judged = self.marked.map_or(self, |nth| self.with(nth));
         Self { is_shown: true, marked: None, ..judged }
     }
 
-    /// Whether nothing is asked any more: a right answer was found, or shown.
+    /// Returns whether the question is closed because a correct choice was selected or shown.
     #[must_use]
     pub fn is_settled(&self, choices: &[PageChoice]) -> bool {
         self.is_shown || self.has_chosen(choices, true)
     }
 
-    /// Whether a wrong answer was given.
+    /// Returns whether a wrong choice was selected.
     #[must_use]
     pub fn is_missed(&self, choices: &[PageChoice]) -> bool {
         self.has_chosen(choices, false)

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use super::lesson::{LearnerQuestion, Lesson};
 use super::packed::{self, PackError};
 
-/// The lessons of one language, in their order.
+/// The lessons of one language, in course order.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Catalog {
     lessons: Vec<Rc<Lesson>>,
 }
 
-/// Where a question of a learner is answered.
+/// A learner question and the lesson that answers it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct AnswerPlace {
     /// The learner's question.
@@ -21,7 +21,7 @@ pub struct AnswerPlace {
 }
 
 impl Catalog {
-    /// A catalog of these lessons, which puts them in order.
+    /// Creates a catalog and sorts its lessons into course order.
     #[must_use]
     pub fn new(lessons: impl IntoIterator<Item = Lesson>) -> Self {
         let mut lessons: Vec<_> = lessons.into_iter().map(Rc::new).collect();
@@ -29,55 +29,57 @@ impl Catalog {
         Self { lessons }
     }
 
-    /// The lessons in the form in which the page takes them.
+    /// Serializes the lessons in the packed format that the page downloads.
     #[must_use]
     pub fn pack(&self) -> String {
         packed::pack(self.lessons.iter().map(Rc::as_ref))
     }
 
-    /// The lessons in a packed text.
+    /// Reads a catalog from the packed format.
     ///
     /// # Errors
-    /// If the text is not whole, or of another version.
+    ///
+    /// Returns an error if the text is truncated, malformed or from another version.
     pub fn unpack(packed: &str) -> Result<Self, PackError> {
         packed::unpack(packed).map(Self::new)
     }
 
-    /// Like [`Self::unpack`], for reading only: the lessons' scripts can't be run.
+    /// Reads a catalog like [`Self::unpack`], but for display only: its scripts cannot be run.
     ///
     /// # Errors
-    /// If the text is not whole, or of another version.
+    ///
+    /// Returns an error if the text is truncated, malformed or from another version.
     pub fn unpack_to_read(packed: &str) -> Result<Self, PackError> {
         packed::unpack_to_read(packed).map(Self::new)
     }
 
-    /// The lessons, in order.
+    /// Returns the lessons in course order.
     #[must_use]
     pub fn lessons(&self) -> &[Rc<Lesson>] {
         &self.lessons
     }
 
-    /// The lesson with this name in addresses.
+    /// Returns the lesson with this slug.
     #[must_use]
     pub fn get(&self, slug: &str) -> Option<&Rc<Lesson>> {
         self.lessons.iter().find(|lesson| lesson.slug == slug)
     }
 
-    /// The lesson after this one.
+    /// Returns the lesson after this one.
     #[must_use]
     pub fn after(&self, slug: &str) -> Option<&Rc<Lesson>> {
-        let place = self.lessons.iter().position(|lesson| lesson.slug == slug)?;
-        self.lessons.get(place + 1)
+        let index = self.lessons.iter().position(|lesson| lesson.slug == slug)?;
+        self.lessons.get(index + 1)
     }
 
-    /// The lesson before this one.
+    /// Returns the lesson before this one.
     #[must_use]
     pub fn before(&self, slug: &str) -> Option<&Rc<Lesson>> {
-        let place = self.lessons.iter().position(|lesson| lesson.slug == slug)?;
-        self.lessons.get(place.checked_sub(1)?)
+        let index = self.lessons.iter().position(|lesson| lesson.slug == slug)?;
+        self.lessons.get(index.checked_sub(1)?)
     }
 
-    /// All that learners ask, in the order of the lessons.
+    /// Iterates over all learner questions in course order.
     pub fn answers(&self) -> impl Iterator<Item = AnswerPlace> {
         self.lessons.iter().flat_map(|lesson| {
             let answer = |question: &LearnerQuestion| AnswerPlace {

@@ -1,4 +1,4 @@
-//! A lesson as it is read: pages, each with text and commands.
+//! A parsed lesson: pages, each with text and script commands.
 
 use std::rc::Rc;
 
@@ -10,37 +10,38 @@ use text::key;
 use super::markdown::{Block, PageChoice, plain_text};
 use super::target::Target;
 
-/// A lesson: pages of text with commands between them.
+/// A lesson: a sequence of pages with text and script commands.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lesson {
-    /// The lesson's name in links and URLs: the name of its file, such as `split-vote`.
+    /// The lesson's ID in links and URLs, which is its file name, such as `split-vote`.
     pub slug: String,
     /// The title, in the lesson's language.
     pub title: String,
     /// A one-sentence summary.
     pub summary: String,
-    /// How long the lesson takes in a workshop, in minutes.
+    /// The duration in a workshop, in minutes.
     pub minutes: u32,
-    /// Where it stands among the others: smaller comes first.
+    /// The lesson's position in the course. Lower numbers come first.
     pub order: u32,
-    /// Under which heading it stands in the list; empty for none.
+    /// The heading that the lesson is listed under, or an empty string.
     pub chapter: String,
-    /// The sections of the paper that it is about, such as `§5.2`; may be empty.
+    /// The sections of the paper that the lesson covers, such as `§5.2`, or an empty string.
     pub paper: String,
-    /// Other words by which people look for the lesson: the field's, as `commit index`.
+    /// Additional search keywords, such as `commit index`.
     pub words: Vec<String>,
-    /// Whether it is a story: it goes on by itself, and makes way for whoever does something else.
+    /// Whether the lesson is a story, which advances automatically and ends when the user takes
+    /// over.
     pub is_story: bool,
-    /// Questions of learners that the lesson answers.
+    /// The learner questions that the lesson answers.
     pub questions: Vec<LearnerQuestion>,
-    /// The pages, at least one.
+    /// The pages. There is always at least one.
     pub pages: Vec<Page>,
 }
 
 /// A learner's question, and where the lesson answers it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LearnerQuestion {
-    /// The page with the answer, counted from 0.
+    /// The index of the page that answers the question.
     pub page: usize,
     /// The question in the learner's words.
     pub text: String,
@@ -53,20 +54,21 @@ pub struct Page {
     pub body: Vec<Block>,
     /// The speaker notes, which only the speaker sees.
     pub notes: Vec<Block>,
-    /// The page's script; its line numbers are those of the lesson's file.
+    /// The page's script. Its line numbers refer to the lesson file.
     pub lines: Rc<[Statement]>,
 }
 
 impl Lesson {
-    /// All commands of the lesson, in order.
+    /// Iterates over the commands of all pages.
     pub fn lines(&self) -> impl Iterator<Item = &Statement> {
         self.pages.iter().flat_map(|page| page.lines.iter())
     }
 
-    /// Runs all commands as if the reader did all that is asked for.
+    /// Runs the whole lesson as if the reader performed every task.
     ///
     /// # Errors
-    /// The first line that can't be carried out, or expects what is not so.
+    ///
+    /// Returns the first command that is rejected or expectation that fails.
     pub fn check(&self) -> Result<(), Error> {
         let mut runner = Runner::new();
         let mut events = Vec::new();
@@ -77,7 +79,7 @@ impl Lesson {
         self.pages.iter().try_for_each(|page| {
             page.lines.iter().try_for_each(&mut run)?;
             page.check_limits()?;
-            // What is written behind a goal has to lead there.
+            // The sample solution after a goal must reach that goal.
             page.goal().map_or(Ok(()), |(nth, goal)| {
                 let command = Instruction::Expect(goal.clone());
                 run(&Statement::new(page.lines[nth].number, command))
@@ -87,7 +89,7 @@ impl Lesson {
 }
 
 impl Page {
-    /// Everything on the page that stands out on the stage.
+    /// Returns the elements on the stage that the page's text highlights.
     #[must_use]
     pub fn targets(&self) -> Vec<Target> {
         let mut targets = Vec::new();
@@ -95,7 +97,7 @@ impl Page {
         targets
     }
 
-    /// The answers to choose from; empty where the page asks no such question.
+    /// Returns the choices of the page's multiple-choice question, if it has one.
     #[must_use]
     pub fn choices(&self) -> &[PageChoice] {
         let choices = self.body.iter().find_map(|block| match block {
@@ -105,7 +107,7 @@ impl Page {
         choices.unwrap_or_default()
     }
 
-    /// The index of the page's goal statement, and the conditions that the reader is to reach in any way.
+    /// Returns the index of the page's `goal` line and the conditions that the reader must reach.
     #[must_use]
     pub fn goal(&self) -> Option<(usize, &Conditions)> {
         self.lines.iter().enumerate().find_map(|(nth, line)| match &line.command {
@@ -114,23 +116,24 @@ impl Page {
         })
     }
 
-    /// How many steps of the cluster the way takes that is written behind the goal: who needs no more is as
-    /// good. A page with a goal begins with a cluster of its own.
+    /// Returns the number of simulation steps in the sample solution, which is the mark for the
+    /// reader to match. A page with a goal sets up its own cluster.
     #[must_use]
     pub fn steps_to_goal(&self) -> Option<u64> {
         let (nth, _) = self.goal()?;
         let mut runner = Runner::new();
-        let (before, way) = self.lines.split_at(nth);
+        let (before, solution) = self.lines.split_at(nth);
         for line in before {
-            // What an earlier page has left is not there to be mended.
+            // Ignore errors from lines that undo an earlier page's changes, which this runner never
+            // saw.
             let _ = runner.run_line(line, &mut Vec::new());
         }
         let start = runner.cluster().steps();
-        let arrives = way.iter().all(|line| runner.run_line(line, &mut Vec::new()).is_ok());
-        arrives.then(|| runner.cluster().steps() - start)
+        let succeeds = solution.iter().all(|line| runner.run_line(line, &mut Vec::new()).is_ok());
+        succeeds.then(|| runner.cluster().steps() - start)
     }
 
-    /// The limits on the reader's acts on the way to the goal.
+    /// Returns the limits on the actions that the reader may use to reach the goal.
     #[must_use]
     pub fn limits(&self) -> Option<&ActLimits> {
         self.lines.iter().find_map(|line| match &line.command {
@@ -139,18 +142,19 @@ impl Page {
         })
     }
 
-    /// Whether the way that is written behind the goal keeps to the limits.
+    /// Checks that the sample solution stays within the limits.
     fn check_limits(&self) -> Result<(), Error> {
         let (Some(limits), Some((nth, _))) = (self.limits(), self.goal()) else {
             return Ok(());
         };
         let (mut runner, mut done) = (Runner::new(), ActCounts::default());
-        for (place, line) in self.lines.iter().enumerate() {
+        for (index, line) in self.lines.iter().enumerate() {
             let before = runner.cluster().clone();
             runner.record();
-            // What an earlier page has left is not there to be mended.
+            // Ignore errors from lines that undo an earlier page's changes, which this runner never
+            // saw.
             let _ = runner.run_line(line, &mut Vec::new());
-            if place <= nth {
+            if index <= nth {
                 continue;
             }
             done.count_arrivals(&before, runner.cluster());
@@ -167,31 +171,33 @@ impl Page {
         Ok(())
     }
 
-    /// How many letters the room reads; a Chinese character counts for two.
+    /// Returns the length of the page's text in letters. A Chinese character counts as two.
     #[must_use]
     pub fn letters(&self) -> usize {
         text::letters(&plain_text(&self.body))
     }
 
-    /// How many of its lines have happened when it opens: all up to the reader's first act, so that the
-    /// text and the table agree. Of a page that asks for none, only what sets the stage.
+    /// Returns how many script lines run before the page is shown.
+    ///
+    /// These are all lines before the reader's first action, so that the text matches the cluster.
+    /// If the page has no action, only its setup lines run.
     #[must_use]
     pub fn opening(&self) -> usize {
         let lines = || self.lines.iter().map(|line| &line.command);
         let asks = |command: &Instruction| matches!(command, Instruction::You(_));
         let seats =
             |command: &Instruction| matches!(command, Instruction::Ask(it) if !it.is_empty());
-        // Behind `ask` what comes to the seat is asked.
+        // After `ask`, the first step may reach the seat and need an answer.
         let at_seat = lines().position(seats).and_then(|seated| {
-            lines().skip(seated).position(is_step).map(|behind| seated + behind)
+            lines().skip(seated).position(is_step).map(|offset| seated + offset)
         });
-        // What leads to a goal comes behind it.
-        let way = self.goal().map(|(nth, _)| nth + 1);
-        let acts = lines().position(asks).into_iter().chain(at_seat).chain(way);
-        acts.min().or_else(|| lines().position(is_step)).unwrap_or(self.lines.len())
+        // The lines after a goal are its sample solution.
+        let solution = self.goal().map(|(nth, _)| nth + 1);
+        let actions = lines().position(asks).into_iter().chain(at_seat).chain(solution);
+        actions.min().or_else(|| lines().position(is_step)).unwrap_or(self.lines.len())
     }
 
-    /// Whether the reader is asked to do something here.
+    /// Returns whether the page asks the reader to perform an action or reach a goal.
     #[must_use]
     pub fn asks_for_an_act(&self) -> bool {
         let asks =
@@ -200,13 +206,13 @@ impl Page {
     }
 }
 
-/// Whether a line is a step of its own: what only sets the stage comes with the one before, and
-/// what is expected, with what brought it about.
+/// Returns whether a line is a step of its own. Setup lines and assertions run together with the
+/// preceding step.
 #[must_use]
 pub fn is_step(command: &Instruction) -> bool {
-    let is_said = matches!(
+    let is_declaration = matches!(
         command,
         Instruction::Expect(_) | Instruction::Goal(_) | Instruction::Limit(_) | Instruction::Ask(_)
     );
-    !command.sets_the_stage() && !is_said
+    !command.sets_the_stage() && !is_declaration
 }

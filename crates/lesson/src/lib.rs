@@ -1,21 +1,21 @@
-//! Lessons: text with scripts in it, page by page.
+//! Lessons: Markdown pages with embedded scripts.
 //!
-//! A lesson is a Markdown file in the shape that slide authors know: pages parted by `---`, speaker
-//! notes after `???`, and the commands of a page in a fenced block marked `raft`. `docs/lessons.md`
-//! tells authors all of it.
+//! A lesson file follows the conventions of Markdown slide decks. `---` separates the pages,
+//! speaker notes follow `???`, and a page's commands go in a fenced block marked `raft`.
+//! `docs/lessons.md` is the manual for authors.
 //!
 //! ````text
 //! ---
 //! title: The leader fails
-//! summary: Nobody tells the others; they notice the silence.
+//! summary: The followers notice the missing heartbeats.
 //! minutes: 4
 //! order: 320
-//! chapter: When something fails
+//! chapter: Failures
 //! paper: §5.2
-//! question 2: What if the leader dies?
+//! question 2: What if the leader crashes?
 //! ---
 //!
-//! S1 leads. Now [crash it](#button-crash-leader).
+//! S1 is the leader. Now [crash it](#button-crash-leader).
 //!
 //! ```raft
 //! cluster 5
@@ -25,16 +25,17 @@
 //!
 //! ???
 //!
-//! Ask the room what the others see.
+//! Ask the audience what the followers will see.
 //!
 //! ---
 //!
-//! The others hear nothing …
+//! The heartbeats stop …
 //! ````
 //!
-//! [`read()`] makes a [`Lesson`] of such a text or says in which line the mistake is; [`Catalog`] is all
-//! the lessons of one language. The page reads no Markdown itself: it gets lessons packed ([`pack()`]),
-//! and has the pages of a file from outside read elsewhere ([`read_with`], [`pack_text`]).
+//! [`read()`] parses such a file into a [`Lesson`], and a [`Catalog`] holds all lessons of one
+//! language. The page's binary has no Markdown parser. It downloads the built-in lessons in a
+//! packed format ([`pack()`]) and delegates the Markdown in a user's file to a separate module
+//! ([`read_with`], [`pack_text`]).
 
 mod answers;
 mod catalog;

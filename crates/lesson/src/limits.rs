@@ -1,13 +1,13 @@
 //! The size limits of a lesson.
 
-/// The most bytes of a lesson: 256 KB.
+/// The maximum size of a lesson file: 256 KiB.
 pub const MAX_LESSON_BYTES: usize = 256 << 10;
 
-/// The most pages of a lesson.
+/// The maximum number of pages in a lesson.
 pub const MAX_PAGES: usize = 200;
 
-/// The most that a number in the front block can be.
+/// The maximum value of any number in the front matter.
 pub const MAX_MINUTES: u32 = 9_999;
 
-/// The most answers to choose from: as many as fit on a page beside its text.
+/// The maximum number of choices in a question, which is as many as fit beside the page's text.
 pub const MAX_CHOICES: usize = 4;

@@ -1,7 +1,7 @@
-//! The text of a page: Markdown, as far as a page needs it.
+//! The subset of Markdown used in lesson pages.
 //!
-//! Raw HTML is text like any other, pictures are refused, and links lead to the web, to lessons and
-//! to what is on the stage. What comes out is a small tree that holds no markup at all.
+//! Raw HTML is treated as plain text, images are rejected, and links may point only to the web, a
+//! lesson or the stage. The result is a small tree that contains no markup.
 
 use std::ops::Range;
 
@@ -12,7 +12,7 @@ use super::mistake::Mistake;
 use super::paper;
 use super::target::Target;
 
-/// How deep lists and quotations can stand in each other.
+/// The maximum nesting depth of lists and block quotes.
 const MAX_DEPTH: usize = 6;
 
 /// A block of text.
@@ -22,57 +22,57 @@ pub enum Block {
     Heading(Vec<Inline>),
     /// A paragraph.
     Paragraph(Vec<Inline>),
-    /// A list, numbered or not.
+    /// A list: whether it is numbered, and its items.
     List(bool, Vec<Vec<Self>>),
-    /// Lines to be shown as they are.
+    /// A code block.
     Code(String),
-    /// A quotation.
+    /// A block quote.
     Quote(Vec<Self>),
-    /// The answers to choose from, if the page asks for one of them.
+    /// The choices of a multiple-choice question.
     Choices(Vec<PageChoice>),
 }
 
-/// An answer to choose from.
+/// One choice of a multiple-choice question.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PageChoice {
     /// The text of the answer.
     pub answer: Vec<Inline>,
-    /// The explanation shown once it has been chosen.
+    /// The explanation shown once the choice has been selected.
     pub why: Vec<Inline>,
-    /// Whether it is right.
+    /// Whether the choice is correct.
     pub is_right: bool,
 }
 
-/// A part of a line.
+/// An inline element.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Inline {
-    /// Words.
+    /// Plain text.
     Text(String),
-    /// Words as they are typed.
+    /// Inline code.
     Code(String),
-    /// Strong words.
+    /// Strong emphasis.
     Strong(Vec<Self>),
-    /// Stressed words.
+    /// Emphasis.
     Emphasis(Vec<Self>),
-    /// Words that lead somewhere.
+    /// A link and its text.
     Link(Link, Vec<Self>),
-    /// The line ends.
+    /// A line break.
     Break,
 }
 
-/// Where words lead.
+/// The destination of a link.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Link {
-    /// To an address that begins with `https://` or `http://`.
+    /// A URL that starts with `https://` or `http://`.
     Web(String),
-    /// To the lesson that is called so.
+    /// The lesson with this slug.
     Lesson(String),
-    /// To something on the page.
+    /// An element of the page.
     Stage(Target),
 }
 
 impl Block {
-    /// Adds what the text points at.
+    /// Appends the targets that this block links to.
     pub(super) fn add_targets(&self, targets: &mut Vec<Target>) {
         match self {
             Self::Heading(line) | Self::Paragraph(line) => add_targets(line, targets),
@@ -81,7 +81,7 @@ impl Block {
             }
             Self::Code(_) => {}
             Self::Quote(blocks) => blocks.iter().for_each(|block| block.add_targets(targets)),
-            // What is told of an answer must not point at it beforehand.
+            // Skip the explanations, whose highlights would give away the answer.
             Self::Choices(choices) => {
                 choices.iter().for_each(|choice| add_targets(&choice.answer, targets));
             }
@@ -104,7 +104,7 @@ fn add_targets(line: &[Inline], targets: &mut Vec<Target>) {
     }
 }
 
-/// The words in some blocks, without their marks.
+/// Returns the text of these blocks without formatting.
 pub(super) fn plain_text(blocks: &[Block]) -> String {
     let mut text = String::new();
     blocks.iter().for_each(|block| add_block(block, &mut text));
@@ -139,16 +139,16 @@ fn add_words(line: &[Inline], text: &mut String) {
     }
 }
 
-/// A mistake in the text of a page.
+/// An error in the Markdown of a page.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TextMistake {
-    /// How many lines of the text stand before the mistake.
+    /// The number of lines before the error.
     pub before: usize,
-    /// The kind of mistake.
+    /// The kind of error.
     pub mistake: Mistake,
 }
 
-/// Reads the text of a page.
+/// Parses the Markdown of a page.
 pub(super) fn read(text: &str) -> Result<Vec<Block>, TextMistake> {
     let mut builder = Builder::default();
     let options = Options::ENABLE_SMART_PUNCTUATION | Options::ENABLE_TASKLISTS;
@@ -162,16 +162,16 @@ pub(super) fn read(text: &str) -> Result<Vec<Block>, TextMistake> {
     Ok(builder.blocks)
 }
 
-/// Builds blocks from Markdown events, with a stack of the open elements, outermost first.
+/// A builder that turns Markdown events into blocks, using a stack of open elements.
 #[derive(Default)]
 struct Builder {
-    /// The blocks that are done, outside of everything.
+    /// The finished top-level blocks.
     blocks: Vec<Block>,
     open: Vec<OpenElement>,
 }
 
 enum OpenElement {
-    /// A paragraph, or words in a list item that has none.
+    /// Inline content, such as a paragraph or the bare text of a list item.
     Line(SpanKind, Vec<Inline>),
     Code(String),
     Blocks(Vec<Block>),
@@ -184,7 +184,7 @@ enum SpanKind {
     Strong,
     Emphasis,
     Link(Link),
-    /// An answer to choose from, and whether it is right.
+    /// A choice, and whether it is correct.
     Choice(bool),
 }
 
@@ -201,7 +201,8 @@ impl Builder {
             Event::SoftBreak if self.is_in_answer() => self.add(Inline::Break),
             Event::SoftBreak => self.add_text(" "),
             Event::HardBreak => self.add(Inline::Break),
-            // What only the extensions of Markdown make, and rules, which part the pages.
+            // The other events come from Markdown extensions, or are horizontal rules, which
+            // separate pages.
             _ => {}
         }
         Ok(())
@@ -221,27 +222,27 @@ impl Builder {
             Tag::Item | Tag::BlockQuote(_) => OpenElement::Blocks(Vec::new()),
             _ => OpenElement::Line(SpanKind::Paragraph, Vec::new()),
         };
-        let is_within_words = matches!(
+        let is_inline = matches!(
             open,
             OpenElement::Line(SpanKind::Strong | SpanKind::Emphasis | SpanKind::Link(_), _)
         );
-        if !is_within_words {
-            self.close_words();
+        if !is_inline {
+            self.close_bare_text();
         }
         self.open.push(open);
-        // An item of a list is a level of its own.
+        // A list and its item each take one stack entry.
         if self.open.len() > 2 * MAX_DEPTH { Err(Mistake::TooDeep) } else { Ok(()) }
     }
 
     fn end(&mut self, tag: TagEnd) -> Result<(), Mistake> {
         if matches!(tag, TagEnd::Item | TagEnd::BlockQuote(_)) {
-            self.close_words();
+            self.close_bare_text();
         }
         self.close();
         if matches!(tag, TagEnd::List(_)) { self.check_choices() } else { Ok(()) }
     }
 
-    /// The words that begin here are an answer.
+    /// Marks the inline content that starts here as a choice.
     fn start_choice(&mut self, is_right: bool) {
         if let Some(OpenElement::Line(kind, _)) = self.open.last_mut() {
             *kind = SpanKind::Choice(is_right);
@@ -250,7 +251,8 @@ impl Builder {
         }
     }
 
-    /// Whether this is the first line of an answer: what is told of it stands in the next ones.
+    /// Returns whether the parser is on the first line of a choice. The following lines are its
+    /// explanation.
     fn is_in_answer(&self) -> bool {
         match self.open.last() {
             Some(OpenElement::Line(SpanKind::Choice(_), line)) => !line.contains(&Inline::Break),
@@ -258,7 +260,8 @@ impl Builder {
         }
     }
 
-    /// The list that was closed last is one of answers, all of them, or of none.
+    /// Validates the list that was just closed. If it contains choices, it must contain nothing
+    /// else, and it becomes a [`Block::Choices`].
     fn check_choices(&mut self) -> Result<(), Mistake> {
         let blocks = match self.open.last_mut() {
             Some(OpenElement::Blocks(blocks)) => blocks,
@@ -290,12 +293,12 @@ impl Builder {
         if self.open.is_empty() { Ok(()) } else { Err(Mistake::ChoicesMixed) }
     }
 
-    /// Closes the words of a list item that stand in no paragraph.
-    fn close_words(&mut self) {
-        let is_words = |open: &OpenElement| {
+    /// Closes the bare text of a list item, which has no paragraph end event.
+    fn close_bare_text(&mut self) {
+        let is_bare_text = |open: &OpenElement| {
             matches!(open, OpenElement::Line(SpanKind::Paragraph | SpanKind::Choice(_), _))
         };
-        if self.open.len() > 1 && self.open.last().is_some_and(is_words) {
+        if self.open.len() > 1 && self.open.last().is_some_and(is_bare_text) {
             self.close();
         }
     }
@@ -351,7 +354,7 @@ impl Builder {
         }
     }
 
-    /// Words in a list item that has no paragraph get one.
+    /// Adds an inline element, opening a paragraph for the bare text of a list item.
     fn add(&mut self, part: Inline) {
         match self.open.last_mut() {
             Some(OpenElement::Line(_, line)) => line.push(part),
@@ -361,7 +364,7 @@ impl Builder {
     }
 }
 
-/// The sections of the paper that a line names lead there.
+/// Turns references to sections of the paper into links.
 fn with_sections(line: Vec<Inline>) -> Vec<Inline> {
     let linked = |part| match part {
         Inline::Text(words) => text_with_sections(&words),
@@ -373,10 +376,10 @@ fn with_sections(line: Vec<Inline>) -> Vec<Inline> {
 fn text_with_sections(words: &str) -> Vec<Inline> {
     let text = |range: Range<usize>| Inline::Text(words[range].to_owned());
     let (mut parts, mut done) = (Vec::new(), 0);
-    for (section, address) in paper::references(words) {
+    for (section, url) in paper::references(words) {
         parts.push(text(done..section.start));
         done = section.end;
-        parts.push(Inline::Link(Link::Web(address), vec![text(section)]));
+        parts.push(Inline::Link(Link::Web(url), vec![text(section)]));
     }
     parts.push(text(done..words.len()));
     parts.retain(|part| *part != Inline::Text(String::new()));
@@ -400,7 +403,7 @@ fn link(to: &str) -> Result<Link, Mistake> {
     }
 }
 
-/// Whether this can be the name of a lesson in addresses.
+/// Returns whether a name is a valid lesson slug.
 pub(super) fn is_slug(name: &str) -> bool {
     let is_letter = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     !name.is_empty() && name.len() <= 60 && name.chars().all(is_letter)

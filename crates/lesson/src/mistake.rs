@@ -1,4 +1,4 @@
-//! Errors in a lesson's file.
+//! Errors in a lesson file.
 
 #[cfg(feature = "english")]
 use std::fmt;
@@ -8,65 +8,65 @@ use text::key;
 
 use super::limits::{MAX_CHOICES, MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
 
-/// An error in a lesson, printed `line: sentence`.
+/// An error in a lesson file, displayed as `line: message`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LessonError {
-    /// The line of the file, from 1.
+    /// The line number, starting at 1.
     pub line: usize,
-    /// The mistake in that line.
+    /// The kind of error.
     pub mistake: Mistake,
 }
 
-/// A mistake in a line of a lesson, printed as a sentence.
+/// A kind of error in a lesson file.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Mistake {
-    /// The lesson has more than [`MAX_LESSON_BYTES`].
+    /// The file is larger than [`MAX_LESSON_BYTES`].
     TooLong,
     /// The lesson has more than [`MAX_PAGES`] pages.
     TooManyPages,
-    /// The block at the front is missing.
+    /// The front matter is missing.
     NoFront,
-    /// The block at the front doesn't end.
+    /// The front matter has no closing `---`.
     FrontWithoutEnd,
-    /// A line of the front block has no colon.
+    /// A line of the front matter has no colon.
     NoKey,
-    /// The front block has no key of this name.
+    /// The front matter has an unknown key.
     UnknownKey(String),
     /// This key occurs twice.
     Twice(String),
-    /// This key is missing.
+    /// This required key is missing.
     Missing(&'static str),
-    /// The value of this key is no whole number in its range.
+    /// This value is not an integer in the allowed range.
     NoNumber(String),
-    /// A question names a page that isn't there.
+    /// A question refers to a page that does not exist.
     NoSuchPage(usize),
-    /// A fenced block doesn't end.
+    /// A fenced code block is not closed.
     FenceWithoutEnd,
-    /// Commands among the speaker notes.
+    /// The speaker notes contain commands.
     CommandsInNotes,
-    /// A second `???` on a page.
+    /// A page has a second `???`.
     NotesTwice,
-    /// A page without text for the room.
+    /// A page has no text.
     EmptyPage,
-    /// A link that leads somewhere else than to the web, a lesson or the stage.
+    /// A link does not point to a web page, a lesson or the stage.
     Link(String),
-    /// A link to something that is not on the stage.
+    /// A link points to an unknown element of the stage.
     NoSuchTarget(String),
-    /// Pictures are not shown.
+    /// The text contains an image, which is not supported.
     Picture,
-    /// Lists and quotations are too deep in each other.
+    /// Lists or block quotes are nested too deeply.
     TooDeep,
-    /// A question has too few or too many answers to choose from, or none that is right.
+    /// A question has too few or too many choices, or no correct one.
     ChoiceCount,
-    /// A wrong answer without the reason.
+    /// A wrong choice has no explanation.
     ChoiceWithoutWhy,
-    /// Answers to choose from among other things, or a second list of them.
+    /// Choices are nested or mixed with ordinary list items, or a page has two lists of them.
     ChoicesMixed,
-    /// Acts are limited on a page that has no goal.
+    /// A page has a `limit` but no `goal`.
     LimitWithoutGoal,
-    /// The program that reads the text of a page can't be had, or is of another version.
+    /// The Markdown parser module failed to load or is from another version.
     NoReader,
-    /// A command can't be read, for this reason.
+    /// A command does not parse, for this reason.
     Script(Sentence),
 }
 
@@ -81,7 +81,7 @@ impl fmt::Display for LessonError {
 impl std::error::Error for LessonError {}
 
 impl Mistake {
-    /// Describes the mistake in a translatable sentence.
+    /// Returns the error message in a translatable form.
     #[must_use]
     pub fn sentence(&self) -> Sentence {
         let word = |key, name, word: &str| Sentence::with(key, [(name, word.into())]);

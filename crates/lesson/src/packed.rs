@@ -1,12 +1,13 @@
-//! Lessons as the page takes them: read already, one thing a line.
+//! The packed format: parsed lessons, serialized with one element per line.
 //!
-//! The page has no reader of Markdown. The lessons that come with it are packed when it is built; a
-//! text from outside is packed by a program of its own, which comes when somebody opens such a file.
+//! The page's binary has no Markdown parser. The built-in lessons are packed at build time. A
+//! user's lesson file is packed by a separate WebAssembly module, which is downloaded when such a
+//! file is opened.
 //!
-//! A packed text begins with a line that names its format and says how many bytes follow, so that
-//! one of another version, or one that broke off, is told from a whole one. Each further line is a
-//! sign and what belongs to it; [`CLOSE`] ends what another sign has opened. A line break within a
-//! text is written `\n`, a backslash `\\`.
+//! The first line gives the format and the number of bytes that follow, so that a truncated text or
+//! another version is detected. Every other line is a one-character tag followed by its content.
+//! [`CLOSE`] ends the element that was opened last. Within the content, a line break is escaped as
+//! `\n` and a backslash as `\\`.
 
 use std::fmt::{self, Write};
 use std::rc::Rc;
@@ -20,13 +21,13 @@ use super::mistake::Mistake;
 use super::read::words_in;
 use super::target::Target;
 
-/// The format of packed lessons, with its version.
+/// The format name and version for packed lessons.
 const LESSONS: &str = "lessons 3";
 
-/// The format of the packed text of a page, with its version.
+/// The format name and version for the packed text of one page.
 const TEXT: &str = "text 2";
 
-/// How deep blocks and stressed words can stand in each other: deeper than any lesson goes.
+/// The maximum nesting depth of blocks and inline markup, which is more than any lesson needs.
 const MAX_DEPTH: usize = 64;
 
 const LESSON: char = 'L';
@@ -36,7 +37,7 @@ const MINUTES: char = 'M';
 const ORDER: char = 'O';
 const CHAPTER: char = 'C';
 const PAPER: char = 'R';
-const SOUGHT: char = 'W';
+const KEYWORDS: char = 'W';
 const STORY: char = 'A';
 const QUESTION: char = 'Q';
 const PAGE: char = 'P';
@@ -64,7 +65,7 @@ const TO_LESSON: char = 'l';
 const TO_STAGE: char = 'g';
 const BREAK: char = 'b';
 
-/// Ends the block that was opened last.
+/// The tag that ends the element opened last.
 const CLOSE: char = '.';
 
 const MISTAKE_LINK: char = '1';
@@ -75,53 +76,55 @@ const MISTAKE_CHOICE_COUNT: char = '5';
 const MISTAKE_CHOICE_WITHOUT_WHY: char = '6';
 const MISTAKE_CHOICES_MIXED: char = '7';
 
-/// Why a packed text can't be unpacked.
+/// The reason why a packed text cannot be unpacked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PackError {
-    /// It is something else, or was packed by another version of the program.
+    /// The input is not a packed text, or was packed by another version.
     Format,
-    /// The text breaks off, or goes on behind its end.
+    /// The text is truncated or has trailing data.
     Length,
-    /// This line, from 1, can't be understood.
+    /// This line, counting from 1, is malformed.
     Line(usize),
 }
 
 impl fmt::Display for PackError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Format => f.write_str("this is no packed text of this version"),
-            Self::Length => f.write_str("the packed text is not whole"),
-            Self::Line(line) => write!(f, "line {line} of the packed text can't be understood"),
+            Self::Format => f.write_str("not a packed lesson in a supported format"),
+            Self::Length => f.write_str("the packed lesson is truncated or has trailing data"),
+            Self::Line(line) => write!(f, "line {line} of the packed lesson is malformed"),
         }
     }
 }
 
 impl std::error::Error for PackError {}
 
-/// Packs lessons; [`unpack`] reads them again.
+/// Packs lessons for [`unpack`].
 pub fn pack<'a>(lessons: impl IntoIterator<Item = &'a Lesson>) -> String {
     let mut packer = Packer::default();
     lessons.into_iter().for_each(|lesson| packer.lesson(lesson));
     packer.finish(LESSONS)
 }
 
-/// Unpacks lessons, in the order in which they were packed.
+/// Unpacks lessons in the order in which they were packed.
 ///
 /// # Errors
-/// If the text is not whole, or of another version.
+///
+/// Returns an error if the text is truncated, malformed or from another version.
 pub fn unpack(packed: &str) -> Result<Vec<Lesson>, PackError> {
     unpack_with(packed, Statement::new)
 }
 
-/// Unpacks lessons whose lines nobody plays, for a program that has no cluster.
+/// Unpacks lessons for display only, in a binary that has no simulator to run their scripts.
 ///
 /// # Errors
-/// If the text is not whole, or of another version.
+///
+/// Returns an error if the text is truncated, malformed or from another version.
 pub fn unpack_to_read(packed: &str) -> Result<Vec<Lesson>, PackError> {
     unpack_with(packed, Statement::to_read)
 }
 
-/// Builds a statement from its line number and instruction.
+/// A function that builds a statement from its line number and instruction.
 type StatementMaker = fn(usize, Instruction) -> Statement;
 
 fn unpack_with(packed: &str, statement: StatementMaker) -> Result<Vec<Lesson>, PackError> {
@@ -133,15 +136,14 @@ fn unpack_with(packed: &str, statement: StatementMaker) -> Result<Vec<Lesson>, P
     lines.end().map(|()| lessons)
 }
 
-/// Reads the Markdown of a page and packs what comes out, or the mistake in it;
-/// [`unpack_text`] reads both.
+/// Parses the Markdown of a page and packs the result, or the error, for [`unpack_text`].
 #[must_use]
 pub fn pack_text(markdown: &str) -> String {
     let mut packer = Packer::default();
     match markdown::read(markdown) {
         Ok(blocks) => packer.blocks(&blocks),
         Err(TextMistake { before, mistake }) => {
-            let (sign, what) = match &mistake {
+            let (tag, what) = match &mistake {
                 Mistake::Link(to) => (MISTAKE_LINK, to.as_str()),
                 Mistake::NoSuchTarget(name) => (MISTAKE_TARGET, name.as_str()),
                 Mistake::Picture => (MISTAKE_PICTURE, ""),
@@ -150,7 +152,7 @@ pub fn pack_text(markdown: &str) -> String {
                 Mistake::ChoicesMixed => (MISTAKE_CHOICES_MIXED, ""),
                 _ => (MISTAKE_DEPTH, ""),
             };
-            packer.line(sign, &format!("{before} {what}"));
+            packer.line(tag, &format!("{before} {what}"));
         }
     }
     packer.finish(TEXT)
@@ -159,14 +161,16 @@ pub fn pack_text(markdown: &str) -> String {
 /// Unpacks the text of a page.
 ///
 /// # Errors
-/// The mistake that was found in it; that it has no reader, if what packed it is of another version.
+///
+/// Returns the packed Markdown error, or [`Mistake::NoReader`] if the text is malformed or from
+/// another version.
 pub fn unpack_text(packed: &str) -> Result<Vec<Block>, TextMistake> {
     unpacked_text(packed).unwrap_or(Err(TextMistake { before: 0, mistake: Mistake::NoReader }))
 }
 
 fn unpacked_text(packed: &str) -> Result<Result<Vec<Block>, TextMistake>, PackError> {
     let mut lines = Lines::of(packed, TEXT)?;
-    let what: fn(&str) -> Mistake = match lines.sign() {
+    let what: fn(&str) -> Mistake = match lines.tag() {
         Some(MISTAKE_LINK) => |to| Mistake::Link(to.to_owned()),
         Some(MISTAKE_TARGET) => |name| Mistake::NoSuchTarget(name.to_owned()),
         Some(MISTAKE_PICTURE) => |_| Mistake::Picture,
@@ -186,7 +190,7 @@ fn unpacked_text(packed: &str) -> Result<Result<Vec<Block>, TextMistake>, PackEr
     lines.end().map(|()| Err(TextMistake { before, mistake }))
 }
 
-/// Writes packed lines.
+/// A writer for packed lines.
 #[derive(Default)]
 struct Packer {
     lines: String,
@@ -197,8 +201,8 @@ impl Packer {
         format!("{format} {}\n{}", self.lines.len(), self.lines)
     }
 
-    fn line(&mut self, sign: char, text: &str) {
-        self.lines.push(sign);
+    fn line(&mut self, tag: char, text: &str) {
+        self.lines.push(tag);
         for letter in text.chars() {
             match letter {
                 '\\' => self.lines.push_str("\\\\"),
@@ -217,7 +221,7 @@ impl Packer {
         self.line(ORDER, &lesson.order.to_string());
         self.line(CHAPTER, &lesson.chapter);
         self.line(PAPER, &lesson.paper);
-        self.line(SOUGHT, &lesson.words.join(","));
+        self.line(KEYWORDS, &lesson.words.join(","));
         if lesson.is_story {
             self.line(STORY, "");
         }
@@ -267,8 +271,8 @@ impl Packer {
         }
     }
 
-    fn open(&mut self, sign: char, text: &str, words: &[Inline]) {
-        self.line(sign, text);
+    fn open(&mut self, tag: char, text: &str, words: &[Inline]) {
+        self.line(tag, text);
         for part in words {
             match part {
                 Inline::Text(words) => self.line(WORDS, words),
@@ -279,7 +283,7 @@ impl Packer {
                 Inline::Link(Link::Lesson(slug), words) => self.open(TO_LESSON, slug, words),
                 Inline::Link(Link::Stage(target), words) => {
                     let mut name = String::new();
-                    // Writing to a string never fails.
+                    // Writing to a string cannot fail.
                     let _ = write!(name, "{target}");
                     self.open(TO_STAGE, &name, words);
                 }
@@ -290,10 +294,10 @@ impl Packer {
     }
 }
 
-/// The lines of a packed text that have not been read yet.
+/// The unread lines of a packed text.
 struct Lines<'a> {
     rest: &'a str,
-    /// The number of the line that was read last, from 1.
+    /// The number of the last line read, starting at 1.
     number: usize,
 }
 
@@ -309,33 +313,33 @@ impl<'a> Lines<'a> {
         PackError::Line(self.number)
     }
 
-    /// The sign of the next line.
-    fn sign(&self) -> Option<char> {
+    /// Returns the tag of the next line.
+    fn tag(&self) -> Option<char> {
         self.rest.chars().next()
     }
 
     fn next(&mut self) -> Option<(char, &'a str)> {
         let (line, rest) = self.rest.split_once('\n')?;
-        let sign = line.chars().next()?;
+        let tag = line.chars().next()?;
         self.rest = rest;
         self.number += 1;
-        Some((sign, &line[sign.len_utf8()..]))
+        Some((tag, &line[tag.len_utf8()..]))
     }
 
-    /// Consumes the next line and returns its text, if it starts with this sign.
-    fn take(&mut self, sign: char) -> Option<&'a str> {
-        if self.sign() == Some(sign) { self.next().map(|(_, text)| text) } else { None }
+    /// Consumes the next line and returns its content if it has this tag.
+    fn take(&mut self, tag: char) -> Option<&'a str> {
+        if self.tag() == Some(tag) { self.next().map(|(_, text)| text) } else { None }
     }
 
-    fn need(&mut self, sign: char) -> Result<&'a str, PackError> {
-        self.take(sign).ok_or(PackError::Line(self.number + 1))
+    fn require(&mut self, tag: char) -> Result<&'a str, PackError> {
+        self.take(tag).ok_or(PackError::Line(self.number + 1))
     }
 
     fn end(&self) -> Result<(), PackError> {
         if self.rest.is_empty() { Ok(()) } else { Err(PackError::Line(self.number + 1)) }
     }
 
-    /// A text as it was before it was packed.
+    /// Unescapes the content of a line.
     fn text(&self, packed: &str) -> Result<String, PackError> {
         let mut text = String::with_capacity(packed.len());
         let mut letters = packed.chars();
@@ -352,33 +356,33 @@ impl<'a> Lines<'a> {
         Ok(text)
     }
 
-    fn text_of(&mut self, sign: char) -> Result<String, PackError> {
-        let packed = self.need(sign)?;
+    fn text_of(&mut self, tag: char) -> Result<String, PackError> {
+        let packed = self.require(tag)?;
         self.text(packed)
     }
 
-    fn number_of(&mut self, sign: char) -> Result<u32, PackError> {
-        let number = self.need(sign)?;
+    fn number_of(&mut self, tag: char) -> Result<u32, PackError> {
+        let number = self.require(tag)?;
         number.parse().map_err(|_| self.error())
     }
 
-    /// The blocks up to a line that is none.
+    /// Reads blocks until it reaches a line that does not start one.
     fn blocks(&mut self, depth: usize) -> Result<Vec<Block>, PackError> {
-        self.deep_enough(depth)?;
+        self.check_depth(depth)?;
         let mut blocks = Vec::new();
         loop {
-            blocks.push(match self.sign() {
-                Some(HEADING) => Block::Heading(self.opened(depth)?),
-                Some(PARAGRAPH) => Block::Paragraph(self.opened(depth)?),
-                Some(sign @ (NUMBERED | LIST)) => {
+            blocks.push(match self.tag() {
+                Some(HEADING) => Block::Heading(self.inlines(depth)?),
+                Some(PARAGRAPH) => Block::Paragraph(self.inlines(depth)?),
+                Some(tag @ (NUMBERED | LIST)) => {
                     self.next();
-                    Block::List(sign == NUMBERED, self.items(depth)?)
+                    Block::List(tag == NUMBERED, self.items(depth)?)
                 }
                 Some(CODE_BLOCK) => Block::Code(self.text_of(CODE_BLOCK)?),
                 Some(QUOTE) => {
                     self.next();
                     let inner = self.blocks(depth + 1)?;
-                    self.need(CLOSE)?;
+                    self.require(CLOSE)?;
                     Block::Quote(inner)
                 }
                 Some(CHOICES) => {
@@ -394,67 +398,67 @@ impl<'a> Lines<'a> {
         let mut items = Vec::new();
         while self.take(ITEM).is_some() {
             items.push(self.blocks(depth + 1)?);
-            self.need(CLOSE)?;
+            self.require(CLOSE)?;
         }
-        self.need(CLOSE).map(|_| items)
+        self.require(CLOSE).map(|_| items)
     }
 
     fn choices(&mut self) -> Result<Vec<PageChoice>, PackError> {
         let mut choices = Vec::new();
-        while let Some(sign @ (RIGHT | WRONG)) = self.sign() {
-            let answer = self.opened(0)?;
-            if self.sign() != Some(WHY) {
+        while let Some(tag @ (RIGHT | WRONG)) = self.tag() {
+            let answer = self.inlines(0)?;
+            if self.tag() != Some(WHY) {
                 return Err(PackError::Line(self.number + 1));
             }
-            let why = self.opened(0)?;
-            choices.push(PageChoice { answer, why, is_right: sign == RIGHT });
+            let why = self.inlines(0)?;
+            choices.push(PageChoice { answer, why, is_right: tag == RIGHT });
         }
-        self.need(CLOSE).map(|_| choices)
+        self.require(CLOSE).map(|_| choices)
     }
 
-    /// The words after the next line, up to what closes them.
-    fn opened(&mut self, depth: usize) -> Result<Vec<Inline>, PackError> {
-        self.deep_enough(depth)?;
+    /// Consumes an opening line and reads the inline content up to the matching [`CLOSE`].
+    fn inlines(&mut self, depth: usize) -> Result<Vec<Inline>, PackError> {
+        self.check_depth(depth)?;
         self.next();
         let mut words = Vec::new();
         loop {
-            let inner = |lines: &mut Self| lines.opened(depth + 1);
-            words.push(match self.sign() {
+            let inner = |lines: &mut Self| lines.inlines(depth + 1);
+            words.push(match self.tag() {
                 Some(WORDS) => Inline::Text(self.text_of(WORDS)?),
                 Some(CODE) => Inline::Code(self.text_of(CODE)?),
                 Some(STRONG) => Inline::Strong(inner(self)?),
                 Some(EMPHASIS) => Inline::Emphasis(inner(self)?),
-                Some(sign @ (WEB | TO_LESSON | TO_STAGE)) => {
-                    let link = self.link(sign)?;
+                Some(tag @ (WEB | TO_LESSON | TO_STAGE)) => {
+                    let link = self.link(tag)?;
                     Inline::Link(link, inner(self)?)
                 }
                 Some(BREAK) => {
                     self.next();
                     Inline::Break
                 }
-                _ => return self.need(CLOSE).map(|_| words),
+                _ => return self.require(CLOSE).map(|_| words),
             });
         }
     }
 
-    /// The link in the next line, which is looked at only: what it opens is read by
-    /// [`Lines::opened`].
-    fn link(&self, sign: char) -> Result<Link, PackError> {
+    /// Parses the link on the next line without consuming it. [`Lines::inlines`] reads the link's
+    /// text.
+    fn link(&self, tag: char) -> Result<Link, PackError> {
         let line = self.rest.split_once('\n').map_or(self.rest, |(line, _)| line);
-        let to = self.text(&line[sign.len_utf8()..])?;
-        Ok(match sign {
+        let to = self.text(&line[tag.len_utf8()..])?;
+        Ok(match tag {
             WEB => Link::Web(to),
             TO_LESSON => Link::Lesson(to),
             _ => Link::Stage(Target::from_name(&to).ok_or(PackError::Line(self.number + 1))?),
         })
     }
 
-    fn deep_enough(&self, depth: usize) -> Result<(), PackError> {
+    fn check_depth(&self, depth: usize) -> Result<(), PackError> {
         if depth < MAX_DEPTH { Ok(()) } else { Err(PackError::Line(self.number + 1)) }
     }
 }
 
-/// The lesson after the line that names it.
+/// Reads the rest of a lesson after its `LESSON` line.
 fn lesson(
     slug: &str,
     lines: &mut Lines<'_>,
@@ -468,7 +472,7 @@ fn lesson(
         order: lines.number_of(ORDER)?,
         chapter: lines.text_of(CHAPTER)?,
         paper: lines.text_of(PAPER)?,
-        words: words_in(&lines.text_of(SOUGHT)?),
+        words: words_in(&lines.text_of(KEYWORDS)?),
         is_story: lines.take(STORY).is_some(),
         questions: Vec::new(),
         pages: Vec::new(),
@@ -480,11 +484,11 @@ fn lesson(
     }
     while lines.take(PAGE).is_some() {
         let body = lines.blocks(0)?;
-        lines.need(NOTES)?;
+        lines.require(NOTES)?;
         let notes = lines.blocks(0)?;
         lesson.pages.push(Page { body, notes, lines: statements(lines, statement)? });
     }
-    // A question is answered on a page, and a lesson has one: the page relies on both.
+    // The page assumes that a lesson has at least one page and that every question refers to one.
     let is_answered = |question: &LearnerQuestion| question.page < lesson.pages.len();
     if lesson.pages.is_empty() || !lesson.questions.iter().all(is_answered) {
         return Err(lines.error());

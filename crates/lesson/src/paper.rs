@@ -1,8 +1,8 @@
-//! Where the Raft paper can be read: a section that a text names, such as §5.4.2, leads there.
+//! Links from section numbers such as §5.4.2 to the Raft paper.
 
 use std::ops::Range;
 
-/// The extended version of the paper; a page of it can be pointed at.
+/// The URL of the extended Raft paper, to which a page number is appended.
 const PAPER: &str = "https://raft.github.io/raft.pdf#page=";
 
 /// The sections of the paper and their pages.
@@ -32,28 +32,28 @@ const PAGES: [(&str, u8); 23] = [
     ("11", 16),
 ];
 
-/// Ongaro's dissertation, which has what the paper leaves out.
+/// The URL of Ongaro's dissertation, which covers topics that the paper omits.
 const DISSERTATION: &str =
     "https://github.com/ongardie/dissertation/blob/master/stanford.pdf?raw=true";
 
-/// The sections of the dissertation that lessons name. The paper has none of these numbers.
+/// The dissertation sections that lessons cite. None of these numbers occurs in the paper.
 const IN_DISSERTATION: [&str; 6] = ["3.10", "4.1", "4.2.1", "6.2", "6.4", "9.6"];
 
-/// Where these words name a section, and where that can be read.
-pub(super) fn references(words: &str) -> impl Iterator<Item = (Range<usize>, String)> {
-    words.match_indices('§').filter_map(|(at, sign)| {
-        let number = number_at_start(&words[at + sign.len()..]);
-        Some((at..at + sign.len() + number.len(), address(number)?))
+/// Returns the byte range and URL of each section reference in a text.
+pub(super) fn references(text: &str) -> impl Iterator<Item = (Range<usize>, String)> {
+    text.match_indices('§').filter_map(|(at, sign)| {
+        let number = number_at_start(&text[at + sign.len()..]);
+        Some((at..at + sign.len() + number.len(), url(number)?))
     })
 }
 
-/// Without the full stop behind it.
-fn number_at_start(words: &str) -> &str {
+/// Returns the section number at the start of a text, without a trailing period.
+fn number_at_start(text: &str) -> &str {
     let is_other = |letter: char| !letter.is_ascii_digit() && letter != '.';
-    words[..words.find(is_other).unwrap_or(words.len())].trim_end_matches('.')
+    text[..text.find(is_other).unwrap_or(text.len())].trim_end_matches('.')
 }
 
-fn address(section: &str) -> Option<String> {
+fn url(section: &str) -> Option<String> {
     let page = PAGES.iter().find(|(name, _)| *name == section).map(|(_, page)| page);
     let in_paper = page.map(|page| format!("{PAPER}{page}"));
     in_paper.or_else(|| IN_DISSERTATION.contains(&section).then(|| DISSERTATION.to_owned()))

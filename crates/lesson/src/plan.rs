@@ -1,31 +1,31 @@
-//! A lesson plan: the lessons of a workshop, in the order in which they are taught.
+//! Lesson plans: the lessons of a workshop in teaching order.
 
 use std::rc::Rc;
 
 use super::catalog::Catalog;
 use super::lesson::Lesson;
 
-/// How many lessons a plan can have.
+/// The maximum number of lessons in a plan.
 pub const MAX_PLAN: usize = 60;
 
-/// The names of lessons, in the order in which they are taught, each once. As text:
+/// The slugs of a workshop's lessons in teaching order, without duplicates. The text form is
 /// `terms,game-1,game-2`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Plan {
     slugs: Vec<String>,
 }
 
-/// The lesson names in a text that were left out of the plan.
+/// The slugs that were dropped while parsing a plan.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LeftOut {
-    /// Names that no lesson has.
+    /// The slugs that match no lesson.
     pub unknown: Vec<String>,
-    /// How many names come after the first [`MAX_PLAN`].
+    /// The number of slugs beyond the first [`MAX_PLAN`].
     pub too_many: usize,
 }
 
 impl Plan {
-    /// The plan in a text, as far as there are such lessons; and what is left out of it.
+    /// Parses a plan, and also returns the slugs that had to be dropped.
     #[must_use]
     pub fn read(text: &str, catalog: &Catalog) -> (Self, LeftOut) {
         let mut names = Vec::new();
@@ -43,40 +43,40 @@ impl Plan {
         (Self { slugs: known }, left_out)
     }
 
-    /// The plan as a text that [`Plan::read`] reads.
+    /// Serializes the plan for [`Plan::read`].
     #[must_use]
     pub fn to_text(&self) -> String {
         self.slugs.join(",")
     }
 
-    /// Whether no lesson is in it.
+    /// Returns whether the plan has no lessons.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.slugs.is_empty()
     }
 
-    /// Whether there is no room for another lesson.
+    /// Returns whether the plan has reached [`MAX_PLAN`] lessons.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.slugs.len() >= MAX_PLAN
     }
 
-    /// Whether this lesson is in it.
+    /// Returns whether the plan includes this lesson.
     #[must_use]
     pub fn contains(&self, slug: &str) -> bool {
-        self.place(slug).is_some()
+        self.index(slug).is_some()
     }
 
-    fn place(&self, slug: &str) -> Option<usize> {
+    fn index(&self, slug: &str) -> Option<usize> {
         self.slugs.iter().position(|it| it == slug)
     }
 
-    /// The plan with this lesson at its end, if there is room; without it, if it was in there.
+    /// Removes this lesson if the plan includes it, and otherwise appends it if there is room.
     #[must_use]
     pub fn toggled(mut self, slug: &str) -> Self {
-        match self.place(slug) {
-            Some(place) => {
-                self.slugs.remove(place);
+        match self.index(slug) {
+            Some(index) => {
+                self.slugs.remove(index);
             }
             None if self.is_full() => {}
             None => self.slugs.push(slug.to_owned()),
@@ -84,10 +84,10 @@ impl Plan {
         self
     }
 
-    /// The plan with this lesson one place earlier, or later; the same where it can't go there.
+    /// Moves this lesson one position earlier or later, if possible.
     #[must_use]
     pub fn moved(mut self, slug: &str, earlier: bool) -> Self {
-        let from = self.place(slug);
+        let from = self.index(slug);
         let to = from.and_then(|from| if earlier { from.checked_sub(1) } else { Some(from + 1) });
         if let (Some(from), Some(to)) = (from, to)
             && to < self.slugs.len()
@@ -97,77 +97,77 @@ impl Plan {
         self
     }
 
-    /// The lessons of the plan, in its order.
+    /// Returns the plan's lessons in order.
     #[must_use]
     pub fn lessons(&self, catalog: &Catalog) -> Vec<Rc<Lesson>> {
         self.slugs.iter().filter_map(|slug| catalog.get(slug)).cloned().collect()
     }
 }
 
-/// In which order lessons are read: those of a plan as it has them, all others as the catalog has them.
+/// The reading order: plan order for the lessons in a plan, and course order for all others.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Curriculum {
-    /// All lessons; none as long as they are on their way.
+    /// All lessons. The catalog is empty until it has been downloaded.
     pub catalog: Rc<Catalog>,
-    /// The plan that is followed; an empty one where none is.
+    /// The active plan, which is empty if there is none.
     pub plan: Plan,
 }
 
 impl Curriculum {
-    /// The lesson after this one; `None` after the last of the plan, or of all.
+    /// Returns the next lesson, or `None` at the end of the plan or the course.
     #[must_use]
     pub fn after(&self, slug: &str) -> Option<&Rc<Lesson>> {
-        match self.plan.place(slug) {
-            Some(place) => self.planned(place + 1),
+        match self.plan.index(slug) {
+            Some(index) => self.planned(index + 1),
             None => self.catalog.after(slug),
         }
     }
 
-    /// The lesson before this one; `None` before the first of the plan, or of all.
+    /// Returns the previous lesson, or `None` at the start of the plan or the course.
     #[must_use]
     pub fn before(&self, slug: &str) -> Option<&Rc<Lesson>> {
-        match self.plan.place(slug) {
-            Some(place) => self.planned(place.checked_sub(1)?),
+        match self.plan.index(slug) {
+            Some(index) => self.planned(index.checked_sub(1)?),
             None => self.catalog.before(slug),
         }
     }
 
-    /// The first lesson of the plan.
+    /// Returns the first lesson of the plan.
     #[must_use]
     pub fn first_planned(&self) -> Option<&Rc<Lesson>> {
         self.planned(0)
     }
 
-    fn planned(&self, place: usize) -> Option<&Rc<Lesson>> {
-        self.catalog.get(self.plan.slugs.get(place)?)
+    fn planned(&self, index: usize) -> Option<&Rc<Lesson>> {
+        self.catalog.get(self.plan.slugs.get(index)?)
     }
 
-    /// How far the plan has come at this page of a lesson, counted from 0; `None` where the lesson is not
-    /// in the plan.
+    /// Returns the progress through the plan at this page index of a lesson, or `None` if the
+    /// lesson is not in the plan.
     #[must_use]
     pub fn progress(&self, slug: &str, page: usize) -> Option<PlanProgress> {
-        let place = self.plan.place(slug)?;
+        let index = self.plan.index(slug)?;
         let lessons = self.plan.lessons(&self.catalog);
-        let (now, later) = lessons.get(place..)?.split_first()?;
+        let (now, later) = lessons.get(index..)?.split_first()?;
         let pages = now.pages.len() as u64;
         let left = pages.saturating_sub(page as u64) * u64::from(now.minutes);
         let minutes_left = left.div_ceil(pages) + minutes(later);
-        Some(PlanProgress { lesson: place + 1, count: lessons.len(), minutes_left })
+        Some(PlanProgress { lesson: index + 1, count: lessons.len(), minutes_left })
     }
 }
 
-/// How far a plan has come.
+/// The progress through a plan.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct PlanProgress {
-    /// Which lesson of the plan is read, from 1.
+    /// The position of the current lesson in the plan, starting at 1.
     pub lesson: usize,
-    /// How many it has.
+    /// The number of lessons in the plan.
     pub count: usize,
-    /// How many minutes the rest takes: the lessons to come, and the pages that are left of this one.
+    /// The estimated minutes for the rest of this lesson and all later ones.
     pub minutes_left: u64,
 }
 
-/// How long these lessons take together, in minutes.
+/// Returns the total duration of these lessons in minutes.
 #[must_use]
 pub fn minutes(lessons: &[Rc<Lesson>]) -> u64 {
     lessons.iter().map(|lesson| u64::from(lesson.minutes)).sum()

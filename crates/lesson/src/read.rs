@@ -1,4 +1,4 @@
-//! Reads the file of a lesson.
+//! Parses a lesson file.
 
 use script::{Instruction, Statement};
 
@@ -7,22 +7,23 @@ use super::limits::{MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
 use super::markdown::{self, Block, TextMistake};
 use super::mistake::{LessonError, Mistake};
 
-/// The line that separates pages and encloses the front block.
+/// The line that separates pages and delimits the front matter.
 const PAGE: &str = "---";
 
 /// The line that starts the speaker notes.
 const NOTES: &str = "???";
 
-/// Whether a text is meant to be a lesson: no script begins with `---`.
+/// Returns whether a text looks like a lesson rather than a script, which never starts with `---`.
 #[must_use]
 pub fn is_lesson(text: &str) -> bool {
     text.trim_start_matches('\u{feff}').lines().next().is_some_and(|line| line.trim_end() == PAGE)
 }
 
-/// Reads a lesson that is called `slug`.
+/// Parses a lesson and names it `slug`.
 ///
 /// # Errors
-/// The first mistake in the file, and its line.
+///
+/// Returns the first error in the file, with its line number.
 pub fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
     read_with(slug, text, &markdown::read)
 }
@@ -30,11 +31,12 @@ pub fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
 /// A parser for the Markdown of a page.
 type TextReader<'a> = &'a dyn Fn(&str) -> Result<Vec<Block>, TextMistake>;
 
-/// Reads a lesson that is called `slug`, the Markdown in it by `reader`: see
-/// [`pack_text`](super::pack_text).
+/// Parses a lesson like [`read`], using `reader` for the Markdown. See
+/// [`pack_text`](crate::pack_text).
 ///
 /// # Errors
-/// The first mistake in the file, and its line.
+///
+/// Returns the first error in the file, with its line number.
 pub fn read_with(slug: &str, text: &str, reader: TextReader<'_>) -> Result<Lesson, LessonError> {
     if text.len() > MAX_LESSON_BYTES {
         return Err(LessonError { line: 1, mistake: Mistake::TooLong });
@@ -46,16 +48,16 @@ pub fn read_with(slug: &str, text: &str, reader: TextReader<'_>) -> Result<Lesso
     front.into_lesson(slug, pages)
 }
 
-/// A line, and its number from 1.
+/// A line with its number, starting at 1.
 type Numbered<'a> = (usize, &'a str);
 
 fn at<T>(line: usize, result: Result<T, Mistake>) -> Result<T, LessonError> {
     result.map_err(|mistake| LessonError { line, mistake })
 }
 
-/// The keys and values at the front of a file, as they are written.
+/// The front matter, before validation.
 #[derive(Default)]
-struct Front {
+struct FrontMatter {
     title: Option<String>,
     summary: Option<String>,
     minutes: Option<u32>,
@@ -64,15 +66,15 @@ struct Front {
     paper: Option<String>,
     words: Option<String>,
     story: Option<bool>,
-    /// The questions, each with the number of its line.
+    /// The questions, each with its line number.
     questions: Vec<(usize, LearnerQuestion)>,
 }
 
-fn front<'a>(lines: &mut impl Iterator<Item = Numbered<'a>>) -> Result<Front, LessonError> {
+fn front<'a>(lines: &mut impl Iterator<Item = Numbered<'a>>) -> Result<FrontMatter, LessonError> {
     if lines.next().is_none_or(|(_, line)| line != PAGE) {
         return Err(LessonError { line: 1, mistake: Mistake::NoFront });
     }
-    let mut front = Front::default();
+    let mut front = FrontMatter::default();
     for (number, line) in lines {
         match line {
             PAGE => return Ok(front),
@@ -83,7 +85,7 @@ fn front<'a>(lines: &mut impl Iterator<Item = Numbered<'a>>) -> Result<Front, Le
     Err(LessonError { line: 1, mistake: Mistake::FrontWithoutEnd })
 }
 
-impl Front {
+impl FrontMatter {
     fn take(&mut self, number: usize, line: &str) -> Result<(), Mistake> {
         let (key, value) = line.split_once(':').ok_or(Mistake::NoKey)?;
         let (key, value) = (key.trim(), value.trim());
@@ -93,18 +95,18 @@ impl Front {
             "chapter" => &mut self.chapter,
             "paper" => &mut self.paper,
             "words" => &mut self.words,
-            "story" => return once(&mut self.story, key, yes_or_no(key, value)?),
-            "minutes" => return once(&mut self.minutes, key, whole(value)?),
-            "order" => return once(&mut self.order, key, whole(value)?),
+            "story" => return set_once(&mut self.story, key, yes_or_no(key, value)?),
+            "minutes" => return set_once(&mut self.minutes, key, integer(value)?),
+            "order" => return set_once(&mut self.order, key, integer(value)?),
             _ => return self.take_question(number, key, value),
         };
-        once(words, key, value.to_owned())
+        set_once(words, key, value.to_owned())
     }
 
     fn take_question(&mut self, number: usize, key: &str, text: &str) -> Result<(), Mistake> {
         let page = key.strip_prefix("question ");
         let page = page.ok_or_else(|| Mistake::UnknownKey(key.to_owned()))?;
-        let page = whole(page.trim())? as usize;
+        let page = integer(page.trim())? as usize;
         let page = page.checked_sub(1).ok_or(Mistake::NoSuchPage(page))?;
         self.questions.push((number, LearnerQuestion { page, text: text.to_owned() }));
         Ok(())
@@ -112,7 +114,7 @@ impl Front {
 
     fn into_lesson(self, slug: &str, pages: Vec<Page>) -> Result<Lesson, LessonError> {
         let missing = |key| LessonError { line: 1, mistake: Mistake::Missing(key) };
-        let said = |text: Option<String>| text.filter(|text| !text.is_empty());
+        let non_empty = |text: Option<String>| text.filter(|text| !text.is_empty());
         for (line, question) in &self.questions {
             if question.page >= pages.len() {
                 let mistake = Mistake::NoSuchPage(question.page + 1);
@@ -121,8 +123,8 @@ impl Front {
         }
         Ok(Lesson {
             slug: slug.to_owned(),
-            title: said(self.title).ok_or(missing("title"))?,
-            summary: said(self.summary).ok_or(missing("summary"))?,
+            title: non_empty(self.title).ok_or(missing("title"))?,
+            summary: non_empty(self.summary).ok_or(missing("summary"))?,
             minutes: self.minutes.ok_or(missing("minutes"))?,
             order: self.order.ok_or(missing("order"))?,
             chapter: self.chapter.unwrap_or_default(),
@@ -135,7 +137,7 @@ impl Front {
     }
 }
 
-fn once<T>(place: &mut Option<T>, key: &str, value: T) -> Result<(), Mistake> {
+fn set_once<T>(place: &mut Option<T>, key: &str, value: T) -> Result<(), Mistake> {
     match place.replace(value) {
         None => Ok(()),
         Some(_) => Err(Mistake::Twice(key.to_owned())),
@@ -150,23 +152,23 @@ fn yes_or_no(key: &str, value: &str) -> Result<bool, Mistake> {
     }
 }
 
-/// Splits a text at commas, Chinese ones too.
+/// Splits a text at ASCII and full-width commas.
 pub(super) fn words_in(text: &str) -> Vec<String> {
     let words = text.split([',', '，']).map(str::trim).filter(|word| !word.is_empty());
     words.map(str::to_owned).collect()
 }
 
-fn whole(text: &str) -> Result<u32, Mistake> {
+fn integer(text: &str) -> Result<u32, Mistake> {
     let number = text.parse().ok().filter(|&number| number <= MAX_MINUTES);
     number.ok_or_else(|| Mistake::NoNumber(text.to_owned()))
 }
 
-/// A page as it is written.
+/// A page whose Markdown has not been parsed yet.
 struct PageDraft {
-    /// The number of its first line in the file.
+    /// The number of the page's first line in the file.
     first: usize,
     body: String,
-    /// The speaker notes and their first line, once they have begun.
+    /// The first line number and the text of the speaker notes, once they have begun.
     notes: Option<(usize, String)>,
     lines: Vec<Statement>,
 }
@@ -253,33 +255,34 @@ fn pages<'a>(
     Ok(pages)
 }
 
-/// A fenced block that is open.
+/// An open fenced code block.
 struct Fence<'a> {
     /// The number of the line that opened it.
     line: usize,
-    /// The signs that close it again.
-    signs: &'a str,
+    /// The backticks or tildes that close the block.
+    marker: &'a str,
     is_raft: bool,
 }
 
 impl<'a> Fence<'a> {
     fn opened_by(number: usize, line: &'a str) -> Option<Self> {
         let line = line.trim_start();
-        let sign = line.chars().next().filter(|sign| matches!(sign, '`' | '~'))?;
-        let rest = line.trim_start_matches(sign);
-        let signs = &line[..line.len() - rest.len()];
-        let is_fence = signs.len() >= 3 && !(sign == '`' && rest.contains('`'));
+        let fence_char =
+            line.chars().next().filter(|fence_char| matches!(fence_char, '`' | '~'))?;
+        let rest = line.trim_start_matches(fence_char);
+        let marker = &line[..line.len() - rest.len()];
+        let is_fence = marker.len() >= 3 && !(fence_char == '`' && rest.contains('`'));
         let is_raft = rest.split_whitespace().next() == Some("raft");
-        is_fence.then_some(Self { line: number, signs, is_raft })
+        is_fence.then_some(Self { line: number, marker, is_raft })
     }
 
     fn ends_with(&self, line: &str) -> bool {
         let line = line.trim();
-        line.starts_with(self.signs)
-            && line.trim_matches(self.signs.as_bytes()[0] as char).is_empty()
+        line.starts_with(self.marker)
+            && line.trim_matches(self.marker.as_bytes()[0] as char).is_empty()
     }
 
-    /// A line in the block, or the one that ends it.
+    /// Handles a line inside the block, or its closing line.
     fn take(
         &self,
         number: usize,
@@ -291,7 +294,7 @@ impl<'a> Fence<'a> {
             page.add(line);
             return Ok(());
         }
-        // The text keeps its lines, so that their numbers stay right.
+        // Leave a blank line in the Markdown, so that error line numbers stay correct.
         page.add("");
         if ends {
             return Ok(());

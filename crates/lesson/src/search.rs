@@ -1,5 +1,5 @@
-//! Looks for words in all lessons: in titles, texts, notes, questions and rules, and among the words of
-//! the field that a lesson names. Few people type a word in the form in which it stands there.
+//! Full-text search over the lessons' titles, keywords, questions, rules, text and speaker notes.
+//! Words are stemmed, because people rarely type the exact form that a lesson uses.
 
 use std::rc::Rc;
 
@@ -12,9 +12,10 @@ use super::catalog::{AnswerPlace, Catalog};
 use super::lesson::{Lesson, Page};
 use super::markdown::plain_text;
 
-/// A word's score by where it occurs: a lesson is about its title, but mentions much else.
+/// The score of a match, by where it occurs. A title says what a lesson is about, whereas the text
+/// mentions many other things.
 const TITLE: u32 = 50;
-const WORDS: u32 = 60;
+const KEYWORD: u32 = 60;
 const QUESTION: u32 = 20;
 const SUMMARY: u32 = 20;
 const RULE: u32 = 15;
@@ -23,25 +24,25 @@ const BODY: u32 = 6;
 const NOTES: u32 = 3;
 
 /// The bonus for a query that matches a whole title or keyword.
-const WHOLE: u32 = 1_000;
+const EXACT_MATCH: u32 = 1_000;
 
-/// From here on characters are Chinese, and nothing parts the words.
+/// The start of the Chinese characters, which are written without spaces between words.
 const FIRST_CHINESE: char = '\u{2e80}';
 
-/// The place in a lesson that has what somebody looks for.
+/// A search result.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FoundPage {
     /// The lesson.
     pub lesson: Rc<Lesson>,
-    /// Its page, counted from 0.
+    /// The index of the best matching page.
     pub page: usize,
 }
 
-/// All that can be found, ready to be looked through at every letter that is typed.
+/// A search index that is fast enough to query on every keystroke.
 #[derive(Debug, Default)]
 pub struct LessonIndex {
     lessons: Vec<IndexedLesson>,
-    /// The questions of learners, as [`folded`] has them.
+    /// The learner questions, normalized by [`folded`].
     questions: Vec<(String, AnswerPlace)>,
 }
 
@@ -51,17 +52,17 @@ struct IndexedLesson {
     passages: Vec<Passage>,
 }
 
-/// Some words of a lesson, and what they are worth.
+/// A piece of a lesson's text, with the score of a match in it.
 #[derive(Debug)]
 struct Passage {
     page: usize,
-    worth: u32,
-    /// As [`folded`] has it.
+    score: u32,
+    /// The text, normalized by [`folded`].
     text: String,
 }
 
 impl LessonIndex {
-    /// Indexes these lessons; `rule_name` gives a rule's name as the page shows it.
+    /// Indexes the lessons. `rule_name` returns a rule's name as the page shows it.
     #[must_use]
     pub fn new(catalog: &Catalog, rule_name: &dyn Fn(BreakableRule) -> String) -> Self {
         let lesson = |lesson: &Rc<Lesson>| IndexedLesson {
@@ -75,60 +76,61 @@ impl LessonIndex {
         }
     }
 
-    /// Where the lessons have all these words, the best place first; each lesson comes once.
+    /// Returns the lessons that contain all words of the query, best match first, each with its
+    /// best page.
     #[must_use]
-    pub fn lessons(&self, sought: &str) -> Vec<FoundPage> {
-        let words = QueryWords::of(sought);
+    pub fn lessons(&self, query: &str) -> Vec<FoundPage> {
+        let words = QueryWords::of(query);
         let found = |it: &IndexedLesson| {
-            let (worth, page) = it.find(&words)?;
-            Some((worth, FoundPage { lesson: it.lesson.clone(), page }))
+            let (score, page) = it.find(&words)?;
+            Some((score, FoundPage { lesson: it.lesson.clone(), page }))
         };
         let mut found: Vec<_> = self.lessons.iter().filter_map(found).collect();
-        // Equals stay in the order of the course.
-        found.sort_by_key(|(worth, _)| u32::MAX - worth);
+        // The sort is stable, so ties stay in course order.
+        found.sort_by_key(|(score, _)| u32::MAX - score);
         found.into_iter().map(|(_, found)| found).collect()
     }
 
-    /// The questions that have all these words, in the order of the lessons.
-    pub fn answers(&self, sought: &str) -> impl Iterator<Item = &AnswerPlace> {
-        let words = QueryWords::of(sought);
-        let has_all = move |text: &str| words.stems.iter().all(|word| has(text, word));
+    /// Returns the learner questions that contain all words of the query, in course order.
+    pub fn answers(&self, query: &str) -> impl Iterator<Item = &AnswerPlace> {
+        let words = QueryWords::of(query);
+        let has_all = move |text: &str| words.stems.iter().all(|word| has_prefix(text, word));
         self.questions.iter().filter(move |(text, _)| has_all(text)).map(|(_, answer)| answer)
     }
 }
 
 impl IndexedLesson {
-    /// The lesson's score for these words, and the page that has most of them; `None` if the lesson
-    /// lacks one.
+    /// Returns the lesson's score and its best matching page, or `None` if a word is missing.
     fn find(&self, words: &QueryWords) -> Option<(u32, usize)> {
         let best = |word: &String| {
-            let having = self.passages.iter().filter(|passage| has(&passage.text, word));
-            having.map(|passage| passage.worth).max()
+            let having = self.passages.iter().filter(|passage| has_prefix(&passage.text, word));
+            having.map(|passage| passage.score).max()
         };
         let parts = words.stems.iter().map(best).sum::<Option<u32>>()?;
-        let count =
-            |passage: &Passage| words.stems.iter().filter(|word| has(&passage.text, word)).count();
-        let rank = |passage: &&Passage| {
-            let is_whole = passage.worth >= TITLE && words.are_all_of(&passage.text);
-            (is_whole, count(passage), passage.worth)
+        let count = |passage: &Passage| {
+            words.stems.iter().filter(|word| has_prefix(&passage.text, word)).count()
         };
-        // Of equals the first one.
+        let rank = |passage: &&Passage| {
+            let is_exact = passage.score >= TITLE && words.are_all_of(&passage.text);
+            (is_exact, count(passage), passage.score)
+        };
+        // Reverse, so that the first passage wins a tie.
         let place = self.passages.iter().rev().max_by_key(rank)?;
-        let (is_whole, count, worth) = rank(&place);
-        let together = if count > 1 && count == words.stems.len() { worth } else { 0 };
-        Some((parts + together + if is_whole { WHOLE } else { 0 }, place.page))
+        let (is_exact, count, score) = rank(&place);
+        let together = if count > 1 && count == words.stems.len() { score } else { 0 };
+        Some((parts + together + if is_exact { EXACT_MATCH } else { 0 }, place.page))
     }
 }
 
 fn passages(lesson: &Lesson, rule_name: &dyn Fn(BreakableRule) -> String) -> Vec<Passage> {
-    let at = |page: usize, worth: u32, text: &str| Passage { page, worth, text: folded(text) };
+    let at = |page: usize, score: u32, text: &str| Passage { page, score, text: folded(text) };
     let mut passages = vec![
         at(0, TITLE, &lesson.title),
         at(0, SUMMARY, &lesson.summary),
         at(0, HEADING, &lesson.chapter),
         at(0, HEADING, &lesson.paper),
     ];
-    passages.extend(lesson.words.iter().map(|word| at(0, WORDS, word)));
+    passages.extend(lesson.words.iter().map(|word| at(0, KEYWORD, word)));
     let questions = lesson.questions.iter();
     passages.extend(questions.map(|question| at(question.page, QUESTION, &question.text)));
     for (nth, page) in lesson.pages.iter().enumerate() {
@@ -140,7 +142,7 @@ fn passages(lesson: &Lesson, rule_name: &dyn Fn(BreakableRule) -> String) -> Vec
     passages
 }
 
-/// The rules that a page breaks or asks the reader to break.
+/// Returns the rules that a page disables or asks the reader to disable.
 fn broken_rules(page: &Page) -> Vec<BreakableRule> {
     let rule = |command: &Command| match command {
         Command::Break(rule) => Some(*rule),
@@ -157,7 +159,7 @@ fn broken_rules(page: &Page) -> Vec<BreakableRule> {
     lines.flat_map(rules).collect()
 }
 
-/// A search query: its words without their endings.
+/// The stemmed words of a query.
 struct QueryWords {
     stems: Vec<String>,
 }
@@ -167,16 +169,15 @@ impl QueryWords {
         Self { stems: folded(text).split_whitespace().map(|word| stem(word).to_owned()).collect() }
     }
 
-    /// Whether a text, as [`folded`] has it, consists of these words in any form.
+    /// Returns whether a normalized text consists of exactly these words, in any inflection.
     fn are_all_of(&self, text: &str) -> bool {
         let words: Vec<&str> = text.split_whitespace().map(stem).collect();
         words.len() == self.stems.len()
-            && words.iter().zip(&self.stems).all(|(word, sought)| is_same(word, sought))
+            && words.iter().zip(&self.stems).all(|(word, query)| is_same(word, query))
     }
 }
 
-/// A text without what people write in several ways: capitals, hyphens, the dots of the Russian ё, the
-/// curved apostrophe.
+/// Normalizes spelling variants: case, hyphens, the Russian ё and the curly apostrophe.
 fn folded(text: &str) -> String {
     let same = |letter: char| match letter {
         'ё' => 'е',
@@ -187,7 +188,7 @@ fn folded(text: &str) -> String {
     in_small_letters(text).chars().map(same).collect()
 }
 
-/// A word without its ending, so that it is found in every form: an English plural, a Russian case.
+/// Strips an English plural or a Russian case ending from a word.
 fn stem(word: &str) -> &str {
     if word.is_ascii() {
         let is_plural = word.len() > 3 && !word.ends_with("ss");
@@ -202,7 +203,8 @@ fn stem(word: &str) -> &str {
     word.char_indices().rev().nth(ending).map_or(word, |(at, last)| &word[..at + last.len_utf8()])
 }
 
-/// Whether two stems are those of one word: a Russian case may be longer than the ending that is cut off.
+/// Returns whether two stems belong to the same word. A Russian ending can be longer than the part
+/// that [`stem`] removes.
 fn is_same(word: &str, other: &str) -> bool {
     let (short, long) = if word.len() < other.len() { (word, other) } else { (other, word) };
     let more = long.strip_prefix(short).map(|ending| ending.chars().count());
@@ -213,10 +215,11 @@ fn is_russian(letter: char) -> bool {
     ('а'..='я').contains(&letter)
 }
 
-/// Whether a word of the text begins like this one. Chinese doesn't part its words.
-fn has(text: &str, word: &str) -> bool {
-    let goes_on = |before: char| before.is_ascii_alphanumeric() || is_russian(before);
+/// Returns whether a word in `text` starts with `word`. Chinese has no word boundaries, so it
+/// matches anywhere.
+fn has_prefix(text: &str, word: &str) -> bool {
+    let is_word_char = |before: char| before.is_ascii_alphanumeric() || is_russian(before);
     let is_chinese = word.starts_with(|first| first >= FIRST_CHINESE);
-    let begins = |at: usize| !text[..at].chars().next_back().is_some_and(goes_on);
+    let begins = |at: usize| !text[..at].chars().next_back().is_some_and(is_word_char);
     text.match_indices(word).any(|(at, _)| is_chinese || begins(at))
 }

@@ -1,4 +1,4 @@
-//! The parts of the page that a lesson can point at.
+//! The elements of the page that a lesson can highlight.
 
 use std::fmt;
 
@@ -8,24 +8,25 @@ use script::commands::{self, ButtonPlace};
 use script::{Instruction, Selector, Setting};
 use text::{Key, key};
 
-/// Something on the page that stands out while the text points at it, written as a link to `#…`.
+/// An element that is highlighted while a lesson page links to it with `#…`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Target {
-    /// A server, or a part of its sheet: `#S3`, `#S3-term`, `#S3-crash`.
+    /// A server or a part of its card: `#S3`, `#S3-term`, `#S3-crash`.
     Server(ServerId, Option<SheetPart>),
-    /// The server that leads: `#leader`.
+    /// The current leader: `#leader`.
     Leader,
-    /// The notes from one server to another, of this kind or any: `#S1-S2`, `#S1-S2-AppendEntries`.
+    /// The messages from one server to another, optionally of one kind: `#S1-S2`,
+    /// `#S1-S2-AppendEntries`.
     Notes(ServerId, ServerId, Option<MessageKind>),
     /// A button of the page: `#button-crash-leader`.
     Button(Control),
-    /// The lamp of a property: `#election-safety`.
+    /// The indicator of a safety property: `#election-safety`.
     Lamp(Property),
-    /// A part of the page: `#tape`.
+    /// An area of the page: `#tape`.
     Place(Landmark),
 }
 
-/// A part of a server's sheet.
+/// A part of a server card.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SheetPart {
     /// The server's role.
@@ -38,7 +39,7 @@ pub enum SheetPart {
     Log,
     /// The entry of the server's log at this index.
     Entry(Index),
-    /// The volatile state, which the page calls what is in its head.
+    /// The server's volatile state.
     Head,
     /// The server's election timer.
     Timer,
@@ -50,19 +51,19 @@ pub enum SheetPart {
     Pause,
     /// The button that resumes the server.
     Resume,
-    /// The button that makes the server's election timer run out.
+    /// The button that forces an election timeout.
     Timeout,
     /// The button that sends a leader's heartbeat.
     Heartbeat,
-    /// The button that sends the server a client's request.
+    /// The button that sends the server a client request.
     Request,
-    /// The button that opens the panel with all that the server holds.
+    /// The button that opens the panel with the server's full state.
     More,
 }
 
 /// A button of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[allow(missing_docs, reason = "they are called as they are called on the page")]
+#[allow(missing_docs, reason = "each variant is named after its button")]
 pub enum Control {
     Play,
     Step,
@@ -83,24 +84,24 @@ pub enum Control {
     Share,
 }
 
-/// A part of the page.
+/// An area of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Landmark {
-    /// The tape along the bottom.
+    /// The timeline.
     Tape,
-    /// The column that says why.
+    /// The Why column.
     Why,
-    /// The lamps of the properties.
+    /// The safety property indicators.
     Lamps,
     /// The clients.
     Clients,
-    /// All notes.
+    /// All messages in flight.
     Notes,
-    /// The way to the space-time diagram.
+    /// The control that opens the space-time diagram.
     Diagram,
-    /// The way to all logs.
+    /// The control that opens the log table.
     Logs,
-    /// The roles (Figure 4), which are shown above the table where a page points at them.
+    /// The role diagram from Figure 4, which is shown above the stage while a page links to it.
     Roles,
 }
 
@@ -121,7 +122,7 @@ const PARTS: [(&str, SheetPart); 14] = [
     ("more", SheetPart::More),
 ];
 
-/// The buttons that carry out a command or open its panel, by the words on them.
+/// The buttons that execute a command or open its panel, by the key of their label.
 const COMMAND_BUTTONS: [(Key, Control); 8] = [
     (key!("button-hold"), Control::Hold),
     (key!("button-split"), Control::Split),
@@ -145,7 +146,7 @@ const PLACES: [(&str, Landmark); 8] = [
 ];
 
 impl Control {
-    /// All of them, each with its name in links: that of its text, without `button-`.
+    /// All buttons with their link names. A link name is the key of the label without `button-`.
     pub const ALL: [(&'static str, Self); 17] = [
         ("play", Self::Play),
         ("step", Self::Step),
@@ -168,7 +169,7 @@ impl Control {
 }
 
 impl Target {
-    /// The server, if it is a part of its sheet.
+    /// Returns the server if the target is a part of its card.
     #[must_use]
     pub fn on_sheet_of(&self) -> Option<ServerId> {
         match self {
@@ -177,17 +178,17 @@ impl Target {
         }
     }
 
-    /// The controls to press to carry out this instruction.
+    /// Returns the controls that perform this instruction.
     #[must_use]
     pub fn of_command(command: &Instruction) -> Vec<Self> {
         let button = |control: Control| vec![Self::Button(control)];
         match command {
-            Instruction::Apply { commands: acts, .. } => {
-                acts.iter().filter_map(Self::of_act).collect()
+            Instruction::Apply { commands, .. } => {
+                commands.iter().filter_map(Self::of_cluster_command).collect()
             }
-            Instruction::Notes(_, Selector::Matching(notes) | Selector::Newest(notes)) => {
-                match (notes.from, notes.to) {
-                    (Some(from), Some(to)) => vec![Self::Notes(from, to, notes.kind)],
+            Instruction::Notes(_, Selector::Matching(filter) | Selector::Newest(filter)) => {
+                match (filter.from, filter.to) {
+                    (Some(from), Some(to)) => vec![Self::Notes(from, to, filter.kind)],
                     _ => vec![Self::Place(Landmark::Notes)],
                 }
             }
@@ -202,24 +203,24 @@ impl Target {
         }
     }
 
-    /// Its button: on the sheet of a server, or for the whole table.
-    fn of_act(act: &Command) -> Option<Self> {
-        match commands::button(act)? {
-            // Links call a button on a sheet as scripts call its command.
+    /// Returns the button for a command, either on a server card or in the toolbar.
+    fn of_cluster_command(command: &Command) -> Option<Self> {
+        match commands::button(command)? {
+            // A card button's link name is the same as its script command.
             (ButtonPlace::Sheet(server), _) => {
-                let (_, part) = PARTS.iter().find(|(name, _)| *name == commands::name(act))?;
+                let (_, part) = PARTS.iter().find(|(name, _)| *name == commands::name(command))?;
                 Some(Self::Server(server, Some(*part)))
             }
             (ButtonPlace::More(server), _) => Some(Self::Server(server, Some(SheetPart::More))),
             (ButtonPlace::Note, _) => Some(Self::Place(Landmark::Notes)),
-            (_, words) => {
-                let (_, control) = COMMAND_BUTTONS.iter().find(|(key, _)| *key == words)?;
+            (_, label) => {
+                let (_, control) = COMMAND_BUTTONS.iter().find(|(key, _)| *key == label)?;
                 Some(Self::Button(*control))
             }
         }
     }
 
-    /// The target of a link to `#` and this name; `None` if there is none.
+    /// Parses a link name without the leading `#`. Returns `None` for an unknown target.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         if name == "leader" {
@@ -238,11 +239,11 @@ impl Target {
             Some((server, rest)) => (server, Some(rest)),
             None => (name, None),
         };
-        on_the_table(server_named(server)?, rest)
+        server_target(server_named(server)?, rest)
     }
 }
 
-/// The name in links: what [`Target::from_name`] reads.
+/// Formats the link name that [`Target::from_name`] parses.
 impl fmt::Display for Target {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -263,10 +264,10 @@ impl fmt::Display for Target {
 
 fn name_in<T: PartialEq>(all: &[(&'static str, T)], it: &T) -> &'static str {
     let found = all.iter().find(|(_, known)| known == it);
-    found.map(|(name, _)| *name).expect("the tables name all there are")
+    found.map(|(name, _)| *name).expect("every variant has a link name")
 }
 
-fn on_the_table(server: ServerId, rest: Option<&str>) -> Option<Target> {
+fn server_target(server: ServerId, rest: Option<&str>) -> Option<Target> {
     let Some(rest) = rest else {
         return Some(Target::Server(server, None));
     };

@@ -1,4 +1,4 @@
-//! Searching the lessons for the words that people type, and suggesting the next lesson.
+//! Lesson search and the suggestion of the next lesson.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -6,11 +6,10 @@ use std::path::Path;
 
 use lesson::{Catalog, FoundPage, Lesson, LessonIndex, ReadLessons, read};
 use raft::BreakableRule;
+use text::Language;
 
-const LANGUAGES: [&str; 3] = ["en", "ru", "zh"];
-
-/// The field's words, those that people tried in vain among them, in English, Russian and Chinese, and the
-/// lesson that each has to lead to in every language.
+/// Raft terms in English, Russian and Chinese, each with the lesson that must be its first search
+/// result.
 const WORDS: [(&str, &str, &str, &str); 38] = [
     ("heartbeat", "пульс", "心跳", "two-notes"),
     ("commitIndex", "индекс фиксации", "提交索引", "client"),
@@ -57,7 +56,8 @@ fn catalog(lang: &str) -> Catalog {
     let files = fs::read_dir(folder).expect("the lessons can be listed");
     let lesson = |path: &Path| -> Lesson {
         let slug = path.file_stem().expect("a file has a name").to_string_lossy().into_owned();
-        read(&slug, &fs::read_to_string(path).expect("a lesson is text")).expect("it can be read")
+        read(&slug, &fs::read_to_string(path).expect("a lesson is text"))
+            .expect("the lesson is readable")
     };
     Catalog::new(files.map(|file| lesson(&file.expect("the folder can be read").path())))
 }
@@ -66,29 +66,34 @@ fn index(catalog: &Catalog) -> LessonIndex {
     LessonIndex::new(catalog, &|rule: BreakableRule| rule.name().to_owned())
 }
 
-fn first(index: &LessonIndex, sought: &str) -> Option<(String, usize)> {
-    index.lessons(sought).first().map(|FoundPage { lesson, page }| (lesson.slug.clone(), *page))
+fn first(index: &LessonIndex, query: &str) -> Option<(String, usize)> {
+    index.lessons(query).first().map(|FoundPage { lesson, page }| (lesson.slug.clone(), *page))
 }
 
 #[test]
-fn the_field_s_words_lead_to_their_lessons_in_every_language() {
-    let mut astray = Vec::new();
-    for (lang, own) in LANGUAGES.into_iter().zip(0..) {
+fn raft_terms_find_their_lessons_in_every_language() {
+    let mut failures = Vec::new();
+    for lang in Language::ALL.map(Language::code) {
         let index = index(&catalog(lang));
         for (english, russian, chinese, lesson) in WORDS {
-            for word in [english, [english, russian, chinese][own]] {
+            let translated = match lang {
+                "ru" => russian,
+                "zh" => chinese,
+                _ => english,
+            };
+            for word in [english, translated] {
                 let found = first(&index, word).map(|(slug, _)| slug);
                 if found.as_deref() != Some(lesson) {
-                    astray.push(format!("{lang}: {word} leads to {found:?}, not to {lesson}"));
+                    failures.push(format!("{lang}: {word} leads to {found:?}, not to {lesson}"));
                 }
             }
         }
     }
-    assert!(astray.is_empty(), "{}", astray.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
-fn a_word_is_found_in_any_form_and_before_it_is_typed_to_its_end() {
+fn inflected_and_incomplete_words_match() {
     let english = index(&catalog("en"));
     for word in ["heartb", "Heartbeats", "no op", "NO-OP", "linearizab", "  stale   reads "] {
         let lesson = if word.to_lowercase().contains("heart") { "two-notes" } else { "reads" };
@@ -101,9 +106,10 @@ fn a_word_is_found_in_any_form_and_before_it_is_typed_to_its_end() {
     }
 }
 
-/// A title comes before a text that mentions it; a question, a rule and a text lead to their page.
+/// A title ranks above a mention in the text. A match in a question, a rule or the text leads to
+/// its page.
 #[test]
-fn the_best_place_comes_first() {
+fn the_best_match_comes_first() {
     let catalog = catalog("en");
     let index = index(&catalog);
     assert_eq!(first(&index, "terms"), Some(("terms".to_owned(), 0)));
@@ -122,8 +128,8 @@ fn the_best_place_comes_first() {
 }
 
 #[test]
-fn no_two_lessons_claim_the_same_word() {
-    for lang in LANGUAGES {
+fn no_two_lessons_share_a_keyword() {
+    for lang in Language::ALL.map(Language::code) {
         let mut claimed = BTreeMap::new();
         for lesson in catalog(lang).lessons() {
             for word in &lesson.words {
@@ -139,7 +145,7 @@ fn next(done: &str, catalog: &Catalog) -> Option<String> {
 }
 
 #[test]
-fn what_comes_next_follows_what_was_read_last() {
+fn the_suggestion_follows_the_last_finished_lesson() {
     let catalog = catalog("en");
     let slugs: Vec<&str> = catalog.lessons().iter().map(|lesson| lesson.slug.as_str()).collect();
     assert_eq!(next("", &catalog).as_deref(), Some("first-minute"));
@@ -152,7 +158,7 @@ fn what_comes_next_follows_what_was_read_last() {
 }
 
 #[test]
-fn what_a_browser_kept_may_be_anything() {
+fn invalid_stored_progress_is_tolerated() {
     let catalog = catalog("en");
     assert_eq!(next(",,gone,,<b>", &catalog).as_deref(), Some("first-minute"));
     let many = (0..9_999).map(|nth| nth.to_string()).collect::<Vec<_>>().join(",");

@@ -1,4 +1,5 @@
-//! The lessons: each can be read, runs, shows or asks on every page, and is the same in all languages.
+//! Checks the lesson parser, and that every built-in lesson runs, is interactive and matches its
+//! translations.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -10,16 +11,15 @@ use lesson::{
 };
 use raft::BreakableRule;
 use script::{Instruction, Runner, Statement};
+use text::Language;
 
-const LANGUAGES: [&str; 3] = ["en", "ru", "zh"];
-
-/// How many sentences a room reads on a page.
+/// The maximum number of sentences on a page.
 const MAX_SENTENCES: usize = 3;
 
-/// The texts of all lessons of a language, by name.
+/// Returns the source of every lesson in a language, by slug.
 fn files(lang: &str) -> BTreeMap<String, String> {
-    let top = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let entries = fs::read_dir(top.join("static/lessons").join(lang));
+    let root = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let entries = fs::read_dir(root.join("static/lessons").join(lang));
     let entries = entries.unwrap_or_else(|error| panic!("no lessons in {lang}: {error}"));
     entries
         .map(|entry| entry.expect("the folder can be read").path())
@@ -31,16 +31,14 @@ fn files(lang: &str) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// All that is wrong with any lesson, one line each.
-fn complaints(about: impl Fn(&Lesson) -> Vec<String>) -> Vec<String> {
+/// Runs a check on every lesson in every language and returns one line per problem.
+fn problems(about: impl Fn(&Lesson) -> Vec<String>) -> Vec<String> {
     let mut all = Vec::new();
-    for lang in LANGUAGES {
+    for lang in Language::ALL.map(Language::code) {
         for (slug, text) in files(lang) {
             match read(&slug, &text) {
                 Ok(lesson) => all.extend(
-                    about(&lesson)
-                        .into_iter()
-                        .map(|complaint| format!("{lang}/{slug}.md:{complaint}")),
+                    about(&lesson).into_iter().map(|problem| format!("{lang}/{slug}.md:{problem}")),
                 ),
                 Err(error) => all.push(format!("{lang}/{slug}.md:{error}")),
             }
@@ -49,20 +47,20 @@ fn complaints(about: impl Fn(&Lesson) -> Vec<String>) -> Vec<String> {
     all
 }
 
-fn assert_none(complaints: &[String]) {
-    assert!(complaints.is_empty(), "{} complaints:\n{}", complaints.len(), complaints.join("\n"));
+fn assert_none(problems: &[String]) {
+    assert!(problems.is_empty(), "{} problems:\n{}", problems.len(), problems.join("\n"));
 }
 
 #[test]
-fn every_lesson_runs_and_all_it_expects_holds() {
+fn every_lesson_runs_and_its_expectations_hold() {
     let run =
         |lesson: &Lesson| lesson.check().err().map(|error| error.to_string()).into_iter().collect();
-    assert_none(&complaints(run));
+    assert_none(&problems(run));
 }
 
 #[test]
 fn every_lesson_fits_into_a_workshop() {
-    assert_none(&complaints(|lesson| {
+    assert_none(&problems(|lesson| {
         let minutes = lesson.minutes;
         let fits = if lesson.is_story { minutes == 1 } else { (2..=8).contains(&minutes) };
         let long = (!fits).then(|| format!("1: takes {minutes} minutes"));
@@ -73,25 +71,26 @@ fn every_lesson_fits_into_a_workshop() {
 }
 
 #[test]
-fn a_page_is_three_sentences_and_shows_or_asks() {
-    assert_none(&complaints(|lesson| {
+fn every_page_is_short_and_has_a_script_or_highlight_and_notes() {
+    assert_none(&problems(|lesson| {
         let page = |(nth, page): (usize, &Page)| {
             let line = format!("page {}", nth + 1);
             let sentences = page.body.iter().map(sentences).sum::<usize>();
             let long =
                 (sentences > MAX_SENTENCES).then(|| format!("{line}: {sentences} sentences"));
-            let tells = page.lines.is_empty() && page.targets().is_empty();
-            let tells = tells.then(|| format!("{line}: only tells"));
-            let mute = page.notes.is_empty().then(|| format!("{line}: no speaker notes"));
-            [long, tells, mute].into_iter().flatten()
+            let is_static = page.lines.is_empty() && page.targets().is_empty();
+            let is_static = is_static.then(|| format!("{line}: has no script and no highlight"));
+            let missing = page.notes.is_empty().then(|| format!("{line}: no speaker notes"));
+            [long, is_static, missing].into_iter().flatten()
         };
         lesson.pages.iter().enumerate().flat_map(page).collect()
     }));
 }
 
-/// Each challenge has a table of its own, and a story has no time for it.
+/// Challenges are exempt because each sets up its own cluster, and stories because they have no
+/// time to say so.
 #[test]
-fn a_page_that_clears_the_table_says_so() {
+fn a_page_that_resets_the_cluster_says_so() {
     let phrases = [
         ["clear the table", "a new cluster"].as_slice(),
         &["со стола", "Очистим стол", "кластер новый"],
@@ -104,21 +103,23 @@ fn a_page_that_clears_the_table_says_so() {
             && page.lines.iter().any(|line| matches!(line.command, Instruction::Cluster(_)))
             && !phrases.iter().any(|phrase| text.contains(phrase))
     };
-    assert_none(&complaints(|lesson| {
+    assert_none(&problems(|lesson| {
         let played = (1..).zip(&lesson.pages).filter(|(_, page)| !page.lines.is_empty());
         let silent = played.skip(1).filter(|(_, page)| !lesson.is_story && is_silent(page));
-        silent.map(|(number, _)| format!("page {number}: clears the table in silence")).collect()
+        silent
+            .map(|(number, _)| format!("page {number}: resets the cluster without saying so"))
+            .collect()
     }));
 }
 
-/// A story goes on by itself, and waits for nobody.
+/// Stories are exempt because they advance automatically.
 #[test]
-fn every_page_asks_for_an_act_or_an_answer() {
+fn every_page_asks_for_an_action_or_an_answer() {
     let asks = |page: &Page| page.asks_for_an_act() || !page.choices().is_empty();
-    assert_none(&complaints(|lesson| {
+    assert_none(&problems(|lesson| {
         let pages = lesson.pages.iter().enumerate().filter(|_| !lesson.is_story);
-        let mute = pages.filter(|(_, page)| !asks(page));
-        mute.map(|(nth, _)| format!("page {} asks for nothing", nth + 1)).collect()
+        let missing = pages.filter(|(_, page)| !asks(page));
+        missing.map(|(nth, _)| format!("page {} asks for nothing", nth + 1)).collect()
     }));
 }
 
@@ -133,7 +134,7 @@ fn sentences(block: &Block) -> usize {
         }
         Block::Code(_) => 1,
         Block::Quote(blocks) => blocks.iter().map(sentences).sum(),
-        // What is told of an answer is read after it was chosen.
+        // A choice's explanation is read only after it has been selected.
         Block::Choices(_) => 0,
     }
 }
@@ -178,10 +179,10 @@ fn run(runner: &mut Runner, lines: &[Statement]) {
     lines.try_for_each(|line| runner.run_line(line, &mut Vec::new())).expect("the lesson runs");
 }
 
-/// Whether there is something on this table for a word to point at.
-fn is_there(target: &Target, table: &Cluster) -> bool {
+/// Returns whether the target exists in this cluster.
+fn exists(target: &Target, cluster: &Cluster) -> bool {
     match target {
-        Target::Server(server, part) => table.node(*server).is_some_and(|node| match part {
+        Target::Server(server, part) => cluster.node(*server).is_some_and(|node| match part {
             Some(SheetPart::Entry(index)) => node.persistent().log.get(*index).is_some(),
             Some(SheetPart::Crash) => !node.is_crashed(),
             Some(SheetPart::Restart) => node.is_crashed(),
@@ -189,55 +190,55 @@ fn is_there(target: &Target, table: &Cluster) -> bool {
             Some(SheetPart::Resume) => node.is_paused(),
             _ => true,
         }),
-        Target::Leader => table.leader().is_some(),
+        Target::Leader => cluster.leader().is_some(),
         Target::Notes(from, to, kind) => {
-            let mut notes = table.network().envelopes().iter();
-            notes.any(|note| {
-                let is_meant = kind.is_none_or(|kind| kind == note.message.kind());
-                is_meant && (note.from, note.to) == (*from, *to)
+            let mut envelopes = cluster.network().envelopes().iter();
+            envelopes.any(|envelope| {
+                let kind_matches = kind.is_none_or(|kind| kind == envelope.message.kind());
+                kind_matches && (envelope.from, envelope.to) == (*from, *to)
             })
         }
-        Target::Place(Landmark::Notes) => !table.network().envelopes().is_empty(),
+        Target::Place(Landmark::Notes) => !cluster.network().envelopes().is_empty(),
         Target::Button(_) | Target::Lamp(_) | Target::Place(_) => true,
     }
 }
 
-/// Text, table and notes agree as soon as a page is there.
+/// The text must match the cluster as soon as the page is shown.
 #[test]
-fn what_a_page_points_at_is_there_when_it_opens() {
-    assert_none(&complaints(|lesson| {
+fn highlighted_targets_exist_when_the_page_opens() {
+    assert_none(&problems(|lesson| {
         let mut runner = Runner::new();
-        let mut complaints = Vec::new();
+        let mut problems = Vec::new();
         for (nth, page) in lesson.pages.iter().enumerate() {
             let (opening, rest) = page.lines.split_at(page.opening());
             run(&mut runner, opening);
-            let table = runner.cluster();
-            let missing = page.targets().into_iter().filter(|target| !is_there(target, table));
-            complaints.extend(missing.map(|target| format!("page {}: no {target}", nth + 1)));
+            let cluster = runner.cluster();
+            let missing = page.targets().into_iter().filter(|target| !exists(target, cluster));
+            problems.extend(missing.map(|target| format!("page {}: no {target}", nth + 1)));
             run(&mut runner, rest);
         }
-        complaints
+        problems
     }));
 }
 
 #[test]
-fn a_rule_is_called_what_the_page_calls_it() {
+fn lesson_text_does_not_use_script_names_for_rules() {
     let as_in_scripts = |lesson: &Lesson| {
-        let said = |page: &Page| page.body.iter().chain(&page.notes).map(text_of).collect();
-        let texts: Vec<String> = lesson.pages.iter().map(said).collect();
+        let page_text = |page: &Page| page.body.iter().chain(&page.notes).map(text_of).collect();
+        let texts: Vec<String> = lesson.pages.iter().map(page_text).collect();
         let names = BreakableRule::ALL.map(BreakableRule::name);
-        // An entry is called no-op, too, and by everybody.
+        // "no-op" is also the usual name of an empty entry.
         let names = names.iter().filter(|name| name.contains('-') && **name != "no-op");
-        let said_on = |name| texts.iter().position(|text: &String| text.contains(name));
-        names.filter_map(|name| Some(format!("{}: {name}", said_on(name)? + 1))).collect()
+        let page_with = |name| texts.iter().position(|text: &String| text.contains(name));
+        names.filter_map(|name| Some(format!("{}: {name}", page_with(name)? + 1))).collect()
     };
-    assert_none(&complaints(as_in_scripts));
+    assert_none(&problems(as_in_scripts));
 }
 
 #[test]
-fn every_link_to_a_lesson_leads_to_one() {
+fn lesson_links_resolve() {
     let known: BTreeSet<String> = files("en").into_keys().collect();
-    assert_none(&complaints(|lesson| {
+    assert_none(&problems(|lesson| {
         let blocks = lesson.pages.iter().flat_map(|page| page.body.iter().chain(&page.notes));
         let mut links = Vec::new();
         blocks.for_each(|block| add_links(block, &mut links));
@@ -247,8 +248,8 @@ fn every_link_to_a_lesson_leads_to_one() {
 }
 
 #[test]
-fn every_section_that_a_lesson_names_leads_to_the_paper() {
-    assert_none(&complaints(|lesson| {
+fn every_cited_section_is_linked() {
+    assert_none(&problems(|lesson| {
         let page = |page: &Page| page.body.iter().chain(&page.notes).map(plain_words).collect();
         let texts: Vec<String> = lesson.pages.iter().map(page).collect();
         let without = texts.iter().enumerate().filter(|(_, text)| text.contains('§'));
@@ -256,7 +257,7 @@ fn every_section_that_a_lesson_names_leads_to_the_paper() {
     }));
 }
 
-/// The words of a block that lead nowhere.
+/// Returns the text of a block outside its links.
 fn plain_words(block: &Block) -> String {
     let word = |part: &Inline| match part {
         Inline::Link(..) => String::new(),
@@ -272,9 +273,9 @@ fn plain_words(block: &Block) -> String {
 }
 
 #[test]
-fn a_section_is_a_link_and_what_is_none_stays_as_it_is() {
+fn only_known_sections_become_links() {
     let text = "§5.4.2, §6.2. §99 §§7 §.§";
-    let lesson = read("t", &format!("{FRONT}\n{text}")).expect("it is in order");
+    let lesson = read("t", &format!("{FRONT}\n{text}")).expect("the lesson is valid");
     let [Block::Paragraph(line)] = &lesson.pages[0].body[..] else { panic!("{lesson:?}") };
     let link = |part: &Inline| match part {
         Inline::Link(Link::Web(to), of) => Some((words(of), to.clone())),
@@ -311,8 +312,8 @@ fn add_links(block: &Block, links: &mut Vec<String>) {
     }
 }
 
-/// Everything of a lesson that has to be the same in all languages.
-fn bones(lesson: &Lesson) -> impl PartialEq + std::fmt::Debug + use<> {
+/// Returns the parts of a lesson that must be the same in every language.
+fn structure(lesson: &Lesson) -> impl PartialEq + std::fmt::Debug + use<> {
     let page = |page: &Page| {
         let commands: Vec<String> =
             page.lines.iter().map(|line| line.command.to_string()).collect();
@@ -328,10 +329,10 @@ fn bones(lesson: &Lesson) -> impl PartialEq + std::fmt::Debug + use<> {
 }
 
 #[test]
-fn the_translations_do_and_point_at_the_same() {
+fn translations_have_the_same_commands_and_targets() {
     let english = files("en");
     let mut all = Vec::new();
-    for lang in LANGUAGES {
+    for lang in Language::ALL.map(Language::code) {
         let translated = files(lang);
         if translated.is_empty() {
             continue;
@@ -342,13 +343,13 @@ fn the_translations_do_and_point_at_the_same() {
             let lessons =
                 english.get(&slug).map(|english| (read(&slug, english), read(&slug, &text)));
             match lessons {
-                Some((Ok(english), Ok(lesson))) if bones(&english) == bones(&lesson) => {
-                    // The words of the paper are typed in every language.
+                Some((Ok(english), Ok(lesson))) if structure(&english) == structure(&lesson) => {
+                    // People search for the paper's English terms in every language.
                     let missing = english.words.iter().filter(|it| !lesson.words.contains(it));
                     all.extend(missing.map(|word| format!("{lang}/{slug}.md lacks {word}")));
                 }
                 Some((Ok(english), Ok(lesson))) => {
-                    let (english, lesson) = (bones(&english), bones(&lesson));
+                    let (english, lesson) = (structure(&english), structure(&lesson));
                     all.push(format!("{lang}/{slug}.md differs:\n  {english:?}\n  {lesson:?}"));
                 }
                 Some((_, Err(error)) | (Err(error), _)) => {
@@ -362,13 +363,14 @@ fn the_translations_do_and_point_at_the_same() {
 }
 
 #[test]
-fn what_learners_ask_is_answered() {
+fn the_course_answers_common_questions() {
     let files = files("en");
-    let lesson = |(slug, text): (&String, &String)| read(slug, text).expect("it can be read");
+    let lesson =
+        |(slug, text): (&String, &String)| read(slug, text).expect("the lesson is readable");
     let catalog = Catalog::new(files.iter().map(lesson));
     assert_eq!(catalog.lessons().len(), files.len());
     let asked: Vec<String> = catalog.answers().map(|answer| answer.question.text).collect();
-    let unanswered = ASKED.iter().filter(|words| {
+    let unanswered = REQUIRED_QUESTIONS.iter().filter(|words| {
         let asks =
             |question: &String| words.iter().all(|word| question.to_lowercase().contains(word));
         !asked.iter().any(asks)
@@ -377,8 +379,8 @@ fn what_learners_ask_is_answered() {
     assert_none(&unanswered);
 }
 
-/// Words of the questions in the order in which learners asked them.
-const ASKED: [&[&str]; 9] = [
+/// Keywords of questions that the course must answer.
+const REQUIRED_QUESTIONS: [&[&str]; 9] = [
     &["follower", "become a candidate", "how long"],
     &["follower", "votes only once"],
     &["candidate", "vote", "too"],
@@ -393,12 +395,12 @@ const ASKED: [&[&str]; 9] = [
 const FRONT: &str = "---\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n";
 
 fn mistake(rest: &str) -> (usize, Mistake) {
-    let error = read("slip", &format!("{FRONT}{rest}")).expect_err("there is a mistake");
+    let error = read("slip", &format!("{FRONT}{rest}")).expect_err("the lesson is invalid");
     (error.line, error.mistake)
 }
 
 #[test]
-fn a_mistake_is_told_with_its_line() {
+fn parse_errors_report_their_line() {
     assert_eq!(read("a", "# Text").map_err(|error| error.mistake), Err(Mistake::NoFront));
     let front = read("a", "---\ntitle: T\nminutes: soon\n---\n\nText").expect_err("no number");
     assert_eq!((front.line, front.mistake), (3, Mistake::NoNumber("soon".into())));
@@ -422,18 +424,18 @@ fn a_mistake_is_told_with_its_line() {
     assert_eq!((question.line, question.mistake), (2, Mistake::NoSuchPage(4)));
 }
 
-/// A question with these lines below it, read as the only page.
+/// Parses a one-page lesson whose question has these choices.
 fn question(choices: &str) -> Result<Lesson, (usize, Mistake)> {
     let text = format!("{FRONT}\nWho?\n\n{choices}\n");
     read("q", &text).map_err(|error| (error.line, error.mistake))
 }
 
 #[test]
-fn answers_to_choose_from_are_a_list_with_ticks_and_reasons() {
+fn a_task_list_becomes_choices_with_explanations() {
     let tight = question("- [ ] S1: a\n  Its log is short,\n  see §5.4.1.\n- [x] S2");
     let loose = question("* [ ] S1: a\n  Its log is short,\n  see §5.4.1.\n\n* [x] S2\n");
     assert_eq!(tight, loose);
-    let lesson = tight.expect("it is in order");
+    let lesson = tight.expect("the lesson is valid");
     let choices = lesson.pages[0].choices().iter();
     let choices: Vec<_> =
         choices.map(|it| (words(&it.answer), words(&it.why), it.is_right)).collect();
@@ -442,28 +444,28 @@ fn answers_to_choose_from_are_a_list_with_ticks_and_reasons() {
 }
 
 #[test]
-fn a_slip_in_the_answers_to_choose_from_is_told_with_its_line() {
-    let slip = |choices: &str| question(choices).expect_err("there is a mistake");
-    assert_eq!(slip("- [x] S1"), (10, Mistake::ChoiceCount));
-    assert_eq!(slip("- [ ] S1\n  No.\n- [ ] S2\n  No."), (10, Mistake::ChoiceCount));
-    assert_eq!(slip(&"- [x] S1\n".repeat(5)), (10, Mistake::ChoiceCount));
-    assert_eq!(slip("- [x] S1\n- [ ] S2"), (10, Mistake::ChoiceWithoutWhy));
-    assert_eq!(slip("- [x] S1\n- S2"), (10, Mistake::ChoicesMixed));
-    assert_eq!(slip("- [x] S1\n- [x] S2\n\nOr\n\n- [x] S1\n- [x] S2").1, Mistake::ChoicesMixed);
-    assert_eq!(slip("> - [x] S1\n> - [x] S2").1, Mistake::ChoicesMixed);
+fn errors_in_choices_report_their_line() {
+    let error_in = |choices: &str| question(choices).expect_err("the lesson is invalid");
+    assert_eq!(error_in("- [x] S1"), (10, Mistake::ChoiceCount));
+    assert_eq!(error_in("- [ ] S1\n  No.\n- [ ] S2\n  No."), (10, Mistake::ChoiceCount));
+    assert_eq!(error_in(&"- [x] S1\n".repeat(5)), (10, Mistake::ChoiceCount));
+    assert_eq!(error_in("- [x] S1\n- [ ] S2"), (10, Mistake::ChoiceWithoutWhy));
+    assert_eq!(error_in("- [x] S1\n- S2"), (10, Mistake::ChoicesMixed));
+    assert_eq!(error_in("- [x] S1\n- [x] S2\n\nOr\n\n- [x] S1\n- [x] S2").1, Mistake::ChoicesMixed);
+    assert_eq!(error_in("> - [x] S1\n> - [x] S2").1, Mistake::ChoicesMixed);
 }
 
 #[test]
-fn quotes_are_shown_as_in_print_but_not_in_code() {
+fn quotes_are_curly_except_in_code() {
     let text = "---\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n\nIt's \"a\", `\"b\"`.";
-    let lesson = read("t", text).expect("it is in order");
+    let lesson = read("t", text).expect("the lesson is valid");
     assert_eq!(text_of(&lesson.pages[0].body[0]), "It’s “a”, \"b\".");
 }
 
 #[test]
 fn a_page_has_text_notes_and_commands() {
     let text = "\n# Head\n\nA **bold** [link](https://raft.github.io) to [S1](#S1-log).\n\n```raft\nhold\n```\n\n???\n\nSay *it*.\n\n---\n\n<b>no markup</b>\n\n```\n---\n```\n";
-    let lesson = read("ok", &format!("{FRONT}{text}")).expect("it is in order");
+    let lesson = read("ok", &format!("{FRONT}{text}")).expect("the lesson is valid");
     let [first, second] = &lesson.pages[..] else { panic!("two pages: {lesson:?}") };
     assert_eq!(first.lines.iter().map(|line| line.number).collect::<Vec<_>>(), [13]);
     assert_eq!(first.targets().len(), 1);

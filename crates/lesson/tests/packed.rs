@@ -1,4 +1,4 @@
-//! Packed lessons are the lessons that were packed, or none.
+//! Checks that packed lessons round-trip and that corrupt input is rejected.
 
 use std::fs;
 use std::path::Path;
@@ -7,8 +7,9 @@ use lesson::{
     Catalog, Lesson, Mistake, PackError, Target, TextMistake, pack, pack_text, read, read_with,
     unpack, unpack_text,
 };
+use text::Language;
 
-/// A lesson with one of everything that a page can hold.
+/// A lesson that uses every kind of element.
 const ALL_KINDS: &str = "---
 title: One of each
 summary: A backslash \\n is no line break
@@ -60,10 +61,10 @@ The second page. Which one?
 ";
 
 fn lesson() -> Lesson {
-    read("each", ALL_KINDS).expect("it is in order")
+    read("each", ALL_KINDS).expect("the lesson is valid")
 }
 
-/// All lessons of a language, by name.
+/// Returns the built-in lessons of a language.
 fn shipped(lang: &str) -> Vec<Lesson> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/lessons").join(lang);
     let entries = fs::read_dir(folder).expect("there are lessons");
@@ -72,18 +73,18 @@ fn shipped(lang: &str) -> Vec<Lesson> {
     paths
         .filter(is_lesson)
         .map(|path| {
-            let slug = path.file_stem().expect("it has a name").to_string_lossy();
-            let text = fs::read_to_string(&path).expect("it can be read");
-            read(&slug, &text).expect("it is in order")
+            let slug = path.file_stem().expect("the file has a name").to_string_lossy();
+            let text = fs::read_to_string(&path).expect("the lesson is readable");
+            read(&slug, &text).expect("the lesson is valid")
         })
         .collect()
 }
 
 #[test]
-fn what_is_unpacked_is_what_was_packed() {
+fn packing_round_trips() {
     let each = lesson();
     assert_eq!(unpack(&pack([&each])), Ok(vec![each]));
-    for lang in ["en", "ru", "zh"] {
+    for lang in Language::ALL.map(Language::code) {
         let catalog = Catalog::new(shipped(lang));
         assert!(catalog.lessons().len() > 10, "{lang}");
         assert_eq!(Catalog::unpack(&catalog.pack()), Ok(catalog), "{lang}");
@@ -91,7 +92,7 @@ fn what_is_unpacked_is_what_was_packed() {
 }
 
 #[test]
-fn a_text_that_broke_off_or_is_older_is_refused() {
+fn truncated_or_outdated_text_is_rejected() {
     let packed = pack([&lesson()]);
     for end in (0..packed.len()).filter(|&end| packed.is_char_boundary(end)) {
         let error = unpack(&packed[..end]).expect_err("a part is missing");
@@ -103,11 +104,12 @@ fn a_text_that_broke_off_or_is_older_is_refused() {
     assert_eq!(unpack(ALL_KINDS), Err(PackError::Format));
 }
 
-/// With any one byte corrupted, the text is refused or is another lesson whose pages and questions fit.
+/// After corrupting any one byte, unpacking either fails or yields a lesson whose questions refer
+/// to existing pages.
 #[test]
-fn a_wrong_byte_does_no_harm() {
+fn a_corrupt_byte_never_yields_an_invalid_lesson() {
     let packed = pack([&lesson()]);
-    let mut refused = 0;
+    let mut rejected = 0;
     for place in 0..packed.len() {
         for wrong in [b'.', b'9', b'\n', b'\\', b'P', b'q', b'i', b'X'] {
             let mut bytes = packed.clone().into_bytes();
@@ -116,7 +118,7 @@ fn a_wrong_byte_does_no_harm() {
                 continue;
             };
             match unpack(&text) {
-                Err(_) => refused += 1,
+                Err(_) => rejected += 1,
                 Ok(lessons) => {
                     for lesson in lessons {
                         assert!(!lesson.pages.is_empty());
@@ -126,21 +128,21 @@ fn a_wrong_byte_does_no_harm() {
             }
         }
     }
-    assert!(refused > 1000, "{refused}");
+    assert!(rejected > 1000, "{rejected}");
 }
 
 #[test]
-fn no_depth_is_too_deep_for_the_stack() {
+fn deep_nesting_does_not_overflow_the_stack() {
     let lines = "q\n".repeat(100_000);
-    let packed = format!("text 1 {}\n{lines}", lines.len());
+    let packed = format!("text 2 {}\n{lines}", lines.len());
     let no_reader = TextMistake { before: 0, mistake: Mistake::NoReader };
     assert_eq!(unpack_text(&packed), Err(no_reader.clone()));
     assert_eq!(unpack_text(""), Err(no_reader));
 }
 
 #[test]
-fn a_text_read_elsewhere_is_read_alike() {
-    let elsewhere = |text: &str| unpack_text(&pack_text(text));
+fn parsing_through_the_packed_format_gives_the_same_result() {
+    let via_packing = |text: &str| unpack_text(&pack_text(text));
     let wrong = |from: &str, to: &str| ALL_KINDS.replacen(from, to, 1);
     for text in [
         ALL_KINDS.to_owned(),
@@ -150,15 +152,15 @@ fn a_text_read_elsewhere_is_read_alike() {
         wrong("> Quoted", &format!("{}too deep", "> ".repeat(9))),
         wrong("The second page.", ""),
     ] {
-        assert_eq!(read_with("each", &text, &elsewhere), read("each", &text), "{text}");
+        assert_eq!(read_with("each", &text, &via_packing), read("each", &text), "{text}");
     }
-    let nobody = |_: &str| Err(TextMistake { before: 0, mistake: Mistake::NoReader });
-    let error = read_with("each", ALL_KINDS, &nobody).expect_err("nobody reads the text");
-    assert_eq!(error.to_string().split(':').next(), Some("12"), "{error}");
+    let unavailable = |_: &str| Err(TextMistake { before: 0, mistake: Mistake::NoReader });
+    let error = read_with("each", ALL_KINDS, &unavailable).expect_err("the parser is unavailable");
+    assert_eq!(error.to_string(), format!("12: {}", Mistake::NoReader));
 }
 
 #[test]
-fn what_can_be_pointed_at_has_one_name() {
+fn target_names_round_trip() {
     let names = [
         "S3",
         "S3-term",

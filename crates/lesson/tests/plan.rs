@@ -1,4 +1,4 @@
-//! The lesson plan: its text, its order, and how far it has come.
+//! Lesson plans: parsing, ordering and progress.
 
 use std::rc::Rc;
 
@@ -8,7 +8,7 @@ fn lesson(slug: &str, order: u32) -> Lesson {
     let text = format!(
         "---\ntitle: {slug}\nsummary: S\nminutes: {order}\norder: {order}\n---\n\nOne.\n\n---\n\nTwo.\n"
     );
-    read(slug, &text).expect("it is in order")
+    read(slug, &text).expect("the lesson is valid")
 }
 
 fn curriculum(plan: &str) -> Curriculum {
@@ -20,7 +20,7 @@ fn catalog() -> Catalog {
 }
 
 #[test]
-fn a_plan_comes_back_from_its_text() {
+fn a_plan_round_trips_through_text() {
     let (plan, left_out) = Plan::read(" c , a,,c", &catalog());
     assert_eq!(plan.to_text(), "c,a");
     assert!(left_out.unknown.is_empty() && left_out.too_many == 0);
@@ -29,7 +29,7 @@ fn a_plan_comes_back_from_its_text() {
 }
 
 #[test]
-fn what_a_plan_cannot_have_is_told() {
+fn unknown_and_excess_slugs_are_reported() {
     let (plan, left_out) = Plan::read("a,nonsense,<b>,b", &catalog());
     assert_eq!(plan.to_text(), "a,b");
     assert_eq!(left_out.unknown, ["nonsense", "<b>"]);
@@ -40,7 +40,7 @@ fn what_a_plan_cannot_have_is_told() {
 }
 
 #[test]
-fn lessons_are_put_in_order() {
+fn lessons_can_be_added_moved_and_removed() {
     let plan = Plan::default().toggled("a").toggled("b").toggled("c");
     assert_eq!(plan.clone().moved("c", true).to_text(), "a,c,b");
     assert_eq!(plan.clone().moved("a", false).to_text(), "b,a,c");
@@ -64,16 +64,16 @@ fn the_next_lesson_follows_the_plan() {
     assert_eq!(around("", "b"), (some("a"), some("c")));
     assert_eq!(around("c,a", "c"), (None, some("a")));
     assert_eq!(around("c,a", "a"), (some("c"), None));
-    // A lesson beside the plan goes on as if there were none.
+    // A lesson outside the plan follows the course order.
     assert_eq!(around("c,a", "b"), (some("a"), some("c")));
 }
 
 #[test]
-fn a_plan_tells_how_far_it_has_come() {
+fn progress_counts_lessons_and_remaining_minutes() {
     let progress = |slug, page| curriculum("c,a,b").progress(slug, page);
     let at_lesson = |lesson, minutes_left| Some(PlanProgress { lesson, count: 3, minutes_left });
     assert_eq!(progress("c", 0), at_lesson(1, 6));
-    // Half of the pages are half of the minutes, rounded up.
+    // Half of the pages take half of the minutes, rounded up.
     assert_eq!(progress("c", 1), at_lesson(1, 5));
     assert_eq!(progress("b", 1), at_lesson(3, 1));
     assert_eq!(curriculum("c,a").progress("b", 0), None);

@@ -1,4 +1,4 @@
-//! The reader as a server: what is asked about each kind of note, and what is right.
+//! Checks the questions and correct answers for each kind of input that reaches a seat.
 
 use std::rc::Rc;
 
@@ -18,45 +18,49 @@ use test_support::{
     request_vote, s, servers, sheet, simple,
 };
 
-/// S1 stands in its next term, and S2's vote makes it leader.
-fn leads(sheets: &[Persistent]) -> Table {
-    let mut table = Table::booted(sheets);
+/// Returns a cluster in which S1 has just won an election with S2's vote.
+fn with_leader(states: &[Persistent]) -> Table {
+    let mut table = Table::booted(states);
     table.does(Command::Timeout(s(1)));
-    let term = sheets[0].current_term + 1;
-    hand(&mut table, 2, 1, granted(term));
+    let term = states[0].current_term + 1;
+    deliver_forged(&mut table, 2, 1, granted(term));
     table
 }
 
-/// A note that is put on the table lies there as the newest.
+/// Forges a message and returns the command that delivers it.
 fn forged(table: &mut Table, from: usize, to: usize, message: Message) -> Command {
     table.does(Command::Forge(s(from), s(to), message));
-    Command::Deliver(table.cluster.network().envelopes().last().expect("it lies there").id)
+    Command::Deliver(
+        table.cluster.network().envelopes().last().expect("the message is in flight").id,
+    )
 }
 
-fn hand(table: &mut Table, from: usize, to: usize, message: Message) {
+fn deliver_forged(table: &mut Table, from: usize, to: usize, message: Message) {
     let deliver = forged(table, from, to, message);
     table.does(deliver);
 }
 
-/// The turn when this message is delivered.
+/// Returns the turn for delivering this message.
 fn turn(table: &mut Table, from: usize, to: usize, message: Message) -> Turn {
     let deliver = forged(table, from, to, message);
-    comes(table, &deliver).expect("it arrives")
+    turn_for(table, &deliver).expect("the message arrives")
 }
 
-/// The turn for this command, with the reader at all seats.
-fn comes(table: &Table, command: &Command) -> Option<Turn> {
+/// Returns the turn for this command, with the reader playing every server.
+fn turn_for(table: &Table, command: &Command) -> Option<Turn> {
     Turn::new(ServerSet::first(9), &Rc::new(table.cluster.clone()), command)
 }
 
 type Case = (Topic, Option<Answer>, Answer, Rule);
 
 #[track_caller]
-fn asks(turn: &Turn, expected: &[Case]) {
+fn assert_questions(turn: &Turn, expected: &[Case]) {
     let asked: Vec<Case> = turn
         .questions()
         .iter()
-        .map(|it| (it.topic, it.present.clone(), it.right.clone(), it.rule.expect("one decides")))
+        .map(|it| {
+            (it.topic, it.present.clone(), it.right.clone(), it.rule.expect("a rule applies"))
+        })
         .collect();
     assert_eq!(asked, expected);
 }
@@ -91,10 +95,10 @@ fn three(term: u64, voted: Option<usize>, terms: &[u64]) -> [Persistent; 3] {
 }
 
 #[test]
-fn a_call_for_a_vote_asks_for_the_answer_the_term_and_the_vote() {
+fn request_vote_asks_for_the_reply_term_and_vote() {
     let mut table = Table::booted(&three(1, Some(2), &[1]));
     let turn = turn(&mut table, 1, 3, request_vote(2, at(1, 1)));
-    asks(
+    assert_questions(
         &turn,
         &[
             response(SeatResponse::Yes, Rule::GrantVote),
@@ -105,12 +109,12 @@ fn a_call_for_a_vote_asks_for_the_answer_the_term_and_the_vote() {
     assert_eq!(turn.server(), s(3));
 }
 
-/// The term rises all the same: a question that many answer wrong.
+/// The voter adopts the new term even though it denies the vote. Many learners get this wrong.
 #[test]
-fn a_refused_candidate_leaves_its_term() {
+fn a_denied_vote_still_advances_the_term() {
     let mut table = Table::booted(&three(1, Some(2), &[1]));
     let turn = turn(&mut table, 1, 3, request_vote(2, at(0, 0)));
-    asks(
+    assert_questions(
         &turn,
         &[
             response(SeatResponse::No, Rule::RefuseVote),
@@ -121,10 +125,10 @@ fn a_refused_candidate_leaves_its_term() {
 }
 
 #[test]
-fn the_term_is_asked_for_where_it_differs_either_way() {
+fn the_term_is_asked_for_only_if_it_differs() {
     let mut table = Table::booted(&three(3, None, &[1]));
     let old = turn(&mut table, 1, 3, request_vote(2, at(1, 1)));
-    asks(
+    assert_questions(
         &old,
         &[
             response(SeatResponse::No, Rule::StaleTerm),
@@ -137,11 +141,11 @@ fn the_term_is_asked_for_where_it_differs_either_way() {
 }
 
 #[test]
-fn a_candidate_is_asked_what_it_is_then() {
+fn a_candidate_is_asked_for_its_role() {
     let mut table = Table::booted(&three(1, None, &[1]));
     table.does(Command::Timeout(s(1)));
     let rival = turn(&mut table, 2, 1, request_vote(2, at(1, 1)));
-    asks(
+    assert_questions(
         &rival,
         &[
             response(SeatResponse::No, Rule::RefuseVote),
@@ -150,7 +154,7 @@ fn a_candidate_is_asked_what_it_is_then() {
         ],
     );
     let vote = turn(&mut table, 2, 1, granted(2));
-    asks(
+    assert_questions(
         &vote,
         &[
             role(RoleKind::Candidate, RoleKind::Leader, Rule::CountVotes),
@@ -158,7 +162,7 @@ fn a_candidate_is_asked_what_it_is_then() {
         ],
     );
     let refusal = turn(&mut table, 3, 1, denied(2));
-    asks(
+    assert_questions(
         &refusal,
         &[
             role(RoleKind::Candidate, RoleKind::Candidate, Rule::CountVotes),
@@ -166,36 +170,36 @@ fn a_candidate_is_asked_what_it_is_then() {
         ],
     );
     let newer = turn(&mut table, 3, 1, denied(5));
-    asks(
+    assert_questions(
         &newer,
         &[
             role(RoleKind::Candidate, RoleKind::Follower, Rule::NewerTerm),
             number(Topic::Term, 2, 5, Rule::NewerTerm),
-            sends(Receivers::Nobody, Rule::StaleTerm).at_least_by(&newer),
+            sends(Receivers::Nobody, Rule::StaleTerm).with_rule_of(&newer),
         ],
     );
 }
 
-/// Which rule is named where nothing is done any more doesn't matter here.
-trait ByWhicheverRule {
-    fn at_least_by(self, turn: &Turn) -> Self;
+/// A way to accept whichever rule a turn cites, for cases in which it does not matter.
+trait AnyRule {
+    fn with_rule_of(self, turn: &Turn) -> Self;
 }
 
-impl ByWhicheverRule for Case {
-    fn at_least_by(self, turn: &Turn) -> Self {
+impl AnyRule for Case {
+    fn with_rule_of(self, turn: &Turn) -> Self {
         let question = turn.questions().iter().find(|it| it.topic == self.0);
         (self.0, self.1, self.2, question.and_then(|it| it.rule).unwrap_or(self.3))
     }
 }
 
 #[test]
-fn a_pre_vote_changes_nothing_on_the_sheet() {
+fn a_pre_vote_changes_no_persistent_state() {
     let raft = Config { pre_vote: true, ..Config::default() };
     let mut table = Table::with(Settings { servers: 3, raft, ..Settings::default() });
     table.does(Command::Hold);
-    let note = Message::PreVote(PreVote { term: 1, last: at(0, 0) });
-    let turn = turn(&mut table, 1, 3, note);
-    asks(
+    let message = Message::PreVote(PreVote { term: 1, last: at(0, 0) });
+    let turn = turn(&mut table, 1, 3, message);
+    assert_questions(
         &turn,
         &[
             response(SeatResponse::Yes, Rule::GrantPreVote),
@@ -204,9 +208,9 @@ fn a_pre_vote_changes_nothing_on_the_sheet() {
         ],
     );
     table.does(Command::Timeout(s(1)));
-    let promise = Message::PreVoteReply(PreVoteReply { term: 1, granted: true });
-    let turn = self::turn(&mut table, 2, 1, promise);
-    asks(
+    let pre_vote = Message::PreVoteReply(PreVoteReply { term: 1, granted: true });
+    let turn = self::turn(&mut table, 2, 1, pre_vote);
+    assert_questions(
         &turn,
         &[
             role(RoleKind::PreCandidate, RoleKind::Candidate, Rule::CountPreVotes),
@@ -218,10 +222,10 @@ fn a_pre_vote_changes_nothing_on_the_sheet() {
 }
 
 #[test]
-fn entries_ask_for_the_answer_the_log_and_the_commit_index() {
+fn append_entries_asks_for_the_reply_log_and_commit_index() {
     let mut table = Table::booted(&three(3, None, &[1, 1, 2]));
     let conflict = turn(&mut table, 1, 3, append_entries(3, at(2, 1), &[3], 2));
-    asks(
+    assert_questions(
         &conflict,
         &[
             response(SeatResponse::Yes, Rule::AppendEntries),
@@ -242,9 +246,9 @@ fn entries_ask_for_the_answer_the_log_and_the_commit_index() {
 
 #[test]
 fn a_deposed_leader_is_asked_for_its_term_and_role() {
-    let mut table = leads(&three(1, None, &[1]));
+    let mut table = with_leader(&three(1, None, &[1]));
     let turn = turn(&mut table, 3, 1, append_entries(4, at(1, 1), &[4], 0));
-    asks(
+    assert_questions(
         &turn,
         &[
             response(SeatResponse::Yes, Rule::AppendEntries),
@@ -256,11 +260,11 @@ fn a_deposed_leader_is_asked_for_its_term_and_role() {
 }
 
 #[test]
-fn an_answer_to_a_leader_asks_for_what_it_holds_about_the_follower() {
-    let mut table = leads(&three(1, None, &[1]));
+fn an_append_reply_asks_for_the_follower_s_progress() {
+    let mut table = with_leader(&three(1, None, &[1]));
     table.does(test_support::request("x"));
     let success = turn(&mut table, 3, 1, accepted(2, 2));
-    asks(
+    assert_questions(
         &success,
         &[
             number(Topic::Match(s(3)), 0, 2, Rule::CountReplica),
@@ -270,9 +274,13 @@ fn an_answer_to_a_leader_asks_for_what_it_holds_about_the_follower() {
         ],
     );
     let old_entry = turn(&mut table, 3, 1, accepted(2, 1));
-    assert_eq!(old_entry.questions()[2].rule, Some(Rule::CurrentTermOnly), "§5.4.2 holds it back");
+    assert_eq!(
+        old_entry.questions()[2].rule,
+        Some(Rule::CurrentTermOnly),
+        "§5.4.2 delays the commit"
+    );
     let refusal = turn(&mut table, 3, 1, refused_at(2, 1));
-    asks(
+    assert_questions(
         &refusal,
         &[
             number(Topic::Match(s(3)), 0, 0, Rule::BackUp),
@@ -282,7 +290,7 @@ fn an_answer_to_a_leader_asks_for_what_it_holds_about_the_follower() {
         ],
     );
     let late = turn(&mut table, 3, 1, accepted(1, 1));
-    asks(
+    assert_questions(
         &late,
         &[
             role(RoleKind::Leader, RoleKind::Leader, Rule::StaleTerm),
@@ -299,15 +307,15 @@ fn a_snapshot_asks_for_the_log() {
     let turn = turn(&mut table, 1, 3, message);
     let [response, log, commit] = turn.questions() else { panic!("three questions: {turn:?}") };
     assert_eq!(response.right, Answer::Response(SeatResponse::Yes));
-    let Answer::Log(after) = &log.right else { panic!("a log is right") };
+    let Answer::Log(after) = &log.right else { panic!("the answer is a log") };
     assert_eq!((after.start(), after.last_index()), (at(3, 3), 3));
     assert_eq!((&commit.right, commit.rule), (&Answer::Number(3), Some(Rule::FollowCommitIndex)));
 }
 
 #[test]
-fn an_answer_about_a_snapshot_asks_what_the_leader_holds() {
+fn a_snapshot_reply_asks_for_the_follower_s_progress() {
     let old = compacted(1, &[1, 1], 2, simple(&[1, 2, 3]));
-    let mut table = leads(&[old, sheet(1, None, &[1, 1]), sheet(1, None, &[])]);
+    let mut table = with_leader(&[old, sheet(1, None, &[1, 1]), sheet(1, None, &[])]);
     let turn = turn(&mut table, 3, 1, installed(2, at(2, 1), 2, true));
     let topics: Vec<Topic> = turn.questions().iter().map(|question| question.topic).collect();
     assert_eq!(topics, [Topic::Match(s(3)), Topic::Next(s(3)), Topic::Commit, Topic::Sends]);
@@ -315,10 +323,10 @@ fn an_answer_about_a_snapshot_asks_what_the_leader_holds() {
 }
 
 #[test]
-fn who_is_told_to_stand_does_so() {
+fn timeout_now_starts_an_election() {
     let mut table = Table::booted(&three(1, None, &[1]));
     let turn = turn(&mut table, 1, 3, Message::TimeoutNow(TimeoutNow { term: 1 }));
-    asks(
+    assert_questions(
         &turn,
         &[
             role(RoleKind::Follower, RoleKind::Candidate, Rule::TimeoutNow),
@@ -330,8 +338,8 @@ fn who_is_told_to_stand_does_so() {
 }
 
 #[test]
-fn a_leader_that_wants_to_be_sure_is_answered() {
-    let mut table = leads(&three(1, None, &[1]));
+fn read_index_asks_for_the_confirmation() {
+    let mut table = with_leader(&three(1, None, &[1]));
     let question = turn(
         &mut table,
         1,
@@ -350,19 +358,19 @@ fn a_leader_that_wants_to_be_sure_is_answered() {
 }
 
 #[test]
-fn nothing_is_asked_where_nobody_gets_the_note() {
+fn a_lost_message_has_no_turn() {
     let mut table = Table::booted(&three(1, None, &[1]));
     let deliver = forged(&mut table, 1, 3, request_vote(2, at(1, 1)));
     table.does(Command::Crash(s(3)));
-    assert_eq!(comes(&table, &deliver), None);
+    assert_eq!(turn_for(&table, &deliver), None);
     let deliver = forged(&mut table, 1, 2, request_vote(2, at(1, 1)));
     table.does(Command::Split(vec![servers(&[1]), servers(&[2, 3])]));
-    assert_eq!(comes(&table, &deliver), None);
-    assert_eq!(comes(&table, &Command::Crash(s(2))), None);
+    assert_eq!(turn_for(&table, &deliver), None);
+    assert_eq!(turn_for(&table, &Command::Crash(s(2))), None);
 }
 
 #[test]
-fn nothing_is_asked_where_nobody_sits() {
+fn a_server_without_a_seat_has_no_turn() {
     let mut table = Table::booted(&three(1, None, &[1]));
     let deliver = forged(&mut table, 1, 3, request_vote(2, at(1, 1)));
     let cluster = Rc::new(table.cluster);
@@ -372,7 +380,7 @@ fn nothing_is_asked_where_nobody_sits() {
     }
 }
 
-fn sends_notes(right: Option<MessageKind>, rule: Rule) -> Case {
+fn sends_kind(right: Option<MessageKind>, rule: Rule) -> Case {
     (Topic::Message, Some(Answer::Message(None)), Answer::Message(right), rule)
 }
 
@@ -381,50 +389,53 @@ fn service(right: Service, rule: Rule) -> Case {
 }
 
 #[test]
-fn who_hears_nothing_for_too_long_is_asked_how_it_stands() {
+fn an_election_timeout_asks_about_the_candidacy() {
     let mut table = Table::booted(&three(1, None, &[1]));
-    let stands = [
+    let becomes_candidate = [
         role(RoleKind::Follower, RoleKind::Candidate, Rule::ElectionTimeout),
         number(Topic::Term, 1, 2, Rule::ElectionTimeout),
         vote(None, Some(3), Rule::ElectionTimeout),
-        sends_notes(Some(MessageKind::RequestVote), Rule::ElectionTimeout),
+        sends_kind(Some(MessageKind::RequestVote), Rule::ElectionTimeout),
     ];
-    let by_hand = comes(&table, &Command::Timeout(s(3))).expect("it is asked");
-    assert_eq!((by_hand.server(), by_hand.call()), (s(3), &Call::Timeout));
-    asks(&by_hand, &stands);
-    assert!(!by_hand.is_routine());
+    let forced = turn_for(&table, &Command::Timeout(s(3))).expect("the timeout has a turn");
+    assert_eq!((forced.server(), forced.call()), (s(3), &Call::Timeout));
+    assert_questions(&forced, &becomes_candidate);
+    assert!(!forced.is_routine());
     table.does(Command::SetTimer(s(3), 1_000));
     table.does(Command::Flow);
-    asks(&comes(&table, &Command::Step).expect("the clock does it"), &stands);
+    assert_questions(
+        &turn_for(&table, &Command::Step).expect("the timer expires"),
+        &becomes_candidate,
+    );
 }
 
 #[test]
-fn with_pre_vote_who_would_stand_asks_first() {
+fn with_pre_vote_a_timeout_starts_a_pre_vote() {
     let raft = Config { pre_vote: true, ..Config::default() };
     let mut table = Table::with(Settings { servers: 3, raft, ..Settings::default() });
     table.does(Command::Hold);
-    asks(
-        &comes(&table, &Command::Timeout(s(3))).expect("it is asked"),
+    assert_questions(
+        &turn_for(&table, &Command::Timeout(s(3))).expect("the timeout has a turn"),
         &[
             role(RoleKind::Follower, RoleKind::PreCandidate, Rule::PreVote),
             number(Topic::Term, 0, 0, Rule::PreVote),
             vote(None, None, Rule::PreVote),
-            sends_notes(Some(MessageKind::PreVote), Rule::PreVote),
+            sends_kind(Some(MessageKind::PreVote), Rule::PreVote),
         ],
     );
 }
 
 #[test]
 fn a_request_asks_the_leader_for_the_entry_and_what_it_sends() {
-    let table = leads(&three(1, None, &[1]));
-    let turn = comes(&table, &test_support::request("x")).expect("S1 is asked");
+    let table = with_leader(&three(1, None, &[1]));
+    let turn = turn_for(&table, &test_support::request("x")).expect("S1 is asked");
     assert_eq!((turn.server(), turn.call()), (s(1), &Call::Request(test_support::value("x"))));
-    let Answer::Log(log) = turn.questions()[1].right.clone() else { panic!("a log is right") };
+    let Answer::Log(log) = turn.questions()[1].right.clone() else { panic!("the answer is a log") };
     assert_eq!((log.last(), log.to_string_of_last()), (at(2, 2), "x@2".to_owned()));
     let rights: Vec<(Topic, Answer, Rule)> = turn
         .questions()
         .iter()
-        .map(|it| (it.topic, it.right.clone(), it.rule.expect("one decides")))
+        .map(|it| (it.topic, it.right.clone(), it.rule.expect("a rule applies")))
         .collect();
     let kind = Some(MessageKind::AppendEntries);
     assert_eq!(
@@ -436,14 +447,16 @@ fn a_request_asks_the_leader_for_the_entry_and_what_it_sends() {
             (Topic::Message, Answer::Message(kind), Rule::ClientRequest),
         ]
     );
-    let Answer::Log(present) = turn.questions()[1].present.clone().expect("it has one") else {
-        panic!("a log is there");
+    let Answer::Log(present) =
+        turn.questions()[1].present.clone().expect("there is a current value")
+    else {
+        panic!("the current value is a log");
     };
     let choices = &turn.questions()[1].choices;
     assert!(choices.len() > 2 && choices.contains(&Answer::Log(present)), "{choices:?}");
 }
 
-/// Prints a log's last entry.
+/// A way to print a log's last entry.
 trait LastEntry {
     fn to_string_of_last(&self) -> String;
 }
@@ -455,56 +468,56 @@ impl LastEntry for Log {
 }
 
 #[test]
-fn who_does_not_lead_sends_the_client_on_if_it_knows_to_whom() {
-    let mut table = leads(&three(1, None, &[1]));
+fn a_follower_redirects_the_client_if_it_knows_the_leader() {
+    let mut table = with_leader(&three(1, None, &[1]));
     let to_s3 = Command::Request(Some(s(3)), test_support::value("x"));
-    let unknown = comes(&table, &to_s3).expect("S3 is asked");
+    let unknown = turn_for(&table, &to_s3).expect("S3 is asked");
     assert_eq!(unknown.questions()[0].right, Answer::Client(Service::SendOn(None)));
-    hand(&mut table, 1, 3, append_entries(2, at(1, 1), &[], 0));
-    let known = comes(&table, &to_s3).expect("S3 is asked");
+    deliver_forged(&mut table, 1, 3, append_entries(2, at(1, 1), &[], 0));
+    let known = turn_for(&table, &to_s3).expect("S3 is asked");
     assert_eq!(known.server(), s(3));
-    asks(
+    assert_questions(
         &known,
         &[
             service(Service::SendOn(Some(s(1))), Rule::RedirectClient),
             logs(&[1], &[1], Rule::RedirectClient),
             number(Topic::Commit, 0, 0, Rule::RedirectClient),
-            sends_notes(None, Rule::RedirectClient),
+            sends_kind(None, Rule::RedirectClient),
         ],
     );
-    // Where nobody plays S3, S1 is asked for what comes to it from there.
+    // If the reader plays only S1, the turn is for the redirected request.
     let cluster = Rc::new(table.cluster);
-    let sent_on = Turn::new(servers(&[1]), &cluster, &to_s3).expect("S1 is asked");
+    let redirected = Turn::new(servers(&[1]), &cluster, &to_s3).expect("S1 is asked");
     assert_eq!(
-        (sent_on.server(), &sent_on.questions()[0].right),
+        (redirected.server(), &redirected.questions()[0].right),
         (s(1), &Answer::Client(Service::Take))
     );
 }
 
 #[test]
-fn a_read_asks_whether_the_leader_is_sure() {
-    let mut table = leads(&three(1, None, &[1]));
+fn a_read_asks_whether_the_leader_confirms_its_leadership() {
+    let mut table = with_leader(&three(1, None, &[1]));
     let read = Command::Read(Some(s(1)));
-    asks(
-        &comes(&table, &read).expect("S1 is asked"),
-        // It can't know how much is committed before it has committed something itself.
-        &[service(Service::Take, Rule::ReadIndex), sends_notes(None, Rule::ReadIndex)],
+    assert_questions(
+        &turn_for(&table, &read).expect("S1 is asked"),
+        // A leader does not know the commit index until it has committed an entry of its own term.
+        &[service(Service::Take, Rule::ReadIndex), sends_kind(None, Rule::ReadIndex)],
     );
     table.does(test_support::request("x"));
-    hand(&mut table, 3, 1, accepted(2, 2));
-    asks(
-        &comes(&table, &read).expect("S1 is asked"),
+    deliver_forged(&mut table, 3, 1, accepted(2, 2));
+    assert_questions(
+        &turn_for(&table, &read).expect("S1 is asked"),
         &[
             service(Service::Take, Rule::ReadIndex),
-            sends_notes(Some(MessageKind::ReadIndex), Rule::ReadIndex),
+            sends_kind(Some(MessageKind::ReadIndex), Rule::ReadIndex),
         ],
     );
-    let elsewhere = comes(&table, &Command::Read(Some(s(2)))).expect("S2 is asked");
+    let elsewhere = turn_for(&table, &Command::Read(Some(s(2)))).expect("S2 is asked");
     assert_eq!(elsewhere.questions()[0].right, Answer::Client(Service::SendOn(None)));
 }
 
 #[test]
-fn a_note_counts_once() {
+fn a_turn_is_scored_once() {
     let mut table = Table::booted(&three(1, None, &[1]));
     let first = turn(&mut table, 1, 3, request_vote(2, at(1, 1)));
     let second = turn(&mut table, 2, 3, request_vote(2, at(1, 1)));
@@ -520,10 +533,10 @@ fn a_note_counts_once() {
     score.count(&second, &second.marks(&[]));
     assert_eq!(score.total(), Points { right: 2, asked: 6 });
     assert_eq!(score.of(s(1)), Points::default());
-    // Nothing tells two reads apart but when they come.
+    // Two reads differ only in when they arrive.
     let mut reads = Score::default();
     for _ in 0..2 {
-        let read = comes(&table, &Command::Read(Some(s(2)))).expect("S2 is asked");
+        let read = turn_for(&table, &Command::Read(Some(s(2)))).expect("S2 is asked");
         reads.count(&read, &[true, true]);
         reads.count(&read, &[false, false]);
         table.does(Command::Read(Some(s(2))));
@@ -531,7 +544,7 @@ fn a_note_counts_once() {
     assert_eq!(reads.total(), Points { right: 4, asked: 4 });
 }
 
-/// The turn for the cluster's next step.
+/// Returns the turn for the cluster's next step.
 fn next_turn(cluster: &Cluster) -> Option<Turn> {
     Turn::new(ServerSet::first(9), &Rc::new(cluster.clone()), &Command::Step)
 }
@@ -539,16 +552,16 @@ fn next_turn(cluster: &Cluster) -> Option<Turn> {
 proptest! {
     #![proptest_config(cases(48))]
 
-    /// The right answers match what happens; every question can be answered right, and none gives
-    /// its answer away by having only one choice.
+    /// The correct answers match the simulation, every question can be answered correctly, and none
+    /// has only one choice.
     #[test]
-    fn what_is_right_is_what_happens(schedule in test_support::schedule::schedules(1..120)) {
+    fn correct_answers_match_the_simulation(schedule in test_support::schedule::schedules(1..120)) {
         let mut cluster = schedule.cluster();
         for act in &schedule.acts {
             if let Some(turn) = next_turn(&cluster) {
                 let mut events = Vec::new();
                 let mut after = cluster.clone();
-                after.apply(&Command::Step, &mut events).expect("the turn did the same");
+                after.apply(&Command::Step, &mut events).expect("the turn ran the same command");
                 prop_assert_eq!(&turn.events()[..], &events[..]);
                 prop_assert!((1..=MAX_QUESTIONS).contains(&turn.questions().len()), "{:?}", turn);
                 for question in turn.questions() {

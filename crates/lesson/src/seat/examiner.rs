@@ -1,4 +1,4 @@
-//! Makes the questions for a seat, and reads the right answers from what happened.
+//! Builds the questions for a turn and derives the correct answers from the simulation.
 
 use cluster::{Cluster, Envelope, Event, EventKind, NetworkEvent, Origin, ServerEvent};
 use raft::{
@@ -10,9 +10,9 @@ use super::question::{
     Answer, Call, MAX_QUESTIONS, Question, Receivers, SeatResponse, Service, Topic,
 };
 
-/// Makes the questions about one server, which it has as it was before and as it is after.
+/// A builder for the questions about one server, given its state before and after the input.
 pub(super) struct Examiner<'a> {
-    pub(super) table: &'a Cluster,
+    pub(super) cluster: &'a Cluster,
     pub(super) call: &'a Call,
     pub(super) before: &'a Server,
     pub(super) after: &'a Server,
@@ -25,27 +25,27 @@ impl Examiner<'_> {
         asked.take(MAX_QUESTIONS).collect()
     }
 
-    /// The server in whose place the reader answers.
+    /// Returns the server that the reader plays.
     fn own(&self) -> ServerId {
         self.before.id()
     }
 
-    /// The possible topics for this call at a server in this role, the most important first. They
-    /// ignore what Raft does, so that asking a question does not give its answer away.
+    /// Returns the possible topics for this input and role, most important first. They do not
+    /// depend on the outcome, so that a question does not give away its answer.
     fn topics(&self) -> Vec<Topic> {
         match self.call {
-            Call::Envelope(note) => self.topics_of(note),
+            Call::Envelope(envelope) => self.topics_of(envelope),
             Call::Timeout => vec![Topic::Role, Topic::Term, Topic::Vote, Topic::Message],
             Call::Request(_) => vec![Topic::Client, Topic::Log, Topic::Commit, Topic::Message],
             Call::Read => vec![Topic::Client, Topic::Message],
         }
     }
 
-    fn topics_of(&self, note: &Envelope) -> Vec<Topic> {
-        let kind = note.message.kind();
-        let from = note.from;
+    fn topics_of(&self, envelope: &Envelope) -> Vec<Topic> {
+        let kind = envelope.message.kind();
+        let from = envelope.from;
         let is_leader = self.before.is_leader();
-        let term = (note.message.term() != self.before.current_term()).then_some(Topic::Term);
+        let term = (envelope.message.term() != self.before.current_term()).then_some(Topic::Term);
         let role = (self.before.role().kind() != RoleKind::Follower).then_some(Topic::Role);
         let topics: Vec<Option<Topic>> = match kind {
             MessageKind::RequestVote => {
@@ -55,7 +55,8 @@ impl Examiner<'_> {
             MessageKind::AppendEntries | MessageKind::InstallSnapshot => {
                 vec![Some(Topic::Response), term, role, Some(Topic::Log), Some(Topic::Commit)]
             }
-            // A follower that asks is answered once the others have confirmed the leader.
+            // The leader replies to a follower's read only after a majority has confirmed its
+            // leadership.
             MessageKind::ReadIndex if is_leader && term.is_none() => {
                 vec![Some(Topic::Role), Some(Topic::Sends)]
             }
@@ -88,18 +89,18 @@ impl Examiner<'_> {
             }
             Topic::Message => (Some(Answer::Message(None)), Answer::Message(self.message())),
             Topic::Client => (None, Answer::Client(self.service()?)),
-            _ => (held(self.before, topic), held(self.after, topic)?),
+            _ => (from_state(self.before, topic), from_state(self.after, topic)?),
         };
         let mut choices = self.choices(topic);
         if !choices.is_empty() && !choices.contains(&right) {
             choices.push(right.clone());
         }
-        // Where there is only one thing to say nothing is asked.
+        // Skip a question that has only one possible answer.
         let has_choice = choices.len() != 1;
         has_choice.then(|| Question { topic, present, choices, right, rule: self.rule(topic) })
     }
 
-    /// The distinct choices for a topic; empty if the answer is any number.
+    /// Returns the distinct choices for a topic, or none if the answer is a number.
     fn choices(&self, topic: Topic) -> Vec<Answer> {
         let choices: Vec<Answer> = match topic {
             Topic::Response => [SeatResponse::Yes, SeatResponse::No, SeatResponse::Silence]
@@ -108,19 +109,20 @@ impl Examiner<'_> {
             Topic::Vote => {
                 let present = self.before.persistent().voted_for;
                 let other = match self.call {
-                    Call::Envelope(note) => Some(note.from),
+                    Call::Envelope(envelope) => Some(envelope.from),
                     _ => self.before.known_leader(),
                 };
                 [None, present, other, Some(self.own())].map(Answer::Server).into()
             }
             Topic::Role => {
-                let asks_first = self.asks_first();
-                let is_possible = |role: &RoleKind| asks_first || *role != RoleKind::PreCandidate;
+                let uses_pre_vote = self.uses_pre_vote();
+                let is_possible =
+                    |role: &RoleKind| uses_pre_vote || *role != RoleKind::PreCandidate;
                 RoleKind::ALL.into_iter().filter(is_possible).map(Answer::Role).collect()
             }
             Topic::Log => self.logs().into_iter().map(Answer::Log).collect(),
             Topic::Sends => {
-                let has_others = self.table.servers().len() > 2;
+                let has_others = self.cluster.servers().len() > 2;
                 let others = has_others.then_some(Receivers::Others);
                 let all = [Receivers::Nobody, Receivers::Sender].into_iter().chain(others);
                 all.map(Answer::Sends).collect()
@@ -140,36 +142,36 @@ impl Examiner<'_> {
         })
     }
 
-    /// The notes that one could send, right or wrong.
+    /// Returns the message kinds to offer, right or wrong.
     fn kinds(&self) -> Vec<MessageKind> {
         let call = match self.call {
             Call::Read => MessageKind::ReadIndex,
-            Call::Timeout if self.asks_first() => MessageKind::PreVote,
+            Call::Timeout if self.uses_pre_vote() => MessageKind::PreVote,
             _ => MessageKind::RequestVote,
         };
         vec![MessageKind::RequestVote, MessageKind::AppendEntries, call]
     }
 
-    /// The ways to handle a client, right or wrong.
+    /// Returns the ways of handling a client to offer, right or wrong.
     fn services(&self) -> Vec<Service> {
-        let others = || self.table.servers().without(self.own()).iter();
+        let others = || self.cluster.servers().without(self.own()).iter();
         let known = self.before.known_leader().filter(|leader| *leader != self.own());
         let other = others().find(|server| Some(*server) != known);
         let leaders = [known, other].into_iter().flatten().map(Some).chain([None]);
         [Service::Take, Service::AtOnce].into_iter().chain(leaders.map(Service::SendOn)).collect()
     }
 
-    /// Whether who stands asks first whether it would win.
-    fn asks_first(&self) -> bool {
-        self.table.settings().raft.pre_vote || self.before.role().kind() == RoleKind::PreCandidate
+    /// Returns whether the server runs a pre-vote before an election.
+    fn uses_pre_vote(&self) -> bool {
+        self.cluster.settings().raft.pre_vote || self.before.role().kind() == RoleKind::PreCandidate
     }
 
-    /// The logs that could result from the call, right or wrong.
+    /// Returns the resulting logs to offer, right or wrong.
     fn logs(&self) -> Vec<Log> {
         let present = &self.before.persistent().log;
         let mut logs = vec![present.clone()];
         match self.call {
-            Call::Envelope(note) => self.logs_of(&note.message, &mut logs),
+            Call::Envelope(envelope) => self.logs_of(&envelope.message, &mut logs),
             Call::Request(value) => {
                 let term = self.before.current_term();
                 let payload = self.appended().unwrap_or(Payload::Value(*value));
@@ -208,7 +210,7 @@ impl Examiner<'_> {
         }
     }
 
-    /// The payload of the entry appended for a client, with the client's session if it has one.
+    /// Returns the payload of the entry appended for a client, including its session if it has one.
     fn appended(&self) -> Option<Payload> {
         self.step_events().find_map(|acted| match acted.effect {
             Effect::Appended { payload, .. } => Some(payload),
@@ -216,7 +218,7 @@ impl Examiner<'_> {
         })
     }
 
-    /// The events of the server's own step.
+    /// Returns the events of the server's own step.
     fn step_events(&self) -> impl Iterator<Item = &raft::StepEvent> {
         self.events.iter().filter_map(|event| match &event.kind {
             EventKind::Server(ServerEvent::Acted(server, acted)) if *server == self.own() => {
@@ -226,11 +228,11 @@ impl Examiner<'_> {
         })
     }
 
-    /// The notes that it sent.
+    /// Returns the messages that the server sent.
     fn sent(&self) -> impl Iterator<Item = &Envelope> {
         self.events.iter().filter_map(|event| match &event.kind {
-            EventKind::Network(NetworkEvent::Sent(note)) if note.from == self.own() => {
-                Some(&**note)
+            EventKind::Network(NetworkEvent::Sent(envelope)) if envelope.from == self.own() => {
+                Some(&**envelope)
             }
             _ => None,
         })
@@ -239,7 +241,7 @@ impl Examiner<'_> {
     fn response(&self) -> SeatResponse {
         let refused =
             self.step_events().any(|acted| matches!(acted.effect, Effect::Refused { .. }));
-        let answers = self.sent().any(|note| note.message.kind().is_reply());
+        let answers = self.sent().any(|envelope| envelope.message.kind().is_reply());
         match (refused, answers) {
             (true, _) => SeatResponse::No,
             (false, true) => SeatResponse::Yes,
@@ -248,9 +250,9 @@ impl Examiner<'_> {
     }
 
     fn receivers(&self) -> Receivers {
-        let receivers: ServerSet = self.sent().map(|note| note.to).collect();
+        let receivers: ServerSet = self.sent().map(|envelope| envelope.to).collect();
         let from = match self.call {
-            Call::Envelope(note) => Some(note.from),
+            Call::Envelope(envelope) => Some(envelope.from),
             _ => None,
         };
         if receivers.is_empty() {
@@ -262,11 +264,11 @@ impl Examiner<'_> {
         }
     }
 
-    /// The notes that it sent: those that are meant, if there are some of another kind as well.
+    /// Returns the kind of message that the server sent, preferring one of the offered kinds.
     fn message(&self) -> Option<MessageKind> {
-        let sent = || self.sent().map(|note| note.message.kind());
-        let is_meant = |kind: &MessageKind| self.kinds().contains(kind);
-        sent().find(is_meant).or_else(|| sent().next())
+        let sent = || self.sent().map(|envelope| envelope.message.kind());
+        let is_offered = |kind: &MessageKind| self.kinds().contains(kind);
+        sent().find(is_offered).or_else(|| sent().next())
     }
 
     fn service(&self) -> Option<Service> {
@@ -293,10 +295,10 @@ impl Examiner<'_> {
         })
     }
 
-    /// The rule that decides: that of what the server did, or by which it did nothing.
+    /// Returns the rule that determines the answer, whether it made the server act or do nothing.
     fn rule(&self, topic: Topic) -> Option<Rule> {
         let sent = || {
-            self.sent().find_map(|note| match note.origin {
+            self.sent().find_map(|envelope| match envelope.origin {
                 Origin::Sent(rule) => Some(rule),
                 Origin::CopyOf(_) | Origin::Forged => None,
             })
@@ -326,8 +328,9 @@ impl Examiner<'_> {
     }
 }
 
-/// The answer to a topic, read from a server's state; `None` if its state does not hold one.
-fn held(server: &Server, topic: Topic) -> Option<Answer> {
+/// Reads the answer to a topic from a server's state. Returns `None` if the state does not contain
+/// it.
+fn from_state(server: &Server, topic: Topic) -> Option<Answer> {
     let progress = |of: ServerId| server.role().as_leader()?.progress.get(of.slot()).copied();
     Some(match topic {
         Topic::Term => Answer::Number(server.current_term()),
@@ -341,7 +344,7 @@ fn held(server: &Server, topic: Topic) -> Option<Answer> {
     })
 }
 
-/// Whether the event is what the question asks for.
+/// Returns whether an effect is the one that the topic asks about.
 fn decides(topic: Topic, effect: &Effect) -> bool {
     match topic {
         Topic::Response => matches!(effect, Effect::Refused { .. } | Effect::Ignored { .. }),

@@ -1,8 +1,10 @@
-//! The reader as a server: what is asked when a note, a client or the end of its election timeout
-//! comes to a seat that the reader has taken, and what Raft does.
+//! Lets the reader play a server.
 //!
-//! The right answers are never computed here. The command runs on a copy of the cluster, and they
-//! are read from there: from the server before and after, and from the events.
+//! A seat is a server that the reader plays. When a message, a client request or an election
+//! timeout reaches it, the reader is asked what the server does.
+//!
+//! This module does not reimplement Raft to find the correct answers. It runs the command on a copy
+//! of the cluster and reads them from the events and from the server's state before and after.
 
 mod examiner;
 mod question;

@@ -5,19 +5,19 @@ use std::rc::Rc;
 use cluster::Envelope;
 use raft::{Log, MessageKind, RoleKind, Rule, ServerId, Value};
 
-/// The most questions at once.
+/// The maximum number of questions per turn.
 pub const MAX_QUESTIONS: usize = 4;
 
 /// An input that reaches the server at a seat.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Call {
-    /// A note arrives.
+    /// A message arrives.
     Envelope(Rc<Envelope>),
-    /// The server's election timeout ends.
+    /// The server's election timer expires.
     Timeout,
-    /// A client that asks it to take this value.
+    /// A client submits this value.
     Request(Value),
-    /// A client that asks what the state machine holds.
+    /// A client reads the state machine.
     Read,
 }
 
@@ -26,58 +26,58 @@ pub enum Call {
 pub enum Topic {
     /// The server's reply.
     Response,
-    /// Its current term afterwards.
+    /// The server's `currentTerm` afterwards.
     Term,
-    /// Its vote (`votedFor`) afterwards.
+    /// The server's `votedFor` afterwards.
     Vote,
-    /// Its role afterwards.
+    /// The server's role afterwards.
     Role,
-    /// Its log afterwards.
+    /// The server's log afterwards.
     Log,
-    /// Its commit index afterwards.
+    /// The server's `commitIndex` afterwards.
     Commit,
-    /// Its `matchIndex` for this server afterwards: up to where their logs are known to be equal.
+    /// The leader's `matchIndex` for this follower afterwards.
     Match(ServerId),
-    /// The index of the entry that goes to this server next.
+    /// The leader's `nextIndex` for this follower afterwards.
     Next(ServerId),
-    /// To whom it sends notes.
+    /// The receivers of the messages that the server sends.
     Sends,
-    /// Which notes it sends to the others.
+    /// The kind of message that the server sends to its peers.
     Message,
-    /// How it handles a client.
+    /// The way the server handles the client.
     Client,
 }
 
 /// A server's reply to a request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SeatResponse {
-    /// It grants the vote, accepts the entries or confirms the leader.
+    /// The server grants the vote, accepts the entries or confirms the leader.
     Yes,
-    /// It refuses the vote or the entries.
+    /// The server denies the vote or rejects the entries.
     No,
-    /// It ignores the note and sends nothing.
+    /// The server ignores the message and sends nothing.
     Silence,
 }
 
-/// To whom notes go.
+/// The receivers of a server's messages.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Receivers {
-    /// No note is sent.
+    /// No message is sent.
     Nobody,
-    /// Back to whom the note came from.
+    /// Only the sender of the incoming message.
     Sender,
-    /// To all others.
+    /// All other servers.
     Others,
 }
 
 /// A way to handle a client's request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Service {
-    /// The client has to wait: its value is appended, or the leader makes sure that it still leads.
+    /// The client waits while its value is replicated or the leader confirms its leadership.
     Take,
-    /// The client is answered at once.
+    /// The client gets an immediate reply.
     AtOnce,
-    /// It is told who leads, or that nobody is known to.
+    /// The client is redirected to the leader, or told that no leader is known.
     SendOn(Option<ServerId>),
 }
 
@@ -88,38 +88,38 @@ pub enum Answer {
     Response(SeatResponse),
     /// A term or an index.
     Number(u64),
-    /// A server, or nobody.
+    /// A server, or none.
     Server(Option<ServerId>),
-    /// A role, by the paper's word.
+    /// A role.
     Role(RoleKind),
     /// A log.
     Log(Log),
-    /// To whom notes go.
+    /// The receivers of the server's messages.
     Sends(Receivers),
-    /// Which notes are sent, if any are.
+    /// The kind of message sent, if any.
     Message(Option<MessageKind>),
     /// A way to handle a client.
     Client(Service),
 }
 
-/// A question about what comes.
+/// A question about how a server handles an input.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Question {
     /// The subject of the question.
     pub topic: Topic,
-    /// The value before, where the question is how it is afterwards.
+    /// The current value, if the question asks for the new one.
     pub present: Option<Answer>,
-    /// The answers to choose from; empty if the answer is any number.
+    /// The answers to choose from, or empty if the answer is a number to be typed.
     pub choices: Vec<Answer>,
-    /// The right answer: what Raft does.
+    /// The correct answer, which is what Raft does.
     pub right: Answer,
-    /// The rule of the paper that decides it.
+    /// The rule of the paper that determines the answer.
     pub rule: Option<Rule>,
 }
 
 impl Question {
-    /// An answer as text that says the same in all languages: which of the choices it is, from 0, or the
-    /// number. `None` if it can't be given to this question.
+    /// Serializes an answer independently of language, as the index of the choice or as the number
+    /// itself. Returns `None` if the answer does not fit this question.
     #[must_use]
     pub fn write_answer(&self, answer: &Answer) -> Option<String> {
         match self.choices.iter().position(|choice| choice == answer) {
@@ -131,7 +131,8 @@ impl Question {
         }
     }
 
-    /// The answer that a text stands for; `None` if it can't be given to this question.
+    /// Parses the output of [`Self::write_answer`]. Returns `None` if it does not fit this
+    /// question.
     #[must_use]
     pub fn read_answer(&self, text: &str) -> Option<Answer> {
         let number: u64 = text.parse().ok()?;

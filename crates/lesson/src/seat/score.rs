@@ -1,4 +1,4 @@
-//! The points of the seats.
+//! Scoring for seats.
 
 use std::collections::BTreeMap;
 
@@ -6,46 +6,46 @@ use raft::ServerId;
 
 use super::turn::Turn;
 
-/// How many questions were asked, and how many were answered right.
+/// The number of questions answered, and how many of them correctly.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Points {
-    /// How many questions were answered right.
+    /// The number of correct answers.
     pub right: usize,
-    /// How many questions were answered.
+    /// The total number of answers.
     pub asked: usize,
 }
 
-/// The most turns that are remembered as counted; those that were counted first are forgotten first.
+/// The maximum number of turns remembered as already scored. The oldest are forgotten first.
 pub const MAX_COUNTED: usize = 1_000;
 
-/// The points of each seat. A note counts once, however often somebody goes back to before it.
+/// The points of each seat. A turn counts only once, even if the reader rewinds and answers again.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Score {
     points: BTreeMap<ServerId, Points>,
-    /// The fingerprints of what has been counted, the latest last.
+    /// The fingerprints of the scored turns, oldest first.
     counted: Vec<u64>,
 }
 
 impl Score {
-    /// A score that was kept: the points, and what was counted for them.
+    /// Restores a stored score from its points and the fingerprints of its turns.
     #[must_use]
     pub fn of_kept(points: BTreeMap<ServerId, Points>, counted: Vec<u64>) -> Self {
         Self { points, counted }
     }
 
-    /// The points by seat.
+    /// Returns the points of each seat.
     #[must_use]
     pub fn points(&self) -> &BTreeMap<ServerId, Points> {
         &self.points
     }
 
-    /// The fingerprints of the counted turns, at most [`MAX_COUNTED`].
+    /// Returns the fingerprints of the scored turns, at most [`MAX_COUNTED`] of them.
     #[must_use]
     pub fn counted(&self) -> &[u64] {
         &self.counted
     }
 
-    /// Counts the marks of a turn, unless the same note has been answered in the same place.
+    /// Adds the marks for a turn, unless that turn has already been scored.
     pub fn count(&mut self, turn: &Turn, marks: &[bool]) {
         let fingerprint = turn.fingerprint();
         if self.counted.contains(&fingerprint) {
@@ -59,13 +59,13 @@ impl Score {
         points.right += marks.iter().filter(|&&right| right).count();
     }
 
-    /// The points of a seat.
+    /// Returns the points of one seat.
     #[must_use]
     pub fn of(&self, server: ServerId) -> Points {
         self.points.get(&server).copied().unwrap_or_default()
     }
 
-    /// The points of all seats together.
+    /// Returns the sum over all seats.
     #[must_use]
     pub fn total(&self) -> Points {
         self.points.values().fold(Points::default(), |sum, points| Points {

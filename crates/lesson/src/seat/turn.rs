@@ -25,16 +25,17 @@ pub struct Turn {
     questions: Vec<Question>,
 }
 
-/// Whether this command could bring something to one of these seats: a quick way to say no.
+/// Returns whether this command might deliver an input to one of the seats. This is a cheap filter
+/// that avoids simulating the command.
 #[must_use]
 pub fn may_reach(seats: ServerSet, cluster: &Cluster, command: &Command) -> bool {
-    let note = |note| cluster.network().envelope(note).is_some_and(|note| seats.contains(note.to));
+    let is_for_seat = |id| cluster.network().envelope(id).is_some_and(|it| seats.contains(it.to));
     match command {
-        Command::Deliver(id) => note(*id),
+        Command::Deliver(id) => is_for_seat(*id),
         Command::Timeout(server) => seats.contains(*server),
         Command::Request(..) | Command::Read(_) => !seats.is_empty(),
         Command::Step => match cluster.next() {
-            Some((_, Next::Envelope(id))) => note(id),
+            Some((_, Next::Envelope(id))) => is_for_seat(id),
             Some((_, Next::Timer(server, timer))) => {
                 timer == Timer::Election && seats.contains(server)
             }
@@ -45,11 +46,11 @@ pub fn may_reach(seats: ServerSet, cluster: &Cluster, command: &Command) -> bool
     }
 }
 
-/// The receiving server and its input, if the event is such an arrival.
+/// Returns the receiving server and its input if the event delivers one.
 fn call(event: &Event) -> Option<(ServerId, Call)> {
     Some(match &event.kind {
-        EventKind::Network(NetworkEvent::Delivered(note)) => {
-            (note.to, Call::Envelope(note.clone()))
+        EventKind::Network(NetworkEvent::Delivered(envelope)) => {
+            (envelope.to, Call::Envelope(envelope.clone()))
         }
         EventKind::Server(ServerEvent::TimedOut(server, Timer::Election)) => {
             (*server, Call::Timeout)
@@ -63,8 +64,9 @@ fn call(event: &Event) -> Option<(ServerId, Call)> {
 }
 
 impl Turn {
-    /// The turn for the input that this command brings to one of these seats: to the first one, if
-    /// a client is redirected. `None` if it brings nothing to any that is up.
+    /// Creates the turn for the input that this command delivers to one of the seats. If a client
+    /// is redirected, only the first seat gets a turn. Returns `None` if no running seat receives
+    /// an input.
     #[must_use]
     pub fn new(seats: ServerSet, before: &Rc<Cluster>, command: &Command) -> Option<Self> {
         if !may_reach(seats, before, command) {
@@ -76,7 +78,7 @@ impl Turn {
         let mut calls = events.iter().filter_map(call);
         let (server, call) = calls.find(|(server, _)| seats.contains(*server))?;
         let questions = Examiner {
-            table: before,
+            cluster: before,
             call: &call,
             before: before.node(server)?.up()?,
             after: after.node(server)?.up()?,
@@ -87,62 +89,61 @@ impl Turn {
         Some(Self { before, command, server, call, events: events.into(), questions })
     }
 
-    /// The cluster before the thing comes to the seat.
+    /// Returns the cluster before the input arrives.
     #[must_use]
     pub fn before(&self) -> &Rc<Cluster> {
         &self.before
     }
 
-    /// The command that lets it come.
+    /// Returns the command that delivers the input.
     #[must_use]
     pub fn command(&self) -> &Command {
         &self.command
     }
 
-    /// The input that reaches the seat.
+    /// Returns the input that reaches the seat.
     #[must_use]
     pub fn call(&self) -> &Call {
         &self.call
     }
 
-    /// The note that comes, if it is one.
+    /// Returns the incoming message, if the input is one.
     #[must_use]
     pub fn note(&self) -> Option<&Envelope> {
         match &self.call {
-            Call::Envelope(note) => Some(note),
+            Call::Envelope(envelope) => Some(envelope),
             _ => None,
         }
     }
 
-    /// The server whose seat it comes to.
+    /// Returns the server that receives the input.
     #[must_use]
     pub fn server(&self) -> ServerId {
         self.server
     }
 
-    /// The server as it is before.
+    /// Returns the server's state before the input arrives.
     #[must_use]
     pub fn sheet(&self) -> Option<&Server> {
         self.before.node(self.server)?.server()
     }
 
-    /// The events that Raft's answer makes.
+    /// Returns the events that result from handling the input.
     #[must_use]
     pub fn events(&self) -> &Rc<[Event]> {
         &self.events
     }
 
-    /// The questions that the reader is asked.
+    /// Returns the questions for the reader.
     #[must_use]
     pub fn questions(&self) -> &[Question] {
         &self.questions
     }
 
-    /// Whether it is one of the many notes that only say that all goes on: a heartbeat, or the
-    /// answer to one, that changes nothing.
+    /// Returns whether the input is a heartbeat or heartbeat reply that changes nothing.
     #[must_use]
     pub fn is_routine(&self) -> bool {
-        let is_daily = match self.note().map(|note| &note.message) {
+        let is_heartbeat = match self.note().map(|envelope| &envelope.message) {
             Some(Message::AppendEntries(AppendEntries { entries, .. })) => entries.is_empty(),
             Some(Message::AppendEntriesReply(AppendEntriesReply { accepted, .. })) => *accepted,
             _ => false,
@@ -154,10 +155,10 @@ impl Turn {
             EventKind::Network(NetworkEvent::Delivered(_) | NetworkEvent::Sent(_)) => false,
             _ => true,
         };
-        is_daily && !self.events.iter().any(changes)
+        is_heartbeat && !self.events.iter().any(changes)
     }
 
-    /// Which of the answers, one a question, are right.
+    /// Grades one answer per question and returns which are correct.
     #[must_use]
     pub fn marks(&self, answers: &[Answer]) -> Vec<bool> {
         let given = |nth: usize| answers.get(nth);
@@ -165,17 +166,17 @@ impl Turn {
         self.questions.iter().enumerate().map(is_right).collect()
     }
 
-    /// A number for what is asked in which place: the same for the same, however often somebody
-    /// goes back to before it. Another compiler may give other numbers; then what was counted and
-    /// kept is counted once more.
+    /// Returns a hash that identifies this turn, however often the reader rewinds and reaches it
+    /// again. Another compiler version may hash differently, in which case a stored turn is counted
+    /// a second time.
     pub(super) fn fingerprint(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         match &self.call {
-            // A note has a number of its own, and another one in another future says when it left.
-            Call::Envelope(note) => {
-                (note.id, note.from, note.sent_at, &note.message).hash(&mut hasher);
+            // Another branch can reuse a message ID, so hash the send time too.
+            Call::Envelope(envelope) => {
+                (envelope.id, envelope.from, envelope.sent_at, &envelope.message).hash(&mut hasher);
             }
-            // Anything else is told apart by when it comes.
+            // Other inputs are distinguished by the step at which they arrive.
             Call::Timeout => ("timeout", self.before.steps()).hash(&mut hasher),
             Call::Request(value) => ("request", value, self.before.steps()).hash(&mut hasher),
             Call::Read => ("read", self.before.steps()).hash(&mut hasher),
