@@ -1,9 +1,9 @@
-//! Branches by name.
+//! Display names of branches.
 
 use cluster::history::Branch;
 use text::{Texts, key};
 
-/// A branch's display name: the one it was given, or one made from its number.
+/// Returns the name that the user gave a branch, or a default name based on its number.
 #[must_use]
 pub fn branch_name(texts: &Texts, branch: &Branch) -> String {
     match branch.name() {

@@ -1,4 +1,4 @@
-//! Captions: a few words on a server's sheet that say what a step changed and why.
+//! Captions: a few words on a server card that say what changed in a step and why.
 
 use cluster::{Cluster, DiskNews, Envelope, Event, EventKind, OperatorEvent, ServerEvent};
 use raft::{
@@ -10,54 +10,56 @@ use text::{Key, Texts, key};
 use super::disk;
 use super::reaction::{self, Cause, Reaction, StepPart};
 use super::reason;
-use super::teller::Teller;
+use super::teller::Narrator;
 use super::words::{payloads, servers};
 
-/// The most characters of a caption.
+/// The maximum length of a caption, in characters.
 pub const MAX_CAPTION_CHARS: usize = 60;
 
-/// How many of them values can take.
-const VALUES_IN_A_CAPTION: usize = 16;
+/// The maximum number of characters that a caption spends on entry values.
+const MAX_VALUE_CHARS: usize = 16;
 
-/// The separator between a reaction and its reason, in the captions of all languages.
+/// The separator between a reaction and its reason. It is the same in every language.
 const REASON: &str = " · ";
 
-/// The captions of a step: one for each server that did something, in the order of their numbers,
-/// none longer than [`MAX_CAPTION_CHARS`]. `before` is the cluster just before.
+/// Returns a caption for each server that acted in a step, ordered by server ID. No caption is
+/// longer than [`MAX_CAPTION_CHARS`]. `before` is the cluster just before the step.
 #[must_use]
 pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(ServerId, String)> {
     let mut captions = std::collections::BTreeMap::new();
-    let mut teller = Teller { texts, before: Some(before), acted: ServerSet::default() };
+    let mut narrator = Narrator { texts, before: Some(before), acted: ServerSet::default() };
     for part in reaction::parts(events) {
-        let said = match &part {
+        let captioned = match &part {
             StepPart::Reaction(reaction) => Some((reaction.server, of_reaction(texts, reaction))),
-            StepPart::World(event) => of_world(texts, event),
+            StepPart::External(event) => of_external_event(texts, event),
         };
-        let against_rule = !teller.is_raft() && breaks_rule(&teller, &part);
-        captions.extend(said.map(|(server, caption)| {
-            let caption = if against_rule { caption.against_rule(texts) } else { caption };
+        let violates_rule = !narrator.all_rules_enabled() && breaks_rule(&narrator, &part);
+        captions.extend(captioned.map(|(server, caption)| {
+            let caption = if violates_rule { caption.with_rule_disabled(texts) } else { caption };
             (server, caption.fit())
         }));
         if let StepPart::Reaction(reaction) = part {
-            teller.acted.insert(reaction.server);
+            narrator.acted.insert(reaction.server);
         }
     }
     captions.into_iter().collect()
 }
 
-/// Whether a part of a step could not have been if all rules held.
-fn breaks_rule(teller: &Teller<'_>, part: &StepPart<'_>) -> bool {
+/// Returns whether this part of a step would be impossible with all rules enabled.
+fn breaks_rule(narrator: &Narrator<'_>, part: &StepPart<'_>) -> bool {
     match part {
-        StepPart::Reaction(reaction) => teller.breaks_rule(reaction),
-        StepPart::World(event) => match event.kind {
-            EventKind::Operator(OperatorEvent::Crashed(server)) => teller.wiped(server).is_some(),
-            EventKind::Server(ServerEvent::Disk(_, news)) => teller.lost_log(news).is_some(),
+        StepPart::Reaction(reaction) => narrator.breaks_rule(reaction),
+        StepPart::External(event) => match event.kind {
+            EventKind::Operator(OperatorEvent::Crashed(server)) => {
+                narrator.lost_vote(server).is_some()
+            }
+            EventKind::Server(ServerEvent::Disk(_, news)) => narrator.lost_log(news).is_some(),
             _ => false,
         },
     }
 }
 
-/// A few words and the section they go by.
+/// A caption's text and the section of the paper that it cites.
 struct Caption {
     words: String,
     section: &'static str,
@@ -65,7 +67,7 @@ struct Caption {
 
 impl Caption {
     fn by(rule: Rule, words: String) -> Self {
-        // The last of several sections is the one that says most.
+        // If a rule cites several sections, the last is the most specific.
         let section = rule.section().rsplit(", ").next().unwrap_or_default();
         Self { words, section }
     }
@@ -74,13 +76,13 @@ impl Caption {
         Self { words, section: "" }
     }
 
-    /// Keeps the reaction and replaces its reason, which would be false, with "rule broken".
-    fn against_rule(self, texts: &Texts) -> Self {
+    /// Replaces the reason, which would be false, with a remark that a rule is disabled.
+    fn with_rule_disabled(self, texts: &Texts) -> Self {
         let behavior = self.words.split(REASON).next().unwrap_or_default();
         Self { words: format!("{behavior}{REASON}{}", texts.get(key!("cap-rule-broken"))), ..self }
     }
 
-    /// Where there is too little room, the section goes first.
+    /// Formats the caption within the length limit, dropping the section first if necessary.
     fn fit(self) -> String {
         let Self { words, section } = self;
         let length = text::letters(&words);
@@ -96,7 +98,7 @@ impl Caption {
 }
 
 fn of_reaction(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
-    if let Some(caption) = change(texts, reaction) {
+    if let Some(caption) = of_side_effect(texts, reaction) {
         return caption;
     }
     match reaction.cause {
@@ -116,18 +118,18 @@ fn of_reaction(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
                 Caption::of(disk::caption(texts, DiskNews::Wrote(what)).unwrap_or_default())
             })
         }
-        Cause::Envelope(note) => of_note(texts, reaction, note),
+        Cause::Envelope(envelope) => of_message(texts, reaction, envelope),
     }
 }
 
-/// The caption for a side effect that outranks the reaction itself: a membership change, a snapshot,
-/// the end of a leadership, an answered read, a skipped duplicate.
-fn change(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
+/// Returns the caption for a side effect that matters more than the reaction itself: a membership
+/// change, a snapshot, the end of a leadership, an answered read or a skipped duplicate.
+fn of_side_effect(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
     let effects = &reaction.effects;
     if effects.stepped_down == Some(Rule::LeaveCluster) {
         return Some(Caption::by(Rule::LeaveCluster, texts.get(key!("cap-leaves-cluster"))));
     }
-    if let Some(members) = effects.latest_members() {
+    if let Some(members) = effects.latest_config() {
         let key = match (members.rule, members.to.is_joint()) {
             (Rule::RollBackMembers, _) => key!("cap-members-back"),
             (_, true) => key!("cap-joint"),
@@ -168,7 +170,7 @@ fn change(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
 }
 
 fn of_read(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
-    match (reaction.effects.read_taken, reaction.effects.sent_on) {
+    match (reaction.effects.read_taken, reaction.effects.redirected_to) {
         (Some(Some(_)), _) => Caption::by(Rule::ReadIndex, texts.get(key!("cap-reads"))),
         (Some(None), _) => Caption::by(Rule::ReadIndex, texts.get(key!("cap-reads-later"))),
         (None, Some(leader)) => {
@@ -183,7 +185,7 @@ fn of_read(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
     }
 }
 
-/// A client that gets nothing from this server.
+/// Returns the caption for a server that can neither serve nor redirect a client.
 fn no_leader_for_client(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
     let key = match () {
         () if reaction.effects.knows_no_leader => key!("cap-knows-no-leader"),
@@ -196,12 +198,13 @@ fn of_timer(texts: &Texts, reaction: &Reaction<'_>, timer: Timer) -> Caption {
     let asked = || [("servers", servers(texts, reaction.effects.receivers()).into())];
     match timer {
         Timer::Election
-            if reaction.effects.asked_first.is_some() && reaction.effects.stood_in.is_none() =>
+            if reaction.effects.pre_vote_term.is_some()
+                && reaction.effects.candidate_term.is_none() =>
         {
-            let term = ("term", reaction.effects.asked_first.unwrap_or_default().into());
+            let term = ("term", reaction.effects.pre_vote_term.unwrap_or_default().into());
             Caption::by(Rule::PreVote, texts.with(key!("cap-asks-first"), &[term]))
         }
-        Timer::Election if reaction.effects.stood_in.is_none() => {
+        Timer::Election if reaction.effects.candidate_term.is_none() => {
             Caption::by(Rule::ElectionTimeout, texts.get(key!("cap-may-not-stand")))
         }
         Timer::CheckQuorum => {
@@ -213,11 +216,11 @@ fn of_timer(texts: &Texts, reaction: &Reaction<'_>, timer: Timer) -> Caption {
             Caption::by(Rule::TransferLeadership, texts.get(key!("cap-transfer-ended")))
         }
         Timer::Election => won(texts, reaction).unwrap_or_else(|| {
-            let term = reaction.effects.stood_in.unwrap_or_default();
+            let term = reaction.effects.candidate_term.unwrap_or_default();
             let words = texts.with(key!("cap-stands"), &[("term", term.into())]);
             Caption::by(Rule::ElectionTimeout, words)
         }),
-        Timer::Heartbeat | Timer::Retry if reaction.effects.is_silenced() => {
+        Timer::Heartbeat | Timer::Retry if reaction.effects.is_network_full() => {
             Caption::of(texts.get(key!("cap-table-full")))
         }
         Timer::Heartbeat if reaction.effects.sent.is_empty() => {
@@ -250,41 +253,41 @@ fn of_request(texts: &Texts, reaction: &Reaction<'_>, value: Value) -> Caption {
         let words = texts.with(key!("cap-takes"), &[values, ("index", id.index.into())]);
         return Caption::by(Rule::ClientRequest, words);
     }
-    if reaction.effects.knows_answer {
+    if reaction.effects.has_cached_reply {
         return Caption::by(Rule::Deduplicate, texts.get(key!("cap-knows-answer")));
     }
-    if reaction.effects.is_handing_over {
+    if reaction.effects.is_transferring {
         return Caption::by(Rule::TransferLeadership, texts.get(key!("cap-is-handing-over")));
     }
-    let Some(leader) = reaction.effects.sent_on else {
+    let Some(leader) = reaction.effects.redirected_to else {
         return no_leader_for_client(texts, reaction);
     };
     let words = texts.with(key!("cap-sends-on"), &[("leader", leader.into())]);
     Caption::by(Rule::RedirectClient, words)
 }
 
-fn of_note(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+fn of_message(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
     let refusal = reaction.effects.refused.map(|reason| (reason, true));
     let ignored = reaction.effects.ignored.map(|reason| (reason, false));
     if let Some((reason, refused)) = refusal.or(ignored)
         && (refused || reaction.effects.newer_term.is_none())
     {
-        let words = reason::caption(texts, reaction.server, note, reason);
+        let words = reason::caption(texts, reaction.server, envelope, reason);
         return Caption { words, section: reason::section(reason) };
     }
-    match note.message {
-        Message::RequestVote(_) => voted(texts, reaction, note),
-        Message::RequestVoteReply(_) => counted(texts, reaction, note),
-        Message::AppendEntries(_) => followed(texts, reaction, note),
+    match envelope.message {
+        Message::RequestVote(_) => voted(texts, reaction, envelope),
+        Message::RequestVoteReply(_) => counted(texts, reaction, envelope),
+        Message::AppendEntries(_) => followed(texts, reaction, envelope),
         Message::AppendEntriesReply(_)
         | Message::InstallSnapshotReply(InstallSnapshotReply { done: true, .. }) => {
-            replicated(texts, reaction, note)
+            replicated(texts, reaction, envelope)
         }
         Message::PreVote(_) => {
-            let words = texts.with(key!("cap-promises"), &[("candidate", note.from.into())]);
+            let words = texts.with(key!("cap-promises"), &[("candidate", envelope.from.into())]);
             Caption::by(Rule::GrantPreVote, words)
         }
-        Message::PreVoteReply(_) => promised(texts, reaction, note),
+        Message::PreVoteReply(_) => pre_vote_counted(texts, reaction, envelope),
         Message::InstallSnapshot(_) => {
             let key = if reaction.effects.chunk.is_some() {
                 key!("cap-stores-chunk")
@@ -292,25 +295,26 @@ fn of_note(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
                 key!("cap-snapshot-known")
             };
             let received = reaction.effects.chunk.map_or(0, |(_, received)| received).into();
-            let args = [("leader", note.from.into()), ("received", received)];
+            let args = [("leader", envelope.from.into()), ("received", received)];
             Caption::by(Rule::InstallSnapshot, texts.with(key, &args))
         }
         Message::InstallSnapshotReply(InstallSnapshotReply { received, done: false, .. }) => {
             newer_term(texts, reaction).unwrap_or_else(|| {
-                let args = [("follower", note.from.into()), ("received", received.into())];
+                let args = [("follower", envelope.from.into()), ("received", received.into())];
                 Caption::by(Rule::InstallSnapshot, texts.with(key!("cap-next-chunk"), &args))
             })
         }
         Message::TimeoutNow(_) => {
-            let term = ("term", reaction.effects.stood_in.unwrap_or_default().into());
-            let words = texts.with(key!("cap-stands-told"), &[("leader", note.from.into()), term]);
+            let term = ("term", reaction.effects.candidate_term.unwrap_or_default().into());
+            let words =
+                texts.with(key!("cap-stands-told"), &[("leader", envelope.from.into()), term]);
             Caption::by(Rule::TimeoutNow, words)
         }
         Message::ReadIndex(ReadIndex { follower: true, .. }) => {
             newer_term(texts, reaction).unwrap_or_else(|| of_read(texts, reaction))
         }
         Message::ReadIndex(_) => {
-            let words = texts.with(key!("cap-confirms"), &[("leader", note.from.into())]);
+            let words = texts.with(key!("cap-confirms"), &[("leader", envelope.from.into())]);
             Caption::by(Rule::ReadIndex, words)
         }
         Message::ReadIndexReply(ReadIndexReply { commit: Some(index), .. }) => {
@@ -318,17 +322,17 @@ fn of_note(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
             Caption::by(Rule::ReadIndex, words)
         }
         Message::ReadIndexReply(_) => newer_term(texts, reaction).unwrap_or_else(|| {
-            let words = texts.with(key!("cap-confirmed"), &[("follower", note.from.into())]);
+            let words = texts.with(key!("cap-confirmed"), &[("follower", envelope.from.into())]);
             Caption::by(Rule::ReadIndex, words)
         }),
     }
 }
 
-fn promised(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+fn pre_vote_counted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
     if let Some(caption) = newer_term(texts, reaction) {
         return caption;
     }
-    if let Some(term) = reaction.effects.stood_in {
+    if let Some(term) = reaction.effects.candidate_term {
         let words = texts.with(key!("cap-stands-promised"), &[("term", term.into())]);
         return Caption::by(Rule::CountPreVotes, words);
     }
@@ -336,28 +340,28 @@ fn promised(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption 
         Some(count) => {
             counts(texts, &count.tallies, [key!("cap-counts-promise"), key!("cap-counts-joint")])
         }
-        None => texts.with(key!("cap-promise-refused"), &[("voter", note.from.into())]),
+        None => texts.with(key!("cap-promise-refused"), &[("voter", envelope.from.into())]),
     };
     Caption::by(Rule::CountPreVotes, words)
 }
 
-/// How far a vote is, with one majority to reach or with two.
+/// Formats a vote count against one majority, or against two during joint consensus.
 fn counts(texts: &Texts, tallies: &Tallies, [one, two]: [Key; 2]) -> String {
     let key = if tallies.len() > 1 { two } else { one };
     texts.with(key, &super::words::tallies(tallies))
 }
 
-fn voted(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+fn voted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
     let key = if reaction.effects.voted_for.is_some() {
         key!("cap-votes")
     } else {
         key!("cap-votes-again")
     };
-    let words = texts.with(key, &[("candidate", note.from.into())]);
+    let words = texts.with(key, &[("candidate", envelope.from.into())]);
     Caption::by(Rule::GrantVote, words)
 }
 
-fn counted(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+fn counted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
     if let Some(caption) = newer_term(texts, reaction).or_else(|| won(texts, reaction)) {
         return caption;
     }
@@ -365,7 +369,7 @@ fn counted(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
         Some(count) => {
             counts(texts, &count.tallies, [key!("cap-counts"), key!("cap-counts-joint")])
         }
-        None => texts.with(key!("cap-counts-refusal"), &[("voter", note.from.into())]),
+        None => texts.with(key!("cap-counts-refusal"), &[("voter", envelope.from.into())]),
     };
     Caption::by(Rule::CountVotes, words)
 }
@@ -377,16 +381,16 @@ fn newer_term(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
     Some(Caption::by(Rule::NewerTerm, texts.with(key, &[term])))
 }
 
-fn followed(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+fn followed(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
     let effects = &reaction.effects;
-    let leader = ("leader", note.from.into());
+    let leader = ("leader", envelope.from.into());
     if let Some((first, _)) = effects.removed {
         let words = texts.with(key!("cap-removes"), &[leader, ("first", first.into())]);
         return Caption::by(Rule::TruncateConflict, words);
     }
     if !effects.appended.is_empty() {
         let values = effects.appended.iter().map(|(_, payload)| payload);
-        let values = payloads(values, VALUES_IN_A_CAPTION).into();
+        let values = payloads(values, MAX_VALUE_CHARS).into();
         let words = texts.with(key!("cap-writes"), &[leader, ("values", values)]);
         return Caption::by(Rule::AppendEntries, words);
     }
@@ -395,7 +399,7 @@ fn followed(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption 
     }
     if effects.found_leader.is_some() {
         let words =
-            texts.with(key!("cap-follows"), &[leader, ("term", note.message.term().into())]);
+            texts.with(key!("cap-follows"), &[leader, ("term", envelope.message.term().into())]);
         return Caption::by(Rule::RecognizeLeader, words);
     }
     Caption::by(Rule::Heartbeat, texts.with(key!("cap-hears"), &[leader]))
@@ -411,7 +415,7 @@ fn committed(texts: &Texts, reaction: &Reaction<'_>, rule: Rule) -> Option<Capti
     Some(Caption::by(rule, texts.with(key, &[("last", to.into())])))
 }
 
-fn replicated(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Caption {
+fn replicated(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
     let special = newer_term(texts, reaction)
         .or_else(|| committed(texts, reaction, Rule::AdvanceCommitIndex));
     if let Some(caption) = special {
@@ -421,15 +425,15 @@ fn replicated(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Captio
         let words = texts.with(key!("cap-holds-back"), &[("id", id.into())]);
         return Caption::by(Rule::CurrentTermOnly, words);
     }
-    let follower = ("follower", note.from.into());
+    let follower = ("follower", envelope.from.into());
     match reaction.effects.progress {
         Some(progress) if progress.rule == Rule::BackUp => {
             let args = [follower, ("next", progress.next_index.into())];
-            let refused = match note.message {
+            let refused = match envelope.message {
                 Message::AppendEntriesReply(reply) => reply.match_index,
                 _ => 0,
             };
-            // Only a note that nobody wrote doesn't say which place it refuses.
+            // Only a forged reply omits the index that it rejects.
             let is_far = refused > 0 && progress.next_index != refused;
             let key = if is_far { key!("cap-backs-up-far") } else { key!("cap-backs-up") };
             Caption::by(Rule::BackUp, texts.with(key, &args))
@@ -442,8 +446,8 @@ fn replicated(texts: &Texts, reaction: &Reaction<'_>, note: &Envelope) -> Captio
     }
 }
 
-/// The caption for an operator or disk event, with the server that it concerns.
-fn of_world(texts: &Texts, event: &Event) -> Option<(ServerId, Caption)> {
+/// Returns the caption for an operator or disk event, and the server that it concerns.
+fn of_external_event(texts: &Texts, event: &Event) -> Option<(ServerId, Caption)> {
     if let EventKind::Server(ServerEvent::Disk(server, news)) = event.kind {
         return disk::caption(texts, news).map(|words| (server, Caption::of(words)));
     }

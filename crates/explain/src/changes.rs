@@ -1,17 +1,17 @@
-//! Sentences for a reaction's side effects: membership changes (§6), snapshots (§7), leadership
-//! transfers, repeated commands (§8).
+//! Explanations for membership changes (§6), snapshots (§7), leadership transfers and duplicate
+//! commands (§8). Most of these are side effects of another reaction.
 
 use cluster::Envelope;
 use raft::{Configuration, EntryId, LearnerChange, Rule, ServerId, ServerSet, Term};
 use text::{Arg, Key, key};
 
 use super::explanation::Explanation;
-use super::reaction::{Cause, MembersNow, Reaction};
-use super::teller::Teller;
+use super::reaction::{Cause, ConfigChange, Reaction};
+use super::teller::Narrator;
 use super::words::servers;
 
 /// Explains all side effects of a reaction.
-pub(super) fn tell(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+pub(super) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
     let effects = &reaction.effects;
     let mut lines = Vec::new();
     lines.extend(effects.skipped.first().map(|(id, session)| {
@@ -20,91 +20,129 @@ pub(super) fn tell(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Vec<Explanat
             ("id", (*id).into()),
             ("session", session.to_string().into()),
         ];
-        Explanation::by(Rule::Deduplicate, teller.texts.with(key!("tell-skips"), &args)).key()
+        Explanation::by(Rule::Deduplicate, narrator.texts.with(key!("tell-skips"), &args)).key()
     }));
-    lines.extend(teller.applied_twice(reaction).map(|(id, payload, breach)| {
+    lines.extend(narrator.applied_twice(reaction).map(|(id, payload, violation)| {
         let args = [
             ("server", reaction.server.into()),
             ("id", id.into()),
             ("values", super::words::payload(&payload).into()),
         ];
-        teller.though(Rule::Apply, key!("behavior-applies-again"), &args, vec![breach])
+        narrator.explain_violations(
+            Rule::Apply,
+            key!("behavior-applies-again"),
+            &args,
+            vec![violation],
+        )
     }));
     if let Some(learners) = effects.catch_up.filter(|_| effects.members.is_empty())
-        && let Some(breach) = teller.early_change(reaction)
+        && let Some(violation) = narrator.early_change(reaction)
     {
-        let learners = servers(teller.texts, learners).into();
+        let learners = servers(narrator.texts, learners).into();
         let args = [("server", reaction.server.into()), ("newcomers", learners)];
-        lines.push(teller.though(
+        lines.push(narrator.explain_violations(
             Rule::ChangeOneServer,
             key!("behavior-lets-in"),
             &args,
-            vec![breach],
+            vec![violation],
         ));
     }
-    lines.extend(effects.latest_members().map(|members| members_now(teller, reaction, *members)));
+    lines.extend(
+        effects.latest_config().map(|members| config_changed(narrator, reaction, *members)),
+    );
     if effects.stepped_down == Some(Rule::LeaveCluster) {
-        lines.push(say(teller, reaction, Rule::LeaveCluster, key!("tell-leaves-cluster")).key());
+        lines.push(
+            about_server(narrator, reaction, Rule::LeaveCluster, key!("tell-leaves-cluster")).key(),
+        );
     }
     let lost = effects.catch_up_ended.filter(|_| effects.stepped_down.is_some());
-    lines.extend(lost.map(|newcomers| wish_lost(teller, reaction.server, newcomers)));
-    if let Cause::Envelope(note) = reaction.cause
-        && lost.is_some_and(|newcomers| newcomers.contains(note.from))
+    lines.extend(lost.map(|newcomers| pending_change_lost(narrator, reaction.server, newcomers)));
+    if let Cause::Envelope(envelope) = reaction.cause
+        && lost.is_some_and(|newcomers| newcomers.contains(envelope.from))
     {
-        let args = [("newcomer", note.from.into())];
-        let text = teller.texts.with(key!("tell-newcomer-deposes"), &args);
+        let args = [("newcomer", envelope.from.into())];
+        let text = narrator.texts.with(key!("tell-newcomer-deposes"), &args);
         lines.push(Explanation::by(Rule::CatchUp, text).key());
     }
-    lines.extend(effects.snapshot.map(|last| snapshot(teller, reaction, last)));
+    lines.extend(effects.snapshot.map(|last| snapshot(narrator, reaction, last)));
     lines.extend(
-        effects.snapshot_sent().map(|(to, last)| snapshot_sent(teller, reaction, to, last)),
+        effects.snapshot_sent().map(|(to, last)| snapshot_sent(narrator, reaction, to, last)),
     );
     lines.extend(effects.timeout_now_target().map(|target| {
         let args = [("server", reaction.server.into()), ("target", target.into())];
-        let text = teller.texts.with(key!("tell-hands-over"), &args);
+        let text = narrator.texts.with(key!("tell-hands-over"), &args);
         Explanation::by(Rule::TransferLeadership, text).key()
     }));
     lines
 }
 
-/// A change that waits for new servers is in no log yet: it ends with the leadership.
-fn wish_lost(teller: &Teller<'_>, leader: ServerId, newcomers: ServerSet) -> Explanation {
-    let args = [("server", leader.into()), ("newcomers", servers(teller.texts, newcomers).into())];
-    Explanation::by(Rule::CatchUp, teller.texts.with(key!("tell-catch-up-lost"), &args)).key()
+/// Explains that a pending membership change was lost with the leadership. The change is not in any
+/// log while the new servers catch up.
+fn pending_change_lost(
+    narrator: &Narrator<'_>,
+    leader: ServerId,
+    newcomers: ServerSet,
+) -> Explanation {
+    let args =
+        [("server", leader.into()), ("newcomers", servers(narrator.texts, newcomers).into())];
+    Explanation::by(Rule::CatchUp, narrator.texts.with(key!("tell-catch-up-lost"), &args)).key()
 }
 
-/// The crash of a leader with which such a change is lost; `None` for any other server.
-pub(super) fn crash_with_wish(teller: &Teller<'_>, server: ServerId) -> Option<Explanation> {
-    let catch_up = teller.node(server)?.server()?.role().as_leader()?.catch_up?;
-    let newcomers = servers(teller.texts, catch_up.learners).into();
+/// Explains a leader crash that loses a pending membership change. Returns `None` if the server had
+/// no such change.
+pub(super) fn crash_with_pending_change(
+    narrator: &Narrator<'_>,
+    server: ServerId,
+) -> Option<Explanation> {
+    let catch_up = narrator.node(server)?.server()?.role().as_leader()?.catch_up?;
+    let newcomers = servers(narrator.texts, catch_up.learners).into();
     let args = [("server", server.into()), ("newcomers", newcomers)];
-    let text = teller.texts.with(key!("tell-crashed-with-wish"), &args);
-    Some(Explanation::of(text).whose(server).key())
+    let text = narrator.texts.with(key!("tell-crashed-with-wish"), &args);
+    Some(Explanation::of(text).about(server).key())
 }
 
-fn say(teller: &Teller<'_>, reaction: &Reaction<'_>, rule: Rule, key: Key) -> Explanation {
-    Explanation::by(rule, teller.texts.with(key, &[("server", reaction.server.into())]))
+fn about_server(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    rule: Rule,
+    key: Key,
+) -> Explanation {
+    Explanation::by(rule, narrator.texts.with(key, &[("server", reaction.server.into())]))
 }
 
-fn members_now(teller: &Teller<'_>, reaction: &Reaction<'_>, members: MembersNow) -> Explanation {
-    let MembersNow { rule, to, .. } = members;
-    if members.go_past_both() {
+fn config_changed(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    members: ConfigChange,
+) -> Explanation {
+    let ConfigChange { rule, to, .. } = members;
+    if members.skips_joint_consensus() {
         let args =
-            [("server", reaction.server.into()), ("old", servers(teller.texts, to.old()).into())];
-        return teller.though(rule, key!("behavior-members"), &args, vec![teller.one_majority()]);
+            [("server", reaction.server.into()), ("old", servers(narrator.texts, to.old()).into())];
+        return narrator.explain_violations(
+            rule,
+            key!("behavior-members"),
+            &args,
+            vec![narrator.skipped_joint_consensus()],
+        );
     }
-    if let Some(breach) = teller.early_change(reaction) {
+    if let Some(violation) = narrator.early_change(reaction) {
         let args =
-            [("server", reaction.server.into()), ("new", servers(teller.texts, to.old()).into())];
-        return teller.though(rule, key!("behavior-one-server"), &args, vec![breach]);
+            [("server", reaction.server.into()), ("new", servers(narrator.texts, to.old()).into())];
+        return narrator.explain_violations(
+            rule,
+            key!("behavior-one-server"),
+            &args,
+            vec![violation],
+        );
     }
-    if members.keep_votes() {
+    if members.keeps_voters() {
         let learners = match to.learners() {
             none if none.is_empty() => "none".to_owned(),
-            learners => servers(teller.texts, learners),
+            learners => servers(narrator.texts, learners),
         };
         let args = [("server", reaction.server.into()), ("learners", learners.into())];
-        return Explanation::by(rule, teller.texts.with(key!("tell-learners"), &args)).key();
+        return Explanation::by(rule, narrator.texts.with(key!("tell-learners"), &args)).key();
     }
     let key = match (rule, to.is_joint()) {
         (Rule::RollBackMembers, _) => key!("tell-members-back"),
@@ -114,33 +152,35 @@ fn members_now(teller: &Teller<'_>, reaction: &Reaction<'_>, members: MembersNow
         (_, true) => key!("tell-joint-follows"),
         (_, false) => key!("tell-members-follow"),
     };
-    // What a follower wrote down is told with its log; what it means has a section of its own.
+    // The append is explained with the follower's log. This sentence is about the new
+    // configuration, so it cites §6.
     let rule = if rule == Rule::AppendEntries { Rule::ChangeMembers } else { rule };
     let args = [
         ("server", reaction.server.into()),
-        ("old", servers(teller.texts, to.old()).into()),
-        ("new", servers(teller.texts, to.new_members().unwrap_or_default()).into()),
+        ("old", servers(narrator.texts, to.old()).into()),
+        ("new", servers(narrator.texts, to.new_members().unwrap_or_default()).into()),
     ];
-    Explanation::by(rule, teller.texts.with(key, &args)).key()
+    Explanation::by(rule, narrator.texts.with(key, &args)).key()
 }
 
-fn snapshot(teller: &Teller<'_>, reaction: &Reaction<'_>, last: EntryId) -> Explanation {
+fn snapshot(narrator: &Narrator<'_>, reaction: &Reaction<'_>, last: EntryId) -> Explanation {
     let args = [("server", reaction.server.into()), ("last", last.into())];
-    Explanation::by(Rule::TakeSnapshot, teller.texts.with(key!("tell-takes-snapshot"), &args)).key()
+    Explanation::by(Rule::TakeSnapshot, narrator.texts.with(key!("tell-takes-snapshot"), &args))
+        .key()
 }
 
 fn snapshot_sent(
-    teller: &Teller<'_>,
+    narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
     to: ServerId,
     last: EntryId,
 ) -> Explanation {
     let args = [("server", reaction.server.into()), ("follower", to.into()), ("last", last.into())];
-    Explanation::by(Rule::InstallSnapshot, teller.texts.with(key!("tell-sends-snapshot"), &args))
+    Explanation::by(Rule::InstallSnapshot, narrator.texts.with(key!("tell-sends-snapshot"), &args))
         .key()
 }
 
-/// How a change is told to texts that choose by it.
+/// Returns the `change` argument, which selects a variant of the text.
 fn learner_change(change: LearnerChange) -> (&'static str, Arg) {
     let name = match change {
         LearnerChange::Add => "add",
@@ -151,57 +191,57 @@ fn learner_change(change: LearnerChange) -> (&'static str, Arg) {
     ("change", name.into())
 }
 
-/// Somebody asked a leader to change who gets the log without a vote.
+/// Explains a request to add, remove, promote or demote a learner.
 pub(super) fn asked_for_learner(
-    teller: &Teller<'_>,
+    narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
     change: LearnerChange,
     target: ServerId,
 ) -> Vec<Explanation> {
     let args =
         [("server", reaction.server.into()), ("target", target.into()), learner_change(change)];
-    let text = teller.texts.with(key!("tell-asked-for-learner"), &args);
+    let text = narrator.texts.with(key!("tell-asked-for-learner"), &args);
     let asked = Explanation::by(Rule::ChangeMembers, text).key();
-    [asked].into_iter().chain(commit_against_rules(teller, reaction)).collect()
+    [asked].into_iter().chain(commit_against_rules(narrator, reaction)).collect()
 }
 
-/// Somebody asked a leader for other members.
+/// Explains a request to change the cluster's membership.
 pub(super) fn asked_for_members(
-    teller: &Teller<'_>,
+    narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
     target: ServerSet,
 ) -> Vec<Explanation> {
     let args = [
         ("server", reaction.server.into()),
-        ("members", servers(teller.texts, target).into()),
-        ("joined", servers(teller.texts, reaction.effects.joined).into()),
+        ("members", servers(narrator.texts, target).into()),
+        ("joined", servers(narrator.texts, reaction.effects.joined).into()),
         ("count", reaction.effects.joined.len().into()),
     ];
-    let text = teller.texts.with(key!("tell-asked-for-members"), &args);
+    let text = narrator.texts.with(key!("tell-asked-for-members"), &args);
     let mut lines = vec![Explanation::by(Rule::ChangeMembers, text).key()];
-    lines.extend(commit_against_rules(teller, reaction));
+    lines.extend(commit_against_rules(narrator, reaction));
     let learners = [
         (reaction.effects.catch_up, key!("tell-catch-up")),
         (reaction.effects.catch_up_ended, key!("tell-catch-up-ended")),
     ];
     for (servers_of, key) in learners {
-        // Whoever lacks nothing has caught up at once.
+        // Servers that are missing no entries have caught up immediately.
         let Some(learners) = servers_of.filter(|_| reaction.effects.members.is_empty()) else {
             continue;
         };
         let args = [
             ("server", reaction.server.into()),
-            ("newcomers", servers(teller.texts, learners).into()),
+            ("newcomers", servers(narrator.texts, learners).into()),
             ("count", learners.len().into()),
         ];
-        lines.push(Explanation::by(Rule::CatchUp, teller.texts.with(key, &args)).key());
+        lines.push(Explanation::by(Rule::CatchUp, narrator.texts.with(key, &args)).key());
     }
     lines
 }
 
-/// Somebody asked a leader to hand over.
+/// Explains a request to transfer leadership.
 pub(super) fn asked_to_transfer(
-    teller: &Teller<'_>,
+    narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
     target: ServerId,
 ) -> Explanation {
@@ -211,45 +251,50 @@ pub(super) fn asked_to_transfer(
         key!("tell-transfer")
     };
     let args = [("server", reaction.server.into()), ("target", target.into())];
-    Explanation::by(Rule::TransferLeadership, teller.texts.with(key, &args)).key()
+    Explanation::by(Rule::TransferLeadership, narrator.texts.with(key, &args)).key()
 }
 
-/// Handing over has taken too long. What has waited for that goes on.
-pub(super) fn transfer_ended(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+/// Explains a leadership transfer that timed out, after which postponed work resumes.
+pub(super) fn transfer_ended(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
     let Some(target) = reaction.effects.transfer_ended else { return Vec::new() };
     let args = [("server", reaction.server.into()), ("target", target.into())];
-    let text = teller.texts.with(key!("tell-transfer-ended"), &args);
+    let text = narrator.texts.with(key!("tell-transfer-ended"), &args);
     let ended = Explanation::by(Rule::TransferLeadership, text).key();
-    [ended].into_iter().chain(commit_against_rules(teller, reaction)).collect()
+    [ended].into_iter().chain(commit_against_rules(narrator, reaction)).collect()
 }
 
-/// Explains a leader's immediate commit on a membership change, but only if it breaks a rule.
-fn commit_against_rules(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Option<Explanation> {
-    super::commit::committed(teller, reaction, None).filter(|line| !line.broken.is_empty())
+/// Explains a leader's immediate commit of a membership change, but only if it violates a rule.
+fn commit_against_rules(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Explanation> {
+    super::commit::committed(narrator, reaction, None).filter(|line| !line.broken.is_empty())
 }
 
-/// A leader looked whether a majority still answers.
-pub(super) fn quorum_checked(teller: &Teller<'_>, reaction: &Reaction<'_>) -> Explanation {
+/// Explains a leader's check that a majority is still responding.
+pub(super) fn quorum_checked(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {
     if reaction.effects.stepped_down.is_some() {
-        say(teller, reaction, Rule::CheckQuorum, key!("tell-loses-quorum")).key()
-    } else if let Some(breach) = teller.breach_of_leadership(reaction) {
+        about_server(narrator, reaction, Rule::CheckQuorum, key!("tell-loses-quorum")).key()
+    } else if let Some(violation) = narrator.leadership_violation(reaction) {
         let args = [("server", reaction.server.into())];
-        teller.though(Rule::CheckQuorum, key!("behavior-believes"), &args, vec![breach])
+        narrator.explain_violations(
+            Rule::CheckQuorum,
+            key!("behavior-believes"),
+            &args,
+            vec![violation],
+        )
     } else {
-        say(teller, reaction, Rule::CheckQuorum, key!("tell-keeps-quorum"))
+        about_server(narrator, reaction, Rule::CheckQuorum, key!("tell-keeps-quorum"))
     }
 }
 
-/// A part of a snapshot arrived, or its sender was refused.
+/// Explains how a server stored or rejected a snapshot chunk.
 pub(super) fn install_snapshot(
-    teller: &Teller<'_>,
+    narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
-    note: &Envelope,
+    envelope: &Envelope,
     (term, last): (Term, EntryId),
 ) -> Vec<Explanation> {
-    let mut lines = super::replication::leader_contact(teller, reaction, note, term);
+    let mut lines = super::replication::leader_contact(narrator, reaction, envelope, term);
     if let Some(reason) = reaction.effects.refused.or(reaction.effects.ignored) {
-        lines.push(super::reason::sentence(teller, reaction.server, note, reason).key());
+        lines.push(super::reason::sentence(narrator, reaction.server, envelope, reason).key());
         return lines;
     }
     let (key, received) = match (reaction.effects.installed, reaction.effects.chunk) {
@@ -260,59 +305,62 @@ pub(super) fn install_snapshot(
     };
     let args = [
         ("server", reaction.server.into()),
-        ("leader", note.from.into()),
+        ("leader", envelope.from.into()),
         ("last", last.into()),
         ("received", received.into()),
     ];
-    let line = Explanation::by(Rule::InstallSnapshot, teller.texts.with(key, &args));
+    let line = Explanation::by(Rule::InstallSnapshot, narrator.texts.with(key, &args));
     lines.push(if reaction.effects.installed.is_some() { line.key() } else { line });
     lines
 }
 
-/// A follower has a part of a snapshot, and gets the next one.
+/// Explains that a follower acknowledged a snapshot chunk and is sent the next one.
 pub(super) fn next_chunk(
-    teller: &Teller<'_>,
+    narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
-    note: &Envelope,
+    envelope: &Envelope,
     received: u64,
 ) -> Option<Explanation> {
     let wanted = reaction.effects.newer_term.is_none() && reaction.effects.ignored.is_none();
     wanted.then(|| {
         let args = [
             ("server", reaction.server.into()),
-            ("follower", note.from.into()),
+            ("follower", envelope.from.into()),
             ("received", received.into()),
         ];
-        Explanation::by(Rule::InstallSnapshot, teller.texts.with(key!("tell-next-chunk"), &args))
+        Explanation::by(Rule::InstallSnapshot, narrator.texts.with(key!("tell-next-chunk"), &args))
     })
 }
 
-/// A server was told to stand at once.
+/// Explains how a server handled `TimeoutNow`, which tells it to start an election immediately.
 pub(super) fn timeout_now(
-    teller: &Teller<'_>,
+    narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
-    note: &Envelope,
+    envelope: &Envelope,
 ) -> Vec<Explanation> {
     let mut lines = Vec::new();
-    lines.extend(super::election::newer_term(teller, reaction, note));
+    lines.extend(super::election::newer_term(narrator, reaction, envelope));
     if let Some(reason) = reaction.effects.ignored {
-        lines.push(super::reason::sentence(teller, reaction.server, note, reason));
+        lines.push(super::reason::sentence(narrator, reaction.server, envelope, reason));
         return lines;
     }
-    let term = reaction.effects.stood_in.unwrap_or_default();
+    let term = reaction.effects.candidate_term.unwrap_or_default();
     if reaction.effects.won.is_some() {
-        lines.extend(super::election::won_alone(teller, reaction, term));
+        lines.extend(super::election::won_alone(narrator, reaction, term));
         return lines;
     }
-    let args =
-        [("server", reaction.server.into()), ("leader", note.from.into()), ("term", term.into())];
-    let text = teller.texts.with(key!("tell-stands-told"), &args);
+    let args = [
+        ("server", reaction.server.into()),
+        ("leader", envelope.from.into()),
+        ("term", term.into()),
+    ];
+    let text = narrator.texts.with(key!("tell-stands-told"), &args);
     lines.push(Explanation::by(Rule::TimeoutNow, text).key());
     lines
 }
 
-impl Teller<'_> {
-    /// Whether a server was on the way between two sets of members just before.
+impl Narrator<'_> {
+    /// Returns whether the server was in a joint configuration before the step.
     pub(super) fn was_joint(&self, server: ServerId) -> bool {
         self.node(server).is_some_and(|node| Configuration::is_joint(node.configuration()))
     }

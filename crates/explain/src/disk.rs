@@ -1,4 +1,4 @@
-//! Sentences for servers' disk writes, and for the answers that wait for them (Figure 2).
+//! Explanations for disk writes and for the replies that wait for them (Figure 2).
 
 use cluster::{DiskNews, Unwritten};
 use raft::{Rule, ServerId};
@@ -6,11 +6,11 @@ use text::{Arg, Texts, key};
 
 use super::explanation::Explanation;
 use super::reaction::Reaction;
-use super::teller::Teller;
+use super::teller::Narrator;
 use super::{commit, election};
 
-/// Names the data of a disk write, as a phrase that can follow "writes".
-fn what(texts: &Texts, what: Unwritten) -> Arg {
+/// Describes the data of a disk write, as a phrase that can follow "writes".
+fn describe(texts: &Texts, what: Unwritten) -> Arg {
     match what {
         Unwritten::Entries(first, last) => {
             let args = [
@@ -29,22 +29,31 @@ fn what(texts: &Texts, what: Unwritten) -> Arg {
     .into()
 }
 
-/// Explains a disk event, and names the broken rule if one is involved.
-pub(super) fn tell_world(teller: &Teller<'_>, server: ServerId, news: DiskNews) -> Explanation {
-    let line = match (teller.lost_log(news), news) {
-        (Some(breach), DiskNews::Lost(lost)) => {
-            let args = [("server", server.into()), ("what", what(teller.texts, lost))];
-            teller.though(Rule::Start, key!("behavior-loses-entries"), &args, vec![breach])
+/// Explains a disk event, naming the disabled rule if one is involved.
+pub(super) fn explain_event(
+    narrator: &Narrator<'_>,
+    server: ServerId,
+    news: DiskNews,
+) -> Explanation {
+    let line = match (narrator.lost_log(news), news) {
+        (Some(violation), DiskNews::Lost(lost)) => {
+            let args = [("server", server.into()), ("what", describe(narrator.texts, lost))];
+            narrator.explain_violations(
+                Rule::Start,
+                key!("behavior-loses-entries"),
+                &args,
+                vec![violation],
+            )
         }
-        _ => tell(teller.texts, server, news),
+        _ => explain_write(narrator.texts, server, news),
     };
-    line.whose(server)
+    line.about(server)
 }
 
-/// Explains a disk event without regard to broken rules.
-fn tell(texts: &Texts, server: ServerId, news: DiskNews) -> Explanation {
+/// Explains a disk event without considering disabled rules.
+fn explain_write(texts: &Texts, server: ServerId, news: DiskNews) -> Explanation {
     let server = ("server", server.into());
-    let with = |key, it| texts.with(key, &[server.clone(), ("what", what(texts, it))]);
+    let with = |key, it| texts.with(key, &[server.clone(), ("what", describe(texts, it))]);
     let (text, matters) = match news {
         DiskNews::Writes { what, answers: true } => {
             (with(key!("tell-disk-writes-first"), what), true)
@@ -57,23 +66,26 @@ fn tell(texts: &Texts, server: ServerId, news: DiskNews) -> Explanation {
     Explanation { key_moment: matters, ..Explanation::of(text) }
 }
 
-/// A server has written, and goes on with what waited for it: a leader may commit.
+/// Explains a completed write and the work that was waiting for it, such as a leader's commit.
 pub(super) fn written(
-    teller: &Teller<'_>,
+    narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
     what: Unwritten,
 ) -> Vec<Explanation> {
-    let wrote = tell(teller.texts, reaction.server, DiskNews::Wrote(what));
-    let won =
-        reaction.effects.won.as_ref().map(|(term, _)| election::won_alone(teller, reaction, *term));
+    let wrote = explain_write(narrator.texts, reaction.server, DiskNews::Wrote(what));
+    let won = reaction
+        .effects
+        .won
+        .as_ref()
+        .map(|(term, _)| election::won_alone(narrator, reaction, *term));
     let then =
-        won.unwrap_or_else(|| commit::committed(teller, reaction, None).into_iter().collect());
+        won.unwrap_or_else(|| commit::committed(narrator, reaction, None).into_iter().collect());
     [wrote].into_iter().chain(then).collect()
 }
 
-/// A disk event in a few words for the server's sheet.
+/// Returns the caption for a disk event.
 pub(super) fn caption(texts: &Texts, news: DiskNews) -> Option<String> {
-    let with = |key, it| texts.with(key, &[("what", what(texts, it))]);
+    let with = |key, it| texts.with(key, &[("what", describe(texts, it))]);
     Some(match news {
         DiskNews::Writes { what, answers: true } => with(key!("cap-writes-first"), what),
         DiskNews::Writes { answers: false, .. } => return None,

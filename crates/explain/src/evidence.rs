@@ -1,5 +1,5 @@
-//! The evidence for a decision: where it is shown on the table, and the condition of Figure 2 with
-//! that moment's values filled in.
+//! The evidence for a decision: where the deciding values are shown on the stage, and the condition
+//! from Figure 2 with those values filled in.
 
 use cluster::history::Moment;
 use cluster::{Envelope, Node};
@@ -12,31 +12,32 @@ use text::{Arg, Key, Texts, key};
 use super::explanation::Explanation;
 use super::reaction::{self, Cause, Reaction, StepPart};
 use super::reason;
-use super::teller::Teller;
+use super::teller::Narrator;
 use super::words::ms;
 
 /// The evidence for a server's decision.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Evidence {
-    /// The places on the table that show the deciding values.
+    /// The elements on the stage that show the deciding values.
     pub deciding: Vec<Target>,
-    /// The condition of Figure 2 that was met, or not met; `None` where it has none.
+    /// The condition from Figure 2 that held or failed, or `None` if the figure has no such
+    /// condition.
     pub condition: Option<String>,
 }
 
-/// The evidence for the decision that `line`, a sentence about this moment, describes.
+/// Returns the evidence for the decision described by `line`, an explanation of this moment.
 #[must_use]
 pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence {
     let Some(server) = line.server else {
         return Evidence::default();
     };
-    let teller = Teller { texts, before: Some(&moment.before), acted: ServerSet::default() };
+    let narrator = Narrator { texts, before: Some(&moment.before), acted: ServerSet::default() };
     let of_server = reaction::parts(&moment.events).into_iter().find_map(|part| match part {
         StepPart::Reaction(reaction) if reaction.server == server => Some(reaction),
         _ => None,
     });
     let found = of_server.zip(line.rule).and_then(|(reaction, rule)| {
-        let search = EvidenceSearch { teller: &teller, reaction: &reaction };
+        let search = EvidenceSearch { narrator: &narrator, reaction: &reaction };
         search.of_refusal(rule).or_else(|| search.of_rule(rule, !line.broken.is_empty()))
     });
     found.unwrap_or_else(|| Evidence {
@@ -45,31 +46,31 @@ pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence 
     })
 }
 
-/// Looks for what decided a reaction.
+/// A search for the values that decided a reaction.
 struct EvidenceSearch<'a> {
-    teller: &'a Teller<'a>,
+    narrator: &'a Narrator<'a>,
     reaction: &'a Reaction<'a>,
 }
 
 impl EvidenceSearch<'_> {
-    fn say(&self, key: Key, args: &[(&str, Arg)]) -> Option<String> {
-        Some(self.teller.texts.with(key, args))
+    fn format(&self, key: Key, args: &[(&str, Arg)]) -> Option<String> {
+        Some(self.narrator.texts.with(key, args))
     }
 
     fn here(&self, part: SheetPart) -> Target {
         Target::Server(self.reaction.server, Some(part))
     }
 
-    /// The note that set the server off.
-    fn note(&self) -> Option<&Envelope> {
+    /// Returns the message that caused the reaction.
+    fn envelope(&self) -> Option<&Envelope> {
         match self.reaction.cause {
-            Cause::Envelope(note) => Some(note),
+            Cause::Envelope(envelope) => Some(envelope),
             _ => None,
         }
     }
 
     fn before(&self) -> Option<&Node> {
-        self.teller.node(self.reaction.server)
+        self.narrator.node(self.reaction.server)
     }
 
     fn of_refusal(&self, rule: Rule) -> Option<Evidence> {
@@ -78,16 +79,16 @@ impl EvidenceSearch<'_> {
     }
 
     fn of_reason(&self, reason: Reason) -> Option<Evidence> {
-        let from = self.note()?.from;
+        let from = self.envelope()?.from;
         let there = |part| Target::Server(from, Some(part));
         let (deciding, condition) = match reason {
             Reason::StaleTerm { theirs, ours } => {
                 let args = [("theirs", theirs.into()), ("ours", ours.into())];
-                (vec![self.here(SheetPart::Term)], self.say(key!("figure-stale"), &args))
+                (vec![self.here(SheetPart::Term)], self.format(key!("figure-stale"), &args))
             }
             Reason::AlreadyVoted(other) => {
                 let args = [("other", other.into()), ("from", from.into())];
-                (vec![self.here(SheetPart::Vote)], self.say(key!("figure-voted"), &args))
+                (vec![self.here(SheetPart::Vote)], self.format(key!("figure-voted"), &args))
             }
             Reason::LogBehind { theirs, ours } => {
                 let (key, theirs, ours) = match theirs.term == ours.term {
@@ -95,10 +96,10 @@ impl EvidenceSearch<'_> {
                     false => (key!("figure-log-term"), theirs.term, ours.term),
                 };
                 let args = [("theirs", theirs.into()), ("ours", ours.into())];
-                (vec![self.here(SheetPart::Log), there(SheetPart::Log)], self.say(key, &args))
+                (vec![self.here(SheetPart::Log), there(SheetPart::Log)], self.format(key, &args))
             }
             Reason::PrevEntryMissing { prev, .. } => {
-                let condition = self.say(key!("figure-gap"), &[("index", prev.index.into())]);
+                let condition = self.format(key!("figure-gap"), &[("index", prev.index.into())]);
                 (vec![self.here(SheetPart::Log), there(SheetPart::Entry(prev.index))], condition)
             }
             Reason::PrevEntryConflicts { prev, ours } => {
@@ -108,7 +109,7 @@ impl EvidenceSearch<'_> {
                     ("ours", ours.term.into()),
                 ];
                 let entry = SheetPart::Entry(prev.index);
-                (vec![self.here(entry), there(entry)], self.say(key!("figure-conflict"), &args))
+                (vec![self.here(entry), there(entry)], self.format(key!("figure-conflict"), &args))
             }
             Reason::LeaderAlive(leader) => (vec![Target::Server(leader, None)], None),
             _ => (vec![self.here(SheetPart::Role)], None),
@@ -116,7 +117,7 @@ impl EvidenceSearch<'_> {
         Some(Evidence { deciding, condition })
     }
 
-    /// The evidence that a rule decided by; if `is_broken`, that it would have decided by.
+    /// Returns the evidence that `rule` relied on, or would have relied on if `is_broken`.
     fn of_rule(&self, rule: Rule, is_broken: bool) -> Option<Evidence> {
         match rule {
             Rule::ElectionTimeout | Rule::PreVote => Some(self.timeout()),
@@ -133,9 +134,9 @@ impl EvidenceSearch<'_> {
             Rule::FollowCommitIndex => self.learned_commit(),
             Rule::BackUp => {
                 let progress = self.reaction.effects.progress?;
-                let follower = Target::Server(self.note()?.from, Some(SheetPart::Log));
+                let follower = Target::Server(self.envelope()?.from, Some(SheetPart::Log));
                 let args = [("index", progress.next_index.into())];
-                let condition = self.say(key!("figure-back-up"), &args);
+                let condition = self.format(key!("figure-back-up"), &args);
                 Some(Evidence { deciding: vec![self.here(SheetPart::Log), follower], condition })
             }
             Rule::ClientRequest => {
@@ -150,40 +151,40 @@ impl EvidenceSearch<'_> {
     fn timeout(&self) -> Evidence {
         let deciding = vec![self.here(SheetPart::Role), self.here(SheetPart::Timer)];
         let timer = self.before().and_then(Node::server).and_then(|it| it.role().election_timer());
-        // One that is made to run out by hand has not.
+        // A forced timeout fires before the timer has expired.
         let ran_out = timer.filter(|timer| timer.ends_at <= self.reaction.at);
         let condition = ran_out.and_then(|timer| {
             let waited_us = (timer.ends_at - timer.started_at) / 1_000 * 1_000;
-            self.say(key!("figure-timeout"), &[("ms", ms(self.teller.texts, waited_us))])
+            self.format(key!("figure-timeout"), &[("ms", ms(self.narrator.texts, waited_us))])
         });
         Evidence { deciding, condition }
     }
 
     fn vote(&self, is_broken: bool) -> Option<Evidence> {
-        let note = self.note()?;
+        let envelope = self.envelope()?;
         let (Message::RequestVote(RequestVote { last, .. })
-        | Message::PreVote(PreVote { last, .. })) = note.message
+        | Message::PreVote(PreVote { last, .. })) = envelope.message
         else {
             return None;
         };
         let persistent = self.before()?.persistent();
         let ours = persistent.log.last();
         if is_broken {
-            let reason = match persistent.voted_for.filter(|&other| other != note.from) {
+            let reason = match persistent.voted_for.filter(|&other| other != envelope.from) {
                 Some(other) if raft::is_up_to_date(last, ours) => Reason::AlreadyVoted(other),
                 _ => Reason::LogBehind { theirs: last, ours },
             };
-            return self.of_reason(reason).map(|evidence| self.though_broken(evidence));
+            return self.of_reason(reason).map(|evidence| self.with_rule_disabled(evidence));
         }
-        let args = [("from", note.from.into()), ("theirs", last.into()), ("ours", ours.into())];
-        let logs = [self.here(SheetPart::Log), Target::Server(note.from, Some(SheetPart::Log))];
+        let args = [("from", envelope.from.into()), ("theirs", last.into()), ("ours", ours.into())];
+        let logs = [self.here(SheetPart::Log), Target::Server(envelope.from, Some(SheetPart::Log))];
         let deciding = [self.here(SheetPart::Vote)].into_iter().chain(logs).collect();
-        Some(Evidence { deciding, condition: self.say(key!("figure-grant"), &args) })
+        Some(Evidence { deciding, condition: self.format(key!("figure-grant"), &args) })
     }
 
-    fn though_broken(&self, evidence: Evidence) -> Evidence {
+    fn with_rule_disabled(&self, evidence: Evidence) -> Evidence {
         let condition = evidence.condition.and_then(|condition| {
-            self.say(key!("figure-broken"), &[("condition", condition.into())])
+            self.format(key!("figure-broken"), &[("condition", condition.into())])
         });
         Evidence { condition, ..evidence }
     }
@@ -191,16 +192,18 @@ impl EvidenceSearch<'_> {
     fn votes(&self) -> Option<Evidence> {
         let role = self.before()?.server()?.role();
         let earlier = role.as_campaigning().map(|candidate| candidate.votes).unwrap_or_default();
-        let voters =
-            earlier.with(self.reaction.server).iter().chain(self.note().map(|note| note.from));
+        let voters = earlier
+            .with(self.reaction.server)
+            .iter()
+            .chain(self.envelope().map(|envelope| envelope.from));
         let deciding = voters.map(|it| Target::Server(it, Some(SheetPart::Vote))).collect();
-        // During a change of members there are two counts, which the sentence tells.
+        // Joint consensus has two vote counts, and the explanation already gives both.
         let condition = match self.reaction.effects.counted.as_ref().map(|count| &count.tallies[..])
         {
             Some([tally]) => {
                 let enough = tally.have >= tally.needed;
                 let key = if enough { key!("figure-votes") } else { key!("figure-votes-few") };
-                self.say(key, &[("have", tally.have.into()), ("needed", tally.needed.into())])
+                self.format(key, &[("have", tally.have.into()), ("needed", tally.needed.into())])
             }
             _ => None,
         };
@@ -212,25 +215,27 @@ impl EvidenceSearch<'_> {
         let ours = self.before()?.persistent().current_term;
         let args = [("theirs", theirs.into()), ("ours", ours.into())];
         let deciding = vec![self.here(SheetPart::Term), self.here(SheetPart::Role)];
-        Some(Evidence { deciding, condition: self.say(key!("figure-newer-term"), &args) })
+        Some(Evidence { deciding, condition: self.format(key!("figure-newer-term"), &args) })
     }
 
     fn appended(&self) -> Option<Evidence> {
-        let note = self.note()?;
-        let Message::AppendEntries(AppendEntries { prev, .. }) = note.message else {
+        let envelope = self.envelope()?;
+        let Message::AppendEntries(AppendEntries { prev, .. }) = envelope.message else {
             return None;
         };
         let written = self.reaction.effects.appended.iter();
         let written = written.map(|(id, _)| self.here(SheetPart::Entry(id.index)));
-        let before = [note.from, self.reaction.server].map(|server| entry_of(server, prev.index));
+        let before =
+            [envelope.from, self.reaction.server].map(|server| entry_of(server, prev.index));
         let args = [("index", prev.index.into()), ("theirs", prev.term.into())];
         let deciding = written.chain(before.into_iter().flatten()).collect();
-        Some(Evidence { deciding, condition: self.say(key!("figure-append"), &args) })
+        Some(Evidence { deciding, condition: self.format(key!("figure-append"), &args) })
     }
 
     fn removed(&self) -> Option<Evidence> {
-        let note = self.note()?;
-        let Message::AppendEntries(AppendEntries { prev, ref entries, .. }) = note.message else {
+        let envelope = self.envelope()?;
+        let Message::AppendEntries(AppendEntries { prev, ref entries, .. }) = envelope.message
+        else {
             return None;
         };
         let (first, _) = self.reaction.effects.removed?;
@@ -243,10 +248,10 @@ impl EvidenceSearch<'_> {
                     ("ours", first.term.into()),
                     ("theirs", entry.term.into()),
                 ];
-                self.say(key!("figure-delete"), &args)
+                self.format(key!("figure-delete"), &args)
             });
         let entry = SheetPart::Entry(first.index);
-        let deciding = vec![self.here(entry), Target::Server(note.from, Some(entry))];
+        let deciding = vec![self.here(entry), Target::Server(envelope.from, Some(entry))];
         Some(Evidence { deciding, condition })
     }
 
@@ -256,9 +261,9 @@ impl EvidenceSearch<'_> {
         let written = self.reaction.effects.appended.iter().find(|(id, _)| id.index == to);
         let term = written.map(|(id, _)| id.term).or_else(|| log.term_at(to))?;
         if is_broken && term != self.before()?.persistent().current_term {
-            return Some(self.though_broken(self.not_committed(EntryId { index: to, term })));
+            return Some(self.with_rule_disabled(self.not_committed(EntryId { index: to, term })));
         }
-        let holders = self.teller.acknowledged(self.reaction, to);
+        let holders = self.narrator.acknowledged(self.reaction, to);
         let deciding = holders.iter().filter_map(|server| entry_of(server, to)).collect();
         let members = self.before()?.configuration().voters();
         let args = [
@@ -267,7 +272,7 @@ impl EvidenceSearch<'_> {
             ("all", members.len().into()),
             ("theirs", term.into()),
         ];
-        let condition = self.say(key!("figure-commit"), &args).filter(|_| !is_broken);
+        let condition = self.format(key!("figure-commit"), &args).filter(|_| !is_broken);
         Some(Evidence { deciding, condition })
     }
 
@@ -275,22 +280,22 @@ impl EvidenceSearch<'_> {
         let ours = self.before().map_or(0, |node| node.persistent().current_term);
         let args = [("theirs", id.term.into()), ("ours", ours.into())];
         let deciding = vec![self.here(SheetPart::Entry(id.index)), self.here(SheetPart::Term)];
-        Evidence { deciding, condition: self.say(key!("figure-no-commit"), &args) }
+        Evidence { deciding, condition: self.format(key!("figure-no-commit"), &args) }
     }
 
     fn learned_commit(&self) -> Option<Evidence> {
         let (from, to) = self.reaction.effects.commit?;
-        let commit = match self.note()?.message {
+        let commit = match self.envelope()?.message {
             Message::AppendEntries(AppendEntries { commit, .. }) => commit,
             _ => return None,
         };
         let args = [("theirs", commit.into()), ("ours", from.into()), ("index", to.into())];
         let deciding = (from + 1..=to).map(|index| self.here(SheetPart::Entry(index))).collect();
-        Some(Evidence { deciding, condition: self.say(key!("figure-follow-commit"), &args) })
+        Some(Evidence { deciding, condition: self.format(key!("figure-follow-commit"), &args) })
     }
 }
 
-/// An entry on a sheet; the place before the first is none.
+/// Returns the target for a log entry on a server card, or `None` for index 0.
 fn entry_of(server: ServerId, index: Index) -> Option<Target> {
     (index > 0).then_some(Target::Server(server, Some(SheetPart::Entry(index))))
 }

@@ -2,23 +2,23 @@
 
 use raft::{BrokenRules, Micros, Rule, ServerId};
 
-/// A sentence or two about something that happened.
+/// A sentence or two that explain an event.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Explanation {
-    /// When, in virtual time.
+    /// The virtual time of the event.
     pub at: Micros,
-    /// The section of the paper that states the rule; empty if no rule did it.
+    /// The section of the paper that states the rule, or an empty string if no rule applies.
     pub section: &'static str,
     /// The rule that fired.
     pub rule: Option<Rule>,
-    /// The server that it is about.
+    /// The server that the explanation is about.
     pub server: Option<ServerId>,
-    /// The sentences that tell the event and its reason.
+    /// The text, which describes the event and its reason.
     pub text: String,
-    /// Whether it is worth reading afterwards: votes, roles, logs, commits, faults; not the daily
-    /// round of heartbeats and answers.
+    /// Whether the event is worth reading about later. Votes, role changes, log changes, commits
+    /// and faults are; routine heartbeats and their replies are not.
     pub key_moment: bool,
-    /// The rules that forbid it, and are broken in this run.
+    /// The disabled rules that would have prevented the event.
     pub broken: BrokenRules,
 }
 
@@ -40,7 +40,7 @@ impl Explanation {
         Self { section, ..self }
     }
 
-    pub(crate) fn whose(self, server: ServerId) -> Self {
+    pub(crate) fn about(self, server: ServerId) -> Self {
         Self { server: Some(server), ..self }
     }
 }

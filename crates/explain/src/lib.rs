@@ -1,8 +1,16 @@
-//! Explains events in words: every text that is made from typed events.
+//! Turns the simulator's typed events into text.
 //!
-//! A step's events are sorted into reactions, each of one server because of one thing. A reaction becomes
-//! one to three sentences for the column that says why, and a few words for the server's sheet.
-//! The texts themselves are in `static/texts`; here is which of them is said when.
+//! The events of a step are grouped into reactions. A reaction is everything that one server did in
+//! response to one input. Each reaction becomes one to three sentences of narration and a short
+//! caption for the server's card.
+//!
+//! The wording is in `static/texts`. This crate chooses the text and fills in its arguments:
+//!
+//! - `context` groups events into reactions and looks up the state before the step.
+//! - `protocol` explains the reactions, with one file per part of Raft.
+//! - `errors` describes rejected commands, invalid input and safety violations.
+//! - `labels` has the short texts on messages, server cards, the timeline and lesson tasks.
+//! - `panels` assembles explanations for the side panels.
 
 mod branch;
 mod broken;

@@ -1,4 +1,4 @@
-//! Short descriptions of the marks on the tape.
+//! Short descriptions of the marks on the timeline.
 
 use cluster::history::MarkKind;
 use text::{Texts, key};
@@ -44,8 +44,8 @@ pub fn mark(texts: &Texts, kind: MarkKind) -> String {
             texts.with(key!("mark-transfer"), &[("from", from.into()), ("to", to.into())])
         }
         MarkKind::Settings => texts.get(key!("mark-settings")),
-        MarkKind::Violated(fallen) => {
-            texts.with(key!("mark-violated"), &[("property", property(texts, fallen).0.into())])
+        MarkKind::Violated(violated) => {
+            texts.with(key!("mark-violated"), &[("property", property(texts, violated).0.into())])
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The text on a note, short enough to be read in flight.
+//! Message labels, short enough to read while the message is in flight.
 
 use cluster::{Envelope, Origin};
 use raft::{
@@ -11,45 +11,46 @@ use text::{Arg, Key, Texts, key};
 use super::reason;
 use super::words::{entry_or_none, payloads};
 
-/// How many characters there is room for in the second line of a note.
+/// The maximum length of a label's second line, in characters.
 const DETAIL_CHARS: usize = 36;
 
-/// The sign of an AppendEntries without entries, as text and not as a picture.
+/// The symbol for an AppendEntries without entries. The variation selector prevents emoji
+/// rendering.
 const HEARTBEAT: &str = "♥\u{fe0e}";
 
-/// How many characters of values a note's gist names.
+/// The maximum number of characters that a gist spends on entry values.
 const GIST_CHARS: usize = 10;
 
-/// How many of them a short note names.
+/// The maximum number of characters that a short label spends on entry values.
 const SHORT_CHARS: usize = 5;
 
-/// How many characters there is room for in a short note.
-const MOST_SHORT_CHARS: usize = 12;
+/// The maximum length of a short label, in characters.
+const MAX_SHORT_CHARS: usize = 12;
 
-/// The texts of a note on the table.
+/// The texts shown on a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct NoteText {
     /// The kind of message.
     pub title: String,
-    /// The fields that matter; in a refusal, why.
+    /// The most important fields, or the reason if the message is a rejection.
     pub detail: String,
-    /// The key detail, for notes with room for little more than the address.
+    /// The key detail, for when there is little room beside the sender and receiver.
     pub short: String,
-    /// In a reply, whether it consents.
+    /// Whether a reply is positive, or `None` for a request.
     pub consent: Option<bool>,
-    /// All of it in words, for those who hear the page.
+    /// The full description, for screen readers.
     pub label: String,
 }
 
-/// The text of the note for this envelope.
+/// Returns the texts shown on a message.
 #[must_use]
-pub fn note(texts: &Texts, note: &Envelope) -> NoteText {
-    let writer = NoteWriter { texts, note };
-    let mut text = match note.message {
+pub fn note(texts: &Texts, envelope: &Envelope) -> NoteText {
+    let writer = LabelWriter { texts, envelope };
+    let mut text = match envelope.message {
         Message::RequestVote(RequestVote { last, forced, .. }) => writer.request_vote(last, forced),
         Message::RequestVoteReply(RequestVoteReply { granted: true, .. }) => writer.granted(),
         Message::RequestVoteReply(RequestVoteReply { granted: false, .. }) => {
-            writer.refused(key!("note-vote-refused"), key!("label-vote-refused"))
+            writer.rejected(key!("note-vote-refused"), key!("label-vote-refused"))
         }
         Message::AppendEntries(AppendEntries { prev, ref entries, commit, .. }) => {
             writer.append_entries(prev, entries, commit)
@@ -58,16 +59,16 @@ pub fn note(texts: &Texts, note: &Envelope) -> NoteText {
             writer.accepted(match_index)
         }
         Message::AppendEntriesReply(AppendEntriesReply { accepted: false, hint, .. }) => {
-            let refused = writer.refused(key!("note-rejected"), key!("label-rejected"));
+            let rejected = writer.rejected(key!("note-rejected"), key!("label-rejected"));
             match hint {
-                Some(hint) => writer.hinted(refused, hint),
-                None => refused,
+                Some(hint) => writer.hinted(rejected, hint),
+                None => rejected,
             }
         }
         Message::PreVote(PreVote { last, .. }) => writer.pre_vote(last),
-        Message::PreVoteReply(PreVoteReply { granted: true, .. }) => writer.promised(),
+        Message::PreVoteReply(PreVoteReply { granted: true, .. }) => writer.pre_vote_granted(),
         Message::PreVoteReply(PreVoteReply { granted: false, .. }) => {
-            writer.refused(key!("note-promise-refused"), key!("label-promise-refused"))
+            writer.rejected(key!("note-promise-refused"), key!("label-promise-refused"))
         }
         Message::InstallSnapshot(InstallSnapshot { last, offset, ref chunk, done, .. }) => {
             writer.install_snapshot(last, offset, chunk, done)
@@ -87,9 +88,9 @@ pub fn note(texts: &Texts, note: &Envelope) -> NoteText {
             None,
             [key!("note-read-index"), key!("note-read-index-detail"), key!("label-read-index")],
         ),
-        // A server that has a newer term does not confirm anything.
-        Message::ReadIndexReply(_) if note.reason.is_some() => {
-            writer.refused(key!("note-rejected"), key!("label-rejected"))
+        // A server with a newer term rejects the request.
+        Message::ReadIndexReply(_) if envelope.reason.is_some() => {
+            writer.rejected(key!("note-rejected"), key!("label-rejected"))
         }
         Message::ReadIndexReply(ReadIndexReply { commit: Some(index), .. }) => {
             writer.read_index_granted(index)
@@ -105,8 +106,7 @@ pub fn note(texts: &Texts, note: &Envelope) -> NoteText {
     text
 }
 
-/// The name of a note where there is room for no more than two letters; of an answer, whether it
-/// consents.
+/// Returns a two-letter abbreviation for a request, or a check mark or cross for a reply.
 #[must_use]
 pub fn short_name(kind: MessageKind, consent: Option<bool>) -> &'static str {
     match (kind, consent) {
@@ -121,22 +121,22 @@ pub fn short_name(kind: MessageKind, consent: Option<bool>) -> &'static str {
     }
 }
 
-/// A message's key detail besides its kind and term: an entry, an index, or values; empty if there
-/// is none.
+/// Returns a message's key detail besides its kind and term: an entry, an index or values. Returns
+/// an empty string if there is none.
 #[must_use]
-pub fn gist(note: &Envelope) -> String {
-    gist_in(note, GIST_CHARS)
+pub fn gist(envelope: &Envelope) -> String {
+    gist_in(envelope, GIST_CHARS)
 }
 
-fn gist_in(note: &Envelope, most_chars: usize) -> String {
-    match note.message {
+fn gist_in(envelope: &Envelope, max_chars: usize) -> String {
+    match envelope.message {
         Message::RequestVote(RequestVote { last, .. }) | Message::PreVote(PreVote { last, .. })
             if last.index > 0 =>
         {
             last.to_string()
         }
         Message::AppendEntries(AppendEntries { ref entries, .. }) if !entries.is_empty() => {
-            payloads(entries.iter().map(|entry| &entry.payload), most_chars)
+            payloads(entries.iter().map(|entry| &entry.payload), max_chars)
         }
         Message::AppendEntriesReply(AppendEntriesReply { accepted: true, match_index, .. })
             if match_index > 0 =>
@@ -152,27 +152,28 @@ fn gist_in(note: &Envelope, most_chars: usize) -> String {
     }
 }
 
-struct NoteWriter<'a> {
+struct LabelWriter<'a> {
     texts: &'a Texts,
-    note: &'a Envelope,
+    envelope: &'a Envelope,
 }
 
-impl NoteWriter<'_> {
-    /// A text that is given the note's outside, its term and more.
-    fn say(&self, key: Key, more: &[(&str, Arg)]) -> String {
-        let outside = [
-            ("from", Arg::from(self.note.from)),
-            ("to", self.note.to.into()),
-            ("term", self.note.message.term().into()),
+impl LabelWriter<'_> {
+    /// Formats a text with the message's sender, receiver and term, plus the arguments in `more`.
+    fn format(&self, key: Key, more: &[(&str, Arg)]) -> String {
+        let common = [
+            ("from", Arg::from(self.envelope.from)),
+            ("to", self.envelope.to.into()),
+            ("term", self.envelope.message.term().into()),
         ];
-        let args: Vec<(&str, Arg)> = outside.iter().chain(more).cloned().collect();
+        let args: Vec<(&str, Arg)> = common.iter().chain(more).cloned().collect();
         self.texts.with(key, &args)
     }
 
-    /// The note's short form: the request, or whether it consents, and the key detail.
+    /// Returns the short label: the kind of request or the outcome of the reply, and the key
+    /// detail.
     fn short(&self, consent: Option<bool>) -> String {
-        let gist = gist_in(self.note, SHORT_CHARS);
-        match (&self.note.message, consent) {
+        let gist = gist_in(self.envelope, SHORT_CHARS);
+        match (&self.envelope.message, consent) {
             (_, Some(false)) => "✗".to_owned(),
             (_, Some(true)) => format!("✓ {gist}").trim_end().to_owned(),
             (Message::RequestVote(_), None) => self.texts.get(key!("note-short-vote")),
@@ -188,22 +189,22 @@ impl NoteWriter<'_> {
                 format!("{HEARTBEAT} {commit}")
             }
             (_, None) if gist.is_empty() => HEARTBEAT.to_owned(),
-            // New members have a long name.
+            // Configuration entries have long names.
             (_, None) => match gist.split_once(' ') {
-                Some((first, _)) if gist.chars().count() > MOST_SHORT_CHARS => format!("{first} …"),
+                Some((first, _)) if gist.chars().count() > MAX_SHORT_CHARS => format!("{first} …"),
                 _ => gist,
             },
         }
     }
 
     fn with_origin(&self, label: String) -> String {
-        match self.note.origin {
+        match self.envelope.origin {
             Origin::Sent(_) => label,
-            Origin::CopyOf(original) => self.say(
+            Origin::CopyOf(original) => self.format(
                 key!("label-copy"),
                 &[("label", label.into()), ("note", text::Arg::of(original))],
             ),
-            Origin::Forged => self.say(key!("label-forged"), &[("label", label.into())]),
+            Origin::Forged => self.format(key!("label-forged"), &[("label", label.into())]),
         }
     }
 
@@ -212,8 +213,8 @@ impl NoteWriter<'_> {
         let mark = |text: String, key| {
             if forced { self.texts.with(key, &[("text", text.into())]) } else { text }
         };
-        let detail = self.say(key!("note-request-vote-detail"), &args);
-        let label = self.say(key!("label-request-vote"), &args);
+        let detail = self.format(key!("note-request-vote-detail"), &args);
+        let label = self.format(key!("label-request-vote"), &args);
         NoteText {
             title: self.texts.get(key!("note-request-vote")),
             detail: mark(detail, key!("note-forced")),
@@ -223,14 +224,14 @@ impl NoteWriter<'_> {
         }
     }
 
-    /// A note that says nothing but what it is and its term.
+    /// Returns the texts for a message that shows only its kind and term.
     fn plain(&self, consent: Option<bool>, [title, detail, label]: [Key; 3]) -> NoteText {
         NoteText {
             title: self.texts.get(title),
-            detail: self.say(detail, &[]),
+            detail: self.format(detail, &[]),
             short: String::new(),
             consent,
-            label: self.say(label, &[]),
+            label: self.format(label, &[]),
         }
     }
 
@@ -238,14 +239,14 @@ impl NoteWriter<'_> {
         let args = [("last", entry_or_none(last))];
         NoteText {
             title: self.texts.get(key!("note-pre-vote")),
-            detail: self.say(key!("note-pre-vote-detail"), &args),
+            detail: self.format(key!("note-pre-vote-detail"), &args),
             short: String::new(),
             consent: None,
-            label: self.say(key!("label-pre-vote"), &args),
+            label: self.format(key!("label-pre-vote"), &args),
         }
     }
 
-    fn promised(&self) -> NoteText {
+    fn pre_vote_granted(&self) -> NoteText {
         self.plain(
             Some(true),
             [key!("note-promised"), key!("note-promised-detail"), key!("label-promised")],
@@ -269,17 +270,18 @@ impl NoteWriter<'_> {
         ];
         NoteText {
             title: self.texts.get(key!("note-snapshot")),
-            detail: self.say(key!("note-snapshot-detail"), &args),
+            detail: self.format(key!("note-snapshot-detail"), &args),
             short: String::new(),
             consent: None,
-            label: self.say(key!("label-snapshot"), &args),
+            label: self.format(key!("label-snapshot"), &args),
         }
     }
 
     fn chunk_stored(&self, last: EntryId, received: u64, done: bool) -> NoteText {
-        let why = self.note.reason.as_ref().and_then(|reason| reason::detail(self.texts, **reason));
+        let why =
+            self.envelope.reason.as_ref().and_then(|reason| reason::detail(self.texts, **reason));
         if why.is_some() {
-            return self.refused(key!("note-rejected"), key!("label-rejected"));
+            return self.rejected(key!("note-rejected"), key!("label-rejected"));
         }
         let args = [
             ("last", last.into()),
@@ -288,20 +290,20 @@ impl NoteWriter<'_> {
         ];
         NoteText {
             title: self.texts.get(key!("note-stored")),
-            detail: self.say(key!("note-stored-detail"), &args),
+            detail: self.format(key!("note-stored-detail"), &args),
             short: String::new(),
             consent: Some(true),
-            label: self.say(key!("label-stored"), &args),
+            label: self.format(key!("label-stored"), &args),
         }
     }
 
     fn granted(&self) -> NoteText {
         NoteText {
             title: self.texts.get(key!("note-vote-granted")),
-            detail: self.say(key!("note-term"), &[]),
+            detail: self.format(key!("note-term"), &[]),
             short: String::new(),
             consent: Some(true),
-            label: self.say(key!("label-vote-granted"), &[]),
+            label: self.format(key!("label-vote-granted"), &[]),
         }
     }
 
@@ -309,10 +311,10 @@ impl NoteWriter<'_> {
         let args = [("match", match_index.into())];
         NoteText {
             title: self.texts.get(key!("note-accepted")),
-            detail: self.say(key!("note-accepted-detail"), &args),
+            detail: self.format(key!("note-accepted-detail"), &args),
             short: String::new(),
             consent: Some(true),
-            label: self.say(key!("label-accepted"), &args),
+            label: self.format(key!("label-accepted"), &args),
         }
     }
 
@@ -320,64 +322,65 @@ impl NoteWriter<'_> {
         let args = [("index", index.into())];
         NoteText {
             title: self.texts.get(key!("note-index-told")),
-            detail: self.say(key!("note-index-told-detail"), &args),
+            detail: self.format(key!("note-index-told-detail"), &args),
             short: String::new(),
             consent: Some(true),
-            label: self.say(key!("label-index-told"), &args),
+            label: self.format(key!("label-index-told"), &args),
         }
     }
 
-    fn refused(&self, title: Key, label: Key) -> NoteText {
-        let why = self.note.reason.as_ref().and_then(|reason| reason::detail(self.texts, **reason));
+    fn rejected(&self, title: Key, label: Key) -> NoteText {
+        let why =
+            self.envelope.reason.as_ref().and_then(|reason| reason::detail(self.texts, **reason));
         let named = why.clone().map_or_else(|| "none".into(), Arg::from);
         NoteText {
             title: self.texts.get(title),
-            detail: why.unwrap_or_else(|| self.say(key!("note-term"), &[])),
+            detail: why.unwrap_or_else(|| self.format(key!("note-term"), &[])),
             short: String::new(),
             consent: Some(false),
-            label: self.say(label, &[("why", named)]),
+            label: self.format(label, &[("why", named)]),
         }
     }
 
-    /// A refusal that says what the follower has instead.
-    fn hinted(&self, refused: NoteText, hint: BackUpHint) -> NoteText {
+    /// Adds the follower's back-up hint to a rejection.
+    fn hinted(&self, rejected: NoteText, hint: BackUpHint) -> NoteText {
         let detail = match hint {
             BackUpHint::Conflict(first) => {
                 let args = [("other", first.term.into()), ("first", first.index.into())];
-                self.say(key!("note-hint-conflict"), &args)
+                self.format(key!("note-hint-conflict"), &args)
             }
-            BackUpHint::End(last) => self.say(key!("note-hint-end"), &[("last", last.into())]),
+            BackUpHint::End(last) => self.format(key!("note-hint-end"), &[("last", last.into())]),
         };
-        let args = [("label", refused.label.into()), ("hint", detail.clone().into())];
-        NoteText { detail, label: self.say(key!("label-hinted"), &args), ..refused }
+        let args = [("label", rejected.label.into()), ("hint", detail.clone().into())];
+        NoteText { detail, label: self.format(key!("label-hinted"), &args), ..rejected }
     }
 
     fn append_entries(&self, prev: EntryId, entries: &[Entry], commit: Index) -> NoteText {
-        let say = |key, most_chars| {
-            let values = payloads(entries.iter().map(|entry| &entry.payload), most_chars);
+        let format = |key, max_chars| {
+            let values = payloads(entries.iter().map(|entry| &entry.payload), max_chars);
             let args = [
                 ("prev", entry_or_none(prev)),
                 ("values", values.into()),
                 ("count", entries.len().into()),
                 ("commit", commit.into()),
             ];
-            self.say(key, &args)
+            self.format(key, &args)
         };
         let fits = |detail: &String| text::letters(detail) <= DETAIL_CHARS;
         let detail = if entries.is_empty() {
-            say(key!("note-heartbeat-detail"), 0)
+            format(key!("note-heartbeat-detail"), 0)
         } else {
-            // As many values as there is room for; where there is none for the first, their count.
+            // List as many values as fit. If not even the first fits, show their count.
             let room = (1..DETAIL_CHARS).rev();
-            let named = room.map(|room| say(key!("note-entries-detail"), room)).find(fits);
-            named.unwrap_or_else(|| say(key!("note-entries-count"), 0))
+            let named = room.map(|room| format(key!("note-entries-detail"), room)).find(fits);
+            named.unwrap_or_else(|| format(key!("note-entries-count"), 0))
         };
         NoteText {
             title: self.texts.get(key!("note-append-entries")),
             detail,
             short: String::new(),
             consent: None,
-            label: say(key!("label-append-entries"), usize::MAX),
+            label: format(key!("label-append-entries"), usize::MAX),
         }
     }
 }

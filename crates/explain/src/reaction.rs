@@ -1,4 +1,4 @@
-//! Sorts a step's events into reactions: the server that acted, the cause, and the effects.
+//! Groups a step's events into reactions: the server that acted, the cause and the effects.
 
 use cluster::{
     ClientEvent, DiskNews, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, OperatorEvent,
@@ -12,19 +12,19 @@ use raft::{
 /// A part of a step.
 #[derive(Debug)]
 pub(super) enum StepPart<'a> {
-    /// A server did something.
+    /// A server reacted to an input.
     Reaction(Box<Reaction<'a>>),
-    /// Something happened around the servers.
-    World(&'a Event),
+    /// An event outside any reaction, such as a crash or a lost message.
+    External(&'a Event),
 }
 
-/// All that one server did because of one thing.
+/// Everything that one server did in response to one input.
 #[derive(Debug)]
 pub(super) struct Reaction<'a> {
     pub(super) at: Micros,
     pub(super) server: ServerId,
     pub(super) cause: Cause<'a>,
-    pub(super) effects: Consequences<'a>,
+    pub(super) effects: Effects<'a>,
 }
 
 /// The cause of a server's reaction.
@@ -33,25 +33,25 @@ pub(super) enum Cause<'a> {
     Envelope(&'a Envelope),
     Timer(Timer),
     Client(Value),
-    /// A client that got no answer in time asks for the same again.
+    /// A client retries a request after a timeout.
     ClientAgain(ClientSession, Value),
     Read,
     Members(ServerSet),
     Learner(LearnerChange, ServerId),
     Transfer(ServerId),
     Snapshot,
-    /// Its disk has written this.
+    /// The server's disk finished this write.
     Disk(Unwritten),
 }
 
-/// The effects of a server's reaction, on itself and on the rest of the cluster.
+/// The effects of a reaction on the server and on the rest of the cluster.
 #[derive(Default, Debug)]
-pub(super) struct Consequences<'a> {
-    /// The newer term that it learned of.
+pub(super) struct Effects<'a> {
+    /// The newer term that the server learned of.
     pub(super) newer_term: Option<Term>,
-    /// The term in which it would stand, if others promise to vote for it.
-    pub(super) asked_first: Option<Term>,
-    pub(super) stood_in: Option<Term>,
+    /// The term for which the server started a pre-vote.
+    pub(super) pre_vote_term: Option<Term>,
+    pub(super) candidate_term: Option<Term>,
     pub(super) won: Option<(Term, ServerSet)>,
     pub(super) stepped_down: Option<Rule>,
     pub(super) found_leader: Option<ServerId>,
@@ -60,75 +60,75 @@ pub(super) struct Consequences<'a> {
     pub(super) counted_refusal: bool,
     pub(super) appended: Vec<(EntryId, Payload)>,
     pub(super) removed: Option<(EntryId, EntryId)>,
-    /// Commit index before and now.
+    /// The commit index before and after.
     pub(super) commit: Option<(Index, Index)>,
-    /// Each commit index on the way: what is committed can bring more that is.
+    /// Every intermediate commit index, since one commit can lead to another.
     pub(super) commit_steps: Vec<Index>,
-    /// The commit index that it had got to when a change of members began; `None` if it was as before.
+    /// The commit index when a membership change began, or `None` if it had not advanced by then.
     pub(super) commit_before_change: Option<Index>,
     pub(super) held_back: Option<(EntryId, Term)>,
     pub(super) applied: Vec<(EntryId, Payload)>,
     pub(super) progress: Option<Progressed>,
     pub(super) refused: Option<Reason>,
     pub(super) ignored: Option<Reason>,
-    /// Where it sent its client.
-    pub(super) sent_on: Option<ServerId>,
+    /// The server that the client was redirected to.
+    pub(super) redirected_to: Option<ServerId>,
     pub(super) knows_no_leader: bool,
-    /// Whether it takes nothing because it hands its leadership over.
-    pub(super) is_handing_over: bool,
+    /// Whether the server rejected a request because it is transferring leadership.
+    pub(super) is_transferring: bool,
     pub(super) sent: Vec<&'a Envelope>,
-    /// How many of its notes found no place on the table.
+    /// The number of messages that were not sent because the network was full.
     pub(super) unsent: usize,
-    /// Notes that the network doubled.
-    pub(super) doubled: Vec<EnvelopeId>,
+    /// The messages that the network duplicated.
+    pub(super) duplicated: Vec<EnvelopeId>,
     pub(super) answered: Vec<Value>,
     pub(super) unanswered: Vec<(ServerId, Value)>,
-    /// Commands that were met again and left.
+    /// The duplicate commands that were skipped.
     pub(super) skipped: Vec<(EntryId, ClientSession)>,
-    pub(super) knows_answer: bool,
-    /// New servers at the table.
+    pub(super) has_cached_reply: bool,
+    /// The servers that were added to the simulation.
     pub(super) joined: ServerSet,
-    pub(super) members: Vec<MembersNow>,
+    pub(super) members: Vec<ConfigChange>,
     pub(super) catch_up: Option<ServerSet>,
     pub(super) catch_up_ended: Option<ServerSet>,
     pub(super) snapshot: Option<EntryId>,
-    /// A part of a snapshot: up to which entry, and how many values there are now.
+    /// A stored snapshot chunk: the snapshot's last entry and the number of values received so far.
     pub(super) chunk: Option<(EntryId, u64)>,
-    /// A snapshot that was taken over, and whether the log behind it was kept.
+    /// An installed snapshot: its last entry and whether the log after it was kept.
     pub(super) installed: Option<(EntryId, bool)>,
     pub(super) transfer: Option<ServerId>,
     pub(super) transfer_ended: Option<ServerId>,
-    /// A read that was taken: of how much, if that is known yet.
+    /// An accepted read, with its read index if that is already known.
     pub(super) read_taken: Option<Option<Index>>,
-    /// Until when it need not ask whether it leads, if it goes by that.
+    /// The end of the lease, if the server relied on one to answer a read.
     pub(super) lease_ends_at: Option<Micros>,
-    /// Whether it was ready to answer a read; the client may have given up.
+    /// Whether the server was ready to answer a read, even if the client has given up.
     pub(super) read_ready: bool,
-    /// The server that it asks for the commit index, to answer a read itself.
+    /// The leader that the server asked for its commit index in order to serve a follower read.
     pub(super) index_asked: Option<ServerId>,
-    /// The read results that its clients are given.
+    /// The read results returned to clients.
     pub(super) reads_answered: Vec<&'a str>,
-    /// By server: a client that gets no answer to its read.
+    /// The server of each read that went unanswered.
     pub(super) reads_unanswered: Vec<ServerId>,
 }
 
-/// Members that a server goes by from now on.
+/// A change of the configuration that a server uses.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct MembersNow {
+pub(super) struct ConfigChange {
     pub(super) rule: Rule,
     pub(super) from: Configuration,
     pub(super) to: Configuration,
 }
 
-impl MembersNow {
-    /// Whether a leader changes who gets its log, and the same servers vote as before.
-    pub(super) fn keep_votes(&self) -> bool {
+impl ConfigChange {
+    /// Returns whether a leader changes only the learners and keeps the same voters.
+    pub(super) fn keeps_voters(&self) -> bool {
         let begins = matches!(self.rule, Rule::ChangeMembers | Rule::ChangeOneServer);
         begins && !self.to.is_joint() && self.from.old() == self.to.old()
     }
 
-    /// Whether a leader lets others vote without a time in which both majorities decide.
-    pub(super) fn go_past_both(&self) -> bool {
+    /// Returns whether a leader changes the voters without going through joint consensus.
+    pub(super) fn skips_joint_consensus(&self) -> bool {
         let others_vote = self.from.old() != self.to.old();
         self.rule == Rule::ChangeMembers && !self.to.is_joint() && others_vote
     }
@@ -149,13 +149,13 @@ pub(super) struct Progressed {
     pub(super) match_index: Index,
 }
 
-/// Sorts the events of a step.
+/// Groups the events of a step into reactions and external events.
 pub(super) fn parts(events: &[Event]) -> Vec<StepPart<'_>> {
     let mut parts: Vec<StepPart<'_>> = Vec::new();
     for event in events {
         let belongs = match parts.last_mut() {
             Some(StepPart::Reaction(reaction)) => {
-                reaction.effects.take(reaction.server, &event.kind)
+                reaction.effects.record(reaction.server, &event.kind)
             }
             _ => false,
         };
@@ -172,12 +172,12 @@ fn start(event: &Event) -> StepPart<'_> {
             at: event.at,
             server,
             cause,
-            effects: Consequences::default(),
+            effects: Effects::default(),
         }))
     };
     match &event.kind {
-        EventKind::Network(NetworkEvent::Delivered(note)) => {
-            reaction(note.to, Cause::Envelope(note))
+        EventKind::Network(NetworkEvent::Delivered(envelope)) => {
+            reaction(envelope.to, Cause::Envelope(envelope))
         }
         EventKind::Server(ServerEvent::TimedOut(server, timer)) => {
             reaction(*server, Cause::Timer(*timer))
@@ -210,26 +210,31 @@ fn start(event: &Event) -> StepPart<'_> {
         | EventKind::Server(_)
         | EventKind::Operator(_)
         | EventKind::Client(_)
-        | EventKind::Violated(_) => StepPart::World(event),
+        | EventKind::Violated(_) => StepPart::External(event),
     }
 }
 
-impl<'a> Consequences<'a> {
-    /// Takes what belongs to a reaction of this server; `false` if the event does not.
-    fn take(&mut self, server: ServerId, kind: &'a EventKind) -> bool {
+impl<'a> Effects<'a> {
+    /// Records an event as an effect of `server`'s reaction. Returns `false` if the event is not
+    /// part of it.
+    fn record(&mut self, server: ServerId, kind: &'a EventKind) -> bool {
         match kind {
-            EventKind::Server(ServerEvent::Acted(_, event)) => self.take_effect(server, event),
-            EventKind::Network(NetworkEvent::Sent(note)) => self.sent.push(note),
+            EventKind::Server(ServerEvent::Acted(_, event)) => self.record_effect(server, event),
+            EventKind::Network(NetworkEvent::Sent(envelope)) => self.sent.push(envelope),
             EventKind::Network(NetworkEvent::NoRoom(_)) => self.unsent += 1,
-            EventKind::Network(NetworkEvent::Duplicated(note, _)) => self.doubled.push(*note),
-            EventKind::Client(ClientEvent::SentOn(_, leader, _)) => self.sent_on = Some(*leader),
+            EventKind::Network(NetworkEvent::Duplicated(envelope, _)) => {
+                self.duplicated.push(*envelope)
+            }
+            EventKind::Client(ClientEvent::SentOn(_, leader, _)) => {
+                self.redirected_to = Some(*leader)
+            }
             EventKind::Client(ClientEvent::NoLeaderKnown(..)) => self.knows_no_leader = true,
             EventKind::Client(ClientEvent::Answered(_, value)) => self.answered.push(*value),
             EventKind::Client(ClientEvent::Unanswered(server, value)) => {
                 self.unanswered.push((*server, *value))
             }
             EventKind::Client(ClientEvent::Read(_, server, news)) => {
-                return self.take_read(*server, news);
+                return self.record_read(*server, news);
             }
             EventKind::Operator(OperatorEvent::Joined(server)) => self.joined.insert(*server),
             EventKind::Network(_)
@@ -241,10 +246,10 @@ impl<'a> Consequences<'a> {
         true
     }
 
-    fn take_read(&mut self, server: ServerId, news: &'a ReadNews) -> bool {
+    fn record_read(&mut self, server: ServerId, news: &'a ReadNews) -> bool {
         match news {
             ReadNews::Asked => return false,
-            ReadNews::SentOn(leader) => self.sent_on = Some(*leader),
+            ReadNews::SentOn(leader) => self.redirected_to = Some(*leader),
             ReadNews::NoLeaderKnown => self.knows_no_leader = true,
             ReadNews::Answered(text) | ReadNews::Stale(text) => self.reads_answered.push(text),
             ReadNews::Unanswered => self.reads_unanswered.push(server),
@@ -252,16 +257,16 @@ impl<'a> Consequences<'a> {
         true
     }
 
-    fn take_effect(&mut self, server: ServerId, event: &raft::StepEvent) {
+    fn record_effect(&mut self, server: ServerId, event: &raft::StepEvent) {
         let raft::StepEvent { rule, effect } = event;
         match *effect {
-            // A candidate's own new term is told with its candidacy.
+            // A candidate's own term increment is explained as part of its candidacy.
             Effect::TermAdvanced { to, .. } if *rule == Rule::NewerTerm => {
                 self.newer_term = Some(to);
             }
             Effect::TermAdvanced { .. } => {}
-            Effect::BecamePreCandidate { term } => self.asked_first = Some(term),
-            Effect::BecameCandidate { term } => self.stood_in = Some(term),
+            Effect::BecamePreCandidate { term } => self.pre_vote_term = Some(term),
+            Effect::BecameCandidate { term } => self.candidate_term = Some(term),
             Effect::BecameLeader { term, votes } => self.won = Some((term, votes)),
             Effect::SteppedDown { .. } => self.stepped_down = Some(*rule),
             Effect::FoundLeader { leader } => self.found_leader = Some(leader),
@@ -272,7 +277,7 @@ impl<'a> Consequences<'a> {
                 self.counted = Some(Count { voter, tallies: tallies.clone() });
             }
             Effect::RefusalCounted { .. } => self.counted_refusal = true,
-            // Every sentence that mentions a timer knows that it does.
+            // The explanations that mention a timer need no event for it.
             Effect::TimerStarted { .. } => {}
             Effect::Appended { id, payload } => self.appended.push((id, payload)),
             Effect::Truncated { first, last } => self.removed = Some((first, last)),
@@ -288,13 +293,13 @@ impl<'a> Consequences<'a> {
             Effect::Refused { reason, .. } => self.refused = Some(reason),
             Effect::Ignored { reason, .. } => self.ignored = Some(reason),
             Effect::SkippedDuplicate { id, session } => self.skipped.push((id, session)),
-            Effect::KnowsAnswer { .. } => self.knows_answer = true,
+            Effect::KnowsAnswer { .. } => self.has_cached_reply = true,
             Effect::MembersChanged { from, to } => {
-                self.note_change();
-                self.members.push(MembersNow { rule: *rule, from, to });
+                self.record_commit_before_change();
+                self.members.push(ConfigChange { rule: *rule, from, to });
             }
             Effect::CatchUpStarted { learners } => {
-                self.note_change();
+                self.record_commit_before_change();
                 self.catch_up = Some(learners);
             }
             Effect::CatchUpEnded { learners } => self.catch_up_ended = Some(learners),
@@ -307,9 +312,9 @@ impl<'a> Consequences<'a> {
             Effect::TransferEnded { target } => self.transfer_ended = Some(target),
             Effect::ReadTaken { index, .. } => self.read_taken = Some(index),
             Effect::IndexAsked { leader, .. } => self.index_asked = Some(leader),
-            // What became of the client is told by the cluster.
+            // The cluster reports what happened to the client in a separate event.
             Effect::Redirected { .. } => {
-                self.is_handing_over = *rule == Rule::TransferLeadership;
+                self.is_transferring = *rule == Rule::TransferLeadership;
             }
             Effect::ReadByLease { until, .. } => {
                 self.read_ready = true;
@@ -317,50 +322,51 @@ impl<'a> Consequences<'a> {
             }
             Effect::ReadReady { .. } | Effect::ReadFromApplied { .. } => self.read_ready = true,
             Effect::ReadRedirected { .. } | Effect::ReadGivenUp { .. } => {}
-            // On the table this is a note.
+            // The network reports the message in a separate event.
             Effect::Sent { .. } => {}
         }
     }
 
-    fn note_change(&mut self) {
+    fn record_commit_before_change(&mut self) {
         if self.catch_up.is_none() && self.members.is_empty() {
             self.commit_before_change = self.commit.map(|(_, to)| to);
         }
     }
 
-    /// How many servers there are, as seen by one that has just written to all others.
+    /// Returns the cluster size, assuming that the server has just sent a message to every peer.
     pub(super) fn members(&self) -> usize {
         1 + self.receivers().len() + self.unsent
     }
 
-    /// Whether the table was so full that nothing of what it sent found a place.
-    pub(super) fn is_silenced(&self) -> bool {
+    /// Returns whether the network was too full to accept any of the server's messages.
+    pub(super) fn is_network_full(&self) -> bool {
         self.sent.is_empty() && self.unsent > 0
     }
 
-    /// The members that it goes by from now on, if they have changed.
-    pub(super) fn latest_members(&self) -> Option<&MembersNow> {
+    /// Returns the last configuration change, if there was one.
+    pub(super) fn latest_config(&self) -> Option<&ConfigChange> {
         self.members.last()
     }
 
-    /// To whom it sent the first part of a snapshot, and up to which entry that goes.
+    /// Returns the receiver and the last entry of a snapshot whose first chunk was sent.
     pub(super) fn snapshot_sent(&self) -> Option<(ServerId, EntryId)> {
-        self.sent.iter().find_map(|note| match note.message {
+        self.sent.iter().find_map(|envelope| match envelope.message {
             Message::InstallSnapshot(InstallSnapshot { last, offset: 0, .. }) => {
-                Some((note.to, last))
+                Some((envelope.to, last))
             }
             _ => None,
         })
     }
 
-    /// The server that it sent `TimeoutNow` to, telling it to campaign at once.
+    /// Returns the server that was sent `TimeoutNow`.
     pub(super) fn timeout_now_target(&self) -> Option<ServerId> {
-        let tells = |note: &&&Envelope| matches!(note.message, Message::TimeoutNow(_));
-        self.sent.iter().find(tells).map(|note| note.to)
+        let is_timeout_now =
+            |envelope: &&&Envelope| matches!(envelope.message, Message::TimeoutNow(_));
+        self.sent.iter().find(is_timeout_now).map(|envelope| envelope.to)
     }
 
-    /// To whom it sent something.
+    /// Returns the servers that were sent a message.
     pub(super) fn receivers(&self) -> ServerSet {
-        self.sent.iter().map(|note| note.to).collect()
+        self.sent.iter().map(|envelope| envelope.to).collect()
     }
 }

@@ -1,14 +1,14 @@
-//! Why a server refused or ignored a note, in sentences and in a few words.
+//! The reasons for rejecting or ignoring a message, as sentences, captions and message labels.
 
 use cluster::Envelope;
 use raft::{Message, Reason, Rule, ServerId};
 use text::{Arg, Key, Texts, key};
 
 use super::explanation::Explanation;
-use super::teller::Teller;
+use super::teller::Narrator;
 use super::words::{entry_or_none, kind};
 
-/// The section of the paper that states what a reason goes by.
+/// Returns the section of the paper that a reason is based on.
 pub(super) fn section(reason: Reason) -> &'static str {
     match reason {
         Reason::StaleTerm { .. } | Reason::NotCandidate | Reason::NotLeader => "§5.1",
@@ -25,7 +25,7 @@ pub(super) fn section(reason: Reason) -> &'static str {
     }
 }
 
-/// The rule that a reason goes by.
+/// Returns the rule that a reason is based on.
 pub(super) fn rule(reason: Reason) -> Rule {
     match reason {
         Reason::StaleTerm { .. } => Rule::StaleTerm,
@@ -47,103 +47,117 @@ pub(super) fn rule(reason: Reason) -> Rule {
     }
 }
 
-/// Why `server` refused or ignored the note.
+/// Explains why `server` rejected or ignored a message.
 pub(super) fn sentence(
-    teller: &Teller<'_>,
+    narrator: &Narrator<'_>,
     server: ServerId,
-    note: &Envelope,
+    envelope: &Envelope,
     reason: Reason,
 ) -> Explanation {
-    let texts = teller.texts;
+    let texts = narrator.texts;
     let given = [
         ("server", Arg::from(server)),
-        ("from", note.from.into()),
-        ("term", note.message.term().into()),
-        ("kind", kind(&note.message).into()),
-        teller.role_arg(server),
+        ("from", envelope.from.into()),
+        ("term", envelope.message.term().into()),
+        ("kind", kind(&envelope.message).into()),
+        narrator.role_arg(server),
     ];
-    let say = |key: Key, more: &[(&str, Arg)]| {
+    let format = |key: Key, more: &[(&str, Arg)]| {
         let args: Vec<(&str, Arg)> = given.iter().chain(more).cloned().collect();
         texts.with(key, &args)
     };
     let text = match reason {
         Reason::StaleTerm { theirs, ours } => {
             let terms = [("theirs", theirs.into()), ("ours", ours.into())];
-            if !note.message.kind().is_reply() {
-                say(key!("tell-refuses-stale"), &terms)
+            if !envelope.message.kind().is_reply() {
+                format(key!("tell-refuses-stale"), &terms)
             } else if theirs == ours {
-                say(key!("tell-late-promise"), &terms)
+                format(key!("tell-late-promise"), &terms)
             } else {
-                say(key!("tell-late-term"), &terms)
+                format(key!("tell-late-term"), &terms)
             }
         }
-        Reason::AlreadyVoted(other) if other == server => say(key!("tell-refuses-stands"), &[]),
-        Reason::AlreadyVoted(other) => say(key!("tell-refuses-voted"), &[("other", other.into())]),
+        Reason::AlreadyVoted(other) if other == server => format(key!("tell-refuses-stands"), &[]),
+        Reason::AlreadyVoted(other) => {
+            format(key!("tell-refuses-voted"), &[("other", other.into())])
+        }
         Reason::LogBehind { theirs, ours } => {
             let key = if theirs.term == ours.term {
                 key!("tell-refuses-shorter")
             } else {
                 key!("tell-refuses-older")
             };
-            say(key, &[("theirs", entry_or_none(theirs)), ("ours", ours.into())])
+            format(key, &[("theirs", entry_or_none(theirs)), ("ours", ours.into())])
         }
-        Reason::PrevEntryMissing { prev, ours } => {
-            say(key!("tell-refuses-gap"), &[("prev", prev.into()), ("ours", entry_or_none(ours))])
-        }
+        Reason::PrevEntryMissing { prev, ours } => format(
+            key!("tell-refuses-gap"),
+            &[("prev", prev.into()), ("ours", entry_or_none(ours))],
+        ),
         Reason::PrevEntryConflicts { prev, ours } => {
-            say(key!("tell-refuses-conflict"), &[("prev", prev.into()), ("ours", ours.into())])
+            format(key!("tell-refuses-conflict"), &[("prev", prev.into()), ("ours", ours.into())])
         }
-        Reason::NotCandidate => say(key!("tell-late-election"), &[]),
-        Reason::NotLeader => say(key!("tell-late-leadership"), &[]),
-        Reason::AlreadyMatched(index) => say(key!("tell-late-match"), &[("match", index.into())]),
-        Reason::AlreadyBackedUp(index) => say(key!("tell-late-place"), &[("index", index.into())]),
-        // Where every rule holds there is one leader a term, and such a note was forged.
-        Reason::LeadsItself if teller.is_raft() => say(key!("tell-leads-itself"), &[]),
-        Reason::LeadsItself => say(key!("tell-leads-too"), &[]),
-        Reason::LeaderAlive(leader) => return leader_alive(teller, server, note, leader),
-        Reason::LeaseMayHold => say(key!("tell-lease-may-hold"), &[]),
-        Reason::NotAVoter => say(key!("tell-not-a-voter"), &[]),
+        Reason::NotCandidate => format(key!("tell-late-election"), &[]),
+        Reason::NotLeader => format(key!("tell-late-leadership"), &[]),
+        Reason::AlreadyMatched(index) => {
+            format(key!("tell-late-match"), &[("match", index.into())])
+        }
+        Reason::AlreadyBackedUp(index) => {
+            format(key!("tell-late-place"), &[("index", index.into())])
+        }
+        // With all rules enabled a term has at most one leader, so the message must be forged.
+        Reason::LeadsItself if narrator.all_rules_enabled() => {
+            format(key!("tell-leads-itself"), &[])
+        }
+        Reason::LeadsItself => format(key!("tell-leads-too"), &[]),
+        Reason::LeaderAlive(leader) => return leader_alive(narrator, server, envelope, leader),
+        Reason::LeaseMayHold => format(key!("tell-lease-may-hold"), &[]),
+        Reason::NotAVoter => format(key!("tell-not-a-voter"), &[]),
         Reason::ChunkMissing { received } => {
-            say(key!("tell-chunk-missing"), &[("received", received.into())])
+            format(key!("tell-chunk-missing"), &[("received", received.into())])
         }
-        Reason::OtherSnapshot(last) => say(key!("tell-late-snapshot"), &[("last", last.into())]),
-        Reason::NoSuchRead(_) => say(key!("tell-late-read"), &[]),
+        Reason::OtherSnapshot(last) => format(key!("tell-late-snapshot"), &[("last", last.into())]),
+        Reason::NoSuchRead(_) => format(key!("tell-late-read"), &[]),
     };
     Explanation::by(rule(reason), text).section(section(reason))
 }
 
-/// A server that hears a leader makes no promise, and takes no notice of candidates.
+/// Explains that a server with a live leader denies pre-votes and ignores vote requests.
 fn leader_alive(
-    teller: &Teller<'_>,
+    narrator: &Narrator<'_>,
     server: ServerId,
-    note: &Envelope,
+    envelope: &Envelope,
     leader: ServerId,
 ) -> Explanation {
-    let is_pre_vote = matches!(note.message, Message::PreVote(_));
+    let is_pre_vote = matches!(envelope.message, Message::PreVote(_));
     let leads = if leader == server { "yes" } else { "no" };
     let args = [
         ("server", Arg::from(server)),
-        ("from", note.from.into()),
+        ("from", envelope.from.into()),
         ("leader", leader.into()),
         ("leads", leads.into()),
-        ("kind", kind(&note.message).into()),
+        ("kind", kind(&envelope.message).into()),
     ];
     let (rule, key) = if is_pre_vote {
         (Rule::RefusePreVote, key!("tell-refuses-leader-alive"))
     } else {
         (Rule::StickToLeader, key!("tell-sticks-to-leader"))
     };
-    Explanation::by(rule, teller.texts.with(key, &args))
+    Explanation::by(rule, narrator.texts.with(key, &args))
 }
 
-/// Why a note was refused, in a few words for the receiver's sheet.
-pub(super) fn caption(texts: &Texts, server: ServerId, note: &Envelope, reason: Reason) -> String {
-    let from = ("from", note.from.into());
+/// Returns the reason for a rejection as a caption for the receiver's card.
+pub(super) fn caption(
+    texts: &Texts,
+    server: ServerId,
+    envelope: &Envelope,
+    reason: Reason,
+) -> String {
+    let from = ("from", envelope.from.into());
     match reason {
         Reason::StaleTerm { theirs, ours } => {
             let terms = [from, ("theirs", theirs.into()), ("ours", ours.into())];
-            // What a pre-vote is about is a term that has not begun.
-            let key = match (note.message.kind().is_reply(), theirs == ours) {
+            // A pre-vote is for a term that has not begun, so an equal term is already stale.
+            let key = match (envelope.message.kind().is_reply(), theirs == ours) {
                 (true, true) => key!("cap-late-promise"),
                 (true, false) => key!("cap-late-term"),
                 (false, true) => key!("cap-refuses-begun"),
@@ -193,8 +207,8 @@ pub(super) fn caption(texts: &Texts, server: ServerId, note: &Envelope, reason: 
     }
 }
 
-/// Why something was refused, in a word or two for the note that carries the refusal; `None` for a
-/// reason that no reply carries.
+/// Returns the reason for a rejection as a short label for the reply, or `None` for a reason that
+/// is never sent in a reply.
 pub(super) fn detail(texts: &Texts, reason: Reason) -> Option<String> {
     match reason {
         Reason::StaleTerm { theirs, ours } => {

@@ -1,8 +1,8 @@
-//! The contents of the Why column: reasons stay, whatever comes after them; heartbeats fold into
-//! one line.
+//! The contents of the Why column. Important explanations stay visible however much happens later,
+//! and the heartbeats between them collapse into one line.
 //!
-//! The latest moments are told whole. Of what came long before, the marks of the run tell where to
-//! look: so the reason of the last election is there after an hour as well.
+//! Recent moments are explained in full. Older ones are found through the branch's marks, so the
+//! reason for the last election is still shown an hour later.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
@@ -15,31 +15,31 @@ use text::Texts;
 use super::explanation::Explanation;
 use super::step::tell_step_after;
 
-/// How many sentences are shown of what was last.
+/// The maximum number of recent explanations shown.
 const MAX_LATEST: usize = 40;
 
-/// How many sentences of each topic stay, however much has come since.
+/// The number of explanations kept for each topic, however old they are.
 const KEPT: usize = 6;
 
-/// How many marks are looked through for them.
+/// The maximum number of marks scanned to find older explanations.
 const MAX_MARKS: usize = 20_000;
 
-/// In the past: how many of the moments that followed are told.
+/// The number of later moments that are explained while the user views the past.
 const LATER_MOMENTS: u64 = 60;
 
-/// The topic of a sentence, by which the column can be filtered.
+/// The topic of an explanation, used to filter the column.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReasonTopic {
-    /// Campaigns, votes, wins, and stepping down.
+    /// Candidacies, votes, election wins and stepping down.
     Election,
-    /// Refusals and their reasons.
+    /// Rejections and their reasons.
     Refusal,
     /// Commits.
     Commit,
 }
 
 impl ReasonTopic {
-    /// All of them.
+    /// All topics.
     pub const ALL: [Self; 3] = [Self::Election, Self::Refusal, Self::Commit];
 
     fn of(line: &Explanation) -> Option<Self> {
@@ -78,27 +78,27 @@ impl ReasonTopic {
     }
 }
 
-/// When something happened, seen from the moment that is shown.
+/// The time of an event relative to the moment being shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tense {
-    /// It was the latest.
+    /// The most recent event.
     Now,
-    /// Before.
+    /// An earlier event.
     Earlier,
-    /// The run has gone on with it.
+    /// An event that comes later in the run.
     Later,
 }
 
-/// A sentence of the column.
+/// An explanation in the column.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct GivenReason {
-    /// The place just after its moment.
+    /// The position in the run just after the explained moment.
     pub place: u64,
-    /// Which of the moment's sentences it is.
+    /// The index among that moment's explanations.
     pub nth: usize,
-    /// When it happened.
+    /// The time of the event relative to the moment being shown.
     pub tense: Tense,
-    /// The event and its reason, in words.
+    /// The explanation.
     pub explanation: Explanation,
 }
 
@@ -109,67 +109,71 @@ pub enum ReasonLine {
     Said(Box<GivenReason>),
     /// A summary of the moments between the two lines around it.
     Folded {
-        /// How many heartbeats were due.
+        /// The number of times that a heartbeat timer fired.
         heartbeats: u64,
-        /// How many entries were committed.
+        /// The number of entries committed.
         committed: u64,
-        /// Whether there was nothing else, and nothing new.
+        /// Whether nothing but routine heartbeats happened.
         is_quiet: bool,
     },
 }
 
-/// The input of the column: the run, the place in it, and the display options.
+/// The input for the column: the run, the current position and the display options.
 #[derive(Clone, Copy, Debug)]
 pub struct ReasonsOf<'a> {
-    /// The run.
+    /// The branch being shown.
     pub branch: &'a Branch,
-    /// How many moments have been.
+    /// The current position, as the number of moments before it.
     pub place: u64,
-    /// The last of them.
+    /// The most recent moments before the current position.
     pub past: &'a VecDeque<Rc<Moment>>,
-    /// The only topic to show; `None` for all.
+    /// The only topic to show, or `None` for all.
     pub topic: Option<ReasonTopic>,
-    /// Whether there is time to read of every step.
+    /// Whether playback is slow enough to read about every step.
     pub readable: bool,
-    /// Whether later moments are told as well: a reader who came here by a line of the column may
-    /// go on by another one. A reader who steps back to think again must not see the answer.
+    /// Whether to explain later moments too. A user who jumped here from a line of the column may
+    /// want to jump on to another, but one who steps back to think must not see the answer.
     pub with_later: bool,
 }
 
-/// A cache of a run's explanations, so that none is made twice. It is for one language.
+/// A cache of a run's explanations in one language.
 #[derive(Default, Debug)]
 pub struct Reasons {
-    /// The cached branch and its fork: up to where it left another one, a run never changes.
+    /// The cached branch and its fork. The moments before a fork never change.
     run: Option<(BranchId, Option<Fork>)>,
-    /// The run's initial cluster, which tells runs apart: a restored session reuses the same numbers.
+    /// The run's initial cluster. It distinguishes runs, because a restored session reuses branch
+    /// IDs.
     start: Option<Rc<Cluster>>,
-    /// By place.
+    /// The explanations of each moment, by position.
     explained: BTreeMap<u64, Rc<[Explanation]>>,
     heartbeats: BTreeMap<u64, u64>,
 }
 
 impl Reasons {
-    /// The lines of the column, the latest first.
+    /// Returns the lines of the column, newest first.
     pub fn lines(&mut self, texts: &Texts, of: &ReasonsOf<'_>) -> Vec<ReasonLine> {
         let run = Some((of.branch.id(), of.branch.fork()));
         let start = of.branch.start();
         if self.run != run || !self.start.as_ref().is_some_and(|known| Rc::ptr_eq(known, start)) {
             *self = Self { run, start: Some(start.clone()), ..Self::default() };
         }
-        let mut choice = Choice::new(of);
+        let mut selection = Selection::new(of);
         for place in marked_later(of) {
             let lines = self.explanations_at(texts, of.branch, place);
-            choice.add(place, Tense::Later, &lines);
+            selection.add(place, Tense::Later, &lines);
         }
-        for (moment, tense) in near(of) {
-            let lines = self.explained.entry(moment.place).or_insert_with(|| tell(texts, &moment));
-            choice.add(moment.place, tense, lines);
+        for (moment, tense) in nearby_moments(of) {
+            let lines = self
+                .explained
+                .entry(moment.place)
+                .or_insert_with(|| explain_moment(texts, &moment));
+            selection.add(moment.place, tense, lines);
         }
-        for place in choice.marks_before(of, first_explained(of)) {
+        for place in selection.marks_before(of, first_explained(of)) {
             let lines = self.explanations_at(texts, of.branch, place);
-            choice.add(place, Tense::Earlier, &lines);
+            selection.add(place, Tense::Earlier, &lines);
         }
-        let mut reasons = choice.reasons;
+        let mut reasons = selection.reasons;
         if !of.readable {
             mark_latest(&mut reasons);
         }
@@ -177,16 +181,16 @@ impl Reasons {
         if of.topic.is_some() {
             return reasons.into_iter().map(|it| ReasonLine::Said(Box::new(it))).collect();
         }
-        self.folded(of.branch, reasons, &choice.left_out)
+        self.folded(of.branch, reasons, &selection.left_out)
     }
 
-    /// The explanations of the moment at a place. The moment is replayed once, then they are cached.
+    /// Returns the explanations of the moment at `place`, replaying it on a cache miss.
     fn explanations_at(&mut self, texts: &Texts, branch: &Branch, place: u64) -> Rc<[Explanation]> {
-        let tell_again = || match &branch.moments(place..place + 1)[..] {
-            [moment] => tell(texts, moment),
+        let replay = || match &branch.moments(place..place + 1)[..] {
+            [moment] => explain_moment(texts, moment),
             _ => Rc::default(),
         };
-        self.explained.entry(place).or_insert_with(tell_again).clone()
+        self.explained.entry(place).or_insert_with(replay).clone()
     }
 
     /// Drops the cache entries that are no longer shown.
@@ -196,7 +200,7 @@ impl Reasons {
         self.heartbeats.retain(|&place, _| shown.contains(&place) || shown.contains(&(place + 1)));
     }
 
-    /// The reasons with what came between them.
+    /// Inserts a summary line between explanations that are not adjacent in the run.
     fn folded(
         &mut self,
         branch: &Branch,
@@ -216,7 +220,7 @@ impl Reasons {
         lines
     }
 
-    /// The summary line for the moments from one place to a later one; `None` if no heartbeat was due.
+    /// Summarizes the moments between two positions. Returns `None` if no heartbeat timer fired.
     fn fold(
         &mut self,
         branch: &Branch,
@@ -235,7 +239,7 @@ impl Reasons {
     }
 }
 
-/// Where steps that only repeat are left out, the latest reason stands for the present.
+/// Marks the latest explanation as current, for when routine steps are not shown.
 fn mark_latest(reasons: &mut [GivenReason]) {
     let latest = reasons.iter().find(|reason| reason.tense != Tense::Later);
     if let Some(place) = latest.map(|reason| reason.place) {
@@ -244,12 +248,12 @@ fn mark_latest(reasons: &mut [GivenReason]) {
     }
 }
 
-fn tell(texts: &Texts, moment: &Moment) -> Rc<[Explanation]> {
+fn explain_moment(texts: &Texts, moment: &Moment) -> Rc<[Explanation]> {
     tell_step_after(texts, &moment.before, &moment.events).into()
 }
 
-/// The moments that are told whole, the latest first.
-fn near(of: &ReasonsOf<'_>) -> Vec<(Rc<Moment>, Tense)> {
+/// Returns the moments that are explained in full, newest first.
+fn nearby_moments(of: &ReasonsOf<'_>) -> Vec<(Rc<Moment>, Tense)> {
     let later = if of.with_later {
         of.branch.moments(of.place..of.place + LATER_MOMENTS)
     } else {
@@ -260,7 +264,7 @@ fn near(of: &ReasonsOf<'_>) -> Vec<(Rc<Moment>, Tense)> {
     later.chain(of.past.iter().rev().cloned().zip(tenses)).collect()
 }
 
-/// The first moments after those that are told whole which have something to read of, the latest first.
+/// Returns the positions of the first notable moments after those explained in full, newest first.
 fn marked_later(of: &ReasonsOf<'_>) -> Vec<u64> {
     if !of.with_later {
         return Vec::new();
@@ -276,12 +280,12 @@ fn marked_later(of: &ReasonsOf<'_>) -> Vec<u64> {
     places
 }
 
-/// How many moments came before the first one that is told whole.
+/// Returns the position of the first moment that is explained in full.
 fn first_explained(of: &ReasonsOf<'_>) -> u64 {
     of.past.front().map_or(of.place, |moment| moment.place)
 }
 
-/// How many entries were committed from one place to a later one.
+/// Returns the number of entries committed between two positions.
 fn committed_between(branch: &Branch, from: u64, to: u64) -> u64 {
     let index = |mark: &Mark| match mark.kind {
         MarkKind::Committed(_, index) => Some(index),
@@ -292,23 +296,23 @@ fn committed_between(branch: &Branch, from: u64, to: u64) -> u64 {
     latest.map_or(0, |latest| latest.saturating_sub(before(from).find_map(index).unwrap_or(0)))
 }
 
-/// How many sentences of a topic stay; `wanted` is what alone is shown.
-fn most_kept(wanted: Option<ReasonTopic>) -> usize {
+/// Returns how many explanations to keep per topic, given the topic filter.
+fn topic_quota(wanted: Option<ReasonTopic>) -> usize {
     if wanted.is_some() { MAX_LATEST } else { KEPT }
 }
 
-/// Which sentences are shown, the latest first.
-struct Choice {
+/// The explanations selected for display, newest first.
+struct Selection {
     topic: Option<ReasonTopic>,
     readable: bool,
     reasons: Vec<GivenReason>,
-    /// How many there are of each topic.
+    /// The number of selected explanations per topic.
     kept: [usize; ReasonTopic::ALL.len()],
-    /// The places of sentences that would be worth reading and are not shown.
+    /// The positions of notable explanations that are not shown.
     left_out: Vec<u64>,
 }
 
-impl Choice {
+impl Selection {
     fn new(of: &ReasonsOf<'_>) -> Self {
         let (topic, readable) = (of.topic, of.readable);
         Self {
@@ -320,7 +324,7 @@ impl Choice {
         }
     }
 
-    /// Chooses among the sentences of a moment that came before those that were chosen.
+    /// Selects from the explanations of one moment. Moments must be added newest first.
     fn add(&mut self, place: u64, tense: Tense, lines: &[Explanation]) {
         let place = place + 1;
         let is_now = tense == Tense::Now && self.readable && self.topic.is_none();
@@ -330,8 +334,9 @@ impl Choice {
                 continue;
             }
             let kept = topic.map(|topic| &mut self.kept[topic as usize]);
-            let most = most_kept(self.topic);
-            if self.reasons.len() >= MAX_LATEST && kept.as_ref().is_none_or(|kept| **kept >= most) {
+            let quota = topic_quota(self.topic);
+            if self.reasons.len() >= MAX_LATEST && kept.as_ref().is_none_or(|kept| **kept >= quota)
+            {
                 self.left_out.push(place);
                 continue;
             }
@@ -340,21 +345,21 @@ impl Choice {
         }
     }
 
-    /// The moments before a place that have what is lacking, the latest first.
+    /// Returns the moments before `place` that cover topics still below their quota, newest first.
     fn marks_before(&self, of: &ReasonsOf<'_>, place: u64) -> Vec<u64> {
-        let mut lacking = self.kept.map(|kept| most_kept(self.topic).saturating_sub(kept));
+        let mut missing = self.kept.map(|kept| topic_quota(self.topic).saturating_sub(kept));
         let mut places = Vec::new();
         for mark in of.branch.marks_before(place + 1).rev().take(MAX_MARKS) {
             let Some(topic) = ReasonTopic::of_mark(mark) else { continue };
-            if self.topic.is_some_and(|wanted| wanted != topic) || lacking[topic as usize] == 0 {
+            if self.topic.is_some_and(|wanted| wanted != topic) || missing[topic as usize] == 0 {
                 continue;
             }
-            lacking[topic as usize] -= 1;
+            missing[topic as usize] -= 1;
             // A moment can have several marks.
             if places.last() != Some(&(mark.place - 1)) {
                 places.push(mark.place - 1);
             }
-            if lacking == [0; ReasonTopic::ALL.len()] {
+            if missing == [0; ReasonTopic::ALL.len()] {
                 break;
             }
         }

@@ -1,4 +1,4 @@
-//! The notes that a server got, and what each of them led to.
+//! The messages that a server received, and how it handled each one.
 
 use std::rc::Rc;
 
@@ -10,33 +10,34 @@ use super::explanation::Explanation;
 use super::note::note;
 use super::step::{tell_step, tell_step_after};
 
-/// A note that a server got.
+/// A message that a server received.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Received {
-    /// When, in virtual time.
+    /// The virtual time of delivery.
     pub at: Micros,
-    /// The note.
+    /// The message.
     pub note: Rc<Envelope>,
     /// The message's title and details, in one line.
     pub says: String,
-    /// How the server handled it.
+    /// The outcome of the delivery.
     pub outcome: NoteOutcome,
     /// The explanation of the server's reaction.
     pub text: String,
 }
 
-/// How a server handled a message.
+/// The outcome of delivering a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NoteOutcome {
-    /// It did what the note asked for, or took what it says.
+    /// The server granted the request or processed the reply.
     Accepted,
-    /// It did not grant what it was asked for.
+    /// The server rejected the request.
     Refused,
-    /// It took no notice.
+    /// The server ignored the message.
     Ignored,
 }
 
-/// The notes that a server got in a step, the latest first; `before` is the table before it.
+/// Returns the messages that a server received in these events, newest first. `before` is the
+/// cluster before the events.
 #[must_use]
 pub fn received(
     texts: &Texts,
@@ -45,32 +46,32 @@ pub fn received(
     server: ServerId,
 ) -> Vec<Received> {
     let steps = events.chunk_by(|a, b| a.step == b.step).enumerate();
-    let notes = steps.filter_map(|(nth, events)| {
+    let messages = steps.filter_map(|(nth, events)| {
         let (at, delivered) = events.iter().find_map(|event| match &event.kind {
-            EventKind::Network(NetworkEvent::Delivered(note)) if note.to == server => {
-                Some((event.at, note))
+            EventKind::Network(NetworkEvent::Delivered(envelope)) if envelope.to == server => {
+                Some((event.at, envelope))
             }
             _ => None,
         })?;
-        // Only of the first of several steps the table before it is known.
+        // The preceding cluster state is known only for the first step.
         let lines = match nth {
             0 => tell_step_after(texts, before, events),
             _ => tell_step(texts, events),
         };
         let own = |line: &&Explanation| line.server == Some(server);
         let text: Vec<&str> = lines.iter().filter(own).map(|line| line.text.as_str()).collect();
-        let said = note(texts, delivered);
+        let label = note(texts, delivered);
         Some(Received {
             at,
             note: delivered.clone(),
-            says: format!("{} · {}", said.title, said.detail),
+            says: format!("{} · {}", label.title, label.detail),
             outcome: outcome(events, server),
             text: text.join(" "),
         })
     });
-    let mut notes: Vec<Received> = notes.collect();
-    notes.reverse();
-    notes
+    let mut messages: Vec<Received> = messages.collect();
+    messages.reverse();
+    messages
 }
 
 fn outcome(events: &[Event], server: ServerId) -> NoteOutcome {

@@ -1,4 +1,4 @@
-//! Why something can't be done, and what must hold at all times.
+//! The reasons why a command, a value or a setting is rejected.
 
 use cluster::{
     MAX_CLIENTS, MAX_ENVELOPES, MAX_EVENTS_PER_RUN, MAX_INDEX, MAX_LATENCY_US, MAX_LOG_ENTRIES,
@@ -15,20 +15,20 @@ use super::words::servers;
 const US_PER_S: Micros = 1_000_000;
 const US_PER_HOUR: Micros = 3_600 * US_PER_S;
 
-/// Why a command can't be carried out, or a button is disabled: one plain sentence.
+/// Explains in one sentence why a command was rejected or a button is disabled.
 #[must_use]
-#[expect(clippy::too_many_lines, reason = "an arm a kind")]
+#[expect(clippy::too_many_lines, reason = "one arm per variant")]
 pub fn refusal(texts: &Texts, refusal: &Refusal) -> String {
     match *refusal {
         Refusal::Settings(error) => settings_error(texts, error),
         Refusal::NoSuchServer(server) => {
             texts.with(key!("refusal-no-such-server"), &[("server", server.into())])
         }
-        Refusal::NoSuchEnvelope(note) => {
-            texts.with(key!("refusal-no-such-note"), &[("note", text::Arg::of(note))])
+        Refusal::NoSuchEnvelope(envelope) => {
+            texts.with(key!("refusal-no-such-note"), &[("note", text::Arg::of(envelope))])
         }
-        Refusal::Stopped(fallen) => {
-            texts.with(key!("refusal-stopped"), &[("property", property(texts, fallen).0.into())])
+        Refusal::Stopped(violated) => {
+            texts.with(key!("refusal-stopped"), &[("property", property(texts, violated).0.into())])
         }
         Refusal::AlreadyRunning => texts.get(key!("refusal-already-running")),
         Refusal::IsCrashed(server) => {
@@ -50,12 +50,12 @@ pub fn refusal(texts: &Texts, refusal: &Refusal) -> String {
             texts.with(key!("refusal-is-not-leader"), &[("server", server.into())])
         }
         Refusal::NoLeader => texts.get(key!("refusal-no-leader")),
-        Refusal::ReceiverPaused(note, server) => texts.with(
+        Refusal::ReceiverPaused(envelope, server) => texts.with(
             key!("refusal-receiver-paused"),
-            &[("note", text::Arg::of(note)), ("server", server.into())],
+            &[("note", text::Arg::of(envelope)), ("server", server.into())],
         ),
-        Refusal::HeldBack(note) => {
-            texts.with(key!("refusal-held-back"), &[("note", text::Arg::of(note))])
+        Refusal::HeldBack(envelope) => {
+            texts.with(key!("refusal-held-back"), &[("note", text::Arg::of(envelope))])
         }
         Refusal::TooManyEnvelopes => {
             texts.with(key!("refusal-too-many-notes"), &[("most", MAX_ENVELOPES.into())])
@@ -174,17 +174,17 @@ fn transfer(texts: &Texts, server: ServerId, refusal: TransferRefusal) -> String
     }
 }
 
-/// The name of a breakable rule.
+/// Returns the name of a rule that can be disabled.
 #[must_use]
 pub fn rule_name(texts: &Texts, rule: BreakableRule) -> String {
     texts.get(rule_keys(rule).0)
 }
 
-/// Two sentences for a breakable rule: its demand, and the behavior while it is broken.
+/// Returns two sentences about a rule: what it requires, and what servers do while it is disabled.
 #[must_use]
 pub fn rule_sentences(texts: &Texts, rule: BreakableRule) -> (String, String) {
-    let (_, demand, instead) = rule_keys(rule);
-    (texts.get(demand), texts.get(instead))
+    let (_, requirement, instead) = rule_keys(rule);
+    (texts.get(requirement), texts.get(instead))
 }
 
 fn rule_keys(rule: BreakableRule) -> (Key, Key, Key) {
@@ -245,7 +245,7 @@ fn rule_keys(rule: BreakableRule) -> (Key, Key, Key) {
     }
 }
 
-/// Why a text is no value: one plain sentence.
+/// Explains in one sentence why a text is not a valid value.
 #[must_use]
 pub fn value_error(texts: &Texts, error: ValueError) -> String {
     match error {
@@ -260,7 +260,7 @@ pub fn value_error(texts: &Texts, error: ValueError) -> String {
     }
 }
 
-/// Why these settings can't be used: one plain sentence.
+/// Explains in one sentence why the settings are invalid.
 #[must_use]
 pub fn settings_error(texts: &Texts, error: SettingsError) -> String {
     match error {
@@ -309,7 +309,7 @@ fn config_error(texts: &Texts, error: ConfigError) -> String {
     }
 }
 
-/// Describes a safety violation: one sentence with servers, indexes and terms.
+/// Describes a safety violation in one sentence that names the servers, indexes and terms.
 #[must_use]
 pub fn violation(texts: &Texts, violation: &Violation) -> String {
     match *violation {
@@ -368,15 +368,15 @@ pub fn violation(texts: &Texts, violation: &Violation) -> String {
     }
 }
 
-/// A point in time, in whole milliseconds.
+/// Converts a time to whole milliseconds.
 fn in_ms(at: Micros) -> Arg {
     (at / 1_000).into()
 }
 
-/// A property: the short name on its lamp, and what it says in a sentence, with its section.
+/// Returns a safety property's short name and a sentence that states it and cites its section.
 #[must_use]
 pub fn property(texts: &Texts, property: Property) -> (String, String) {
-    let (lamp, sentence) = match property {
+    let (name, sentence) = match property {
         Property::ElectionSafety => {
             (key!("lamp-election-safety"), key!("property-election-safety"))
         }
@@ -395,5 +395,5 @@ pub fn property(texts: &Texts, property: Property) -> (String, String) {
             (key!("lamp-linearizability"), key!("property-linearizability"))
         }
     };
-    (texts.get(lamp), texts.get(sentence))
+    (texts.get(name), texts.get(sentence))
 }

@@ -1,4 +1,4 @@
-//! Error messages for input that was typed, loaded or clicked, in the language of the page.
+//! Error messages for user input and files, in the page's language.
 
 use script::Sentence;
 use share::file::FileError;
@@ -6,10 +6,10 @@ use text::{Arg, Texts, small};
 
 use super::{refusal, rule_name, value_error, violation};
 
-/// A sentence without its full stop, to stand behind a colon.
+/// Formats an error as a clause that can follow a colon, without a final period.
 #[must_use]
-pub fn sentence(texts: &Texts, said: &Sentence) -> String {
-    match said {
+pub fn sentence(texts: &Texts, error: &Sentence) -> String {
+    match error {
         Sentence::Text(key, parts) => {
             let args: Vec<(&str, Arg)> = parts
                 .iter()
@@ -17,9 +17,9 @@ pub fn sentence(texts: &Texts, said: &Sentence) -> String {
                 .collect();
             texts.with(*key, &args)
         }
-        Sentence::Refusal(why) => behind_a_colon(&refusal(texts, why)),
-        Sentence::Violation(what) => behind_a_colon(&violation(texts, what)),
-        Sentence::Value(why) => behind_a_colon(&value_error(texts, *why)),
+        Sentence::Refusal(why) => as_clause(&refusal(texts, why)),
+        Sentence::Violation(what) => as_clause(&violation(texts, what)),
+        Sentence::Value(why) => as_clause(&value_error(texts, *why)),
         Sentence::Rule(rule) => rule_name(texts, *rule),
     }
 }
@@ -31,8 +31,8 @@ pub fn file_error(texts: &Texts, error: &FileError) -> String {
     if error.place.is_empty() { message } else { format!("{}: {message}", error.place) }
 }
 
-/// Without the full stop, and with a small letter in front unless that is a name, such as `S1`.
-fn behind_a_colon(sentence: &str) -> String {
+/// Removes the final period and lowercases the first letter, unless it starts a name such as `S1`.
+fn as_clause(sentence: &str) -> String {
     let clause = sentence.trim_end_matches(['.', '。']);
     let mut letters = clause.chars();
     match (letters.next(), letters.next()) {

@@ -1,4 +1,4 @@
-//! All that a server holds, name by name as Figure 2 has them, and what a step changed of it.
+//! A server's state, variable by variable as in Figure 2, and the changes that a step made to it.
 
 use cluster::Node;
 use raft::{
@@ -9,37 +9,37 @@ use text::{Arg, Key, Texts, key};
 
 use super::words::{servers, time};
 
-/// How many entries at the end of a log are named.
+/// The number of entries listed from the end of a log.
 const ENTRIES: Index = 4;
 
-/// How many characters of what a state machine holds are shown: its end.
+/// The number of characters shown from the end of a state machine's contents.
 const STATE_CHARS: usize = 40;
 
-/// Something that a server holds.
+/// One variable of a server's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ServerFact {
-    /// The fact's identity: the key of its name, and the server that it is about, if any.
+    /// The variable's identity: the key of its name and the peer that it refers to, if any.
     id: (Key, Option<ServerId>),
-    /// The fact's name in the language of the page.
+    /// The variable's name in the page's language.
     pub name: String,
     /// The current value.
     pub value: String,
-    /// Whether a crash leaves it.
+    /// Whether the variable is persistent and so survives a crash.
     pub is_written: bool,
 }
 
-/// Something that is not as it was.
+/// A change to one variable of a server's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FactChange {
-    /// The fact's name in the language of the page.
+    /// The variable's name in the page's language.
     pub name: String,
-    /// The old value; `None` if there was none.
+    /// The old value, or `None` if the variable is new.
     pub before: Option<String>,
-    /// The new value; `None` if it is gone.
+    /// The new value, or `None` if the variable is gone.
     pub after: Option<String>,
 }
 
-/// All that a server holds.
+/// Returns all variables of a server's state.
 #[must_use]
 pub fn facts(texts: &Texts, node: &Node) -> Vec<ServerFact> {
     let mut writer = FactWriter { texts, facts: Vec::new(), is_written: true };
@@ -54,7 +54,7 @@ pub fn facts(texts: &Texts, node: &Node) -> Vec<ServerFact> {
     writer.facts
 }
 
-/// The facts of a server that differ between `before` and `after`.
+/// Returns the variables that differ between `before` and `after`.
 #[must_use]
 pub fn changes(texts: &Texts, before: Option<&Node>, after: &Node) -> Vec<FactChange> {
     let before = before.map_or_else(Vec::new, |node| facts(texts, node));
@@ -80,7 +80,7 @@ fn state_key(node: &Node) -> Key {
     }
 }
 
-/// The key of a role's name.
+/// Returns the key of a role's name.
 #[must_use]
 pub fn role_key(role: RoleKind) -> Key {
     match role {
@@ -91,8 +91,8 @@ pub fn role_key(role: RoleKind) -> Key {
     }
 }
 
-/// The key of what leads from one role to another, in the words of Figure 4; from none for a server that
-/// starts.
+/// Returns the key of the label for a role transition in Figure 4. `from` is `None` for a server
+/// that is starting up.
 #[must_use]
 pub fn way_key(from: Option<RoleKind>, to: RoleKind) -> Key {
     match (from, to) {
@@ -192,13 +192,13 @@ impl FactWriter<'_> {
                 }
             }
             Role::PreCandidate(candidate) | Role::Candidate(candidate) => {
-                self.standing(candidate);
+                self.candidate(candidate);
             }
             Role::Leader(leader) => self.leader(server, leader),
         }
     }
 
-    fn standing(&mut self, candidate: &Candidate) {
+    fn candidate(&mut self, candidate: &Candidate) {
         self.add(key!("fact-votes"), self.servers(candidate.votes));
         self.add(key!("fact-refusals"), self.servers(candidate.refusals));
         self.add_timer(candidate.election_timer);
@@ -254,7 +254,7 @@ impl FactWriter<'_> {
     }
 }
 
-/// Which entries there are, and the last of them by name.
+/// Describes a log by its index range and its last few entries.
 fn log(texts: &Texts, log: &Log) -> String {
     let (first, last) = (log.start().index + 1, log.last_index());
     if last < first {
@@ -272,7 +272,7 @@ fn log(texts: &Texts, log: &Log) -> String {
     texts.with(key!("fact-entries"), &args)
 }
 
-/// The end of a long text.
+/// Keeps only the end of a long text.
 fn tail(text: &str) -> String {
     let count = text.chars().count();
     if count <= STATE_CHARS {

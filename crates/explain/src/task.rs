@@ -1,4 +1,4 @@
-//! Texts for a lesson's tasks: the act asked of the reader, and how it is done on the page.
+//! Texts for lesson tasks: what the reader is asked to do, and how to do it on the page.
 
 use cluster::{Command, Settings};
 use raft::ServerId;
@@ -7,19 +7,19 @@ use script::switches::{Switch, Unit};
 use script::{ActCounts, ActKind, ActLimits, Honesty, Instruction, NoteAct, Selector, Setting};
 use text::{Key, Texts, key};
 
-/// An instruction, worded as a task for the reader.
+/// Phrases an instruction as a task for the reader.
 #[must_use]
 pub fn sentence(texts: &Texts, command: &Instruction) -> String {
     match command {
-        Instruction::Apply { commands: acts, .. } => commands::task_words(acts)
+        Instruction::Apply { commands: actions, .. } => commands::task_words(actions)
             .map_or_else(|| other(texts, command), |it| super::sentence(texts, &it)),
-        Instruction::Notes(act, selector) => {
-            let key = match act {
+        Instruction::Notes(action, selector) => {
+            let key = match action {
                 NoteAct::Deliver => key!("task-deliver"),
                 NoteAct::Drop => key!("task-drop"),
                 NoteAct::Duplicate => key!("task-duplicate"),
             };
-            texts.with(key, &[("notes", notes(texts, selector).into())])
+            texts.with(key, &[("notes", messages(texts, selector).into())])
         }
         Instruction::Set(setting) => {
             let disks = disks(texts, *setting).or_else(|| switching(texts, *setting));
@@ -32,17 +32,17 @@ pub fn sentence(texts: &Texts, command: &Instruction) -> String {
     }
 }
 
-/// Which notes are meant.
-fn notes(texts: &Texts, selector: &Selector) -> String {
+/// Describes the messages that a selector matches.
+fn messages(texts: &Texts, selector: &Selector) -> String {
     let (is_newest, filter) = match selector {
-        Selector::Number(note) => {
-            return texts.with(key!("task-note"), &[("notes", note.to_string().into())]);
+        Selector::Number(envelope) => {
+            return texts.with(key!("task-note"), &[("notes", envelope.to_string().into())]);
         }
         Selector::Newest(filter) => (true, filter),
         Selector::Matching(filter) => (false, filter),
     };
     let at_end = |key, server: ServerId| texts.with(key, &[("server", server.into())]);
-    let notes = match (filter.from, filter.to) {
+    let messages = match (filter.from, filter.to) {
         (Some(from), Some(to)) => {
             let key = if is_newest { key!("task-newest-note") } else { key!("task-note") };
             texts.with(key, &[("notes", format!("{from} → {to}").into())])
@@ -51,10 +51,10 @@ fn notes(texts: &Texts, selector: &Selector) -> String {
         (None, Some(to)) => at_end(key!("task-notes-to"), to),
         (None, None) => texts.get(key!("task-all-notes")),
     };
-    filter.kind.map_or(notes.clone(), |kind| format!("{notes} ({})", kind.name()))
+    filter.kind.map_or(messages.clone(), |kind| format!("{messages} ({})", kind.name()))
 }
 
-/// Whose disk is to lie, or no longer.
+/// Phrases the task of making disks lie or behave honestly again.
 fn disks(texts: &Texts, setting: Setting) -> Option<String> {
     let Setting::DiskOf(servers, honesty) = setting else { return None };
     let key = match honesty {
@@ -64,11 +64,12 @@ fn disks(texts: &Texts, setting: Setting) -> Option<String> {
     Some(to_servers(texts, key, servers.iter()))
 }
 
-/// The task of changing a setting in the settings panel; `None` if that has no switch for it.
+/// Phrases the task of changing a setting. Returns `None` if the settings panel has no switch for
+/// it.
 fn switching(texts: &Texts, setting: Setting) -> Option<String> {
     let plain = Settings::default();
     let with = |switch: Switch, value| setting.applied_to(switch.set(&plain, value));
-    // Whatever stood there before, the setting decides.
+    // The setting's switch is the one whose previous value makes no difference to the result.
     let decides = |it: &Switch| with(*it, None) == with(*it, Some(it.range().0));
     let switch = Switch::ALL.into_iter().find(decides)?;
     let value = switch.value(&setting.applied_to(plain));
@@ -81,7 +82,7 @@ fn switching(texts: &Texts, setting: Setting) -> Option<String> {
     Some(texts.with(key, &[("setting", name.into()), ("value", value.unwrap_or(0).into())]))
 }
 
-/// In the words of the script language.
+/// Phrases a task by quoting its script command.
 fn other(texts: &Texts, command: &Instruction) -> String {
     texts.with(key!("task-other"), &[("command", command.to_string().into())])
 }
@@ -92,7 +93,7 @@ fn to_servers(texts: &Texts, key: Key, servers: impl Iterator<Item = ServerId>) 
     texts.with(key, &[("servers", names.join(", ").into()), ("count", count)])
 }
 
-/// How it is done.
+/// Returns a hint on how to perform an instruction on the page.
 #[must_use]
 pub fn hint(texts: &Texts, command: &Instruction) -> String {
     let key = match command {
@@ -100,17 +101,17 @@ pub fn hint(texts: &Texts, command: &Instruction) -> String {
         Instruction::Add(_) | Instruction::Remove(_) => key!("hint-members"),
         Instruction::Set(Setting::DiskOf(..)) => key!("hint-more"),
         Instruction::Set(_) => key!("hint-settings"),
-        Instruction::Apply { commands: acts, .. } => {
-            acts.first().map_or(key!("hint-button"), way_to)
+        Instruction::Apply { commands: actions, .. } => {
+            actions.first().map_or(key!("hint-button"), button_hint)
         }
         _ => key!("hint-button"),
     };
     texts.get(key)
 }
 
-/// Where its button is.
-fn way_to(act: &Command) -> Key {
-    match commands::button(act).map(|(place, _)| place) {
+/// Returns the key of the hint that says where a command's button is.
+fn button_hint(action: &Command) -> Key {
+    match commands::button(action).map(|(place, _)| place) {
         Some(ButtonPlace::Sheet(_)) => key!("hint-sheet"),
         Some(ButtonPlace::More(_)) => key!("hint-more"),
         Some(ButtonPlace::Note) => key!("hint-note"),
@@ -122,22 +123,22 @@ fn way_to(act: &Command) -> Key {
     }
 }
 
-/// Describes the acts that a task allows and how many are left, or the limit that was exceeded.
+/// Describes the actions that a task allows and how many are left, or the limit that was exceeded.
 #[must_use]
 pub fn limits(texts: &Texts, limits: &ActLimits, done: &ActCounts) -> String {
     if let Some(kind) = limits.exceeded_by(done) {
         return texts.with(key!("limits-exceeded"), &[("act", texts.get(name_of(kind)).into())]);
     }
-    let left = |(kind, most): &(ActKind, Option<u64>)| {
+    let left = |(kind, max): &(ActKind, Option<u64>)| {
         let name = texts.get(name_of(*kind));
-        most.map_or(name.clone(), |most| {
-            let args = [("act", name.into()), ("left", (most - done.of(*kind)).into())];
+        max.map_or(name.clone(), |max| {
+            let args = [("act", name.into()), ("left", (max - done.of(*kind)).into())];
             texts.with(key!("limits-left"), &args)
         })
     };
-    let acts: Vec<String> = limits.named.iter().map(left).collect();
+    let actions: Vec<String> = limits.named.iter().map(left).collect();
     let key = if limits.is_only { key!("limits-only") } else { key!("limits-some") };
-    texts.with(key, &[("acts", acts.join("; ").into())])
+    texts.with(key, &[("acts", actions.join("; ").into())])
 }
 
 fn name_of(kind: ActKind) -> Key {

@@ -1,4 +1,4 @@
-//! The small words that sentences are made of.
+//! Formatting of lists, values, numbers and times for use inside sentences.
 
 use cluster::Envelope;
 use raft::{
@@ -7,10 +7,10 @@ use raft::{
 };
 use text::{Arg, Texts, key};
 
-/// How many characters of values a sentence names.
-pub(super) const VALUES_IN_A_SENTENCE: usize = 40;
+/// The maximum number of characters that a sentence spends on entry values.
+pub(super) const MAX_VALUE_CHARS: usize = 40;
 
-/// Several things in a row: `S1, S2 and S3`.
+/// Joins items into a list, such as `S1, S2 and S3`.
 pub(super) fn list(texts: &Texts, items: impl IntoIterator<Item = String>) -> String {
     let mut items = items.into_iter().peekable();
     let mut list = items.next().unwrap_or_default();
@@ -21,25 +21,27 @@ pub(super) fn list(texts: &Texts, items: impl IntoIterator<Item = String>) -> St
     list
 }
 
-/// Servers in a row.
+/// Formats a set of servers as a list.
 pub fn servers(texts: &Texts, servers: ServerSet) -> String {
     list(texts, servers.iter().map(|server| server.to_string()))
 }
 
-/// Two sentences, one after the other.
-pub(super) fn both(texts: &Texts, first: String, second: String) -> String {
+/// Joins two sentences.
+pub(super) fn join_sentences(texts: &Texts, first: String, second: String) -> String {
     texts.with(key!("tell-both"), &[("first", first.into()), ("second", second.into())])
 }
 
-/// The payloads of some entries, as many as fit in a sentence.
-pub(super) fn named<'a>(entries: impl IntoIterator<Item = &'a (EntryId, Payload)>) -> String {
-    payloads(entries.into_iter().map(|(_, payload)| payload), VALUES_IN_A_SENTENCE)
+/// Lists as many of the entries' payloads as fit in a sentence.
+pub(super) fn entry_values<'a>(
+    entries: impl IntoIterator<Item = &'a (EntryId, Payload)>,
+) -> String {
+    payloads(entries.into_iter().map(|(_, payload)| payload), MAX_VALUE_CHARS)
 }
 
-/// Lists as many payloads as fit: `a b c +5`. The first is always named.
+/// Lists as many payloads as fit, such as `a b c +5`. The first is always included.
 pub(super) fn payloads<'a>(
     payloads: impl IntoIterator<Item = &'a Payload>,
-    most_chars: usize,
+    max_chars: usize,
 ) -> String {
     let words: Vec<String> = payloads.into_iter().map(payload).collect();
     let length = |count: usize| {
@@ -47,15 +49,15 @@ pub(super) fn payloads<'a>(
         let left = words.len() - count;
         named - 1 + if left > 0 { format!(" +{left}").len() } else { 0 }
     };
-    let fits = (1..=words.len()).rev().find(|&count| length(count) <= most_chars);
+    let fits = (1..=words.len()).rev().find(|&count| length(count) <= max_chars);
     let count = fits.unwrap_or(1).min(words.len());
     let named = words[..count].join(" ");
     let left = words.len() - count;
     if left > 0 { format!("{named} +{left}") } else { named }
 }
 
-/// An entry's payload as text. Configurations are named as in the paper: listing their members
-/// would take the whole line.
+/// Formats an entry's payload. Configurations get their names from the paper, because listing their
+/// members would take up the whole line.
 pub(super) fn payload(payload: &Payload) -> String {
     match payload.members() {
         Some(members) if members.is_joint() => "C-old,new".to_owned(),
@@ -64,7 +66,7 @@ pub(super) fn payload(payload: &Payload) -> String {
     }
 }
 
-/// The text arguments for a vote count: among the old members and, if there are any, the new ones.
+/// Returns the text arguments for a vote count among the old members and, if any, the new ones.
 pub(super) fn tallies(tallies: &Tallies) -> [(&'static str, Arg); 4] {
     let part = |nth: usize| tallies.get(nth).copied().unwrap_or(Tally { have: 0, needed: 0 });
     [
@@ -75,13 +77,13 @@ pub(super) fn tallies(tallies: &Tallies) -> [(&'static str, Arg); 4] {
     ]
 }
 
-/// The values that clients asked for, likewise.
+/// Lists as many client values as fit in a sentence.
 pub(super) fn values(values: &[Value]) -> String {
     let values: Vec<Payload> = values.iter().copied().map(Payload::Value).collect();
-    payloads(&values, VALUES_IN_A_SENTENCE)
+    payloads(&values, MAX_VALUE_CHARS)
 }
 
-/// A span in milliseconds, with as many decimals as it has.
+/// Formats a duration in milliseconds, without trailing zeros.
 pub(super) fn ms(texts: &Texts, span_us: Micros) -> Arg {
     let (ms, us) = (span_us / 1_000, span_us % 1_000);
     if us == 0 {
@@ -90,41 +92,41 @@ pub(super) fn ms(texts: &Texts, span_us: Micros) -> Arg {
     decimal(texts, ms, format!("{us:03}").trim_end_matches('0')).into()
 }
 
-/// A number with these decimals.
+/// Formats a number with the language's decimal separator.
 #[must_use]
 pub fn decimal(texts: &Texts, whole: u64, decimals: &str) -> String {
     texts.with(key!("number-decimal"), &[("whole", whole.into()), ("decimals", decimals.into())])
 }
 
-/// Seconds with as many digits as tell two events apart.
+/// Formats a time in seconds with three decimals, enough to distinguish events.
 #[must_use]
 pub fn seconds(texts: &Texts, at: Micros) -> String {
     decimal(texts, at / 1_000_000, &format!("{:03}", at / 1_000 % 1_000))
 }
 
-/// A time in seconds with its unit, with as many digits as tell two events apart.
+/// Formats a time like [`seconds`] and adds the unit.
 #[must_use]
 pub fn time(texts: &Texts, at: Micros) -> String {
     in_seconds(texts, seconds(texts, at))
 }
 
-/// A number with the unit that says that it is seconds.
+/// Adds the unit to a number of seconds.
 #[must_use]
 pub fn in_seconds(texts: &Texts, seconds: String) -> String {
     texts.with(key!("number-seconds"), &[("seconds", seconds.into())])
 }
 
-/// An entry, or `none` for the place before the first.
+/// Returns the entry as a text argument, or `none` for index 0.
 pub(super) fn entry_or_none(id: EntryId) -> Arg {
     if id.index == 0 { "none".into() } else { id.into() }
 }
 
-/// A server, or `nobody`.
+/// Returns the server as a text argument, or `nobody`.
 pub(super) fn server_or_nobody(server: Option<ServerId>) -> Arg {
     server.map_or_else(|| "nobody".into(), Arg::from)
 }
 
-/// The selector by which texts choose the name of a message.
+/// Returns the selector that texts use to name a kind of message.
 pub(super) fn kind(message: &Message) -> &'static str {
     match message {
         Message::RequestVote(_) => "request-vote",
@@ -144,7 +146,11 @@ pub(super) fn kind(message: &Message) -> &'static str {
     }
 }
 
-/// The text arguments that name a message's sender, receiver and kind.
-pub(super) fn way(note: &Envelope) -> [(&'static str, Arg); 3] {
-    [("from", note.from.into()), ("to", note.to.into()), ("kind", kind(&note.message).into())]
+/// Returns the text arguments for a message's sender, receiver and kind.
+pub(super) fn message_args(envelope: &Envelope) -> [(&'static str, Arg); 3] {
+    [
+        ("from", envelope.from.into()),
+        ("to", envelope.to.into()),
+        ("kind", kind(&envelope.message).into()),
+    ]
 }

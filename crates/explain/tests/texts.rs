@@ -1,4 +1,7 @@
-//! Tests of which text is shown for which event.
+//! Checks which text is shown for each event.
+//!
+//! The wording is kept in snapshots. After editing the catalog, run these tests with
+//! `UPDATE_EXPECT=1` and review the diff.
 
 mod texts {
     mod anything;
@@ -9,6 +12,7 @@ mod texts {
     mod mistakes;
     mod reasons;
     mod stories;
+    mod support;
     mod tasks;
     mod vocabulary;
 }

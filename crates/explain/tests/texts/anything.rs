@@ -1,4 +1,4 @@
-//! Any event is explained, in few and short sentences.
+//! Checks that every event of a random run is explained in a few short sentences.
 
 use std::collections::BTreeSet;
 
@@ -14,10 +14,10 @@ use test_support::cases::cases;
 use test_support::schedule::{Schedule, schedules};
 use text::Texts;
 
-use super::vocabulary::{assert_filled, assert_sentence};
+use super::support::{assert_filled, assert_sentence};
 
-/// The most sentences about one act of a server: three, and what else it may change.
-const MAX_SENTENCES_AN_ACT: usize = 8;
+/// The maximum number of sentences about one reaction: three, plus its side effects.
+const MAX_SENTENCES_PER_REACTION: usize = 8;
 
 /// The number of steps and the rules that have been explained so far.
 #[derive(Default)]
@@ -27,21 +27,21 @@ struct ExplainedSoFar {
 }
 
 impl ExplainedSoFar {
-    /// Tells a step, and looks at what is said.
-    fn tell(&mut self, texts: &Texts, before: &Cluster, after: &Cluster, events: &[Event]) {
+    /// Explains a step and checks all its texts.
+    fn check_step(&mut self, texts: &Texts, before: &Cluster, after: &Cluster, events: &[Event]) {
         self.steps += 1;
         let lines = explain::tell_step_after(texts, before, events);
-        let unseen = explain::tell_step(texts, events);
+        let without_state = explain::tell_step(texts, events);
         check_lines(&lines, events);
-        check_lines(&unseen, events);
+        check_lines(&without_state, events);
         assert_eq!(
             lines.iter().map(|line| line.rule).collect::<Vec<_>>(),
-            unseen.iter().map(|line| line.rule).collect::<Vec<_>>(),
+            without_state.iter().map(|line| line.rule).collect::<Vec<_>>(),
         );
         self.rules.extend(lines.iter().filter_map(|line| line.rule));
         check_captions(texts, before, events);
-        for note in after.network().envelopes().iter().rev().take(9) {
-            let text = explain::note(texts, note);
+        for envelope in after.network().envelopes().iter().rev().take(9) {
+            let text = explain::note(texts, envelope);
             assert!(text.title.chars().count() <= 16, "{text:?}");
             assert!(text.detail.chars().count() <= 40, "{text:?}");
             assert!(text.short.chars().count() <= 12, "{text:?}");
@@ -52,7 +52,7 @@ impl ExplainedSoFar {
 }
 
 fn check_lines(lines: &[Explanation], events: &[Event]) {
-    assert!(!lines.is_empty(), "nothing is told of {events:?}");
+    assert!(!lines.is_empty(), "no explanation for {events:?}");
     let causes = events.iter().filter(|event| {
         matches!(
             event.kind,
@@ -68,9 +68,9 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
                 | EventKind::Operator(OperatorEvent::SnapshotAsked(_))
         )
     });
-    let acts = causes.count();
+    let reactions = causes.count();
     let others = events.len() - events.iter().filter(|event| is_of_a_reaction(&event.kind)).count();
-    assert!(lines.len() <= acts * MAX_SENTENCES_AN_ACT + others, "{lines:#?}");
+    assert!(lines.len() <= reactions * MAX_SENTENCES_PER_REACTION + others, "{lines:#?}");
     for line in lines {
         assert_sentence(&line.text);
         assert!(line.text.chars().count() <= 200, "{:?}", line.text);
@@ -80,7 +80,7 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
 }
 
 fn is_of_a_reaction(kind: &EventKind) -> bool {
-    // A crash leaves clients without answers, and that is told of it.
+    // An unanswered read can be caused by a crash, and then it gets its own sentence.
     if matches!(kind, EventKind::Client(ClientEvent::Read(_, _, ReadNews::Unanswered))) {
         return false;
     }
@@ -115,14 +115,14 @@ fn check_captions(texts: &Texts, before: &Cluster, events: &[Event]) {
         assert!(caption.chars().count() <= MAX_CAPTION_CHARS, "{caption:?}");
     }
     for event in events {
-        if let EventKind::Network(NetworkEvent::Delivered(note)) = &event.kind {
-            assert!(servers.contains(&note.to), "{events:?}");
+        if let EventKind::Network(NetworkEvent::Delivered(envelope)) = &event.kind {
+            assert!(servers.contains(&envelope.to), "{events:?}");
         }
     }
 }
 
-/// A cluster in which all that can be switched on is on. Whoever asks first disturbs nobody, so that
-/// not all do.
+/// Enables the optional features. Pre-vote is a parameter because it suppresses the disruptions that
+/// some rules need in order to fire.
 fn with_everything(settings: Settings, pre_vote: bool) -> Settings {
     let raft = RaftConfig {
         pre_vote,
@@ -134,8 +134,8 @@ fn with_everything(settings: Settings, pre_vote: bool) -> Settings {
     Settings { raft, client_retry_us: Some(90_000), ..settings }
 }
 
-/// An extra command to give the cluster now and then.
-fn wish(nth: usize, cluster: &Cluster) -> Option<Command> {
+/// Returns an occasional extra command: a read, a snapshot, a transfer or a membership change.
+fn extra_command(nth: usize, cluster: &Cluster) -> Option<Command> {
     let server = |number: usize| ServerId::new(1 + number % cluster.nodes().len());
     match nth % 9 {
         0 => Some(Command::Read(None)),
@@ -155,8 +155,8 @@ fn wish(nth: usize, cluster: &Cluster) -> Option<Command> {
     }
 }
 
-/// Carries a schedule out and tells every step of it.
-fn tell_all(schedule: &Schedule, texts: &Texts, so_far: &mut ExplainedSoFar) {
+/// Runs a schedule and checks the texts of every step.
+fn check_schedule(schedule: &Schedule, texts: &Texts, so_far: &mut ExplainedSoFar) {
     let mut cluster = schedule.cluster();
     let mut events: Vec<Event> = Vec::new();
     let mut explained_events = 0;
@@ -168,8 +168,8 @@ fn tell_all(schedule: &Schedule, texts: &Texts, so_far: &mut ExplainedSoFar) {
         };
         act.carry_out(&mut cluster, &mut events, &mut keep);
         if schedule.settings.client_retry_us.is_some()
-            && let Some(wish) = wish(nth, &cluster)
-            && cluster.apply(&wish, &mut events).is_ok()
+            && let Some(command) = extra_command(nth, &cluster)
+            && cluster.apply(&command, &mut events).is_ok()
         {
             keep(&cluster, &[]);
         }
@@ -179,28 +179,29 @@ fn tell_all(schedule: &Schedule, texts: &Texts, so_far: &mut ExplainedSoFar) {
             let step = &events[explained_events..explained_events + count];
             explained_events += count;
             if !step.is_empty() {
-                so_far.tell(texts, before, after, step);
+                so_far.check_step(texts, before, after, step);
             }
         }
     }
 }
 
 #[test]
-fn whatever_happens_is_told_in_short_sentences() {
+fn every_step_is_explained_in_short_sentences() {
     let texts = Texts::english();
     let mut so_far = ExplainedSoFar::default();
     let mut runner = TestRunner::new(cases(60));
     let strategy = schedules(60..160);
     for case in 0..runner.config().cases {
-        let mut schedule = strategy.new_tree(&mut runner).expect("there are schedules").current();
+        let mut schedule =
+            strategy.new_tree(&mut runner).expect("a schedule is generated").current();
         if case % 2 == 0 {
             schedule.settings = with_everything(schedule.settings, case % 4 == 0);
         }
         schedule.settings.raft.single_server_changes = case % 10 == 1;
-        tell_all(&schedule, &texts, &mut so_far);
+        check_schedule(&schedule, &texts, &mut so_far);
     }
-    assert!(so_far.steps > 10_000, "only {} steps were told", so_far.steps);
-    let silent: Vec<Rule> =
+    assert!(so_far.steps > 10_000, "only {} steps were explained", so_far.steps);
+    let unexplained: Vec<Rule> =
         Rule::ALL.into_iter().filter(|rule| !so_far.rules.contains(rule)).collect();
-    assert!(silent.is_empty(), "these rules were never told: {silent:?}");
+    assert!(unexplained.is_empty(), "these rules were never explained: {unexplained:?}");
 }

@@ -1,6 +1,8 @@
 //! The texts for a leader that backs up to find where the logs match.
 
-use super::stories::{captions, story};
+use expect_test::expect;
+
+use super::support::{assert_captions, assert_lines, assert_narration};
 
 /// Figure 7's leader and its follower (f).
 const FIGURE_7_F: &str = "cluster 3
@@ -16,44 +18,51 @@ const FIGURE_7_F: &str = "cluster 3
     deliver S1->S2";
 
 #[test]
-fn the_notes_that_are_saved_are_counted() {
-    story(
+fn backing_up_by_terms_reports_the_round_trips_saved() {
+    assert_narration(
         &format!("{FIGURE_7_F}\ndeliver S2->S1!\ndeliver S1->S3\ndeliver S3->S1!"),
-        &[
-            "§5.3 S2 refused: it has term 3 there, from entry 7 on. S1 passes over the whole term and \
-             sends from entry 7 on. Until the logs meet, this way takes 2 ✗ instead of 7.",
-            "§5.3 S3 refused: its log ends with entry 3. S1 sends from entry 4 on. Until the logs \
-             meet, this way takes 1 ✗ instead of 7.",
-        ],
+        expect![[r#"
+            §5.3 S2 refused: it has term 3 there, from entry 7 on. S1 passes over the whole term and sends from entry 7 on. Until the logs meet, this way takes 2 ✗ instead of 7.
+            §5.3 S3 refused: its log ends with entry 3. S1 sends from entry 4 on. Until the logs meet, this way takes 1 ✗ instead of 7.
+        "#]],
     );
-    captions(&format!("{FIGURE_7_F}\ndeliver S2->S1!"), &["S1: back for S2 · next is 7 (§5.3)"]);
+    assert_captions(
+        &format!("{FIGURE_7_F}\ndeliver S2->S1!"),
+        expect![[r#"
+            S1: back for S2 · next is 7 (§5.3)
+        "#]],
+    );
 }
 
 #[test]
-fn what_was_sent_ahead_is_taken_back() {
+fn a_rejected_pipelined_request_resets_next_index() {
     let script = "cluster 2\nset pipeline 4\nset max-entries 1\nhold\ntimeout S1\nsettle\n\
                   request \"a\"\nrequest \"b\"\ndeliver newest S1->S2\ndeliver S2->S1!";
-    story(
+    assert_narration(
         script,
-        &[
-            "§5.3 S2 refused what S1 had sent ahead: entries before it are missing. S1 goes back to \
-           what S2 is known to hold, and sends from entry 1 on.",
-        ],
+        expect![[r#"
+            §5.3 S2 refused what S1 had sent ahead: entries before it are missing. S1 goes back to what S2 is known to hold, and sends from entry 1 on.
+        "#]],
     );
 }
 
 #[test]
-fn the_note_says_what_the_follower_has() {
+fn a_rejection_shows_the_follower_s_hint() {
     let texts = text::Texts::english();
     let mut runner = script::Runner::new();
     for line in script::lines(FIGURE_7_F) {
-        runner.run_line(&line.expect("the script is right"), &mut Vec::new()).expect("it runs");
+        runner
+            .run_line(&line.expect("the script parses"), &mut Vec::new())
+            .expect("the script runs");
     }
-    let note = runner.cluster().network().envelopes().last().expect("S2 has refused").clone();
-    let text = explain::note(&texts, &note);
-    assert_eq!(text.detail, "has term 3 from entry 7 on");
-    assert_eq!(
-        text.label,
-        "Rejected, from S2 to S1, term 7: has 10@3, not 10@6; has term 3 from entry 7 on"
+    let reply =
+        runner.cluster().network().envelopes().last().expect("S2 has sent a rejection").clone();
+    let text = explain::note(&texts, &reply);
+    assert_lines(
+        [text.detail, text.label],
+        expect![[r#"
+            has term 3 from entry 7 on
+            Rejected, from S2 to S1, term 7: has 10@3, not 10@6; has term 3 from entry 7 on
+        "#]],
     );
 }

@@ -1,43 +1,31 @@
-//! The conditions of Figure 2, with the values of the moment in them, and where they stand.
+//! The conditions of Figure 2 with their values filled in, and the elements that show them.
 
-use std::rc::Rc;
-
-use cluster::history::Moment;
-use script::Runner;
+use expect_test::{Expect, expect};
 use text::Texts;
 
-use super::stories::where_s1_leads;
+use super::support::{assert_lines, marked_moments, where_s1_leads};
 
-/// Plays a script. Of the lines that end with a `!` the conditions must be these, each with what stands
-/// out on the table.
+/// Checks the evidence for each notable explanation of a script's marked lines: the highlighted
+/// elements in brackets, followed by the condition if there is one.
 #[track_caller]
-fn conditions(script: &str, expected: &[(&str, &str)]) {
+fn assert_conditions(script: &str, expected: Expect) {
     let texts = Texts::english();
-    let mut runner = Runner::new();
     let mut found = Vec::new();
-    for line in script.lines() {
-        let (line, marked) = line.strip_suffix('!').map_or((line, false), |line| (line, true));
-        let (before, mut events) = (Rc::new(runner.cluster().clone()), Vec::new());
-        for command in script::lines(line) {
-            let command = command.expect("the script is right");
-            runner.run_line(&command, &mut events).expect("the script can be carried out");
-        }
-        let moment = Moment { place: 0, before, events: events.into() };
+    for moment in marked_moments(script) {
         let lines = explain::tell_step_after(&texts, &moment.before, &moment.events);
-        for line in lines.iter().filter(|line| marked && line.key_moment) {
-            let explain::Evidence { deciding, condition } =
-                explain::evidence(&texts, &moment, line);
-            let deciding: Vec<String> = deciding.iter().map(ToString::to_string).collect();
-            found.push((condition.unwrap_or_default(), deciding.join(" ")));
+        for line in lines.iter().filter(|line| line.key_moment) {
+            let evidence = explain::evidence(&texts, &moment, line);
+            let targets: Vec<String> = evidence.deciding.iter().map(ToString::to_string).collect();
+            let condition = evidence.condition.unwrap_or_default();
+            found.push(format!("[{}] {condition}", targets.join(" ")).trim_end().to_owned());
         }
     }
-    let found: Vec<(&str, &str)> = found.iter().map(|(a, b)| (a.as_str(), b.as_str())).collect();
-    assert_eq!(found, expected);
+    assert_lines(found, expected);
 }
 
 #[test]
 fn an_election() {
-    conditions(
+    assert_conditions(
         "cluster 5
          run 149ms
          hold
@@ -48,25 +36,24 @@ fn an_election() {
          deliver S4->S3!
          timeout S1
          deliver S1->S3!",
-        &[
-            ("", "S3-role S3-timer"),
-            ("votedFor is null or S3, last log 0@0 ≥ 0@0: grant", "S2-vote S2-log S3-log"),
-            ("votes 3 ≥ 3: lead", "S2-vote S3-vote S4-vote"),
-            ("votedFor = S3, not S1: refuse", "S3-vote"),
-        ],
+        expect![[r#"
+            [S3-role S3-timer]
+            [S2-vote S2-log S3-log] votedFor is null or S3, last log 0@0 ≥ 0@0: grant
+            [S2-vote S3-vote S4-vote] votes 3 ≥ 3: lead
+            [S3-vote] votedFor = S3, not S1: refuse
+        "#]],
     );
-    conditions(
+    assert_conditions(
         "cluster 3\ntimer S1 20ms\nstep!",
-        &[(
-            "no leader heard for 20 ms, the election timeout: become candidate",
-            "S1-role S1-timer",
-        )],
+        expect![[r#"
+            [S1-role S1-timer] no leader heard for 20 ms, the election timeout: become candidate
+        "#]],
     );
 }
 
 #[test]
-fn votes_that_are_refused() {
-    conditions(
+fn denied_votes() {
+    assert_conditions(
         "cluster 3
          hold
          boot S1 term 2 log a@1 b@2
@@ -78,17 +65,17 @@ fn votes_that_are_refused() {
          timeout S1
          deliver newest S1->S3!
          deliver S2->S3!",
-        &[
-            ("last log term 1 < 2: refuse", "S1-log S2-log"),
-            ("last log index 2 < 3: refuse", "S3-log S1-log"),
-            ("term 3 < currentTerm 5: refuse", "S3-term"),
-        ],
+        expect![[r#"
+            [S1-log S2-log] last log term 1 < 2: refuse
+            [S3-log S1-log] last log index 2 < 3: refuse
+            [S3-term] term 3 < currentTerm 5: refuse
+        "#]],
     );
 }
 
 #[test]
-fn logs_that_meet_again() {
-    conditions(
+fn log_repair() {
+    assert_conditions(
         "cluster 3
          hold
          boot S1 term 3 log a@1 b@1 c@3
@@ -106,19 +93,19 @@ fn logs_that_meet_again() {
          deliver S1->S3!
          deliver S3->S1
          deliver S1->S3!",
-        &[
-            ("no entry at prevLogIndex 3: refuse", "S2-log S1-log-3"),
-            ("refused: nextIndex = 3", "S1-log S2-log"),
-            ("term at prevLogIndex 3 is 2, not 3: refuse", "S3-log-3 S1-log-3"),
-            ("term at prevLogIndex 2 is 2, not 1: refuse", "S3-log-2 S1-log-2"),
-            ("term at index 2 is 2, not 1: delete it and all after it", "S3-log-2 S1-log-2"),
-        ],
+        expect![[r#"
+            [S2-log S1-log-3] no entry at prevLogIndex 3: refuse
+            [S1-log S2-log] refused: nextIndex = 3
+            [S3-log-3 S1-log-3] term at prevLogIndex 3 is 2, not 3: refuse
+            [S3-log-2 S1-log-2] term at prevLogIndex 2 is 2, not 1: refuse
+            [S3-log-2 S1-log-2] term at index 2 is 2, not 1: delete it and all after it
+        "#]],
     );
 }
 
 #[test]
 fn commits() {
-    conditions(
+    assert_conditions(
         &where_s1_leads(
             "request \"a\"
              deliver S1->S2!
@@ -126,18 +113,18 @@ fn commits() {
              heartbeat S1
              deliver newest S1->S2!",
         ),
-        &[
-            ("term at prevLogIndex 0 = prevLogTerm 0: append", "S2-log-1"),
-            ("matchIndex ≥ 1 on 2 of 3, log term = currentTerm 1: commit", "S1-log-1 S2-log-1"),
-            ("", "S1"),
-            ("leaderCommit 1 > commitIndex 0: commitIndex = 1", "S2-log-1"),
-        ],
+        expect![[r#"
+            [S2-log-1] term at prevLogIndex 0 = prevLogTerm 0: append
+            [S1-log-1 S2-log-1] matchIndex ≥ 1 on 2 of 3, log term = currentTerm 1: commit
+            [S1]
+            [S2-log-1] leaderCommit 1 > commitIndex 0: commitIndex = 1
+        "#]],
     );
 }
 
 #[test]
-fn a_broken_rule_says_what_it_would_have_gone_by() {
-    conditions(
+fn a_disabled_rule_shows_the_condition_it_would_have_checked() {
+    assert_conditions(
         "cluster 3
          boot S2 term 1 log a@1
          hold
@@ -145,6 +132,8 @@ fn a_broken_rule_says_what_it_would_have_gone_by() {
          timeout S3
          timeout S3
          deliver newest S3->S2!",
-        &[("last log term 0 < 1: refuse – but the rule is broken", "S2-log S3-log")],
+        expect![[r#"
+            [S2-log S3-log] last log term 0 < 1: refuse – but the rule is broken
+        "#]],
     );
 }

@@ -1,13 +1,13 @@
-//! A script's errors are told in the language of the page, part by part.
+//! Checks that script errors are translated into the page's language, including their nested parts.
 
 use script::{Runner, Sentence, lines};
 use text::Texts;
 
-/// The first error of a script that can't be read or carried out.
-fn mistake(script: &str) -> Sentence {
+/// Returns the first error from parsing or running a script.
+fn first_error(script: &str) -> Sentence {
     let mut runner = Runner::new();
     let mut play = |line| runner.run_line(&line?, &mut Vec::new());
-    lines(script).find_map(|line| play(line).err()).expect("something is wrong").sentence
+    lines(script).find_map(|line| play(line).err()).expect("the script has an error").sentence
 }
 
 const SCRIPTS: [&str; 6] = [
@@ -20,10 +20,10 @@ const SCRIPTS: [&str; 6] = [
 ];
 
 #[test]
-fn the_page_tells_in_english_what_is_printed() {
+fn the_english_message_matches_display() {
     for script in SCRIPTS {
-        let said = mistake(script);
-        assert_eq!(explain::sentence(&Texts::english(), &said), said.to_string());
+        let error = first_error(script);
+        assert_eq!(explain::sentence(&Texts::english(), &error), error.to_string());
     }
 }
 
@@ -36,12 +36,12 @@ error-did-you-mean = может быть, `{ $near }`?
 refusal-no-such-server = Узла { $server } нет.
 refusal-is-crashed = { $server } упал.
 ";
-    let texts = Texts::from_ftl("ru", source).expect("this is Fluent");
-    let message_of = |script: &str| explain::sentence(&texts, &mistake(script));
+    let texts = Texts::from_ftl("ru", source).expect("valid Fluent");
+    let message_of = |script: &str| explain::sentence(&texts, &first_error(script));
     assert_eq!(message_of("flwo"), "`flwo` — не команда; может быть, `flow`?");
-    // Behind a colon it begins small, but for a name.
+    // The message follows a colon, so it starts in lowercase unless it starts with a name.
     assert_eq!(message_of("crash S9"), "узла S9 нет");
     assert_eq!(message_of("crash S1\ncrash S1"), "S1 упал");
-    // What nobody has translated is told in English.
-    assert_eq!(message_of("expect leader"), "expected leader, but nobody leads");
+    // An untranslated message falls back to English.
+    assert_eq!(message_of("expect leader"), first_error("expect leader").to_string());
 }

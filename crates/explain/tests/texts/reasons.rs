@@ -1,102 +1,112 @@
-//! Which reasons the column keeps, and what folds between them.
+//! Checks which explanations the Why column keeps and what it collapses between them.
+
+use std::collections::BTreeSet;
 
 use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, RunAction, TravelAction,
 };
 use cluster::history::{BranchId, Mark, MarkKind};
 use cluster::{Command, EventKind, ServerEvent, Settings};
-use explain::{ReasonLine, ReasonTopic, Reasons, ReasonsOf, Tense};
-use raft::{Micros, Timer};
+use expect_test::expect;
+use explain::{GivenReason, ReasonLine, ReasonTopic, Reasons, ReasonsOf, Tense};
+use raft::{Micros, Rule, Timer};
 use test_support::s;
 use text::Texts;
 
 fn fresh(servers: usize) -> AppState {
     let settings = Settings { servers, ..Settings::default() };
-    let session = AppState::new(settings).expect("a test's settings are right");
-    session.after(ClockAction::Animate(false)).at_slowness(1)
+    let state = AppState::new(settings).expect("the settings are valid");
+    state.after(ClockAction::Animate(false)).at_slowness(1)
 }
 
-/// The clock runs, frame by frame.
-fn run(mut session: AppState, span: Micros, mut each_frame: impl FnMut(&mut AppState)) -> AppState {
-    let until = session.cluster().now() + span;
-    if !session.is_playing() {
-        session = session.after(ClockAction::PlayPause);
+/// Plays the simulation for `span`, one animation frame at a time.
+fn run(mut state: AppState, span: Micros, mut each_frame: impl FnMut(&mut AppState)) -> AppState {
+    let until = state.cluster().now() + span;
+    if !state.is_playing() {
+        state = state.after(ClockAction::PlayPause);
     }
-    while session.cluster().now() < until {
-        session = session.clone().after(ClockAction::Tick(session.cluster().now() + 16_667));
-        each_frame(&mut session);
+    while state.cluster().now() < until {
+        state = state.clone().after(ClockAction::Tick(state.cluster().now() + 16_667));
+        each_frame(&mut state);
     }
-    session
+    state
 }
 
 thread_local! {
     static TEXTS: Texts = Texts::english();
 }
 
-fn lines(reasons: &mut Reasons, session: &AppState, topic: Option<ReasonTopic>) -> Vec<ReasonLine> {
-    lines_with(reasons, session, topic, false)
+fn lines(reasons: &mut Reasons, state: &AppState, topic: Option<ReasonTopic>) -> Vec<ReasonLine> {
+    lines_with(reasons, state, topic, false)
 }
 
 fn lines_with(
     reasons: &mut Reasons,
-    session: &AppState,
+    state: &AppState,
     topic: Option<ReasonTopic>,
     with_later: bool,
 ) -> Vec<ReasonLine> {
     let of = ReasonsOf {
-        branch: session.history().branch(),
-        place: session.place(),
-        past: session.past(),
+        branch: state.history().branch(),
+        place: state.place(),
+        past: state.past(),
         topic,
-        readable: session.is_readable(),
+        readable: state.is_readable(),
         with_later,
     };
     TEXTS.with(|texts| reasons.lines(texts, &of))
 }
 
-fn said(lines: &[ReasonLine]) -> Vec<&str> {
-    let said = lines.iter().filter_map(|line| match line {
-        ReasonLine::Said(reason) => Some(reason.explanation.text.as_str()),
+fn shown(lines: &[ReasonLine]) -> impl Iterator<Item = &GivenReason> {
+    lines.iter().filter_map(|line| match line {
+        ReasonLine::Said(reason) => Some(&**reason),
         ReasonLine::Folded { .. } => None,
-    });
-    said.collect()
+    })
+}
+
+fn is_candidacy(reason: &GivenReason) -> bool {
+    reason.explanation.rule == Some(Rule::ElectionTimeout)
+}
+
+/// Returns whether this is the winning vote, the only counted vote that is a key moment.
+fn is_election_win(reason: &GivenReason) -> bool {
+    reason.explanation.rule == Some(Rule::CountVotes) && reason.explanation.key_moment
 }
 
 #[test]
-fn at_1_to_1_the_reasons_of_the_last_election_are_there_after_a_minute() {
+fn the_last_election_is_still_shown_after_a_minute_in_real_time() {
     let mut reasons = Reasons::default();
-    let quiet = run(fresh(5), 60_000_000, |session| {
-        lines(&mut reasons, session, None);
+    let quiet = run(fresh(5), 60_000_000, |state| {
+        lines(&mut reasons, state, None);
     });
     let mut frames = 0;
-    let busy = run(fresh(5), 60_000_000, |session| {
+    let busy = run(fresh(5), 60_000_000, |state| {
         frames += 1;
         if frames % 6 == 0 {
-            *session = session.clone().after(ClusterAction::Request(None));
+            *state = state.clone().after(ClusterAction::Request(None));
         }
     });
-    for session in [quiet, busy] {
-        assert!(session.cluster().leader().is_some() && session.place() > 5_000);
-        let lines = lines(&mut reasons, &session, None);
-        let said = said(&lines);
-        assert!(said.iter().any(|line| line.contains("vote is the third of five")), "{said:#?}");
-        assert!(said.iter().any(|line| line.contains("becomes a candidate")), "{said:#?}");
-        assert!(said.len() <= 60, "{}", said.len());
+    for state in [quiet, busy] {
+        assert!(state.cluster().leader().is_some() && state.place() > 5_000);
+        let lines = lines(&mut reasons, &state, None);
+        assert!(shown(&lines).any(is_election_win), "{lines:#?}");
+        assert!(shown(&lines).any(is_candidacy), "{lines:#?}");
+        assert!(shown(&lines).count() <= 60, "{lines:#?}");
     }
 }
 
 #[test]
-fn heartbeats_between_two_reasons_are_one_line_with_their_number() {
-    let session = run(fresh(5), 2_000_000, |_| {});
-    let session = session.after(ClusterAction::Do(Command::Crash(s(5))));
-    let lines = lines(&mut Reasons::default(), &session, None);
+fn heartbeats_between_explanations_collapse_into_a_count() {
+    let state = run(fresh(5), 2_000_000, |_| {});
+    let state = state.after(ClusterAction::Do(Command::Crash(s(5))));
+    let lines = lines(&mut Reasons::default(), &state, None);
     let folded = lines.iter().position(|line| matches!(line, ReasonLine::Folded { .. }));
     let at = folded.expect("there were heartbeats");
     let (ReasonLine::Said(above), ReasonLine::Said(below)) = (&lines[at - 1], &lines[at + 1])
     else {
         panic!("{lines:#?}");
     };
-    let between = session.history().branch().moments(below.place..above.place - 1);
+    let between = state.history().branch().moments(below.place..above.place - 1);
     let is_heartbeat = |event: &&cluster::Event| {
         matches!(event.kind, EventKind::Server(ServerEvent::TimedOut(_, Timer::Heartbeat)))
     };
@@ -107,53 +117,51 @@ fn heartbeats_between_two_reasons_are_one_line_with_their_number() {
 }
 
 #[test]
-fn one_topic_can_be_read_of() {
-    let mut session = run(fresh(5), 1_000_000, |_| {});
+fn the_column_can_be_filtered_by_topic() {
+    let mut state = run(fresh(5), 1_000_000, |_| {});
     for _ in 0..30 {
-        session = session.after(ClusterAction::Request(None));
-        session = run(session, 100_000, |_| {});
+        state = state.after(ClusterAction::Request(None));
+        state = run(state, 100_000, |_| {});
     }
     for topic in ReasonTopic::ALL {
-        let lines = lines(&mut Reasons::default(), &session, Some(topic));
-        let word = match topic {
-            ReasonTopic::Election => "term 1",
-            ReasonTopic::Refusal => "refuses",
-            ReasonTopic::Commit => "commit",
+        let lines = lines(&mut Reasons::default(), &state, Some(topic));
+        let rules = shown(&lines).map(|it| format!("{:?}", it.explanation.rule.expect("a rule")));
+        let expected = match topic {
+            ReasonTopic::Election => expect!["CountVotes ElectionTimeout"],
+            ReasonTopic::Refusal => expect![""],
+            ReasonTopic::Commit => expect!["AdvanceCommitIndex Apply FollowCommitIndex"],
         };
-        assert!(said(&lines).iter().all(|line| line.contains(word)), "{lines:#?}");
+        expected.assert_eq(&Vec::from_iter(BTreeSet::from_iter(rules)).join(" "));
         assert_eq!(lines.is_empty(), topic == ReasonTopic::Refusal, "{topic:?}");
         assert!(lines.iter().all(|line| matches!(line, ReasonLine::Said(_))));
     }
 }
 
-/// A reader who goes back to a reason still finds the later ones.
+/// A user who jumps back to an explanation can still see the later ones.
 #[test]
-fn in_the_past_what_came_later_is_still_there() {
-    let session = run(fresh(5), 3_000_000, |_| {}).after(ClusterAction::Request(None));
-    let session = run(session, 400_000, |_| {}).after(ClockAction::PlayPause);
+fn later_events_can_be_shown_while_viewing_the_past() {
+    let state = run(fresh(5), 3_000_000, |_| {}).after(ClusterAction::Request(None));
+    let state = run(state, 400_000, |_| {}).after(ClockAction::PlayPause);
     let is_won = |mark: &&Mark| matches!(mark.kind, MarkKind::Elected(..));
-    let won = session.history().branch().marks().rfind(is_won);
-    let place = won.expect("somebody leads").place;
-    let stood = session.after(TravelAction::Seek(place - 2));
-    let lines = lines_with(&mut Reasons::default(), &stood, None, true);
-    let tense_of = |words: &str| {
-        lines.iter().find_map(|line| match line {
-            ReasonLine::Said(it) if it.explanation.text.contains(words) => Some(it.tense),
-            _ => None,
-        })
-    };
-    assert_eq!(tense_of("leads term 1"), Some(Tense::Later));
-    let thinking = lines_with(&mut Reasons::default(), &stood, None, false);
-    assert!(!said(&thinking).iter().any(|line| line.contains("leads term 1")));
-    assert_eq!(tense_of("becomes a candidate"), Some(Tense::Earlier));
-    assert_eq!(tense_of("commits it"), Some(Tense::Later), "seconds later");
+    let won = state.history().branch().marks().rfind(is_won);
+    let place = won.expect("a leader was elected").place;
+    let before_win = state.after(TravelAction::Seek(place - 2));
+    let lines = lines_with(&mut Reasons::default(), &before_win, None, true);
+    let tense_of =
+        |wanted: fn(&GivenReason) -> bool| shown(&lines).find(|it| wanted(it)).map(|it| it.tense);
+    assert_eq!(tense_of(is_election_win), Some(Tense::Later));
+    let without_later = lines_with(&mut Reasons::default(), &before_win, None, false);
+    assert!(!shown(&without_later).any(is_election_win));
+    assert_eq!(tense_of(is_candidacy), Some(Tense::Earlier));
+    let is_commit = |it: &GivenReason| it.explanation.rule == Some(Rule::AdvanceCommitIndex);
+    assert_eq!(tense_of(is_commit), Some(Tense::Later), "the commit comes seconds later");
 }
 
 /// The cached explanations of one run are never shown for another.
 #[test]
-fn what_was_told_before_changes_nothing() {
+fn the_cache_never_changes_the_result() {
     let mut remembered = Reasons::default();
-    let mut session = run(fresh(3), 700_000, |_| {}).after(ClockAction::PlayPause);
+    let mut state = run(fresh(3), 700_000, |_| {}).after(ClockAction::PlayPause);
     let actions: [Action; 13] = [
         TravelAction::Seek(20).into(),
         ClusterAction::Do(Command::Crash(s(1))).into(),
@@ -171,12 +179,12 @@ fn what_was_told_before_changes_nothing() {
             .into(),
     ];
     for action in actions {
-        session = session.after(action.clone());
+        state = state.after(action.clone());
         for topic in [None, Some(ReasonTopic::Election)] {
             for with_later in [false, true] {
-                let anew = lines_with(&mut Reasons::default(), &session, topic, with_later);
-                let again = lines_with(&mut remembered, &session, topic, with_later);
-                assert_eq!(again, anew, "after {action:?}");
+                let uncached = lines_with(&mut Reasons::default(), &state, topic, with_later);
+                let cached = lines_with(&mut remembered, &state, topic, with_later);
+                assert_eq!(cached, uncached, "after {action:?}");
             }
         }
     }

@@ -1,9 +1,10 @@
-//! The texts for every kind of refusal, violation and loss.
+//! The texts for every kind of rejection, violation, loss and message.
 
 use cluster::{
     ClientAnswer, Command, Envelope, EnvelopeId, EventKind, Fate, Loss, NetworkEvent,
     OperatorEvent, Origin, Property, Refusal, ServerEvent, Settings, SettingsError, Violation,
 };
+use expect_test::expect;
 use explain::task;
 use raft::{
     self, AppendEntries, BreakableRule, ChangeRefusal, ClientId, ClientSession, ConfigError,
@@ -15,27 +16,10 @@ use script::Instruction;
 use test_support::{at, refused, request_vote, s, servers, value};
 use text::Texts;
 
-/// A sentence: it begins with a capital letter or a name, ends with a full stop, and nothing in it
-/// is left to fill in.
-#[track_caller]
-pub fn assert_sentence(text: &str) {
-    assert!(text.ends_with(['.', ')']), "{text:?}");
-    assert!(text.starts_with(|c: char| c.is_uppercase() || "(“".contains(c)), "{text:?}");
-    assert_filled(text);
-}
+use super::support::{assert_filled, assert_lines, assert_sentence};
 
-/// Nothing is left to fill in, and no text was lacking.
-#[track_caller]
-pub fn assert_filled(text: &str) {
-    assert!(!text.is_empty() && !text.contains(['{', '}']), "{text:?}");
-    let keys = ["tell-", "cap-", "label-", "refusal-", "violation-", "list-"];
-    assert!(!keys.iter().any(|key| text.contains(key)), "{text:?}");
-    assert!(!text.contains("none") && !text.contains("unknown"), "{text:?}");
-    assert!(!text.contains("  ") && text.trim() == text, "{text:?}");
-}
-
-/// All kinds of refusals. One that is new has to be added: its place in the list is its number.
-#[expect(clippy::too_many_lines, reason = "an arm a kind")]
+/// Returns one refusal of every kind. The exhaustive `match` forces new kinds to be added here.
+#[expect(clippy::too_many_lines, reason = "one arm per variant")]
 fn refusals() -> Vec<Refusal> {
     let number = |refusal: &Refusal| match refusal {
         Refusal::Settings(_) => 0,
@@ -167,12 +151,13 @@ fn every_refusal_is_a_sentence() {
     for refusal in refusals() {
         assert_sentence(&explain::refusal(&texts, &refusal));
     }
-    let note = Refusal::ReceiverPaused(EnvelopeId(12), s(2));
-    assert_eq!(explain::refusal(&texts, &note), "S2 is paused: note #12 waits until it wakes up.");
+    let paused = Refusal::ReceiverPaused(EnvelopeId(12), s(2));
+    expect!["S2 is paused: note #12 waits until it wakes up."]
+        .assert_eq(&explain::refusal(&texts, &paused));
 }
 
 #[test]
-fn every_mistake_in_settings_is_a_sentence() {
+fn every_settings_error_is_a_sentence() {
     let texts = Texts::english();
     let errors = [
         SettingsError::Servers,
@@ -198,74 +183,56 @@ fn every_mistake_in_settings_is_a_sentence() {
 }
 
 #[test]
-fn every_violation_is_a_sentence_that_names_who_and_where() {
+fn every_violation_names_its_servers_and_entries() {
     let texts = Texts::english();
     let (first, second) = (s(1), s(2));
     let violations = [
-        (
-            Violation::TwoLeaders { term: 3, first, second },
-            "S1 and S2 were both elected in term 3.",
-        ),
-        (
-            Violation::LeaderRewrote { leader: first, term: 3, index: 4 },
-            "S1, the leader of term 3, changed its own log at index 4.",
-        ),
-        (
-            Violation::LogsDiffer { first, second, id: at(4, 2) },
-            "S1 and S2 both hold 4@2, but their logs differ up to it.",
-        ),
-        (
-            Violation::LeaderLacks { leader: first, term: 3, id: at(4, 2), committed_in: 2 },
-            "S1, the leader of term 3, lacks 4@2, which was committed in term 2.",
-        ),
-        (
-            Violation::AppliedDifferently {
-                first,
-                second,
-                index: 4,
-                first_term: 2,
-                second_term: 3,
-            },
-            "At index 4 S1 applied an entry of term 2, but S2 one of term 3.",
-        ),
-        (
-            Violation::AppliedTwice {
-                server: first,
-                session: ClientSession { client: ClientId(2), serial: 3 },
-                first: 4,
-                second: 6,
-            },
-            "S1 applied the client’s command C2.3 twice, at index 4 and again at index 6.",
-        ),
-        (
-            Violation::StaleRead {
-                answer: ClientAnswer { server: first, at: 310_000, to_read: true, index: 2 },
-                known: ClientAnswer { server: second, at: 290_000, to_read: false, index: 3 },
-                lacking: value("c"),
-            },
-            "The read that S1 answered at 310 ms did not see “c”, though S2 had acknowledged it at 290 ms, before the read began.",
-        ),
+        Violation::TwoLeaders { term: 3, first, second },
+        Violation::LeaderRewrote { leader: first, term: 3, index: 4 },
+        Violation::LogsDiffer { first, second, id: at(4, 2) },
+        Violation::LeaderLacks { leader: first, term: 3, id: at(4, 2), committed_in: 2 },
+        Violation::AppliedDifferently { first, second, index: 4, first_term: 2, second_term: 3 },
+        Violation::AppliedTwice {
+            server: first,
+            session: ClientSession { client: ClientId(2), serial: 3 },
+            first: 4,
+            second: 6,
+        },
+        Violation::StaleRead {
+            answer: ClientAnswer { server: first, at: 310_000, to_read: true, index: 2 },
+            known: ClientAnswer { server: second, at: 290_000, to_read: false, index: 3 },
+            lacking: value("c"),
+        },
     ];
-    for ((violation, sentence), property) in violations.iter().zip(Property::ALL) {
-        assert_eq!(violation.property(), property);
-        assert_eq!(explain::violation(&texts, violation), *sentence);
-    }
+    assert_eq!(violations.each_ref().map(Violation::property), Property::ALL);
+    assert_lines(
+        violations.iter().map(|it| explain::violation(&texts, it)),
+        expect![[r#"
+            S1 and S2 were both elected in term 3.
+            S1, the leader of term 3, changed its own log at index 4.
+            S1 and S2 both hold 4@2, but their logs differ up to it.
+            S1, the leader of term 3, lacks 4@2, which was committed in term 2.
+            At index 4 S1 applied an entry of term 2, but S2 one of term 3.
+            S1 applied the client’s command C2.3 twice, at index 4 and again at index 6.
+            The read that S1 answered at 310 ms did not see “c”, though S2 had acknowledged it at 290 ms, before the read began.
+        "#]],
+    );
 }
 
 #[test]
-fn every_property_has_a_lamp_and_a_sentence_with_its_section() {
+fn every_property_has_a_short_name_and_cites_its_section() {
     let texts = Texts::english();
     for property in Property::ALL {
-        let (lamp, sentence) = explain::property(&texts, property);
-        assert_filled(&lamp);
-        assert!(lamp.chars().count() <= 20, "{lamp:?}");
+        let (name, sentence) = explain::property(&texts, property);
+        assert_filled(&name);
+        assert!(name.chars().count() <= 20, "{name:?}");
         assert_sentence(&sentence);
         assert!(sentence.contains("(§5.") || sentence.contains("(§8)"), "{sentence:?}");
     }
 }
 
-/// A note as it could lie on the table.
-fn note(message: Message, reason: Option<Reason>) -> Envelope {
+/// Wraps a message in an envelope from S3 to S1.
+fn envelope(message: Message, reason: Option<Reason>) -> Envelope {
     Envelope {
         id: EnvelopeId(7),
         from: s(3),
@@ -279,7 +246,7 @@ fn note(message: Message, reason: Option<Reason>) -> Envelope {
     }
 }
 
-/// The explanation of a step with these events, as one string.
+/// Returns the explanation of a step with these events as one string.
 fn explained(kinds: Vec<EventKind>) -> String {
     let event = |kind| cluster::Event { at: 1_000, step: 1, kind };
     let events: Vec<_> = kinds.into_iter().map(event).collect();
@@ -289,23 +256,26 @@ fn explained(kinds: Vec<EventKind>) -> String {
 }
 
 #[test]
-fn every_loss_is_told() {
+fn every_kind_of_loss_is_explained() {
     let lost = |loss| {
         explained(vec![EventKind::Network(NetworkEvent::Lost(
-            note(request_vote(2, at(0, 0)), None).into(),
+            envelope(request_vote(2, at(0, 0)), None).into(),
             loss,
         ))])
     };
-    assert_eq!(
-        lost(Loss::ByChance),
-        "S3’s RequestVote for S1 gets lost on the way. Neither of the two notices."
+    let losses = [Loss::ByChance, Loss::AtWall, Loss::ReceiverCrashed, Loss::Dropped];
+    assert_lines(
+        losses.map(lost),
+        expect![[r#"
+            S3’s RequestVote for S1 gets lost on the way. Neither of the two notices.
+            S3’s RequestVote for S1 breaks at the wall.
+            S3’s RequestVote for S1 finds nobody: S1 is crashed.
+            S3’s RequestVote for S1 was dropped.
+        "#]],
     );
-    assert_eq!(lost(Loss::AtWall), "S3’s RequestVote for S1 breaks at the wall.");
-    assert_eq!(lost(Loss::ReceiverCrashed), "S3’s RequestVote for S1 finds nobody: S1 is crashed.");
-    assert_eq!(lost(Loss::Dropped), "S3’s RequestVote for S1 was dropped.");
 }
 
-/// All kinds of reasons. One that is new has to be added: its place in the list is its number.
+/// Returns one reason of every kind. The exhaustive `match` forces new kinds to be added here.
 fn reasons() -> Vec<Reason> {
     let number = |reason: &Reason| match reason {
         Reason::StaleTerm { .. } => 0,
@@ -348,7 +318,7 @@ fn reasons() -> Vec<Reason> {
 }
 
 #[test]
-fn every_reason_is_told_whether_a_note_was_refused_or_ignored() {
+fn every_reason_is_explained_for_rejected_and_ignored_messages() {
     let texts = Texts::english();
     for reason in reasons() {
         let from = s(3);
@@ -358,57 +328,42 @@ fn every_reason_is_told_whether_a_note_was_refused_or_ignored() {
             (refused(2), Effect::Ignored { from, kind, reason }),
         ] {
             let acted = raft::StepEvent { rule: Rule::LateReply, effect };
-            let delivered = EventKind::Network(NetworkEvent::Delivered(note(message, None).into()));
+            let delivered =
+                EventKind::Network(NetworkEvent::Delivered(envelope(message, None).into()));
             assert_sentence(&explained(vec![
                 delivered,
                 EventKind::Server(ServerEvent::Acted(s(1), acted)),
             ]));
         }
-        let text = explain::note(&texts, &note(refused(3), Some(reason)));
+        let text = explain::note(&texts, &envelope(refused(3), Some(reason)));
         assert_filled(&text.label);
         assert!(text.detail.chars().count() <= 32, "{text:?}");
     }
 }
 
 #[test]
-fn notes_of_every_kind_say_what_matters() {
-    let texts = Texts::english();
-    let said = |message, reason| {
-        let text = explain::note(&texts, &note(message, reason));
-        (text.title, text.detail, text.consent, text.label)
-    };
-    let is = |title: &str, detail: &str, consent, label: &str| {
-        (title.to_owned(), detail.to_owned(), consent, label.to_owned())
-    };
-    assert_eq!(
-        said(request_vote(3, at(4, 2)), None),
-        is(
-            "RequestVote",
-            "term 3 · last 4@2",
-            None,
-            "RequestVote from S3 to S1, term 3, last entry 4@2"
-        )
-    );
+fn vote_message_labels() {
     let reply = |granted| Message::RequestVoteReply(RequestVoteReply { term: 3, granted });
-    assert_eq!(
-        said(reply(true), None),
-        is("✓ vote granted", "term 3", Some(true), "Vote granted, from S3 to S1, term 3")
-    );
     let behind = Reason::LogBehind { theirs: at(3, 2), ours: at(4, 2) };
-    assert_eq!(
-        said(reply(false), Some(behind)),
-        is(
-            "✗ vote refused",
-            "log behind 3@2 < 4@2",
-            Some(false),
-            "Vote refused, from S3 to S1, term 3: log behind 3@2 < 4@2"
-        )
+    let envelopes = [
+        envelope(request_vote(3, at(4, 2)), None),
+        envelope(reply(true), None),
+        envelope(reply(false), Some(behind)),
+        envelope(reply(false), None),
+    ];
+    assert_lines(
+        envelopes.iter().map(describe),
+        expect![[r#"
+            RequestVote | term 3 · last 4@2 | RequestVote from S3 to S1, term 3, last entry 4@2 | None
+            ✓ vote granted | term 3 | Vote granted, from S3 to S1, term 3 | Some(true)
+            ✗ vote refused | log behind 3@2 < 4@2 | Vote refused, from S3 to S1, term 3: log behind 3@2 < 4@2 | Some(false)
+            ✗ vote refused | term 3 | Vote refused, from S3 to S1, term 3 | Some(false)
+        "#]],
     );
-    assert_eq!(said(reply(false), None).1, "term 3");
 }
 
 #[test]
-fn notes_with_entries_name_as_many_as_there_is_room_for() {
+fn append_entries_labels_list_as_many_values_as_fit() {
     let texts = Texts::english();
     let detail = |prev, values: &[&str]| {
         let entry = |text: &&str| raft::Entry {
@@ -417,7 +372,7 @@ fn notes_with_entries_name_as_many_as_there_is_room_for() {
         };
         let entries = values.iter().map(entry).collect();
         let message = Message::AppendEntries(AppendEntries { term: 3, prev, entries, commit: 0 });
-        explain::note(&texts, &note(message, None)).detail
+        explain::note(&texts, &envelope(message, None)).detail
     };
     let all = [
         detail(at(3, 2), &[]),
@@ -428,137 +383,128 @@ fn notes_with_entries_name_as_many_as_there_is_room_for() {
         detail(at(3, 2), &["sixteen.letters!"]),
         detail(at(3, 2), &["sixteen.letters!", "x"]),
     ];
-    let as_it_is = [
-        "term 3 · after 3@2 · commit 0",
-        "term 3 · commit 0",
-        "term 3 · after 3@2 · c d · commit 0",
-        "term 3 · from start · a · commit 0",
-        "term 3 · after 3@2 · a +8 · commit 0",
-        "term 3 · 1 new entry",
-        "term 3 · 2 new entries",
+    assert_lines(
+        all,
+        expect![[r#"
+            term 3 · after 3@2 · commit 0
+            term 3 · commit 0
+            term 3 · after 3@2 · c d · commit 0
+            term 3 · from start · a · commit 0
+            term 3 · after 3@2 · a +8 · commit 0
+            term 3 · 1 new entry
+            term 3 · 2 new entries
+        "#]],
+    );
+}
+
+#[test]
+fn append_reply_labels_include_the_origin() {
+    let accepted = |match_index| envelope(test_support::accepted(3, match_index), None);
+    let conflict = Reason::PrevEntryConflicts { prev: at(4, 2), ours: at(4, 1) };
+    let envelopes = [
+        accepted(4),
+        accepted(0),
+        envelope(refused(3), Some(conflict)),
+        Envelope { origin: Origin::CopyOf(EnvelopeId(5)), ..accepted(4) },
+        Envelope { origin: Origin::Forged, ..accepted(4) },
     ];
-    assert_eq!(all, as_it_is);
+    assert_lines(
+        envelopes.iter().map(describe),
+        expect![[r#"
+            ✓ accepted | matches up to 4 | Accepted, from S3 to S1, term 3, matches up to 4 | Some(true)
+            ✓ accepted | nothing to match yet | Accepted, from S3 to S1, term 3, nothing to match yet | Some(true)
+            ✗ rejected | has 4@1, not 4@2 | Rejected, from S3 to S1, term 3: has 4@1, not 4@2 | Some(false)
+            ✓ accepted | matches up to 4 | Accepted, from S3 to S1, term 3, matches up to 4, a copy of note #5 | Some(true)
+            ✓ accepted | matches up to 4 | Accepted, from S3 to S1, term 3, matches up to 4, written by nobody | Some(true)
+        "#]],
+    );
 }
 
 #[test]
-fn answers_and_origins_of_notes_are_said() {
-    let texts = Texts::english();
-    let accepted = |match_index| test_support::accepted(3, match_index);
-    let text = explain::note(&texts, &note(accepted(4), None));
-    assert_eq!((text.title.as_str(), text.detail.as_str()), ("✓ accepted", "matches up to 4"));
-    assert_eq!(explain::note(&texts, &note(accepted(0), None)).detail, "nothing to match yet");
-    let reason = Reason::PrevEntryConflicts { prev: at(4, 2), ours: at(4, 1) };
-    let text = explain::note(&texts, &note(refused(3), Some(reason)));
-    assert_eq!((text.title.as_str(), text.detail.as_str()), ("✗ rejected", "has 4@1, not 4@2"));
-    let copy = Envelope { origin: Origin::CopyOf(EnvelopeId(5)), ..note(accepted(4), None) };
-    let label = explain::note(&texts, &copy).label;
-    assert_eq!(label, "Accepted, from S3 to S1, term 3, matches up to 4, a copy of note #5");
-    let forged = Envelope { origin: Origin::Forged, ..copy };
-    assert!(explain::note(&texts, &forged).label.ends_with(", written by nobody"));
-}
-
-#[test]
-fn settings_are_told_in_milliseconds() {
+fn settings_are_shown_in_milliseconds() {
     let settings = Settings { latency_min_us: 1_250, loss_percent: 5, ..Settings::default() };
-    assert_eq!(
-        explained(vec![EventKind::Operator(OperatorEvent::Set(settings.into()))]),
-        "The settings change: election timeout 150–300 ms, heartbeat 50 ms, latency 1.25–15 ms, \
-         5 % lost, 0 % doubled."
-    );
+    let text = explained(vec![EventKind::Operator(OperatorEvent::Set(settings.into()))]);
+    expect!["The settings change: election timeout 150–300 ms, heartbeat 50 ms, latency 1.25–15 ms, 5 % lost, 0 % doubled."].assert_eq(&text);
 }
 
 #[test]
-fn who_has_not_seen_the_table_before_tells_less() {
-    assert_eq!(
-        explained(vec![EventKind::Operator(OperatorEvent::Restarted(s(1)))]),
-        "S1 starts from its sheet: term, vote and log. It has forgotten its commit index."
-    );
-    assert_eq!(
-        explained(vec![EventKind::Network(NetworkEvent::Duplicated(
-            EnvelopeId(12),
-            EnvelopeId(13)
-        ))]),
-        "Note #12 is copied: it will arrive twice."
-    );
-    let stood = Effect::BecameCandidate { term: 3 };
-    let stood = raft::StepEvent { rule: Rule::ElectionTimeout, effect: stood };
-    assert_eq!(
-        explained(vec![
-            EventKind::Server(ServerEvent::TimedOut(s(1), raft::Timer::Election)),
-            EventKind::Server(ServerEvent::Acted(s(1), stood))
-        ]),
-        "S1 heard no leader in time: it becomes a candidate in term 3, votes for itself and asks \
-         all others."
-    );
+fn explanations_are_less_detailed_without_the_previous_state() {
+    let text = explained(vec![EventKind::Operator(OperatorEvent::Restarted(s(1)))]);
+    expect!["S1 starts from its sheet: term, vote and log. It has forgotten its commit index."]
+        .assert_eq(&text);
+    let text = explained(vec![EventKind::Network(NetworkEvent::Duplicated(
+        EnvelopeId(12),
+        EnvelopeId(13),
+    ))]);
+    expect!["Note #12 is copied: it will arrive twice."].assert_eq(&text);
+    let became_candidate = Effect::BecameCandidate { term: 3 };
+    let became_candidate =
+        raft::StepEvent { rule: Rule::ElectionTimeout, effect: became_candidate };
+    let text = explained(vec![
+        EventKind::Server(ServerEvent::TimedOut(s(1), raft::Timer::Election)),
+        EventKind::Server(ServerEvent::Acted(s(1), became_candidate)),
+    ]);
+    expect!["S1 heard no leader in time: it becomes a candidate in term 3, votes for itself and asks all others."].assert_eq(&text);
 }
 
 #[test]
-fn a_violation_stops_the_story() {
+fn a_violation_stops_the_run() {
     let violation = Violation::TwoLeaders { term: 3, first: s(1), second: s(2) };
-    assert_eq!(
-        explained(vec![EventKind::Violated(violation)]),
-        "The run stops, for what must never happen has happened: S1 and S2 were both elected in \
-         term 3."
-    );
+    let text = explained(vec![EventKind::Violated(violation)]);
+    expect!["The run stops, for what must never happen has happened: S1 and S2 were both elected in term 3."].assert_eq(&text);
 }
 
 #[test]
-fn a_full_table_is_told() {
+fn a_full_network_is_reported() {
     let timed_out = EventKind::Server(ServerEvent::TimedOut(s(1), raft::Timer::Heartbeat));
     let full = || EventKind::Network(NetworkEvent::NoRoom(s(1)));
-    assert_eq!(
-        explained(vec![timed_out.clone(), full()]),
-        "The table is full: a note of S1 finds no place."
-    );
-    assert_eq!(
-        explained(vec![timed_out, full(), full()]),
-        "The table is full: 2 notes of S1 find no place."
-    );
+    let text = explained(vec![timed_out.clone(), full()]);
+    expect!["The table is full: a note of S1 finds no place."].assert_eq(&text);
+    let text = explained(vec![timed_out, full(), full()]);
+    expect!["The table is full: 2 notes of S1 find no place."].assert_eq(&text);
 }
 
 #[test]
-fn a_short_note_is_short_whatever_it_brings() {
+fn a_short_label_stays_short_for_configuration_entries() {
     let members = raft::Payload::Members(raft::Configuration::joint(servers(&[1]), servers(&[2])));
     let short = |count| {
         let entry = raft::Entry { term: 3, payload: members };
         let entries = std::iter::repeat_n(entry, count).collect();
         let message =
             Message::AppendEntries(AppendEntries { term: 3, prev: at(3, 2), entries, commit: 0 });
-        explain::note(&Texts::english(), &note(message, None)).short
+        explain::note(&Texts::english(), &envelope(message, None)).short
     };
     assert_eq!([short(1), short(10), short(11)], ["C-old,new", "C-old,new +9", "C-old,new …"]);
 }
 
-/// Title, detail and label of a note.
-fn said(message: Message, reason: Option<Reason>) -> [String; 3] {
-    let text = explain::note(&Texts::english(), &note(message, reason));
-    [text.title, text.detail, text.label]
+/// Returns a message's title, detail, screen reader label and outcome on one line.
+fn describe(envelope: &Envelope) -> String {
+    let text = explain::note(&Texts::english(), envelope);
+    format!("{} | {} | {} | {:?}", text.title, text.detail, text.label, text.consent)
 }
 
 #[test]
-fn notes_about_an_election_to_come_say_for_which_term() {
-    assert_eq!(
-        said(Message::PreVote(PreVote { term: 3, last: at(4, 2) }), None),
-        ["PreVote", "for term 3 · last 4@2", "PreVote from S3 to S1, for term 3, last entry 4@2"]
-    );
+fn pre_vote_and_timeout_now_labels() {
     let reply = |granted| Message::PreVoteReply(PreVoteReply { term: 3, granted });
-    assert_eq!(said(reply(true), None)[..2], ["✓ would vote", "in term 3"]);
-    assert_eq!(
-        said(reply(false), Some(Reason::LeaderAlive(s(2)))),
-        [
-            "✗ would not vote",
-            "has heard S2 lately",
-            "Would not vote, from S3 to S1, term 3: has heard S2 lately"
-        ]
-    );
-    assert_eq!(
-        said(Message::TimeoutNow(TimeoutNow { term: 3 }), None)[..2],
-        ["TimeoutNow", "term 3 · stand at once"]
+    let envelopes = [
+        envelope(Message::PreVote(PreVote { term: 3, last: at(4, 2) }), None),
+        envelope(reply(true), None),
+        envelope(reply(false), Some(Reason::LeaderAlive(s(2)))),
+        envelope(Message::TimeoutNow(TimeoutNow { term: 3 }), None),
+    ];
+    assert_lines(
+        envelopes.iter().map(describe),
+        expect![[r#"
+            PreVote | for term 3 · last 4@2 | PreVote from S3 to S1, for term 3, last entry 4@2 | None
+            ✓ would vote | in term 3 | Would vote, from S3 to S1, in term 3 | Some(true)
+            ✗ would not vote | has heard S2 lately | Would not vote, from S3 to S1, term 3: has heard S2 lately | Some(false)
+            TimeoutNow | term 3 · stand at once | TimeoutNow from S3 to S1, term 3: stand at once | None
+        "#]],
     );
 }
 
 #[test]
-fn notes_with_a_snapshot_say_which_part_of_it_they_carry() {
+fn snapshot_labels_name_the_chunk() {
     let values = |count: usize| (0..count).map(|_| test_support::value("a")).collect();
     let chunk = |offset, count, done| {
         Message::InstallSnapshot(InstallSnapshot {
@@ -570,16 +516,6 @@ fn notes_with_a_snapshot_say_which_part_of_it_they_carry() {
             done,
         })
     };
-    assert_eq!(
-        said(chunk(0, 8, false), None),
-        [
-            "InstallSnapshot",
-            "up to 4@2 · part 1–8",
-            "InstallSnapshot from S3 to S1, term 2, snapshot up to 4@2, part 1 to 8"
-        ]
-    );
-    assert!(said(chunk(8, 3, true), None)[2].ends_with("last part 9 to 11"));
-    assert_eq!(said(chunk(0, 0, true), None)[1], "up to 4@2 · no values");
     let reply = |received, done| {
         Message::InstallSnapshotReply(InstallSnapshotReply {
             term: 2,
@@ -588,44 +524,91 @@ fn notes_with_a_snapshot_say_which_part_of_it_they_carry() {
             done,
         })
     };
-    assert_eq!(said(reply(8, false), None)[..2], ["✓ stored", "8 values of 4@2"]);
-    assert_eq!(said(reply(11, true), None)[..2], ["✓ stored", "all up to 4@2"]);
+    let messages = [
+        chunk(0, 8, false),
+        chunk(8, 3, true),
+        chunk(0, 0, true),
+        reply(8, false),
+        reply(11, true),
+    ];
+    assert_lines(
+        messages.map(|message| describe(&envelope(message, None))),
+        expect![[r#"
+            InstallSnapshot | up to 4@2 · part 1–8 | InstallSnapshot from S3 to S1, term 2, snapshot up to 4@2, part 1 to 8 | None
+            InstallSnapshot | up to 4@2 · part 9–11 | InstallSnapshot from S3 to S1, term 2, snapshot up to 4@2, last part 9 to 11 | None
+            InstallSnapshot | up to 4@2 · no values | InstallSnapshot from S3 to S1, term 2, snapshot up to 4@2, no values | None
+            ✓ stored | 8 values of 4@2 | Stored, from S3 to S1, term 2, 8 values of the snapshot up to 4@2 | Some(true)
+            ✓ stored | all up to 4@2 | Stored, from S3 to S1, term 2, all of the snapshot up to 4@2 | Some(true)
+        "#]],
+    );
 }
 
 #[test]
-fn notes_that_make_sure_of_a_leader_say_so() {
-    let asks = Message::ReadIndex(ReadIndex { term: 2, round: 1, follower: false });
-    assert_eq!(said(asks, None)[..2], ["ReadIndex", "term 2 · do I still lead?"]);
-    let answer = Message::ReadIndexReply(ReadIndexReply { term: 2, round: 1, commit: None });
-    assert_eq!(said(answer.clone(), None)[..2], ["✓ still follows", "term 2"]);
-    let stale = Reason::StaleTerm { theirs: 2, ours: 3 };
-    assert_eq!(said(answer, Some(stale))[..2], ["✗ rejected", "old term 2 < 3"]);
+fn read_index_labels() {
+    let reply = || Message::ReadIndexReply(ReadIndexReply { term: 2, round: 1, commit: None });
+    let envelopes = [
+        envelope(Message::ReadIndex(ReadIndex { term: 2, round: 1, follower: false }), None),
+        envelope(reply(), None),
+        envelope(reply(), Some(Reason::StaleTerm { theirs: 2, ours: 3 })),
+    ];
+    assert_lines(
+        envelopes.iter().map(describe),
+        expect![[r#"
+            ReadIndex | term 2 · do I still lead? | ReadIndex from S3 to S1, term 2: do I still lead? | None
+            ✓ still follows | term 2 | Still follows, from S3 to S1, term 2 | Some(true)
+            ✗ rejected | old term 2 < 3 | Rejected, from S3 to S1, term 2: old term 2 < 3 | Some(false)
+        "#]],
+    );
 }
 
 #[test]
-fn every_rule_that_can_be_broken_has_a_name_and_two_sentences() {
+fn the_descriptions_of_disabled_rules() {
+    let texts = Texts::english();
+    assert_lines(
+        BreakableRule::ALL.map(|rule| explain::rule_sentences(&texts, rule).1),
+        expect![[r#"
+            When it is broken, a server takes the term and stays what it is.
+            When it is broken, a server votes for whoever asks.
+            When it is broken, a crash wipes them.
+            When it is broken, half is enough.
+            When it is broken, all are the shortest one.
+            When it is broken, a follower puts them after whatever is there.
+            When it is broken, all that comes after the place goes.
+            When it is broken, logs are not compared.
+            When it is broken, a leader counts older ones, too.
+            When it is broken, the cluster goes to the new members directly.
+            When it is broken, the command is applied as often as it stands in the log.
+            When it is broken, whoever is asked answers from what it has.
+            When it is broken, it goes by the commit index that it has, which may be old.
+            When it is broken, a crash wipes them.
+            When it is broken, it changes them at once; a leader of an earlier term may come back with other members.
+        "#]],
+    );
+}
+
+#[test]
+fn every_breakable_rule_has_a_name_and_two_sentences() {
     let texts = Texts::english();
     for rule in BreakableRule::ALL {
         let name = explain::rule_name(&texts, rule);
         assert_filled(&name);
         assert!(name.chars().count() <= 44, "{name:?}");
-        let (demand, instead) = explain::rule_sentences(&texts, rule);
-        assert_sentence(&demand);
+        let (requirement, instead) = explain::rule_sentences(&texts, rule);
+        assert_sentence(&requirement);
         assert_sentence(&instead);
-        assert!(instead.starts_with("When it is broken, "), "{instead:?}");
         assert_sentence(&explained(vec![EventKind::Operator(OperatorEvent::Broken(rule))]));
         assert_sentence(&explained(vec![EventKind::Operator(OperatorEvent::Mended(rule))]));
     }
 }
 
 #[test]
-fn a_task_calls_a_rule_what_the_list_of_rules_calls_it() {
+fn tasks_use_a_rule_s_display_name() {
     let texts = Texts::english();
     for rule in BreakableRule::ALL {
         let name = explain::rule_name(&texts, rule);
-        for act in [Command::Break(rule), Command::Mend(rule)] {
-            let asked = task::sentence(&texts, &Instruction::apply(act));
-            assert!(asked.contains(&format!("“{name}”")), "{asked}");
+        for command in [Command::Break(rule), Command::Mend(rule)] {
+            let asked = task::sentence(&texts, &Instruction::apply(command));
+            assert!(asked.contains(&name), "{asked}");
         }
     }
 }
