@@ -1,4 +1,5 @@
-//! The clients at the edge of the table: where they sit, and what was said to them lately (§8).
+//! The clients at the edge of the stage: their positions and their recent requests and replies
+//! (§8).
 
 use cluster::{ClientEvent, Event, EventKind, ReadNews};
 use raft::{ClientSession, Micros, ServerId};

@@ -1,4 +1,4 @@
-//! Links that were cut by hand: which direction, and where notes on it break.
+//! Individually cut links: their direction, and the point at which messages on them are lost.
 
 use cluster::Cluster;
 use raft::ServerId;

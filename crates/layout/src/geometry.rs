@@ -1,21 +1,21 @@
-//! Points, rectangles, and the room there is, in CSS pixels.
+//! Points, rectangles and the available space, in CSS pixels.
 
-/// A point on the stage, in CSS pixels from its upper left corner.
+/// A point on the stage, in CSS pixels from its top left corner.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Point {
-    /// To the right.
+    /// The distance from the left edge.
     pub x: f64,
-    /// Down.
+    /// The distance from the top edge.
     pub y: f64,
 }
 
 impl Point {
     pub(super) fn distance(self, other: Self) -> f64 {
-        // Not `hypot`: WebAssembly has an instruction for the root only.
+        // Avoid `hypot`: WebAssembly has an instruction only for the square root.
         ((self.x - other.x).powi(2) + (self.y - other.y).powi(2)).sqrt()
     }
 
-    /// Where another point lies from here, as a vector of length 1.
+    /// Returns the unit vector from this point toward `other`.
     pub(super) fn direction(self, other: Self) -> (f64, f64) {
         let distance = self.distance(other).max(f64::EPSILON);
         ((other.x - self.x) / distance, (other.y - self.y) / distance)
@@ -30,32 +30,32 @@ impl Point {
     }
 }
 
-/// A rectangle by its center.
+/// A rectangle, given by its center and size.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Rect {
-    /// The middle.
+    /// The center.
     pub center: Point,
-    /// Width in CSS pixels.
+    /// The width in CSS pixels.
     pub width: f64,
-    /// Height in CSS pixels.
+    /// The height in CSS pixels.
     pub height: f64,
 }
 
 impl Rect {
-    /// Whether two rectangles have more than an edge in common.
+    /// Returns whether two rectangles share more than an edge.
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {
         (self.center.x - other.center.x).abs() * 2.0 < self.width + other.width
             && (self.center.y - other.center.y).abs() * 2.0 < self.height + other.height
     }
 
-    /// The point of it that is nearest to this one.
+    /// Returns the point in the rectangle that is nearest to `point`.
     pub(super) fn nearest(&self, point: Point) -> Point {
         let Point { x, y } = self.corner();
         Point { x: point.x.max(x).min(x + self.width), y: point.y.max(y).min(y + self.height) }
     }
 
-    /// The upper left corner.
+    /// Returns the top left corner.
     #[must_use]
     pub fn corner(&self) -> Point {
         self.center.moved(-self.width / 2.0, -self.height / 2.0)
@@ -66,28 +66,28 @@ impl Rect {
     }
 }
 
-/// The room there is.
+/// The space available for the stage.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Space {
-    /// Width of the stage in CSS pixels.
+    /// The width of the stage in CSS pixels.
     pub width: f64,
-    /// Height of the stage in CSS pixels.
+    /// The height of the stage in CSS pixels.
     pub height: f64,
-    /// The page's font size in CSS pixels: all sizes follow from it.
+    /// The page's font size in CSS pixels. All other sizes are derived from it.
     pub rem: f64,
-    /// Whether buttons have to be large enough for thumbs.
+    /// Whether buttons must be large enough for touch input.
     pub thumbs: bool,
 }
 
 impl Space {
-    /// Whether the whole of a rectangle lies in it.
+    /// Returns whether a rectangle is entirely inside the space.
     #[must_use]
     pub fn holds(&self, rect: &Rect) -> bool {
         let Point { x, y } = rect.corner();
         x >= 0.0 && y >= 0.0 && x + rect.width <= self.width && y + rect.height <= self.height
     }
 
-    /// The nearest point round which there is room for something of this size, and a hair more.
+    /// Returns the nearest center at which a box of this size fits, with a tiny margin.
     pub(super) fn nearest(&self, point: Point, (width, height): (f64, f64)) -> Point {
         let within = |at: f64, size: f64, space: f64| {
             let half = size / 2.0 + 0.1;

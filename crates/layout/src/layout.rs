@@ -1,4 +1,4 @@
-//! Where things lie: the sheets round the table, and the way of a note between two of them.
+//! The positions of the server cards on the stage, and the path of a message between two cards.
 
 use raft::{MAX_SERVERS, ServerId, ServerSet};
 

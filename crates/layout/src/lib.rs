@@ -1,7 +1,7 @@
-//! From a cluster and a time to shapes: what lies where on the table, without a browser.
+//! Computes the geometry of everything that the page draws, without a browser.
 //!
-//! Everything here follows from the cluster and the virtual time, so that a pause, a step and a
-//! step back show the exact picture.
+//! Every shape is a pure function of the cluster and the virtual time, so pausing, stepping and
+//! stepping back always show the exact same picture for the same moment.
 
 mod client;
 mod cuts;

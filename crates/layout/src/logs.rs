@@ -1,5 +1,5 @@
-//! All logs below each other, aligned by index: what stands in each place, which of it conflicts,
-//! and which part there is room for. Only that part is looked at.
+//! The log table: all logs aligned by index, with their conflicts. Cells are built only for the
+//! visible columns.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -9,175 +9,184 @@ use raft::{Index, Log, Server, Term};
 
 use super::sheet::{Cell, Sheet};
 
-/// The indexes that are shown, out of all.
+/// The visible range of log indexes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LogWindow {
-    /// The first index that is shown.
+    /// The first visible index.
     pub first: Index,
-    /// How many columns there are, one an index.
+    /// The number of columns, one per index.
     pub columns: Index,
     /// The last index of the longest log.
     pub longest: Index,
 }
 
 impl LogWindow {
-    /// The window that begins with `wish`, or that follows the end. It ends at most one place
-    /// behind the longest log, where the next entry goes.
+    /// Creates a window that starts at `requested`, or follows the end of the logs if that is
+    /// `None`. It extends at most one index past the longest log, where the next entry will go.
     #[must_use]
-    pub fn new(wish: Option<Index>, columns: usize, longest: Index) -> Self {
+    pub fn new(requested: Option<Index>, columns: usize, longest: Index) -> Self {
         let window = Self { first: 1, columns: columns.max(1) as Index, longest };
-        let first = wish.map_or(Index::MAX, |wish| wish.max(1));
+        let first = requested.map_or(Index::MAX, |requested| requested.max(1));
         Self { first: first.min(window.latest()), ..window }
     }
 
-    /// Where the window begins when it shows the end.
+    /// Returns the first index of the window when it shows the end of the logs.
     #[must_use]
     pub fn latest(self) -> Index {
         (self.longest + 2).saturating_sub(self.columns).max(1)
     }
 
-    /// Whether it shows the end.
+    /// Returns whether the window shows the end of the logs.
     #[must_use]
     pub fn is_at_end(self) -> bool {
         self.first == self.latest()
     }
 
-    /// All that is shown.
+    /// Returns the visible indexes.
     #[must_use]
     pub fn indexes(self) -> RangeInclusive<Index> {
         self.first..=self.first + (self.columns - 1)
     }
 
-    /// How many indexes lie before it.
+    /// Returns the number of indexes before the window.
     #[must_use]
     pub fn earlier(self) -> Index {
         self.first - 1
     }
 
-    /// How many entries of the longest log lie behind it.
+    /// Returns the number of entries of the longest log after the window.
     #[must_use]
     pub fn later(self) -> Index {
         self.longest.saturating_sub(*self.indexes().end())
     }
 
-    /// Where it begins after a move by so many columns; `None` if it follows the end then.
+    /// Returns the first index after scrolling by `by` columns, or `None` if the window then
+    /// follows the end.
     #[must_use]
     pub fn moved(self, by: i64) -> Option<Index> {
         let first = self.first.saturating_add_signed(by).max(1);
         (first < self.latest()).then_some(first)
     }
 
-    /// Where it begins to have this index in its middle; `None` if it follows the end then.
+    /// Returns the first index that centers `index`, or `None` if the window then follows the end.
     #[must_use]
     pub fn around(self, index: Index) -> Option<Index> {
         let first = index.saturating_sub(self.columns / 2).max(1);
         (first < self.latest()).then_some(first)
     }
 
-    /// How far a page goes: one column stays for the eye to hold on to.
+    /// Returns the number of columns in a page scroll. One column stays visible for orientation.
     #[must_use]
     pub fn page(self) -> i64 {
         i64::try_from(self.columns - 1).unwrap_or(i64::MAX).max(1)
     }
 }
 
-/// The logs of all servers in a window.
+/// The visible part of every server's log.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Logs {
-    /// Which part of them.
+    /// The visible range.
     pub window: LogWindow,
     /// The column headers, one per index.
     pub columns: Vec<Column>,
-    /// One row a server, in the order of their numbers.
+    /// One row per server, ordered by ID.
     pub rows: Vec<Rc<LogRow>>,
-    /// The first and the last index in all logs at which two of them conflict.
+    /// The first and last index at which any two logs conflict, whether visible or not.
     pub conflicts: Option<(Index, Index)>,
 }
 
-/// An index.
+/// A column header.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Column {
     /// The index in the log.
     pub index: Index,
-    /// Whether two servers hold entries of different terms there.
+    /// Whether two servers have entries with different terms at this index.
     pub conflict: bool,
 }
 
-/// A server's log in the window.
+/// The visible part of one server's log.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LogRow {
-    /// The server's sheet.
+    /// The contents of the server's card.
     pub sheet: Sheet,
-    /// lastApplied; none where it is forgotten.
+    /// The server's `lastApplied`, or `None` if it has crashed.
     pub applied: Option<Index>,
-    /// The first index that is shown.
+    /// The first visible index.
     pub first: Index,
-    /// The contents of each index from there on.
+    /// The contents of each visible index.
     pub places: Vec<CellStatus>,
 }
 
 /// The contents of one index of a server's log.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum CellStatus {
-    /// Nothing.
+    /// The log ends before this index.
     Empty,
-    /// The snapshot stands for what was there; the term of its last entry is known.
+    /// The entry was compacted into the snapshot. Only the term of the snapshot's last entry is
+    /// known.
     Snapshot(Option<Term>),
     /// An entry.
     Entry(LogEntry),
 }
 
-/// An entry.
+/// An entry in the log table.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct LogEntry {
-    /// The entry, as a sheet shows it.
+    /// The entry as a server card shows it.
     pub cell: Cell,
-    /// Whether the state machine has it.
+    /// Whether the entry has been applied to the state machine.
     pub applied: bool,
-    /// Whether the latest step wrote it.
+    /// Whether the latest step appended the entry.
     pub changed: bool,
-    /// Where other servers hold an entry of another term: what becomes of this one.
+    /// The entry's fate if another server has an entry with a different term at this index.
     pub fate: Option<ConflictFate>,
 }
 
 /// The fate of an entry that conflicts with others at its index.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ConflictFate {
-    /// It is committed.
+    /// This entry is committed.
     Stays,
-    /// Another one is committed.
+    /// A conflicting entry is committed, so this one will be overwritten.
     GivesWay,
-    /// None is: even what the newest leader holds may still be replaced (Figure 8).
+    /// None of the entries is committed. Even the newest leader's entry may still be overwritten
+    /// (Figure 8).
     Open,
 }
 
 impl LogRow {
-    /// The visible cells, each with its index.
+    /// Returns the visible cells with their indexes.
     pub fn numbered(&self) -> impl Iterator<Item = (Index, CellStatus)> {
         (self.first..).zip(self.places.iter().copied())
     }
 }
 
 impl Logs {
-    /// The logs from `wish` on, or their end, in so many columns. `latest` are the events of the
-    /// latest step.
+    /// Builds the table starting at index `requested`, or at the end of the logs if that is `None`.
+    /// `latest` holds the events of the latest step.
     #[must_use]
-    pub fn new(cluster: &Cluster, wish: Option<Index>, columns: usize, latest: &[Event]) -> Self {
-        let window = LogWindow::new(wish, columns, longest(cluster));
-        let judge = Judge { nodes: cluster.nodes() };
+    pub fn new(
+        cluster: &Cluster,
+        requested: Option<Index>,
+        columns: usize,
+        latest: &[Event],
+    ) -> Self {
+        let window = LogWindow::new(requested, columns, longest(cluster));
+        let all_logs = AllLogs { nodes: cluster.nodes() };
         let columns: Vec<Column> = window
             .indexes()
-            .map(|index| Column { index, conflict: judge.is_conflict(index) })
+            .map(|index| Column { index, conflict: all_logs.is_conflict(index) })
             .collect();
         let row = |node: &Node| {
             let sheet = Sheet::new(cluster, node, latest);
             let applied = node.server().map(|server| server.volatile().last_applied);
-            let place = |column: &Column| place(&judge, &sheet, applied.unwrap_or(0), *column);
+            let place =
+                |column: &Column| cell_status(&all_logs, &sheet, applied.unwrap_or(0), *column);
             let places = columns.iter().map(place).collect();
             Rc::new(LogRow { sheet, applied, first: window.first, places })
         };
         let rows = cluster.nodes().iter().map(row).collect();
-        Self { window, conflicts: judge.conflicts(window.longest), columns, rows }
+        Self { window, conflicts: all_logs.conflicts(window.longest), columns, rows }
     }
 }
 
@@ -186,7 +195,12 @@ fn longest(cluster: &Cluster) -> Index {
     last.max().unwrap_or(0)
 }
 
-fn place(judge: &Judge<'_>, sheet: &Sheet, applied: Index, column: Column) -> CellStatus {
+fn cell_status(
+    all_logs: &AllLogs<'_>,
+    sheet: &Sheet,
+    applied: Index,
+    column: Column,
+) -> CellStatus {
     let Column { index, conflict } = column;
     let start = sheet.log.start();
     if index <= start.index {
@@ -204,21 +218,21 @@ fn place(judge: &Judge<'_>, sheet: &Sheet, applied: Index, column: Column) -> Ce
         },
         applied: index <= applied,
         changed: sheet.changed.log_from.is_some_and(|from| index >= from),
-        fate: conflict.then(|| judge.fate(index, entry.term)),
+        fate: conflict.then(|| all_logs.fate(index, entry.term)),
     })
 }
 
-/// A view of all servers' logs, for judging conflicts between them.
-struct Judge<'a> {
+/// A view of all servers' logs, for finding and resolving conflicts.
+struct AllLogs<'a> {
     nodes: &'a [Node],
 }
 
-impl Judge<'_> {
+impl AllLogs<'_> {
     fn logs(&self) -> impl Iterator<Item = &Log> {
         self.nodes.iter().map(|node| &node.persistent().log)
     }
 
-    /// Whether two logs hold entries of different terms here.
+    /// Returns whether two logs have entries with different terms at this index.
     fn is_conflict(&self, index: Index) -> bool {
         let mut terms = self.logs().filter_map(|log| log.term_at(index));
         let first = terms.next();
@@ -239,7 +253,7 @@ impl Judge<'_> {
         }
     }
 
-    /// The term of the entry that some server knows to be committed here.
+    /// Returns the term of the entry at this index if any server knows it to be committed.
     fn committed_term(&self, index: Index) -> Option<Term> {
         let servers = self.nodes.iter().filter_map(Node::server);
         let knows = |server: &&Server| server.volatile().commit_index >= index;

@@ -1,4 +1,4 @@
-//! A note with its words, and how wide they make it.
+//! A message with its label, and the width that the label needs.
 
 use std::rc::Rc;
 

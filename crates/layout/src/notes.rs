@@ -1,4 +1,5 @@
-//! Where each note lies at a moment, and how much of it can be shown without lying on another.
+//! The position of each message at a given time, and how much of its label fits without overlapping
+//! another.
 
 use std::rc::Rc;
 

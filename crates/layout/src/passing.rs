@@ -1,7 +1,8 @@
-//! How notes in flight pass each other, so that each can be read.
+//! Keeps messages in flight from covering each other as they pass.
 //!
-//! Any two notes keep to one side of each other for as long as both are under way: the side for which they have to
-//! go out of their way least. So none leaps, though a picture follows from the time alone.
+//! Any two messages stay on the same side of each other while both are in flight, using the side
+//! that needs the smaller detour. This keeps them from jumping, even though each frame is computed
+//! from the time alone.
 
 use cluster::Envelope;
 use raft::Micros;

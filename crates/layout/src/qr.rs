@@ -1,34 +1,35 @@
-//! A link as a QR code, to be photographed from a projector.
+//! QR codes for links, to be scanned from a projector.
 
 use std::fmt::Write;
 
 use qrcodegen::{QrCode, QrCodeEcc};
 
-/// The empty edge that a reader needs, in modules.
+/// The width of the quiet zone that scanners need, in modules.
 const QUIET: i32 = 4;
 
-/// The most characters that a QR code holds.
+/// The maximum number of characters in a QR code.
 pub const MAX_QR_CHARS: usize = 2_953;
 
 /// A QR code as a path in a square of `size` by `size`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Code {
-    /// How many modules a side has, with the empty edge.
+    /// The side length in modules, including the quiet zone.
     pub size: i32,
-    /// The dark modules, as the path of an SVG.
+    /// The dark modules as SVG path data.
     pub path: String,
 }
 
 impl Code {
-    /// The code of a text; `None` if it is too long.
+    /// Encodes a text. Returns `None` if it is too long.
     #[must_use]
     pub fn new(text: &str) -> Option<Self> {
-        // On a projector nothing is torn or stained: the larger the modules, the better.
+        // A projected code is never damaged, so use the least error correction to get the largest
+        // modules.
         let code = QrCode::encode_text(text, QrCodeEcc::Low).ok()?;
         let mut path = String::new();
         for y in 0..code.size() {
             for x in (0..code.size()).filter(|&x| code.get_module(x, y)) {
-                // Writing to memory does not fail.
+                // Writing to a string cannot fail.
                 let _ = write!(path, "M{},{}h1v1h-1z", x + QUIET, y + QUIET);
             }
         }

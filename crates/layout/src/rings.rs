@@ -1,6 +1,9 @@
-//! Rings round those who decide together: during a change of members one round the old ones and
-//! one round the new ones; otherwise one round the members, if somebody at the table is none (§6). Where they
-//! were changed in one step, and two servers want to lead by different lists, one round each list (Figure 10).
+//! Rings around the servers that form a configuration (§6).
+//!
+//! During joint consensus there is one ring for the old members and one for the new. Otherwise the
+//! members get a ring only if some server on the stage is not a member. If the membership was
+//! changed in a single step and two servers campaign under different configurations, each
+//! configuration gets a ring (Figure 10).
 
 use cluster::{Cluster, Node};
 use raft::{Index, Role, Server, ServerId, ServerSet};

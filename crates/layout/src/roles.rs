@@ -1,50 +1,49 @@
-//! The roles of a server and the ways between them (Figure 4), as a drawing; and which way a
-//! server took last.
+//! The role diagram from Figure 4 of the paper, and a server's most recent transition in it.
 
 use cluster::{Cluster, Event, EventKind, Node, OperatorEvent, ServerEvent};
 use raft::{Effect, Micros, RoleKind, Rule, ServerId};
 
 use super::geometry::{Point, Rect};
 
-/// How wide the drawing is; all its lengths are in hundredths of that.
+/// The width of the diagram. All its lengths are percentages of the width.
 pub const ROLES_WIDTH: f64 = 100.0;
 
 const NODE: (f64, f64) = (42.0, 11.0);
-/// Between two roles.
+/// The vertical gap between two roles.
 const GAP: f64 = 25.0;
-/// Above the first one, for where a server starts.
+/// The space above the first role, for the startup arrow.
 const TOP: f64 = 11.0;
 const MIDDLE: f64 = 51.0;
-/// How much of a gap is left for the conditions of who stands again.
+/// The part of a gap that is reserved for the label of a self-transition.
 const LOOP: f64 = 5.0;
-/// How far the ways there and back lie from the middle.
+/// The distance of the downward and upward arrows from the center line.
 const APART: f64 = 4.0;
-/// Where those go that pass by other roles.
+/// The x coordinates of the arrows that bypass other roles.
 const LANES: [f64; 2] = [1.5, 4.5];
 
-/// The drawing.
+/// The layout of the role diagram.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Roles {
-    /// How high it is.
+    /// The height of the diagram.
     pub height: f64,
-    /// The roles, from the humblest on.
+    /// The roles, from follower to leader.
     pub nodes: Vec<(RoleKind, Rect)>,
-    /// The ways between them.
+    /// The transitions between the roles.
     pub ways: Vec<RoleArrow>,
 }
 
-/// A way from one role to another.
+/// The arrow for a role transition.
 #[derive(Clone, PartialEq, Debug)]
 pub struct RoleArrow {
-    /// The role before; none for a server that starts.
+    /// The old role, or `None` at startup.
     pub from: Option<RoleKind>,
-    /// The role then.
+    /// The new role.
     pub to: RoleKind,
-    /// The line; its end bears the arrow.
+    /// The points of the line. The arrowhead is at the last one.
     pub line: Vec<Point>,
-    /// Where its condition stands.
+    /// The area for the transition's label.
     pub label: Rect,
-    /// Whether the label lies to the left of the line.
+    /// Whether the label is to the left of the line.
     pub is_left: bool,
 }
 
@@ -53,29 +52,29 @@ pub struct RoleArrow {
 pub struct Transition {
     /// The virtual time of the change.
     pub at: Micros,
-    /// The role before; none for a server that started.
+    /// The old role, or `None` at startup.
     pub from: Option<RoleKind>,
-    /// The role then.
+    /// The new role.
     pub to: RoleKind,
-    /// The rule that made it so.
+    /// The rule that caused the change.
     pub rule: Rule,
 }
 
 impl Transition {
-    /// Whether it goes this way.
+    /// Returns whether this transition follows the given arrow.
     #[must_use]
-    pub fn takes(&self, way: &RoleArrow) -> bool {
-        (self.from, self.to) == (way.from, way.to)
+    pub fn takes(&self, arrow: &RoleArrow) -> bool {
+        (self.from, self.to) == (arrow.from, arrow.to)
     }
 }
 
 impl Roles {
-    /// The three roles of the paper; with pre-vote (dissertation §9.6) the one before a candidate
-    /// as well.
+    /// Lays out the paper's three roles, plus the pre-candidate if pre-vote is enabled
+    /// (dissertation §9.6).
     #[must_use]
     pub fn new(pre_vote: bool) -> Self {
-        let is_taken = |role: &RoleKind| pre_vote || *role != RoleKind::PreCandidate;
-        let roles = RoleKind::ALL.into_iter().filter(is_taken);
+        let is_shown = |role: &RoleKind| pre_vote || *role != RoleKind::PreCandidate;
+        let roles = RoleKind::ALL.into_iter().filter(is_shown);
         let node = |nth: usize| {
             let y = TOP + NODE.1 / 2.0 + nth as f64 * (NODE.1 + GAP);
             Rect { center: Point { x: MIDDLE, y }, width: NODE.0, height: NODE.1 }
@@ -85,12 +84,12 @@ impl Roles {
         for pair in nodes.windows(2) {
             ways.push(down(&pair[0], &pair[1]));
             match pair[1].0 {
-                RoleKind::Leader => ways.push(past(&pair[1], &nodes[0], LANES[0])),
-                RoleKind::Candidate if pre_vote => ways.push(past(&pair[1], &nodes[0], LANES[1])),
+                RoleKind::Leader => ways.push(bypass(&pair[1], &nodes[0], LANES[0])),
+                RoleKind::Candidate if pre_vote => ways.push(bypass(&pair[1], &nodes[0], LANES[1])),
                 _ => ways.push(up(&pair[1], &pair[0])),
             }
             if pair[1].0 != RoleKind::Leader {
-                ways.push(again(&pair[1]));
+                ways.push(self_loop(&pair[1]));
             }
         }
         let height = TOP + nodes.len() as f64 * (NODE.1 + GAP) - GAP + 1.0;
@@ -147,13 +146,13 @@ fn up(below: &RoleBox, above: &RoleBox) -> RoleArrow {
     }
 }
 
-/// Back to the first role, past those between.
-fn past(below: &RoleBox, first: &RoleBox, lane: f64) -> RoleArrow {
+/// Returns the arrow back to the first role that bypasses the roles in between.
+fn bypass(below: &RoleBox, first: &RoleBox, lane: f64) -> RoleArrow {
     let side = MIDDLE - NODE.0 / 2.0;
-    // Each lane has its own door.
-    let door = first.1.center.y + lane - f64::midpoint(LANES[0], LANES[1]);
+    // Each lane enters the box at a different height.
+    let entry_y = first.1.center.y + lane - f64::midpoint(LANES[0], LANES[1]);
     let y = below.1.center.y;
-    let corners = [(side, y), (lane, y), (lane, door), (side, door)];
+    let corners = [(side, y), (lane, y), (lane, entry_y), (side, entry_y)];
     RoleArrow {
         from: Some(below.0),
         to: first.0,
@@ -163,8 +162,8 @@ fn past(below: &RoleBox, first: &RoleBox, lane: f64) -> RoleArrow {
     }
 }
 
-/// Round and back to the same role.
-fn again(node: &RoleBox) -> RoleArrow {
+/// Returns the arrow from a role back to itself.
+fn self_loop(node: &RoleBox) -> RoleArrow {
     let side = MIDDLE + NODE.0 / 2.0;
     let (y, out) = (node.1.center.y, side + 4.0);
     let corners = [(side, y + 3.0), (out, y + 3.0), (out, y - 3.0), (side, y - 3.0)];
@@ -177,8 +176,8 @@ fn again(node: &RoleBox) -> RoleArrow {
     }
 }
 
-/// The latest change of a server's role in steps that are told from the latest back, each with the
-/// table before it.
+/// Returns a server's most recent role change. `steps` must yield the newest step first, each with
+/// the cluster before it.
 pub fn last_transition<'a>(
     steps: impl IntoIterator<Item = (&'a Cluster, &'a [Event])>,
     server: ServerId,

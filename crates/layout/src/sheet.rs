@@ -1,5 +1,4 @@
-//! The contents of a server's sheet, as plain values: the component draws them, and redraws only if
-//! they have changed.
+//! The contents of a server card as plain values. The component redraws only when they change.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Free places at the edge of the stage.
+//! Finds free space at the edge of the stage.
 
 use super::geometry::{Point, Rect, Space};
 

@@ -1,4 +1,4 @@
-//! How notes lie on the table while nothing moves by itself: so that each can be read and reached.
+//! Spreads out the messages while the simulation is paused, so that each can be read and clicked.
 
 use cluster::{Envelope, Mode};
 

@@ -1,10 +1,10 @@
-//! The tape: the axis of terms of the paper (Figure 5), and what happened along it.
+//! The timeline: a run's terms as in Figure 5 of the paper, and the events along them.
 //!
-//! Everything lies in a [`TapeWindow`] on a strip so many pixels wide. There are never more shapes than
-//! the strip has room for, however long the run is: what lies too near becomes one.
+//! The timeline shows a [`TapeWindow`] on a [`Strip`] of a given width. Items that are too close
+//! together are merged, so the number of shapes is bounded by the width, however long the run is.
 //!
-//! While the clock runs the axis is the time. Where it stands, all that is done would lie at one place:
-//! there the axis counts events ([`TapeUnit`]).
+//! The axis normally measures time. While messages are held no time passes and all events would
+//! coincide, so the axis counts events instead ([`TapeUnit`]).
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -13,25 +13,26 @@ use cluster::history::{Branch, BranchId, History, Mark, MarkKind};
 use raft::{Micros, ServerSet, Term};
 use text::{Texts, key};
 
-/// The shortest span of time that the tape shows.
+/// The shortest time span that the timeline shows.
 pub const MIN_SPAN_US: Micros = 10_000;
 
-/// The whole of a run that has just begun.
-const SHORTEST_WHOLE_US: Micros = 200_000;
+/// The minimum span of the whole-run view, used when a run has just begun.
+const MIN_WHOLE_SPAN_US: Micros = 200_000;
 
-/// Bands narrower than this become one, in pixels.
+/// The width in pixels below which adjacent bands are merged.
 const MIN_BAND_PX: f64 = 2.0;
 
-/// How far apart the strokes lie that say where exactly something happened, in pixels.
+/// The minimum distance in pixels between the strokes that mark exact event positions.
 const STROKE_PX: f64 = 3.0;
 
-/// How wide a letter is at most, as a share of the font size: digits and small letters.
+/// The maximum width of a digit or lowercase letter, relative to the font size.
 const LETTER_SHARE: f64 = 0.53;
 
-/// From where a window that follows a time shows it, and up to where, as eighths of the window.
+/// The position of the cursor, in eighths of the window, after the window has jumped back or
+/// forward to follow it.
 const FOLLOWED_AT: [u64; 2] = [1, 7];
 
-/// How far apart ticks lie: 1 ms to 6 h.
+/// The possible tick intervals on a time axis, from 1 ms to 6 h.
 const TICK_STEPS_US: [Micros; 25] = [
     1_000,
     2_000,
@@ -64,13 +65,13 @@ const SECOND_US: Micros = 1_000_000;
 const MINUTE_US: Micros = 60 * SECOND_US;
 const HOUR_US: Micros = 60 * MINUTE_US;
 
-/// How far apart ticks lie where events are counted.
+/// The possible tick intervals on an event axis.
 const TICK_STEPS_EVENTS: [u64; 19] = [
     1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
     200_000, 500_000, 1_000_000,
 ];
 
-/// The unit of the tape's axis.
+/// The unit of the timeline's axis.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum TapeUnit {
     /// Microseconds.
@@ -80,11 +81,11 @@ pub enum TapeUnit {
     Events,
 }
 
-/// How much room an event takes where events are counted: as much as so many microseconds.
+/// The width of one event on an event axis, expressed in microseconds.
 pub const EVENT_US: Micros = 10_000;
 
 impl TapeUnit {
-    /// Where a moment lies on the axis.
+    /// Returns a moment's position on the axis.
     #[must_use]
     pub fn position(self, place: u64, at: Micros) -> Micros {
         match self {
@@ -94,25 +95,25 @@ impl TapeUnit {
     }
 }
 
-/// The span that the tape shows, by what its axis counts.
+/// The visible range of the axis.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TapeWindow {
-    /// At the left end.
+    /// The position at the left edge.
     pub from: Micros,
-    /// At the right end.
+    /// The position at the right edge.
     pub to: Micros,
 }
 
 impl TapeWindow {
-    /// All of a run that goes up to `end`, and some room. It stays as it is while `end` grows a
-    /// little.
+    /// Returns a window for a whole run up to `end`, with some slack so that it does not change
+    /// every time `end` grows.
     #[must_use]
     pub fn whole(end: Micros) -> Self {
-        let step = end.max(SHORTEST_WHOLE_US).next_power_of_two() / 8;
-        Self { from: 0, to: (end.max(SHORTEST_WHOLE_US) / step + 1) * step }
+        let step = end.max(MIN_WHOLE_SPAN_US).next_power_of_two() / 8;
+        Self { from: 0, to: (end.max(MIN_WHOLE_SPAN_US) / step + 1) * step }
     }
 
-    /// The last `span` before `now`, and some room.
+    /// Returns a window of length `span` with `now` near its right edge.
     #[must_use]
     pub fn last(span: Micros, now: Micros) -> Self {
         let [_, at] = FOLLOWED_AT;
@@ -120,19 +121,19 @@ impl TapeWindow {
         Self { from, to: from + span.max(MIN_SPAN_US) }
     }
 
-    /// How much time it shows.
+    /// Returns the window's length.
     #[must_use]
     pub fn span(self) -> Micros {
         self.to - self.from
     }
 
-    /// Whether this time is in it.
+    /// Returns whether the window contains this position.
     #[must_use]
     pub fn contains(self, at: Micros) -> bool {
         (self.from..self.to).contains(&at)
     }
 
-    /// Moved as far as it has to be to show this time.
+    /// Moves the window, if necessary, so that it contains `at`.
     #[must_use]
     pub fn showing(self, at: Micros) -> Self {
         if self.contains(at) {
@@ -144,7 +145,7 @@ impl TapeWindow {
         Self { from, to: from + self.span() }
     }
 
-    /// Shows so many times as much time; `around` stays where it is. Never more than `whole`.
+    /// Scales the span by `times`, keeping `around` fixed. The result stays within `whole`.
     #[must_use]
     pub fn zoomed(self, times: f64, around: Micros, whole: Self) -> Self {
         let span = ((self.span() as f64 * times) as Micros).max(MIN_SPAN_US);
@@ -157,7 +158,7 @@ impl TapeWindow {
         Self { from, to: from + span }.within(whole)
     }
 
-    /// Moved by this share of its span; never out of `whole`.
+    /// Pans by this fraction of the span. The result stays within `whole`.
     #[must_use]
     pub fn moved(self, share: f64, whole: Self) -> Self {
         let by = (self.span() as f64 * share) as i64;
@@ -170,13 +171,14 @@ impl TapeWindow {
         Self { from, to: from + self.span() }
     }
 
-    /// Where a time lies on a strip of this width; it may lie outside.
+    /// Converts a position to an x coordinate on a strip of this width. The result may be outside
+    /// the strip.
     #[must_use]
     pub fn x(self, at: Micros, width: f64) -> f64 {
         (at as f64 - self.from as f64) * width / self.span() as f64
     }
 
-    /// The time at a place of a strip of this width; outside of it, at its nearest end.
+    /// Converts an x coordinate on a strip of this width to a position, clamped to the window.
     #[must_use]
     pub fn time(self, x: f64, width: f64) -> Micros {
         let share = (x / width.max(1.0)).clamp(0.0, 1.0);
@@ -184,25 +186,25 @@ impl TapeWindow {
     }
 }
 
-/// Which window is looked through.
+/// The zoom and pan state of the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct TapeView {
     unit: TapeUnit,
-    /// Nothing for the whole run.
+    /// The visible window, or `None` for the whole run.
     window: Option<TapeWindow>,
-    /// The time that was shown when the window was moved away from it.
+    /// The current time at the moment when the user panned away from it.
     left: Option<Micros>,
 }
 
 impl TapeView {
-    /// The view on an axis that counts this; on another one than before it shows the whole run.
+    /// Sets the unit of the axis. Changing it resets the view to the whole run.
     #[must_use]
     pub fn on_axis(self, unit: TapeUnit) -> Self {
         if self.unit == unit { self } else { Self { unit, ..Self::default() } }
     }
 
-    /// The view once this time is shown. It follows the time, but not while the clock runs on
-    /// elsewhere.
+    /// Updates the view for the current time. The window follows that time, unless the user has
+    /// panned away and has not jumped anywhere since.
     #[must_use]
     pub fn following(self, now: Micros, playing: bool) -> Self {
         let stays = self.left.is_some_and(|left| playing || left == now);
@@ -214,7 +216,7 @@ impl TapeView {
         }
     }
 
-    /// The window, of a run that goes up to `end`.
+    /// Returns the visible window for a run that ends at `end`.
     #[must_use]
     pub fn window(&self, end: Micros) -> TapeWindow {
         self.window.unwrap_or(TapeWindow::whole(end))
@@ -230,117 +232,117 @@ impl TapeView {
         *self = Self { window: Some(TapeWindow::last(span, now)), left: None, ..*self };
     }
 
-    /// Shows so many times as much time; `around` stays where it is.
+    /// Scales the span by `times`, keeping `around` fixed.
     pub fn zoom(&mut self, times: f64, around: Micros, now: Micros, end: Micros) {
         let window = self.window(end).zoomed(times, around, TapeWindow::whole(end));
-        self.look_through(window, now, end);
+        self.set_window(window, now, end);
     }
 
-    /// Moves by this share of what is shown.
+    /// Pans by this fraction of the visible span.
     pub fn pan(&mut self, share: f64, now: Micros, end: Micros) {
         let window = self.window(end).moved(share, TapeWindow::whole(end));
-        self.look_through(window, now, end);
+        self.set_window(window, now, end);
     }
 
-    fn look_through(&mut self, window: TapeWindow, now: Micros, end: Micros) {
+    fn set_window(&mut self, window: TapeWindow, now: Micros, end: Micros) {
         let part = (window != TapeWindow::whole(end)).then_some(window);
         let left = (!window.contains(now)).then_some(now);
         *self = Self { window: part, left, ..*self };
     }
 }
 
-/// The strip that the tape is drawn on.
+/// The dimensions of the strip that the timeline is drawn on.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Strip {
-    /// How wide it is, in pixels.
+    /// The width in pixels.
     pub width: f64,
-    /// How much room a sign takes, in pixels.
+    /// The width of an event icon in pixels.
     pub sign: f64,
-    /// The size of its letters, in pixels.
+    /// The font size in pixels.
     pub font: f64,
 }
 
 impl Strip {
-    /// How wide a text is at most, in pixels.
+    /// Returns an upper bound for a text's width in pixels.
     #[must_use]
     pub fn text_width(&self, text: &str) -> f64 {
         text::letters(text) as f64 * LETTER_SHARE * self.font
     }
 
-    /// The first of these texts that has room; none is ever cut.
+    /// Returns the first of these texts that fits in `room` pixels. Texts are never truncated.
     #[must_use]
     pub fn fitting(&self, texts: &[String], room: f64) -> Option<String> {
         texts.iter().find(|text| self.text_width(text) <= room).cloned()
     }
 
-    /// Where the middle of a sign lies that is never cut.
+    /// Clamps an icon's center so that the whole icon is on the strip.
     fn middle(&self, x: f64) -> f64 {
         x.clamp(self.sign / 2.0, (self.width - self.sign / 2.0).max(self.sign / 2.0))
     }
 }
 
-/// A term, or several that are too short to be told apart.
+/// A term, or several consecutive terms that are too short to draw separately.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Band {
-    /// The first and the last of its terms.
+    /// The first and last term in the band.
     pub terms: RangeInclusive<Term>,
-    /// Where the band begins, in pixels.
+    /// The left edge in pixels.
     pub from: f64,
-    /// Its right end; that of the strip if its end has not come.
+    /// The right edge, which is the end of the strip if the term is still running.
     pub to: f64,
-    /// Where the election ends; where nobody was elected, the right end.
+    /// The point at which a leader was elected, or the right edge if none was.
     pub elected: f64,
     /// The servers that were elected.
     pub leaders: ServerSet,
-    /// Whether its end has come.
+    /// Whether the term has ended.
     pub is_over: bool,
 }
 
 impl Band {
-    /// Whether it stands for several terms.
+    /// Returns whether the band covers several terms.
     #[must_use]
     pub fn is_merged(&self) -> bool {
         self.terms.start() < self.terms.end()
     }
 }
 
-/// One or several marks that lie too near to be told apart.
+/// A mark, or several that are too close together to draw separately.
 #[derive(Clone, PartialEq, Debug)]
 pub struct MarkGroup {
-    /// The middle of the sign.
+    /// The center of the icon.
     pub x: f64,
-    /// The most important of them, the first of its kind.
+    /// The most important mark, or the earliest of equally important ones.
     pub mark: Mark,
-    /// How many there are.
+    /// The number of marks in the group.
     pub count: usize,
-    /// When the last of them was.
+    /// The time of the last mark.
     pub until: Micros,
 }
 
-/// A time on the axis.
+/// A tick on the axis.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Tick {
-    /// Where it lies.
+    /// The x coordinate.
     pub x: f64,
-    /// The label; `None` where there is no room.
+    /// The label, or `None` if it does not fit.
     pub text: Option<String>,
 }
 
-/// A place where another run parts from this one, or this one parted from another.
+/// A point where another branch forks from this one, or where this one forked from its parent.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Parting {
-    /// How many moments they share.
+    /// The number of moments that the two branches share.
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
-    /// The other run.
+    /// The other branch.
     pub branch: BranchId,
-    /// The other run's name.
+    /// The other branch's name.
     pub name: Rc<str>,
 }
 
 impl Parting {
-    /// Where runs part from the one that is looked at, in order.
+    /// Returns the forks of the current branch, in order.
     #[must_use]
     pub fn all(texts: &Texts, history: &History) -> Vec<Self> {
         let here = history.branch();
@@ -359,55 +361,55 @@ impl Parting {
     }
 }
 
-/// A bookmark, or another run that parts here; or several that lie too near to be told apart.
+/// A bookmark or a fork, or several that are too close together to draw separately.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Flag {
-    /// Where its pole stands.
+    /// The x coordinate of the flagpole.
     pub x: f64,
-    /// How many moments had been.
+    /// The number of moments before the flag.
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
-    /// The name of the bookmark, or of the other run.
+    /// The name of the bookmark or of the other branch.
     pub name: Rc<str>,
-    /// The run that parts here; `None` for a bookmark.
+    /// The branch that forks here, or `None` for a bookmark.
     pub branch: Option<BranchId>,
-    /// How many there are.
+    /// The number of bookmarks and forks merged into this flag.
     pub count: usize,
-    /// The label; `None` where there is no room.
+    /// The label, or `None` if it does not fit.
     pub text: Option<String>,
 }
 
-/// Everything on the tape but the cursor.
+/// Everything on the timeline except the cursor.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Tape {
     /// The terms.
     pub bands: Vec<Band>,
-    /// The signs for the run's marks, grouped so that no two overlap.
+    /// The icons for the run's marks, grouped so that no two overlap.
     pub signs: Vec<MarkGroup>,
     /// The exact positions of the marks.
     pub strokes: Vec<f64>,
-    /// The bookmarks.
+    /// The bookmarks and forks.
     pub flags: Vec<Flag>,
-    /// The times.
+    /// The ticks of the axis.
     pub ticks: Vec<Tick>,
-    /// Where the run left another one.
+    /// The x coordinate and time at which this branch forked from its parent.
     pub fork: Option<(f64, Micros)>,
 }
 
-/// A run as the tape shows it.
+/// The input for laying out a timeline.
 #[derive(Clone, Copy, Debug)]
 pub struct TapeRun<'a> {
-    /// The run.
+    /// The branch to show.
     pub branch: &'a Branch,
-    /// Where others part from it, in order.
+    /// The branch's forks, in order.
     pub partings: &'a [Parting],
     /// The unit of the axis.
     pub unit: TapeUnit,
 }
 
 impl<'a> From<&'a Branch> for TapeRun<'a> {
-    /// By time, without the other runs.
+    /// Uses a time axis and shows no forks.
     fn from(branch: &'a Branch) -> Self {
         Self { branch, partings: &[], unit: TapeUnit::Time }
     }
@@ -418,25 +420,25 @@ impl<'a> TapeRun<'a> {
         self.unit.position(mark.place, mark.at)
     }
 
-    /// The marks from a position on.
+    /// Returns the marks at or after a position.
     fn marks_from(&self, from: Micros) -> Box<dyn Iterator<Item = &'a Mark> + 'a> {
         match self.unit {
             TapeUnit::Time => Box::new(self.branch.marks_between(from, Micros::MAX)),
-            // Places are counted from 1: the one just before has no mark of its own.
+            // A mark's place counts from 1, and `marks_after` excludes the place that it is given.
             TapeUnit::Events => {
                 Box::new(self.branch.marks_after(from.div_ceil(EVENT_US).saturating_sub(1)))
             }
         }
     }
 
-    /// The marks in a window that have a sign.
+    /// Returns the marks in a window that have an icon.
     fn signs_in(&self, window: TapeWindow) -> impl Iterator<Item = &'a Mark> {
         let (unit, marks) = (self.unit, self.marks_from(window.from));
         let in_window = move |mark: &&Mark| unit.position(mark.place, mark.at) <= window.to;
         marks.take_while(in_window).filter(has_sign)
     }
 
-    /// Where the term began that there is at a position.
+    /// Returns the mark that began the term in effect at a position.
     fn term_at(&self, position: Micros) -> Option<&'a Mark> {
         let begins = |mark: &&Mark| matches!(mark.kind, MarkKind::Term(_));
         match self.unit {
@@ -449,7 +451,7 @@ impl<'a> TapeRun<'a> {
 }
 
 impl Tape {
-    /// Lays out the part of a run that lies in `window` on a strip.
+    /// Lays out the part of a run that is inside `window`.
     #[must_use]
     pub fn new<'a>(
         texts: &Texts,
@@ -472,18 +474,18 @@ impl Tape {
     }
 }
 
-/// A term, by its positions on the axis.
+/// A term's extent on the axis.
 struct TermSpan {
     term: Term,
     from: Micros,
-    /// When the next one began.
+    /// The start of the next term.
     to: Option<Micros>,
-    /// When somebody was elected.
+    /// The position at which a leader was first elected.
     elected: Option<Micros>,
     leaders: ServerSet,
 }
 
-/// The terms in a window, and how they ended.
+/// Returns the terms that overlap a window, with their outcomes.
 fn spans(run: &TapeRun<'_>, window: TapeWindow) -> Vec<TermSpan> {
     let first = run.term_at(window.from).map_or(window.from, |mark| run.position(mark));
     let mut spans: Vec<TermSpan> = Vec::new();
@@ -522,7 +524,7 @@ fn bands(spans: &[TermSpan], window: TapeWindow, strip: Strip) -> Vec<Band> {
     for span in spans {
         let (from, to) = (x(span.from), span.to.map_or(strip.width, x));
         let narrow = |from: f64, to: f64| to - from < MIN_BAND_PX;
-        // A short term joins those before it, as long as they are short too.
+        // Merge a short term into the previous band if that also consists of short terms.
         if let Some(last) = bands.last_mut()
             && narrow(from, to)
             && (last.is_merged() || narrow(last.from, last.to))
@@ -537,7 +539,7 @@ fn bands(spans: &[TermSpan], window: TapeWindow, strip: Strip) -> Vec<Band> {
             terms: span.term..=span.term,
             from,
             to,
-            // Votes can arrive when the next term has begun already.
+            // Votes can arrive after the next term has begun.
             elected: span.elected.map_or(to, |at| x(at).min(to)),
             leaders: span.leaders,
             is_over: span.to.is_some(),
@@ -546,7 +548,7 @@ fn bands(spans: &[TermSpan], window: TapeWindow, strip: Strip) -> Vec<Band> {
     bands
 }
 
-/// The more important a mark is, the higher; 0 for those that have no sign of their own.
+/// Returns a mark's priority within a group, or 0 if it has no icon.
 fn importance(kind: MarkKind) -> u8 {
     match kind {
         MarkKind::Violated(_) => 9,
@@ -562,7 +564,7 @@ fn importance(kind: MarkKind) -> u8 {
         MarkKind::Members(_) | MarkKind::Transfer(..) | MarkKind::Settings => 3,
         MarkKind::Asked(_) => 2,
         MarkKind::Committed(..) => 1,
-        // The band says so, or the column beside the table.
+        // The bands or the Why column already show these.
         MarkKind::Term(_) | MarkKind::Stood(..) | MarkKind::Refused(_) => 0,
     }
 }
@@ -670,7 +672,7 @@ fn event_text(texts: &Texts, number: u64) -> String {
     texts.with(key!("tape-event"), &[("number", number.into())])
 }
 
-/// A time with as many digits as such a step needs.
+/// Formats a time with as many digits as the tick interval needs.
 fn tick_text(texts: &Texts, at: Micros, step: Micros) -> String {
     let (seconds, us) = (at / SECOND_US, at % SECOND_US);
     let (minutes, hours) = (seconds / 60, seconds / 3600);

@@ -1,5 +1,4 @@
-//! From a cluster and a time to shapes: where sheets, lanes and notes lie on the stages that people
-//! have, and what stands on a sheet.
+//! Tests of the geometry of the stage, the timeline, the log table, the diagrams and the props.
 
 mod scene {
     mod tables;

@@ -1,4 +1,5 @@
-//! Notes as arrows, from the row in which one was sent to the row in which it was received or lost.
+//! Messages as arrows, from the row where they were sent to the row where they were delivered or
+//! lost.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -8,36 +9,36 @@ use cluster::{Envelope, EnvelopeId, EventKind, Loss, NetworkEvent};
 
 use super::{REACH, Row};
 
-/// How many rows are drawn of an arrow whose other end is too far away.
+/// The number of rows drawn of an arrow whose other end is out of reach.
 pub(super) const STUB_ROWS: u64 = 2;
 
-/// A note on its way.
+/// The path of one message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Arrow {
-    /// The note.
+    /// The message.
     pub note: Rc<Envelope>,
-    /// The row in which it was put on the table; `None` if that is more than [`REACH`] rows before
+    /// The row in which the message was sent, or `None` if that is more than [`REACH`] rows before
     /// its end.
     pub start: Option<u64>,
-    /// How the message's way ended.
+    /// The message's fate.
     pub end: End,
 }
 
-/// How a note's way ends.
+/// The fate of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum End {
-    /// It was received in this row.
+    /// The message was delivered in this row.
     Received(u64),
-    /// It was lost in this row.
+    /// The message was lost in this row.
     Lost(u64, Loss),
-    /// It is under way at the end of the run.
+    /// The message is still in flight at the end of the run.
     UnderWay,
-    /// It ends more than [`REACH`] rows after its start.
+    /// The arrow ends more than [`REACH`] rows after its start.
     Far,
 }
 
 impl End {
-    /// The row in which it is.
+    /// Returns the row in which the arrow ends, if known.
     pub(super) fn row(self) -> Option<u64> {
         match self {
             Self::Received(row) | Self::Lost(row, _) => Some(row),
@@ -51,7 +52,7 @@ impl Arrow {
         Self { note: note.clone(), start: Some(row), end: End::Far }
     }
 
-    /// The first and the last row that it is drawn in, in a run of `len` rows.
+    /// Returns the first and last row that the arrow is drawn in, for a run of `len` rows.
     fn span(&self, len: u64) -> (u64, u64) {
         match (self.start, self.end, self.end.row()) {
             (Some(start), _, Some(end)) => (start, end),
@@ -65,23 +66,23 @@ impl Arrow {
     }
 }
 
-/// The arrows that cross the rows of `range`, in the order of their notes. `rows` are those of the
-/// range and [`REACH`] more at either side, as far as a run of `len` rows has them.
+/// Returns the arrows that cross `range`, ordered by message ID. `rows` must cover the range plus
+/// [`REACH`] rows on each side, as far as the run of `len` rows extends.
 #[must_use]
 pub fn arrows(rows: &[Row], range: Range<u64>, len: u64) -> Vec<Arrow> {
-    let mut begun: BTreeMap<EnvelopeId, Arrow> = BTreeMap::new();
-    let mut strangers: Vec<Arrow> = Vec::new();
+    let mut started: BTreeMap<EnvelopeId, Arrow> = BTreeMap::new();
+    let mut without_start: Vec<Arrow> = Vec::new();
     for row in rows {
         let place = row.place();
         for event in row.moment.events.iter() {
             let (note, end) = match &event.kind {
                 EventKind::Network(NetworkEvent::Sent(note)) => {
-                    begun.insert(note.id, Arrow::from_row(note, place));
+                    started.insert(note.id, Arrow::from_row(note, place));
                     continue;
                 }
                 EventKind::Network(NetworkEvent::Duplicated(_, copy)) => {
                     let copy = row.after.network().envelope(*copy);
-                    begun.extend(copy.map(|copy| (copy.id, Arrow::from_row(copy, place))));
+                    started.extend(copy.map(|copy| (copy.id, Arrow::from_row(copy, place))));
                     continue;
                 }
                 EventKind::Network(NetworkEvent::Delivered(note)) => (note, End::Received(place)),
@@ -91,18 +92,18 @@ pub fn arrows(rows: &[Row], range: Range<u64>, len: u64) -> Vec<Arrow> {
                 _ => continue,
             };
             let is_near = |start: u64| place - start <= REACH;
-            match begun.get_mut(&note.id).filter(|arrow| arrow.start.is_some_and(is_near)) {
+            match started.get_mut(&note.id).filter(|arrow| arrow.start.is_some_and(is_near)) {
                 Some(arrow) => arrow.end = end,
-                None => strangers.push(Arrow { note: note.clone(), start: None, end }),
+                None => without_start.push(Arrow { note: note.clone(), start: None, end }),
             }
         }
     }
-    for arrow in begun.values_mut().filter(|arrow| arrow.end == End::Far) {
+    for arrow in started.values_mut().filter(|arrow| arrow.end == End::Far) {
         if arrow.start.is_some_and(|start| start + REACH >= len) {
             arrow.end = End::UnderWay;
         }
     }
-    let mut arrows: Vec<Arrow> = begun.into_values().chain(strangers).collect();
+    let mut arrows: Vec<Arrow> = started.into_values().chain(without_start).collect();
     arrows.retain(|arrow| {
         let (first, last) = arrow.span(len);
         first < range.end && last >= range.start

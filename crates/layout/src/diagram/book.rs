@@ -1,4 +1,4 @@
-//! The rows that have been made, so that scrolling back and forth makes none twice.
+//! A cache of rows, so that scrolling back and forth does not replay the same moments again.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -7,25 +7,25 @@ use cluster::history::{Branch, BranchId};
 
 use super::Row;
 
-/// How many rows are made at once.
+/// The number of rows computed at a time.
 pub const BLOCK_ROWS: u64 = 128;
 
-/// How many blocks are kept: those of two runs for some windows' worth of scrolling.
+/// The number of blocks cached, which is enough to scroll a few screens in each of two runs.
 const MAX_BLOCKS: usize = 24;
 
-/// A branch, where it left another one, and the number of the block. A branch only grows at its
-/// end, or leaves the other one earlier than before.
+/// A branch, its fork position and a block number. A branch changes only by growing at its end or
+/// by moving its fork earlier.
 type BlockKey = (BranchId, Option<u64>, u64);
 
-/// The blocks of rows that were used last.
+/// An LRU cache of blocks of rows.
 #[derive(Debug, Default)]
 pub struct Book {
-    /// The one that was used last at the end.
+    /// The blocks, most recently used last.
     blocks: VecDeque<(BlockKey, Vec<Row>)>,
 }
 
 impl Book {
-    /// The rows of a branch in this range of places, as far as there are.
+    /// Returns the rows of a branch in this range, up to the end of the branch.
     pub fn rows(&mut self, branch: &Branch, range: Range<u64>) -> Vec<Row> {
         let end = range.end.min(branch.len());
         if range.start >= end {
@@ -36,9 +36,9 @@ impl Book {
         for block in blocks {
             let first = block * BLOCK_ROWS;
             let within = |place: u64| (place.saturating_sub(first)) as usize;
-            let made = self.block(branch, block);
-            let until = within(end).min(made.len());
-            rows.extend_from_slice(&made[within(range.start).min(until)..until]);
+            let cached = self.block(branch, block);
+            let until = within(end).min(cached.len());
+            rows.extend_from_slice(&cached[within(range.start).min(until)..until]);
         }
         rows
     }
@@ -52,7 +52,7 @@ impl Book {
         let mut rows = known.map_or_else(Vec::new, |(_, rows)| rows);
         rows.truncate(wanted as usize);
         if (rows.len() as u64) < wanted {
-            rows.extend(make(branch, first + rows.len() as u64..first + wanted));
+            rows.extend(replay(branch, first + rows.len() as u64..first + wanted));
         }
         if self.blocks.len() == MAX_BLOCKS {
             self.blocks.pop_front();
@@ -62,8 +62,8 @@ impl Book {
     }
 }
 
-/// Carries the moments out. One more than is asked for tells what the last one left.
-fn make(branch: &Branch, range: Range<u64>) -> Vec<Row> {
+/// Replays a range of moments. One extra moment is replayed to get the state after the last row.
+fn replay(branch: &Branch, range: Range<u64>) -> Vec<Row> {
     let moments = branch.moments(range.start..range.end + 1);
     let after = moments.iter().skip(1).map(|next| next.before.clone());
     let afters: Vec<_> = after.chain([branch.tip().clone()]).collect();

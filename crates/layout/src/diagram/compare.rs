@@ -1,30 +1,30 @@
-//! Where two runs part.
+//! Finds where two runs diverge.
 
 use std::rc::Rc;
 
 use cluster::history::{Branch, BranchId};
 
-/// How many rows are compared at most behind those that two runs share anyway.
+/// The maximum number of rows compared beyond the prefix that two runs are known to share.
 pub const MAX_COMPARED: u64 = 10_000;
 
-/// How many rows are compared at once.
-const AT_ONCE: u64 = 128;
+/// The number of rows compared at a time.
+const BATCH_ROWS: u64 = 128;
 
-/// Where two runs first differ.
+/// The first difference between two runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Difference {
-    /// In this row: what happened differs, or only one of them has it.
+    /// The events in this row differ, or only one run has the row.
     At(u64),
-    /// Nowhere: they are equal.
+    /// The runs are identical.
     None,
-    /// Not before this row; further down nobody has looked.
+    /// The runs are identical before this row, where the comparison stopped.
     NotBefore(u64),
 }
 
-/// How many rows two branches share because one left the other, or both left a third.
+/// Returns the number of rows that two branches share through a common ancestor.
 #[must_use]
 pub fn shared_rows(all: &[Rc<Branch>], one: &Branch, other: &Branch) -> u64 {
-    let (one, other) = (origins(all, one), origins(all, other));
+    let (one, other) = (ancestors(all, one), ancestors(all, other));
     let shared = one.iter().filter_map(|(id, rows)| {
         let (_, others) = other.iter().find(|(other, _)| other == id)?;
         Some(*rows.min(others))
@@ -32,28 +32,29 @@ pub fn shared_rows(all: &[Rc<Branch>], one: &Branch, other: &Branch) -> u64 {
     shared.max().unwrap_or(0)
 }
 
-/// The branch and those it comes from, with how many rows it has in common with each.
-fn origins(all: &[Rc<Branch>], branch: &Branch) -> Vec<(BranchId, u64)> {
-    let mut origins = vec![(branch.id(), branch.len())];
+/// Returns the branch and its ancestors, each with the number of rows that the branch shares with
+/// it.
+fn ancestors(all: &[Rc<Branch>], branch: &Branch) -> Vec<(BranchId, u64)> {
+    let mut ancestors = vec![(branch.id(), branch.len())];
     let mut fork = branch.fork();
-    // A branch leaves only an older one; the bound is for those that somebody made up.
-    while let Some(from) = fork.filter(|_| origins.len() <= all.len()) {
-        let shared = origins.last().map_or(0, |(_, rows)| from.place.min(*rows));
-        origins.push((from.branch, shared));
+    // A branch forks only from an older one. The bound guards against cycles in untrusted input.
+    while let Some(from) = fork.filter(|_| ancestors.len() <= all.len()) {
+        let shared = ancestors.last().map_or(0, |(_, rows)| from.place.min(*rows));
+        ancestors.push((from.branch, shared));
         let older = all.iter().find(|branch| branch.id() == from.branch);
         fork = older.and_then(|branch| branch.fork());
     }
-    origins
+    ancestors
 }
 
-/// The first row in which two runs differ, looked for from row `from` on.
+/// Finds the first row in which two runs differ, starting at row `from`.
 #[must_use]
 pub fn first_difference(one: &Branch, other: &Branch, from: u64) -> Difference {
     let (shorter, longer) = (one.len().min(other.len()), one.len().max(other.len()));
     let stop = shorter.min(from + MAX_COMPARED);
     let mut place = from.min(stop);
     while place < stop {
-        let range = place..(place + AT_ONCE).min(stop);
+        let range = place..(place + BATCH_ROWS).min(stop);
         let (ours, theirs) = (one.moments(range.clone()), other.moments(range.clone()));
         let mut pairs = ours.iter().zip(&theirs);
         if let Some((differs, _)) = pairs.find(|(ours, theirs)| ours.events != theirs.events) {

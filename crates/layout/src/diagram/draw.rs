@@ -1,4 +1,4 @@
-//! From rows to shapes.
+//! Turns rows into shapes.
 
 use std::ops::Range;
 
@@ -15,40 +15,41 @@ use super::{Geometry, Row};
 use crate::Point;
 use crate::client::{ClientSpeech, said};
 
-/// From this much virtual time between two rows on, a rule says that the clock jumped.
+/// The gap in virtual time between two rows at which a dashed line marks a jump.
 const JUMP_US: Micros = 20_000;
 
 /// The input for drawing a range of the diagram's rows.
 #[derive(Clone, Debug)]
 pub struct Drawing<'a> {
-    /// Its rows, and [`REACH`](super::REACH) more at either side.
+    /// The rows in `range`, plus [`REACH`](super::REACH) rows on each side.
     pub rows: &'a [Row],
     /// The range of rows to draw.
     pub range: Range<u64>,
-    /// How many rows the run has.
+    /// The total number of rows in the run.
     pub len: u64,
-    /// Where everything lies.
+    /// The positions of lanes and rows.
     pub geometry: &'a Geometry,
-    /// The words.
+    /// The texts for the labels.
     pub texts: &'a Texts,
 }
 
-/// The shapes of some rows, the first of which begins at the top. They may lie over the edges.
+/// Returns the shapes for a range of rows, with the first row at the top. Shapes may extend past
+/// the edges.
 #[must_use]
 pub fn draw(drawing: &Drawing<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     let mut words = Vec::new();
     drawing.draw_times(&mut shapes, &mut words);
-    drawing.draw_walls(&mut shapes);
+    drawing.draw_partitions(&mut shapes);
     drawing.draw_lanes(&mut shapes);
     for arrow in arrows(drawing.rows, drawing.range.clone(), drawing.len) {
         shapes.push(drawing.arrow(&arrow));
-        words.extend(drawing.arrow_words(&arrow));
+        words.extend(drawing.arrow_label(&arrow));
     }
     for row in drawing.rows_within() {
         drawing.draw_clients(row, &mut shapes, &mut words);
         drawing.draw_signs(row, &mut shapes, &mut words);
-        drawing.draw_world(row, &mut shapes, &mut words);
+        drawing.draw_cluster_event(row, &mut shapes, &mut words);
     }
     shapes.append(&mut words);
     shapes
@@ -68,7 +69,7 @@ impl Drawing<'_> {
         self.rows.get(place.checked_sub(first)? as usize)
     }
 
-    /// The time of each row, said once where several have the same.
+    /// Draws the time of each row, once for consecutive rows with the same time.
     fn draw_times(&self, shapes: &mut Vec<Shape>, words: &mut Vec<Shape>) {
         let Geometry { row: height, font, gutter, .. } = *self.geometry;
         let x = gutter - font * 0.6;
@@ -93,7 +94,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// The stretches over which `of` keeps its value, from the middle of one row to that of another.
+    /// Returns the stretches over which `of` is constant. Each runs from the middle of one row to
+    /// the middle of another.
     fn stretches<T: PartialEq>(&self, of: impl Fn(&Cluster) -> T) -> Vec<Stretch<T>> {
         let sides = |row: &Row| (row.place(), of(&row.moment.before), of(&row.after));
         self.grid().stretches(self.rows_within().map(sides))
@@ -111,8 +113,8 @@ impl Drawing<'_> {
         shapes.push(Shape::Line(vec![Point { x, y: 0.0 }, Point { x, y: height }], stroke));
     }
 
-    /// Between neighbors on different sides.
-    fn draw_walls(&self, shapes: &mut Vec<Shape>) {
+    /// Draws a barrier between adjacent lanes whose servers are on different sides of a partition.
+    fn draw_partitions(&self, shapes: &mut Vec<Shape>) {
         for slot in 1..self.geometry.servers {
             let (Some(left), Some(right)) = (ServerId::new(slot), ServerId::new(slot + 1)) else {
                 continue;
@@ -123,7 +125,7 @@ impl Drawing<'_> {
                 sides.iter().any(|side| side.contains(left) != side.contains(right))
             };
             for (_, from, to) in self.stretches(apart).into_iter().filter(|(apart, ..)| *apart) {
-                shapes.extend(self.grid().pen().wall(x, from, to));
+                shapes.extend(self.grid().pen().partition(x, from, to));
             }
         }
     }
@@ -132,27 +134,27 @@ impl Drawing<'_> {
         self.grid().edges(arrow.note.from.slot(), arrow.note.to.slot())
     }
 
-    /// The two ends of what is drawn of an arrow.
-    fn way(&self, arrow: &Arrow) -> (Point, Point) {
+    /// Returns the endpoints of the visible part of an arrow.
+    fn endpoints(&self, arrow: &Arrow) -> (Point, Point) {
         let (from, to) = self.edges(arrow);
-        let on_the_way = |share: f64| from + (to - from) * share;
+        let along_path = |share: f64| from + (to - from) * share;
         let start = arrow.start.map(|start| Point { x: from, y: self.grid().y(start) });
         let end = match arrow.end {
             End::Received(row) | End::Lost(row, Loss::ReceiverCrashed) => {
                 Some(Point { x: to, y: self.grid().y(row) })
             }
-            End::Lost(row, _) => Some(Point { x: on_the_way(0.5), y: self.grid().y(row) }),
+            End::Lost(row, _) => Some(Point { x: along_path(0.5), y: self.grid().y(row) }),
             End::UnderWay => Some(Point {
-                x: on_the_way(self.share_done(arrow)),
+                x: along_path(self.progress(arrow)),
                 y: self.grid().y(self.len) - self.geometry.row * 0.6,
             }),
             End::Far => None,
         };
-        self.grid().way((from, to), start, end)
+        self.grid().endpoints((from, to), start, end)
     }
 
-    /// How much of its way a note that is under way has behind it.
-    fn share_done(&self, arrow: &Arrow) -> f64 {
+    /// Returns the fraction of its path that a message in flight has covered.
+    fn progress(&self, arrow: &Arrow) -> f64 {
         let now = self.rows.last().map_or(0, |row| row.after.now());
         let (sent, arrives) = (arrow.note.sent_at, arrow.note.arrives_at);
         let share = now.saturating_sub(sent) as f64 / (arrives - sent).max(1) as f64;
@@ -161,7 +163,7 @@ impl Drawing<'_> {
 
     fn arrow(&self, arrow: &Arrow) -> Shape {
         let font = self.geometry.font;
-        let (start, end) = self.way(arrow);
+        let (start, end) = self.endpoints(arrow);
         let term = Ink::Term(arrow.note.message.term());
         let whole = arrow.start.is_some() && arrow.end.row().is_some();
         let mut stroke = Stroke::new(term, font * 0.11);
@@ -184,17 +186,18 @@ impl Drawing<'_> {
         Shape::Note(arrow.note.id, parts)
     }
 
-    /// An arrow's label: the message, beside the head, or why it was lost, beside the cross.
-    fn arrow_words(&self, arrow: &Arrow) -> Option<Shape> {
+    /// Returns an arrow's label: the message beside the arrowhead, or the cause of the loss beside
+    /// the cross.
+    fn arrow_label(&self, arrow: &Arrow) -> Option<Shape> {
         arrow.end.row().filter(|row| self.range.contains(row))?;
         let Geometry { font, pitch, .. } = *self.geometry;
-        let (_, end) = self.way(arrow);
+        let (_, end) = self.endpoints(arrow);
         let (from, to) = self.edges(arrow);
         let text = explain::note(self.texts, &arrow.note);
         let (title, gist) = (&text.title, explain::gist(&arrow.note));
         let short = explain::short_name(arrow.note.message.kind(), text.consent);
         if let End::Lost(_, loss) = arrow.end {
-            // Behind the cross, where the arrow does not come from.
+            // Put the label on the far side of the cross, away from the arrow.
             let (side, away) = if from < to { (Side::Right, 0.8) } else { (Side::Left, -0.8) };
             let loss = self.loss(loss);
             let forms = [
@@ -226,7 +229,7 @@ impl Drawing<'_> {
             Some(false) => Ink::No,
             None => Ink::Term(arrow.note.message.term()),
         };
-        self.grid().head_words((from, to), (arrow.note.to.slot(), end.y), forms, ink)
+        self.grid().arrowhead_label((from, to), (arrow.note.to.slot(), end.y), forms, ink)
     }
 
     fn loss(&self, loss: Loss) -> String {
@@ -239,7 +242,7 @@ impl Drawing<'_> {
         self.texts.with(key!("diagram-loss"), &[("loss", loss.into())])
     }
 
-    /// Draws client requests and replies; they take no time.
+    /// Draws client requests and replies, which take no time.
     fn draw_clients(&self, row: &Row, shapes: &mut Vec<Shape>, words: &mut Vec<Shape>) {
         let Geometry { font, row: height, pitch, .. } = *self.geometry;
         let y = self.grid().y(row.place()) + height * 0.3;
@@ -259,13 +262,13 @@ impl Drawing<'_> {
             shapes.push(self.grid().pen().head(start, end, ink));
             let away = if said.is_answer() { -font } else { font };
             let side = if said.is_answer() { Side::Left } else { Side::Right };
-            let text = self.grid().fitting(self.said(&said), pitch - font * 2.0);
+            let text = self.grid().fitting(self.client_labels(&said), pitch - font * 2.0);
             let at = Point { x: to + away, y: self.grid().y(row.place()) };
             words.extend(text.map(|text| self.grid().words(at, side, text, ink)));
         }
     }
 
-    fn said(&self, said: &ClientSpeech) -> [String; 2] {
+    fn client_labels(&self, said: &ClientSpeech) -> [String; 2] {
         let value = match said {
             ClientSpeech::Asks(value) | ClientSpeech::AsksAgain(_, value) => value.clone(),
             ClientSpeech::Answered(value)
@@ -295,14 +298,14 @@ impl Drawing<'_> {
             if last != Some(server) {
                 let caption = captions.iter().find(|(of, _)| *of == server);
                 let caption = caption.map_or("", |(_, caption)| caption.as_str());
-                words.extend(self.sign_words(row, server, sign, caption));
+                words.extend(self.sign_label(row, server, sign, caption));
             }
             last = Some(server);
         }
     }
 
-    /// Beside the lane, where no note arrives.
-    fn sign_words(&self, row: &Row, server: ServerId, sign: Sign, caption: &str) -> Option<Shape> {
+    /// Returns the label for a sign, on the side of the lane where no message arrives.
+    fn sign_label(&self, row: &Row, server: ServerId, sign: Sign, caption: &str) -> Option<Shape> {
         let from_right = row.moment.events.iter().any(|event| match &event.kind {
             EventKind::Network(NetworkEvent::Delivered(note)) => {
                 note.to == server && note.from > server
@@ -328,33 +331,36 @@ impl Drawing<'_> {
             _ => {}
         }
         let place = (server.slot(), self.grid().y(row.place()));
-        self.grid().lane_words(place, side, forms, sign <= Sign::Wakes)
+        self.grid().lane_label(place, side, forms, sign <= Sign::Wakes)
     }
 
-    /// Draws an event that concerns the whole cluster: a labeled line across all lanes.
-    fn draw_world(&self, row: &Row, shapes: &mut Vec<Shape>, words: &mut Vec<Shape>) {
+    /// Draws an event that affects the whole cluster as a labeled line across all lanes.
+    fn draw_cluster_event(&self, row: &Row, shapes: &mut Vec<Shape>, words: &mut Vec<Shape>) {
         let events = &row.moment.events;
-        if !events.iter().any(|event| is_of_the_world(&event.kind)) {
+        if !events.iter().any(|event| is_cluster_event(&event.kind)) {
             return;
         }
         let Geometry { gutter, font, .. } = *self.geometry;
         let y = self.grid().y(row.place());
-        let fell = events.iter().any(|event| matches!(event.kind, EventKind::Violated(_)));
-        let ink = if fell { Ink::No } else { Ink::Soft };
+        let is_violation = events.iter().any(|event| matches!(event.kind, EventKind::Violated(_)));
+        let ink = if is_violation { Ink::No } else { Ink::Soft };
         let across = vec![Point { x: gutter, y }, Point { x: self.geometry.right(), y }];
-        shapes.push(Shape::Line(across, Stroke::new(ink, font * if fell { 0.2 } else { 0.1 })));
+        shapes.push(Shape::Line(
+            across,
+            Stroke::new(ink, font * if is_violation { 0.2 } else { 0.1 }),
+        ));
         let lines = explain::tell_step_after(self.texts, &row.moment.before, events);
-        let line = if fell { lines.last() } else { lines.first() };
+        let line = if is_violation { lines.last() } else { lines.first() };
         let text = line.map_or("", |line| line.text.as_str());
         let room = self.geometry.letters(self.geometry.right() - gutter - font * 2.0);
         let text = text::shortened(text, room);
         let at = Point { x: gutter + font, y };
-        let ink = if fell { Ink::No } else { Ink::Ink };
+        let ink = if is_violation { Ink::No } else { Ink::Ink };
         words.push(Shape::Words { at, side: Side::Right, text, size: font, ink, bold: true });
     }
 }
 
-fn is_of_the_world(kind: &EventKind) -> bool {
+fn is_cluster_event(kind: &EventKind) -> bool {
     matches!(
         kind,
         EventKind::Operator(

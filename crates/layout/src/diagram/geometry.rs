@@ -1,42 +1,42 @@
-//! Where lanes and rows lie.
+//! The positions of lanes and rows.
 
 use raft::ServerId;
 
-/// The most pixels that the rows of a diagram may take: browsers draw nothing that lies further
-/// down than some millions.
+/// The maximum total height of the rows in pixels. Browsers do not render content beyond several
+/// million pixels.
 pub const MAX_CONTENT_PX: f64 = 10_000_000.0;
 
-/// The size of the lettering, in multiples of the page's.
+/// The font size, relative to the page's.
 const FONT_REM: f64 = 0.9;
 
-/// The smallest lettering, in pixels.
+/// The minimum font size in pixels.
 const MIN_FONT_PX: f64 = 12.0;
 
-/// The largest distance between two lanes, in multiples of the page's font size.
+/// The maximum distance between two lanes, in rem.
 const MAX_PITCH_REM: f64 = 15.0;
 
-/// From this width on the times have room for a whole number; likewise.
+/// The minimum width, in rem, at which the time column is wide enough for full timestamps.
 const WIDE_REM: f64 = 40.0;
 
-/// Where lanes and rows lie, in pixels.
+/// The positions of lanes and rows, in pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Geometry {
-    /// How wide it is.
+    /// The width of the diagram.
     pub width: f64,
-    /// How high a row is: a whole number.
+    /// The height of a row, which is a whole number of pixels.
     pub row: f64,
-    /// The size of the lettering.
+    /// The font size.
     pub font: f64,
-    /// The room for the times.
+    /// The width of the time column.
     pub gutter: f64,
-    /// From one lane to the next.
+    /// The distance between adjacent lanes.
     pub pitch: f64,
-    /// How many servers there are.
+    /// The number of servers.
     pub servers: usize,
 }
 
 impl Geometry {
-    /// Lanes for this many servers and for the clients, in this width. `rem` is the page's font size.
+    /// Lays out one lane per server and one for the clients. `rem` is the page's font size.
     #[must_use]
     pub fn new(width: f64, rem: f64, servers: usize) -> Self {
         let font = (rem * FONT_REM).max(MIN_FONT_PX);
@@ -47,7 +47,7 @@ impl Geometry {
         Self { width, row: (font * 1.7).round(), font, gutter, pitch, servers }
     }
 
-    /// Lanes for so many servers of a trace whose last line has this number.
+    /// Lays out the lanes for a trace, with room for line numbers up to `last_line`.
     #[must_use]
     pub fn of_trace(width: f64, rem: f64, servers: usize, last_line: usize) -> Self {
         let whole = Self::new(width, rem, servers);
@@ -58,76 +58,78 @@ impl Geometry {
         Self { gutter, pitch, ..whole }
     }
 
-    /// Where a server's lane is.
+    /// Returns the x coordinate of a server's lane.
     #[must_use]
     pub fn lane(&self, server: ServerId) -> f64 {
         self.slot(server.slot())
     }
 
-    /// Where the clients' lane is, behind the servers'.
+    /// Returns the x coordinate of the clients' lane, which follows the servers' lanes.
     #[must_use]
     pub fn clients(&self) -> f64 {
         self.slot(self.servers)
     }
 
-    /// Behind the last lane.
+    /// Returns the right edge of the drawing.
     #[must_use]
     pub fn right(&self) -> f64 {
         self.clients() + self.pitch * 0.4
     }
 
-    /// Half of a leader's band: arrows begin and end so far from the middle of a lane.
+    /// Returns half the width of a leader's lane. Arrows start and end this far from a lane's
+    /// center.
     #[must_use]
     pub fn band(&self) -> f64 {
         (self.font * 0.45).round()
     }
 
-    /// How many letters have room in so many pixels.
+    /// Returns how many letters fit in `px` pixels.
     pub(super) fn letters(&self, px: f64) -> usize {
         (px / (self.font * 0.5)).max(0.0) as usize
     }
 
-    /// Where the lane with this number, counted from 0, is.
+    /// Returns the x coordinate of the lane with this index.
     #[must_use]
     pub fn slot(&self, slot: usize) -> f64 {
         (self.gutter + self.pitch * (slot as f64 + 0.75)).round()
     }
 }
 
-/// The rows that can be scrolled to without turning over a leaf: all, unless there are so many that
-/// no browser could draw the last.
+/// The range of rows in the scrollable area. It covers the whole run unless the run is too tall for
+/// a browser to render.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Extent {
-    /// The first of them.
+    /// The first row.
     pub first: u64,
-    /// How many.
+    /// The number of rows.
     pub rows: u64,
 }
 
 impl Extent {
-    /// Rows round this one, of `len` with this height in pixels. `first` is a whole number of
-    /// `page`s.
+    /// Returns the extent around row `place` in a run of `len` rows, each `row` pixels high.
+    /// `first` is a multiple of `page`.
     #[must_use]
     pub fn round(place: u64, len: u64, row: f64, page: u64) -> Self {
-        let most = Self::most(row, page);
-        if len <= most {
+        let max_rows = Self::max_rows(row, page);
+        if len <= max_rows {
             return Self { first: 0, rows: len };
         }
-        let first = place.saturating_sub(most / 2).min(len - most).next_multiple_of(page);
-        Self { first, rows: most.min(len - first) }
+        let first = place.saturating_sub(max_rows / 2).min(len - max_rows).next_multiple_of(page);
+        Self { first, rows: max_rows.min(len - first) }
     }
 
-    /// The most rows that can be scrolled to, in whole pages.
-    fn most(row: f64, page: u64) -> u64 {
+    /// Returns the maximum number of scrollable rows, as a multiple of `page`.
+    fn max_rows(row: f64, page: u64) -> u64 {
         (MAX_CONTENT_PX / row) as u64 / page * page
     }
 
-    /// This extent; or another one round the row, if that is near an edge where the run goes on.
+    /// Returns this extent, or a new one around `place` if that row is near an edge beyond which
+    /// the run continues.
     #[must_use]
     pub fn keeping(self, place: u64, len: u64, row: f64, page: u64) -> Self {
-        let most = Self::most(row, page);
-        let margin = most / 8;
-        let grown = Self { rows: most.min(len.saturating_sub(self.first)), ..self };
+        let max_rows = Self::max_rows(row, page);
+        let margin = max_rows / 8;
+        let grown = Self { rows: max_rows.min(len.saturating_sub(self.first)), ..self };
         let above = self.first > 0 && place < self.first + margin;
         let last = self.first + grown.rows;
         let below = last < len && place + margin > last;

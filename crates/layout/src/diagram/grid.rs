@@ -1,4 +1,4 @@
-//! Lanes and rows, whoever's run they show: what lies where, and which words have room.
+//! Positions and label fitting shared by the diagrams of runs and of traces.
 
 use raft::Term;
 
@@ -8,15 +8,15 @@ use super::pen::{LaneStyle, Pen};
 use super::shape::{Ink, Shape, Side};
 use crate::Point;
 
-/// Some rows, the first of which begins at the top.
+/// A range of rows, with the first at the top.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Grid<'a> {
     pub(super) geometry: &'a Geometry,
-    /// The place of the first row.
+    /// The index of the first row.
     pub(super) first: u64,
 }
 
-/// A value that holds for a while, with the y coordinates where it begins and ends.
+/// A value and the y coordinates between which it holds.
 pub(super) type Stretch<T> = (T, f64, f64);
 
 impl Grid<'_> {
@@ -24,7 +24,7 @@ impl Grid<'_> {
         Pen { font: self.geometry.font, row: self.geometry.row }
     }
 
-    /// The middle of a row.
+    /// Returns the y coordinate of the middle of a row.
     pub(super) fn y(&self, place: u64) -> f64 {
         (place as f64 - self.first as f64 + 0.5) * self.geometry.row
     }
@@ -33,7 +33,7 @@ impl Grid<'_> {
         Shape::Words { at, side, text, size: self.geometry.font, ink, bold: false }
     }
 
-    /// The first of these texts that has room; nothing if none has.
+    /// Returns the first of these texts that fits in `room` pixels.
     pub(super) fn fitting(
         &self,
         texts: impl IntoIterator<Item = String>,
@@ -44,8 +44,8 @@ impl Grid<'_> {
         texts.into_iter().find(fits)
     }
 
-    /// The stretches over which a value stays the same, from the middle of one row to that of
-    /// another. `rows` gives each row's place and the value before and after it.
+    /// Returns the stretches over which a value is constant. Each runs from the middle of one row
+    /// to the middle of another. `rows` yields each row's index and the value before and after it.
     pub(super) fn stretches<T: PartialEq>(
         &self,
         rows: impl Iterator<Item = (u64, T, T)>,
@@ -64,7 +64,7 @@ impl Grid<'_> {
         stretches
     }
 
-    /// The lane with this number, counted from 0.
+    /// Draws the lane with this index.
     pub(super) fn lane(
         &self,
         slot: usize,
@@ -77,8 +77,8 @@ impl Grid<'_> {
         })
     }
 
-    /// Where an arrow from one lane to another begins and ends: at their edges. One that a server gets from itself
-    /// comes from beside its lane.
+    /// Returns the x coordinates of an arrow between the edges of two lanes. A server's message to
+    /// itself starts beside its lane.
     pub(super) fn edges(&self, from: usize, to: usize) -> (f64, f64) {
         let (from_x, to_x) = (self.geometry.slot(from), self.geometry.slot(to));
         let side = if from <= to { 1.0 } else { -1.0 };
@@ -89,8 +89,9 @@ impl Grid<'_> {
         (from_x + gap, to_x - gap)
     }
 
-    /// The two ends of what is drawn of an arrow between these edges, of which one at least is known.
-    pub(super) fn way(
+    /// Returns the endpoints of the visible part of an arrow. At least one end must be known, and a
+    /// stub stands in for the other.
+    pub(super) fn endpoints(
         &self,
         (from, to): (f64, f64),
         start: Option<Point>,
@@ -102,12 +103,12 @@ impl Grid<'_> {
             (Some(start), Some(end)) => (start, end),
             (Some(start), None) => (start, Point { x: from + quarter, y: start.y + stub }),
             (None, Some(end)) => (Point { x: end.x - quarter, y: end.y - stub }, end),
-            (None, None) => unreachable!("an arrow is known by one of its ends"),
+            (None, None) => unreachable!("an arrow has at least one known end"),
         }
     }
 
-    /// The first of these texts that has room, beside the head of an arrow between these edges.
-    pub(super) fn head_words(
+    /// Places the first text that fits beside the head of an arrow.
+    pub(super) fn arrowhead_label(
         &self,
         (from, to): (f64, f64),
         (slot, y): (usize, f64),
@@ -117,13 +118,13 @@ impl Grid<'_> {
         let font = self.geometry.font;
         let (side, away) = if from < to { (Side::Left, -1.0) } else { (Side::Right, 1.0) };
         let text = self.fitting(forms, self.room_beside(slot, side) - font)?;
-        // A little lower than the head, as the arrow comes from above.
+        // Shift the label down a little, because the arrow comes from above.
         let at = Point { x: to + away * font, y: y + font * 0.16 };
         Some(self.words(at, side, text, ink))
     }
 
-    /// The first of these texts that has room, on this side of a lane.
-    pub(super) fn lane_words(
+    /// Places the first text that fits on one side of a lane.
+    pub(super) fn lane_label(
         &self,
         (slot, y): (usize, f64),
         side: Side,
@@ -137,7 +138,7 @@ impl Grid<'_> {
         Some(Shape::Words { at: Point { x, y }, side, text, size: font, ink: Ink::Ink, bold })
     }
 
-    /// The room from a lane's edge to what comes next.
+    /// Returns the free width beside a lane.
     fn room_beside(&self, slot: usize, side: Side) -> f64 {
         let Geometry { font, pitch, gutter, .. } = *self.geometry;
         let (band, x) = (self.geometry.band(), self.geometry.slot(slot));
@@ -145,7 +146,7 @@ impl Grid<'_> {
         match side {
             Side::Left if slot == 0 => x - gutter - band,
             Side::Left => to_next,
-            // Behind the last lane the diagram may end.
+            // The diagram may end right after the last lane.
             Side::Right => to_next.min(self.geometry.width - x - band),
         }
     }

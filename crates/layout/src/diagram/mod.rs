@@ -1,10 +1,10 @@
-//! The space-time diagram: a lane a server, time downward, notes as arrows.
+//! The space-time diagram: one lane per server, time running downward, and messages as arrows.
 //!
-//! A row is a moment, and all rows are as high: where something is follows from its place, however
-//! long the run is. What a row shows depends on the [`REACH`] rows around it at most, so that a part
-//! of the run looks as it does in the whole.
+//! Each row is one moment and all rows have the same height, so a row's position follows from its
+//! index however long the run is. A row depends only on the [`REACH`] rows around it, so any part
+//! of a run looks the same as it does in the full diagram.
 //!
-//! The lines of a trace that another implementation wrote are drawn on the same grid.
+//! Traces from other Raft implementations are drawn on the same grid.
 
 mod arrow;
 mod book;

@@ -1,4 +1,4 @@
-//! The signs, as large as the lettering.
+//! Draws the diagram's symbols, scaled to the font size.
 
 use cluster::Node;
 use raft::{Role, Term};
@@ -7,20 +7,20 @@ use super::shape::{Ink, Shape, Stroke};
 use super::sign::Sign;
 use crate::Point;
 
-/// The sizes that signs are drawn with.
+/// The sizes at which symbols are drawn.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pen {
-    /// The size of the lettering.
+    /// The font size.
     pub(super) font: f64,
-    /// How high a row is.
+    /// The height of a row.
     pub(super) row: f64,
 }
 
-/// How a lane looks for a while.
+/// The appearance of a stretch of a lane.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum LaneStyle {
     Absent,
-    /// Nobody tells.
+    /// The trace does not report the server's role.
     Unknown,
     Crashed,
     Paused,
@@ -30,12 +30,12 @@ pub(super) enum LaneStyle {
     Leader,
 }
 
-/// How the lane of this server looks, and its term.
+/// Returns the style of a server's lane and the server's term.
 pub(super) fn lane_style(node: Option<&Node>) -> (LaneStyle, Term) {
     let Some(node) = node else {
         return (LaneStyle::Absent, 0);
     };
-    let pace = match node {
+    let style = match node {
         Node::Crashed { .. } => LaneStyle::Crashed,
         Node::Paused(_) => LaneStyle::Paused,
         Node::Up(server) => match server.role() {
@@ -45,16 +45,16 @@ pub(super) fn lane_style(node: Option<&Node>) -> (LaneStyle, Term) {
             Role::Leader(_) => LaneStyle::Leader,
         },
     };
-    (pace, node.persistent().current_term)
+    (style, node.persistent().current_term)
 }
 
 impl Pen {
-    /// The dashes are a part of half a row long with their gaps, so that they go on from one piece
-    /// of a lane to the next.
-    pub(super) fn lane(&self, pace: LaneStyle, term: Term) -> Option<Stroke> {
+    /// Returns the stroke for a lane. Every dash pattern repeats evenly within half a row, so it
+    /// continues seamlessly from one stretch to the next.
+    pub(super) fn lane(&self, style: LaneStyle, term: Term) -> Option<Stroke> {
         let Self { row, font } = *self;
         let of_term = |width: f64| Stroke::new(Ink::Term(term), font * width);
-        Some(match pace {
+        Some(match style {
             LaneStyle::Absent => return None,
             LaneStyle::Unknown => of_term(0.16).dashed(row * 0.05, row * 0.2),
             LaneStyle::Crashed => Stroke::new(Ink::Soft, font * 0.1).dashed(row * 0.04, row * 0.21),
@@ -66,8 +66,8 @@ impl Pen {
         })
     }
 
-    /// A wall: a band with bricks.
-    pub(super) fn wall(&self, x: f64, from: f64, to: f64) -> [Shape; 2] {
+    /// Draws a network partition as a band with a brick pattern.
+    pub(super) fn partition(&self, x: f64, from: f64, to: f64) -> [Shape; 2] {
         let points = vec![Point { x, y: from }, Point { x, y: to }];
         let band = Stroke::new(Ink::No, self.font * 0.9).faint(0.14);
         let brick = self.row / 8.0;
@@ -75,13 +75,13 @@ impl Pen {
         [Shape::Line(points.clone(), band), Shape::Line(points, bricks)]
     }
 
-    /// A vote.
+    /// Draws the dot that marks a vote.
     pub(super) fn disk(&self, at: Point, term: Term) -> Shape {
         let halo = Stroke::new(Ink::Ground, self.font * 0.12);
         Shape::Disk(at, self.font * 0.36, Ink::Term(term), halo)
     }
 
-    /// The head of an arrow that comes from there.
+    /// Draws the head of an arrow from `from` to `tip`.
     pub(super) fn head(&self, from: Point, tip: Point, ink: Ink) -> Shape {
         let size = self.font * 0.75;
         let length = from.distance(tip).max(1.0);
@@ -94,7 +94,7 @@ impl Pen {
         Shape::Area(vec![tip, wing(1.0), wing(-1.0)], ink, Stroke::new(ink, 0.0))
     }
 
-    /// Where something came to an end.
+    /// Draws the cross that marks a lost message or a crash.
     pub(super) fn cross(&self, Point { x, y }: Point, size: f64) -> [Shape; 2] {
         [1.0, -1.0].map(|side| {
             let points = vec![
@@ -105,7 +105,7 @@ impl Pen {
         })
     }
 
-    /// The sign of a server in this term.
+    /// Draws a sign for a server in this term.
     pub(super) fn mark(&self, at: Point, sign: Sign, term: Term) -> Vec<Shape> {
         let font = self.font;
         let rim = Stroke::new(Ink::Ink, font * 0.13);
@@ -131,7 +131,7 @@ impl Pen {
                 face(&[&[(-0.18, -0.28), (-0.18, 0.28)], &[(0.18, -0.28), (0.18, 0.28)]])
             }
             Sign::StepsDown(_) => area(&DOWN, Ink::Ground, rim),
-            Sign::Restarts | Sign::Wakes | Sign::Joins => area(&ON, Ink::Ground, rim),
+            Sign::Restarts | Sign::Wakes | Sign::Joins => area(&RIGHT, Ink::Ground, rim),
             Sign::Crashes => self.cross(at, font * 0.5).into(),
             Sign::Votes(_) => vec![self.disk(at, term)],
             Sign::Commits(_) => {
@@ -144,12 +144,12 @@ impl Pen {
     }
 }
 
-/// Downward, onward, and a square, round (0, 0).
+/// A downward triangle, a rightward triangle and a square, centered on the origin.
 const DOWN: [(f64, f64); 3] = [(-0.55, -0.35), (0.55, -0.35), (0.0, 0.5)];
-const ON: [(f64, f64); 3] = [(-0.4, -0.5), (0.5, 0.0), (-0.4, 0.5)];
+const RIGHT: [(f64, f64); 3] = [(-0.4, -0.5), (0.5, 0.0), (-0.4, 0.5)];
 const SQUARE: [(f64, f64); 4] = [(-0.35, -0.35), (0.35, -0.35), (0.35, 0.35), (-0.35, 0.35)];
 
-/// A star with five points round (0, 0), its outer radius 0.8.
+/// A five-pointed star of radius 0.8, centered on the origin.
 const STAR: [(f64, f64); 10] = [
     (0.0, -0.8),
     (0.2, -0.27),

@@ -1,4 +1,4 @@
-//! The diagram as text: strips of it for the page, and whole pictures that stand alone.
+//! Renders the diagram as SVG, either in strips for the page or as a standalone file.
 
 use std::fmt::Write;
 
@@ -6,10 +6,10 @@ use super::draw::{Drawing, draw};
 use super::shape::{Ink, Palette, Shape, escape, px};
 use super::{Geometry, PAGE};
 
-/// The most rows that a picture holds: more, and no browser could make pixels of it.
+/// The maximum number of rows in a standalone picture. Browsers cannot rasterize larger ones.
 pub const MAX_PICTURE_ROWS: u64 = 500;
 
-/// The lettering of a picture, with what to take where that is not to be had.
+/// The font of a standalone picture, with fallbacks.
 const FONTS: &str = "'Source Sans 3', system-ui, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
 
 /// The title and the column labels above a picture.
@@ -17,7 +17,7 @@ const FONTS: &str = "'Source Sans 3', system-ui, 'Segoe UI', Roboto, 'Noto Sans'
 pub struct Heading {
     /// The picture's title.
     pub title: String,
-    /// The heading for screen readers, in more words.
+    /// A longer description for screen readers.
     pub description: String,
     /// The label of the time column.
     pub time: String,
@@ -25,13 +25,13 @@ pub struct Heading {
     pub lanes: Vec<String>,
 }
 
-/// Some rows for the page, as an SVG element in the page's colors.
+/// Renders a range of rows as an SVG element that uses the page's colors.
 #[must_use]
 pub fn strip(drawing: &Drawing<'_>) -> String {
     write_strip(&draw(drawing), drawing.geometry, drawing.range.end - drawing.range.start)
 }
 
-/// Writes the shapes of so many rows.
+/// Wraps shapes in an SVG element that is `rows` rows high.
 pub(super) fn write_strip(shapes: &[Shape], geometry: &Geometry, rows: u64) -> String {
     let Geometry { width, row, .. } = *geometry;
     let height = rows as f64 * row;
@@ -46,7 +46,7 @@ pub(super) fn write_strip(shapes: &[Shape], geometry: &Geometry, rows: u64) -> S
     svg
 }
 
-/// A picture that stands alone: a whole SVG file, which needs no other.
+/// Renders a range of rows as a self-contained SVG file.
 #[must_use]
 pub fn picture(drawing: &Drawing<'_>, palette: &Palette, heading: &Heading) -> String {
     let Geometry { row, font, .. } = *drawing.geometry;

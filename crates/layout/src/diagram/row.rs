@@ -1,4 +1,4 @@
-//! A row of the diagram: a moment, and what it left.
+//! One row of the diagram.
 
 use std::rc::Rc;
 
@@ -6,11 +6,10 @@ use cluster::Cluster;
 use cluster::history::Moment;
 use raft::Micros;
 
-/// How many rows lie between the two ends of an arrow at most. Of a longer one only the ends are
-/// drawn.
+/// The maximum number of rows that an arrow spans. A longer arrow is drawn as two stubs.
 pub const REACH: u64 = 128;
 
-/// A moment, and what it left.
+/// A moment and the cluster state after it.
 #[derive(Clone, Debug)]
 pub struct Row {
     /// The moment: its events, and the cluster just before.
@@ -20,13 +19,13 @@ pub struct Row {
 }
 
 impl Row {
-    /// How many moments came before it.
+    /// Returns the row's index, which is the number of moments before it.
     #[must_use]
     pub fn place(&self) -> u64 {
         self.moment.place
     }
 
-    /// The virtual time.
+    /// Returns the virtual time of the row.
     #[must_use]
     pub fn at(&self) -> Micros {
         self.moment.events.first().map_or(self.moment.before.now(), |event| event.at)

@@ -1,4 +1,4 @@
-//! The signs, each by itself, for the list of what they mean.
+//! The symbols for the diagram's legend.
 
 use raft::Term;
 
@@ -16,48 +16,48 @@ const MIDDLE: Point = Point { x: WIDTH / 2.0, y: HEIGHT / 2.0 };
 /// The term in whose color samples are drawn.
 const TERM: Term = 1;
 
-/// A sign that is shown by itself.
+/// A symbol in the legend.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Sample {
     /// A follower's lane.
     Follower,
-    /// The lane of a server that asks whether it would get votes.
+    /// A pre-candidate's lane.
     PreCandidate,
     /// A candidate's lane.
     Candidate,
     /// A leader's lane.
     Leader,
-    /// The lane of a server of which nobody tells what it is.
+    /// The lane of a server whose role is unknown.
     Unknown,
-    /// The lane of a server that sleeps.
+    /// The lane of a paused server.
     Paused,
     /// The lane of a crashed server.
     Crashed,
-    /// An election timer ran out.
+    /// An election timeout.
     TimedOut,
-    /// A server was elected.
+    /// An election win.
     Elected,
-    /// A server voted.
+    /// A vote.
     Voted,
-    /// A server wrote an entry.
+    /// An appended entry.
     Wrote,
-    /// A server learned that entries are committed.
+    /// An advance of the commit index.
     Committed,
-    /// A note was received.
+    /// A delivered message.
     Received,
-    /// A note was lost.
+    /// A lost message.
     Lost,
-    /// A note that is a copy, or that nobody wrote.
+    /// A duplicated or forged message.
     Copy,
-    /// A note is under way.
+    /// A message in flight.
     UnderWay,
-    /// Between a client and a server.
+    /// A client request or reply.
     Client,
-    /// A wall.
+    /// A network partition.
     Wall,
 }
 
-/// The sign as an SVG element in the page's colors.
+/// Renders a symbol as an SVG element that uses the page's colors.
 #[must_use]
 pub fn sample(of: Sample) -> String {
     let mut svg =
@@ -100,14 +100,14 @@ fn shapes(of: Sample) -> Vec<Shape> {
             let stroke = Stroke::new(Ink::Ink, 1.8).dashed(3.0, 4.0);
             vec![Shape::Line(vec![start, end], stroke), pen.head(start, end, Ink::Ink)]
         }
-        Sample::Wall => pen.wall(MIDDLE.x, 0.0, HEIGHT).into(),
+        Sample::Wall => pen.partition(MIDDLE.x, 0.0, HEIGHT).into(),
     }
 }
 
-/// A lane, lying down.
-fn lane(pen: Pen, pace: LaneStyle) -> Vec<Shape> {
+/// Draws a horizontal piece of a lane.
+fn lane(pen: Pen, style: LaneStyle) -> Vec<Shape> {
     let points = vec![Point { x: 4.0, ..MIDDLE }, Point { x: WIDTH - 4.0, ..MIDDLE }];
-    pen.lane(pace, TERM).map(|stroke| Shape::Line(points, stroke)).into_iter().collect()
+    pen.lane(style, TERM).map(|stroke| Shape::Line(points, stroke)).into_iter().collect()
 }
 
 fn mark(pen: Pen, sign: Sign) -> Vec<Shape> {

@@ -1,4 +1,4 @@
-//! Shapes, and how they are written as SVG: the same for the page and for a picture that is kept.
+//! Shapes and their SVG output, shared by the page and exported pictures.
 
 use std::fmt::Write;
 
@@ -10,34 +10,34 @@ use crate::Point;
 /// A color, named by its purpose.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ink {
-    /// The ground.
+    /// The background.
     Ground,
     /// Ordinary text.
     Ink,
     /// Less important text and lines.
     Soft,
-    /// Rules.
+    /// Grid lines.
     Line,
-    /// Failures and refusals.
+    /// Failures and rejections.
     No,
-    /// Consent and success.
+    /// Granted requests and success.
     Ok,
     /// The color of a term.
     Term(Term),
 }
 
-/// The colors of a look, as SVG names them.
+/// The colors of a theme, as SVG color values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Palette {
-    /// By [`Ink`], in its order, without the terms.
+    /// The colors in the order of [`Ink`], without the term colors.
     inks: [&'static str; 6],
-    /// By term; behind the last one it begins anew with the second.
+    /// The term colors. The first is for term 0, and later terms cycle through the rest.
     terms: [&'static str; 7],
-    /// Whether it is drawn where it can be pointed at, by a browser.
+    /// Whether the output is for the interactive page rather than an exported file.
     live: bool,
 }
 
-/// The palette that follows the page's current look, through CSS variables.
+/// The palette that follows the page's current theme through CSS variables.
 pub const PAGE: Palette = Palette {
     inks: ["var(--table)", "var(--ink)", "var(--soft)", "var(--line)", "var(--no)", "var(--ok)"],
     terms: [
@@ -52,14 +52,14 @@ pub const PAGE: Palette = Palette {
     live: true,
 };
 
-/// The light look, as in `page.css`, on white paper.
+/// The light theme from `page.css`, on a paper-white background.
 pub const LIGHT: Palette = Palette {
     inks: ["#fffdf8", "#22201c", "#5c564b", "#cfc5b2", "#a8201a", "#17693f"],
     terms: ["#665f54", "#1f5da3", "#865306", "#0e6b55", "#93336b", "#4a54b8", "#a03d16"],
     live: false,
 };
 
-/// The dark look, as in `page.css`.
+/// The dark theme from `page.css`.
 pub const DARK: Palette = Palette {
     inks: ["#1d1b18", "#f6f1e6", "#d0c7b6", "#5d574c", "#ffb1a8", "#86e3b0"],
     terms: ["#c0b6a5", "#94c3f6", "#f0c672", "#78dcc3", "#f0b0d7", "#b6c0ff", "#fbab8c"],
@@ -67,7 +67,7 @@ pub const DARK: Palette = Palette {
 };
 
 impl Palette {
-    /// The color of an ink.
+    /// Returns the color of an ink.
     #[must_use]
     pub fn color(&self, ink: Ink) -> &'static str {
         match ink {
@@ -83,16 +83,16 @@ impl Palette {
     }
 }
 
-/// How a line is drawn.
+/// The style of a line.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Stroke {
     /// The color of the line.
     pub ink: Ink,
-    /// How wide it is; 0 for none.
+    /// The line width, or 0 for no line.
     pub width: f64,
-    /// How long a dash is, and the gap behind it; `None` for a solid line.
+    /// The lengths of a dash and a gap, or `None` for a solid line.
     pub dash: Option<(f64, f64)>,
-    /// From 0, which can't be seen, to 1.
+    /// The opacity, from 0 to 1.
     pub opacity: f64,
 }
 
@@ -110,47 +110,47 @@ impl Stroke {
     }
 }
 
-/// On which side of its place a text stands.
+/// The side of its anchor point on which a label is drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Side {
-    /// It ends there.
+    /// The label ends at the anchor.
     Left,
-    /// It begins there.
+    /// The label starts at the anchor.
     Right,
 }
 
-/// Something that is drawn.
+/// A drawable element.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Shape {
     /// A line through these points.
     Line(Vec<Point>, Stroke),
     /// A filled polygon with an outline.
     Area(Vec<Point>, Ink, Stroke),
-    /// A disk with a rim.
+    /// A filled circle with an outline.
     Disk(Point, f64, Ink, Stroke),
-    /// Words, in the middle of a row, with a halo.
+    /// A label with a halo, centered vertically on its anchor.
     Words {
-        /// Where they begin or end.
+        /// The anchor point.
         at: Point,
-        /// Which of the two.
+        /// The side of the anchor on which the label is drawn.
         side: Side,
         /// The text.
         text: String,
-        /// The size of the lettering.
+        /// The font size.
         size: f64,
-        /// Their color.
+        /// The text color.
         ink: Ink,
-        /// Whether they are set off.
+        /// Whether the text is bold.
         bold: bool,
     },
-    /// Where a line can be pointed at.
+    /// An invisible line that serves as a pointer target.
     Touch(Vec<Point>),
     /// The group of shapes that belong to one message.
     Note(EnvelopeId, Vec<Self>),
 }
 
 impl Shape {
-    /// Writes it as SVG.
+    /// Appends the shape as SVG.
     pub(super) fn write(&self, svg: &mut String, palette: &Palette) {
         match self {
             Self::Line(points, stroke) => {
@@ -181,7 +181,8 @@ impl Shape {
                 let anchor = if *side == Side::Left { " text-anchor=\"end\"" } else { "" };
                 let weight = if *bold { " font-weight=\"700\"" } else { "" };
                 let open = |svg: &mut String| {
-                    // Letters stand on a line: it lies a third of their size under the middle.
+                    // SVG positions text by its baseline, about a third of the font size below the
+                    // middle.
                     let _ = write!(
                         svg,
                         "<text x=\"{}\" y=\"{}\" font-size=\"{}\"{anchor}{weight}",
@@ -190,17 +191,18 @@ impl Shape {
                         px(*size)
                     );
                 };
-                let (ground, color) = (palette.color(Ink::Ground), palette.color(*ink));
+                let (background, color) = (palette.color(Ink::Ground), palette.color(*ink));
                 let halo = format!(
-                    " stroke=\"{ground}\" stroke-width=\"{}\" stroke-linejoin=\"round\"",
+                    " stroke=\"{background}\" stroke-width=\"{}\" stroke-linejoin=\"round\"",
                     px(size * 0.34)
                 );
                 open(svg);
                 if palette.live {
                     let _ = write!(svg, "{halo} paint-order=\"stroke\"");
                 } else {
-                    // Not all programs know paint-order: there the halo is a text of its own.
-                    let _ = write!(svg, "{halo} fill=\"{ground}\">");
+                    // Not every SVG viewer supports paint-order, so draw the halo as a separate
+                    // text.
+                    let _ = write!(svg, "{halo} fill=\"{background}\">");
                     escape(svg, text);
                     svg.push_str("</text>");
                     open(svg);
@@ -250,13 +252,12 @@ fn write_points(svg: &mut String, points: &[Point]) {
     svg.push('"');
 }
 
-/// A tenth of a pixel is enough, and it is often a whole one.
+/// Rounds to a tenth of a pixel, which is precise enough and keeps the output short.
 pub(super) fn px(length: f64) -> f64 {
     (length * 10.0).round() / 10.0
 }
 
-/// Writes text so that nothing in it can be taken for markup. What XML has no place for is left
-/// out.
+/// Appends text with XML escaping, dropping the characters that XML does not allow.
 pub(super) fn escape(svg: &mut String, text: &str) {
     for letter in text.chars() {
         match letter {

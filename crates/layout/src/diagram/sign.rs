@@ -1,46 +1,46 @@
-//! The signs on a server's lane, which mark the notable things it did.
+//! The signs on a server's lane, which mark its notable events.
 
 use cluster::{Event, EventKind, OperatorEvent, ServerEvent};
 use raft::{Effect, Index, ServerId, Term, Timer};
 
 use super::Row;
 
-/// Something that a server did which is worth a sign on its lane.
+/// A notable event at a server. The variants are in order of importance.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Sign {
-    /// It was elected.
+    /// The server was elected.
     Leads(Term),
-    /// Its election timer ran out.
+    /// The server's election timer expired.
     TimedOut,
-    /// It stands for election.
+    /// The server became a candidate.
     Stands(Term),
-    /// It asks whether it would get votes.
+    /// The server started a pre-vote.
     WouldStand(Term),
-    /// It is a follower again.
+    /// The server stepped down.
     StepsDown(Term),
-    /// It crashed.
+    /// The server crashed.
     Crashes,
-    /// It started from its sheet.
+    /// The server restarted from its persistent state.
     Restarts,
-    /// It fell asleep.
+    /// The server was paused.
     Sleeps,
-    /// It woke up.
+    /// The server was resumed.
     Wakes,
-    /// It came to the table.
+    /// The server was added to the simulation.
     Joins,
-    /// It voted.
+    /// The server voted for this candidate.
     Votes(ServerId),
-    /// It knows that entries are committed up to here.
+    /// The server's commit index advanced to this index.
     Commits(Index),
-    /// It removed entries from here on.
+    /// The server truncated its log from this index.
     Removes(Index),
-    /// It wrote an entry.
+    /// The server appended an entry at this index.
     Writes(Index),
-    /// It made or took over a snapshot.
+    /// The server took or installed a snapshot up to this index.
     Snapshot(Index),
 }
 
-/// The signs of a row, the weightiest of a server first.
+/// Returns the signs in a row, ordered by server and then by importance.
 #[must_use]
 pub fn signs(row: &Row) -> Vec<(ServerId, Sign)> {
     let mut signs: Vec<(ServerId, Sign)> = row.moment.events.iter().filter_map(sign).collect();

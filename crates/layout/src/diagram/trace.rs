@@ -1,5 +1,5 @@
-//! The lines of a trace as rows: who did something, and from whom to whom its message went. What no line tells is
-//! unknown: there are dots and dashes.
+//! Draws a trace as a space-time diagram with one row per line. Anything that the trace does not
+//! report is drawn dotted or dashed.
 
 use std::ops::Range;
 
@@ -19,31 +19,32 @@ use super::sign::Sign;
 use super::{Geometry, REACH};
 use crate::Point;
 
-/// Some lines of a trace that are to be drawn.
+/// The input for drawing a range of a trace's lines.
 #[derive(Clone, Debug)]
 pub struct TraceDrawing<'a> {
-    /// The observed moments of those lines, of [`REACH`] more after them, and of some before them.
+    /// The moments in `range`, plus [`REACH`] after it and some before it.
     pub moments: &'a [ObservedMoment],
     /// The range of lines to draw.
     pub range: Range<u64>,
-    /// Whose lanes there are, from left to right.
+    /// The server names, in lane order.
     pub names: &'a [String],
-    /// The places of lines that Raft does not allow.
+    /// The indexes of the lines that violate Raft's rules.
     pub wrong: &'a [usize],
-    /// Where everything lies.
+    /// The positions of lanes and rows.
     pub geometry: &'a Geometry,
-    /// The words.
+    /// The texts for the labels.
     pub texts: &'a Texts,
 }
 
-/// Some lines for the page, as an SVG element in the page's colors.
+/// Renders a range of lines as an SVG element that uses the page's colors.
 #[must_use]
 pub fn trace_strip(drawing: &TraceDrawing<'_>) -> String {
     let Range { start, end } = drawing.range;
     write_strip(&draw_trace(drawing), drawing.geometry, end - start)
 }
 
-/// The shapes of some lines, the first of which begins at the top. They may lie over the edges.
+/// Returns the shapes for a range of lines, with the first line at the top. Shapes may extend past
+/// the edges.
 #[must_use]
 pub fn draw_trace(drawing: &TraceDrawing<'_>) -> Vec<Shape> {
     let (mut shapes, mut words) = (Vec::new(), Vec::new());
@@ -57,9 +58,9 @@ pub fn draw_trace(drawing: &TraceDrawing<'_>) -> Vec<Shape> {
         if let Some(slot) = drawing.slot(&moment.server) {
             let change = moment.change();
             drawing.draw_signs(moment, &change, slot, &mut shapes);
-            words.extend(drawing.own_words(moment, slot));
-            words.extend(drawing.message_words(moment, slot));
-            words.extend(drawing.sign_words(moment, &change, slot));
+            words.extend(drawing.event_label(moment, slot));
+            words.extend(drawing.message_label(moment, slot));
+            words.extend(drawing.sign_label(moment, &change, slot));
         }
     }
     shapes.append(&mut words);
@@ -83,7 +84,7 @@ impl TraceDrawing<'_> {
         self.grid().y(moment.place as u64)
     }
 
-    /// The number of a line; what Raft does not allow is marked across all lanes.
+    /// Draws a line's number, and highlights the whole row if the line violates a rule.
     fn draw_number(
         &self,
         moment: &ObservedMoment,
@@ -111,7 +112,8 @@ impl TraceDrawing<'_> {
     fn draw_lanes(&self, shapes: &mut Vec<Shape>) {
         for (slot, name) in self.names.iter().enumerate() {
             if self.moments.first().is_some_and(has_clock) {
-                // There are no roles, and words lie across it.
+                // A vector clock log has no roles, and its labels cross the lanes, so keep them
+                // faint.
                 let height = (self.range.end - self.range.start) as f64 * self.geometry.row;
                 let lane = [0.0, height].map(|y| Point { x: self.geometry.slot(slot), y });
                 shapes.push(Shape::Line(
@@ -131,20 +133,21 @@ impl TraceDrawing<'_> {
         }
     }
 
-    /// Where the arrow of a message begins and ends; it comes from beside the lane if its sender has none.
+    /// Returns the x coordinates of a message's arrow. It starts beside the receiver's lane if the
+    /// sender has no lane.
     fn edges(&self, message: &ObservedMessage) -> Option<(f64, f64)> {
         let (from, to) = (self.slot(&message.from), self.slot(&message.to));
         Some(self.grid().edges(from.or(to)?, to.or(from)?))
     }
 
-    /// The place of the other end of a message, if it is so near that the whole arrow is drawn.
+    /// Returns the row of a message's other end if it is close enough to draw the whole arrow.
     fn other_end(moment: &ObservedMoment) -> Option<u64> {
         let end = moment.other_end?;
         (end.abs_diff(moment.place) as u64 <= REACH).then_some(end as u64)
     }
 
-    /// The arrow of a message, where it was received or lost, or where it was sent if neither is known.
-    /// Dashed is one of which only one end is known.
+    /// Draws a message's arrow at the line where it was received or lost, or where it was sent if
+    /// neither is known. The arrow is dashed if only one end is known.
     fn arrow(&self, moment: &ObservedMoment) -> Option<Shape> {
         let message = moment.message()?;
         let is_sent = matches!(moment.event, ObservedEvent::Sent(_));
@@ -154,14 +157,14 @@ impl TraceDrawing<'_> {
         }
         let (grid, Geometry { row, font, .. }) = (self.grid(), *self.geometry);
         let (from, to) = self.edges(message)?;
-        let to = if is_lost(moment) { self.where_lost(from, to) } else { to };
+        let to = if is_lost(moment) { self.loss_x(from, to) } else { to };
         let (sent, received) =
             (Point { x: from, y: self.y(moment) }, Point { x: to, y: self.y(moment) });
         let (start, end) = match other {
             Some(other) => (Point { y: grid.y(other), ..sent }, received),
-            None if is_sent => grid.way((from, to), Some(sent), None),
-            None if moment.other_end.is_some() => grid.way((from, to), None, Some(received)),
-            // Nobody tells when it was sent, but from whom it is.
+            None if is_sent => grid.endpoints((from, to), Some(sent), None),
+            None if moment.other_end.is_some() => grid.endpoints((from, to), None, Some(received)),
+            // The sender is known, but not the time of sending.
             None => (Point { y: sent.y - row, ..sent }, received),
         };
         let height = (self.range.end - self.range.start) as f64 * row;
@@ -180,12 +183,13 @@ impl TraceDrawing<'_> {
         Some(Shape::Note(EnvelopeId(moment.place as u64), parts))
     }
 
-    /// Where the cross of a lost message stands: before its receiver, and on no lane.
-    fn where_lost(&self, from: f64, to: f64) -> f64 {
+    /// Returns the x coordinate of a lost message's cross: short of the receiver and between lanes.
+    fn loss_x(&self, from: f64, to: f64) -> f64 {
         to - (self.geometry.pitch * 0.35).copysign(to - from)
     }
 
-    /// The arrows from the events that one with a vector clock hears of; dashes come from far away.
+    /// Draws arrows from the events that a vector clock shows to precede this one. Arrows from
+    /// distant events are dashed.
     fn clock_arrows(&self, moment: &ObservedMoment) -> Vec<Shape> {
         let ObservedEvent::Noted { senders, .. } = &moment.event else {
             return Vec::new();
@@ -208,15 +212,15 @@ impl TraceDrawing<'_> {
         senders.iter().filter_map(arrow).collect()
     }
 
-    /// The text of an event from a log with vector clocks. It has its row to itself, so it may
+    /// Returns the label of an event in a vector clock log. Nothing else is in its row, so it may
     /// cross other lanes.
-    fn own_words(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
+    fn event_label(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
         let ObservedEvent::Noted { words, .. } = &moment.event else {
             return None;
         };
         let Geometry { width, gutter, font, .. } = *self.geometry;
         let x = self.geometry.slot(slot);
-        // Strangers' words have more capitals than ours.
+        // Leave a margin, because other programs' logs use more capitals than our texts.
         let room = |px: f64| self.geometry.letters((px - font) * 0.85);
         let (left, right) = (room(x - gutter), room(width - x));
         let (side, x, room) = match right >= left.min(text::letters(words)) {
@@ -227,8 +231,9 @@ impl TraceDrawing<'_> {
         Some(self.grid().words(at, side, text::shortened(words, room), Ink::Ink))
     }
 
-    /// A message's label: beside the arrow's head, or beside its sender if no receiver is known.
-    fn message_words(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
+    /// Returns a message's label, beside the arrowhead or, if no delivery is known, beside the
+    /// sender.
+    fn message_label(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
         let message = moment.message()?;
         let (title, consent) = message.title();
         let (title, gist) = (self.texts.get(title), gist(&message.rpc));
@@ -243,16 +248,16 @@ impl TraceDrawing<'_> {
         let edges = self.edges(message)?;
         let place = (slot, self.y(moment));
         if is_lost(moment) {
-            // Behind the cross, as behind the head of an arrow.
-            let edges = (edges.0, self.where_lost(edges.0, edges.1));
+            // Place the label beside the cross as if it were an arrowhead.
+            let edges = (edges.0, self.loss_x(edges.0, edges.1));
             let place = (self.slot(&message.to)?, place.1);
-            return self.grid().head_words(edges, place, forms.into_iter().skip(2), Ink::Soft);
+            return self.grid().arrowhead_label(edges, place, forms.into_iter().skip(2), Ink::Soft);
         }
-        if !has_come(moment) {
+        if !is_received(moment) {
             let side = if edges.0 < edges.1 { Side::Left } else { Side::Right };
             return match Self::other_end(moment) {
                 Some(_) => None,
-                None => self.grid().lane_words(place, side, forms, false),
+                None => self.grid().lane_label(place, side, forms, false),
             };
         }
         let ink = match consent {
@@ -260,7 +265,7 @@ impl TraceDrawing<'_> {
             Some(false) => Ink::No,
             None => Ink::Term(message.term.unwrap_or_default()),
         };
-        self.grid().head_words(edges, place, forms, ink)
+        self.grid().arrowhead_label(edges, place, forms, ink)
     }
 
     /// Draws the signs for a server's state change on its lane.
@@ -281,7 +286,7 @@ impl TraceDrawing<'_> {
         } else if votes(moment, change) {
             shapes.push(pen.disk(at, term));
         } else if moment.message().is_none() && !change.commit {
-            // It is told who says something, whatever that is.
+            // Mark which server logged the line, even if nothing changed.
             shapes.push(Shape::Disk(at, pen.font * 0.22, Ink::Ground, Stroke::new(Ink::Soft, 1.5)));
         }
         let commit = after.and_then(|after| after.commit);
@@ -290,8 +295,8 @@ impl TraceDrawing<'_> {
         }
     }
 
-    /// The label for a server's state change, on the side of its lane where no message arrives.
-    fn sign_words(
+    /// Returns the label for a state change, on the side of the lane where no message arrives.
+    fn sign_label(
         &self,
         moment: &ObservedMoment,
         change: &StateChange,
@@ -315,17 +320,23 @@ impl TraceDrawing<'_> {
         let last = changes.last().cloned().unwrap_or_default();
         let forms = if role.is_empty() { [changes.join(" · "), last] } else { [role, last] };
         let edges = moment.message().and_then(|message| self.edges(message));
-        let from_right = edges.is_some_and(|(from, to)| (from > to) == has_come(moment));
+        let from_right = edges.is_some_and(|(from, to)| (from > to) == is_received(moment));
         let side = if from_right { Side::Left } else { Side::Right };
-        let is_weighty = sign.is_some_and(|sign| sign <= Sign::Wakes);
-        // Bold and Cyrillic letters are wider than they are counted, and behind the last lane the screen may end.
+        let is_important = sign.is_some_and(|sign| sign <= Sign::Wakes);
+        // Bold and Cyrillic letters are wider than estimated, and the screen may end after the last
+        // lane.
         let geometry =
             &Geometry { width: self.geometry.width - self.geometry.font * 0.7, ..*self.geometry };
-        Grid { geometry, ..self.grid() }.lane_words((slot, self.y(moment)), side, forms, is_weighty)
+        Grid { geometry, ..self.grid() }.lane_label(
+            (slot, self.y(moment)),
+            side,
+            forms,
+            is_important,
+        )
     }
 }
 
-fn has_come(moment: &ObservedMoment) -> bool {
+fn is_received(moment: &ObservedMoment) -> bool {
     matches!(moment.event, ObservedEvent::Received(_))
 }
 
@@ -333,7 +344,7 @@ fn has_clock(moment: &ObservedMoment) -> bool {
     matches!(moment.event, ObservedEvent::Noted { .. })
 }
 
-/// Where there are no terms, their colors tell the lanes apart.
+/// Returns the term whose color is used for a lane in a log that has no terms.
 fn color(slot: usize) -> Term {
     slot as Term + 1
 }
@@ -342,7 +353,7 @@ fn is_lost(moment: &ObservedMoment) -> bool {
     matches!(moment.event, ObservedEvent::Lost(_))
 }
 
-/// How the lane of a server looks of which this is known.
+/// Returns the lane style and term for a server's observed state.
 fn lane_style(state: Option<&ObservedState>, is_crashed: bool) -> (LaneStyle, Term) {
     let style = match state.and_then(|state| state.role) {
         _ if is_crashed => LaneStyle::Crashed,
@@ -354,7 +365,7 @@ fn lane_style(state: Option<&ObservedState>, is_crashed: bool) -> (LaneStyle, Te
     (style, state.and_then(|state| state.term).unwrap_or_default())
 }
 
-/// The weightiest sign of what a server did, but for a vote.
+/// Returns the most important sign for a line, not counting votes.
 fn sign(moment: &ObservedMoment, change: &StateChange) -> Option<Sign> {
     let after = moment.state(&moment.server)?;
     let term = after.term.unwrap_or_default();
@@ -374,7 +385,7 @@ fn sign(moment: &ObservedMoment, change: &StateChange) -> Option<Sign> {
     })
 }
 
-/// Whether a server votes for another one.
+/// Returns whether the line shows a server voting for another.
 fn votes(moment: &ObservedMoment, change: &StateChange) -> bool {
     let is_asked = moment
         .message()
@@ -392,7 +403,8 @@ fn message_kind(rpc: &ObservedRpc) -> Option<MessageKind> {
     }
 }
 
-/// A message's key detail besides its kind and term: an entry or an index; empty if none is known.
+/// Returns a message's key detail besides its kind and term: an entry or an index. Returns an empty
+/// string if none is known.
 fn gist(rpc: &ObservedRpc) -> String {
     match rpc {
         ObservedRpc::RequestVote { last: Some(last) } if last.index > 0 => {

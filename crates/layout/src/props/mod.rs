@@ -1,7 +1,7 @@
-//! The props of the paper game, laid out on sheets of paper.
+//! The page layout of the printed props for the role-play game.
 //!
-//! Every kind of piece divides the same rectangle evenly, which fits on every [`Paper`] with its
-//! cutting marks, so that a piece has one size wherever it is printed.
+//! Every kind of prop evenly divides the same rectangle, which fits on every [`Paper`] together
+//! with its cut marks. A prop therefore has the same size wherever it is printed.
 
 mod seats;
 
@@ -9,29 +9,29 @@ use raft::{MAX_SERVERS, MessageKind, ServerSet};
 
 pub use self::seats::{PICTURE, Picture, PictureArrow, SEAT, Seat, picture};
 
-/// A length on paper: tenths of a millimeter, in which every paper is whole.
+/// A length in tenths of a millimeter, a unit in which both paper sizes are integers.
 pub type Tenths = u32;
 
 /// The margin that a printer may leave blank at each edge.
 pub const MARGIN: Tenths = 100;
 
-/// The fewest who can play: fewer have no majority to speak of.
+/// The minimum number of players. With fewer, a majority is not interesting.
 pub const MIN_PLAYERS: usize = 3;
 
-/// The most who can play.
+/// The maximum number of players.
 pub const MAX_PLAYERS: usize = MAX_SERVERS;
 
-/// The most pages of one kind.
+/// The maximum number of pages of one kind of prop.
 pub const MAX_PAGES: usize = 40;
 
-/// Drawing lots, and five games.
+/// The number of games: drawing lots, followed by five more.
 pub const GAMES: usize = 6;
 
-/// Width and height of what is cut up on a page.
+/// The width and height of the area that is cut into pieces.
 const CUT: (Tenths, Tenths) = (1800, 2400);
 
-/// How long a cutting mark is at the edge of what is cut up, how far away it begins, and how far
-/// one reaches where four pieces meet.
+/// The length of a cut mark at the edge, its gap from the edge, and the arm length of the cross
+/// where four pieces meet.
 const MARK: Tenths = 40;
 const MARK_GAP: Tenths = 10;
 const CROSS: Tenths = 15;
@@ -39,17 +39,17 @@ const CROSS: Tenths = 15;
 /// A paper size.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Paper {
-    /// ISO 216, most of the world.
+    /// ISO 216, used in most of the world.
     A4,
-    /// ANSI A, North America.
+    /// ANSI A, used in North America.
     Letter,
 }
 
 impl Paper {
-    /// All of them.
+    /// All paper sizes.
     pub const ALL: [Self; 2] = [Self::A4, Self::Letter];
 
-    /// As stylesheets call it.
+    /// Returns the size's name in CSS.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -58,7 +58,7 @@ impl Paper {
         }
     }
 
-    /// Width and height.
+    /// Returns the width and height.
     #[must_use]
     pub fn size(self) -> (Tenths, Tenths) {
         match self {
@@ -67,14 +67,14 @@ impl Paper {
         }
     }
 
-    /// All that a printer surely reaches.
+    /// Returns the area that any printer can print on.
     #[must_use]
     pub fn printable(self) -> Area {
         let (width, height) = self.size();
         Area { left: MARGIN, top: MARGIN, width: width - 2 * MARGIN, height: height - 2 * MARGIN }
     }
 
-    /// The part that is cut up, in the middle.
+    /// Returns the centered area that is cut into pieces.
     fn cut(self) -> Area {
         let ((width, height), (cut_width, cut_height)) = (self.size(), CUT);
         Area {
@@ -86,44 +86,44 @@ impl Paper {
     }
 }
 
-/// A rectangle on a page, from its left upper corner.
+/// A rectangle on a page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Area {
-    /// From the left edge.
+    /// The distance from the page's left edge.
     pub left: Tenths,
-    /// From the upper edge.
+    /// The distance from the page's top edge.
     pub top: Tenths,
-    /// To the right.
+    /// The width.
     pub width: Tenths,
-    /// Down.
+    /// The height.
     pub height: Tenths,
 }
 
 /// A kind of printed prop.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PropKind {
-    /// How a game is played: a page a game.
+    /// The rules, one page per game.
     Rules,
     /// Lots that assign each player a server.
     Lots,
-    /// Follower, candidate, leader: to be turned.
+    /// Signs that a player turns to show follower, candidate or leader.
     Signs,
     /// Sheets for a server's persistent and volatile state.
     StateSheets,
-    /// Instructions for handling a note.
+    /// Instructions for handling a note, which is the game's prop for a message.
     Help,
-    /// A candidate asks.
+    /// Blank RequestVote notes.
     RequestVote,
-    /// A candidate is answered.
+    /// Blank RequestVote reply notes.
     RequestVoteReply,
-    /// A leader writes.
+    /// Blank AppendEntries notes.
     AppendEntries,
-    /// A leader is answered.
+    /// Blank AppendEntries reply notes.
     AppendEntriesReply,
 }
 
 impl PropKind {
-    /// All of them, in the order in which they are printed.
+    /// All kinds, in print order.
     pub const ALL: [Self; 9] = [
         Self::Rules,
         Self::Lots,
@@ -136,7 +136,7 @@ impl PropKind {
         Self::AppendEntriesReply,
     ];
 
-    /// The message that stands on it, if it is a note.
+    /// Returns the kind of message that this prop represents, if any.
     #[must_use]
     pub fn message(self) -> Option<MessageKind> {
         match self {
@@ -148,13 +148,13 @@ impl PropKind {
         }
     }
 
-    /// Whether more of it than is needed is of use. Nobody needs a lot or a rule twice.
+    /// Returns whether spare copies are useful. They are not for lots and rules.
     #[must_use]
     pub fn can_be_more(self) -> bool {
         !matches!(self, Self::Rules | Self::Lots)
     }
 
-    /// How many columns and rows of it a page has.
+    /// Returns the number of columns and rows on a page.
     #[must_use]
     pub fn grid(self) -> (usize, usize) {
         match self {
@@ -167,38 +167,38 @@ impl PropKind {
         }
     }
 
-    /// How many pieces a page holds.
+    /// Returns the number of pieces on a page.
     #[must_use]
     pub fn on_a_page(self) -> usize {
         let (columns, rows) = self.grid();
         columns * rows
     }
 
-    /// How many pieces a workshop with so many players needs.
+    /// Returns the number of pieces needed for this many players.
     #[must_use]
     pub fn needed(self, players: usize) -> usize {
         let others = players - 1;
         match self {
             Self::Rules => GAMES,
             Self::Lots | Self::Signs | Self::StateSheets | Self::Help => players,
-            // One election in game 2, in game 3 all who stand at once and the one after, and one in
+            // One election in game 2, one per tied candidate plus the runoff in game 3, and one in
             // game 4.
             Self::RequestVote | Self::RequestVoteReply => {
                 (Cast { players }.standing().len() + 3) * others
             }
-            // Three letters and a heartbeat in game 1, a heartbeat in games 2 and 3 each, three
-            // rounds in games 4 and 5 each.
+            // Three entries and a heartbeat in game 1, one heartbeat each in games 2 and 3, and
+            // three rounds each in games 4 and 5.
             Self::AppendEntries | Self::AppendEntriesReply => 12 * others,
         }
     }
 
-    /// How many pages a workshop with so many players needs of it.
+    /// Returns the number of pages needed for this many players.
     #[must_use]
     pub fn pages_needed(self, players: usize) -> usize {
         self.needed(players).div_ceil(self.on_a_page())
     }
 
-    /// Where its pieces lie on a page, row by row.
+    /// Returns the areas of the pieces on a page, row by row.
     fn areas(self, paper: Paper) -> Vec<Area> {
         if self == Self::Rules {
             return vec![paper.printable()];
@@ -220,7 +220,7 @@ impl PropKind {
         (columns as Tenths, rows as Tenths)
     }
 
-    /// Where to cut: lines beside what is cut up, and crosses where four pieces meet.
+    /// Returns the cut marks: short lines outside the cut area, and crosses where four pieces meet.
     #[must_use]
     pub fn marks(self, paper: Paper) -> Vec<CutMark> {
         if self == Self::Rules {
@@ -256,112 +256,115 @@ impl PropKind {
 /// A thin line that shows where to cut.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct CutMark {
-    /// One end, from the left and the upper edge of the page.
+    /// The start point, measured from the page's top left corner.
     pub from: (Tenths, Tenths),
-    /// The other.
+    /// The end point.
     pub to: (Tenths, Tenths),
 }
 
-/// Something to be cut out.
+/// One prop on a page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Piece {
-    /// Which of its kind it is, from 0: a server, a game; of others all are alike.
+    /// The index among the pieces of its kind. It selects the server or the game where pieces
+    /// differ.
     pub number: usize,
-    /// Where it lies on its page.
+    /// The position on the page.
     pub area: Area,
 }
 
-/// A page.
+/// A page of props.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PrintedPage {
-    /// The kind of prop on it: one kind only, so that a stack of pages is cut up at once.
+    /// The kind of prop. A page has only one kind, so that a stack of pages can be cut at once.
     pub kind: PropKind,
     /// The paper size.
     pub paper: Paper,
-    /// The pieces to cut out of it.
+    /// The pieces on the page.
     pub pieces: Vec<Piece>,
 }
 
-/// How much of a kind is wanted.
+/// The requested quantity of one kind of prop.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Portion {
+struct Quantity {
     is_chosen: bool,
-    /// How many pages; `None` for as many as the players need.
+    /// The number of pages, or `None` for as many as the players need.
     pages: Option<usize>,
 }
 
-/// A print job: the number of players, the paper size, and how much of each kind of prop.
+/// A print job: the number of players, the paper size and the quantity of each kind of prop.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PrintOrder {
     players: usize,
     paper: Paper,
-    portions: [Portion; PropKind::ALL.len()],
+    quantities: [Quantity; PropKind::ALL.len()],
 }
 
 impl PrintOrder {
-    /// All that so many players need; a number out of bounds is moved to the nearest within.
+    /// Creates a job with everything that the players need. The number of players is clamped to the
+    /// valid range.
     #[must_use]
     pub fn new(players: usize, paper: Paper) -> Self {
-        let all = Portion { is_chosen: true, pages: None };
-        let order = Self { players: MIN_PLAYERS, paper, portions: [all; PropKind::ALL.len()] };
+        let all = Quantity { is_chosen: true, pages: None };
+        let order = Self { players: MIN_PLAYERS, paper, quantities: [all; PropKind::ALL.len()] };
         order.for_players(players)
     }
 
-    /// This order for another number of players.
+    /// Sets the number of players, clamped to the valid range.
     #[must_use]
     pub fn for_players(self, players: usize) -> Self {
         Self { players: players.clamp(MIN_PLAYERS, MAX_PLAYERS), ..self }
     }
 
-    /// This order on another size of paper.
+    /// Sets the paper size.
     #[must_use]
     pub fn on(self, paper: Paper) -> Self {
         Self { paper, ..self }
     }
 
-    /// Without this kind, or with it again.
+    /// Toggles whether this kind is printed.
     #[must_use]
     pub fn toggled(mut self, kind: PropKind) -> Self {
-        let portion = &mut self.portions[kind as usize];
-        portion.is_chosen = !portion.is_chosen;
+        let quantity = &mut self.quantities[kind as usize];
+        quantity.is_chosen = !quantity.is_chosen;
         self
     }
 
-    /// With so many pages of this kind, at least one and at most [`MAX_PAGES`]; what can't be more
-    /// stays as it is.
+    /// Sets the number of pages of this kind, clamped to between 1 and [`MAX_PAGES`]. This has no
+    /// effect on kinds that need no spare copies.
     #[must_use]
     pub fn with_pages(mut self, kind: PropKind, pages: usize) -> Self {
         if kind.can_be_more() {
-            self.portions[kind as usize].pages = Some(pages.clamp(1, MAX_PAGES));
+            self.quantities[kind as usize].pages = Some(pages.clamp(1, MAX_PAGES));
         }
         self
     }
 
-    /// How many play.
+    /// Returns the number of players.
     #[must_use]
     pub fn players(&self) -> usize {
         self.players
     }
 
-    /// The paper size.
+    /// Returns the paper size.
     #[must_use]
     pub fn paper(&self) -> Paper {
         self.paper
     }
 
-    /// Whether this kind is printed.
+    /// Returns whether this kind is printed.
     #[must_use]
     pub fn has(&self, kind: PropKind) -> bool {
-        self.portions[kind as usize].is_chosen
+        self.quantities[kind as usize].is_chosen
     }
 
-    /// How many pages of this kind are printed, if it is.
+    /// Returns the number of pages of this kind, if it is printed.
     #[must_use]
     pub fn pages_of(&self, kind: PropKind) -> usize {
-        self.portions[kind as usize].pages.unwrap_or_else(|| kind.pages_needed(self.players))
+        self.quantities[kind as usize].pages.unwrap_or_else(|| kind.pages_needed(self.players))
     }
 
-    /// How many pieces of this kind are printed, if it is: whole pages of those that can be more.
+    /// Returns the number of pieces of this kind, if it is printed. Kinds with spare copies fill
+    /// whole pages.
     #[must_use]
     pub fn pieces_of(&self, kind: PropKind) -> usize {
         if kind.can_be_more() {
@@ -371,7 +374,7 @@ impl PrintOrder {
         }
     }
 
-    /// All pages, in order.
+    /// Returns all pages in print order.
     #[must_use]
     pub fn pages(&self) -> Vec<PrintedPage> {
         let chosen = PropKind::ALL.into_iter().filter(|&kind| self.has(kind));
@@ -390,11 +393,11 @@ impl PrintOrder {
     }
 }
 
-/// The size of the letters of a page of rules, in points: as large as so many letters fit on every
-/// paper, whatever the language. Letters of Chinese are twice as wide as others.
+/// Returns the largest font size, in points, at which this text fits on a rules page of any paper
+/// size. A Chinese character counts as two letters.
 #[must_use]
 pub fn rules_points(words: &str) -> f64 {
-    /// A page holds so many letters of one point.
+    /// The number of letters that would fit on a page at a font size of one point.
     const ROOM: f64 = 210_000.0;
     let width = |letter: char| if letter >= '\u{2e80}' { 2.0 } else { 1.0 };
     let letters: f64 = words.chars().map(width).sum();
@@ -404,32 +407,33 @@ pub fn rules_points(words: &str) -> f64 {
 /// The assignment of players to parts in the games.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Cast {
-    /// How many play.
+    /// The number of players.
     pub players: usize,
 }
 
 impl Cast {
-    /// Everybody.
+    /// Returns all players.
     #[must_use]
     pub fn all(self) -> ServerSet {
         ServerSet::first(self.players)
     }
 
-    /// The simultaneous candidates of the split vote: enough to share all votes out without a
-    /// majority. That takes two among an even number of players, three among an odd one.
+    /// Returns the candidates in the split vote, who must be able to share all votes without any of
+    /// them getting a majority. That takes two candidates for an even number of players and three
+    /// for an odd number.
     #[must_use]
     pub fn standing(self) -> ServerSet {
         ServerSet::first(2 + self.players % 2)
     }
 
-    /// The members before the change: few enough that a majority of them and one of all need not meet, as
-    /// in Figure 10.
+    /// Returns the members before the membership change. They are few enough that an old majority
+    /// and a new majority need not overlap, as in Figure 10.
     #[must_use]
     pub fn before(self) -> ServerSet {
         ServerSet::first(self.members())
     }
 
-    /// The members after it: the others join them.
+    /// Returns the members after the change, when all other players have joined.
     #[must_use]
     pub fn after(self) -> ServerSet {
         self.all()

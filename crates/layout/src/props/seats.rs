@@ -1,4 +1,4 @@
-//! The small drawing above a game's rules: the players' seats, and the notes sent between them.
+//! The illustration above a game's rules: the players' seats and the notes passed between them.
 
 use std::f64::consts::TAU;
 
@@ -7,48 +7,48 @@ use raft::{RoleKind, ServerId, ServerSet};
 use super::Cast;
 use crate::{Point, Rect};
 
-/// Width and height of the drawing; all its lengths are in hundredths of the width.
+/// The width and height of the illustration. All its lengths are percentages of the width.
 pub const PICTURE: (f64, f64) = (100.0, 60.0);
 
 /// The radius of a seat.
 pub const SEAT: f64 = 6.0;
 
-/// How far notes keep away from a seat.
-const APART: f64 = 1.5;
+/// The gap between an arrow and a seat.
+const ARROW_GAP: f64 = 1.5;
 
-/// Where the wall of game 4 stands.
-const WALL: f64 = 27.0;
+/// The x coordinate of the partition in game 4.
+const PARTITION_X: f64 = 27.0;
 
-/// One server.
+/// One player's seat.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Seat {
     /// The server at this seat.
     pub server: ServerId,
-    /// The middle of the seat.
+    /// The center of the seat.
     pub center: Point,
     /// The role on the seat's sign.
     pub role: RoleKind,
 }
 
-/// A note's way.
+/// The path of a note.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct PictureArrow {
-    /// Where it begins, beside a seat.
+    /// The start of the arrow, beside a seat.
     pub from: Point,
-    /// Where its head is: beside a seat, or at the wall.
+    /// The tip of the arrow, beside a seat or at the partition.
     pub to: Point,
 }
 
-/// A game at a glance.
+/// The illustration of a game.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Picture {
-    /// Those who play, S1 first.
+    /// The players' seats, starting with S1.
     pub seats: Vec<Seat>,
-    /// The notes that are under way.
+    /// The notes being passed.
     pub arrows: Vec<PictureArrow>,
-    /// Where the network is cut, from top to bottom.
+    /// The x coordinate of the network partition, if there is one.
     pub wall: Option<f64>,
-    /// The members before and after a change.
+    /// The outlines of the old and the new configuration.
     pub rings: Vec<Rect>,
 }
 
@@ -67,7 +67,7 @@ impl Picture {
     fn with_notes(mut self, from: ServerId, to: ServerSet) -> Self {
         for receiver in to.without(from).iter() {
             let (from, to) = (self.center(from), self.center(receiver));
-            let share = (SEAT + APART) / from.distance(to);
+            let share = (SEAT + ARROW_GAP) / from.distance(to);
             self.arrows
                 .push(PictureArrow { from: from.toward(to, share), to: to.toward(from, share) });
         }
@@ -75,7 +75,7 @@ impl Picture {
     }
 }
 
-/// The drawing for a game, by its number.
+/// Returns the illustration for the game with this number.
 #[must_use]
 pub fn picture(game: usize, cast: Cast) -> Picture {
     let all = cast.all();
@@ -85,16 +85,14 @@ pub fn picture(game: usize, cast: Cast) -> Picture {
     };
     let only = |server: ServerId| ServerSet::from_iter([server]);
     match game {
-        1 => round_a_table(all).with_role(only(first), RoleKind::Leader).with_notes(first, all),
-        2 => {
-            round_a_table(all).with_role(only(second), RoleKind::Candidate).with_notes(second, all)
-        }
+        1 => in_a_circle(all).with_role(only(first), RoleKind::Leader).with_notes(first, all),
+        2 => in_a_circle(all).with_role(only(second), RoleKind::Candidate).with_notes(second, all),
         3 => split_vote(cast),
-        4 => cut_off(cast, first)
+        4 => partitioned(cast, first)
             .with_role(only(first).union(only(second)), RoleKind::Leader)
             .with_notes(second, all.without(first)),
-        5 => two_lists(cast).with_role(only(first), RoleKind::Leader),
-        _ => round_a_table(all),
+        5 => membership_change(cast).with_role(only(first), RoleKind::Leader),
+        _ => in_a_circle(all),
     }
 }
 
@@ -102,7 +100,7 @@ fn seat(server: ServerId, center: Point) -> Seat {
     Seat { server, center, role: RoleKind::Follower }
 }
 
-/// Places on an ellipse, the first at the top.
+/// Returns evenly spaced points on an ellipse, starting at the top.
 fn ellipse(
     center: Point,
     (width, height): (f64, f64),
@@ -114,16 +112,16 @@ fn ellipse(
     })
 }
 
-fn round_a_table(all: ServerSet) -> Picture {
+fn in_a_circle(all: ServerSet) -> Picture {
     let places = ellipse(Point { x: 50.0, y: 30.0 }, (40.0, 23.0), all.len());
     let seats = all.iter().zip(places).map(|(server, place)| seat(server, place)).collect();
     Picture { seats, ..Picture::default() }
 }
 
-/// Every voter gets the note of another candidate first.
+/// Illustrates the split vote, in which the voters hear from different candidates first.
 fn split_vote(cast: Cast) -> Picture {
     let standing = cast.standing();
-    let picture = round_a_table(cast.all()).with_role(standing, RoleKind::Candidate);
+    let picture = in_a_circle(cast.all()).with_role(standing, RoleKind::Candidate);
     let voters = cast.all().difference(standing);
     let asked = voters.iter().zip(standing.iter().cycle());
     asked.fold(picture, |picture, (voter, candidate)| {
@@ -131,26 +129,27 @@ fn split_vote(cast: Cast) -> Picture {
     })
 }
 
-/// One alone beyond a wall, where its notes end.
-fn cut_off(cast: Cast, alone: ServerId) -> Picture {
+/// Illustrates one server behind a partition that blocks its notes.
+fn partitioned(cast: Cast, alone: ServerId) -> Picture {
     let place = Point { x: 11.0, y: 30.0 };
     let others = cast.all().without(alone);
     let places = ellipse(Point { x: 65.0, y: 30.0 }, (27.0, 23.0), others.len());
     let others = others.iter().zip(places).map(|(server, place)| seat(server, place));
-    let at_the_wall = |y: f64| PictureArrow {
-        from: Point { x: place.x + SEAT + APART, y: (place.y + y) / 2.0 },
-        to: Point { x: WALL - APART, y },
+    let blocked = |y: f64| PictureArrow {
+        from: Point { x: place.x + SEAT + ARROW_GAP, y: (place.y + y) / 2.0 },
+        to: Point { x: PARTITION_X - ARROW_GAP, y },
     };
     Picture {
         seats: std::iter::once(seat(alone, place)).chain(others).collect(),
-        arrows: [24.0, 36.0].map(at_the_wall).to_vec(),
-        wall: Some(WALL),
+        arrows: [24.0, 36.0].map(blocked).to_vec(),
+        wall: Some(PARTITION_X),
         rings: Vec::new(),
     }
 }
 
-/// The old members to the left, those who join them to the right, and a ring round all.
-fn two_lists(cast: Cast) -> Picture {
+/// Illustrates a membership change: the old members on the left, the new ones on the right, and a
+/// ring around all.
+fn membership_change(cast: Cast) -> Picture {
     let (old, joining) = (cast.before(), cast.after().difference(cast.before()));
     let center = Point { x: 33.0, y: 30.0 };
     let share = PICTURE.1 / joining.len().max(1) as f64;

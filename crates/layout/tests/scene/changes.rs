@@ -1,4 +1,4 @@
-//! Rings, snapshots and clients as shapes.
+//! The shapes for configuration rings, snapshots and clients.
 
 use cluster::Command;
 use layout::{

@@ -1,4 +1,4 @@
-//! Links that were cut: where they are cut can be seen, and from where to where.
+//! Checks that a cut link shows where it is cut and in which direction.
 
 use cluster::Command;
 use layout::{Rect, cut_links};

@@ -1,5 +1,5 @@
-//! The space-time diagram: what begins and ends in which row, and that a part of a run looks as it
-//! does in the whole.
+//! The space-time diagram: where arrows and signs are drawn, and that any range of rows matches the
+//! full diagram.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use cluster::history::{Branch, History};
 use cluster::{Cluster, Command, EnvelopeId, EventKind, Loss, Settings};
+use expect_test::{Expect, expect};
 use layout::Point;
 use layout::diagram::{
     Arrow, BLOCK_ROWS, Book, Difference, Drawing, End, Extent, Geometry, Heading, Ink, LIGHT,
@@ -15,9 +16,9 @@ use layout::diagram::{
 };
 use raft::ServerId;
 use test_support::{granted, request, s, servers, value};
-use text::Texts;
+use text::{Texts, key};
 
-/// A run that is being made.
+/// A run that records its history.
 struct RecordedRun {
     history: History,
     cluster: Rc<Cluster>,
@@ -30,7 +31,7 @@ impl RecordedRun {
     }
 
     fn with(settings: Settings) -> Self {
-        let history = History::new(settings).expect("a test's settings are right");
+        let history = History::new(settings).expect("the settings are valid");
         let cluster = history.branch().tip().clone();
         Self { history, cluster, place: 0 }
     }
@@ -41,20 +42,20 @@ impl RecordedRun {
         run
     }
 
-    /// Whether the clock runs is no moment of its own.
+    /// Applies a mode change, which is not recorded as a moment.
     fn mode(&mut self, command: &Command) {
         let mut cluster = Cluster::clone(&self.cluster);
-        cluster.apply(command, &mut Vec::new()).expect("this is never refused");
+        cluster.apply(command, &mut Vec::new()).expect("a mode change is always accepted");
         self.cluster = Rc::new(cluster);
     }
 
-    /// Carries a command out; gives its row.
+    /// Executes a command and returns its row.
     #[track_caller]
-    fn does(&mut self, command: Command) -> u64 {
+    fn apply(&mut self, command: Command) -> u64 {
         let (before, mut events) = (self.cluster.clone(), Vec::new());
         let mut after = Cluster::clone(&before);
         if let Err(refusal) = after.apply(&command, &mut events) {
-            panic!("{command:?} was refused: {refusal}");
+            panic!("{command:?} was rejected: {refusal}");
         }
         let after = Rc::new(after);
         let recorded = self.history.record(self.place, &before, &command, &after, &events);
@@ -65,7 +66,7 @@ impl RecordedRun {
 
     fn steps(&mut self, count: usize) {
         for _ in 0..count {
-            self.does(Command::Step);
+            self.apply(Command::Step);
         }
     }
 
@@ -78,12 +79,12 @@ impl RecordedRun {
         self.history.branch()
     }
 
-    /// The note that lies there from one to another.
+    /// Returns the first message in flight between two servers.
     #[track_caller]
-    fn note(&self, from: usize, to: usize) -> EnvelopeId {
+    fn message(&self, from: usize, to: usize) -> EnvelopeId {
         let mut notes = self.cluster.network().envelopes().iter();
-        let found = notes.find(|note| (note.from, note.to) == (s(from), s(to)));
-        found.expect("the note lies there").id
+        let found = notes.find(|message| (message.from, message.to) == (s(from), s(to)));
+        found.expect("the message is in flight").id
     }
 
     fn rows(&self, range: Range<u64>) -> Vec<Row> {
@@ -100,9 +101,9 @@ impl RecordedRun {
     }
 
     #[track_caller]
-    fn arrow(&self, note: EnvelopeId) -> Arrow {
+    fn arrow(&self, message: EnvelopeId) -> Arrow {
         let mut arrows = self.all_arrows().into_iter();
-        arrows.find(|arrow| arrow.note.id == note).expect("it has an arrow")
+        arrows.find(|arrow| arrow.note.id == message).expect("the message has an arrow")
     }
 
     fn shapes(&self, range: Range<u64>) -> Vec<Shape> {
@@ -137,17 +138,23 @@ fn geometry(servers: usize) -> Geometry {
     Geometry::new(1500.0, 20.0, servers)
 }
 
-/// All words in these shapes.
-fn words(shapes: &[Shape]) -> Vec<String> {
-    let words = |shape: &Shape| match shape {
+/// Returns the text of all labels.
+fn labels(shapes: &[Shape]) -> Vec<String> {
+    let labels = |shape: &Shape| match shape {
         Shape::Words { text, .. } => Some(text.clone()),
         _ => None,
     };
-    shapes.iter().filter_map(words).collect()
+    shapes.iter().filter_map(labels).collect()
 }
 
-/// Lines straight down in this ink: where each begins and ends.
-fn upright(shapes: &[Shape], wanted: Ink) -> Vec<(Point, Point)> {
+/// Compares the labels in these shapes with a snapshot, one per line.
+#[track_caller]
+fn assert_labels(shapes: &[Shape], expected: Expect) {
+    expected.assert_eq(&(labels(shapes).join("\n") + "\n"));
+}
+
+/// Returns the endpoints of all vertical lines in this color.
+fn vertical_lines(shapes: &[Shape], wanted: Ink) -> Vec<(Point, Point)> {
     let line = |shape: &Shape| match shape {
         Shape::Line(points, stroke) if stroke.ink == wanted && points.len() == 2 => {
             (points[0].x == points[1].x).then_some((points[0], points[1]))
@@ -158,23 +165,23 @@ fn upright(shapes: &[Shape], wanted: Ink) -> Vec<(Point, Point)> {
 }
 
 #[test]
-fn an_arrow_goes_from_the_row_of_sending_to_the_row_of_receipt() {
+fn an_arrow_runs_from_the_send_row_to_the_delivery_row() {
     let mut run = RecordedRun::held(3);
-    let stands = run.does(Command::Timeout(s(1)));
-    let (to_2, to_3) = (run.note(1, 2), run.note(1, 3));
-    let received = run.does(Command::Deliver(to_2));
-    assert_eq!((stands, received), (0, 1));
+    let timeout = run.apply(Command::Timeout(s(1)));
+    let (to_2, to_3) = (run.message(1, 2), run.message(1, 3));
+    let received = run.apply(Command::Deliver(to_2));
+    assert_eq!((timeout, received), (0, 1));
     let arrow = run.arrow(to_2);
-    assert_eq!((arrow.start, arrow.end), (Some(stands), End::Received(received)));
+    assert_eq!((arrow.start, arrow.end), (Some(timeout), End::Received(received)));
     assert_eq!((arrow.note.from, arrow.note.to), (s(1), s(2)));
     assert_eq!(run.arrow(to_3).end, End::UnderWay);
-    // The answer begins where the question ends.
-    assert_eq!(run.arrow(run.note(2, 1)).start, Some(received));
+    // The reply starts where the request ends.
+    assert_eq!(run.arrow(run.message(2, 1)).start, Some(received));
 
     let geometry = geometry(3);
     let shapes = run.all_shapes();
     let parts = shapes.iter().find_map(|shape| match shape {
-        Shape::Note(note, parts) if *note == to_2 => Some(parts),
+        Shape::Note(message, parts) if *message == to_2 => Some(parts),
         _ => None,
     });
     let Some([Shape::Touch(_), Shape::Line(points, stroke), Shape::Area(head, ..)]) =
@@ -187,101 +194,137 @@ fn an_arrow_goes_from_the_row_of_sending_to_the_row_of_receipt() {
     assert_eq!(to, Point { x: geometry.lane(s(2)) - geometry.band(), y: geometry.row * 1.5 });
     assert_eq!((stroke.ink, stroke.dash), (Ink::Term(1), None));
     assert_eq!(head[0], to);
-    assert!(words(&shapes).contains(&"RequestVote".to_owned()), "{:?}", words(&shapes));
+    assert_labels(
+        &shapes,
+        expect![[r#"
+            0.000
+            RequestVote
+            candidate in term 1
+            votes for S1
+        "#]],
+    );
 }
 
 #[test]
-fn a_lost_note_ends_in_a_cross_with_the_reason() {
+fn a_lost_message_ends_in_a_cross_with_the_cause() {
     let mut run = RecordedRun::held(3);
-    run.does(Command::Timeout(s(1)));
-    let (to_2, to_3) = (run.note(1, 2), run.note(1, 3));
-    let dropped = run.does(Command::Drop(to_2));
-    run.does(Command::Crash(s(3)));
-    let lost = run.does(Command::Deliver(to_3));
+    run.apply(Command::Timeout(s(1)));
+    let (to_2, to_3) = (run.message(1, 2), run.message(1, 3));
+    let dropped = run.apply(Command::Drop(to_2));
+    run.apply(Command::Crash(s(3)));
+    let lost = run.apply(Command::Deliver(to_3));
     assert_eq!(run.arrow(to_2).end, End::Lost(dropped, Loss::Dropped));
     assert_eq!(run.arrow(to_3).end, End::Lost(lost, Loss::ReceiverCrashed));
     let shapes = run.all_shapes();
-    for note in [to_2, to_3] {
+    for message in [to_2, to_3] {
         let cross = shapes.iter().any(|shape| match shape {
-            Shape::Note(id, parts) if *id == note => {
+            Shape::Note(id, parts) if *id == message => {
                 let is_stroke =
                     |part: &&Shape| matches!(part, Shape::Line(_, it) if it.ink == Ink::No);
                 parts.iter().filter(is_stroke).count() == 2
             }
             _ => false,
         });
-        assert!(cross, "{note}");
+        assert!(cross, "{message}");
     }
-    let words = words(&shapes);
-    for said in ["RequestVote dropped", "RequestVote nobody there"] {
-        assert!(words.contains(&said.to_owned()), "{words:?}");
-    }
+    assert_labels(
+        &shapes,
+        expect![[r#"
+            0.000
+            RequestVote dropped
+            RequestVote nobody there
+            candidate in term 1
+            crashed
+        "#]],
+    );
 }
 
 #[test]
-fn a_copy_begins_where_it_was_made() {
+fn a_duplicate_starts_in_the_row_that_created_it() {
     let mut run = RecordedRun::held(3);
-    run.does(Command::Timeout(s(1)));
-    let original = run.note(1, 2);
-    let copied = run.does(Command::Duplicate(original));
-    let copy = run.cluster.network().envelopes().last().expect("it lies there").id;
-    let first = run.does(Command::Deliver(copy));
-    let second = run.does(Command::Deliver(original));
+    run.apply(Command::Timeout(s(1)));
+    let original = run.message(1, 2);
+    let copied = run.apply(Command::Duplicate(original));
+    let copy = run.cluster.network().envelopes().last().expect("the message is in flight").id;
+    let first = run.apply(Command::Deliver(copy));
+    let second = run.apply(Command::Deliver(original));
     let (copy, original) = (run.arrow(copy), run.arrow(original));
     assert_eq!((copy.start, copy.end), (Some(copied), End::Received(first)));
     assert_eq!((original.start, original.end), (Some(0), End::Received(second)));
 }
 
 #[test]
-fn a_forged_note_is_called_so() {
+fn a_forged_message_is_labeled_as_forged() {
     let mut run = RecordedRun::held(3);
-    run.does(Command::Timeout(s(1)));
-    let forged = run.does(Command::Forge(s(2), s(1), granted(1)));
-    let note = run.note(2, 1);
-    let received = run.does(Command::Deliver(note));
-    assert_eq!(run.arrow(note).start, Some(forged));
-    assert_eq!(run.arrow(note).end, End::Received(received));
-    let words = words(&run.all_shapes());
-    assert!(words.contains(&"forged: ✓ vote granted".to_owned()), "{words:?}");
+    run.apply(Command::Timeout(s(1)));
+    let forged = run.apply(Command::Forge(s(2), s(1), granted(1)));
+    let message = run.message(2, 1);
+    let received = run.apply(Command::Deliver(message));
+    assert_eq!(run.arrow(message).start, Some(forged));
+    assert_eq!(run.arrow(message).end, End::Received(received));
+    assert_labels(
+        &run.all_shapes(),
+        expect![[r#"
+            0.000
+            forged: ✓ vote granted
+            candidate in term 1
+            leads term 1
+        "#]],
+    );
 }
 
 #[test]
-fn signs_tell_what_servers_did() {
+fn signs_mark_notable_server_events() {
     let mut run = RecordedRun::held(3);
-    let stands = run.does(Command::Timeout(s(1)));
+    let timeout = run.apply(Command::Timeout(s(1)));
     assert_eq!(
-        run.signs(stands),
+        run.signs(timeout),
         [(s(1), Sign::TimedOut), (s(1), Sign::Stands(1)), (s(1), Sign::Votes(s(1)))]
     );
-    let votes = run.does(Command::Deliver(run.note(1, 2)));
+    let votes = run.apply(Command::Deliver(run.message(1, 2)));
     assert_eq!(run.signs(votes), [(s(2), Sign::Votes(s(1)))]);
-    let leads = run.does(Command::Deliver(run.note(2, 1)));
+    let leads = run.apply(Command::Deliver(run.message(2, 1)));
     assert_eq!(run.signs(leads), [(s(1), Sign::Leads(1))]);
-    run.does(request("x"));
-    run.does(Command::Drop(run.note(1, 2)));
-    run.does(Command::Deliver(run.note(1, 2)));
-    let commits = run.does(Command::Deliver(run.note(2, 1)));
+    run.apply(request("x"));
+    run.apply(Command::Drop(run.message(1, 2)));
+    run.apply(Command::Deliver(run.message(1, 2)));
+    let commits = run.apply(Command::Deliver(run.message(2, 1)));
     assert_eq!(run.signs(commits), [(s(1), Sign::Commits(1))]);
-    let crashes = run.does(Command::Crash(s(1)));
+    let crashes = run.apply(Command::Crash(s(1)));
     assert_eq!(run.signs(crashes), [(s(1), Sign::Crashes)]);
-    let words = words(&run.all_shapes());
-    for said in ["leads term 1", "commit 1", "AppendEntries x", "✓ “x” is done", "asks “x”"]
-    {
-        assert!(words.iter().any(|word| word.starts_with(said)), "{said}: {words:?}");
-    }
+    assert_labels(
+        &run.all_shapes(),
+        expect![[r#"
+            0.000
+            RequestVote
+            ✓ vote granted
+            AppendEntries dropped
+            AppendEntries x
+            ✓ accepted 1
+            candidate in term 1
+            votes for S1
+            leads term 1
+            asks “x”
+            writes “x” as entry 1
+            writes “x”
+            ✓ “x” is done
+            commit 1
+            crashed
+        "#]],
+    );
 }
 
 #[test]
-fn a_lane_shows_the_role_by_its_width_and_pattern_too() {
+fn each_role_has_a_distinct_lane_width_or_pattern() {
     let mut run = RecordedRun::held(3);
-    run.does(Command::Timeout(s(1)));
-    run.does(Command::Deliver(run.note(1, 2)));
-    run.does(Command::Deliver(run.note(2, 1)));
-    run.does(Command::Pause(s(1)));
-    run.does(Command::Crash(s(1)));
-    run.does(Command::Pause(s(3)));
+    run.apply(Command::Timeout(s(1)));
+    run.apply(Command::Deliver(run.message(1, 2)));
+    run.apply(Command::Deliver(run.message(2, 1)));
+    run.apply(Command::Pause(s(1)));
+    run.apply(Command::Crash(s(1)));
+    run.apply(Command::Pause(s(3)));
     let x = geometry(3).lane(s(1));
-    let looks: Vec<(f64, bool)> = run
+    let styles: Vec<(f64, bool)> = run
         .all_shapes()
         .iter()
         .filter_map(|shape| match shape {
@@ -292,35 +335,35 @@ fn a_lane_shows_the_role_by_its_width_and_pattern_too() {
             _ => None,
         })
         .collect();
-    let kinds: BTreeSet<String> = looks.iter().map(|look| format!("{look:?}")).collect();
-    assert_eq!(looks.len(), 5, "follower, candidate, leader, paused, crashed: {looks:?}");
-    assert_eq!(kinds.len(), 5, "all look different: {looks:?}");
+    let kinds: BTreeSet<String> = styles.iter().map(|style| format!("{style:?}")).collect();
+    assert_eq!(styles.len(), 5, "follower, candidate, leader, paused, crashed: {styles:?}");
+    assert_eq!(kinds.len(), 5, "all look different: {styles:?}");
 }
 
 #[test]
-fn a_split_is_a_wall_between_neighbors_on_different_sides_while_it_lasts() {
+fn a_partition_is_drawn_between_adjacent_lanes_until_it_heals() {
     let mut run = RecordedRun::held(5);
-    run.does(Command::Timeout(s(1)));
-    let split = run.does(Command::Split(vec![servers(&[1, 2])]));
-    run.does(Command::Timeout(s(4)));
-    let healed = run.does(Command::Heal);
-    run.does(Command::Timeout(s(1)));
+    run.apply(Command::Timeout(s(1)));
+    let split = run.apply(Command::Split(vec![servers(&[1, 2])]));
+    run.apply(Command::Timeout(s(4)));
+    let healed = run.apply(Command::Heal);
+    run.apply(Command::Timeout(s(1)));
     let geometry = geometry(5);
     let shapes = run.all_shapes();
-    let walls = upright(&shapes, Ink::No);
+    let barriers = vertical_lines(&shapes, Ink::No);
     let x = geometry.lane(s(2)).midpoint(geometry.lane(s(3)));
     let y = |row: u64| (row as f64 + 0.5) * geometry.row;
-    let wall = (Point { x, y: y(split) }, Point { x, y: y(healed) });
-    assert_eq!(walls, [wall, wall], "a band and its bricks, and no other wall");
-    let words = words(&shapes);
+    let barrier = (Point { x, y: y(split) }, Point { x, y: y(healed) });
+    assert_eq!(barriers, [barrier, barrier], "one partition, drawn as a band and a pattern");
+    let labels = labels(&shapes);
     assert!(
-        words.iter().any(|said| said.contains("S1 S2 | S3 S4 S5")),
-        "the sides are named: {words:?}"
+        labels.iter().any(|label| label.contains("S1 S2 | S3 S4 S5")),
+        "the sides are named: {labels:?}"
     );
-    assert!(words.contains(&"The network is whole again.".to_owned()), "{words:?}");
+    assert!(labels.contains(&Texts::english().get(key!("tell-healed"))), "{labels:?}");
 }
 
-/// A run of many rows with all that can happen.
+/// Returns a long run with a partition, a pause, a crash, and lost and duplicated messages.
 fn long_run() -> RecordedRun {
     let settings = Settings {
         servers: 5,
@@ -331,21 +374,21 @@ fn long_run() -> RecordedRun {
     };
     let mut run = RecordedRun::with(settings);
     run.steps(150);
-    run.does(Command::Split(vec![servers(&[1, 2])]));
+    run.apply(Command::Split(vec![servers(&[1, 2])]));
     run.steps(120);
-    run.does(Command::Heal);
-    run.does(Command::Pause(s(3)));
+    run.apply(Command::Heal);
+    run.apply(Command::Pause(s(3)));
     run.steps(300);
-    run.does(Command::Resume(s(3)));
-    run.does(Command::Crash(s(2)));
+    run.apply(Command::Resume(s(3)));
+    run.apply(Command::Crash(s(2)));
     run.steps(60);
-    run.does(Command::Restart(s(2)));
+    run.apply(Command::Restart(s(2)));
     run.steps(60);
     run
 }
 
 #[test]
-fn a_part_of_a_run_looks_as_it_does_in_the_whole() {
+fn any_range_of_rows_matches_the_full_diagram() {
     let run = long_run();
     let len = run.branch().len();
     assert!(len > 4 * BLOCK_ROWS, "{len}");
@@ -376,9 +419,9 @@ fn a_part_of_a_run_looks_as_it_does_in_the_whole() {
         let wanted: Vec<String> = all_words
             .iter()
             .filter(within)
-            .flat_map(|shape| words(std::slice::from_ref(shape)))
+            .flat_map(|shape| labels(std::slice::from_ref(shape)))
             .collect();
-        let mut found = words(&run.shapes(range.clone()));
+        let mut found = labels(&run.shapes(range.clone()));
         let mut wanted = wanted;
         found.sort();
         wanted.sort();
@@ -387,21 +430,21 @@ fn a_part_of_a_run_looks_as_it_does_in_the_whole() {
 }
 
 #[test]
-fn of_an_arrow_that_is_too_long_only_the_ends_are_drawn() {
+fn a_very_long_arrow_is_drawn_as_two_stubs() {
     let mut run = long_run();
     let far = run.all_arrows().into_iter().filter(|arrow| arrow.end == End::Far).count();
     let late = run.all_arrows().into_iter().filter(|arrow| arrow.start.is_none()).count();
-    assert!(far > 0, "notes waited at the door of S3");
-    assert!(late > 0, "and came in when it woke up");
-    // What never comes is under way, but not for ever.
-    run.does(Command::Pause(s(4)));
+    assert!(far > 0, "messages waited while S3 was paused");
+    assert!(late > 0, "they were delivered when S3 resumed");
+    // A recent message to a paused server is still drawn as in flight.
+    run.apply(Command::Pause(s(4)));
     run.steps(40);
     let mut arrows = run.all_arrows().into_iter();
     assert!(arrows.any(|arrow| arrow.end == End::UnderWay && arrow.note.to == s(4)));
 }
 
 #[test]
-fn the_rows_of_a_run_that_grows_or_goes_another_way_are_never_stale() {
+fn cached_rows_stay_current_when_a_run_grows_or_forks() {
     let mut book = Book::default();
     let mut run = long_run();
     let mut check = |run: &RecordedRun| {
@@ -416,13 +459,13 @@ fn the_rows_of_a_run_that_grows_or_goes_another_way_are_never_stale() {
         assert_eq!(rows.last().map(|row| &row.after), Some(branch.tip()));
     };
     check(&run);
-    run.does(request("x"));
+    run.apply(request("x"));
     check(&run);
     run.steps(200);
     check(&run);
     for place in [500, 40, 30] {
         run.go_to(place);
-        run.does(Command::Crash(s(1)));
+        run.apply(Command::Crash(s(1)));
         run.steps(20);
         check(&run);
     }
@@ -430,32 +473,39 @@ fn the_rows_of_a_run_that_grows_or_goes_another_way_are_never_stale() {
 }
 
 #[test]
-fn two_branches_part_where_one_left_the_other() {
+fn branches_diverge_at_their_fork() {
     let mut run = long_run();
     let first = run.branch().id();
     run.go_to(200);
-    run.does(Command::Crash(s(5)));
+    run.apply(Command::Crash(s(5)));
     run.steps(100);
     let all: Vec<Rc<Branch>> = run.history.branches().into_iter().cloned().collect();
-    let (old, new) = (run.history.get(first).expect("it stays"), run.branch());
+    let (old, new) = (run.history.get(first).expect("the branch still exists"), run.branch());
     assert_eq!(shared_rows(&all, old, new), 200);
     assert_eq!(first_difference(old, new, 200), Difference::At(200));
-    assert_eq!(first_difference(old, new, 0), Difference::At(200), "without knowing, too");
+    assert_eq!(
+        first_difference(old, new, 0),
+        Difference::At(200),
+        "even when searching from the start"
+    );
     assert_eq!(first_difference(new, new, 0), Difference::None);
     let id = new.id();
 
-    // A branch of the branch shares with the first what its parent did.
+    // A grandchild shares as many rows with the first branch as its parent does.
     run.go_to(250);
-    run.does(Command::Crash(s(4)));
+    run.apply(Command::Crash(s(4)));
     run.steps(3);
     let all: Vec<Rc<Branch>> = run.history.branches().into_iter().cloned().collect();
-    let (old, third) = (run.history.get(first).expect("it stays"), run.branch());
+    let (old, third) = (run.history.get(first).expect("the branch still exists"), run.branch());
     assert_eq!(shared_rows(&all, old, third), 200);
-    assert_eq!(shared_rows(&all, third, run.history.get(id).expect("it stays")), 250);
+    assert_eq!(
+        shared_rows(&all, third, run.history.get(id).expect("the branch still exists")),
+        250
+    );
 }
 
 #[test]
-fn runs_of_different_clusters_differ_where_the_first_thing_does() {
+fn unrelated_runs_differ_at_their_first_different_event() {
     let (mut one, mut other) =
         (RecordedRun::of(3), RecordedRun::with(Settings { seed: 77, ..Settings::default() }));
     one.steps(20);
@@ -467,8 +517,8 @@ fn runs_of_different_clusters_differ_where_the_first_thing_does() {
     assert_eq!(first_difference(&all[0], longer.branch(), 0), Difference::At(20));
 }
 
-/// A picture of all rows, read as XML is.
-fn read(run: &RecordedRun, heading: &Heading) -> String {
+/// Renders the whole run as a standalone SVG file.
+fn export(run: &RecordedRun, heading: &Heading) -> String {
     let (rows, texts) = (run.rows(0..run.branch().len()), Texts::english());
     let drawing = Drawing {
         rows: &rows,
@@ -490,11 +540,11 @@ fn heading(title: &str) -> Heading {
 }
 
 #[test]
-fn a_picture_is_xml_that_needs_nothing_else() {
-    let svg = read(&long_run(), &heading("A run"));
+fn an_exported_picture_is_self_contained_xml() {
+    let svg = export(&long_run(), &heading("A run"));
     let xml = roxmltree::Document::parse(&svg).expect("it is XML");
     assert_eq!(xml.root_element().tag_name().namespace(), Some("http://www.w3.org/2000/svg"));
-    assert!(!svg.contains("var("), "its colors are its own");
+    assert!(!svg.contains("var("), "the file uses no CSS variables");
     let refers = |name: &str| ["href", "src", "class", "style"].contains(&name);
     for node in xml.descendants() {
         assert!(!["script", "image", "use", "style", "a"].contains(&node.tag_name().name()));
@@ -507,21 +557,23 @@ fn a_picture_is_xml_that_needs_nothing_else() {
 }
 
 #[test]
-fn what_somebody_typed_stays_text() {
+fn user_input_is_escaped() {
     let mut run = RecordedRun::held(3);
-    run.does(Command::Timeout(s(1)));
-    run.does(Command::Deliver(run.note(1, 2)));
-    run.does(Command::Deliver(run.note(2, 1)));
-    run.does(Command::Request(None, value("<b>&'")));
+    run.apply(Command::Timeout(s(1)));
+    run.apply(Command::Deliver(run.message(1, 2)));
+    run.apply(Command::Deliver(run.message(2, 1)));
+    run.apply(Command::Request(None, value("<b>&'")));
     let nasty = "</title><script>alert(1)</script>\u{0}\u{b}\u{ffff}&amp;";
-    let svg = read(&run, &heading(nasty));
+    let svg = export(&run, &heading(nasty));
     let xml = roxmltree::Document::parse(&svg).expect("it is XML");
     let script = xml.descendants().find(|node| ["script", "b"].contains(&node.tag_name().name()));
     assert_eq!(script, None);
     let texts: Vec<&str> = xml.descendants().filter_map(|node| node.text()).collect();
     assert!(texts.contains(&"</title><script>alert(1)</script>&amp;"), "{texts:?}");
-    assert!(texts.contains(&"asks “<b>&'”"), "{texts:?}");
-    // On the page as in the picture.
+    let request = [("said", "asks".into()), ("value", "<b>&'".into())];
+    let request = Texts::english().with(key!("diagram-said"), &request);
+    assert!(texts.contains(&request.as_str()), "{texts:?}");
+    // The strip on the page is escaped too.
     let (rows, english) = (run.rows(0..run.branch().len()), Texts::english());
     let drawing = Drawing {
         rows: &rows,
@@ -536,9 +588,10 @@ fn what_somebody_typed_stays_text() {
 }
 
 #[test]
-fn the_colors_are_those_of_the_page() {
+fn the_palettes_match_the_stylesheet() {
     let page = include_str!("../../../../static/style/page.css");
-    let (light, dark) = page.split_once("prefers-color-scheme: dark").expect("there are two looks");
+    let (light, dark) =
+        page.split_once("prefers-color-scheme: dark").expect("the stylesheet has a dark theme");
     use layout::diagram::DARK;
     let names = |ink: Ink| PAGE.color(ink).trim_start_matches("var(").trim_end_matches(')');
     let inks = [Ink::Ink, Ink::Soft, Ink::Line, Ink::No, Ink::Ok];
@@ -552,7 +605,7 @@ fn the_colors_are_those_of_the_page() {
 }
 
 #[test]
-fn lanes_have_room_on_every_stage() {
+fn lanes_fit_on_every_screen_size() {
     for (width, rem) in [(1500.0, 20.0), (986.0, 14.0), (390.0, 16.0), (750.0, 20.0)] {
         for servers in 1..=9 {
             let geometry = Geometry::new(width, rem, servers);
@@ -571,7 +624,7 @@ fn a_run_of_any_length_can_be_scrolled_through() {
     assert_eq!(Extent::round(5, 100_000, row, page), Extent { first: 0, rows: 100_000 });
     let len = 2_000_000;
     let mut extent = Extent::round(len, len, row, page);
-    assert_eq!(extent.first + extent.rows, len, "the end can be seen");
+    assert_eq!(extent.first + extent.rows, len, "the end is reachable");
     let mut place = len;
     while place > 0 {
         place = place.saturating_sub(5_000);
@@ -580,24 +633,26 @@ fn a_run_of_any_length_can_be_scrolled_through() {
         assert!(extent.first <= place && place < extent.first + extent.rows, "{place} {extent:?}");
         assert_eq!(extent.first % page, 0);
     }
-    assert_eq!(extent.first, 0, "and so can the beginning");
+    assert_eq!(extent.first, 0, "the beginning is reachable");
 }
 
 #[test]
-fn a_property_that_fell_is_said_in_the_diagram() {
+fn a_safety_violation_is_labeled() {
     let mut run = RecordedRun::held(3);
     for server in [1, 2] {
-        run.does(Command::Timeout(s(server)));
+        run.apply(Command::Timeout(s(server)));
     }
     for server in [1, 2] {
-        run.does(Command::Forge(s(3), s(server), granted(1)));
-        let forged = run.cluster.network().envelopes().last().expect("it lies there").id;
-        run.does(Command::Deliver(forged));
+        run.apply(Command::Forge(s(3), s(server), granted(1)));
+        let forged = run.cluster.network().envelopes().last().expect("the message is in flight").id;
+        run.apply(Command::Deliver(forged));
     }
     let last = run.branch().len() - 1;
-    let fell =
+    let is_violation =
         |row: &Row| row.moment.events.iter().any(|it| matches!(it.kind, EventKind::Violated(_)));
-    assert!(fell(run.rows(last..last + 1).last().expect("there is a row")));
-    let words = words(&run.all_shapes());
-    assert!(words.iter().any(|said| said.contains("both elected in term 1")), "{words:?}");
+    assert!(is_violation(run.rows(last..last + 1).last().expect("there is a row")));
+    let violation = run.cluster.violation().expect("two leaders were elected");
+    let text = explain::violation(&Texts::english(), violation);
+    let labels = labels(&run.all_shapes());
+    assert!(labels.iter().any(|label| label.contains(&text)), "{labels:?}");
 }

@@ -1,4 +1,4 @@
-//! Notes while the clock runs: each where its time says, and none leaps.
+//! Checks that messages in flight move with the virtual time and never jump.
 
 use cluster::{Cluster, Command, Fate, Loss, Settings};
 use layout::{Layout, Pieces, Placed, Rect, Showing, Size};

@@ -1,4 +1,4 @@
-//! Notes while nothing moves by itself: each lies where it can be read and reached.
+//! Checks that every message can be read and clicked while the simulation is paused.
 
 use cluster::{Cluster, Command, Settings};
 use layout::{Lane, Layout, Rect, Showing, Size, Space};

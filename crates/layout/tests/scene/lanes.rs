@@ -1,4 +1,4 @@
-//! The ways of notes between the sheets.
+//! The paths of messages between server cards.
 
 use layout::{Lane, Layout, Point, Rect, Size, Space, Widths};
 use raft::MAX_SERVERS;

@@ -1,4 +1,4 @@
-//! Where the sheets lie.
+//! The positions of the server cards.
 
 use layout::{Layout, Lettering, Rect, Space};
 use raft::MAX_SERVERS;

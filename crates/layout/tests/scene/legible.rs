@@ -1,4 +1,4 @@
-//! Notes in flight must be legible from the last row of a room.
+//! Checks that messages in flight are legible from the back of a room.
 
 use cluster::{Cluster, Command, Settings};
 use layout::{Layout, Lettering, Rect, Space};

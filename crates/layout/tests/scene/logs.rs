@@ -1,4 +1,4 @@
-//! All logs, aligned by index: the window on them, and what stands in it.
+//! The log table: its window and its cells.
 
 use cluster::Command;
 use layout::{CellStatus, ConflictFate, LogEntry, LogRow, LogWindow, Logs};
@@ -27,7 +27,7 @@ fn conflicts(logs: &Logs) -> Vec<Index> {
 }
 
 #[test]
-fn a_window_shows_the_end_and_the_place_behind_it() {
+fn a_window_shows_the_end_and_the_next_free_index() {
     for (longest, columns, first) in
         [(0, 20, 1), (1, 20, 1), (19, 20, 1), (20, 20, 2), (1_000, 20, 982), (10_000, 1, 10_001)]
     {
@@ -40,19 +40,19 @@ fn a_window_shows_the_end_and_the_place_behind_it() {
 }
 
 #[test]
-fn a_window_counts_what_lies_before_and_behind_it() {
+fn a_window_counts_the_entries_before_and_after_it() {
     let window = LogWindow::new(Some(500), 20, 1_000);
     assert_eq!((window.earlier(), window.later(), window.is_at_end()), (499, 481, false));
     assert_eq!(window.indexes(), 500..=519);
 }
 
-/// No wish leads beyond the logs, whatever is asked for.
+/// The window never moves past the logs, whatever index is requested.
 #[test]
 fn a_window_stays_on_the_logs() {
-    for wish in [0, 1, 17, 999, 1_001, Index::MAX] {
+    for requested in [0, 1, 17, 999, 1_001, Index::MAX] {
         for (columns, longest) in [(0, 0), (1, 1), (20, 5), (20, 1_000), (3, 10_000)] {
-            let window = LogWindow::new(Some(wish), columns, longest);
-            assert!((1..=window.latest()).contains(&window.first), "{wish}: {window:?}");
+            let window = LogWindow::new(Some(requested), columns, longest);
+            assert!((1..=window.latest()).contains(&window.first), "{requested}: {window:?}");
             for by in [i64::MIN, -1, 0, 1, window.page(), i64::MAX] {
                 let moved = window.moved(by).map_or(window.latest(), |first| first);
                 assert!((1..=window.latest()).contains(&moved), "{by}: {window:?}");
@@ -62,13 +62,13 @@ fn a_window_stays_on_the_logs() {
 }
 
 #[test]
-fn a_window_that_comes_to_the_end_follows_it() {
+fn a_window_scrolled_to_the_end_follows_it() {
     let window = LogWindow::new(Some(900), 20, 1_000);
     assert_eq!(window.moved(1), Some(901));
     assert_eq!(window.moved(-window.page()), Some(881));
     assert_eq!(window.moved(82), None);
     assert_eq!((window.around(450), window.around(1_000)), (Some(440), None));
-    assert_eq!(LogWindow::new(None, 20, 1_001).first, 983, "it follows");
+    assert_eq!(LogWindow::new(None, 20, 1_001).first, 983, "the window follows the end");
 }
 
 #[test]
@@ -89,11 +89,11 @@ fn rows_are_aligned_and_end_where_the_logs_end() {
         row(&logs, number).places.iter().filter(|place| **place == CellStatus::Empty).count()
     };
     assert_eq!([empty(1), empty(3)], [1, 2]);
-    assert_eq!(logs.conflicts, None, "a log that ends earlier conflicts with nobody");
+    assert_eq!(logs.conflicts, None, "a shorter log is not a conflict");
 }
 
 #[test]
-fn a_server_s_own_knowledge_says_what_is_committed_and_applied() {
+fn each_row_uses_its_own_server_s_commit_and_applied_index() {
     let mut table = Table::held(3);
     table.elect_by_hand(1);
     table.does(request("x"));
@@ -108,12 +108,12 @@ fn a_server_s_own_knowledge_says_what_is_committed_and_applied() {
     assert_eq!(row(&logs, 1).applied, Some(1));
     table.crash(&[1]);
     let logs = self::logs(&table, 8);
-    assert!(!entry(&logs, 1, 1).cell.committed, "it is forgotten");
+    assert!(!entry(&logs, 1, 1).cell.committed, "the commit index is volatile");
     assert_eq!(row(&logs, 1).applied, None);
 }
 
 #[test]
-fn the_newest_leader_s_marks_stand_with_its_followers() {
+fn follower_rows_show_the_newest_leader_s_progress() {
     let mut table = Table::held(3);
     table.elect_by_hand(1);
     table.does(request("x"));
@@ -125,7 +125,8 @@ fn the_newest_leader_s_marks_stand_with_its_followers() {
     assert_eq!((marks(2), marks(3)), (Some((2, 1, 1)), Some((1, 0, 1))));
 }
 
-/// S1 leads term 1 with two entries that only S2 has; the others elect S3, which writes another one.
+/// Returns a cluster in which S1, the leader of term 1, has two entries that it cannot commit,
+/// while the other side of a partition has elected S3, which appended a conflicting entry.
 fn split() -> Table {
     let mut table = Table::held(5);
     table.elect_by_hand(1);
@@ -140,17 +141,17 @@ fn split() -> Table {
 }
 
 #[test]
-fn entries_of_different_terms_conflict_and_until_one_is_committed_it_is_open_which_stays() {
+fn a_conflict_is_open_until_one_entry_is_committed() {
     let table = split();
     let logs = logs(&table, 8);
     assert_eq!((conflicts(&logs), logs.conflicts), (vec![1], Some((1, 1))));
     let fates = [1, 2, 3].map(|number| entry(&logs, number, 1).fate);
     assert_eq!(fates, [Some(ConflictFate::Open); 3], "the newest leader can be deposed, too");
-    assert_eq!(entry(&logs, 1, 2).fate, None, "nobody else has an entry there");
+    assert_eq!(entry(&logs, 1, 2).fate, None, "no other server has this index");
 }
 
 #[test]
-fn what_somebody_knows_to_be_committed_stays() {
+fn an_entry_that_any_server_has_committed_stays() {
     let mut table = split();
     table.settle();
     table.does(Command::Heartbeat(s(3)));
@@ -158,12 +159,12 @@ fn what_somebody_knows_to_be_committed_stays() {
     table.crash(&[1, 3]);
     let logs = logs(&table, 8);
     let fates = [1, 2, 3, 4].map(|number| entry(&logs, number, 1).fate);
-    let (stays, gives_way) = (Some(ConflictFate::Stays), Some(ConflictFate::GivesWay));
-    assert_eq!(fates, [gives_way, gives_way, stays, stays]);
+    let (stays, overwritten) = (Some(ConflictFate::Stays), Some(ConflictFate::GivesWay));
+    assert_eq!(fates, [overwritten, overwritten, stays, stays]);
 }
 
 #[test]
-fn a_snapshot_takes_the_places_of_its_entries() {
+fn compacted_entries_are_shown_as_a_snapshot() {
     let members = simple(&[1, 2, 3]);
     let table = Table::booted(&[
         compacted(2, &[1, 1, 2, 2], 3, members),
@@ -180,7 +181,7 @@ fn a_snapshot_takes_the_places_of_its_entries() {
     assert_eq!(logs.conflicts, None);
 }
 
-/// The term of the last entry in a snapshot is known: it can be seen to conflict.
+/// The term of a snapshot's last entry is known, so a conflict with it is detected.
 #[test]
 fn an_entry_can_conflict_with_the_end_of_a_snapshot() {
     let table =
@@ -190,28 +191,28 @@ fn an_entry_can_conflict_with_the_end_of_a_snapshot() {
     assert_eq!(
         entry(&logs, 2, 2).fate,
         Some(ConflictFate::GivesWay),
-        "what is in a snapshot is committed"
+        "entries in a snapshot are committed"
     );
 }
 
-/// However long the logs are, only what is shown is made.
+/// Only the visible cells are built, however long the logs are.
 #[test]
 fn a_thousand_entries_are_no_more_work_to_draw_than_ten() {
     let mut other = vec![1; 700];
     other.extend([2; 300]);
-    let mut sheets = vec![sheet(3, None, &[1; 1_000]); 4];
-    sheets.push(sheet(3, None, &other));
-    let table = Table::booted(&sheets);
+    let mut states = vec![sheet(3, None, &[1; 1_000]); 4];
+    states.push(sheet(3, None, &other));
+    let table = Table::booted(&states);
     let logs = logs(&table, 20);
     assert_eq!((logs.window.earlier(), logs.window.later()), (981, 0));
     assert!(logs.rows.iter().all(|row| row.places.len() == 20));
-    assert_eq!(logs.conflicts, Some((701, 1_000)), "conflicts are found in all of it");
+    assert_eq!(logs.conflicts, Some((701, 1_000)), "hidden conflicts are found too");
     let logs = Logs::new(&table.cluster, Some(695), 20, &[]);
     assert_eq!(conflicts(&logs), (701..=714).collect::<Vec<_>>());
 }
 
 #[test]
-fn what_the_latest_step_wrote_is_marked() {
+fn entries_from_the_latest_step_are_marked() {
     let mut table = Table::held(3);
     table.elect_by_hand(1);
     table.does(request("x"));

@@ -1,5 +1,4 @@
-//! Whether what stands on the page can be read in both looks: the contrast of all text with what it stands on, as
-//! WCAG 2.2 has it.
+//! Checks the WCAG 2.2 contrast of every text color against its backgrounds, in both themes.
 
 use std::collections::HashMap;
 
@@ -11,11 +10,11 @@ const LARGE: f64 = 3.0;
 
 type Color = [f64; 3];
 
-/// The colors of one look, by name.
-struct Look(HashMap<String, Color>);
+/// The colors of one theme, by name.
+struct Theme(HashMap<String, Color>);
 
-impl Look {
-    /// The first colors of each name in a part of the stylesheet.
+impl Theme {
+    /// Reads the first definition of each color variable in a part of the stylesheet.
     fn read(css: &str) -> Self {
         let mut colors = HashMap::new();
         for declaration in css.split(';') {
@@ -36,7 +35,7 @@ impl Look {
         *self.0.get(name).unwrap_or_else(|| panic!("there is no --{name}"))
     }
 
-    /// As `color-mix(in srgb, over share, under)`.
+    /// Mixes two colors like `color-mix(in srgb, over share, under)`.
     fn mix(&self, over: &str, share: f64, under: &str) -> Color {
         let (over, under) = (self.color(over), self.color(under));
         [0, 1, 2].map(|nth| over[nth] * share + under[nth] * (1.0 - share))
@@ -58,47 +57,49 @@ fn contrast(a: Color, b: Color) -> f64 {
 }
 
 #[test]
-fn all_text_can_be_read_in_both_looks() {
-    let (light, dark) = PAGE.split_once("prefers-color-scheme: dark").expect("there are two looks");
+fn all_text_has_enough_contrast_in_both_themes() {
+    let (light, dark) =
+        PAGE.split_once("prefers-color-scheme: dark").expect("the stylesheet has a dark theme");
     let mut poor = Vec::new();
-    for (name, look) in [("light", Look::read(light)), ("dark", Look::read(dark))] {
-        let mut check = |text: &str, surface: &str, color: Color, least: f64| {
-            let contrast = contrast(look.color(text), color);
-            if contrast < least {
+    for (name, theme) in [("light", Theme::read(light)), ("dark", Theme::read(dark))] {
+        let mut check = |text: &str, surface: &str, color: Color, minimum: f64| {
+            let contrast = contrast(theme.color(text), color);
+            if contrast < minimum {
                 poor.push(format!("{name}: {text} on {surface}: {contrast:.2}"));
             }
         };
         for text in ["ink", "soft", "ok", "no"] {
             for surface in ["table", "felt", "paper", "bar", "head", "note"] {
-                check(text, surface, look.color(surface), TEXT);
+                check(text, surface, theme.color(surface), TEXT);
             }
         }
-        check("bar", "ink", look.color("ink"), TEXT);
-        check("on-down", "down", look.color("down"), TEXT);
+        check("bar", "ink", theme.color("ink"), TEXT);
+        check("on-down", "down", theme.color("down"), TEXT);
         for term in (0..=6).map(|term| format!("term-{term}")) {
-            check("on-term", &term, look.color(&term), TEXT);
-            check(&term, "paper", look.color("paper"), TEXT);
-            // A sheet's head, its stripes, a cell, and a note.
-            check(&term, "a head", look.mix(&term, 0.15, "paper"), TEXT);
-            check(&term, "a candidate's head", look.mix(&term, 0.28, "paper"), LARGE);
-            check("ink", "a cell", look.mix(&term, 0.15, "paper"), TEXT);
-            check(&term, "a cell", look.mix(&term, 0.15, "paper"), TEXT);
-            check("soft", "a note", look.mix(&term, 0.1, "note"), TEXT);
+            check("on-term", &term, theme.color(&term), TEXT);
+            check(&term, "paper", theme.color("paper"), TEXT);
+            // The tinted backgrounds: a card's header, its stripes, a log cell and a message.
+            check(&term, "a card header", theme.mix(&term, 0.15, "paper"), TEXT);
+            check(&term, "a candidate's header", theme.mix(&term, 0.28, "paper"), LARGE);
+            check("ink", "a cell", theme.mix(&term, 0.15, "paper"), TEXT);
+            check(&term, "a cell", theme.mix(&term, 0.15, "paper"), TEXT);
+            check("soft", "a message", theme.mix(&term, 0.1, "note"), TEXT);
         }
         for kind in ["ok", "no"] {
-            check(kind, "an answer", look.mix(kind, 0.1, "note"), TEXT);
-            check("soft", "an answer", look.mix(kind, 0.1, "note"), TEXT);
+            check(kind, "a reply", theme.mix(kind, 0.1, "note"), TEXT);
+            check("soft", "a reply", theme.mix(kind, 0.1, "note"), TEXT);
         }
     }
     assert!(poor.is_empty(), "{poor:#?}");
 }
 
-/// Where it is dark, what lies higher is lighter.
+/// In the dark theme, surfaces that are closer to the viewer are lighter.
 #[test]
-fn sheets_are_lighter_than_the_table_and_notes_than_sheets() {
-    let (_, dark) = PAGE.split_once("prefers-color-scheme: dark").expect("there are two looks");
-    let look = Look::read(dark);
+fn dark_surfaces_get_lighter_from_stage_to_card_to_message() {
+    let (_, dark) =
+        PAGE.split_once("prefers-color-scheme: dark").expect("the stylesheet has a dark theme");
+    let theme = Theme::read(dark);
     let [table, felt, paper, note] =
-        ["table", "felt", "paper", "note"].map(|name| luminance(look.color(name)));
+        ["table", "felt", "paper", "note"].map(|name| luminance(theme.color(name)));
     assert!(table < felt && felt < paper && paper < note, "{table} {felt} {paper} {note}");
 }

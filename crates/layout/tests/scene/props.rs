@@ -1,4 +1,4 @@
-//! The printed props of the paper game: every piece is there, and fits on its paper.
+//! Checks that all props for the role-play game are printed and fit on the paper.
 
 use layout::props::{
     Area, Cast, CutMark, GAMES, MARGIN, MAX_PAGES, MAX_PLAYERS, MIN_PLAYERS, PICTURE, Paper,
@@ -27,7 +27,7 @@ fn overlap(a: &Area, b: &Area) -> bool {
 }
 
 #[test]
-fn every_piece_that_the_players_need_is_there() {
+fn every_required_piece_is_printed() {
     for order in orders() {
         let pages = order.pages();
         let players = order.players();
@@ -50,7 +50,7 @@ fn there_are_enough_notes_for_the_elections_of_all_games() {
 }
 
 #[test]
-fn what_can_be_more_fills_its_pages() {
+fn props_with_spares_fill_their_pages() {
     for order in orders() {
         for page in order.pages().iter().filter(|page| page.kind.can_be_more()) {
             assert_eq!(page.pieces.len(), page.kind.on_a_page());
@@ -59,7 +59,7 @@ fn what_can_be_more_fills_its_pages() {
 }
 
 #[test]
-fn pieces_lie_beside_each_other_within_what_a_printer_reaches() {
+fn pieces_are_printable_and_do_not_overlap() {
     for order in orders() {
         let printable = order.paper().printable();
         let (width, height) = order.paper().size();
@@ -90,7 +90,7 @@ fn a_piece_has_one_size_on_every_paper() {
 }
 
 #[test]
-fn marks_point_at_every_edge_and_lie_on_no_piece() {
+fn cut_marks_are_printable_and_mark_every_edge() {
     for order in orders() {
         let (width, height) = order.paper().size();
         for page in order.pages().iter().filter(|page| page.kind != PropKind::Rules) {
@@ -114,18 +114,18 @@ fn marks_point_at_every_edge_and_lie_on_no_piece() {
 }
 
 #[test]
-fn an_order_keeps_within_its_bounds() {
+fn a_print_job_clamps_its_quantities() {
     assert_eq!(PrintOrder::new(0, Paper::A4).players(), MIN_PLAYERS);
     assert_eq!(PrintOrder::new(99, Paper::A4).players(), MAX_PLAYERS);
     let order = PrintOrder::new(5, Paper::A4);
     let many = order.clone().with_pages(PropKind::AppendEntries, 999);
     assert_eq!(many.pages_of(PropKind::AppendEntries), MAX_PAGES);
     assert_eq!(order.clone().with_pages(PropKind::Help, 0).pages_of(PropKind::Help), 1);
-    assert_eq!(order.clone().with_pages(PropKind::Lots, 3), order, "nobody needs a lot twice");
+    assert_eq!(order.clone().with_pages(PropKind::Lots, 3), order, "lots have no spares");
 }
 
 #[test]
-fn what_is_not_chosen_is_not_printed() {
+fn deselected_props_are_not_printed() {
     let order = PrintOrder::new(5, Paper::Letter);
     let without = order.clone().toggled(PropKind::Rules);
     assert_eq!(without.pages().len(), order.pages().len() - GAMES);
@@ -134,23 +134,23 @@ fn what_is_not_chosen_is_not_printed() {
 }
 
 #[test]
-fn more_pages_stay_for_other_players() {
+fn an_explicit_page_count_survives_a_change_of_players() {
     let order = PrintOrder::new(3, Paper::A4).with_pages(PropKind::RequestVote, 7).for_players(9);
     assert_eq!(order.pages_of(PropKind::RequestVote), 7);
     assert_eq!(order.pages_of(PropKind::StateSheets), 5);
 }
 
-/// Game 3: when all votes are shared out evenly, nobody has a majority (§5.2).
+/// In game 3, no candidate gets a majority when the votes are split evenly (§5.2).
 #[test]
-fn those_who_stand_at_once_split_the_vote() {
+fn simultaneous_candidates_split_the_vote() {
     for cast in casts() {
         let most = cast.players.div_ceil(cast.standing().len());
         assert!(most < cast.all().majority(), "{cast:?}");
     }
 }
 
-/// Game 5: others join the old members, as in Figure 10, and from five players on the two lists have
-/// majorities that know nothing of each other (§6).
+/// In game 5, new members join the old ones as in Figure 10. With five or more players, the two
+/// configurations have disjoint majorities (§6).
 #[test]
 fn members_join_in_game_5() {
     for cast in casts() {
@@ -164,7 +164,7 @@ fn members_join_in_game_5() {
 }
 
 #[test]
-fn the_more_letters_the_smaller() {
+fn longer_rules_get_a_smaller_font() {
     let size = |letters: usize| rules_points(&"a".repeat(letters));
     assert!((size(0), size(100)) == (13.0, 13.0) && size(100_000) == 8.5);
     assert!(size(1_500) < 13.0 && size(2_000) < size(1_500));
@@ -172,7 +172,7 @@ fn the_more_letters_the_smaller() {
 }
 
 #[test]
-fn pictures_show_all_players_apart_from_each_other() {
+fn illustrations_show_every_seat_without_overlap() {
     for cast in casts() {
         for game in 0..GAMES {
             let picture = picture(game, cast);

@@ -1,4 +1,4 @@
-//! The roles and the ways between them, and the way that a server took last.
+//! The role diagram and a server's most recent transition.
 
 use cluster::{Cluster, Command, Event, Settings};
 use layout::{Roles, Transition, last_transition};
@@ -6,13 +6,13 @@ use raft::{Config, RoleKind, Rule, ServerId};
 use test_support::s;
 use test_support::table::Table;
 
-/// A table, and every step with the cluster before it.
-struct Story {
+/// A cluster that records every step with the state before it.
+struct Recording {
     table: Table,
     steps: Vec<(Cluster, Vec<Event>)>,
 }
 
-impl Story {
+impl Recording {
     fn of(table: Table) -> Self {
         Self { table, steps: Vec::new() }
     }
@@ -25,8 +25,8 @@ impl Story {
     }
 
     fn settle(&mut self) {
-        while let Some(note) = self.table.envelopes().first() {
-            self.does(Command::Deliver(note.id));
+        while let Some(envelope) = self.table.envelopes().first() {
+            self.does(Command::Deliver(envelope.id));
         }
     }
 
@@ -35,53 +35,80 @@ impl Story {
         last_transition(steps.map(|(before, events)| (before, &events[..])), server)
     }
 
-    fn took(&self, server: usize) -> Option<(Option<&'static str>, &'static str, Rule)> {
+    fn last_transition_of(
+        &self,
+        server: usize,
+    ) -> Option<(Option<&'static str>, &'static str, Rule)> {
         self.last(s(server)).map(|last| (last.from.map(RoleKind::name), last.to.name(), last.rule))
     }
 }
 
 #[test]
-fn a_story_of_roles() {
-    let mut story = Story::of(Table::held(3));
-    assert_eq!(story.took(1), None);
-    story.does(Command::Timeout(s(1)));
-    assert_eq!(story.took(1), Some((Some("follower"), "candidate", Rule::ElectionTimeout)));
-    story.does(Command::Timeout(s(1)));
-    assert_eq!(story.took(1), Some((Some("candidate"), "candidate", Rule::ElectionTimeout)));
-    story.settle();
-    assert_eq!(story.took(1), Some((Some("candidate"), "leader", Rule::CountVotes)));
-    story.does(Command::Timeout(s(2)));
-    story.settle();
-    assert_eq!(story.took(1), Some((Some("leader"), "follower", Rule::NewerTerm)));
-    assert_eq!(story.took(2), Some((Some("candidate"), "leader", Rule::CountVotes)));
-    assert_eq!(story.took(3), None, "it was a follower all the time");
-    story.does(Command::Crash(s(2)));
-    story.does(Command::Restart(s(2)));
-    assert_eq!(story.took(2), Some((None, "follower", Rule::Start)));
+fn the_last_transition_follows_the_server_s_role() {
+    let mut recording = Recording::of(Table::held(3));
+    assert_eq!(recording.last_transition_of(1), None);
+    recording.does(Command::Timeout(s(1)));
+    assert_eq!(
+        recording.last_transition_of(1),
+        Some((Some("follower"), "candidate", Rule::ElectionTimeout))
+    );
+    recording.does(Command::Timeout(s(1)));
+    assert_eq!(
+        recording.last_transition_of(1),
+        Some((Some("candidate"), "candidate", Rule::ElectionTimeout))
+    );
+    recording.settle();
+    assert_eq!(
+        recording.last_transition_of(1),
+        Some((Some("candidate"), "leader", Rule::CountVotes))
+    );
+    recording.does(Command::Timeout(s(2)));
+    recording.settle();
+    assert_eq!(
+        recording.last_transition_of(1),
+        Some((Some("leader"), "follower", Rule::NewerTerm))
+    );
+    assert_eq!(
+        recording.last_transition_of(2),
+        Some((Some("candidate"), "leader", Rule::CountVotes))
+    );
+    assert_eq!(recording.last_transition_of(3), None, "S3 was always a follower");
+    recording.does(Command::Crash(s(2)));
+    recording.does(Command::Restart(s(2)));
+    assert_eq!(recording.last_transition_of(2), Some((None, "follower", Rule::Start)));
 }
 
 #[test]
-fn with_pre_vote_there_is_a_role_more() {
+fn pre_vote_adds_the_pre_candidate_role() {
     let raft = Config { pre_vote: true, ..Config::default() };
     let mut table = Table::with(Settings { servers: 3, raft, ..Settings::default() });
     table.does(Command::Hold);
-    let mut story = Story::of(table);
-    story.does(Command::Timeout(s(1)));
-    assert_eq!(story.took(1), Some((Some("follower"), "pre-candidate", Rule::PreVote)));
-    story.does(Command::Timeout(s(1)));
-    assert_eq!(story.took(1), Some((Some("pre-candidate"), "pre-candidate", Rule::PreVote)));
-    story.settle();
-    assert_eq!(story.took(1), Some((Some("candidate"), "leader", Rule::CountVotes)));
+    let mut recording = Recording::of(table);
+    recording.does(Command::Timeout(s(1)));
+    assert_eq!(
+        recording.last_transition_of(1),
+        Some((Some("follower"), "pre-candidate", Rule::PreVote))
+    );
+    recording.does(Command::Timeout(s(1)));
+    assert_eq!(
+        recording.last_transition_of(1),
+        Some((Some("pre-candidate"), "pre-candidate", Rule::PreVote))
+    );
+    recording.settle();
+    assert_eq!(
+        recording.last_transition_of(1),
+        Some((Some("candidate"), "leader", Rule::CountVotes))
+    );
 }
 
-/// Every way that servers take is drawn, once.
+/// Every possible transition is drawn exactly once.
 #[test]
-fn every_way_has_its_line() {
+fn every_transition_has_an_arrow() {
     let names = |roles: &Roles| {
         let ways = roles
             .ways
             .iter()
-            .map(|way| (way.from.map_or("nothing", RoleKind::name), way.to.name()));
+            .map(|arrow| (arrow.from.map_or("nothing", RoleKind::name), arrow.to.name()));
         ways.collect::<Vec<_>>()
     };
     assert_eq!(
@@ -112,16 +139,16 @@ fn every_way_has_its_line() {
 }
 
 #[test]
-fn no_condition_lies_on_a_role_or_on_another_condition() {
+fn labels_overlap_neither_roles_nor_each_other() {
     for roles in [Roles::new(false), Roles::new(true)] {
-        for (nth, way) in roles.ways.iter().enumerate() {
-            let on_a_role = roles.nodes.iter().any(|(_, node)| node.overlaps(&way.label));
-            assert!(!on_a_role, "{way:?}");
+        for (nth, arrow) in roles.ways.iter().enumerate() {
+            let on_a_role = roles.nodes.iter().any(|(_, node)| node.overlaps(&arrow.label));
+            assert!(!on_a_role, "{arrow:?}");
             for other in &roles.ways[nth + 1..] {
-                assert!(!way.label.overlaps(&other.label), "{way:?} {other:?}");
+                assert!(!arrow.label.overlaps(&other.label), "{arrow:?} {other:?}");
             }
-            assert!(way.line.iter().all(|at| (0.0..=100.0).contains(&at.x)));
-            assert!(way.line.iter().all(|at| (0.0..=roles.height).contains(&at.y)));
+            assert!(arrow.line.iter().all(|at| (0.0..=100.0).contains(&at.x)));
+            assert!(arrow.line.iter().all(|at| (0.0..=roles.height).contains(&at.y)));
         }
     }
 }

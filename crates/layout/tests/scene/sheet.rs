@@ -1,4 +1,4 @@
-//! The contents of a server's sheet.
+//! The contents of a server card.
 
 use cluster::{Command, Event, NodeState};
 use layout::{CELLS, Changes, Pip, Sheet};

@@ -1,4 +1,4 @@
-//! Stages of the sizes that people have, and tables in all kinds of states.
+//! Fixtures: common screen sizes and clusters in various states.
 
 use std::rc::Rc;
 

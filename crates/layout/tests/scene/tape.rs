@@ -1,10 +1,11 @@
-//! The tape: terms, signs, times and bookmarks of short runs and of very long ones.
+//! The timeline's terms, icons, ticks and bookmarks, for short and very long runs.
 
 use std::rc::Rc;
 use std::time::Instant;
 
 use cluster::history::{Bookmark, Branch, History, Mark, MarkKind};
 use cluster::{Cluster, Command, Settings};
+use expect_test::expect;
 use layout::tape::{
     EVENT_US, MIN_SPAN_US, Parting, Strip, Tape, TapeRun, TapeUnit, TapeView, TapeWindow,
 };
@@ -21,22 +22,22 @@ thread_local! {
     static TEXTS: Texts = Texts::english();
 }
 
-/// A run in the making.
-struct Table {
+/// A run that records its history.
+struct RecordedRun {
     history: History,
     cluster: Rc<Cluster>,
 }
 
-impl Table {
+impl RecordedRun {
     fn new(servers: usize, seed: u64) -> Self {
         let settings = Settings { servers, seed, ..Settings::default() };
-        let history = History::new(settings).expect("a test's settings are right");
+        let history = History::new(settings).expect("the settings are valid");
         let cluster = history.branch().tip().clone();
         Self { history, cluster }
     }
 
-    /// Whether it could be done.
-    fn tries(&mut self, command: &Command) -> bool {
+    /// Executes a command and returns whether it was accepted.
+    fn try_apply(&mut self, command: &Command) -> bool {
         let mut after = Cluster::clone(&self.cluster);
         let mut events = Vec::new();
         if after.apply(command, &mut events).is_err() {
@@ -44,22 +45,22 @@ impl Table {
         }
         let (after, place) = (Rc::new(after), self.branch().len());
         let recorded = self.history.record(place, &self.cluster, command, &after, &events);
-        recorded.expect("no limit is met");
+        recorded.expect("the run is within its limits");
         self.cluster = after;
         true
     }
 
-    fn does(&mut self, command: &Command) {
-        assert!(self.tries(command), "{command:?}");
+    fn apply(&mut self, command: &Command) {
+        assert!(self.try_apply(command), "{command:?}");
     }
 
-    fn steps_until(&mut self, is_there: impl Fn(&Cluster) -> bool) {
-        while !is_there(&self.cluster) {
-            self.does(&Command::Step);
+    fn steps_until(&mut self, is_done: impl Fn(&Cluster) -> bool) {
+        while !is_done(&self.cluster) {
+            self.apply(&Command::Step);
         }
     }
 
-    fn elects(&mut self) {
+    fn elect(&mut self) {
         self.steps_until(|cluster| cluster.leader().is_some());
     }
 
@@ -82,7 +83,7 @@ impl Table {
     }
 
     fn time_of(&self, wanted: impl Fn(MarkKind) -> bool) -> f64 {
-        let mark = self.branch().marks().find(|mark| wanted(mark.kind)).expect("it happened");
+        let mark = self.branch().marks().find(|mark| wanted(mark.kind)).expect("the mark exists");
         self.whole().x(mark.at, PROJECTOR.width)
     }
 }
@@ -92,74 +93,74 @@ fn is_near(a: f64, b: f64) -> bool {
 }
 
 #[test]
-fn before_anything_happens_there_is_only_time() {
-    let tape = Table::new(5, 42).tape();
+fn an_empty_run_shows_only_ticks() {
+    let tape = RecordedRun::new(5, 42).tape();
     assert!(tape.bands.is_empty() && tape.signs.is_empty() && tape.strokes.is_empty());
-    assert!(tape.ticks.iter().any(|tick| tick.text.as_deref() == Some("0.00 s")));
+    expect!["0.00 s"].assert_eq(tape.ticks[0].text.as_deref().expect("the first tick has a label"));
 }
 
 #[test]
-fn an_election_that_is_won_ends_where_its_leader_begins() {
-    let mut table = Table::new(5, 42);
-    table.elects();
-    let leader = table.cluster.leader().expect("somebody leads");
-    let tape = table.tape();
+fn a_band_marks_when_its_leader_was_elected() {
+    let mut recorded = RecordedRun::new(5, 42);
+    recorded.elect();
+    let leader = recorded.cluster.leader().expect("a leader was elected");
+    let tape = recorded.tape();
     let [band] = &tape.bands[..] else { panic!("one term: {:?}", tape.bands) };
     assert_eq!(band.terms, 1..=1);
     assert_eq!(band.leaders, ServerSet::from_iter([leader]));
     assert!(!band.is_over);
-    assert!(is_near(band.from, table.time_of(|kind| matches!(kind, MarkKind::Stood(..)))));
-    assert!(is_near(band.elected, table.time_of(|kind| matches!(kind, MarkKind::Elected(..)))));
-    assert!(is_near(band.to, PROJECTOR.width), "its end has not come");
+    assert!(is_near(band.from, recorded.time_of(|kind| matches!(kind, MarkKind::Stood(..)))));
+    assert!(is_near(band.elected, recorded.time_of(|kind| matches!(kind, MarkKind::Elected(..)))));
+    assert!(is_near(band.to, PROJECTOR.width), "the term is still running");
 }
 
 #[test]
 fn a_split_vote_is_a_term_without_a_leader() {
-    let mut table = Table::new(5, 42);
-    table.elects();
-    table.does(&Command::SplitVote);
-    table.steps_until(|cluster| {
+    let mut recorded = RecordedRun::new(5, 42);
+    recorded.elect();
+    recorded.apply(&Command::SplitVote);
+    recorded.steps_until(|cluster| {
         cluster.leader().is_some_and(|_| cluster.leaders().all(|leader| leader.current_term() > 2))
     });
-    let tape = table.tape();
+    let tape = recorded.tape();
     let leaderless: Vec<_> = tape.bands.iter().filter(|band| band.leaders.is_empty()).collect();
     let [band] = leaderless[..] else { panic!("one term is split: {:?}", tape.bands) };
     assert_eq!(band.terms, 2..=2);
-    assert!(band.is_over && is_near(band.elected, band.to), "all of it is an election");
+    assert!(band.is_over && is_near(band.elected, band.to), "the whole term is an election");
     assert!(tape.signs.iter().any(|sign| sign.mark.kind == MarkKind::SplittingVote(2)));
 }
 
-/// A term that begins before the window or ends after it is still known in full.
+/// A term that extends beyond the window still shows its outcome.
 #[test]
-fn a_term_is_whole_in_every_window() {
-    let mut table = Table::new(5, 42);
-    table.elects();
-    table.steps_until(|cluster| cluster.now() > 900_000);
-    let now = table.cluster.now();
+fn a_term_shows_its_outcome_in_every_window() {
+    let mut recorded = RecordedRun::new(5, 42);
+    recorded.elect();
+    recorded.steps_until(|cluster| cluster.now() > 900_000);
+    let now = recorded.cluster.now();
     let window = TapeWindow { from: now - 20_000, to: now - 10_000 };
-    let tape = Tape::new(&Texts::english(), table.branch(), window, PROJECTOR);
+    let tape = Tape::new(&Texts::english(), recorded.branch(), window, PROJECTOR);
     let [band] = &tape.bands[..] else { panic!("one term: {:?}", tape.bands) };
     assert_eq!((band.from, band.elected, band.to), (0.0, 0.0, PROJECTOR.width));
     assert!(!band.leaders.is_empty());
 
-    let stood = table.branch().marks().find(|mark| matches!(mark.kind, MarkKind::Term(_)));
-    let stood = stood.expect("somebody stood").at;
-    let window = TapeWindow { from: stood.saturating_sub(9_000), to: stood + 1_000 };
-    let tape = Tape::new(&Texts::english(), table.branch(), window, PROJECTOR);
+    let term_start = recorded.branch().marks().find(|mark| matches!(mark.kind, MarkKind::Term(_)));
+    let term_start = term_start.expect("an election started").at;
+    let window = TapeWindow { from: term_start.saturating_sub(9_000), to: term_start + 1_000 };
+    let tape = Tape::new(&Texts::english(), recorded.branch(), window, PROJECTOR);
     let [band] = &tape.bands[..] else { panic!("one term: {:?}", tape.bands) };
-    assert!(is_near(band.elected, PROJECTOR.width), "who wins, wins later");
-    assert!(!band.leaders.is_empty(), "but that somebody will is known");
+    assert!(is_near(band.elected, PROJECTOR.width), "the election ends after the window");
+    assert!(!band.leaders.is_empty(), "the winner is already known");
 }
 
 #[test]
-fn terms_too_short_to_be_told_apart_become_one_band() {
-    let mut table = Table::new(5, 42);
+fn very_short_terms_merge_into_one_band() {
+    let mut recorded = RecordedRun::new(5, 42);
     for _ in 0..60 {
-        table.does(&Command::Timeout(s(1)));
+        recorded.apply(&Command::Timeout(s(1)));
     }
-    table.elects();
-    table.steps_until(|cluster| cluster.now() > 60_000_000);
-    let tape = table.tape();
+    recorded.elect();
+    recorded.steps_until(|cluster| cluster.now() > 60_000_000);
+    let tape = recorded.tape();
     let merged: Vec<_> = tape.bands.iter().filter(|band| band.is_merged()).collect();
     let [band] = merged[..] else { panic!("one band: {:?}", tape.bands) };
     assert_eq!(*band.terms.start(), 1);
@@ -168,122 +169,125 @@ fn terms_too_short_to_be_told_apart_become_one_band() {
 }
 
 #[test]
-fn signs_too_near_become_one_under_the_most_important() {
-    let mut table = Table::new(5, 42);
-    table.elects();
-    table.does(&request("a"));
-    table.does(&request("b"));
-    table.does(&Command::Crash(s(5)));
-    table.does(&request("c"));
-    let tape = table.tape();
+fn overlapping_icons_merge_into_the_most_important() {
+    let mut recorded = RecordedRun::new(5, 42);
+    recorded.elect();
+    recorded.apply(&request("a"));
+    recorded.apply(&request("b"));
+    recorded.apply(&Command::Crash(s(5)));
+    recorded.apply(&request("c"));
+    let tape = recorded.tape();
     let crash = tape.signs.iter().find(|sign| sign.mark.kind == MarkKind::Crashed(s(5)));
     let crash = crash.expect("the crash is on top");
     assert!(crash.count >= 4, "{crash:?}");
-    assert_eq!(crash.until, table.cluster.now());
+    assert_eq!(crash.until, recorded.cluster.now());
 
-    let mark = table.branch().marks().find(|mark| mark.kind == MarkKind::Crashed(s(5)));
+    let mark = recorded.branch().marks().find(|mark| mark.kind == MarkKind::Crashed(s(5)));
     let place = mark.expect("it crashed").place;
-    assert_eq!(crash.mark.place, place, "that is where it leads to");
-    assert!(table.branch().seek(place).nodes()[4].server().is_none());
+    assert_eq!(crash.mark.place, place, "the icon links to the crash");
+    assert!(recorded.branch().seek(place).nodes()[4].server().is_none());
 }
 
 #[test]
-fn bookmarks_are_flags_with_names_where_there_is_room() {
-    let mut table = Table::new(3, 1);
-    table.steps_until(|cluster| cluster.now() > 1_000_000);
-    table.bookmark(2, 400_000, "here");
-    table.bookmark(9, 700_000, "first of two");
-    table.bookmark(10, 701_000, "second of two");
-    let texts: Vec<_> = table.tape().flags.iter().map(|flag| flag.text.clone()).collect();
+fn bookmarks_are_labeled_if_the_name_fits() {
+    let mut recorded = RecordedRun::new(3, 1);
+    recorded.steps_until(|cluster| cluster.now() > 1_000_000);
+    recorded.bookmark(2, 400_000, "here");
+    recorded.bookmark(9, 700_000, "first of two");
+    recorded.bookmark(10, 701_000, "second of two");
+    let texts: Vec<_> = recorded.tape().flags.iter().map(|flag| flag.text.clone()).collect();
     assert_eq!(texts, [Some("here".to_owned()), Some("first of two +1".to_owned())]);
     let narrow = Tape::new(
         &Texts::english(),
-        table.branch(),
-        table.whole(),
+        recorded.branch(),
+        recorded.whole(),
         Strip { width: 200.0, ..PHONE },
     );
     assert!(narrow.flags.iter().all(|flag| flag.text.is_none()), "{:?}", narrow.flags);
 }
 
 #[test]
-fn where_a_run_left_another_one_is_marked() {
-    let mut table = Table::new(3, 1);
-    table.elects();
-    assert_eq!(table.tape().fork, None);
-    let (place, now) = (table.branch().len() / 2, table.cluster.now());
-    table.history.fork(place);
-    let at = table.branch().fork().expect("it is one").at;
-    let fork = Tape::new(&Texts::english(), table.branch(), TapeWindow::whole(now), PROJECTOR).fork;
+fn a_branch_marks_its_fork() {
+    let mut recorded = RecordedRun::new(3, 1);
+    recorded.elect();
+    assert_eq!(recorded.tape().fork, None);
+    let (place, now) = (recorded.branch().len() / 2, recorded.cluster.now());
+    recorded.history.fork(place);
+    let at = recorded.branch().fork().expect("the branch is a fork").at;
+    let fork =
+        Tape::new(&Texts::english(), recorded.branch(), TapeWindow::whole(now), PROJECTOR).fork;
     assert_eq!(fork, Some((TapeWindow::whole(now).x(at, PROJECTOR.width), at)));
 }
 
-/// While the notes are held no time goes by: all that is done would lie at one place.
+/// No time passes while messages are held, so on a time axis all events would coincide.
 #[test]
-fn where_the_clock_stands_events_spread_out() {
-    let mut table = Table::new(3, 1);
-    table.does(&Command::Hold);
+fn an_event_axis_spreads_out_simultaneous_events() {
+    let mut recorded = RecordedRun::new(3, 1);
+    recorded.apply(&Command::Hold);
     for server in [1, 2, 3] {
-        table.does(&Command::Timeout(s(server)));
-        table.elects();
-        table.does(&Command::Crash(s(server)));
-        table.does(&Command::Restart(s(server)));
+        recorded.apply(&Command::Timeout(s(server)));
+        recorded.elect();
+        recorded.apply(&Command::Crash(s(server)));
+        recorded.apply(&Command::Restart(s(server)));
     }
-    assert_eq!(table.cluster.now(), 0);
-    let by_time = table.tape();
+    assert_eq!(recorded.cluster.now(), 0);
+    let by_time = recorded.tape();
     assert_eq!((by_time.signs.len(), by_time.bands.len()), (1, 2), "{by_time:?}");
 
-    let run = TapeRun { unit: TapeUnit::Events, ..TapeRun::from(table.branch()) };
-    let window = TapeWindow::whole(table.branch().len() * EVENT_US);
+    let run = TapeRun { unit: TapeUnit::Events, ..TapeRun::from(recorded.branch()) };
+    let window = TapeWindow::whole(recorded.branch().len() * EVENT_US);
     let tape = Tape::new(&Texts::english(), run, window, PROJECTOR);
     assert!(tape.signs.len() >= 6, "{:?}", tape.signs);
     assert_eq!(tape.bands.len(), 3);
     assert!(tape.bands.iter().all(|band| band.to - band.from > 50.0), "{:?}", tape.bands);
     let texts: Vec<String> = tape.ticks.into_iter().filter_map(|tick| tick.text).collect();
-    assert_eq!(texts[..2], ["event 0", "event 2"]);
+    expect!["event 0, event 2"].assert_eq(&texts[..2].join(", "));
 }
 
 #[test]
-fn other_futures_are_flags_where_they_part() {
-    let mut table = Table::new(3, 1);
-    table.elects();
-    let (first, len) = (table.branch().id(), table.branch().len());
-    let before = table.branch().seek(3);
+fn other_branches_are_flagged_at_their_forks() {
+    let mut recorded = RecordedRun::new(3, 1);
+    recorded.elect();
+    let (first, len) = (recorded.branch().id(), recorded.branch().len());
+    let before = recorded.branch().seek(3);
     let mut after = Cluster::clone(&before);
     let mut events = Vec::new();
     after.apply(&Command::Crash(s(2)), &mut events).expect("it is up");
     let crash = Command::Crash(s(2));
-    let recorded = table.history.record(3, &before, &crash, &Rc::new(after), &events);
-    assert_eq!((recorded, len > 4), (Ok(4), true));
-    for (other, name) in [(first, "Run 1"), (table.branch().id(), "Future 2")] {
+    let place = recorded.history.record(3, &before, &crash, &Rc::new(after), &events);
+    assert_eq!((place, len > 4), (Ok(4), true));
+    for (other, name) in [(first, expect!["Run 1"]), (recorded.branch().id(), expect!["Future 2"])]
+    {
         let texts = Texts::english();
-        let partings = Parting::all(&texts, &table.history);
-        let run = TapeRun { partings: &partings, ..TapeRun::from(table.branch()) };
-        let flags = Tape::new(&texts, run, table.whole(), PROJECTOR).flags;
-        let [flag] = &flags[..] else { panic!("one parts: {flags:?}") };
-        assert_eq!((flag.branch, &*flag.name, flag.place), (Some(other), name, 3));
-        assert_eq!(flag.text.as_deref(), Some(name));
-        assert!(table.history.look_at(first));
+        let partings = Parting::all(&texts, &recorded.history);
+        let run = TapeRun { partings: &partings, ..TapeRun::from(recorded.branch()) };
+        let flags = Tape::new(&texts, run, recorded.whole(), PROJECTOR).flags;
+        let [flag] = &flags[..] else { panic!("expected one fork: {flags:?}") };
+        assert_eq!((flag.branch, flag.place), (Some(other), 3));
+        name.assert_eq(&flag.name);
+        assert_eq!(flag.text.as_deref(), Some(&*flag.name));
+        assert!(recorded.history.look_at(first));
     }
 }
 
 #[test]
-fn times_are_told_at_even_steps_from_a_millisecond_to_hours() {
-    let table = Table::new(3, 1);
+fn ticks_are_evenly_spaced_from_milliseconds_to_hours() {
+    let recorded = RecordedRun::new(3, 1);
     let texts = |from: Micros, span: Micros| {
         let window = TapeWindow { from, to: from + span };
-        let ticks = Tape::new(&Texts::english(), table.branch(), window, PROJECTOR).ticks;
+        let ticks = Tape::new(&Texts::english(), recorded.branch(), window, PROJECTOR).ticks;
         assert!((3..=16).contains(&ticks.len()), "{span}: {ticks:?}");
-        ticks.into_iter().filter_map(|tick| tick.text).take(2).collect::<Vec<_>>()
+        ticks.into_iter().filter_map(|tick| tick.text).take(2).collect::<Vec<_>>().join(", ")
     };
-    assert_eq!(texts(1_234_000, MIN_SPAN_US), ["1.234 s", "1.235 s"]);
-    assert_eq!(texts(0, 1_000_000), ["0.0 s", "0.1 s"]);
-    assert_eq!(texts(0, 20_000_000), ["0 s", "2 s"]);
-    assert_eq!(texts(60_000_000, 120_000_000), ["1:00", "1:10"]);
-    assert_eq!(texts(0, 86_400_000_000), ["0 s", "2:00:00"]);
+    expect!["1.234 s, 1.235 s"].assert_eq(&texts(1_234_000, MIN_SPAN_US));
+    expect!["0.0 s, 0.1 s"].assert_eq(&texts(0, 1_000_000));
+    expect!["0 s, 2 s"].assert_eq(&texts(0, 20_000_000));
+    expect!["1:00, 1:10"].assert_eq(&texts(60_000_000, 120_000_000));
+    expect!["0 s, 2:00:00"].assert_eq(&texts(0, 86_400_000_000));
 }
 
 #[test]
-fn zooming_keeps_what_is_under_the_hand() {
+fn zooming_keeps_the_point_under_the_pointer_fixed() {
     let whole = TapeWindow::whole(10_000_000);
     let around = 3_000_000;
     let x = whole.x(around, 1000.0);
@@ -299,22 +303,22 @@ fn zooming_keeps_what_is_under_the_hand() {
         assert!(window.to <= whole.to);
     }
     assert_eq!(window, whole);
-    assert_eq!(whole.moved(3.0, whole), whole, "there is nothing beyond");
+    assert_eq!(whole.moved(3.0, whole), whole, "panning stays within the run");
 }
 
-/// The window once this time is shown.
+/// Updates the view for this time and returns its window.
 fn at(view: &mut TapeView, now: Micros, end: Micros, playing: bool) -> TapeWindow {
     *view = view.following(now, playing);
     view.window(end)
 }
 
 #[test]
-fn the_window_follows_the_time_but_not_from_where_somebody_looks() {
+fn the_window_follows_the_time_unless_the_user_panned_away() {
     let (mut view, end) = (TapeView::default(), 10_000_000);
     assert_eq!(at(&mut view, 0, end, true), TapeWindow::whole(end));
     view.show_last(1_000_000, 5_000_000);
     let first = at(&mut view, 5_000_000, end, true);
-    assert_eq!(at(&mut view, 5_100_000, end, true), first, "it does not creep");
+    assert_eq!(at(&mut view, 5_100_000, end, true), first, "the window stays still");
     let next = at(&mut view, first.to, end, true);
     assert!(next.from > first.from && next.contains(first.to));
     assert!(at(&mut view, 2_000_000, end, false).contains(2_000_000));
@@ -322,13 +326,13 @@ fn the_window_follows_the_time_but_not_from_where_somebody_looks() {
     view.pan(3.0, 2_000_000, end);
     let away = at(&mut view, 2_000_000, end, false);
     assert!(!away.contains(2_000_000));
-    assert_eq!(at(&mut view, 2_400_000, end, true), away, "the clock runs on elsewhere");
-    assert!(at(&mut view, 1_000_000, end, false).contains(1_000_000), "somebody has gone there");
+    assert_eq!(at(&mut view, 2_400_000, end, true), away, "playback does not move it back");
+    assert!(at(&mut view, 1_000_000, end, false).contains(1_000_000), "a jump moves it");
     view.show_whole();
     assert_eq!(at(&mut view, 1_000_000, end, false), TapeWindow::whole(end));
 }
 
-/// Something that can be done to a cluster, or a step of it.
+/// Generates a simulation step, a client request or a fault.
 fn commands() -> impl Strategy<Value = Command> {
     let server = || (1_usize..=5).prop_map(s);
     prop_oneof![
@@ -347,31 +351,31 @@ proptest! {
     #![proptest_config(cases(64))]
 
     #[test]
-    fn nothing_lies_on_another_and_nothing_is_lost(
+    fn nothing_overlaps_and_no_mark_is_lost(
         seed in 0_u64..1000,
         commands in prop::collection::vec(commands(), 1..300),
         ends in (0.0..1.0, 0.0..1.0_f64),
         phone: bool,
     ) {
-        let mut table = Table::new(5, seed);
+        let mut recorded = RecordedRun::new(5, seed);
         for command in &commands {
-            table.tries(command);
+            recorded.try_apply(command);
         }
         let strip = if phone { PHONE } else { PROJECTOR };
         for unit in [TapeUnit::Time, TapeUnit::Events] {
-            let end = unit.position(table.branch().len(), table.cluster.now());
+            let end = unit.position(recorded.branch().len(), recorded.cluster.now());
             let whole = TapeWindow::whole(end);
             let from = (ends.0 * whole.to as f64) as Micros;
             let span = (ends.1 * (whole.to - from) as f64) as Micros;
             for window in [whole, TapeWindow { from, to: from + span.max(MIN_SPAN_US) }] {
-                check(&table, unit, window, strip);
+                check(&recorded, unit, window, strip);
             }
         }
     }
 }
 
-fn check(table: &Table, unit: TapeUnit, window: TapeWindow, strip: Strip) {
-    let run = TapeRun { unit, ..TapeRun::from(table.branch()) };
+fn check(recorded: &RecordedRun, unit: TapeUnit, window: TapeWindow, strip: Strip) {
+    let run = TapeRun { unit, ..TapeRun::from(recorded.branch()) };
     let tape = TEXTS.with(|texts| Tape::new(texts, run, window, strip));
     let inside = |x: f64| (-1e-6..=strip.width + 1e-6).contains(&x);
 
@@ -382,7 +386,7 @@ fn check(table: &Table, unit: TapeUnit, window: TapeWindow, strip: Strip) {
         matches!(kind, MarkKind::Term(_) | MarkKind::Stood(..) | MarkKind::Refused(_))
     };
     let position = |mark: &&Mark| unit.position(mark.place, mark.at);
-    let marks = table.branch().marks().filter(|mark| !bands(mark.kind));
+    let marks = recorded.branch().marks().filter(|mark| !bands(mark.kind));
     let there = marks.filter(|mark| (window.from..=window.to).contains(&position(mark))).count();
     assert_eq!(tape.signs.iter().map(|sign| sign.count).sum::<usize>(), there);
 
@@ -400,29 +404,29 @@ fn check(table: &Table, unit: TapeUnit, window: TapeWindow, strip: Strip) {
     assert!(texts.windows(2).all(|pair| pair[0].1 < pair[1].0), "{texts:?}");
 }
 
-/// A hundred thousand events with as many requests as a run can have.
+/// The run has a hundred thousand events and nearly the maximum number of requests.
 #[test]
-fn a_very_long_run_is_laid_out_at_once_with_few_shapes() {
+fn a_very_long_run_is_laid_out_quickly_with_few_shapes() {
     let start = Instant::now();
-    let mut table = Table::new(5, 42);
-    table.elects();
-    while table.branch().len() < 100_000 {
-        if table.branch().len().is_multiple_of(10) && table.branch().acts().len() < 9_900 {
-            table.tries(&request("x"));
+    let mut recorded = RecordedRun::new(5, 42);
+    recorded.elect();
+    while recorded.branch().len() < 100_000 {
+        if recorded.branch().len().is_multiple_of(10) && recorded.branch().acts().len() < 9_900 {
+            recorded.try_apply(&request("x"));
         }
-        table.does(&Command::Step);
+        recorded.apply(&Command::Step);
     }
     let made = start.elapsed();
-    let (whole, marks) = (table.whole(), table.branch().marks().count());
+    let (whole, marks) = (recorded.whole(), recorded.branch().marks().count());
     assert!(marks > 10_000, "{marks}");
     let texts = Texts::english();
     for (name, window) in [
         ("whole", whole),
-        ("last second", TapeWindow::last(1_000_000, table.cluster.now())),
+        ("last second", TapeWindow::last(1_000_000, recorded.cluster.now())),
         ("closest", whole.zoomed(0.0, 5_000_000, whole)),
     ] {
         let start = Instant::now();
-        let tape = Tape::new(&texts, table.branch(), window, PROJECTOR);
+        let tape = Tape::new(&texts, recorded.branch(), window, PROJECTOR);
         let laid_out = start.elapsed();
         println!("{marks} marks, {name}: {laid_out:?}; made in {made:?}");
         assert!(tape.signs.len() <= (PROJECTOR.width / PROJECTOR.sign) as usize + 1);

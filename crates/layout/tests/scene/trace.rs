@@ -1,4 +1,4 @@
-//! The lines of a trace as rows of the diagram: what no line tells is drawn as unknown.
+//! Diagrams of traces, in which anything unreported is drawn as unknown.
 
 use std::ops::Range;
 
@@ -7,7 +7,8 @@ use layout::diagram::{Geometry, Ink, Shape, Side, Stroke, TraceDrawing, draw_tra
 use observed::ObservedRun;
 use text::Texts;
 
-/// Server 1 asks for two votes and gets one; nobody says when that one was sent, or what became of the other request.
+/// Server 1 requests two votes and gets one. The trace reports neither when that vote was sent nor
+/// what happened to the other request.
 const TRACE: &str = r#"{"server":1,"event":"candidate","term":1,"votedFor":1,"log":[],"commit":0}
 {"server":1,"event":"send","to":3,"message":{"type":"RequestVote","term":1}}
 {"server":1,"event":"send","to":2,"message":{"type":"RequestVote","term":1}}
@@ -40,10 +41,10 @@ fn drawn_in<T>(
     })
 }
 
-/// Where an arrow begins and ends, in lanes and rows, how it is drawn, and whether it has a head.
+/// An arrow's endpoints as lane and row, its stroke, and whether it has a head.
 type DrawnArrow = ([(usize, f64); 2], Stroke, bool);
 
-/// The arrow of a line.
+/// Returns the arrow drawn for a trace line.
 fn arrow(shapes: &[Shape], line: u64) -> Option<DrawnArrow> {
     let parts = shapes.iter().find_map(|shape| match shape {
         Shape::Note(note, parts) if *note == EnvelopeId(line) => Some(parts),
@@ -61,29 +62,29 @@ fn arrow(shapes: &[Shape], line: u64) -> Option<DrawnArrow> {
 }
 
 #[test]
-fn an_arrow_joins_two_lines_and_dashes_say_that_one_is_not_told() {
+fn an_arrow_is_dashed_if_one_end_is_unreported() {
     let shapes = drawn(TRACE, 0..5, draw_trace);
     let (ends, stroke, has_head) = arrow(&shapes, 3).expect("it was received");
     assert_eq!((ends, stroke.dash, has_head), ([(0, 2.0), (1, 3.0)], None, true));
     assert_eq!(arrow(&shapes, 2), None, "it is drawn once");
     let ([start, end], stroke, has_head) = arrow(&shapes, 1).expect("it was sent");
-    assert!(start == (0, 1.0) && end.0 < 2 && !has_head, "nobody says that it arrived");
+    assert!(start == (0, 1.0) && end.0 < 2 && !has_head, "no delivery is reported");
     assert!(stroke.dash.is_some());
     let ([start, end], stroke, has_head) = arrow(&shapes, 4).expect("it was received");
     assert_eq!((start.0, end, has_head), (1, (0, 4.0), true));
-    assert!(stroke.dash.is_some(), "nobody says when it was sent");
+    assert!(stroke.dash.is_some(), "the send is not reported");
 }
 
 #[test]
-fn a_part_has_the_arrows_that_reach_into_it() {
+fn a_range_includes_the_arrows_that_cross_it() {
     let shapes = drawn(TRACE, 3..4, draw_trace);
     let (ends, ..) = arrow(&shapes, 3).expect("it ends here");
     assert_eq!(ends, [(0, -1.0), (1, 0.0)]);
-    assert!(arrow(&shapes, 1).is_some(), "its dashes reach as far");
+    assert!(arrow(&shapes, 1).is_some(), "the stub reaches into the range");
 }
 
 #[test]
-fn a_lane_of_which_nothing_is_told_is_dotted_and_a_wrong_line_is_marked() {
+fn an_unreported_lane_is_dotted_and_a_violation_is_highlighted() {
     let shapes = drawn(TRACE, 0..5, draw_trace);
     let x = geometry().slot(2);
     let lanes: Vec<&Stroke> = shapes
@@ -99,7 +100,7 @@ fn a_lane_of_which_nothing_is_told_is_dotted_and_a_wrong_line_is_marked() {
 }
 
 #[test]
-fn words_end_where_the_diagram_does() {
+fn labels_stay_inside_the_diagram() {
     let trace = ["candidate", "leader", "restart"].map(|event| {
         format!("{{\"server\":3,\"event\":\"{event}\",\"term\":1,\"votedFor\":3,\"log\":[]}}\n")
     });
@@ -116,7 +117,7 @@ fn words_end_where_the_diagram_does() {
 }
 
 #[test]
-fn names_of_strangers_are_no_markup() {
+fn untrusted_server_names_are_escaped() {
     let trace = r#"{"server":"<u>&","event":"restart"}"#;
     let svg = drawn(trace, 0..1, trace_strip);
     assert!(svg.contains("&lt;u&gt;&amp;") && !svg.contains("<u>"), "{svg}");
@@ -135,9 +136,10 @@ fn a_lost_message_ends_in_a_cross_before_its_receiver() {
 }
 
 #[test]
-fn events_with_vector_clocks_have_their_words_and_arrows() {
+fn vector_clock_events_have_labels_and_arrows() {
     let log = "b {\"a\":1,\"b\":1} gets <it>\na {\"a\":1} sends\n";
-    let (ends, _, has_head) = arrow(&drawn(log, 0..2, draw_trace), 1).expect("b hears of a");
+    let (ends, _, has_head) =
+        arrow(&drawn(log, 0..2, draw_trace), 1).expect("a's event precedes b's");
     assert_eq!((ends, has_head), ([(0, 0.0), (1, 1.0)], true));
     assert!(drawn(log, 0..2, trace_strip).contains("gets &lt;it&gt;"));
 }
