@@ -4,7 +4,7 @@ use cluster::{Cluster, Command, Settings, Unreachable};
 use raft::{Entry, EntryId, Index, Log, Payload, Persistent, ServerId, ServerSet, Term, Value};
 use script::Sentence;
 
-use super::stage::{Election, Simulation};
+use crate::scenario::simulation::{Election, Simulation};
 
 /// The reason why a set of logs cannot occur.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -17,26 +17,23 @@
 //! The first questions are curated. The rest are generated randomly with the question's number as
 //! the seed, so everyone gets the same questions.
 
-mod chosen;
-mod copies;
-mod drawn;
 mod judge;
-mod reigns;
+mod questions;
+mod scenario;
 mod score;
-mod stage;
 mod task;
 
-pub use chosen::CHOSEN;
-pub use copies::Copies;
 pub use judge::{Forbidden, reason_against};
-pub use reigns::{NoReigns, Reign, Reigns};
+pub use questions::curated::CHOSEN;
+pub use scenario::copies::Copies;
+pub use scenario::reigns::{NoReigns, Reign, Reigns};
+pub use scenario::simulation::Election;
 pub use score::{ExamScore, NoExamScore};
-pub use stage::Election;
 pub use task::{ExamAnswer, ExamQuestion, Task, Why};
 
 /// Returns the question with this number: a curated one below [`CHOSEN`], and a generated one from
 /// there on. The result is deterministic.
 #[must_use]
 pub fn task(number: u64) -> Option<Task> {
-    chosen::curated(number).or_else(|| drawn::random(number))
+    questions::curated::curated(number).or_else(|| questions::random::random(number))
 }

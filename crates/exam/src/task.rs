@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use raft::{Index, ServerId, ServerSet, Term};
 
-use super::copies::Copies;
 use super::judge::{Forbidden, next_elections, reason_against, safe_up_to};
-use super::reigns::Reigns;
-use super::stage::{Election, Simulation};
+use crate::scenario::copies::Copies;
+use crate::scenario::reigns::Reigns;
+use crate::scenario::simulation::{Election, Simulation};
 
 /// The kind of an exam question.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

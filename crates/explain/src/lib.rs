@@ -12,45 +12,30 @@
 //! - `labels` has the short texts on messages, server cards, the timeline and lesson tasks.
 //! - `panels` assembles explanations for the side panels.
 
-mod branch;
-mod broken;
-mod caption;
-mod changes;
-mod client;
-mod commit;
-mod disk;
-mod election;
-mod evidence;
+mod context;
+mod errors;
 mod explanation;
-mod mark;
-mod note;
-mod reaction;
-mod reason;
-mod reasons;
-mod received;
-mod refusal;
-mod replication;
-mod sentence;
-mod state;
-mod step;
-pub mod task;
-mod teller;
-mod words;
-mod world;
+mod format;
+mod labels;
+mod panels;
+mod protocol;
 
-pub use branch::branch_name;
-pub use caption::{MAX_CAPTION_CHARS, caption};
-pub use evidence::{Evidence, evidence};
-pub use explanation::Explanation;
-pub use mark::mark;
-pub use note::{NoteText, gist, note, short_name};
-pub use reasons::{GivenReason, ReasonLine, ReasonTopic, Reasons, ReasonsOf, Tense};
-pub use received::{NoteOutcome, Received, received};
-pub use refusal::{
+pub use errors::commands::{
     property, refusal, rule_name, rule_sentences, settings_error, value_error, violation,
 };
-pub use sentence::{file_error, sentence};
-pub use state::{FactChange, ServerFact, changes as state_changes, facts, role_key, way_key};
-pub use step::{tell_step, tell_step_after};
-pub use words::servers;
-pub use words::{decimal, in_seconds, seconds, time};
+pub use errors::input::{file_error, sentence};
+pub use explanation::Explanation;
+pub use format::servers;
+pub use format::{decimal, in_seconds, seconds, time};
+pub use labels::branch::branch_name;
+pub use labels::caption::{MAX_CAPTION_CHARS, caption};
+pub use labels::mark::mark;
+pub use labels::message::{NoteText, gist, note, short_name};
+pub use labels::task;
+pub use panels::evidence::{Evidence, evidence};
+pub use panels::received::{NoteOutcome, Received, received};
+pub use panels::server_state::{
+    FactChange, ServerFact, changes as state_changes, facts, role_key, way_key,
+};
+pub use panels::why::{GivenReason, ReasonLine, ReasonTopic, Reasons, ReasonsOf, Tense};
+pub use protocol::step::{tell_step, tell_step_after};

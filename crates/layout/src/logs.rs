@@ -7,7 +7,7 @@ use std::rc::Rc;
 use cluster::{Cluster, Event, Node};
 use raft::{Index, Log, Server, Term};
 
-use super::sheet::{Cell, Sheet};
+use crate::stage::sheet::{Cell, Sheet};
 
 /// The visible range of log indexes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -38,29 +38,24 @@
 //! ([`read_with`], [`pack_text`]).
 
 mod answers;
-mod catalog;
+mod course;
+mod error;
+mod format;
 mod lesson;
 mod limits;
 mod markdown;
-mod mistake;
-mod packed;
-mod paper;
-mod plan;
-mod read;
-mod read_lessons;
-mod search;
 pub mod seat;
 mod target;
 
 pub use self::answers::{Answers, PageAnswer};
-pub use self::catalog::{AnswerPlace, Catalog};
+pub use self::course::catalog::{AnswerPlace, Catalog};
+pub use self::course::plan::{Curriculum, LeftOut, MAX_PLAN, Plan, PlanProgress, minutes};
+pub use self::course::progress::{MAX_READ, ReadLessons};
+pub use self::course::search::{FoundPage, LessonIndex};
+pub use self::error::{LessonError, Mistake};
+pub use self::format::packed::{PackError, pack, pack_text, unpack, unpack_text, unpack_to_read};
+pub use self::format::parse::{is_lesson, read, read_with};
 pub use self::lesson::{LearnerQuestion, Lesson, Page, is_step};
 pub use self::limits::{MAX_CHOICES, MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
 pub use self::markdown::{Block, Inline, Link, PageChoice, TextMistake};
-pub use self::mistake::{LessonError, Mistake};
-pub use self::packed::{PackError, pack, pack_text, unpack, unpack_text, unpack_to_read};
-pub use self::plan::{Curriculum, LeftOut, MAX_PLAN, Plan, PlanProgress, minutes};
-pub use self::read::{is_lesson, read, read_with};
-pub use self::read_lessons::{MAX_READ, ReadLessons};
-pub use self::search::{FoundPage, LessonIndex};
 pub use self::target::{Control, Landmark, SheetPart, Target};

@@ -14,15 +14,9 @@
 mod arg;
 mod case;
 #[cfg(feature = "ftl")]
-mod catalog;
-#[cfg(feature = "ftl")]
-mod ftl;
+mod fluent;
 mod keys;
 mod language;
-#[cfg(feature = "ftl")]
-mod later;
-#[cfg(feature = "ftl")]
-mod pattern;
 mod plural;
 mod table;
 mod texts;
@@ -31,13 +25,13 @@ mod width;
 pub use self::arg::Arg;
 pub use self::case::{in_small_letters, small};
 #[cfg(feature = "ftl")]
-pub use self::catalog::{CHINESE, ENGLISH, RUSSIAN};
+pub use self::fluent::compile::{TextError, tables};
 #[cfg(feature = "ftl")]
-pub use self::ftl::{TextError, tables};
+pub use self::fluent::deferred::comes_later;
+#[cfg(feature = "ftl")]
+pub use self::fluent::sources::{CHINESE, ENGLISH, RUSSIAN};
 pub use self::keys::Key;
 pub use self::language::Language;
-#[cfg(feature = "ftl")]
-pub use self::later::comes_later;
 pub use self::table::TableError;
 pub use self::texts::Texts;
 pub use self::width::{letters, shortened};

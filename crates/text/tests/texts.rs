@@ -5,7 +5,7 @@ mod texts {
     mod case;
     mod fluent;
     mod keys;
-    mod languages;
+    mod parsing;
     mod table;
     mod translations;
 }

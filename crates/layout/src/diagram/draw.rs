@@ -13,7 +13,7 @@ use super::shape::{Ink, Shape, Side, Stroke};
 use super::sign::{Sign, signs};
 use super::{Geometry, Row};
 use crate::Point;
-use crate::client::{ClientSpeech, said};
+use crate::stage::client::{ClientSpeech, said};
 
 /// The gap in virtual time between two rows at which a dashed line marks a jump.
 const JUMP_US: Micros = 20_000;

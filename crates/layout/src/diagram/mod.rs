@@ -7,27 +7,27 @@
 //! Traces from other Raft implementations are drawn on the same grid.
 
 mod arrow;
-mod book;
+mod cache;
 mod compare;
 mod draw;
 mod geometry;
 mod grid;
+mod legend;
 mod pen;
-mod picture;
 mod row;
-mod sample;
 mod shape;
 mod sign;
+mod svg;
 mod trace;
 
 pub use arrow::{Arrow, End, arrows};
-pub use book::{BLOCK_ROWS, Book};
+pub use cache::{BLOCK_ROWS, Book};
 pub use compare::{Difference, MAX_COMPARED, first_difference, shared_rows};
 pub use draw::{Drawing, draw};
 pub use geometry::{Extent, Geometry, MAX_CONTENT_PX};
-pub use picture::{Heading, MAX_PICTURE_ROWS, picture, strip};
+pub use legend::{Sample, sample};
 pub use row::{REACH, Row};
-pub use sample::{Sample, sample};
 pub use shape::{DARK, Ink, LIGHT, PAGE, Palette, Shape, Side, Stroke};
 pub use sign::{Sign, signs};
+pub use svg::{Heading, MAX_PICTURE_ROWS, picture, strip};
 pub use trace::{TraceDrawing, draw_trace, trace_strip};

@@ -13,9 +13,9 @@ use text::{Texts, key};
 
 use super::grid::Grid;
 use super::pen::LaneStyle;
-use super::picture::write_strip;
 use super::shape::{Ink, Shape, Side, Stroke};
 use super::sign::Sign;
+use super::svg::write_strip;
 use super::{Geometry, REACH};
 use crate::Point;
 

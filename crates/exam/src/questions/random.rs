@@ -1,0 +1,157 @@
+//! An unlimited supply of randomly generated questions.
+
+use cluster::Unreachable;
+use raft::{Index, ServerSet, Term};
+use rand_pcg::Pcg32;
+use rand_pcg::rand_core::Rng;
+
+use crate::judge::Forbidden;
+use crate::scenario::copies::Copies;
+use crate::scenario::reigns::{Reign, Reigns};
+use crate::task::{ExamQuestion, Task, Why};
+
+/// The maximum number of attempts to generate a question. About one attempt in three succeeds.
+const MAX_ATTEMPTS: usize = 1_000;
+
+/// Generates the question with this number. No number tested so far returns `None`.
+pub(crate) fn random(number: u64) -> Option<Task> {
+    let mut generator = Generator(Pcg32::new(number, 0));
+    let draw = [
+        Generator::possible,
+        Generator::impossible,
+        Generator::winning,
+        Generator::safe,
+        Generator::copies,
+    ][generator.below(5)];
+    (0..MAX_ATTEMPTS).find_map(|_| draw(&mut generator))
+}
+
+struct Generator(Pcg32);
+
+impl Generator {
+    fn below(&mut self, bound: usize) -> usize {
+        self.0.next_u32() as usize % bound
+    }
+
+    fn servers(&mut self) -> usize {
+        [3, 5, 5][self.below(3)]
+    }
+
+    fn possible(&mut self) -> Option<Task> {
+        self.after_reigns(ExamQuestion::CanArise)
+    }
+
+    fn winning(&mut self) -> Option<Task> {
+        self.after_reigns(ExamQuestion::CanWin)
+    }
+
+    fn safe(&mut self) -> Option<Task> {
+        self.after_reigns(ExamQuestion::IsSafe)
+    }
+
+    fn after_reigns(&mut self, question: ExamQuestion) -> Option<Task> {
+        let servers = self.servers();
+        let reigns = self.reigns(servers);
+        Task::about(question, servers, &reigns).filter(|task| is_worth_asking(&task.logs))
+    }
+
+    /// Generates impossible logs by changing one entry in logs that did occur.
+    fn impossible(&mut self) -> Option<Task> {
+        let Task { term, mut logs, .. } = self.possible()?;
+        let nth = self.below(logs.len());
+        let log = &mut logs[nth];
+        let place = self.below(log.len().max(1));
+        *log.get_mut(place)? = 1 + self.below(term as usize) as Term;
+        let task = Task::impossible(term, logs)
+            .filter(|task| task.logs.iter().all(|log| log.is_sorted()))?;
+        // Two leaders in one term are easy to spot, so prefer logs that are ruled out by the votes.
+        let is_obvious =
+            matches!(task.why, Why::Forbidden(Forbidden::Table(Unreachable::TwoLeaders(_))));
+        (!is_obvious || self.below(8) == 0).then_some(task)
+    }
+
+    fn copies(&mut self) -> Option<Task> {
+        let servers = self.servers();
+        // Stay near a majority, so that the answer is not obvious.
+        let stored = servers / 2 + self.below(servers.div_ceil(2));
+        let (confirmed, led_again) = (self.below(stored + 1), self.below(4) == 0);
+        Task::about_copies(Copies { servers, stored, confirmed, led_again })
+    }
+
+    fn reigns(&mut self, servers: usize) -> Reigns {
+        let reigns = 3 + self.below(2);
+        let mut reigns: Vec<Reign> = (0..reigns).map(|_| self.reign(servers)).collect();
+        // All logs start with the same entry, as in the paper's figures.
+        let first = &mut reigns[0];
+        first.entries = first.entries.max(1);
+        let others = ServerSet::first(servers).without(first.leader);
+        first.reached = others.iter().map(|follower| (follower, 1)).collect();
+        Reigns(reigns)
+    }
+
+    fn reign(&mut self, servers: usize) -> Reign {
+        let all: Vec<_> = ServerSet::first(servers).iter().collect();
+        let leader = all[self.below(servers)];
+        let entries = self.below(3);
+        let mut reached = Vec::new();
+        for follower in all.into_iter().filter(|follower| *follower != leader) {
+            if self.below(2) == 0 {
+                reached.push((follower, 1 + self.below(5) as Index));
+            }
+        }
+        Reign { leader, entries, reached }
+    }
+}
+
+/// Returns whether there are at least three different logs and none is too long to read.
+fn is_worth_asking(logs: &[Vec<Term>]) -> bool {
+    let mut kinds = logs.to_vec();
+    kinds.sort_unstable();
+    kinds.dedup();
+    kinds.len() >= 3 && kinds.iter().all(|log| log.len() <= 8)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::judge::{next_elections, safe_up_to};
+    use crate::scenario::simulation::{Election, Simulation};
+
+    #[test]
+    fn every_later_leader_has_the_safe_entries() {
+        let mut generator = Generator(Pcg32::new(0, 0));
+        let (mut led, mut safe_entries) = (0, 0);
+        for _ in 0..300 {
+            let servers = generator.servers();
+            let reigns = generator.reigns(servers);
+            let mut simulation = Simulation::new(servers).expect("the cluster size is valid");
+            let past = simulation.play(&reigns).unwrap_or_default();
+            if past.is_empty() || past.iter().any(|election| !election.is_won(servers)) {
+                continue;
+            }
+            let elections = next_elections(&simulation).expect("any server can start an election");
+            let won = |election: &&Election| election.is_won(servers);
+            let winners: ServerSet =
+                elections.iter().filter(won).map(|election| election.leader).collect();
+            let logs = simulation.logs();
+            let (safe, _) = safe_up_to(&logs, winners);
+            let first = winners.iter().next().expect("some server can win");
+            let kept = &logs[first.slot()][..safe as usize];
+            safe_entries += kept.len();
+            for _ in 0..5 {
+                let reign = generator.reign(servers);
+                let next = simulation
+                    .clone()
+                    .elect(reign.leader)
+                    .expect("any server can start an election");
+                if next.is_won(servers) {
+                    simulation.play(&Reigns(vec![reign])).expect("the winner can replicate");
+                    let leaders = &simulation.logs()[next.leader.slot()];
+                    assert!(leaders.starts_with(kept), "{logs:?}: {} lacks {kept:?}", next.leader);
+                    led += 1;
+                }
+            }
+        }
+        assert!(led > 300 && safe_entries > 100, "{led} {safe_entries}");
+    }
+}

@@ -1,0 +1,212 @@
+//! Drives a simulated cluster through a scenario and records the script that reproduces it.
+
+use cluster::{ClientEvent, Cluster, Event, EventKind, Node, ServerEvent};
+use raft::{Effect, Index, ServerId, ServerSet, Term};
+use script::{Condition, Fact, Runner, Sentence, parse_line};
+
+use super::reigns::{Reign, Reigns};
+
+/// The maximum number of AppendEntries requests sent to bring a follower up to date. The leader
+/// backs up one entry per request.
+const MAX_ROUND_TRIPS: usize = 100;
+
+/// The values that clients request, in order.
+const VALUES: &str = "abcdefghijklmnopqrstuvwxyz";
+
+/// The result of an election.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Election {
+    /// The term of the election.
+    pub term: Term,
+    /// The candidate.
+    pub leader: ServerId,
+    /// The servers that voted for the candidate, including itself.
+    pub votes: ServerSet,
+}
+
+impl Election {
+    /// Returns whether the votes are a majority in a cluster of this size.
+    #[must_use]
+    pub fn is_won(&self, servers: usize) -> bool {
+        self.votes.len() > servers / 2
+    }
+}
+
+/// A cluster whose messages are held until delivered, and the script of everything done to it.
+#[derive(Clone, Debug)]
+pub(crate) struct Simulation {
+    runner: Runner,
+    script: String,
+    /// The events caused by the last script line.
+    events: Vec<Event>,
+    requests: usize,
+}
+
+impl Simulation {
+    /// Creates a new cluster. Each AppendEntries has at most one entry, so that a follower can
+    /// receive just part of the leader's log.
+    pub(crate) fn new(servers: usize) -> Result<Self, Sentence> {
+        let (runner, script, events) = (Runner::new(), String::new(), Vec::new());
+        let mut simulation = Self { runner, script, events, requests: 0 };
+        simulation.run(&format!("cluster {servers}"))?;
+        simulation.run("set max-entries 1")?;
+        simulation.run("hold")?;
+        Ok(simulation)
+    }
+
+    /// Plays the reigns in order and returns the election that began each one.
+    pub(crate) fn play(&mut self, reigns: &Reigns) -> Result<Vec<Election>, Sentence> {
+        reigns.0.iter().map(|reign| self.play_reign(reign)).collect()
+    }
+
+    pub(crate) fn cluster(&self) -> &Cluster {
+        self.runner.cluster()
+    }
+
+    /// Returns the recorded script, followed by an `expect` for the current logs.
+    pub(crate) fn into_script(self) -> String {
+        let log = |(server, terms): (ServerId, Vec<Term>)| match terms.as_slice() {
+            [] => format!("{server} log empty"),
+            terms => {
+                format!("{}", Condition { negated: false, fact: Fact::Terms(server, terms.into()) })
+            }
+        };
+        let logs: Vec<String> = self.cluster().servers().iter().zip(self.logs()).map(log).collect();
+        format!("{}expect {}\n", self.script, logs.join(" and "))
+    }
+
+    /// Returns the highest term of any server.
+    pub(crate) fn term(&self) -> Term {
+        let terms = self.cluster().nodes().iter().map(|node| node.persistent().current_term);
+        terms.max().unwrap_or(0)
+    }
+
+    /// Returns the terms of the entries in each server's log.
+    pub(crate) fn logs(&self) -> Vec<Vec<Term>> {
+        let log = |node: &Node| node.persistent().log.entries().map(|entry| entry.term).collect();
+        self.cluster().nodes().iter().map(log).collect()
+    }
+
+    /// Executes and records one script line.
+    pub(crate) fn run(&mut self, line: &str) -> Result<(), Sentence> {
+        self.events.clear();
+        if let Some(instruction) = parse_line(line)? {
+            self.runner.run(&instruction, &mut self.events)?;
+            self.script += &format!("{instruction}\n");
+        }
+        Ok(())
+    }
+
+    fn play_reign(&mut self, reign: &Reign) -> Result<Election, Sentence> {
+        let election = self.elect(reign.leader)?;
+        for _ in 0..reign.entries {
+            self.request(reign.leader)?;
+        }
+        for (follower, index) in &reign.reached {
+            if self.cluster().node(*follower).is_some() {
+                self.replicate(reign.leader, *follower, *index)?;
+            }
+        }
+        Ok(election)
+    }
+
+    /// Makes a server start an election in a new term and collects all votes. It becomes leader if
+    /// it gets a majority.
+    pub(crate) fn elect(&mut self, candidate: ServerId) -> Result<Election, Sentence> {
+        if self.cluster().node(candidate).is_some_and(Node::is_leader) {
+            self.run(&format!("crash {candidate}"))?;
+            self.run(&format!("restart {candidate}"))?;
+        }
+        let newest = self.term();
+        while self.term_of(candidate) <= newest {
+            self.drop_all_messages()?;
+            self.run(&format!("timeout {candidate}"))?;
+        }
+        self.run(&format!("deliver {candidate}->* RequestVote"))?;
+        let voted = self.events.iter().filter_map(|event| voter(event, candidate));
+        let votes = voted.collect::<ServerSet>().with(candidate);
+        self.run(&format!("deliver *->{candidate} RequestVoteReply"))?;
+        self.drop_all_messages()?;
+        Ok(Election { term: newest + 1, leader: candidate, votes })
+    }
+
+    fn term_of(&self, server: ServerId) -> Term {
+        self.cluster().node(server).map_or(0, |node| node.persistent().current_term)
+    }
+
+    /// Sends the leader a client request for the next letter and drops the resulting messages.
+    pub(crate) fn request(&mut self, leader: ServerId) -> Result<(), Sentence> {
+        let value = &VALUES[self.requests % VALUES.len()..][..1];
+        self.requests += 1;
+        self.run(&format!("request {leader} \"{value}\""))?;
+        self.drop_all_messages()
+    }
+
+    /// Replicates the leader's log to a follower up to `index`.
+    fn replicate(&mut self, leader: ServerId, to: ServerId, index: Index) -> Result<(), Sentence> {
+        if !self.logs_match_at(leader, to, index) {
+            self.store(leader, to, index)?;
+        }
+        self.drop_all_messages()
+    }
+
+    /// Delivers messages between the two servers until the follower has stored the leader's log up
+    /// to `index`. The follower's last reply is left in flight.
+    pub(crate) fn store(
+        &mut self,
+        leader: ServerId,
+        to: ServerId,
+        index: Index,
+    ) -> Result<(), Sentence> {
+        for _ in 0..MAX_ROUND_TRIPS {
+            self.deliver_request(leader, to)?;
+            if self.logs_match_at(leader, to, index) {
+                break;
+            }
+            self.deliver_reply(leader, to)?;
+        }
+        Ok(())
+    }
+
+    /// Delivers an AppendEntries from the leader to a follower.
+    fn deliver_request(&mut self, leader: ServerId, to: ServerId) -> Result<(), Sentence> {
+        let envelopes = self.cluster().network().envelopes();
+        if !envelopes.iter().any(|envelope| (envelope.from, envelope.to) == (leader, to)) {
+            self.drop_all_messages()?;
+            self.run(&format!("heartbeat {leader}"))?;
+        }
+        self.run(&format!("deliver {leader}->{to} AppendEntries"))
+    }
+
+    /// Delivers a follower's reply to the leader. Returns whether the leader then answered a
+    /// client.
+    pub(crate) fn deliver_reply(
+        &mut self,
+        leader: ServerId,
+        from: ServerId,
+    ) -> Result<bool, Sentence> {
+        self.run(&format!("deliver {from}->{leader} AppendEntriesReply"))?;
+        let is_answer =
+            |event: &Event| matches!(event.kind, EventKind::Client(ClientEvent::Answered(..)));
+        Ok(self.events.iter().any(is_answer))
+    }
+
+    fn logs_match_at(&self, one: ServerId, other: ServerId, index: Index) -> bool {
+        let term_at = |server| self.cluster().node(server)?.persistent().log.term_at(index);
+        term_at(one) == term_at(other)
+    }
+
+    pub(crate) fn drop_all_messages(&mut self) -> Result<(), Sentence> {
+        if self.cluster().network().envelopes().is_empty() { Ok(()) } else { self.run("drop all") }
+    }
+}
+
+/// Returns the voter if the event is a vote for `candidate`.
+fn voter(event: &Event, candidate: ServerId) -> Option<ServerId> {
+    match &event.kind {
+        EventKind::Server(ServerEvent::Acted(voter, acted)) => {
+            (acted.effect == Effect::Voted { candidate }).then_some(*voter)
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,497 @@
+//! Detects reactions that are only possible because a Raft rule is disabled in this run.
+//!
+//! The usual explanation would be false for such a reaction. Its text therefore states what the
+//! server did and the fact that should have prevented it, such as the candidate's log being out of
+//! date.
+
+use cluster::{DiskNews, Envelope, Node, Unwritten};
+use raft::{
+    AppendEntries, BreakableRule, BrokenRules, ClientSession, Configuration, Entry, EntryId, Index,
+    Message, Payload, PreVote, RequestVote, RequestVoteReply, Role, Rule, ServerId, ServerSet,
+    Term, Timer,
+};
+use text::{Arg, Key, key};
+
+use super::narrator::Narrator;
+use super::reaction::{Cause, ConfigChange, Reaction};
+use crate::explanation::Explanation;
+use crate::format::list;
+
+/// A violation of a disabled rule.
+#[derive(Debug)]
+pub(crate) struct RuleViolation {
+    pub(crate) rule: BreakableRule,
+    /// The fact that should have prevented the reaction, as a clause.
+    why: String,
+}
+
+impl Narrator<'_> {
+    /// Explains a reaction that violates rules. `behavior` is the text for what the server did, and
+    /// `args` are its arguments.
+    pub(crate) fn explain_violations(
+        &self,
+        rule: Rule,
+        behavior: Key,
+        args: &[(&str, Arg)],
+        violations: Vec<RuleViolation>,
+    ) -> Explanation {
+        let broken = violations.iter().map(|violation| violation.rule).collect();
+        let why = list(self.texts, violations.into_iter().map(|violation| violation.why));
+        let behavior = self.texts.with(behavior, args);
+        let text = self
+            .texts
+            .with(key!("tell-though"), &[("behavior", behavior.into()), ("why", why.into())]);
+        Explanation { broken, ..Explanation::by(rule, text).key() }
+    }
+
+    /// Returns whether `rule` is disabled in this run, or `false` if the cluster is unknown.
+    pub(crate) fn is_broken(&self, rule: BreakableRule) -> bool {
+        self.before.is_some_and(|before| before.settings().raft.broken.contains(rule))
+    }
+
+    /// Returns whether a reaction would be impossible with all rules enabled. The reaction's
+    /// explanations give the same answer, but this avoids formatting all of them.
+    pub(crate) fn breaks_rule(&self, reaction: &Reaction<'_>) -> bool {
+        let effects = &reaction.effects;
+        let by_message = match reaction.cause {
+            Cause::Envelope(envelope) if effects.refused.is_none() && effects.ignored.is_none() => {
+                self.breaks_rule_after(reaction, envelope)
+            }
+            Cause::Timer(Timer::CheckQuorum) if effects.stepped_down.is_none() => {
+                self.leadership_violation(reaction).is_some()
+            }
+            _ => false,
+        };
+        let taken = effects.appended.iter().any(|(_, payload)| match payload {
+            Payload::Command(session, _) => {
+                !matches!(reaction.cause, Cause::Envelope(_))
+                    && self.duplicate_request(reaction.server, *session).is_some()
+            }
+            _ => false,
+        });
+        by_message
+            || taken
+            || self.keeps_role(reaction).is_some()
+            || self.election_violation(reaction).is_some()
+            || effects
+                .held_back
+                .is_some_and(|(id, _)| self.too_few_replicas(reaction, id).is_some())
+            || self.applied_twice(reaction).is_some()
+            || effects.latest_config().is_some_and(ConfigChange::skips_joint_consensus)
+            || self.early_change(reaction).is_some()
+            || (effects.read_ready && self.leadership_violation(reaction).is_some())
+            || self.unconfirmed_read(reaction).is_some()
+            || self.early_read(reaction).is_some()
+            || self.breaks_rule_by_commit(reaction)
+    }
+
+    fn breaks_rule_after(&self, reaction: &Reaction<'_>, envelope: &Envelope) -> bool {
+        let effects = &reaction.effects;
+        match &envelope.message {
+            Message::RequestVote(_) | Message::PreVote(_) => {
+                !self.vote_violations(reaction.server, envelope).is_empty()
+            }
+            Message::PreVoteReply(_) => {
+                effects.candidate_term.is_some()
+                    && self.pre_vote_violation(reaction, envelope.from).is_some()
+            }
+            Message::AppendEntries(AppendEntries { prev, entries, .. }) => {
+                let needless =
+                    |(first, _)| self.needless_truncation(first, (*prev, entries)).is_some();
+                self.skipped_consistency_check(reaction.server, *prev).is_some()
+                    || effects.removed.is_some_and(needless)
+            }
+            Message::AppendEntriesReply(_) => effects.progress.is_some_and(|progress| {
+                progress.rule != Rule::BackUp
+                    && effects.commit.is_none()
+                    && self.false_match(reaction, envelope.from, progress.match_index).is_some()
+            }),
+            _ => false,
+        }
+    }
+
+    fn breaks_rule_by_commit(&self, reaction: &Reaction<'_>) -> bool {
+        if reaction.effects.commit.is_none() {
+            return false;
+        }
+        match reaction.cause {
+            Cause::Envelope(envelope) if !envelope.message.kind().is_reply() => {
+                self.diverged_from_leader(reaction, envelope.from).is_some()
+            }
+            _ => !self.commit_violations(reaction).is_empty(),
+        }
+    }
+
+    fn violation(&self, rule: BreakableRule, why: Key, args: &[(&str, Arg)]) -> RuleViolation {
+        RuleViolation { rule, why: self.texts.with(why, args) }
+    }
+
+    /// Returns the rules that `voter` violates by granting the requested vote or pre-vote.
+    pub(crate) fn vote_violations(
+        &self,
+        voter: ServerId,
+        envelope: &Envelope,
+    ) -> Vec<RuleViolation> {
+        let (is_vote, last) = match envelope.message {
+            Message::RequestVote(RequestVote { last, .. }) => (true, last),
+            Message::PreVote(PreVote { last, .. }) => (false, last),
+            _ => return Vec::new(),
+        };
+        let first_vote = is_vote.then(|| self.vote_before(voter, envelope)).flatten();
+        first_vote.into_iter().chain(self.log_behind(voter, envelope.from, last)).collect()
+    }
+
+    /// Returns a violation if `voter` has already voted for another server in this term.
+    fn vote_before(&self, voter: ServerId, envelope: &Envelope) -> Option<RuleViolation> {
+        let term = envelope.message.term();
+        let persistent = self.node(voter)?.persistent();
+        let recorded = persistent.voted_for.filter(|_| persistent.current_term == term);
+        let (rule, key, other) = match recorded {
+            Some(other) if other == voter => {
+                (BreakableRule::VoteOnce, key!("why-voted-itself"), other)
+            }
+            Some(other) => (BreakableRule::VoteOnce, key!("why-voted"), other),
+            None => {
+                let forgotten = self.forgotten_vote(voter, term)?;
+                (BreakableRule::PersistVote, key!("why-forgot-vote"), forgotten)
+            }
+        };
+        (other != envelope.from).then(|| self.violation(rule, key, &[("other", other.into())]))
+    }
+
+    /// Returns the candidate that `voter` voted for in this term before a crash erased the vote.
+    /// The vote can be found if a server has counted it or it is still in flight.
+    fn forgotten_vote(&self, voter: ServerId, term: Term) -> Option<ServerId> {
+        let before = self.before.filter(|_| self.is_broken(BreakableRule::PersistVote))?;
+        let has_counted = |node: &&Node| {
+            let votes = match node.server().map(|server| server.role()) {
+                Some(Role::Candidate(candidate)) => candidate.votes,
+                Some(Role::Leader(leader)) => leader.votes,
+                _ => return false,
+            };
+            node.persistent().current_term == term && votes.contains(voter)
+        };
+        let in_flight = || {
+            let mut envelopes =
+                before.network().envelopes().iter().filter(|envelope| envelope.from == voter);
+            envelopes.find_map(|envelope| match envelope.message {
+                Message::RequestVoteReply(RequestVoteReply { term: of, granted: true }) => {
+                    (of == term).then_some(envelope.to)
+                }
+                Message::RequestVote(RequestVote { term: of, .. }) => (of == term).then_some(voter),
+                _ => None,
+            })
+        };
+        before.nodes().iter().find(has_counted).map(Node::id).or_else(in_flight)
+    }
+
+    fn log_behind(
+        &self,
+        voter: ServerId,
+        candidate: ServerId,
+        last: EntryId,
+    ) -> Option<RuleViolation> {
+        let ours = self.node(voter)?.persistent().log.last();
+        let args = [("candidate", candidate.into())];
+        (!raft::is_up_to_date(last, ours))
+            .then(|| self.violation(BreakableRule::UpToDateCheck, key!("why-log-behind"), &args))
+    }
+
+    /// Returns a violation if a leader or candidate adopted a newer term without stepping down.
+    pub(crate) fn keeps_role(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
+        let role = self.node(reaction.server)?.server()?.role();
+        let stays = reaction.effects.newer_term.is_some()
+            && reaction.effects.stepped_down.is_none()
+            && !matches!(role, Role::Follower { .. });
+        stays.then(|| {
+            self.violation(BreakableRule::StepDownOnNewerTerm, key!("why-newer-term"), &[])
+        })
+    }
+
+    /// Returns a violation, described by the text `why`, if the servers in `agreed` are not a
+    /// majority.
+    fn no_majority(&self, server: ServerId, agreed: ServerSet, why: Key) -> Option<RuleViolation> {
+        self.no_majority_of(self.node(server)?.configuration(), agreed, why)
+    }
+
+    fn no_majority_of(
+        &self,
+        members: Configuration,
+        agreed: ServerSet,
+        why: Key,
+    ) -> Option<RuleViolation> {
+        let is_majority = members.has_quorum(agreed, BrokenRules::default());
+        (self.is_broken(BreakableRule::Majority) && !is_majority)
+            .then(|| self.violation(BreakableRule::Majority, why, &[]))
+    }
+
+    /// Returns a violation if the server just won an election without a majority.
+    pub(crate) fn election_violation(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
+        let (_, votes) = reaction.effects.won?;
+        self.no_majority(reaction.server, votes, key!("why-no-majority"))
+    }
+
+    /// Returns a violation if the pre-votes so far, including `voter`'s, are not a majority.
+    pub(crate) fn pre_vote_violation(
+        &self,
+        reaction: &Reaction<'_>,
+        voter: ServerId,
+    ) -> Option<RuleViolation> {
+        let role = self.node(reaction.server)?.server()?.role();
+        let mut granted = role.as_campaigning()?.votes;
+        granted.insert(voter);
+        self.no_majority(reaction.server, granted, key!("why-no-majority"))
+    }
+
+    /// Returns a violation if a leader confirms its leadership with replies from less than a
+    /// majority, in which case it may have been deposed.
+    pub(crate) fn leadership_violation(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
+        let leader = self.node(reaction.server)?.server()?.role().as_leader()?;
+        let of_read = |from: ServerId| {
+            let confirmed =
+                leader.reads.iter().filter(|read| read.round > 0).map(|read| read.confirmed_by);
+            confirmed.fold(ServerSet::from_iter([reaction.server, from]), ServerSet::union)
+        };
+        let answered = match reaction.cause {
+            Cause::Envelope(envelope) if reaction.effects.read_taken.is_none() => {
+                of_read(envelope.from)
+            }
+            Cause::Timer(_) => {
+                let timeout = self.before?.settings().raft.election_timeout_max_us;
+                let since = reaction.at.saturating_sub(timeout);
+                leader.quorum_watch?.answered_after(since).with(reaction.server)
+            }
+            _ => ServerSet::from_iter([reaction.server]),
+        };
+        self.no_majority(reaction.server, answered, key!("why-no-answers"))
+    }
+
+    /// Returns the rules that a leader violated with the commits it just made. There can be several
+    /// commits, because a membership change commits in stages, each under the configuration in
+    /// effect at that stage.
+    pub(crate) fn commit_violations(&self, reaction: &Reaction<'_>) -> Vec<RuleViolation> {
+        let Some(node) = self.node(reaction.server) else { return Vec::new() };
+        let persistent = node.persistent();
+        let entry_at = |&index: &Index| {
+            let appended = reaction.effects.appended.iter().find(|(id, _)| id.index == index);
+            let term = appended.map(|(id, _)| id.term).or_else(|| persistent.log.term_at(index));
+            term.map(|term| EntryId { index, term })
+        };
+        let counted: Vec<EntryId> =
+            reaction.effects.commit_steps.iter().filter_map(entry_at).collect();
+        let entered = reaction.effects.candidate_term.or(reaction.effects.newer_term);
+        let ours = entered.unwrap_or(persistent.current_term);
+        let of_older_term = counted.iter().find(|id| id.term != ours).map(|&id| {
+            let args = [("id", id.into())];
+            self.violation(BreakableRule::CurrentTermCommit, key!("why-older-term"), &args)
+        });
+        let few = counted.iter().find_map(|&id| self.too_few_replicas(reaction, id));
+        of_older_term.into_iter().chain(few).collect()
+    }
+
+    /// Returns a violation if less than a majority acknowledged the entry, or less than a majority
+    /// actually stores it.
+    pub(crate) fn too_few_replicas(
+        &self,
+        reaction: &Reaction<'_>,
+        id: EntryId,
+    ) -> Option<RuleViolation> {
+        let few = key!("why-few-copies");
+        // A configuration takes effect at the entry that contains it.
+        let named = reaction.effects.appended.iter().filter(|(at, _)| at.index <= id.index);
+        let members = match named.filter_map(|(_, payload)| payload.members()).next_back() {
+            Some(members) => members,
+            None => self.node(reaction.server)?.configuration(),
+        };
+        let claimed = self.no_majority_of(members, self.acknowledged(reaction, id.index), few);
+        claimed.or_else(|| {
+            let rule = self.broken_check()?;
+            let nodes = self.before?.nodes().iter();
+            let holds = |node: &&Node| node.id() == reaction.server || holds(node, id);
+            let holders: ServerSet = nodes.filter(holds).map(Node::id).collect();
+            let is_majority = members.has_quorum(holders, BrokenRules::default());
+            (!is_majority).then(|| self.violation(rule, few, &[]))
+        })
+    }
+
+    /// Returns a disabled rule that lets a follower acknowledge entries it does not have.
+    fn broken_check(&self) -> Option<BreakableRule> {
+        let rules = [BreakableRule::LogMatchingCheck, BreakableRule::TruncateOnlyOnConflict];
+        rules.into_iter().find(|&rule| self.is_broken(rule))
+    }
+
+    /// Returns the servers that have acknowledged the leader's log up to `index`, including the
+    /// leader.
+    pub(crate) fn acknowledged(&self, reaction: &Reaction<'_>, index: Index) -> ServerSet {
+        let leader =
+            self.node(reaction.server).and_then(Node::server).and_then(|it| it.role().as_leader());
+        let known = |server: &ServerId| {
+            leader.is_some_and(|leader| leader.progress[server.slot()].match_index >= index)
+        };
+        let servers = self.before.map(|before| before.servers()).unwrap_or_default();
+        let mut acknowledged: ServerSet = servers.iter().filter(known).collect();
+        acknowledged.insert(reaction.server);
+        if let (Cause::Envelope(envelope), Some(progress)) =
+            (reaction.cause, reaction.effects.progress)
+            && progress.match_index >= index
+        {
+            acknowledged.insert(envelope.from);
+        }
+        acknowledged
+    }
+
+    /// Returns a violation if a follower just applied an entry that is not in its leader's log.
+    pub(crate) fn diverged_from_leader(
+        &self,
+        reaction: &Reaction<'_>,
+        leader: ServerId,
+    ) -> Option<RuleViolation> {
+        let rule = self.broken_check()?;
+        let node = self.node(leader)?;
+        let differs = reaction.effects.applied.iter().any(|(id, _)| !holds(node, *id));
+        let args = [("leader", leader.into())];
+        differs.then(|| self.violation(rule, key!("why-other-entry"), &args))
+    }
+
+    /// Returns a violation if the leader wrongly believes that `follower` matches its log up to
+    /// `index`.
+    pub(crate) fn false_match(
+        &self,
+        reaction: &Reaction<'_>,
+        follower: ServerId,
+        index: Index,
+    ) -> Option<RuleViolation> {
+        let rule = self.broken_check()?;
+        let term = self.node(reaction.server)?.persistent().log.term_at(index)?;
+        let lacks = !holds(self.node(follower)?, EntryId { index, term });
+        let args = [("follower", follower.into())];
+        lacks.then(|| self.violation(rule, key!("why-lacks-it"), &args))
+    }
+
+    /// Returns a violation if `follower` accepted entries although its log does not contain `prev`.
+    pub(crate) fn skipped_consistency_check(
+        &self,
+        follower: ServerId,
+        prev: EntryId,
+    ) -> Option<RuleViolation> {
+        let node = self.node(follower).filter(|node| !holds(node, prev))?;
+        let key = match node.persistent().log.term_at(prev.index) {
+            None => key!("why-gap"),
+            Some(_) => key!("why-conflict"),
+        };
+        let args = [("follower", follower.into()), ("prev", prev.into())];
+        Some(self.violation(BreakableRule::LogMatchingCheck, key, &args))
+    }
+
+    /// Returns a violation if a follower truncated its log at an entry that does not conflict with
+    /// the request.
+    pub(crate) fn needless_truncation(
+        &self,
+        first: EntryId,
+        (prev, entries): (EntryId, &[Entry]),
+    ) -> Option<RuleViolation> {
+        let theirs = (prev.index + 1..).zip(entries).find(|(index, _)| *index == first.index);
+        let conflicts = theirs.is_some_and(|(_, entry)| entry.term != first.term);
+        let rule = BreakableRule::TruncateOnlyOnConflict;
+        (self.is_broken(rule) && !conflicts)
+            .then(|| self.violation(rule, key!("why-no-conflict"), &[]))
+    }
+
+    /// Returns a violation if the server accepted a client command that it has already applied.
+    pub(crate) fn duplicate_request(
+        &self,
+        server: ServerId,
+        session: ClientSession,
+    ) -> Option<RuleViolation> {
+        let applied = &self.node(server)?.server()?.volatile().state_machine;
+        let args = [("session", session.to_string().into())];
+        applied
+            .has_applied(session)
+            .then(|| self.violation(BreakableRule::SessionDedup, key!("why-applied"), &args))
+    }
+
+    /// Returns the first entry just applied whose command had already been applied.
+    pub(crate) fn applied_twice(
+        &self,
+        reaction: &Reaction<'_>,
+    ) -> Option<(EntryId, Payload, RuleViolation)> {
+        let mut seen = Vec::new();
+        reaction.effects.applied.iter().find_map(|&(id, payload)| {
+            let Payload::Command(session, _) = payload else { return None };
+            let args = [("session", session.to_string().into())];
+            let here = seen
+                .contains(&session)
+                .then(|| self.violation(BreakableRule::SessionDedup, key!("why-applied"), &args));
+            seen.push(session);
+            let violation = here.or_else(|| self.duplicate_request(reaction.server, session))?;
+            Some((id, payload, violation))
+        })
+    }
+
+    /// Returns a violation if the server answered a read without confirming who the leader is.
+    pub(crate) fn unconfirmed_read(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
+        let rule = BreakableRule::ReadConfirmation;
+        let (own, node) = (ServerSet::from_iter([reaction.server]), self.node(reaction.server)?);
+        let is_alone =
+            node.is_leader() && node.configuration().has_quorum(own, BrokenRules::default());
+        let why =
+            if node.is_leader() { key!("why-asked-nobody") } else { key!("why-asked-no-leader") };
+        (self.is_broken(rule) && reaction.effects.read_ready && !is_alone)
+            .then(|| self.violation(rule, why, &[]))
+    }
+
+    /// Returns a violation if a leader serves a read at a commit index from an earlier term.
+    pub(crate) fn early_read(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
+        let rule = BreakableRule::CommitBeforeRead;
+        let index = reaction.effects.read_taken??;
+        let persistent = self.node(reaction.server)?.persistent();
+        let is_older = persistent.log.term_at(index)? != persistent.current_term;
+        (self.is_broken(rule) && is_older)
+            .then(|| self.violation(rule, key!("why-nothing-of-term"), &[]))
+    }
+
+    /// Returns the violation for a membership change that skipped joint consensus.
+    pub(crate) fn skipped_joint_consensus(&self) -> RuleViolation {
+        self.violation(BreakableRule::JointConsensus, key!("why-no-joint"), &[])
+    }
+
+    /// Returns a violation if a leader began a single-server change before committing an entry of
+    /// its own term.
+    pub(crate) fn early_change(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
+        let rule = BreakableRule::CommitBeforeChange;
+        let is_by_one = self.before?.settings().raft.single_server_changes;
+        let recorded = reaction.effects.latest_config().map(|members| members.rule);
+        let begins = reaction.effects.catch_up.is_some() || recorded == Some(Rule::ChangeOneServer);
+        if !(self.is_broken(rule) && is_by_one && begins) {
+            return None;
+        }
+        let node = self.node(reaction.server)?;
+        let (commit_index, persistent) =
+            (node.server()?.volatile().commit_index, node.persistent());
+        let committed = reaction.effects.commit_before_change.unwrap_or(commit_index);
+        let args = [("term", persistent.current_term.into())];
+        (persistent.log.term_at(committed) != Some(persistent.current_term))
+            .then(|| self.violation(rule, key!("why-nothing-committed"), &args))
+    }
+
+    /// Returns a violation if a crash erased the server's term and vote.
+    pub(crate) fn lost_vote(&self, server: ServerId) -> Option<RuleViolation> {
+        let persistent = self.node(server)?.persistent();
+        let had_something = persistent.current_term > 0 || persistent.voted_for.is_some();
+        (had_something && self.is_broken(BreakableRule::PersistVote))
+            .then(|| self.violation(BreakableRule::PersistVote, key!("why-on-paper"), &[]))
+    }
+
+    /// Returns a violation if a crash erased log entries that should have been persisted.
+    pub(crate) fn lost_log(&self, news: DiskNews) -> Option<RuleViolation> {
+        let lost_entries = matches!(news, DiskNews::Lost(Unwritten::Entries(..)));
+        (lost_entries && self.is_broken(BreakableRule::PersistLog))
+            .then(|| self.violation(BreakableRule::PersistLog, key!("why-on-disk"), &[]))
+    }
+}
+
+/// Returns whether a server has this entry in its log or its snapshot.
+fn holds(node: &Node, id: EntryId) -> bool {
+    let log = &node.persistent().log;
+    id.index < log.start().index || log.term_at(id.index) == Some(id.term)
+}

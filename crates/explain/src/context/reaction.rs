@@ -1,0 +1,372 @@
+//! Groups a step's events into reactions: the server that acted, the cause and the effects.
+
+use cluster::{
+    ClientEvent, DiskNews, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, OperatorEvent,
+    ReadNews, ServerEvent, Unwritten,
+};
+use raft::{
+    self, ClientSession, Configuration, Effect, EntryId, Index, InstallSnapshot, LearnerChange,
+    Message, Micros, Payload, Reason, Rule, ServerId, ServerSet, Tallies, Term, Timer, Value,
+};
+
+/// A part of a step.
+#[derive(Debug)]
+pub(crate) enum StepPart<'a> {
+    /// A server reacted to an input.
+    Reaction(Box<Reaction<'a>>),
+    /// An event outside any reaction, such as a crash or a lost message.
+    External(&'a Event),
+}
+
+/// Everything that one server did in response to one input.
+#[derive(Debug)]
+pub(crate) struct Reaction<'a> {
+    pub(crate) at: Micros,
+    pub(crate) server: ServerId,
+    pub(crate) cause: Cause<'a>,
+    pub(crate) effects: Effects<'a>,
+}
+
+/// The cause of a server's reaction.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Cause<'a> {
+    Envelope(&'a Envelope),
+    Timer(Timer),
+    Client(Value),
+    /// A client retries a request after a timeout.
+    ClientAgain(ClientSession, Value),
+    Read,
+    Members(ServerSet),
+    Learner(LearnerChange, ServerId),
+    Transfer(ServerId),
+    Snapshot,
+    /// The server's disk finished this write.
+    Disk(Unwritten),
+}
+
+/// The effects of a reaction on the server and on the rest of the cluster.
+#[derive(Default, Debug)]
+pub(crate) struct Effects<'a> {
+    /// The newer term that the server learned of.
+    pub(crate) newer_term: Option<Term>,
+    /// The term for which the server started a pre-vote.
+    pub(crate) pre_vote_term: Option<Term>,
+    pub(crate) candidate_term: Option<Term>,
+    pub(crate) won: Option<(Term, ServerSet)>,
+    pub(crate) stepped_down: Option<Rule>,
+    pub(crate) found_leader: Option<ServerId>,
+    pub(crate) voted_for: Option<ServerId>,
+    pub(crate) counted: Option<Count>,
+    pub(crate) counted_refusal: bool,
+    pub(crate) appended: Vec<(EntryId, Payload)>,
+    pub(crate) removed: Option<(EntryId, EntryId)>,
+    /// The commit index before and after.
+    pub(crate) commit: Option<(Index, Index)>,
+    /// Every intermediate commit index, since one commit can lead to another.
+    pub(crate) commit_steps: Vec<Index>,
+    /// The commit index when a membership change began, or `None` if it had not advanced by then.
+    pub(crate) commit_before_change: Option<Index>,
+    pub(crate) held_back: Option<(EntryId, Term)>,
+    pub(crate) applied: Vec<(EntryId, Payload)>,
+    pub(crate) progress: Option<Progressed>,
+    pub(crate) refused: Option<Reason>,
+    pub(crate) ignored: Option<Reason>,
+    /// The server that the client was redirected to.
+    pub(crate) redirected_to: Option<ServerId>,
+    pub(crate) knows_no_leader: bool,
+    /// Whether the server rejected a request because it is transferring leadership.
+    pub(crate) is_transferring: bool,
+    pub(crate) sent: Vec<&'a Envelope>,
+    /// The number of messages that were not sent because the network was full.
+    pub(crate) unsent: usize,
+    /// The messages that the network duplicated.
+    pub(crate) duplicated: Vec<EnvelopeId>,
+    pub(crate) answered: Vec<Value>,
+    pub(crate) unanswered: Vec<(ServerId, Value)>,
+    /// The duplicate commands that were skipped.
+    pub(crate) skipped: Vec<(EntryId, ClientSession)>,
+    pub(crate) has_cached_reply: bool,
+    /// The servers that were added to the simulation.
+    pub(crate) joined: ServerSet,
+    pub(crate) members: Vec<ConfigChange>,
+    pub(crate) catch_up: Option<ServerSet>,
+    pub(crate) catch_up_ended: Option<ServerSet>,
+    pub(crate) snapshot: Option<EntryId>,
+    /// A stored snapshot chunk: the snapshot's last entry and the number of values received so far.
+    pub(crate) chunk: Option<(EntryId, u64)>,
+    /// An installed snapshot: its last entry and whether the log after it was kept.
+    pub(crate) installed: Option<(EntryId, bool)>,
+    pub(crate) transfer: Option<ServerId>,
+    pub(crate) transfer_ended: Option<ServerId>,
+    /// An accepted read, with its read index if that is already known.
+    pub(crate) read_taken: Option<Option<Index>>,
+    /// The end of the lease, if the server relied on one to answer a read.
+    pub(crate) lease_ends_at: Option<Micros>,
+    /// Whether the server was ready to answer a read, even if the client has given up.
+    pub(crate) read_ready: bool,
+    /// The leader that the server asked for its commit index in order to serve a follower read.
+    pub(crate) index_asked: Option<ServerId>,
+    /// The read results returned to clients.
+    pub(crate) reads_answered: Vec<&'a str>,
+    /// The server of each read that went unanswered.
+    pub(crate) reads_unanswered: Vec<ServerId>,
+}
+
+/// A change of the configuration that a server uses.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ConfigChange {
+    pub(crate) rule: Rule,
+    pub(crate) from: Configuration,
+    pub(crate) to: Configuration,
+}
+
+impl ConfigChange {
+    /// Returns whether a leader changes only the learners and keeps the same voters.
+    pub(crate) fn keeps_voters(&self) -> bool {
+        let begins = matches!(self.rule, Rule::ChangeMembers | Rule::ChangeOneServer);
+        begins && !self.to.is_joint() && self.from.old() == self.to.old()
+    }
+
+    /// Returns whether a leader changes the voters without going through joint consensus.
+    pub(crate) fn skips_joint_consensus(&self) -> bool {
+        let others_vote = self.from.old() != self.to.old();
+        self.rule == Rule::ChangeMembers && !self.to.is_joint() && others_vote
+    }
+}
+
+/// A vote that was counted.
+#[derive(Clone, Debug)]
+pub(crate) struct Count {
+    pub(crate) voter: ServerId,
+    pub(crate) tallies: Tallies,
+}
+
+/// A leader's update of a follower's nextIndex and matchIndex.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Progressed {
+    pub(crate) rule: Rule,
+    pub(crate) next_index: Index,
+    pub(crate) match_index: Index,
+}
+
+/// Groups the events of a step into reactions and external events.
+pub(crate) fn parts(events: &[Event]) -> Vec<StepPart<'_>> {
+    let mut parts: Vec<StepPart<'_>> = Vec::new();
+    for event in events {
+        let belongs = match parts.last_mut() {
+            Some(StepPart::Reaction(reaction)) => {
+                reaction.effects.record(reaction.server, &event.kind)
+            }
+            _ => false,
+        };
+        if !belongs {
+            parts.push(start(event));
+        }
+    }
+    parts
+}
+
+fn start(event: &Event) -> StepPart<'_> {
+    let reaction = |server, cause| {
+        StepPart::Reaction(Box::new(Reaction {
+            at: event.at,
+            server,
+            cause,
+            effects: Effects::default(),
+        }))
+    };
+    match &event.kind {
+        EventKind::Network(NetworkEvent::Delivered(envelope)) => {
+            reaction(envelope.to, Cause::Envelope(envelope))
+        }
+        EventKind::Server(ServerEvent::TimedOut(server, timer)) => {
+            reaction(*server, Cause::Timer(*timer))
+        }
+        EventKind::Client(ClientEvent::Asked(server, value)) => {
+            reaction(*server, Cause::Client(*value))
+        }
+        EventKind::Client(ClientEvent::AskedAgain(server, session, value)) => {
+            reaction(*server, Cause::ClientAgain(*session, *value))
+        }
+        EventKind::Client(ClientEvent::Read(_, server, ReadNews::Asked)) => {
+            reaction(*server, Cause::Read)
+        }
+        EventKind::Operator(OperatorEvent::MembersAsked(server, target)) => {
+            reaction(*server, Cause::Members(*target))
+        }
+        EventKind::Operator(OperatorEvent::LearnerAsked(leader, change, server)) => {
+            reaction(*leader, Cause::Learner(*change, *server))
+        }
+        EventKind::Operator(OperatorEvent::TransferAsked(server, target)) => {
+            reaction(*server, Cause::Transfer(*target))
+        }
+        EventKind::Operator(OperatorEvent::SnapshotAsked(server)) => {
+            reaction(*server, Cause::Snapshot)
+        }
+        EventKind::Server(ServerEvent::Disk(server, DiskNews::Wrote(what))) => {
+            reaction(*server, Cause::Disk(*what))
+        }
+        EventKind::Network(_)
+        | EventKind::Server(_)
+        | EventKind::Operator(_)
+        | EventKind::Client(_)
+        | EventKind::Violated(_) => StepPart::External(event),
+    }
+}
+
+impl<'a> Effects<'a> {
+    /// Records an event as an effect of `server`'s reaction. Returns `false` if the event is not
+    /// part of it.
+    fn record(&mut self, server: ServerId, kind: &'a EventKind) -> bool {
+        match kind {
+            EventKind::Server(ServerEvent::Acted(_, event)) => self.record_effect(server, event),
+            EventKind::Network(NetworkEvent::Sent(envelope)) => self.sent.push(envelope),
+            EventKind::Network(NetworkEvent::NoRoom(_)) => self.unsent += 1,
+            EventKind::Network(NetworkEvent::Duplicated(envelope, _)) => {
+                self.duplicated.push(*envelope)
+            }
+            EventKind::Client(ClientEvent::SentOn(_, leader, _)) => {
+                self.redirected_to = Some(*leader)
+            }
+            EventKind::Client(ClientEvent::NoLeaderKnown(..)) => self.knows_no_leader = true,
+            EventKind::Client(ClientEvent::Answered(_, value)) => self.answered.push(*value),
+            EventKind::Client(ClientEvent::Unanswered(server, value)) => {
+                self.unanswered.push((*server, *value))
+            }
+            EventKind::Client(ClientEvent::Read(_, server, news)) => {
+                return self.record_read(*server, news);
+            }
+            EventKind::Operator(OperatorEvent::Joined(server)) => self.joined.insert(*server),
+            EventKind::Network(_)
+            | EventKind::Server(_)
+            | EventKind::Operator(_)
+            | EventKind::Client(_)
+            | EventKind::Violated(_) => return false,
+        }
+        true
+    }
+
+    fn record_read(&mut self, server: ServerId, news: &'a ReadNews) -> bool {
+        match news {
+            ReadNews::Asked => return false,
+            ReadNews::SentOn(leader) => self.redirected_to = Some(*leader),
+            ReadNews::NoLeaderKnown => self.knows_no_leader = true,
+            ReadNews::Answered(text) | ReadNews::Stale(text) => self.reads_answered.push(text),
+            ReadNews::Unanswered => self.reads_unanswered.push(server),
+        }
+        true
+    }
+
+    fn record_effect(&mut self, server: ServerId, event: &raft::StepEvent) {
+        let raft::StepEvent { rule, effect } = event;
+        match *effect {
+            // A candidate's own term increment is explained as part of its candidacy.
+            Effect::TermAdvanced { to, .. } if *rule == Rule::NewerTerm => {
+                self.newer_term = Some(to);
+            }
+            Effect::TermAdvanced { .. } => {}
+            Effect::BecamePreCandidate { term } => self.pre_vote_term = Some(term),
+            Effect::BecameCandidate { term } => self.candidate_term = Some(term),
+            Effect::BecameLeader { term, votes } => self.won = Some((term, votes)),
+            Effect::SteppedDown { .. } => self.stepped_down = Some(*rule),
+            Effect::FoundLeader { leader } => self.found_leader = Some(leader),
+            Effect::Voted { candidate } => {
+                self.voted_for = Some(candidate).filter(|&candidate| candidate != server);
+            }
+            Effect::VoteCounted { voter, ref tallies, .. } => {
+                self.counted = Some(Count { voter, tallies: tallies.clone() });
+            }
+            Effect::RefusalCounted { .. } => self.counted_refusal = true,
+            // The explanations that mention a timer need no event for it.
+            Effect::TimerStarted { .. } => {}
+            Effect::Appended { id, payload } => self.appended.push((id, payload)),
+            Effect::Truncated { first, last } => self.removed = Some((first, last)),
+            Effect::CommitAdvanced { from, to } => {
+                self.commit = Some((self.commit.map_or(from, |(first, _)| first), to));
+                self.commit_steps.push(to);
+            }
+            Effect::CommitHeldBack { id, term } => self.held_back = Some((id, term)),
+            Effect::Applied { id, payload } => self.applied.push((id, payload)),
+            Effect::Progressed { next_index, match_index, .. } => {
+                self.progress = Some(Progressed { rule: *rule, next_index, match_index });
+            }
+            Effect::Refused { reason, .. } => self.refused = Some(reason),
+            Effect::Ignored { reason, .. } => self.ignored = Some(reason),
+            Effect::SkippedDuplicate { id, session } => self.skipped.push((id, session)),
+            Effect::KnowsAnswer { .. } => self.has_cached_reply = true,
+            Effect::MembersChanged { from, to } => {
+                self.record_commit_before_change();
+                self.members.push(ConfigChange { rule: *rule, from, to });
+            }
+            Effect::CatchUpStarted { learners } => {
+                self.record_commit_before_change();
+                self.catch_up = Some(learners);
+            }
+            Effect::CatchUpEnded { learners } => self.catch_up_ended = Some(learners),
+            Effect::SnapshotTaken { last } => self.snapshot = Some(last),
+            Effect::ChunkStored { last, received } => self.chunk = Some((last, received)),
+            Effect::SnapshotInstalled { last, kept_log } => {
+                self.installed = Some((last, kept_log));
+            }
+            Effect::TransferStarted { target } => self.transfer = Some(target),
+            Effect::TransferEnded { target } => self.transfer_ended = Some(target),
+            Effect::ReadTaken { index, .. } => self.read_taken = Some(index),
+            Effect::IndexAsked { leader, .. } => self.index_asked = Some(leader),
+            // The cluster reports what happened to the client in a separate event.
+            Effect::Redirected { .. } => {
+                self.is_transferring = *rule == Rule::TransferLeadership;
+            }
+            Effect::ReadByLease { until, .. } => {
+                self.read_ready = true;
+                self.lease_ends_at = Some(until);
+            }
+            Effect::ReadReady { .. } | Effect::ReadFromApplied { .. } => self.read_ready = true,
+            Effect::ReadRedirected { .. } | Effect::ReadGivenUp { .. } => {}
+            // The network reports the message in a separate event.
+            Effect::Sent { .. } => {}
+        }
+    }
+
+    fn record_commit_before_change(&mut self) {
+        if self.catch_up.is_none() && self.members.is_empty() {
+            self.commit_before_change = self.commit.map(|(_, to)| to);
+        }
+    }
+
+    /// Returns the cluster size, assuming that the server has just sent a message to every peer.
+    pub(crate) fn members(&self) -> usize {
+        1 + self.receivers().len() + self.unsent
+    }
+
+    /// Returns whether the network was too full to accept any of the server's messages.
+    pub(crate) fn is_network_full(&self) -> bool {
+        self.sent.is_empty() && self.unsent > 0
+    }
+
+    /// Returns the last configuration change, if there was one.
+    pub(crate) fn latest_config(&self) -> Option<&ConfigChange> {
+        self.members.last()
+    }
+
+    /// Returns the receiver and the last entry of a snapshot whose first chunk was sent.
+    pub(crate) fn snapshot_sent(&self) -> Option<(ServerId, EntryId)> {
+        self.sent.iter().find_map(|envelope| match envelope.message {
+            Message::InstallSnapshot(InstallSnapshot { last, offset: 0, .. }) => {
+                Some((envelope.to, last))
+            }
+            _ => None,
+        })
+    }
+
+    /// Returns the server that was sent `TimeoutNow`.
+    pub(crate) fn timeout_now_target(&self) -> Option<ServerId> {
+        let is_timeout_now =
+            |envelope: &&&Envelope| matches!(envelope.message, Message::TimeoutNow(_));
+        self.sent.iter().find(is_timeout_now).map(|envelope| envelope.to)
+    }
+
+    /// Returns the servers that were sent a message.
+    pub(crate) fn receivers(&self) -> ServerSet {
+        self.sent.iter().map(|envelope| envelope.to).collect()
+    }
+}

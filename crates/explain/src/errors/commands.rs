@@ -1,0 +1,400 @@
+//! The reasons why a command, a value or a setting is rejected, and the rules and safety properties
+//! that they refer to.
+
+use cluster::{
+    MAX_CLIENTS, MAX_ENVELOPES, MAX_EVENTS_PER_RUN, MAX_INDEX, MAX_LATENCY_US, MAX_LOG_ENTRIES,
+    MAX_TERM, MAX_TIME_US, Property, Refusal, SettingsError, Violation,
+};
+use raft::{
+    BreakableRule, ChangeRefusal, ConfigError, MAX_SERVERS, MAX_TIMER_US, MAX_VALUE_BYTES,
+    MIN_PERIOD_US, Micros, ServerId, TransferRefusal, ValueError,
+};
+use text::{Arg, Key, Texts, key};
+
+use crate::format::servers;
+
+const US_PER_S: Micros = 1_000_000;
+const US_PER_HOUR: Micros = 3_600 * US_PER_S;
+
+/// Explains in one sentence why a command was rejected or a button is disabled.
+#[must_use]
+#[expect(clippy::too_many_lines, reason = "one arm per variant")]
+pub fn refusal(texts: &Texts, refusal: &Refusal) -> String {
+    match *refusal {
+        Refusal::Settings(error) => settings_error(texts, error),
+        Refusal::NoSuchServer(server) => {
+            texts.with(key!("refusal-no-such-server"), &[("server", server.into())])
+        }
+        Refusal::NoSuchEnvelope(envelope) => {
+            texts.with(key!("refusal-no-such-note"), &[("note", text::Arg::of(envelope))])
+        }
+        Refusal::Stopped(violated) => {
+            texts.with(key!("refusal-stopped"), &[("property", property(texts, violated).0.into())])
+        }
+        Refusal::AlreadyRunning => texts.get(key!("refusal-already-running")),
+        Refusal::IsCrashed(server) => {
+            texts.with(key!("refusal-is-crashed"), &[("server", server.into())])
+        }
+        Refusal::IsNotCrashed(server) => {
+            texts.with(key!("refusal-is-not-crashed"), &[("server", server.into())])
+        }
+        Refusal::IsPaused(server) => {
+            texts.with(key!("refusal-is-paused"), &[("server", server.into())])
+        }
+        Refusal::IsNotPaused(server) => {
+            texts.with(key!("refusal-is-not-paused"), &[("server", server.into())])
+        }
+        Refusal::IsLeader(server) => {
+            texts.with(key!("refusal-is-leader"), &[("server", server.into())])
+        }
+        Refusal::IsNotLeader(server) => {
+            texts.with(key!("refusal-is-not-leader"), &[("server", server.into())])
+        }
+        Refusal::NoLeader => texts.get(key!("refusal-no-leader")),
+        Refusal::ReceiverPaused(envelope, server) => texts.with(
+            key!("refusal-receiver-paused"),
+            &[("note", text::Arg::of(envelope)), ("server", server.into())],
+        ),
+        Refusal::HeldBack(envelope) => {
+            texts.with(key!("refusal-held-back"), &[("note", text::Arg::of(envelope))])
+        }
+        Refusal::TooManyEnvelopes => {
+            texts.with(key!("refusal-too-many-notes"), &[("most", MAX_ENVELOPES.into())])
+        }
+        Refusal::LogFull(server) => texts.with(
+            key!("refusal-log-full"),
+            &[("server", server.into()), ("most", MAX_LOG_ENTRIES.into())],
+        ),
+        Refusal::TermTooHigh => {
+            texts.with(key!("refusal-term-too-high"), &[("most", MAX_TERM.into())])
+        }
+        Refusal::IndexTooHigh => {
+            texts.with(key!("refusal-index-too-high"), &[("most", MAX_INDEX.into())])
+        }
+        Refusal::ImpossibleState => texts.get(key!("refusal-impossible-sheet")),
+        Refusal::TimerTooLong => texts
+            .with(key!("refusal-timer-too-long"), &[("most", (MAX_TIMER_US / US_PER_S).into())]),
+        Refusal::TimeGoesOnlyForward => texts.get(key!("refusal-time-only-forward")),
+        Refusal::TimeTooLong => texts
+            .with(key!("refusal-time-too-long"), &[("most", (MAX_TIME_US / US_PER_HOUR).into())]),
+        Refusal::TooManyEvents => {
+            texts.with(key!("refusal-too-many-events"), &[("most", MAX_EVENTS_PER_RUN.into())])
+        }
+        Refusal::NothingCanHappen => texts.get(key!("refusal-nothing-can-happen")),
+        Refusal::NothingToHeal => texts.get(key!("refusal-nothing-to-heal")),
+        Refusal::OneSideOnly => texts.get(key!("refusal-one-side-only")),
+        Refusal::OnTwoSides(server) => {
+            texts.with(key!("refusal-on-two-sides"), &[("server", server.into())])
+        }
+        Refusal::AlreadyCut => texts.get(key!("refusal-already-cut")),
+        Refusal::IsNotCut => texts.get(key!("refusal-is-not-cut")),
+        Refusal::SplitVoteAlone => texts.get(key!("refusal-split-vote-alone")),
+        Refusal::SplitVoteNoMajority => texts.get(key!("refusal-split-vote-no-majority")),
+        Refusal::SplitVoteNoCandidate => texts.get(key!("refusal-split-vote-no-candidate")),
+        Refusal::SplitVotePreVote => texts.get(key!("refusal-split-vote-pre-vote")),
+        Refusal::SplitVoteUnderWay => texts.get(key!("refusal-split-vote-under-way")),
+        Refusal::NotAVoter(server) => {
+            texts.with(key!("refusal-not-a-voter"), &[("server", server.into())])
+        }
+        Refusal::Change(refusal) => change(texts, refusal),
+        Refusal::NextServer(server) => {
+            texts.with(key!("refusal-next-server"), &[("server", server.into())])
+        }
+        Refusal::Transfer(server, refusal) => transfer(texts, server, refusal),
+        Refusal::NothingToCompact(server) => {
+            texts.with(key!("refusal-nothing-to-compact"), &[("server", server.into())])
+        }
+        Refusal::IsBroken(rule) => {
+            texts.with(key!("refusal-is-broken"), &[("rule", rule_name(texts, rule).into())])
+        }
+        Refusal::IsNotBroken(rule) => {
+            texts.with(key!("refusal-is-not-broken"), &[("rule", rule_name(texts, rule).into())])
+        }
+        Refusal::TooManyClients => {
+            texts.with(key!("refusal-too-many-clients"), &[("most", MAX_CLIENTS.into())])
+        }
+        Refusal::NotWriting(server) => {
+            texts.with(key!("refusal-not-writing"), &[("server", server.into())])
+        }
+        Refusal::WillFailToWrite(server) => {
+            texts.with(key!("refusal-will-fail-to-write"), &[("server", server.into())])
+        }
+        Refusal::DiskLies(server) => {
+            texts.with(key!("refusal-disk-lies"), &[("server", server.into())])
+        }
+    }
+}
+
+fn change(texts: &Texts, refusal: ChangeRefusal) -> String {
+    match refusal {
+        ChangeRefusal::NotLeader => texts.get(key!("refusal-change-not-leader")),
+        ChangeRefusal::NoMembers => texts.get(key!("refusal-change-no-members")),
+        ChangeRefusal::NoChange => texts.get(key!("refusal-change-no-change")),
+        ChangeRefusal::CatchingUp(learners) => {
+            let learners = servers(texts, learners).into();
+            texts.with(key!("refusal-change-catching-up"), &[("servers", learners)])
+        }
+        ChangeRefusal::Votes(server) => {
+            texts.with(key!("refusal-learner-votes"), &[("server", server.into())])
+        }
+        ChangeRefusal::HasNoVote(server) => {
+            texts.with(key!("refusal-learner-no-vote"), &[("server", server.into())])
+        }
+        ChangeRefusal::IsNoLearner(server) => {
+            texts.with(key!("refusal-no-learner"), &[("server", server.into())])
+        }
+        ChangeRefusal::NotCommitted(_) => texts.get(key!("refusal-change-not-committed")),
+        ChangeRefusal::SeveralServers(changed) => {
+            let changed = servers(texts, changed).into();
+            texts.with(key!("refusal-change-several"), &[("servers", changed)])
+        }
+        ChangeRefusal::NothingCommitted(term) => {
+            texts.with(key!("refusal-change-nothing-committed"), &[("term", term.into())])
+        }
+        ChangeRefusal::HandingOver(target) => {
+            texts.with(key!("refusal-change-handing-over"), &[("target", target.into())])
+        }
+    }
+}
+
+fn transfer(texts: &Texts, server: ServerId, refusal: TransferRefusal) -> String {
+    match refusal {
+        TransferRefusal::NotLeader => {
+            texts.with(key!("refusal-transfer-not-leader"), &[("server", server.into())])
+        }
+        TransferRefusal::ToItself => {
+            texts.with(key!("refusal-transfer-to-itself"), &[("server", server.into())])
+        }
+        TransferRefusal::NotAVoter(target) => {
+            texts.with(key!("refusal-transfer-not-a-voter"), &[("target", target.into())])
+        }
+        TransferRefusal::UnderWay(target) => texts.with(
+            key!("refusal-transfer-under-way"),
+            &[("server", server.into()), ("target", target.into())],
+        ),
+    }
+}
+
+/// Returns the name of a rule that can be disabled.
+#[must_use]
+pub fn rule_name(texts: &Texts, rule: BreakableRule) -> String {
+    texts.get(rule_keys(rule).0)
+}
+
+/// Returns two sentences about a rule: what it requires, and what servers do while it is disabled.
+#[must_use]
+pub fn rule_sentences(texts: &Texts, rule: BreakableRule) -> (String, String) {
+    let (_, requirement, instead) = rule_keys(rule);
+    (texts.get(requirement), texts.get(instead))
+}
+
+fn rule_keys(rule: BreakableRule) -> (Key, Key, Key) {
+    match rule {
+        BreakableRule::VoteOnce => {
+            (key!("rule-vote-once"), key!("demand-vote-once"), key!("instead-vote-once"))
+        }
+        BreakableRule::PersistVote => {
+            (key!("rule-persist-vote"), key!("demand-persist-vote"), key!("instead-persist-vote"))
+        }
+        BreakableRule::UpToDateCheck => {
+            (key!("rule-up-to-date"), key!("demand-up-to-date"), key!("instead-up-to-date"))
+        }
+        BreakableRule::CurrentTermCommit => {
+            (key!("rule-current-term"), key!("demand-current-term"), key!("instead-current-term"))
+        }
+        BreakableRule::LogMatchingCheck => {
+            (key!("rule-log-matching"), key!("demand-log-matching"), key!("instead-log-matching"))
+        }
+        BreakableRule::TruncateOnlyOnConflict => {
+            (key!("rule-truncate"), key!("demand-truncate"), key!("instead-truncate"))
+        }
+        BreakableRule::RandomTimeouts => (
+            key!("rule-random-timeouts"),
+            key!("demand-random-timeouts"),
+            key!("instead-random-timeouts"),
+        ),
+        BreakableRule::Majority => {
+            (key!("rule-majority"), key!("demand-majority"), key!("instead-majority"))
+        }
+        BreakableRule::StepDownOnNewerTerm => {
+            (key!("rule-step-down"), key!("demand-step-down"), key!("instead-step-down"))
+        }
+        BreakableRule::JointConsensus => {
+            (key!("rule-joint"), key!("demand-joint"), key!("instead-joint"))
+        }
+        BreakableRule::SessionDedup => {
+            (key!("rule-dedup"), key!("demand-dedup"), key!("instead-dedup"))
+        }
+        BreakableRule::ReadConfirmation => (
+            key!("rule-read-confirmation"),
+            key!("demand-read-confirmation"),
+            key!("instead-read-confirmation"),
+        ),
+        BreakableRule::CommitBeforeRead => (
+            key!("rule-commit-before-read"),
+            key!("demand-commit-before-read"),
+            key!("instead-commit-before-read"),
+        ),
+        BreakableRule::PersistLog => {
+            (key!("rule-persist-log"), key!("demand-persist-log"), key!("instead-persist-log"))
+        }
+        BreakableRule::CommitBeforeChange => (
+            key!("rule-commit-before-change"),
+            key!("demand-commit-before-change"),
+            key!("instead-commit-before-change"),
+        ),
+    }
+}
+
+/// Explains in one sentence why a text is not a valid value.
+#[must_use]
+pub fn value_error(texts: &Texts, error: ValueError) -> String {
+    match error {
+        ValueError::Empty => texts.get(key!("value-empty")),
+        ValueError::TooLong => {
+            texts.with(key!("value-too-long"), &[("most", MAX_VALUE_BYTES.into())])
+        }
+        ValueError::Forbidden(character) => {
+            texts.with(key!("value-forbidden"), &[("character", character.to_string().into())])
+        }
+        ValueError::Reserved => texts.get(key!("value-reserved")),
+    }
+}
+
+/// Explains in one sentence why the settings are invalid.
+#[must_use]
+pub fn settings_error(texts: &Texts, error: SettingsError) -> String {
+    match error {
+        SettingsError::Servers => {
+            texts.with(key!("refusal-settings-servers"), &[("most", MAX_SERVERS.into())])
+        }
+        SettingsError::LatencyReversed => texts.get(key!("refusal-settings-latency-reversed")),
+        SettingsError::LatencyRange => {
+            let most = (MAX_LATENCY_US / US_PER_S).into();
+            texts.with(key!("refusal-settings-latency-range"), &[("most", most)])
+        }
+        SettingsError::Percent => texts.get(key!("refusal-settings-percent")),
+        SettingsError::ClockRange => texts.get(key!("refusal-settings-clock-range")),
+        SettingsError::ClientRetryRange => {
+            let least = (MIN_PERIOD_US / 1_000).into();
+            let range = [("least", least), ("most", (MAX_TIMER_US / US_PER_S).into())];
+            texts.with(key!("refusal-settings-client-retry-range"), &range)
+        }
+        SettingsError::DiskRange => {
+            let most = (MAX_LATENCY_US / US_PER_S).into();
+            texts.with(key!("refusal-settings-disk-range"), &[("most", most)])
+        }
+        SettingsError::Raft(error) => config_error(texts, error),
+    }
+}
+
+fn config_error(texts: &Texts, error: ConfigError) -> String {
+    let range =
+        [("least", (MIN_PERIOD_US / 1_000).into()), ("most", (MAX_TIMER_US / US_PER_S).into())];
+    match error {
+        ConfigError::ElectionTimeoutReversed => {
+            texts.get(key!("refusal-settings-election-timeout-reversed"))
+        }
+        ConfigError::ElectionTimeoutRange => {
+            texts.with(key!("refusal-settings-election-timeout-range"), &range)
+        }
+        ConfigError::HeartbeatRange => texts.with(key!("refusal-settings-heartbeat-range"), &range),
+        ConfigError::RetryRange => texts.with(key!("refusal-settings-retry-range"), &range),
+        ConfigError::NoEntries => texts.get(key!("refusal-settings-no-entries")),
+        ConfigError::PipelineRange => {
+            let most = [("most", raft::MAX_PIPELINE.into())];
+            texts.with(key!("refusal-settings-pipeline"), &most)
+        }
+        ConfigError::NothingToSnapshot => texts.get(key!("refusal-settings-nothing-to-snapshot")),
+        ConfigError::EmptyChunk => texts.get(key!("refusal-settings-empty-chunk")),
+    }
+}
+
+/// Describes a safety violation in one sentence that names the servers, indexes and terms.
+#[must_use]
+pub fn violation(texts: &Texts, violation: &Violation) -> String {
+    match *violation {
+        Violation::TwoLeaders { term, first, second } => texts.with(
+            key!("violation-two-leaders"),
+            &[("term", term.into()), ("first", first.into()), ("second", second.into())],
+        ),
+        Violation::LeaderRewrote { leader, term, index } => texts.with(
+            key!("violation-leader-rewrote"),
+            &[("leader", leader.into()), ("term", term.into()), ("index", index.into())],
+        ),
+        Violation::LogsDiffer { first, second, id } => texts.with(
+            key!("violation-logs-differ"),
+            &[("first", first.into()), ("second", second.into()), ("id", id.into())],
+        ),
+        Violation::LeaderLacks { leader, term, id, committed_in } => texts.with(
+            key!("violation-leader-lacks"),
+            &[
+                ("leader", leader.into()),
+                ("term", term.into()),
+                ("id", id.into()),
+                ("committed", committed_in.into()),
+            ],
+        ),
+        Violation::AppliedDifferently { first, second, index, first_term, second_term } => texts
+            .with(
+                key!("violation-applied-differently"),
+                &[
+                    ("first", first.into()),
+                    ("second", second.into()),
+                    ("index", index.into()),
+                    ("firstterm", first_term.into()),
+                    ("secondterm", second_term.into()),
+                ],
+            ),
+        Violation::AppliedTwice { server, session, first, second } => texts.with(
+            key!("violation-applied-twice"),
+            &[
+                ("server", server.into()),
+                ("session", session.to_string().into()),
+                ("first", first.into()),
+                ("second", second.into()),
+            ],
+        ),
+        Violation::StaleRead { answer, known, lacking } => texts.with(
+            key!("violation-stale-read"),
+            &[
+                ("server", answer.server.into()),
+                ("at", in_ms(answer.at)),
+                ("value", lacking.to_string().into()),
+                ("how", if known.to_read { "read" } else { "write" }.into()),
+                ("other", known.server.into()),
+                ("before", in_ms(known.at)),
+            ],
+        ),
+    }
+}
+
+/// Converts a time to whole milliseconds.
+fn in_ms(at: Micros) -> Arg {
+    (at / 1_000).into()
+}
+
+/// Returns a safety property's short name and a sentence that states it and cites its section.
+#[must_use]
+pub fn property(texts: &Texts, property: Property) -> (String, String) {
+    let (name, sentence) = match property {
+        Property::ElectionSafety => {
+            (key!("lamp-election-safety"), key!("property-election-safety"))
+        }
+        Property::LeaderAppendOnly => {
+            (key!("lamp-leader-append-only"), key!("property-leader-append-only"))
+        }
+        Property::LogMatching => (key!("lamp-log-matching"), key!("property-log-matching")),
+        Property::LeaderCompleteness => {
+            (key!("lamp-leader-completeness"), key!("property-leader-completeness"))
+        }
+        Property::StateMachineSafety => {
+            (key!("lamp-state-machine-safety"), key!("property-state-machine-safety"))
+        }
+        Property::ExactlyOnce => (key!("lamp-exactly-once"), key!("property-exactly-once")),
+        Property::Linearizability => {
+            (key!("lamp-linearizability"), key!("property-linearizability"))
+        }
+    };
+    (texts.get(name), texts.get(sentence))
+}

@@ -1,0 +1,44 @@
+//! Error messages for user input and files, in the page's language.
+
+use script::Sentence;
+use share::file::FileError;
+use text::{Arg, Texts, small};
+
+use super::commands::{refusal, rule_name, value_error, violation};
+
+/// Formats an error as a clause that can follow a colon, without a final period.
+#[must_use]
+pub fn sentence(texts: &Texts, error: &Sentence) -> String {
+    match error {
+        Sentence::Text(key, parts) => {
+            let args: Vec<(&str, Arg)> = parts
+                .iter()
+                .map(|(name, part)| (*name, part.to_arg(|inner| sentence(texts, inner))))
+                .collect();
+            texts.with(*key, &args)
+        }
+        Sentence::Refusal(why) => as_clause(&refusal(texts, why)),
+        Sentence::Violation(what) => as_clause(&violation(texts, what)),
+        Sentence::Value(why) => as_clause(&value_error(texts, *why)),
+        Sentence::Rule(rule) => rule_name(texts, *rule),
+    }
+}
+
+/// Describes an error in a file, with its location.
+#[must_use]
+pub fn file_error(texts: &Texts, error: &FileError) -> String {
+    let message = sentence(texts, &error.sentence);
+    if error.place.is_empty() { message } else { format!("{}: {message}", error.place) }
+}
+
+/// Removes the final period and lowercases the first letter, unless it starts a name such as `S1`.
+fn as_clause(sentence: &str) -> String {
+    let clause = sentence.trim_end_matches(['.', '。']);
+    let mut letters = clause.chars();
+    match (letters.next(), letters.next()) {
+        (Some(first), Some(second)) if !second.is_ascii_digit() => {
+            [small(first)].into_iter().chain(clause.chars().skip(1)).collect()
+        }
+        _ => clause.to_owned(),
+    }
+}

@@ -1,0 +1,4 @@
+//! Messages for rejected commands, invalid input and safety violations.
+
+pub(crate) mod commands;
+pub(crate) mod input;

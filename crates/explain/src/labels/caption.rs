@@ -1,0 +1,486 @@
+//! Captions: a few words on a server card that say what changed in a step and why.
+
+use cluster::{Cluster, DiskNews, Envelope, Event, EventKind, OperatorEvent, ServerEvent};
+use raft::{
+    InstallSnapshotReply, Message, ReadIndex, ReadIndexReply, Rule, ServerId, ServerSet, Tallies,
+    Timer, Value,
+};
+use text::{Key, Texts, key};
+
+use crate::context::narrator::Narrator;
+use crate::context::reaction::{self, Cause, Reaction, StepPart};
+use crate::format::{payloads, servers};
+use crate::protocol::disk;
+use crate::protocol::rejection;
+
+/// The maximum length of a caption, in characters.
+pub const MAX_CAPTION_CHARS: usize = 60;
+
+/// The maximum number of characters that a caption spends on entry values.
+const MAX_VALUE_CHARS: usize = 16;
+
+/// The separator between a reaction and its reason. It is the same in every language.
+const REASON: &str = " · ";
+
+/// Returns a caption for each server that acted in a step, ordered by server ID. No caption is
+/// longer than [`MAX_CAPTION_CHARS`]. `before` is the cluster just before the step.
+#[must_use]
+pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(ServerId, String)> {
+    let mut captions = std::collections::BTreeMap::new();
+    let mut narrator = Narrator { texts, before: Some(before), acted: ServerSet::default() };
+    for part in reaction::parts(events) {
+        let captioned = match &part {
+            StepPart::Reaction(reaction) => Some((reaction.server, of_reaction(texts, reaction))),
+            StepPart::External(event) => of_external_event(texts, event),
+        };
+        let violates_rule = !narrator.all_rules_enabled() && breaks_rule(&narrator, &part);
+        captions.extend(captioned.map(|(server, caption)| {
+            let caption = if violates_rule { caption.with_rule_disabled(texts) } else { caption };
+            (server, caption.fit())
+        }));
+        if let StepPart::Reaction(reaction) = part {
+            narrator.acted.insert(reaction.server);
+        }
+    }
+    captions.into_iter().collect()
+}
+
+/// Returns whether this part of a step would be impossible with all rules enabled.
+fn breaks_rule(narrator: &Narrator<'_>, part: &StepPart<'_>) -> bool {
+    match part {
+        StepPart::Reaction(reaction) => narrator.breaks_rule(reaction),
+        StepPart::External(event) => match event.kind {
+            EventKind::Operator(OperatorEvent::Crashed(server)) => {
+                narrator.lost_vote(server).is_some()
+            }
+            EventKind::Server(ServerEvent::Disk(_, news)) => narrator.lost_log(news).is_some(),
+            _ => false,
+        },
+    }
+}
+
+/// A caption's text and the section of the paper that it cites.
+struct Caption {
+    words: String,
+    section: &'static str,
+}
+
+impl Caption {
+    fn by(rule: Rule, words: String) -> Self {
+        // If a rule cites several sections, the last is the most specific.
+        let section = rule.section().rsplit(", ").next().unwrap_or_default();
+        Self { words, section }
+    }
+
+    fn of(words: String) -> Self {
+        Self { words, section: "" }
+    }
+
+    /// Replaces the reason, which would be false, with a remark that a rule is disabled.
+    fn with_rule_disabled(self, texts: &Texts) -> Self {
+        let behavior = self.words.split(REASON).next().unwrap_or_default();
+        Self { words: format!("{behavior}{REASON}{}", texts.get(key!("cap-rule-broken"))), ..self }
+    }
+
+    /// Formats the caption within the length limit, dropping the section first if necessary.
+    fn fit(self) -> String {
+        let Self { words, section } = self;
+        let length = text::letters(&words);
+        let with_section = length + section.chars().count() + 3;
+        if length > MAX_CAPTION_CHARS {
+            text::shortened(&words, MAX_CAPTION_CHARS)
+        } else if section.is_empty() || with_section > MAX_CAPTION_CHARS {
+            words
+        } else {
+            format!("{words} ({section})")
+        }
+    }
+}
+
+fn of_reaction(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
+    if let Some(caption) = of_side_effect(texts, reaction) {
+        return caption;
+    }
+    match reaction.cause {
+        Cause::Timer(timer) => of_timer(texts, reaction, timer),
+        Cause::Client(value) | Cause::ClientAgain(_, value) => of_request(texts, reaction, value),
+        Cause::Read => of_read(texts, reaction),
+        Cause::Members(_) | Cause::Learner(..) => {
+            Caption::by(Rule::CatchUp, texts.get(key!("cap-catches-up")))
+        }
+        Cause::Transfer(target) => {
+            let words = texts.with(key!("cap-transfer"), &[("target", target.into())]);
+            Caption::by(Rule::TransferLeadership, words)
+        }
+        Cause::Snapshot => Caption::of(String::new()),
+        Cause::Disk(what) => {
+            committed(texts, reaction, Rule::AdvanceCommitIndex).unwrap_or_else(|| {
+                Caption::of(disk::caption(texts, DiskNews::Wrote(what)).unwrap_or_default())
+            })
+        }
+        Cause::Envelope(envelope) => of_message(texts, reaction, envelope),
+    }
+}
+
+/// Returns the caption for a side effect that matters more than the reaction itself: a membership
+/// change, a snapshot, the end of a leadership, an answered read or a skipped duplicate.
+fn of_side_effect(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
+    let effects = &reaction.effects;
+    if effects.stepped_down == Some(Rule::LeaveCluster) {
+        return Some(Caption::by(Rule::LeaveCluster, texts.get(key!("cap-leaves-cluster"))));
+    }
+    if let Some(members) = effects.latest_config() {
+        let key = match (members.rule, members.to.is_joint()) {
+            (Rule::RollBackMembers, _) => key!("cap-members-back"),
+            (_, true) => key!("cap-joint"),
+            (_, false) => key!("cap-members"),
+        };
+        let count = ("count", members.to.voters().len().into());
+        let rule = match members.rule {
+            Rule::ChangeOneServer => Rule::ChangeOneServer,
+            _ => Rule::ChangeMembers,
+        };
+        return Some(Caption::by(rule, texts.with(key, &[count])));
+    }
+    if let Some((last, _)) = effects.installed {
+        let words = texts.with(key!("cap-installs"), &[("last", last.into())]);
+        return Some(Caption::by(Rule::InstallSnapshot, words));
+    }
+    if let Some(last) = effects.snapshot {
+        let words = texts.with(key!("cap-takes-snapshot"), &[("last", last.into())]);
+        return Some(Caption::by(Rule::TakeSnapshot, words));
+    }
+    if let Some(target) = effects.timeout_now_target() {
+        let words = texts.with(key!("cap-hands-over"), &[("target", target.into())]);
+        return Some(Caption::by(Rule::TransferLeadership, words));
+    }
+    if !effects.reads_answered.is_empty() {
+        let key = if effects.lease_ends_at.is_some() {
+            key!("cap-read-by-lease")
+        } else if crate::protocol::client::is_answered_by_follower(reaction) {
+            key!("cap-read-answered-here")
+        } else {
+            key!("cap-read-answered")
+        };
+        return Some(Caption::by(Rule::ReadIndex, texts.get(key)));
+    }
+    let (id, _) = effects.skipped.first()?;
+    let words = texts.with(key!("cap-skips"), &[("id", (*id).into())]);
+    Some(Caption::by(Rule::Deduplicate, words))
+}
+
+fn of_read(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
+    match (reaction.effects.read_taken, reaction.effects.redirected_to) {
+        (Some(Some(_)), _) => Caption::by(Rule::ReadIndex, texts.get(key!("cap-reads"))),
+        (Some(None), _) => Caption::by(Rule::ReadIndex, texts.get(key!("cap-reads-later"))),
+        (None, Some(leader)) => {
+            let words = texts.with(key!("cap-sends-on"), &[("leader", leader.into())]);
+            Caption::by(Rule::RedirectClient, words)
+        }
+        (None, None) if let Some(leader) = reaction.effects.index_asked => {
+            let words = texts.with(key!("cap-asks-index"), &[("leader", leader.into())]);
+            Caption::by(Rule::ReadIndex, words)
+        }
+        (None, None) => no_leader_for_client(texts, reaction),
+    }
+}
+
+/// Returns the caption for a server that can neither serve nor redirect a client.
+fn no_leader_for_client(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
+    let key = match () {
+        () if reaction.effects.knows_no_leader => key!("cap-knows-no-leader"),
+        () => key!("cap-client-in-vain"),
+    };
+    Caption::by(Rule::RedirectClient, texts.get(key))
+}
+
+fn of_timer(texts: &Texts, reaction: &Reaction<'_>, timer: Timer) -> Caption {
+    let asked = || [("servers", servers(texts, reaction.effects.receivers()).into())];
+    match timer {
+        Timer::Election
+            if reaction.effects.pre_vote_term.is_some()
+                && reaction.effects.candidate_term.is_none() =>
+        {
+            let term = ("term", reaction.effects.pre_vote_term.unwrap_or_default().into());
+            Caption::by(Rule::PreVote, texts.with(key!("cap-asks-first"), &[term]))
+        }
+        Timer::Election if reaction.effects.candidate_term.is_none() => {
+            Caption::by(Rule::ElectionTimeout, texts.get(key!("cap-may-not-stand")))
+        }
+        Timer::CheckQuorum => {
+            let lost = reaction.effects.stepped_down.is_some();
+            let key = if lost { key!("cap-loses-quorum") } else { key!("cap-keeps-quorum") };
+            Caption::by(Rule::CheckQuorum, texts.get(key))
+        }
+        Timer::Transfer => {
+            Caption::by(Rule::TransferLeadership, texts.get(key!("cap-transfer-ended")))
+        }
+        Timer::Election => won(texts, reaction).unwrap_or_else(|| {
+            let term = reaction.effects.candidate_term.unwrap_or_default();
+            let words = texts.with(key!("cap-stands"), &[("term", term.into())]);
+            Caption::by(Rule::ElectionTimeout, words)
+        }),
+        Timer::Heartbeat | Timer::Retry if reaction.effects.is_network_full() => {
+            Caption::of(texts.get(key!("cap-table-full")))
+        }
+        Timer::Heartbeat if reaction.effects.sent.is_empty() => {
+            Caption::by(Rule::Heartbeat, texts.get(key!("cap-heartbeat-nobody")))
+        }
+        Timer::Heartbeat => Caption::by(Rule::Heartbeat, texts.get(key!("cap-heartbeat"))),
+        Timer::Retry if reaction.effects.sent.is_empty() => {
+            Caption::by(Rule::Retry, texts.get(key!("cap-retry-nobody")))
+        }
+        Timer::Retry => Caption::by(Rule::Retry, texts.with(key!("cap-retry"), &asked())),
+    }
+}
+
+fn won(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
+    let (term, votes) = reaction.effects.won?;
+    let args = [
+        ("term", term.into()),
+        ("votes", votes.len().into()),
+        ("members", reaction.effects.members().into()),
+    ];
+    Some(Caption::by(Rule::CountVotes, texts.with(key!("cap-leads"), &args)))
+}
+
+fn of_request(texts: &Texts, reaction: &Reaction<'_>, value: Value) -> Caption {
+    if let Some(committed) = committed(texts, reaction, Rule::AdvanceCommitIndex) {
+        return committed;
+    }
+    let values = ("values", value.to_string().into());
+    if let Some((id, _)) = reaction.effects.appended.first() {
+        let words = texts.with(key!("cap-takes"), &[values, ("index", id.index.into())]);
+        return Caption::by(Rule::ClientRequest, words);
+    }
+    if reaction.effects.has_cached_reply {
+        return Caption::by(Rule::Deduplicate, texts.get(key!("cap-knows-answer")));
+    }
+    if reaction.effects.is_transferring {
+        return Caption::by(Rule::TransferLeadership, texts.get(key!("cap-is-handing-over")));
+    }
+    let Some(leader) = reaction.effects.redirected_to else {
+        return no_leader_for_client(texts, reaction);
+    };
+    let words = texts.with(key!("cap-sends-on"), &[("leader", leader.into())]);
+    Caption::by(Rule::RedirectClient, words)
+}
+
+fn of_message(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
+    let refusal = reaction.effects.refused.map(|reason| (reason, true));
+    let ignored = reaction.effects.ignored.map(|reason| (reason, false));
+    if let Some((reason, refused)) = refusal.or(ignored)
+        && (refused || reaction.effects.newer_term.is_none())
+    {
+        let words = rejection::caption(texts, reaction.server, envelope, reason);
+        return Caption { words, section: rejection::section(reason) };
+    }
+    match envelope.message {
+        Message::RequestVote(_) => voted(texts, reaction, envelope),
+        Message::RequestVoteReply(_) => counted(texts, reaction, envelope),
+        Message::AppendEntries(_) => followed(texts, reaction, envelope),
+        Message::AppendEntriesReply(_)
+        | Message::InstallSnapshotReply(InstallSnapshotReply { done: true, .. }) => {
+            replicated(texts, reaction, envelope)
+        }
+        Message::PreVote(_) => {
+            let words = texts.with(key!("cap-promises"), &[("candidate", envelope.from.into())]);
+            Caption::by(Rule::GrantPreVote, words)
+        }
+        Message::PreVoteReply(_) => pre_vote_counted(texts, reaction, envelope),
+        Message::InstallSnapshot(_) => {
+            let key = if reaction.effects.chunk.is_some() {
+                key!("cap-stores-chunk")
+            } else {
+                key!("cap-snapshot-known")
+            };
+            let received = reaction.effects.chunk.map_or(0, |(_, received)| received).into();
+            let args = [("leader", envelope.from.into()), ("received", received)];
+            Caption::by(Rule::InstallSnapshot, texts.with(key, &args))
+        }
+        Message::InstallSnapshotReply(InstallSnapshotReply { received, done: false, .. }) => {
+            newer_term(texts, reaction).unwrap_or_else(|| {
+                let args = [("follower", envelope.from.into()), ("received", received.into())];
+                Caption::by(Rule::InstallSnapshot, texts.with(key!("cap-next-chunk"), &args))
+            })
+        }
+        Message::TimeoutNow(_) => {
+            let term = ("term", reaction.effects.candidate_term.unwrap_or_default().into());
+            let words =
+                texts.with(key!("cap-stands-told"), &[("leader", envelope.from.into()), term]);
+            Caption::by(Rule::TimeoutNow, words)
+        }
+        Message::ReadIndex(ReadIndex { follower: true, .. }) => {
+            newer_term(texts, reaction).unwrap_or_else(|| of_read(texts, reaction))
+        }
+        Message::ReadIndex(_) => {
+            let words = texts.with(key!("cap-confirms"), &[("leader", envelope.from.into())]);
+            Caption::by(Rule::ReadIndex, words)
+        }
+        Message::ReadIndexReply(ReadIndexReply { commit: Some(index), .. }) => {
+            let words = texts.with(key!("cap-index-told"), &[("index", index.into())]);
+            Caption::by(Rule::ReadIndex, words)
+        }
+        Message::ReadIndexReply(_) => newer_term(texts, reaction).unwrap_or_else(|| {
+            let words = texts.with(key!("cap-confirmed"), &[("follower", envelope.from.into())]);
+            Caption::by(Rule::ReadIndex, words)
+        }),
+    }
+}
+
+fn pre_vote_counted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
+    if let Some(caption) = newer_term(texts, reaction) {
+        return caption;
+    }
+    if let Some(term) = reaction.effects.candidate_term {
+        let words = texts.with(key!("cap-stands-promised"), &[("term", term.into())]);
+        return Caption::by(Rule::CountPreVotes, words);
+    }
+    let words = match &reaction.effects.counted {
+        Some(count) => {
+            counts(texts, &count.tallies, [key!("cap-counts-promise"), key!("cap-counts-joint")])
+        }
+        None => texts.with(key!("cap-promise-refused"), &[("voter", envelope.from.into())]),
+    };
+    Caption::by(Rule::CountPreVotes, words)
+}
+
+/// Formats a vote count against one majority, or against two during joint consensus.
+fn counts(texts: &Texts, tallies: &Tallies, [one, two]: [Key; 2]) -> String {
+    let key = if tallies.len() > 1 { two } else { one };
+    texts.with(key, &crate::format::tallies(tallies))
+}
+
+fn voted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
+    let key = if reaction.effects.voted_for.is_some() {
+        key!("cap-votes")
+    } else {
+        key!("cap-votes-again")
+    };
+    let words = texts.with(key, &[("candidate", envelope.from.into())]);
+    Caption::by(Rule::GrantVote, words)
+}
+
+fn counted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
+    if let Some(caption) = newer_term(texts, reaction).or_else(|| won(texts, reaction)) {
+        return caption;
+    }
+    let words = match &reaction.effects.counted {
+        Some(count) => {
+            counts(texts, &count.tallies, [key!("cap-counts"), key!("cap-counts-joint")])
+        }
+        None => texts.with(key!("cap-counts-refusal"), &[("voter", envelope.from.into())]),
+    };
+    Caption::by(Rule::CountVotes, words)
+}
+
+fn newer_term(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
+    let term = ("term", reaction.effects.newer_term?.into());
+    let down = reaction.effects.stepped_down.is_some();
+    let key = if down { key!("cap-steps-down") } else { key!("cap-adopts") };
+    Some(Caption::by(Rule::NewerTerm, texts.with(key, &[term])))
+}
+
+fn followed(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
+    let effects = &reaction.effects;
+    let leader = ("leader", envelope.from.into());
+    if let Some((first, _)) = effects.removed {
+        let words = texts.with(key!("cap-removes"), &[leader, ("first", first.into())]);
+        return Caption::by(Rule::TruncateConflict, words);
+    }
+    if !effects.appended.is_empty() {
+        let values = effects.appended.iter().map(|(_, payload)| payload);
+        let values = payloads(values, MAX_VALUE_CHARS).into();
+        let words = texts.with(key!("cap-writes"), &[leader, ("values", values)]);
+        return Caption::by(Rule::AppendEntries, words);
+    }
+    if let Some(committed) = committed(texts, reaction, Rule::FollowCommitIndex) {
+        return committed;
+    }
+    if effects.found_leader.is_some() {
+        let words =
+            texts.with(key!("cap-follows"), &[leader, ("term", envelope.message.term().into())]);
+        return Caption::by(Rule::RecognizeLeader, words);
+    }
+    Caption::by(Rule::Heartbeat, texts.with(key!("cap-hears"), &[leader]))
+}
+
+fn committed(texts: &Texts, reaction: &Reaction<'_>, rule: Rule) -> Option<Caption> {
+    let (_, to) = reaction.effects.commit?;
+    let key = if rule == Rule::FollowCommitIndex {
+        key!("cap-learns-commit")
+    } else {
+        key!("cap-commits")
+    };
+    Some(Caption::by(rule, texts.with(key, &[("last", to.into())])))
+}
+
+fn replicated(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
+    let special = newer_term(texts, reaction)
+        .or_else(|| committed(texts, reaction, Rule::AdvanceCommitIndex));
+    if let Some(caption) = special {
+        return caption;
+    }
+    if let Some((id, _)) = reaction.effects.held_back {
+        let words = texts.with(key!("cap-holds-back"), &[("id", id.into())]);
+        return Caption::by(Rule::CurrentTermOnly, words);
+    }
+    let follower = ("follower", envelope.from.into());
+    match reaction.effects.progress {
+        Some(progress) if progress.rule == Rule::BackUp => {
+            let args = [follower, ("next", progress.next_index.into())];
+            let refused = match envelope.message {
+                Message::AppendEntriesReply(reply) => reply.match_index,
+                _ => 0,
+            };
+            // Only a forged reply omits the index that it rejects.
+            let is_far = refused > 0 && progress.next_index != refused;
+            let key = if is_far { key!("cap-backs-up-far") } else { key!("cap-backs-up") };
+            Caption::by(Rule::BackUp, texts.with(key, &args))
+        }
+        Some(progress) => {
+            let args = [follower, ("match", progress.match_index.into())];
+            Caption::by(Rule::CountReplica, texts.with(key!("cap-replica"), &args))
+        }
+        None => Caption::by(Rule::CountReplica, texts.with(key!("cap-answer"), &[follower])),
+    }
+}
+
+/// Returns the caption for an operator or disk event, and the server that it concerns.
+fn of_external_event(texts: &Texts, event: &Event) -> Option<(ServerId, Caption)> {
+    if let EventKind::Server(ServerEvent::Disk(server, news)) = event.kind {
+        return disk::caption(texts, news).map(|words| (server, Caption::of(words)));
+    }
+    let EventKind::Operator(event) = &event.kind else { return None };
+    let simple = |server: &ServerId, key| Some((*server, Caption::of(texts.get(key))));
+    match event {
+        OperatorEvent::Crashed(server) => simple(server, key!("cap-crashed")),
+        OperatorEvent::Restarted(server) => {
+            Some((*server, Caption::by(Rule::Start, texts.get(key!("cap-restarted")))))
+        }
+        OperatorEvent::Paused(server) => simple(server, key!("cap-paused")),
+        OperatorEvent::Resumed(server) => simple(server, key!("cap-resumed")),
+        OperatorEvent::Joined(server) => simple(server, key!("cap-joined")),
+        OperatorEvent::Booted(server) => simple(server, key!("cap-booted")),
+        OperatorEvent::TimerSet(server, in_us) => {
+            let args = [("ms", crate::format::ms(texts, *in_us))];
+            Some((*server, Caption::of(texts.with(key!("cap-timer-set"), &args))))
+        }
+        OperatorEvent::Deviates(server, _) => simple(server, key!("cap-deviates")),
+        OperatorEvent::Wiped(server) => simple(server, key!("cap-wiped")),
+        OperatorEvent::WriteWillFail(server) => simple(server, key!("cap-write-will-fail")),
+        OperatorEvent::Set(_)
+        | OperatorEvent::Split(_)
+        | OperatorEvent::Cut(..)
+        | OperatorEvent::Healed
+        | OperatorEvent::LinkHealed(..)
+        | OperatorEvent::MembersAsked(..)
+        | OperatorEvent::LearnerAsked(..)
+        | OperatorEvent::TransferAsked(..)
+        | OperatorEvent::SnapshotAsked(_)
+        | OperatorEvent::Broken(_)
+        | OperatorEvent::Mended(_)
+        | OperatorEvent::SplittingVote(..)
+        | OperatorEvent::VoteSplit(_) => None,
+    }
+}

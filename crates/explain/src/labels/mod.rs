@@ -1,0 +1,7 @@
+//! Short texts for messages, server cards, the timeline and lesson tasks.
+
+pub(crate) mod branch;
+pub(crate) mod caption;
+pub(crate) mod mark;
+pub(crate) mod message;
+pub mod task;

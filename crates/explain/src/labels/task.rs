@@ -1,0 +1,160 @@
+//! Texts for lesson tasks: what the reader is asked to do, and how to do it on the page.
+
+use cluster::{Command, Settings};
+use raft::ServerId;
+use script::commands::{self, ButtonPlace};
+use script::switches::{Switch, Unit};
+use script::{ActCounts, ActKind, ActLimits, Honesty, Instruction, NoteAct, Selector, Setting};
+use text::{Key, Texts, key};
+
+/// Phrases an instruction as a task for the reader.
+#[must_use]
+pub fn sentence(texts: &Texts, command: &Instruction) -> String {
+    match command {
+        Instruction::Apply { commands: actions, .. } => commands::task_words(actions)
+            .map_or_else(|| other(texts, command), |it| crate::errors::input::sentence(texts, &it)),
+        Instruction::Notes(action, selector) => {
+            let key = match action {
+                NoteAct::Deliver => key!("task-deliver"),
+                NoteAct::Drop => key!("task-drop"),
+                NoteAct::Duplicate => key!("task-duplicate"),
+            };
+            texts.with(key, &[("notes", messages(texts, selector).into())])
+        }
+        Instruction::Set(setting) => {
+            let disks = disks(texts, *setting).or_else(|| switching(texts, *setting));
+            disks.unwrap_or_else(|| other(texts, command))
+        }
+        Instruction::Step(count) => texts.with(key!("task-step"), &[("count", (*count).into())]),
+        Instruction::Add(servers) => to_servers(texts, key!("task-add"), servers.iter()),
+        Instruction::Remove(servers) => to_servers(texts, key!("task-remove"), servers.iter()),
+        _ => other(texts, command),
+    }
+}
+
+/// Describes the messages that a selector matches.
+fn messages(texts: &Texts, selector: &Selector) -> String {
+    let (is_newest, filter) = match selector {
+        Selector::Number(envelope) => {
+            return texts.with(key!("task-note"), &[("notes", envelope.to_string().into())]);
+        }
+        Selector::Newest(filter) => (true, filter),
+        Selector::Matching(filter) => (false, filter),
+    };
+    let at_end = |key, server: ServerId| texts.with(key, &[("server", server.into())]);
+    let messages = match (filter.from, filter.to) {
+        (Some(from), Some(to)) => {
+            let key = if is_newest { key!("task-newest-note") } else { key!("task-note") };
+            texts.with(key, &[("notes", format!("{from} → {to}").into())])
+        }
+        (Some(from), None) => at_end(key!("task-notes-from"), from),
+        (None, Some(to)) => at_end(key!("task-notes-to"), to),
+        (None, None) => texts.get(key!("task-all-notes")),
+    };
+    filter.kind.map_or(messages.clone(), |kind| format!("{messages} ({})", kind.name()))
+}
+
+/// Phrases the task of making disks lie or behave honestly again.
+fn disks(texts: &Texts, setting: Setting) -> Option<String> {
+    let Setting::DiskOf(servers, honesty) = setting else { return None };
+    let key = match honesty {
+        Honesty::Lies => key!("task-disk-lies"),
+        Honesty::Honest => key!("task-disk-honest"),
+    };
+    Some(to_servers(texts, key, servers.iter()))
+}
+
+/// Phrases the task of changing a setting. Returns `None` if the settings panel has no switch for
+/// it.
+fn switching(texts: &Texts, setting: Setting) -> Option<String> {
+    let plain = Settings::default();
+    let with = |switch: Switch, value| setting.applied_to(switch.set(&plain, value));
+    // The setting's switch is the one whose previous value makes no difference to the result.
+    let decides = |it: &Switch| with(*it, None) == with(*it, Some(it.range().0));
+    let switch = Switch::ALL.into_iter().find(decides)?;
+    let value = switch.value(&setting.applied_to(plain));
+    let key = match (value, switch.unit()) {
+        (None, _) => key!("task-switch-off"),
+        (Some(_), Unit::None) => key!("task-switch-on"),
+        (Some(_), Unit::Entries | Unit::Milliseconds | Unit::Notes) => key!("task-switch-to"),
+    };
+    let name = texts.get(switch.keys().0);
+    Some(texts.with(key, &[("setting", name.into()), ("value", value.unwrap_or(0).into())]))
+}
+
+/// Phrases a task by quoting its script command.
+fn other(texts: &Texts, command: &Instruction) -> String {
+    texts.with(key!("task-other"), &[("command", command.to_string().into())])
+}
+
+fn to_servers(texts: &Texts, key: Key, servers: impl Iterator<Item = ServerId>) -> String {
+    let names: Vec<String> = servers.map(|server| server.to_string()).collect();
+    let count = names.len().into();
+    texts.with(key, &[("servers", names.join(", ").into()), ("count", count)])
+}
+
+/// Returns a hint on how to perform an instruction on the page.
+#[must_use]
+pub fn hint(texts: &Texts, command: &Instruction) -> String {
+    let key = match command {
+        Instruction::Notes(..) => key!("hint-note"),
+        Instruction::Add(_) | Instruction::Remove(_) => key!("hint-members"),
+        Instruction::Set(Setting::DiskOf(..)) => key!("hint-more"),
+        Instruction::Set(_) => key!("hint-settings"),
+        Instruction::Apply { commands: actions, .. } => {
+            actions.first().map_or(key!("hint-button"), button_hint)
+        }
+        _ => key!("hint-button"),
+    };
+    texts.get(key)
+}
+
+/// Returns the key of the hint that says where a command's button is.
+fn button_hint(action: &Command) -> Key {
+    match commands::button(action).map(|(place, _)| place) {
+        Some(ButtonPlace::Sheet(_)) => key!("hint-sheet"),
+        Some(ButtonPlace::More(_)) => key!("hint-more"),
+        Some(ButtonPlace::Note) => key!("hint-note"),
+        Some(ButtonPlace::Split) => key!("hint-split"),
+        Some(ButtonPlace::Links) => key!("hint-cut"),
+        Some(ButtonPlace::Members) => key!("hint-members"),
+        Some(ButtonPlace::Rules) => key!("hint-rules"),
+        Some(ButtonPlace::Bar) | None => key!("hint-button"),
+    }
+}
+
+/// Describes the actions that a task allows and how many are left, or the limit that was exceeded.
+#[must_use]
+pub fn limits(texts: &Texts, limits: &ActLimits, done: &ActCounts) -> String {
+    if let Some(kind) = limits.exceeded_by(done) {
+        return texts.with(key!("limits-exceeded"), &[("act", texts.get(name_of(kind)).into())]);
+    }
+    let left = |(kind, max): &(ActKind, Option<u64>)| {
+        let name = texts.get(name_of(*kind));
+        max.map_or(name.clone(), |max| {
+            let args = [("act", name.into()), ("left", (max - done.of(*kind)).into())];
+            texts.with(key!("limits-left"), &args)
+        })
+    };
+    let actions: Vec<String> = limits.named.iter().map(left).collect();
+    let key = if limits.is_only { key!("limits-only") } else { key!("limits-some") };
+    texts.with(key, &[("acts", actions.join("; ").into())])
+}
+
+fn name_of(kind: ActKind) -> Key {
+    match kind {
+        ActKind::Timeout => key!("limit-timeout"),
+        ActKind::Heartbeat => key!("limit-heartbeat"),
+        ActKind::Request => key!("limit-request"),
+        ActKind::Deliver => key!("limit-deliver"),
+        ActKind::Drop => key!("limit-drop"),
+        ActKind::Duplicate => key!("limit-duplicate"),
+        ActKind::Forge => key!("limit-forge"),
+        ActKind::Crash => key!("limit-crash"),
+        ActKind::Pause => key!("limit-pause"),
+        ActKind::Wipe => key!("limit-wipe"),
+        ActKind::Cut => key!("limit-cut"),
+        ActKind::Members => key!("limit-members"),
+        ActKind::Other => key!("limit-other"),
+    }
+}

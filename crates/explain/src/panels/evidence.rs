@@ -1,0 +1,301 @@
+//! The evidence for a decision: where the deciding values are shown on the stage, and the condition
+//! from Figure 2 with those values filled in.
+
+use cluster::history::Moment;
+use cluster::{Envelope, Node};
+use lesson::{SheetPart, Target};
+use raft::{
+    AppendEntries, EntryId, Index, Message, PreVote, Reason, RequestVote, Rule, ServerId, ServerSet,
+};
+use text::{Arg, Key, Texts, key};
+
+use crate::context::narrator::Narrator;
+use crate::context::reaction::{self, Cause, Reaction, StepPart};
+use crate::explanation::Explanation;
+use crate::format::ms;
+use crate::protocol::rejection;
+
+/// The evidence for a server's decision.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Evidence {
+    /// The elements on the stage that show the deciding values.
+    pub deciding: Vec<Target>,
+    /// The condition from Figure 2 that held or failed, or `None` if the figure has no such
+    /// condition.
+    pub condition: Option<String>,
+}
+
+/// Returns the evidence for the decision described by `line`, an explanation of this moment.
+#[must_use]
+pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence {
+    let Some(server) = line.server else {
+        return Evidence::default();
+    };
+    let narrator = Narrator { texts, before: Some(&moment.before), acted: ServerSet::default() };
+    let of_server = reaction::parts(&moment.events).into_iter().find_map(|part| match part {
+        StepPart::Reaction(reaction) if reaction.server == server => Some(reaction),
+        _ => None,
+    });
+    let found = of_server.zip(line.rule).and_then(|(reaction, rule)| {
+        let search = EvidenceSearch { narrator: &narrator, reaction: &reaction };
+        search.of_refusal(rule).or_else(|| search.of_rule(rule, !line.broken.is_empty()))
+    });
+    found.unwrap_or_else(|| Evidence {
+        deciding: vec![Target::Server(server, None)],
+        condition: None,
+    })
+}
+
+/// A search for the values that decided a reaction.
+struct EvidenceSearch<'a> {
+    narrator: &'a Narrator<'a>,
+    reaction: &'a Reaction<'a>,
+}
+
+impl EvidenceSearch<'_> {
+    fn format(&self, key: Key, args: &[(&str, Arg)]) -> Option<String> {
+        Some(self.narrator.texts.with(key, args))
+    }
+
+    fn here(&self, part: SheetPart) -> Target {
+        Target::Server(self.reaction.server, Some(part))
+    }
+
+    /// Returns the message that caused the reaction.
+    fn envelope(&self) -> Option<&Envelope> {
+        match self.reaction.cause {
+            Cause::Envelope(envelope) => Some(envelope),
+            _ => None,
+        }
+    }
+
+    fn before(&self) -> Option<&Node> {
+        self.narrator.node(self.reaction.server)
+    }
+
+    fn of_refusal(&self, rule: Rule) -> Option<Evidence> {
+        let reason = self.reaction.effects.refused.or(self.reaction.effects.ignored)?;
+        (rejection::rule(reason) == rule).then(|| self.of_reason(reason))?
+    }
+
+    fn of_reason(&self, reason: Reason) -> Option<Evidence> {
+        let from = self.envelope()?.from;
+        let there = |part| Target::Server(from, Some(part));
+        let (deciding, condition) = match reason {
+            Reason::StaleTerm { theirs, ours } => {
+                let args = [("theirs", theirs.into()), ("ours", ours.into())];
+                (vec![self.here(SheetPart::Term)], self.format(key!("figure-stale"), &args))
+            }
+            Reason::AlreadyVoted(other) => {
+                let args = [("other", other.into()), ("from", from.into())];
+                (vec![self.here(SheetPart::Vote)], self.format(key!("figure-voted"), &args))
+            }
+            Reason::LogBehind { theirs, ours } => {
+                let (key, theirs, ours) = match theirs.term == ours.term {
+                    true => (key!("figure-log-index"), theirs.index, ours.index),
+                    false => (key!("figure-log-term"), theirs.term, ours.term),
+                };
+                let args = [("theirs", theirs.into()), ("ours", ours.into())];
+                (vec![self.here(SheetPart::Log), there(SheetPart::Log)], self.format(key, &args))
+            }
+            Reason::PrevEntryMissing { prev, .. } => {
+                let condition = self.format(key!("figure-gap"), &[("index", prev.index.into())]);
+                (vec![self.here(SheetPart::Log), there(SheetPart::Entry(prev.index))], condition)
+            }
+            Reason::PrevEntryConflicts { prev, ours } => {
+                let args = [
+                    ("index", prev.index.into()),
+                    ("theirs", prev.term.into()),
+                    ("ours", ours.term.into()),
+                ];
+                let entry = SheetPart::Entry(prev.index);
+                (vec![self.here(entry), there(entry)], self.format(key!("figure-conflict"), &args))
+            }
+            Reason::LeaderAlive(leader) => (vec![Target::Server(leader, None)], None),
+            _ => (vec![self.here(SheetPart::Role)], None),
+        };
+        Some(Evidence { deciding, condition })
+    }
+
+    /// Returns the evidence that `rule` relied on, or would have relied on if `is_broken`.
+    fn of_rule(&self, rule: Rule, is_broken: bool) -> Option<Evidence> {
+        match rule {
+            Rule::ElectionTimeout | Rule::PreVote => Some(self.timeout()),
+            Rule::GrantVote | Rule::GrantPreVote => self.vote(is_broken),
+            Rule::CountVotes | Rule::CountPreVotes => self.votes(),
+            Rule::NewerTerm => self.newer_term(),
+            Rule::AppendEntries => self.appended(),
+            Rule::TruncateConflict => self.removed(),
+            Rule::AdvanceCommitIndex => self.committed(is_broken),
+            Rule::CurrentTermOnly => {
+                let (id, _) = self.reaction.effects.held_back?;
+                Some(self.not_committed(id))
+            }
+            Rule::FollowCommitIndex => self.learned_commit(),
+            Rule::BackUp => {
+                let progress = self.reaction.effects.progress?;
+                let follower = Target::Server(self.envelope()?.from, Some(SheetPart::Log));
+                let args = [("index", progress.next_index.into())];
+                let condition = self.format(key!("figure-back-up"), &args);
+                Some(Evidence { deciding: vec![self.here(SheetPart::Log), follower], condition })
+            }
+            Rule::ClientRequest => {
+                let (id, _) = self.reaction.effects.appended.first()?;
+                let deciding = vec![self.here(SheetPart::Entry(id.index))];
+                Some(Evidence { deciding, condition: None })
+            }
+            _ => None,
+        }
+    }
+
+    fn timeout(&self) -> Evidence {
+        let deciding = vec![self.here(SheetPart::Role), self.here(SheetPart::Timer)];
+        let timer = self.before().and_then(Node::server).and_then(|it| it.role().election_timer());
+        // A forced timeout fires before the timer has expired.
+        let ran_out = timer.filter(|timer| timer.ends_at <= self.reaction.at);
+        let condition = ran_out.and_then(|timer| {
+            let waited_us = (timer.ends_at - timer.started_at) / 1_000 * 1_000;
+            self.format(key!("figure-timeout"), &[("ms", ms(self.narrator.texts, waited_us))])
+        });
+        Evidence { deciding, condition }
+    }
+
+    fn vote(&self, is_broken: bool) -> Option<Evidence> {
+        let envelope = self.envelope()?;
+        let (Message::RequestVote(RequestVote { last, .. })
+        | Message::PreVote(PreVote { last, .. })) = envelope.message
+        else {
+            return None;
+        };
+        let persistent = self.before()?.persistent();
+        let ours = persistent.log.last();
+        if is_broken {
+            let reason = match persistent.voted_for.filter(|&other| other != envelope.from) {
+                Some(other) if raft::is_up_to_date(last, ours) => Reason::AlreadyVoted(other),
+                _ => Reason::LogBehind { theirs: last, ours },
+            };
+            return self.of_reason(reason).map(|evidence| self.with_rule_disabled(evidence));
+        }
+        let args = [("from", envelope.from.into()), ("theirs", last.into()), ("ours", ours.into())];
+        let logs = [self.here(SheetPart::Log), Target::Server(envelope.from, Some(SheetPart::Log))];
+        let deciding = [self.here(SheetPart::Vote)].into_iter().chain(logs).collect();
+        Some(Evidence { deciding, condition: self.format(key!("figure-grant"), &args) })
+    }
+
+    fn with_rule_disabled(&self, evidence: Evidence) -> Evidence {
+        let condition = evidence.condition.and_then(|condition| {
+            self.format(key!("figure-broken"), &[("condition", condition.into())])
+        });
+        Evidence { condition, ..evidence }
+    }
+
+    fn votes(&self) -> Option<Evidence> {
+        let role = self.before()?.server()?.role();
+        let earlier = role.as_campaigning().map(|candidate| candidate.votes).unwrap_or_default();
+        let voters = earlier
+            .with(self.reaction.server)
+            .iter()
+            .chain(self.envelope().map(|envelope| envelope.from));
+        let deciding = voters.map(|it| Target::Server(it, Some(SheetPart::Vote))).collect();
+        // Joint consensus has two vote counts, and the explanation already gives both.
+        let condition = match self.reaction.effects.counted.as_ref().map(|count| &count.tallies[..])
+        {
+            Some([tally]) => {
+                let enough = tally.have >= tally.needed;
+                let key = if enough { key!("figure-votes") } else { key!("figure-votes-few") };
+                self.format(key, &[("have", tally.have.into()), ("needed", tally.needed.into())])
+            }
+            _ => None,
+        };
+        Some(Evidence { deciding, condition })
+    }
+
+    fn newer_term(&self) -> Option<Evidence> {
+        let theirs = self.reaction.effects.newer_term?;
+        let ours = self.before()?.persistent().current_term;
+        let args = [("theirs", theirs.into()), ("ours", ours.into())];
+        let deciding = vec![self.here(SheetPart::Term), self.here(SheetPart::Role)];
+        Some(Evidence { deciding, condition: self.format(key!("figure-newer-term"), &args) })
+    }
+
+    fn appended(&self) -> Option<Evidence> {
+        let envelope = self.envelope()?;
+        let Message::AppendEntries(AppendEntries { prev, .. }) = envelope.message else {
+            return None;
+        };
+        let written = self.reaction.effects.appended.iter();
+        let written = written.map(|(id, _)| self.here(SheetPart::Entry(id.index)));
+        let before =
+            [envelope.from, self.reaction.server].map(|server| entry_of(server, prev.index));
+        let args = [("index", prev.index.into()), ("theirs", prev.term.into())];
+        let deciding = written.chain(before.into_iter().flatten()).collect();
+        Some(Evidence { deciding, condition: self.format(key!("figure-append"), &args) })
+    }
+
+    fn removed(&self) -> Option<Evidence> {
+        let envelope = self.envelope()?;
+        let Message::AppendEntries(AppendEntries { prev, ref entries, .. }) = envelope.message
+        else {
+            return None;
+        };
+        let (first, _) = self.reaction.effects.removed?;
+        let theirs =
+            (prev.index + 1..).zip(entries.iter()).find(|(index, _)| *index == first.index);
+        let condition =
+            theirs.filter(|(_, entry)| entry.term != first.term).and_then(|(_, entry)| {
+                let args = [
+                    ("index", first.index.into()),
+                    ("ours", first.term.into()),
+                    ("theirs", entry.term.into()),
+                ];
+                self.format(key!("figure-delete"), &args)
+            });
+        let entry = SheetPart::Entry(first.index);
+        let deciding = vec![self.here(entry), Target::Server(envelope.from, Some(entry))];
+        Some(Evidence { deciding, condition })
+    }
+
+    fn committed(&self, is_broken: bool) -> Option<Evidence> {
+        let (_, to) = self.reaction.effects.commit?;
+        let log = &self.before()?.persistent().log;
+        let written = self.reaction.effects.appended.iter().find(|(id, _)| id.index == to);
+        let term = written.map(|(id, _)| id.term).or_else(|| log.term_at(to))?;
+        if is_broken && term != self.before()?.persistent().current_term {
+            return Some(self.with_rule_disabled(self.not_committed(EntryId { index: to, term })));
+        }
+        let holders = self.narrator.acknowledged(self.reaction, to);
+        let deciding = holders.iter().filter_map(|server| entry_of(server, to)).collect();
+        let members = self.before()?.configuration().voters();
+        let args = [
+            ("index", to.into()),
+            ("have", holders.intersection(members).len().into()),
+            ("all", members.len().into()),
+            ("theirs", term.into()),
+        ];
+        let condition = self.format(key!("figure-commit"), &args).filter(|_| !is_broken);
+        Some(Evidence { deciding, condition })
+    }
+
+    fn not_committed(&self, id: EntryId) -> Evidence {
+        let ours = self.before().map_or(0, |node| node.persistent().current_term);
+        let args = [("theirs", id.term.into()), ("ours", ours.into())];
+        let deciding = vec![self.here(SheetPart::Entry(id.index)), self.here(SheetPart::Term)];
+        Evidence { deciding, condition: self.format(key!("figure-no-commit"), &args) }
+    }
+
+    fn learned_commit(&self) -> Option<Evidence> {
+        let (from, to) = self.reaction.effects.commit?;
+        let commit = match self.envelope()?.message {
+            Message::AppendEntries(AppendEntries { commit, .. }) => commit,
+            _ => return None,
+        };
+        let args = [("theirs", commit.into()), ("ours", from.into()), ("index", to.into())];
+        let deciding = (from + 1..=to).map(|index| self.here(SheetPart::Entry(index))).collect();
+        Some(Evidence { deciding, condition: self.format(key!("figure-follow-commit"), &args) })
+    }
+}
+
+/// Returns the target for a log entry on a server card, or `None` for index 0.
+fn entry_of(server: ServerId, index: Index) -> Option<Target> {
+    (index > 0).then_some(Target::Server(server, Some(SheetPart::Entry(index))))
+}

@@ -1,0 +1,6 @@
+//! The contents of the side panels that explain a run or inspect a server.
+
+pub(crate) mod evidence;
+pub(crate) mod received;
+pub(crate) mod server_state;
+pub(crate) mod why;

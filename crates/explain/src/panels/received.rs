@@ -1,0 +1,87 @@
+//! The messages that a server received, and how it handled each one.
+
+use std::rc::Rc;
+
+use cluster::{Cluster, Envelope, Event, EventKind, NetworkEvent, ServerEvent};
+use raft::{Effect, Micros, ServerId};
+use text::Texts;
+
+use crate::explanation::Explanation;
+use crate::labels::message::note;
+use crate::protocol::step::{tell_step, tell_step_after};
+
+/// A message that a server received.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Received {
+    /// The virtual time of delivery.
+    pub at: Micros,
+    /// The message.
+    pub note: Rc<Envelope>,
+    /// The message's title and details, in one line.
+    pub says: String,
+    /// The outcome of the delivery.
+    pub outcome: NoteOutcome,
+    /// The explanation of the server's reaction.
+    pub text: String,
+}
+
+/// The outcome of delivering a message.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum NoteOutcome {
+    /// The server granted the request or processed the reply.
+    Accepted,
+    /// The server rejected the request.
+    Refused,
+    /// The server ignored the message.
+    Ignored,
+}
+
+/// Returns the messages that a server received in these events, newest first. `before` is the
+/// cluster before the events.
+#[must_use]
+pub fn received(
+    texts: &Texts,
+    before: &Cluster,
+    events: &[Event],
+    server: ServerId,
+) -> Vec<Received> {
+    let steps = events.chunk_by(|a, b| a.step == b.step).enumerate();
+    let messages = steps.filter_map(|(nth, events)| {
+        let (at, delivered) = events.iter().find_map(|event| match &event.kind {
+            EventKind::Network(NetworkEvent::Delivered(envelope)) if envelope.to == server => {
+                Some((event.at, envelope))
+            }
+            _ => None,
+        })?;
+        // The preceding cluster state is known only for the first step.
+        let lines = match nth {
+            0 => tell_step_after(texts, before, events),
+            _ => tell_step(texts, events),
+        };
+        let own = |line: &&Explanation| line.server == Some(server);
+        let text: Vec<&str> = lines.iter().filter(own).map(|line| line.text.as_str()).collect();
+        let label = note(texts, delivered);
+        Some(Received {
+            at,
+            note: delivered.clone(),
+            says: format!("{} · {}", label.title, label.detail),
+            outcome: outcome(events, server),
+            text: text.join(" "),
+        })
+    });
+    let mut messages: Vec<Received> = messages.collect();
+    messages.reverse();
+    messages
+}
+
+fn outcome(events: &[Event], server: ServerId) -> NoteOutcome {
+    let mut outcomes = events.iter().rev().filter_map(|event| match &event.kind {
+        EventKind::Server(ServerEvent::Acted(id, acted)) if *id == server => match acted.effect {
+            Effect::Refused { .. } => Some(NoteOutcome::Refused),
+            Effect::Ignored { .. } => Some(NoteOutcome::Ignored),
+            _ => None,
+        },
+        _ => None,
+    });
+    outcomes.next().unwrap_or(NoteOutcome::Accepted)
+}

@@ -1,0 +1,282 @@
+//! A server's state, variable by variable as in Figure 2, and the changes that a step made to it.
+
+use cluster::Node;
+use raft::{
+    Candidate, Countdown, Index, Leader, Log, Micros, PendingRead, Persistent, Role, RoleKind,
+    Server, ServerId, ServerSet, Volatile,
+};
+use text::{Arg, Key, Texts, key};
+
+use crate::format::{servers, time};
+
+/// The number of entries listed from the end of a log.
+const ENTRIES: Index = 4;
+
+/// The number of characters shown from the end of a state machine's contents.
+const STATE_CHARS: usize = 40;
+
+/// One variable of a server's state.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ServerFact {
+    /// The variable's identity: the key of its name and the peer that it refers to, if any.
+    id: (Key, Option<ServerId>),
+    /// The variable's name in the page's language.
+    pub name: String,
+    /// The current value.
+    pub value: String,
+    /// Whether the variable is persistent and so survives a crash.
+    pub is_written: bool,
+}
+
+/// A change to one variable of a server's state.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FactChange {
+    /// The variable's name in the page's language.
+    pub name: String,
+    /// The old value, or `None` if the variable is new.
+    pub before: Option<String>,
+    /// The new value, or `None` if the variable is gone.
+    pub after: Option<String>,
+}
+
+/// Returns all variables of a server's state.
+#[must_use]
+pub fn facts(texts: &Texts, node: &Node) -> Vec<ServerFact> {
+    let mut writer = FactWriter { texts, facts: Vec::new(), is_written: true };
+    writer.persistent(node.persistent());
+    writer.add(key!("fact-members"), node.configuration().to_string());
+    writer.is_written = false;
+    writer.add(key!("fact-state"), texts.get(state_key(node)));
+    if let Some(server) = node.server() {
+        writer.volatile(server.volatile());
+        writer.role(server);
+    }
+    writer.facts
+}
+
+/// Returns the variables that differ between `before` and `after`.
+#[must_use]
+pub fn changes(texts: &Texts, before: Option<&Node>, after: &Node) -> Vec<FactChange> {
+    let before = before.map_or_else(Vec::new, |node| facts(texts, node));
+    let after = facts(texts, after);
+    let find = |facts: &[ServerFact], id| {
+        facts.iter().find(|fact| fact.id == id).map(|fact| fact.value.clone())
+    };
+    let gone = before.iter().filter(|fact| find(&after, fact.id).is_none());
+    let all = after.iter().chain(gone);
+    let changes = all.map(|fact| FactChange {
+        name: fact.name.clone(),
+        before: find(&before, fact.id),
+        after: find(&after, fact.id),
+    });
+    changes.filter(|change| change.before != change.after).collect()
+}
+
+fn state_key(node: &Node) -> Key {
+    match node {
+        Node::Up(_) => key!("state-up"),
+        Node::Paused(_) => key!("state-paused"),
+        Node::Crashed { .. } => key!("state-crashed"),
+    }
+}
+
+/// Returns the key of a role's name.
+#[must_use]
+pub fn role_key(role: RoleKind) -> Key {
+    match role {
+        RoleKind::Follower => key!("role-follower"),
+        RoleKind::PreCandidate => key!("role-pre-candidate"),
+        RoleKind::Candidate => key!("role-candidate"),
+        RoleKind::Leader => key!("role-leader"),
+    }
+}
+
+/// Returns the key of the label for a role transition in Figure 4. `from` is `None` for a server
+/// that is starting up.
+#[must_use]
+pub fn way_key(from: Option<RoleKind>, to: RoleKind) -> Key {
+    match (from, to) {
+        (None, _) => key!("way-starts"),
+        (Some(RoleKind::PreCandidate), RoleKind::Candidate) => key!("way-promised"),
+        (Some(RoleKind::PreCandidate), RoleKind::PreCandidate) => key!("way-asks-again"),
+        (Some(_), RoleKind::PreCandidate) => key!("way-asks-first"),
+        (Some(RoleKind::Candidate), RoleKind::Candidate) => key!("way-stands-again"),
+        (Some(_), RoleKind::Candidate) => key!("way-stands"),
+        (Some(_), RoleKind::Leader) => key!("way-wins"),
+        (Some(RoleKind::Leader), _) => key!("way-steps-down"),
+        (Some(_), _) => key!("way-gives-up"),
+    }
+}
+
+struct FactWriter<'a> {
+    texts: &'a Texts,
+    facts: Vec<ServerFact>,
+    is_written: bool,
+}
+
+impl FactWriter<'_> {
+    fn add(&mut self, key: Key, value: String) {
+        let (name, is_written) = (self.texts.get(key), self.is_written);
+        self.facts.push(ServerFact { id: (key, None), name, value, is_written });
+    }
+
+    fn add_of(&mut self, key: Key, server: ServerId, value: String) {
+        let name = self.texts.with(key, &[("server", server.into())]);
+        self.facts.push(ServerFact {
+            id: (key, Some(server)),
+            name,
+            value,
+            is_written: self.is_written,
+        });
+    }
+
+    fn add_time(&mut self, key: Key, at: Micros) {
+        let value = self.texts.with(key!("fact-at"), &[("time", time(self.texts, at).into())]);
+        self.add(key, value);
+    }
+
+    fn add_timer(&mut self, timer: Countdown) {
+        self.add_time(key!("fact-timer"), timer.ends_at);
+    }
+
+    fn server(&self, server: Option<ServerId>) -> String {
+        server.map_or_else(|| self.texts.get(key!("fact-nobody")), |server| server.to_string())
+    }
+
+    fn servers(&self, set: ServerSet) -> String {
+        if set.is_empty() { self.texts.get(key!("fact-nobody")) } else { servers(self.texts, set) }
+    }
+
+    fn persistent(&mut self, persistent: &Persistent) {
+        self.add(key!("fact-term"), persistent.current_term.to_string());
+        self.add(key!("fact-voted"), self.server(persistent.voted_for));
+        self.add(key!("fact-log"), log(self.texts, &persistent.log));
+        let snapshot = match &persistent.snapshot {
+            None => self.texts.get(key!("fact-none")),
+            Some(snapshot) => {
+                let text = tail(&snapshot.state.text());
+                let args = [("last", snapshot.last.into()), ("text", text.into())];
+                self.texts.with(key!("fact-snapshot-holds"), &args)
+            }
+        };
+        self.add(key!("fact-snapshot"), snapshot);
+    }
+
+    fn volatile(&mut self, volatile: &Volatile) {
+        self.add(key!("fact-role"), self.texts.get(role_key(volatile.role.kind())));
+        self.add(key!("fact-commit"), volatile.commit_index.to_string());
+        self.add(key!("fact-applied"), volatile.last_applied.to_string());
+        let text = volatile.state_machine.text();
+        let holds = if text.is_empty() {
+            self.texts.get(key!("fact-nothing"))
+        } else {
+            self.texts.with(key!("fact-machine-holds"), &[("text", tail(&text).into())])
+        };
+        self.add(key!("fact-machine"), holds);
+        if let Some(incoming) = &volatile.incoming {
+            let args = [("last", incoming.last.into()), ("count", incoming.values.len().into())];
+            self.add(key!("fact-incoming"), self.texts.with(key!("fact-values-of"), &args));
+        }
+        if let Some(at) = volatile.leader_contact_at {
+            self.add_time(key!("fact-heard"), at);
+        }
+    }
+
+    fn role(&mut self, server: &Server) {
+        match server.role() {
+            Role::Follower { leader, election_timer } => {
+                self.add(key!("fact-leader"), self.server(*leader));
+                // Non-voters have no election timer.
+                if server.may_campaign() {
+                    self.add_timer(*election_timer);
+                }
+            }
+            Role::PreCandidate(candidate) | Role::Candidate(candidate) => {
+                self.candidate(candidate);
+            }
+            Role::Leader(leader) => self.leader(server, leader),
+        }
+    }
+
+    fn candidate(&mut self, candidate: &Candidate) {
+        self.add(key!("fact-votes"), self.servers(candidate.votes));
+        self.add(key!("fact-refusals"), self.servers(candidate.refusals));
+        self.add_timer(candidate.election_timer);
+        if let Some(at) = candidate.retry_at {
+            self.add_time(key!("fact-retry"), at);
+        }
+    }
+
+    fn leader(&mut self, server: &Server, leader: &Leader) {
+        self.add(key!("fact-votes"), self.servers(leader.votes));
+        for follower in server.receivers().iter() {
+            let Some(progress) = leader.progress.get(follower.slot()) else { continue };
+            self.add_of(key!("fact-next"), follower, progress.next_index.to_string());
+            self.add_of(key!("fact-match"), follower, progress.match_index.to_string());
+            if let Some((last, count)) = progress.snapshot {
+                let args = [("last", last.into()), ("count", count.into())];
+                self.add_of(
+                    key!("fact-sending"),
+                    follower,
+                    self.texts.with(key!("fact-values-of"), &args),
+                );
+            }
+            if let Some(at) = progress.retry_at {
+                let at = self.texts.with(key!("fact-at"), &[("time", time(self.texts, at).into())]);
+                self.add_of(key!("fact-resend"), follower, at);
+            }
+        }
+        self.add_time(key!("fact-heartbeat"), leader.heartbeat_at);
+        if let Some(catch_up) = leader.catch_up {
+            self.add(key!("fact-catch-up"), self.servers(catch_up.learners));
+        }
+        if let Some(transfer) = leader.transfer {
+            self.add(key!("fact-transfer"), transfer.target.to_string());
+        }
+        if let Some(watch) = leader.quorum_watch {
+            let since = watch.looks_at.saturating_sub(server.config().election_timeout_max_us);
+            let answered = watch.answered_after(since).with(server.id());
+            self.add(key!("fact-quorum"), self.servers(answered));
+        }
+        if !leader.reads.is_empty() {
+            let reads: Vec<String> = leader.reads.iter().map(|read| self.read(read)).collect();
+            self.add(key!("fact-reads"), reads.join("; "));
+        }
+    }
+
+    fn read(&self, read: &PendingRead) -> String {
+        let args = [
+            ("read", read.id.into()),
+            ("index", read.index.map_or_else(|| "none".into(), Arg::from)),
+            ("servers", self.servers(read.confirmed_by).into()),
+        ];
+        self.texts.with(key!("fact-read"), &args)
+    }
+}
+
+/// Describes a log by its index range and its last few entries.
+fn log(texts: &Texts, log: &Log) -> String {
+    let (first, last) = (log.start().index + 1, log.last_index());
+    if last < first {
+        return texts.get(key!("fact-empty"));
+    }
+    let named_from = first.max((last + 1).saturating_sub(ENTRIES));
+    let entries = (named_from..=last).filter_map(|index| log.get(index));
+    let named: Vec<String> = entries.map(ToString::to_string).collect();
+    let more = if named_from > first { "… " } else { "" };
+    let args = [
+        ("first", first.into()),
+        ("last", last.into()),
+        ("entries", format!("{more}{}", named.join(" ")).into()),
+    ];
+    texts.with(key!("fact-entries"), &args)
+}
+
+/// Keeps only the end of a long text.
+fn tail(text: &str) -> String {
+    let count = text.chars().count();
+    if count <= STATE_CHARS {
+        return text.to_owned();
+    }
+    format!("…{}", text.chars().skip(count - STATE_CHARS).collect::<String>())
+}

@@ -1,0 +1,342 @@
+//! Explanations for client requests and reads (§8).
+
+use cluster::Envelope;
+use raft::{
+    ClientSession, EntryId, Message, Payload, ReadIndex, ReadIndexReply, Rule, Term, Value,
+};
+use text::{Key, key};
+
+use super::{commit, replication};
+use crate::context::narrator::Narrator;
+use crate::context::reaction::{Cause, Reaction};
+use crate::explanation::Explanation;
+
+/// Explains how a server handled a client request.
+pub(crate) fn request(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    value: Value,
+) -> Vec<Explanation> {
+    let args = [("server", reaction.server.into()), ("values", value.to_string().into())];
+    if let Some((id, _)) = reaction.effects.appended.first() {
+        let alone = reaction.effects.members() == 1;
+        let key = if alone { key!("tell-takes-alone") } else { key!("tell-takes") };
+        return appended(narrator, reaction, *id, key, value);
+    }
+    let mut lines = Vec::new();
+    let (rule, key) = match reaction.effects.redirected_to {
+        Some(_) => (Rule::RedirectClient, key!("tell-sends-on")),
+        None if reaction.effects.is_transferring => {
+            (Rule::TransferLeadership, key!("tell-is-handing-over"))
+        }
+        None if reaction.effects.knows_no_leader => {
+            (Rule::RedirectClient, key!("tell-knows-no-leader"))
+        }
+        None if reaction.effects.has_cached_reply => (Rule::Deduplicate, key!("tell-asks-known")),
+        None => (Rule::RedirectClient, key!("tell-asks-in-vain")),
+    };
+    let [server, values] = args;
+    let leader =
+        reaction.effects.redirected_to.map_or_else(String::new, |leader| leader.to_string());
+    let text = narrator.texts.with(key, &[server, values, ("leader", leader.into())]);
+    lines.push(Explanation::by(rule, text).key());
+    lines.extend(unresponsive(narrator, reaction));
+    lines
+}
+
+/// Explains how a server handled a request that the client retried after a timeout.
+pub(crate) fn retried_request(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    session: ClientSession,
+    value: Value,
+) -> Vec<Explanation> {
+    let args = [
+        ("server", reaction.server.into()),
+        ("values", value.to_string().into()),
+        ("session", session.to_string().into()),
+    ];
+    let asks = narrator.texts.with(key!("tell-asks-again"), &args);
+    let mut lines = vec![Explanation::by(Rule::Deduplicate, asks).key()];
+    let effects = &reaction.effects;
+    if let Some((id, _)) = effects.appended.first() {
+        lines.extend(appended(narrator, reaction, *id, key!("tell-takes-again"), value));
+        return lines;
+    }
+    let (rule, key) = match effects.redirected_to {
+        Some(_) => (Rule::RedirectClient, key!("tell-client-sent-on")),
+        None if effects.has_cached_reply => (Rule::Deduplicate, key!("tell-client-known")),
+        None if effects.is_transferring => {
+            (Rule::TransferLeadership, key!("tell-client-handing-over"))
+        }
+        None if effects.knows_no_leader => (Rule::RedirectClient, key!("tell-client-no-leader")),
+        None => return lines,
+    };
+    let leader = effects.redirected_to.map_or_else(String::new, |leader| leader.to_string());
+    let args = [("server", reaction.server.into()), ("leader", leader.into())];
+    lines.push(Explanation::by(rule, narrator.texts.with(key, &args)));
+    lines
+}
+
+fn appended(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    id: EntryId,
+    key: Key,
+    value: Value,
+) -> Vec<Explanation> {
+    let args = [
+        ("server", reaction.server.into()),
+        ("values", value.to_string().into()),
+        ("index", id.index.into()),
+    ];
+    let twice = match reaction.effects.appended.first() {
+        Some((_, Payload::Command(session, _))) => {
+            narrator.duplicate_request(reaction.server, *session)
+        }
+        _ => None,
+    };
+    let mut lines = vec![match twice {
+        Some(violation) => narrator.explain_violations(
+            Rule::ClientRequest,
+            key!("behavior-takes-again"),
+            &args,
+            vec![violation],
+        ),
+        None => Explanation::by(Rule::ClientRequest, narrator.texts.with(key, &args)).key(),
+    }];
+    lines.extend(commit::committed(narrator, reaction, None));
+    lines.extend(replication::answered(narrator, reaction));
+    lines
+}
+
+/// Returns one sentence for each unresponsive server that the client was redirected to.
+fn unresponsive(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+    let effects = &reaction.effects;
+    let values = effects.unanswered.iter().map(|(server, _)| *server);
+    let servers = values.chain(effects.reads_unanswered.iter().copied());
+    let others = servers.filter(|&server| server != reaction.server);
+    let sentence =
+        |unresponsive| narrator.texts.with(key!("tell-silent"), &[("server", unresponsive)]);
+    others.map(|server| Explanation::of(sentence(server.into())).key()).collect()
+}
+
+/// Explains how a server handled a client's read.
+pub(crate) fn read(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+    let effects = &reaction.effects;
+    let is_against_rule =
+        narrator.early_read(reaction).is_some() || narrator.unconfirmed_read(reaction).is_some();
+    let (rule, key) = match (effects.read_taken, effects.redirected_to) {
+        (Some(Some(_)), _) if is_against_rule || effects.lease_ends_at.is_some() => {
+            (Rule::ReadIndex, key!("tell-asked-to-read"))
+        }
+        (Some(Some(_)), _)
+            if !effects.reads_answered.is_empty()
+                && narrator.leadership_violation(reaction).is_none() =>
+        {
+            (Rule::ReadIndex, key!("tell-reads-alone"))
+        }
+        (Some(Some(_)), _) => (Rule::ReadIndex, key!("tell-reads")),
+        (Some(None), _) => (Rule::ReadIndex, key!("tell-reads-later")),
+        (None, Some(_)) => (Rule::RedirectClient, key!("tell-read-sent-on")),
+        (None, None) if effects.index_asked.is_some() => (Rule::ReadIndex, key!("tell-reads-here")),
+        (None, None) if effects.knows_no_leader => {
+            (Rule::RedirectClient, key!("tell-read-no-leader"))
+        }
+        (None, None) => (Rule::RedirectClient, key!("tell-reads-in-vain")),
+    };
+    let leader = effects.redirected_to.or(effects.index_asked);
+    let leader = leader.map_or_else(String::new, |leader| leader.to_string());
+    let args = [("server", reaction.server.into()), ("leader", leader.into())];
+    let mut lines = vec![Explanation::by(rule, narrator.texts.with(key, &args)).key()];
+    lines.extend(unresponsive(narrator, reaction));
+    lines
+}
+
+/// Explains the reads that a reaction answered, and the waiting reads that it can now confirm.
+pub(crate) fn reads(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    asked_now: bool,
+) -> Vec<Explanation> {
+    let mut lines = Vec::new();
+    if let Some(violation) = narrator.early_read(reaction) {
+        let args = [("server", reaction.server.into())];
+        lines.push(narrator.explain_violations(
+            Rule::ReadIndex,
+            key!("behavior-knows-commit"),
+            &args,
+            vec![violation],
+        ));
+    }
+    let mut unconfirmed = narrator.unconfirmed_read(reaction);
+    let was_waiting = !asked_now && !is_about_follower_read(reaction);
+    if reaction.effects.read_taken.is_some() && was_waiting && unconfirmed.is_none() {
+        let args = [("server", reaction.server.into())];
+        let text = narrator.texts.with(key!("tell-reads-at-last"), &args);
+        lines.push(Explanation::by(Rule::ReadIndex, text));
+    }
+    let answered = &reaction.effects.reads_answered;
+    let unconfirmed_leader =
+        narrator.leadership_violation(reaction).filter(|_| reaction.effects.read_ready);
+    // A client that has given up gets no answer.
+    let unanswered = unconfirmed.take_if(|_| answered.is_empty());
+    if let Some(violation) = unconfirmed_leader.or(unanswered) {
+        let args = [("server", reaction.server.into())];
+        lines.push(narrator.explain_violations(
+            Rule::ReadIndex,
+            key!("behavior-believes"),
+            &args,
+            vec![violation],
+        ));
+    }
+    if let Some(text) = answered.last() {
+        let holds = if text.is_empty() { "nothing" } else { "something" };
+        let args = [
+            ("server", reaction.server.into()),
+            ("holds", holds.into()),
+            ("text", shortened(text).into()),
+            ("count", answered.len().into()),
+        ];
+        lines.push(match unconfirmed {
+            Some(violation) => narrator.explain_violations(
+                Rule::ReadIndex,
+                key!("behavior-answers-read"),
+                &args,
+                vec![violation],
+            ),
+            None if let Some(until) = reaction.effects.lease_ends_at => {
+                let [server, holds, text, _] = args;
+                let until = ("until", (until / 1_000).into());
+                let text =
+                    narrator.texts.with(key!("tell-read-by-lease"), &[server, holds, text, until]);
+                Explanation::by(Rule::ReadIndex, text).key()
+            }
+            None if is_answered_by_follower(reaction) => {
+                let text = narrator.texts.with(key!("tell-read-answered-here"), &args);
+                Explanation::by(Rule::ReadIndex, text).key()
+            }
+            None => {
+                let text = narrator.texts.with(key!("tell-read-answered"), &args);
+                Explanation::by(Rule::ReadIndex, text).key()
+            }
+        });
+    }
+    if reaction.effects.reads_unanswered.contains(&reaction.server) && !asked_now {
+        lines.push(read_unanswered(narrator, reaction.server));
+    }
+    lines
+}
+
+/// Explains that a client's read went unanswered.
+pub(crate) fn read_unanswered(narrator: &Narrator<'_>, server: raft::ServerId) -> Explanation {
+    let text = narrator.texts.with(key!("tell-read-unanswered"), &[("server", server.into())]);
+    Explanation::of(text).about(server).key()
+}
+
+/// Keeps only the end of a long read result, since the latest writes are the interesting ones.
+fn shortened(text: &str) -> String {
+    const MAX_CHARS: usize = 24;
+    let count = text.chars().count();
+    if count <= MAX_CHARS {
+        return text.to_owned();
+    }
+    let end: String = text.chars().skip(count - MAX_CHARS).collect();
+    format!("…{end}")
+}
+
+/// Returns whether the reaction was caused by a message about a follower read.
+fn is_about_follower_read(reaction: &Reaction<'_>) -> bool {
+    let Cause::Envelope(envelope) = reaction.cause else { return false };
+    matches!(
+        envelope.message,
+        Message::ReadIndex(ReadIndex { follower: true, .. })
+            | Message::ReadIndexReply(ReadIndexReply { commit: Some(_), .. })
+    )
+}
+
+/// Returns whether a follower answered the read, which is the case if a message from a leader
+/// caused the reaction.
+pub(crate) fn is_answered_by_follower(reaction: &Reaction<'_>) -> bool {
+    let Cause::Envelope(envelope) = reaction.cause else { return false };
+    matches!(
+        envelope.message,
+        Message::AppendEntries(_)
+            | Message::InstallSnapshot(_)
+            | Message::ReadIndexReply(ReadIndexReply { commit: Some(_), .. })
+    )
+}
+
+/// Explains a follower's request for the leader's commit index.
+fn index_asked(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+) -> Vec<Explanation> {
+    let mut lines = Vec::from_iter(super::election::newer_term(narrator, reaction, envelope));
+    if super::election::covers_reply(&lines) {
+        return lines;
+    }
+    if let Some(reason) = reaction.effects.refused.or(reaction.effects.ignored) {
+        lines.push(super::rejection::sentence(narrator, reaction.server, envelope, reason).key());
+        return lines;
+    }
+    let key = match reaction.effects.read_taken {
+        Some(None) => key!("tell-index-asked-early"),
+        _ => key!("tell-index-asked"),
+    };
+    let args = [("server", reaction.server.into()), ("follower", envelope.from.into())];
+    lines.push(Explanation::by(Rule::ReadIndex, narrator.texts.with(key, &args)).key());
+    lines
+}
+
+/// Explains a `ReadIndex` request: a leader confirming its leadership, or a follower asking for the
+/// commit index.
+pub(crate) fn read_index(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    term: Term,
+) -> Vec<Explanation> {
+    if is_about_follower_read(reaction) {
+        return index_asked(narrator, reaction, envelope);
+    }
+    let mut lines = replication::leader_contact(narrator, reaction, envelope, term);
+    if let Some(reason) = reaction.effects.refused.or(reaction.effects.ignored) {
+        lines.push(super::rejection::sentence(narrator, reaction.server, envelope, reason).key());
+        return lines;
+    }
+    let args = [("server", reaction.server.into()), ("leader", envelope.from.into())];
+    lines.push(Explanation::by(Rule::ReadIndex, narrator.texts.with(key!("tell-confirms"), &args)));
+    lines
+}
+
+/// Explains a `ReadIndex` reply: a follower confirming the leader, or a leader reporting its commit
+/// index.
+pub(crate) fn read_index_reply(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+) -> Vec<Explanation> {
+    let mut lines = Vec::from_iter(super::election::newer_term(narrator, reaction, envelope));
+    if super::election::covers_reply(&lines) {
+        return lines;
+    }
+    lines.push(match (reaction.effects.ignored, &envelope.message) {
+        (Some(reason), _) => {
+            super::rejection::sentence(narrator, reaction.server, envelope, reason)
+        }
+        (None, Message::ReadIndexReply(ReadIndexReply { commit: Some(index), .. })) => {
+            let (server, leader) = (reaction.server.into(), envelope.from.into());
+            let args = [("server", server), ("leader", leader), ("index", (*index).into())];
+            let text = narrator.texts.with(key!("tell-index-told"), &args);
+            Explanation::by(Rule::ReadIndex, text)
+        }
+        (None, _) => {
+            let args = [("server", reaction.server.into()), ("follower", envelope.from.into())];
+            let text = narrator.texts.with(key!("tell-confirmed"), &args);
+            Explanation::by(Rule::ReadIndex, text)
+        }
+    });
+    lines
+}

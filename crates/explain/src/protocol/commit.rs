@@ -1,0 +1,77 @@
+//! Explanations for committing and applying entries (§5.3, §5.4.2).
+
+use raft::{Index, Rule, ServerId};
+use text::{Arg, key};
+
+use crate::context::narrator::Narrator;
+use crate::context::reaction::Reaction;
+use crate::explanation::Explanation;
+use crate::format::entry_values;
+
+/// Returns the text arguments that describe the committed and applied entries.
+fn commit_args(reaction: &Reaction<'_>, (from, to): (Index, Index)) -> [(&'static str, Arg); 6] {
+    [
+        ("server", reaction.server.into()),
+        ("first", (from + 1).into()),
+        ("last", to.into()),
+        ("count", (to - from).into()),
+        ("applied", reaction.effects.applied.len().into()),
+        ("values", entry_values(&reaction.effects.applied).into()),
+    ]
+}
+
+/// Explains that a follower advanced its commit index to follow the leader's.
+pub(crate) fn learned(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    leader: ServerId,
+) -> Option<Explanation> {
+    let args = commit_args(reaction, reaction.effects.commit?);
+    if let Some(violation) = narrator.diverged_from_leader(reaction, leader) {
+        let behavior = key!("behavior-commits");
+        return Some(narrator.explain_violations(
+            Rule::FollowCommitIndex,
+            behavior,
+            &args,
+            vec![violation],
+        ));
+    }
+    let text = narrator.texts.with(key!("tell-learns-commit"), &args);
+    Some(Explanation::by(Rule::FollowCommitIndex, text).key())
+}
+
+/// Explains a leader's commit. `follower` is the server whose reply completed the majority, or
+/// `None` if the leader needed no reply.
+pub(crate) fn committed(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    follower: Option<ServerId>,
+) -> Option<Explanation> {
+    let (from, to) = reaction.effects.commit?;
+    let violations = narrator.commit_violations(reaction);
+    if !violations.is_empty() {
+        let (rule, args) = (Rule::AdvanceCommitIndex, commit_args(reaction, (from, to)));
+        return Some(narrator.explain_violations(
+            rule,
+            key!("behavior-commits"),
+            &args,
+            violations,
+        ));
+    }
+    let [server, first, last, count, applied, values] = commit_args(reaction, (from, to));
+    let Some(follower) = follower else {
+        let args = [server, first, last, count, applied, values];
+        let text = narrator.texts.with(key!("tell-commits-alone"), &args);
+        return Some(Explanation::by(Rule::AdvanceCommitIndex, text).key());
+    };
+    let term = reaction.effects.applied.last().map_or(0, |(id, _)| id.term);
+    let older = reaction.effects.applied.iter().any(|(id, _)| id.term < term);
+    let key = match older {
+        true => key!("tell-commits-older"),
+        false if narrator.was_joint(reaction.server) => key!("tell-commits-joint"),
+        false => key!("tell-commits"),
+    };
+    let follower = ("follower", follower.into());
+    let args = [server, first, last, count, applied, values, follower, ("term", term.into())];
+    Some(Explanation::by(Rule::AdvanceCommitIndex, narrator.texts.with(key, &args)).key())
+}

@@ -1,0 +1,336 @@
+//! Explanations for elections: timeouts, vote requests and votes (§5.2, §5.4.1).
+
+use cluster::Envelope;
+use raft::{BreakableRule, Message, RoleKind, Rule, Term};
+use text::{Arg, key};
+
+use super::rejection;
+use crate::context::narrator::Narrator;
+use crate::context::reaction::{Count, Reaction};
+use crate::explanation::Explanation;
+use crate::format::{ms, servers, tallies};
+
+/// Explains an election timeout.
+pub(crate) fn timeout(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+    if let Some(term) = reaction.effects.pre_vote_term {
+        let mut lines = vec![pre_vote_started(narrator, reaction, term)];
+        if reaction.effects.won.is_some() {
+            lines.extend(won_alone(narrator, reaction, term));
+        }
+        return lines;
+    }
+    let Some(term) = reaction.effects.candidate_term else {
+        let text =
+            narrator.texts.with(key!("tell-may-not-stand"), &[("server", reaction.server.into())]);
+        return vec![Explanation::by(Rule::ElectionTimeout, text)];
+    };
+    let args = [("server", reaction.server.into()), ("term", term.into())];
+    if reaction.effects.won.is_some() {
+        return won_alone(narrator, reaction, term);
+    }
+    let was_candidate = narrator.role_of(reaction.server) == Some(RoleKind::Candidate);
+    let waited = waited_ms(narrator, reaction);
+    let text = match waited {
+        None => narrator.texts.with(key!("tell-stands-untimed"), &args),
+        Some(waited) => {
+            let key = if was_candidate { key!("tell-stands-again") } else { key!("tell-stands") };
+            let [server, term] = args;
+            narrator.texts.with(key, &[server, term, ("ms", waited)])
+        }
+    };
+    vec![Explanation::by(Rule::ElectionTimeout, text).key()]
+}
+
+/// Explains an election that the candidate won with only its own vote.
+pub(crate) fn won_alone(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    term: Term,
+) -> Vec<Explanation> {
+    let args = [("server", reaction.server.into()), ("term", term.into())];
+    let won = match narrator.election_violation(reaction) {
+        Some(violation) => narrator.explain_violations(
+            Rule::CountVotes,
+            key!("behavior-wins-alone"),
+            &args,
+            vec![violation],
+        ),
+        None => {
+            let text = narrator.texts.with(key!("tell-stands-alone"), &args);
+            Explanation::by(Rule::CountVotes, text).key()
+        }
+    };
+    [won].into_iter().chain(super::commit::committed(narrator, reaction, None)).collect()
+}
+
+/// Returns how long the server waited, rounded down to whole milliseconds for readability.
+fn waited_ms(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Arg> {
+    let waited = narrator.waited_us(reaction).filter(|&waited_us| waited_us >= 1_000);
+    waited.map(|waited_us| ms(narrator.texts, waited_us / 1_000 * 1_000))
+}
+
+/// Explains the start of a pre-vote, in which a server asks whether it could win an election.
+fn pre_vote_started(narrator: &Narrator<'_>, reaction: &Reaction<'_>, term: Term) -> Explanation {
+    let was_pre_candidate = narrator.role_of(reaction.server) == Some(RoleKind::PreCandidate);
+    let server = ("server", reaction.server.into());
+    let text = match waited_ms(narrator, reaction) {
+        None => {
+            narrator.texts.with(key!("tell-asks-first-untimed"), &[server, ("term", term.into())])
+        }
+        Some(waited) => {
+            let key = if was_pre_candidate {
+                key!("tell-asks-first-again")
+            } else {
+                key!("tell-asks-first")
+            };
+            narrator.texts.with(key, &[server, ("term", term.into()), ("ms", waited)])
+        }
+    };
+    Explanation::by(Rule::PreVote, text).key()
+}
+
+/// Explains how a server answered a pre-vote request.
+pub(crate) fn pre_vote(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    term: Term,
+) -> Explanation {
+    if let Some(reason) = reaction.effects.refused {
+        return rejection::sentence(narrator, reaction.server, envelope, reason).key();
+    }
+    let args = [
+        ("server", reaction.server.into()),
+        ("candidate", envelope.from.into()),
+        ("term", term.into()),
+    ];
+    let violations = narrator.vote_violations(reaction.server, envelope);
+    if !violations.is_empty() {
+        return narrator.explain_violations(
+            Rule::GrantPreVote,
+            key!("behavior-promises"),
+            &args,
+            violations,
+        );
+    }
+    Explanation::by(Rule::GrantPreVote, narrator.texts.with(key!("tell-promises"), &args))
+}
+
+/// Explains how a server handled a pre-vote reply.
+pub(crate) fn pre_vote_reply(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+) -> Vec<Explanation> {
+    let mut lines = Vec::from_iter(newer_term(narrator, reaction, envelope));
+    if covers_reply(&lines) {
+        return lines;
+    }
+    lines.push(pre_vote_counted(narrator, reaction, envelope));
+    lines
+}
+
+fn pre_vote_counted(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+) -> Explanation {
+    if let Some(reason) = reaction.effects.ignored {
+        return rejection::sentence(narrator, reaction.server, envelope, reason);
+    }
+    let args = [("server", reaction.server.into()), ("voter", envelope.from.into())];
+    let Some(count) = &reaction.effects.counted else {
+        let text = narrator.texts.with(key!("tell-promise-refused"), &args);
+        return Explanation::by(Rule::CountPreVotes, text);
+    };
+    let [server, voter] = args;
+    if let Some(term) = reaction.effects.candidate_term {
+        let args = [server, voter, ("term", term.into())];
+        if let Some(violation) = narrator.pre_vote_violation(reaction, envelope.from) {
+            let behavior = key!("behavior-stands-promised");
+            return narrator.explain_violations(
+                Rule::CountPreVotes,
+                behavior,
+                &args,
+                vec![violation],
+            );
+        }
+        let text = narrator.texts.with(key!("tell-stands-promised"), &args);
+        return Explanation::by(Rule::CountPreVotes, text).key();
+    }
+    let is_joint = count.tallies.len() > 1;
+    let key =
+        if is_joint { key!("tell-counts-promise-joint") } else { key!("tell-counts-promise") };
+    let args: Vec<_> = [server, voter].into_iter().chain(tallies(&count.tallies)).collect();
+    Explanation::by(Rule::CountPreVotes, narrator.texts.with(key, &args))
+}
+
+/// Explains that a candidate resends its request to the servers that have not replied.
+pub(crate) fn retry(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {
+    let asked = reaction.effects.receivers();
+    let server = ("server", reaction.server.into());
+    if asked.is_empty() {
+        return Explanation::by(
+            Rule::Retry,
+            narrator.texts.with(key!("tell-retry-nobody"), &[server]),
+        );
+    }
+    let silent = servers(narrator.texts, asked).into();
+    let args = [server, ("silent", silent), ("count", asked.len().into())];
+    let is_pre_vote = |envelope: &&Envelope| matches!(envelope.message, Message::PreVote(_));
+    let is_pre_vote_round = reaction.effects.sent.iter().any(is_pre_vote);
+    let key =
+        if is_pre_vote_round { key!("tell-retry-promises") } else { key!("tell-retry-votes") };
+    Explanation::by(Rule::Retry, narrator.texts.with(key, &args))
+}
+
+/// Explains how a server answered a vote request.
+pub(crate) fn request_vote(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    term: Term,
+) -> Vec<Explanation> {
+    let mut lines = Vec::new();
+    let effects = &reaction.effects;
+    // If a follower grants the vote, that sentence already mentions the new term.
+    let stays = narrator.keeps_role(reaction).is_some();
+    if effects.stepped_down.is_some() || effects.refused.is_some() || stays {
+        lines.extend(newer_term(narrator, reaction, envelope));
+    }
+    if let Some(reason) = effects.refused.or(effects.ignored) {
+        lines.push(rejection::sentence(narrator, reaction.server, envelope, reason).key());
+        return lines;
+    }
+    let args = [
+        ("server", reaction.server.into()),
+        ("candidate", envelope.from.into()),
+        ("term", term.into()),
+    ];
+    let violations = narrator.vote_violations(reaction.server, envelope);
+    if !violations.is_empty() {
+        lines.push(narrator.explain_violations(
+            Rule::GrantVote,
+            key!("behavior-votes"),
+            &args,
+            violations,
+        ));
+        return lines;
+    }
+    let first = effects.voted_for.is_some();
+    let key = match first {
+        true if narrator.is_broken(BreakableRule::PersistVote) => key!("tell-votes-remembered"),
+        true => key!("tell-votes"),
+        false => key!("tell-votes-again"),
+    };
+    let line = Explanation::by(Rule::GrantVote, narrator.texts.with(key, &args));
+    lines.push(if first { line.key() } else { line });
+    lines
+}
+
+/// Explains how a current or former candidate handled a vote reply.
+pub(crate) fn request_vote_reply(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    term: Term,
+) -> Vec<Explanation> {
+    let mut lines = Vec::from_iter(newer_term(narrator, reaction, envelope));
+    if covers_reply(&lines) {
+        return lines;
+    }
+    if let Some(reason) = reaction.effects.ignored {
+        lines.push(rejection::sentence(narrator, reaction.server, envelope, reason));
+        return lines;
+    }
+    match (&reaction.effects.counted, reaction.effects.won) {
+        (Some(count), Some((term, _))) => lines.extend(won(narrator, reaction, count, term)),
+        (Some(count), None) => lines.push(counted(narrator, reaction, count)),
+        (None, _) => {
+            let args = [
+                ("server", reaction.server.into()),
+                ("voter", envelope.from.into()),
+                ("term", term.into()),
+            ];
+            let text = narrator.texts.with(key!("tell-counts-refusal"), &args);
+            lines.push(Explanation::by(Rule::CountVotes, text));
+        }
+    }
+    lines
+}
+
+fn counted(narrator: &Narrator<'_>, reaction: &Reaction<'_>, count: &Count) -> Explanation {
+    let key = match narrator.had_vote_of(reaction.server, count.voter) {
+        true => key!("tell-counts-again"),
+        false if count.tallies.len() > 1 => key!("tell-counts-joint"),
+        false => key!("tell-counts"),
+    };
+    let names = [("server", reaction.server.into()), ("voter", count.voter.into())];
+    let args: Vec<_> = names.into_iter().chain(tallies(&count.tallies)).collect();
+    Explanation::by(Rule::CountVotes, narrator.texts.with(key, &args))
+}
+
+fn won(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    count: &Count,
+    term: Term,
+) -> Vec<Explanation> {
+    let names = [
+        ("server", reaction.server.into()),
+        ("voter", count.voter.into()),
+        ("members", reaction.effects.members().into()),
+        ("term", term.into()),
+    ];
+    let args: Vec<_> = names.into_iter().chain(tallies(&count.tallies)).collect();
+    let key = if count.tallies.len() > 1 { key!("tell-wins-joint") } else { key!("tell-wins") };
+    let won = match narrator.election_violation(reaction) {
+        Some(violation) => narrator.explain_violations(
+            Rule::CountVotes,
+            key!("behavior-wins"),
+            &args,
+            vec![violation],
+        ),
+        None => Explanation::by(Rule::CountVotes, narrator.texts.with(key, &args)).key(),
+    };
+    let server = ("server", reaction.server.into());
+    let text = match reaction.effects.appended.first() {
+        None => narrator.texts.with(key!("tell-announces"), &[server]),
+        Some((id, _)) => narrator.texts.with(key!("tell-opens"), &[server, ("id", (*id).into())]),
+    };
+    vec![won, Explanation::by(Rule::BecomeLeader, text)]
+}
+
+/// Returns whether the explanation of a newer term covers the whole reply. It does unless the
+/// receiver kept its role in violation of the rule.
+pub(crate) fn covers_reply(newer_term: &[Explanation]) -> bool {
+    newer_term.first().is_some_and(|line| line.broken.is_empty())
+}
+
+/// Explains that a server learned of a newer term from a message.
+pub(crate) fn newer_term(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+) -> Option<Explanation> {
+    let term = reaction.effects.newer_term?;
+    let args = [
+        ("server", reaction.server.into()),
+        ("from", envelope.from.into()),
+        ("term", term.into()),
+        narrator.role_arg(reaction.server),
+    ];
+    if let Some(violation) = narrator.keeps_role(reaction) {
+        return Some(narrator.explain_violations(
+            Rule::NewerTerm,
+            key!("behavior-keeps-role"),
+            &args,
+            vec![violation],
+        ));
+    }
+    Some(if reaction.effects.stepped_down.is_some() {
+        Explanation::by(Rule::NewerTerm, narrator.texts.with(key!("tell-steps-down"), &args)).key()
+    } else {
+        Explanation::by(Rule::NewerTerm, narrator.texts.with(key!("tell-adopts"), &args))
+    })
+}

@@ -1,0 +1,269 @@
+//! Explanations for events outside the servers: faults, the network and settings.
+
+use cluster::{
+    ClientEvent, Cluster, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent,
+    OperatorEvent, Property, ReadNews, ServerEvent, Settings, Violation,
+};
+use raft::{BreakableRule, Micros, Rule, ServerId, ServerSet, Term};
+use script::switches::{Switch, Unit};
+use text::{Key, key};
+
+use super::disk;
+use crate::context::narrator::Narrator;
+use crate::errors::commands;
+use crate::explanation::Explanation;
+use crate::format::{join_sentences, message_args, ms, server_or_nobody, servers, values};
+
+/// Explains an external event. Returns `None` for an event that is explained as part of a reaction.
+pub(crate) fn explain(narrator: &Narrator<'_>, event: &Event) -> Option<Explanation> {
+    match &event.kind {
+        EventKind::Network(event) => network(narrator, event),
+        EventKind::Operator(event) => operator(narrator, event),
+        EventKind::Client(event) => client(narrator, event),
+        EventKind::Violated(violation) => Some(violated(narrator, violation)),
+        EventKind::Server(ServerEvent::Disk(server, news)) => {
+            Some(disk::explain_event(narrator, *server, *news))
+        }
+        EventKind::Server(_) => None,
+    }
+}
+
+fn network(narrator: &Narrator<'_>, event: &NetworkEvent) -> Option<Explanation> {
+    let texts = narrator.texts;
+    match event {
+        NetworkEvent::Lost(envelope, loss) => Some(lost(narrator, envelope, *loss)),
+        NetworkEvent::Sent(envelope) => {
+            Some(Explanation::of(texts.with(key!("tell-forged"), &message_args(envelope))).key())
+        }
+        NetworkEvent::Duplicated(envelope, _) => Some(duplicated(narrator, *envelope)),
+        NetworkEvent::Delivered(_) | NetworkEvent::NoRoom(_) => None,
+    }
+}
+
+fn operator(narrator: &Narrator<'_>, event: &OperatorEvent) -> Option<Explanation> {
+    let texts = narrator.texts;
+    let of = |key: Key, server: ServerId| {
+        Explanation::of(texts.with(key, &[("server", server.into())])).about(server).key()
+    };
+    match event {
+        OperatorEvent::Crashed(server) => Some(match narrator.lost_vote(*server) {
+            None => super::side_effects::crash_with_pending_change(narrator, *server)
+                .unwrap_or_else(|| of(key!("tell-crashed"), *server)),
+            Some(violation) => {
+                let args = [("server", (*server).into())];
+                let line = narrator.explain_violations(
+                    Rule::Start,
+                    key!("behavior-loses-vote"),
+                    &args,
+                    vec![violation],
+                );
+                line.about(*server)
+            }
+        }),
+        OperatorEvent::Restarted(server) => Some(restarted(narrator, *server)),
+        OperatorEvent::Paused(server) => Some(of(key!("tell-paused"), *server)),
+        OperatorEvent::Resumed(server) => Some(of(key!("tell-resumed"), *server)),
+        OperatorEvent::Booted(server) => Some(of(key!("tell-booted"), *server)),
+        OperatorEvent::Set(settings) => Some(set(narrator, settings)),
+        OperatorEvent::TimerSet(server, in_us) => Some(timer_set(narrator, *server, *in_us)),
+        OperatorEvent::Split(sides) => Some(split(narrator, sides)),
+        OperatorEvent::Cut(from, to) => {
+            let args = [("from", (*from).into()), ("to", (*to).into())];
+            Some(Explanation::of(texts.with(key!("tell-cut"), &args)).key())
+        }
+        OperatorEvent::Healed => Some(Explanation::of(texts.get(key!("tell-healed"))).key()),
+        OperatorEvent::LinkHealed(from, to) => {
+            let args = [("from", (*from).into()), ("to", (*to).into())];
+            Some(Explanation::of(texts.with(key!("tell-link-healed"), &args)).key())
+        }
+        OperatorEvent::Joined(server) => Some(of(key!("tell-joined"), *server)),
+        OperatorEvent::Broken(rule) => Some(switched(narrator, *rule, key!("tell-broken"))),
+        OperatorEvent::Mended(rule) => Some(switched(narrator, *rule, key!("tell-mended"))),
+        OperatorEvent::SplittingVote(term, candidates) => {
+            Some(splitting(narrator, *term, *candidates))
+        }
+        OperatorEvent::VoteSplit(term) => Some(vote_split(narrator, *term)),
+        OperatorEvent::Deviates(server, _) => Some(of(key!("tell-deviates"), *server)),
+        OperatorEvent::Wiped(server) => Some(of(key!("tell-wiped"), *server)),
+        OperatorEvent::WriteWillFail(server) => Some(of(key!("tell-write-will-fail"), *server)),
+        OperatorEvent::MembersAsked(..)
+        | OperatorEvent::LearnerAsked(..)
+        | OperatorEvent::TransferAsked(..)
+        | OperatorEvent::SnapshotAsked(_) => None,
+    }
+}
+
+fn client(narrator: &Narrator<'_>, event: &ClientEvent) -> Option<Explanation> {
+    let texts = narrator.texts;
+    match event {
+        ClientEvent::Unanswered(server, value) => {
+            let args = [
+                ("server", (*server).into()),
+                ("values", values(&[*value]).into()),
+                ("count", 1_u64.into()),
+            ];
+            Some(Explanation::of(texts.with(key!("tell-unanswered"), &args)).about(*server).key())
+        }
+        ClientEvent::Read(_, server, ReadNews::Unanswered) => {
+            Some(super::client::read_unanswered(narrator, *server))
+        }
+        _ => None,
+    }
+}
+
+fn lost(narrator: &Narrator<'_>, envelope: &Envelope, loss: Loss) -> Explanation {
+    let key = match loss {
+        Loss::ByChance => key!("tell-lost-by-chance"),
+        Loss::AtWall => key!("tell-lost-at-wall"),
+        Loss::ReceiverCrashed => key!("tell-lost-receiver-crashed"),
+        Loss::Dropped => key!("tell-lost-dropped"),
+    };
+    let line = Explanation::of(narrator.texts.with(key, &message_args(envelope)));
+    // A message that the user dropped is notable. Random loss is routine.
+    if loss == Loss::Dropped { line.key() } else { line }
+}
+
+fn duplicated(narrator: &Narrator<'_>, envelope: EnvelopeId) -> Explanation {
+    let seen = narrator.before.and_then(|before| before.network().envelope(envelope));
+    let text = match seen {
+        Some(envelope) => narrator.texts.with(key!("tell-copied"), &message_args(envelope)),
+        None => {
+            narrator.texts.with(key!("tell-copied-unseen"), &[("note", text::Arg::of(envelope))])
+        }
+    };
+    Explanation::of(text).key()
+}
+
+fn restarted(narrator: &Narrator<'_>, server: ServerId) -> Explanation {
+    let name = ("server", server.into());
+    let text = match narrator.before.and_then(|before| before.node(server)) {
+        None => narrator.texts.with(key!("tell-restarted-unseen"), &[name]),
+        Some(node) => {
+            let persistent = node.persistent();
+            let args = [
+                name,
+                ("term", persistent.current_term.into()),
+                ("voted", server_or_nobody(persistent.voted_for)),
+                ("count", persistent.log.last_index().into()),
+            ];
+            let started = narrator.texts.with(key!("tell-restarted"), &args);
+            let commit = match &persistent.snapshot {
+                None => narrator.texts.get(key!("tell-restarted-forgot")),
+                Some(snapshot) => {
+                    let commit = [("commit", snapshot.last.index.into())];
+                    narrator.texts.with(key!("tell-restarted-snapshot"), &commit)
+                }
+            };
+            join_sentences(narrator.texts, started, commit)
+        }
+    };
+    Explanation::by(Rule::Start, text).about(server).key()
+}
+
+fn set(narrator: &Narrator<'_>, settings: &Settings) -> Explanation {
+    let before = narrator.before.map(|before| *before.settings());
+    if let Some(sentence) = before.and_then(|before| switch_sentence(narrator, &before, settings)) {
+        return Explanation::of(sentence).key();
+    }
+    let args = [
+        ("timeoutmin", ms(narrator.texts, settings.raft.election_timeout_min_us)),
+        ("timeoutmax", ms(narrator.texts, settings.raft.election_timeout_max_us)),
+        ("heartbeat", ms(narrator.texts, settings.raft.heartbeat_us)),
+        ("latencymin", ms(narrator.texts, settings.latency_min_us)),
+        ("latencymax", ms(narrator.texts, settings.latency_max_us)),
+        ("loss", u64::from(settings.loss_percent).into()),
+        ("doubled", u64::from(settings.duplication_percent).into()),
+    ];
+    Explanation::of(narrator.texts.with(key!("tell-set"), &args)).key()
+}
+
+/// Describes the changed setting if exactly one switch changed.
+fn switch_sentence(narrator: &Narrator<'_>, before: &Settings, now: &Settings) -> Option<String> {
+    let changed = |switch: &Switch| switch.with_value_of(before, now) == *now && before != now;
+    let switch = Switch::ALL.into_iter().find(changed)?;
+    let name = narrator.texts.get(switch.keys().0);
+    let args = [("setting", name.into()), ("value", switch.value(now).unwrap_or(0).into())];
+    let key = match (switch.value(now), switch.unit()) {
+        (None, _) => key!("tell-switched-off"),
+        (Some(_), Unit::None) => key!("tell-switched-on"),
+        (Some(_), Unit::Entries) => key!("tell-set-entries"),
+        (Some(_), Unit::Milliseconds) => key!("tell-set-ms"),
+        (Some(_), Unit::Notes) => key!("tell-set-notes"),
+    };
+    Some(narrator.texts.with(key, &args))
+}
+
+/// Explains that a rule was disabled or restored.
+fn switched(narrator: &Narrator<'_>, rule: BreakableRule, key: Key) -> Explanation {
+    let (requirement, instead) = commands::rule_sentences(narrator.texts, rule);
+    let args = [
+        ("rule", commands::rule_name(narrator.texts, rule).into()),
+        ("demand", requirement.into()),
+        ("instead", instead.into()),
+    ];
+    Explanation::of(narrator.texts.with(key, &args)).section(rule.section()).key()
+}
+
+fn timer_set(narrator: &Narrator<'_>, server: ServerId, in_us: Micros) -> Explanation {
+    let args = [("server", server.into()), ("ms", ms(narrator.texts, in_us))];
+    Explanation::of(narrator.texts.with(key!("tell-timer-set"), &args)).about(server).key()
+}
+
+/// Explains a term that ended without a leader. Only randomized timeouts make a repeat unlikely.
+fn vote_split(narrator: &Narrator<'_>, term: Term) -> Explanation {
+    let rule = BreakableRule::RandomTimeouts;
+    let is_broken = narrator.is_broken(rule);
+    let key = if is_broken { key!("tell-vote-split-again") } else { key!("tell-vote-split") };
+    let text = narrator.texts.with(key, &[("term", term.into())]);
+    let broken = is_broken.then_some(rule).into_iter().collect();
+    Explanation { broken, ..Explanation::of(text).section("§5.2").key() }
+}
+
+fn split(narrator: &Narrator<'_>, sides: &[ServerSet]) -> Explanation {
+    let members: ServerSet = sides.iter().flat_map(|side| side.iter()).collect();
+    let majority = sides.iter().find(|side| side.len() >= members.majority());
+    let named: Vec<String> = sides.iter().map(ToString::to_string).collect();
+    let rule = BreakableRule::Majority;
+    if narrator.is_broken(rule) {
+        let text =
+            narrator.texts.with(key!("tell-split-half"), &[("sides", named.join(" | ").into())]);
+        return Explanation { broken: [rule].into_iter().collect(), ..Explanation::of(text).key() };
+    }
+    let is_up = |server: &ServerId| narrator.node(*server).is_none_or(|it| it.server().is_some());
+    let can_decide = |side: &ServerSet| side.iter().filter(is_up).count() >= members.majority();
+    let key = match majority {
+        Some(side) if !can_decide(side) => key!("tell-split-crashed"),
+        _ => key!("tell-split"),
+    };
+    let majority = majority.map_or_else(|| "none".into(), |side| servers(narrator.texts, *side));
+    let args = [("sides", named.join(" | ").into()), ("majority", majority.into())];
+    Explanation::of(narrator.texts.with(key, &args)).key()
+}
+
+fn splitting(narrator: &Narrator<'_>, term: Term, candidates: ServerSet) -> Explanation {
+    let members = narrator.before.map(Cluster::members);
+    let all_are_candidates = members.is_some_and(|members| members == candidates);
+    let args = [
+        ("term", term.into()),
+        ("servers", servers(narrator.texts, candidates).into()),
+        ("count", candidates.len().into()),
+        ("all", if all_are_candidates { "yes" } else { "no" }.into()),
+    ];
+    Explanation::of(narrator.texts.with(key!("tell-splitting"), &args)).section("§5.2").key()
+}
+
+fn violated(narrator: &Narrator<'_>, violation: &Violation) -> Explanation {
+    let violation_text = commands::violation(narrator.texts, violation);
+    let text = narrator.texts.with(key!("tell-violated"), &[("violation", violation_text.into())]);
+    Explanation::of(text).section(section(violation.property())).key()
+}
+
+fn section(property: Property) -> &'static str {
+    match property {
+        Property::ElectionSafety => "§5.2",
+        Property::LeaderAppendOnly | Property::LogMatching => "§5.3",
+        Property::LeaderCompleteness => "§5.4",
+        Property::StateMachineSafety => "§5.4.3",
+        Property::ExactlyOnce | Property::Linearizability => "§8",
+    }
+}

@@ -1,0 +1,249 @@
+//! The reasons for rejecting or ignoring a message, as sentences, captions and message labels.
+
+use cluster::Envelope;
+use raft::{Message, Reason, Rule, ServerId};
+use text::{Arg, Key, Texts, key};
+
+use crate::context::narrator::Narrator;
+use crate::explanation::Explanation;
+use crate::format::{entry_or_none, kind};
+
+/// Returns the section of the paper that a reason is based on.
+pub(crate) fn section(reason: Reason) -> &'static str {
+    match reason {
+        Reason::StaleTerm { .. } | Reason::NotCandidate | Reason::NotLeader => "§5.1",
+        Reason::AlreadyVoted(_) | Reason::LeadsItself => "§5.2",
+        Reason::LogBehind { .. } => "§5.4.1",
+        Reason::PrevEntryMissing { .. }
+        | Reason::PrevEntryConflicts { .. }
+        | Reason::AlreadyMatched(_)
+        | Reason::AlreadyBackedUp(_) => "§5.3",
+        Reason::LeaderAlive(_) | Reason::NotAVoter => "§6",
+        Reason::LeaseMayHold => "diss. §6.4.1",
+        Reason::ChunkMissing { .. } | Reason::OtherSnapshot(_) => "§7",
+        Reason::NoSuchRead(_) => "§8",
+    }
+}
+
+/// Returns the rule that a reason is based on.
+pub(crate) fn rule(reason: Reason) -> Rule {
+    match reason {
+        Reason::StaleTerm { .. } => Rule::StaleTerm,
+        Reason::AlreadyVoted(_) | Reason::LogBehind { .. } => Rule::RefuseVote,
+        Reason::PrevEntryMissing { .. } | Reason::PrevEntryConflicts { .. } => {
+            Rule::ConsistencyCheck
+        }
+        Reason::NotCandidate
+        | Reason::NotLeader
+        | Reason::AlreadyMatched(_)
+        | Reason::AlreadyBackedUp(_)
+        | Reason::NotAVoter
+        | Reason::OtherSnapshot(_)
+        | Reason::NoSuchRead(_)
+        | Reason::LeadsItself => Rule::LateReply,
+        Reason::LeaderAlive(_) => Rule::RefusePreVote,
+        Reason::LeaseMayHold => Rule::StickToLeader,
+        Reason::ChunkMissing { .. } => Rule::InstallSnapshot,
+    }
+}
+
+/// Explains why `server` rejected or ignored a message.
+pub(crate) fn sentence(
+    narrator: &Narrator<'_>,
+    server: ServerId,
+    envelope: &Envelope,
+    reason: Reason,
+) -> Explanation {
+    let texts = narrator.texts;
+    let given = [
+        ("server", Arg::from(server)),
+        ("from", envelope.from.into()),
+        ("term", envelope.message.term().into()),
+        ("kind", kind(&envelope.message).into()),
+        narrator.role_arg(server),
+    ];
+    let format = |key: Key, more: &[(&str, Arg)]| {
+        let args: Vec<(&str, Arg)> = given.iter().chain(more).cloned().collect();
+        texts.with(key, &args)
+    };
+    let text = match reason {
+        Reason::StaleTerm { theirs, ours } => {
+            let terms = [("theirs", theirs.into()), ("ours", ours.into())];
+            if !envelope.message.kind().is_reply() {
+                format(key!("tell-refuses-stale"), &terms)
+            } else if theirs == ours {
+                format(key!("tell-late-promise"), &terms)
+            } else {
+                format(key!("tell-late-term"), &terms)
+            }
+        }
+        Reason::AlreadyVoted(other) if other == server => format(key!("tell-refuses-stands"), &[]),
+        Reason::AlreadyVoted(other) => {
+            format(key!("tell-refuses-voted"), &[("other", other.into())])
+        }
+        Reason::LogBehind { theirs, ours } => {
+            let key = if theirs.term == ours.term {
+                key!("tell-refuses-shorter")
+            } else {
+                key!("tell-refuses-older")
+            };
+            format(key, &[("theirs", entry_or_none(theirs)), ("ours", ours.into())])
+        }
+        Reason::PrevEntryMissing { prev, ours } => format(
+            key!("tell-refuses-gap"),
+            &[("prev", prev.into()), ("ours", entry_or_none(ours))],
+        ),
+        Reason::PrevEntryConflicts { prev, ours } => {
+            format(key!("tell-refuses-conflict"), &[("prev", prev.into()), ("ours", ours.into())])
+        }
+        Reason::NotCandidate => format(key!("tell-late-election"), &[]),
+        Reason::NotLeader => format(key!("tell-late-leadership"), &[]),
+        Reason::AlreadyMatched(index) => {
+            format(key!("tell-late-match"), &[("match", index.into())])
+        }
+        Reason::AlreadyBackedUp(index) => {
+            format(key!("tell-late-place"), &[("index", index.into())])
+        }
+        // With all rules enabled a term has at most one leader, so the message must be forged.
+        Reason::LeadsItself if narrator.all_rules_enabled() => {
+            format(key!("tell-leads-itself"), &[])
+        }
+        Reason::LeadsItself => format(key!("tell-leads-too"), &[]),
+        Reason::LeaderAlive(leader) => return leader_alive(narrator, server, envelope, leader),
+        Reason::LeaseMayHold => format(key!("tell-lease-may-hold"), &[]),
+        Reason::NotAVoter => format(key!("tell-not-a-voter"), &[]),
+        Reason::ChunkMissing { received } => {
+            format(key!("tell-chunk-missing"), &[("received", received.into())])
+        }
+        Reason::OtherSnapshot(last) => format(key!("tell-late-snapshot"), &[("last", last.into())]),
+        Reason::NoSuchRead(_) => format(key!("tell-late-read"), &[]),
+    };
+    Explanation::by(rule(reason), text).section(section(reason))
+}
+
+/// Explains that a server with a live leader denies pre-votes and ignores vote requests.
+fn leader_alive(
+    narrator: &Narrator<'_>,
+    server: ServerId,
+    envelope: &Envelope,
+    leader: ServerId,
+) -> Explanation {
+    let is_pre_vote = matches!(envelope.message, Message::PreVote(_));
+    let leads = if leader == server { "yes" } else { "no" };
+    let args = [
+        ("server", Arg::from(server)),
+        ("from", envelope.from.into()),
+        ("leader", leader.into()),
+        ("leads", leads.into()),
+        ("kind", kind(&envelope.message).into()),
+    ];
+    let (rule, key) = if is_pre_vote {
+        (Rule::RefusePreVote, key!("tell-refuses-leader-alive"))
+    } else {
+        (Rule::StickToLeader, key!("tell-sticks-to-leader"))
+    };
+    Explanation::by(rule, narrator.texts.with(key, &args))
+}
+
+/// Returns the reason for a rejection as a caption for the receiver's card.
+pub(crate) fn caption(
+    texts: &Texts,
+    server: ServerId,
+    envelope: &Envelope,
+    reason: Reason,
+) -> String {
+    let from = ("from", envelope.from.into());
+    match reason {
+        Reason::StaleTerm { theirs, ours } => {
+            let terms = [from, ("theirs", theirs.into()), ("ours", ours.into())];
+            // A pre-vote is for a term that has not begun, so an equal term is already stale.
+            let key = match (envelope.message.kind().is_reply(), theirs == ours) {
+                (true, true) => key!("cap-late-promise"),
+                (true, false) => key!("cap-late-term"),
+                (false, true) => key!("cap-refuses-begun"),
+                (false, false) => key!("cap-refuses-stale"),
+            };
+            texts.with(key, &terms)
+        }
+        Reason::AlreadyVoted(other) if other == server => {
+            texts.with(key!("cap-refuses-stands"), &[from])
+        }
+        Reason::AlreadyVoted(other) => {
+            texts.with(key!("cap-refuses-voted"), &[from, ("other", other.into())])
+        }
+        Reason::LogBehind { theirs, ours } => {
+            let args = [from, ("theirs", entry_or_none(theirs)), ("ours", ours.into())];
+            texts.with(key!("cap-refuses-behind"), &args)
+        }
+        Reason::PrevEntryMissing { prev, ours } => {
+            let args = [from, ("prev", prev.into()), ("ours", entry_or_none(ours))];
+            texts.with(key!("cap-refuses-gap"), &args)
+        }
+        Reason::PrevEntryConflicts { prev, ours } => {
+            let args = [from, ("prev", prev.into()), ("ours", ours.into())];
+            texts.with(key!("cap-refuses-conflict"), &args)
+        }
+        Reason::NotCandidate => texts.with(key!("cap-late-election"), &[from]),
+        Reason::NotLeader => texts.with(key!("cap-late-leadership"), &[from]),
+        Reason::AlreadyMatched(index) => {
+            texts.with(key!("cap-late-match"), &[from, ("match", index.into())])
+        }
+        Reason::AlreadyBackedUp(index) => {
+            texts.with(key!("cap-late-place"), &[from, ("index", index.into())])
+        }
+        Reason::LeadsItself => texts.with(key!("cap-leads-itself"), &[from]),
+        Reason::LeaderAlive(leader) => {
+            texts.with(key!("cap-leader-alive"), &[from, ("leader", leader.into())])
+        }
+        Reason::LeaseMayHold => texts.with(key!("cap-lease-may-hold"), &[from]),
+        Reason::NotAVoter => texts.with(key!("cap-not-a-voter"), &[from]),
+        Reason::ChunkMissing { received } => {
+            texts.with(key!("cap-chunk-missing"), &[from, ("received", received.into())])
+        }
+        Reason::OtherSnapshot(last) => {
+            texts.with(key!("cap-late-snapshot"), &[from, ("last", last.into())])
+        }
+        Reason::NoSuchRead(_) => texts.with(key!("cap-late-read"), &[from]),
+    }
+}
+
+/// Returns the reason for a rejection as a short label for the reply, or `None` for a reason that
+/// is never sent in a reply.
+pub(crate) fn detail(texts: &Texts, reason: Reason) -> Option<String> {
+    match reason {
+        Reason::StaleTerm { theirs, ours } => {
+            let key = if theirs == ours { key!("note-why-begun") } else { key!("note-why-stale") };
+            Some(texts.with(key, &[("theirs", theirs.into()), ("ours", ours.into())]))
+        }
+        Reason::AlreadyVoted(other) => {
+            Some(texts.with(key!("note-why-voted"), &[("other", other.into())]))
+        }
+        Reason::LogBehind { theirs, ours } => {
+            let args = [("theirs", entry_or_none(theirs)), ("ours", ours.into())];
+            Some(texts.with(key!("note-why-behind"), &args))
+        }
+        Reason::PrevEntryMissing { prev, ours } => {
+            let args = [("prev", prev.into()), ("ours", entry_or_none(ours))];
+            Some(texts.with(key!("note-why-gap"), &args))
+        }
+        Reason::PrevEntryConflicts { prev, ours } => {
+            let args = [("prev", prev.into()), ("ours", ours.into())];
+            Some(texts.with(key!("note-why-conflict"), &args))
+        }
+        Reason::LeaderAlive(leader) => {
+            Some(texts.with(key!("note-why-leader"), &[("leader", leader.into())]))
+        }
+        Reason::ChunkMissing { received } => {
+            Some(texts.with(key!("note-why-chunk"), &[("received", received.into())]))
+        }
+        Reason::NotCandidate
+        | Reason::NotLeader
+        | Reason::AlreadyMatched(_)
+        | Reason::AlreadyBackedUp(_)
+        | Reason::NotAVoter
+        | Reason::LeaseMayHold
+        | Reason::OtherSnapshot(_)
+        | Reason::NoSuchRead(_)
+        | Reason::LeadsItself => None,
+    }
+}

@@ -1,0 +1,370 @@
+//! Explanations for log replication: entries, heartbeats and their replies (§5.3, §5.4.2).
+
+use cluster::{Envelope, Node};
+use raft::{
+    AppendEntries, AppendEntriesReply, BackUpHint, Entry, EntryId, Index, Message, Payload, Rule,
+    ServerId, ServerSet, Term,
+};
+use text::{Arg, key};
+
+use super::election::{covers_reply, newer_term};
+use super::{commit, rejection};
+use crate::context::narrator::Narrator;
+use crate::context::reaction::{Progressed, Reaction};
+use crate::explanation::Explanation;
+use crate::format::{entry_or_none, entry_values, join_sentences, servers, values};
+
+/// Explains a leader's heartbeat.
+pub(crate) fn heartbeat(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {
+    let server = ("server", reaction.server.into());
+    let Some(envelope) = reaction.effects.sent.first() else {
+        let text = narrator.texts.with(key!("tell-heartbeat-nobody"), &[server]);
+        return Explanation::by(Rule::Heartbeat, text);
+    };
+    let term = ("term", envelope.message.term().into());
+    let has_entries = |envelope: &&&Envelope| matches!(&envelope.message, Message::AppendEntries(AppendEntries { entries, .. }) if !entries.is_empty());
+    let lacking: ServerSet =
+        reaction.effects.sent.iter().filter(has_entries).map(|envelope| envelope.to).collect();
+    let text = if lacking.is_empty() {
+        narrator.texts.with(key!("tell-heartbeat"), &[server, term])
+    } else {
+        let lacking = ("lacking", servers(narrator.texts, lacking).into());
+        narrator.texts.with(key!("tell-heartbeat-entries"), &[server, term, lacking])
+    };
+    Explanation::by(Rule::Heartbeat, text)
+}
+
+/// Explains that a leader resends unacknowledged entries.
+pub(crate) fn retry(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {
+    let silent = reaction.effects.receivers();
+    let args = [
+        ("server", reaction.server.into()),
+        ("silent", servers(narrator.texts, silent).into()),
+        ("count", silent.len().into()),
+    ];
+    Explanation::by(Rule::Retry, narrator.texts.with(key!("tell-retry-entries"), &args))
+}
+
+/// Explains how a server handled an AppendEntries request.
+pub(crate) fn append_entries(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    (term, prev, entries): (Term, EntryId, &[Entry]),
+) -> Vec<Explanation> {
+    let effects = &reaction.effects;
+    let mut lines = leader_contact(narrator, reaction, envelope, term);
+    if let Some(reason) = effects.refused.or(effects.ignored) {
+        lines.push(rejection::sentence(narrator, reaction.server, envelope, reason).key());
+        return lines;
+    }
+    if let Some(removed) = effects.removed {
+        match narrator.needless_truncation(removed.0, (prev, entries)) {
+            Some(violation) => {
+                let args = removal_args(reaction, envelope.from, removed);
+                let behavior = key!("behavior-removes");
+                lines.push(narrator.explain_violations(
+                    Rule::TruncateConflict,
+                    behavior,
+                    &args,
+                    vec![violation],
+                ));
+                if !effects.appended.is_empty() {
+                    lines.push(appended_entries(
+                        narrator,
+                        reaction,
+                        envelope.from,
+                        (prev, entries),
+                    ));
+                }
+            }
+            None => lines.push(removed_entries(narrator, reaction, envelope, removed)),
+        }
+    } else if !effects.appended.is_empty() {
+        lines.push(appended_entries(narrator, reaction, envelope.from, (prev, entries)));
+    } else if !entries.is_empty() {
+        let args = [("server", reaction.server.into()), ("count", entries.len().into())];
+        let text = narrator.texts.with(key!("tell-holds-already"), &args);
+        lines.push(Explanation::by(Rule::AppendEntries, text));
+    }
+    if let Some(violation) = narrator.skipped_consistency_check(reaction.server, prev) {
+        let args = [("server", reaction.server.into()), ("leader", envelope.from.into())];
+        let behavior = key!("behavior-accepts");
+        lines.push(narrator.explain_violations(
+            Rule::ConsistencyCheck,
+            behavior,
+            &args,
+            vec![violation],
+        ));
+    }
+    lines.extend(commit::learned(narrator, reaction, envelope.from));
+    if lines.is_empty() {
+        let args = [("server", reaction.server.into()), ("leader", envelope.from.into())];
+        lines
+            .push(Explanation::by(Rule::Heartbeat, narrator.texts.with(key!("tell-hears"), &args)));
+    }
+    lines
+}
+
+/// Explains the effects that any message from a leader can have: a new leader, or a newer term.
+pub(crate) fn leader_contact(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    term: Term,
+) -> Vec<Explanation> {
+    match reaction.effects.found_leader {
+        Some(leader) => vec![found_leader(narrator, reaction, leader, term)],
+        // A server that is itself the leader of the newer term finds no leader. Only a forged
+        // message can cause that.
+        None => newer_term(narrator, reaction, envelope).into_iter().collect(),
+    }
+}
+
+fn found_leader(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    leader: ServerId,
+    term: Term,
+) -> Explanation {
+    let args = [
+        ("server", reaction.server.into()),
+        ("leader", leader.into()),
+        ("term", term.into()),
+        narrator.role_arg(reaction.server),
+    ];
+    match reaction.effects.stepped_down {
+        Some(rule) => {
+            Explanation::by(rule, narrator.texts.with(key!("tell-gives-way"), &args)).key()
+        }
+        None => {
+            Explanation::by(Rule::RecognizeLeader, narrator.texts.with(key!("tell-follows"), &args))
+        }
+    }
+}
+
+/// Returns the text arguments that describe the truncated entries.
+fn removal_args(
+    reaction: &Reaction<'_>,
+    leader: ServerId,
+    (first, last): (EntryId, EntryId),
+) -> [(&'static str, Arg); 6] {
+    [
+        ("server", reaction.server.into()),
+        ("leader", leader.into()),
+        ("first", first.into()),
+        ("last", last.into()),
+        ("count", (last.index + 1 - first.index).into()),
+        ("values", entry_values(&reaction.effects.appended).into()),
+    ]
+}
+
+fn removed_entries(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    (first, last): (EntryId, EntryId),
+) -> Explanation {
+    let count = last.index + 1 - first.index;
+    let args = removal_args(reaction, envelope.from, (first, last));
+    let mut text = narrator.texts.with(key!("tell-removes"), &args);
+    if narrator.conflicts_are_uncommitted(envelope) {
+        let remark =
+            narrator.texts.with(key!("tell-removes-uncommitted"), &[("count", count.into())]);
+        text = join_sentences(narrator.texts, text, remark);
+    }
+    Explanation::by(Rule::TruncateConflict, text).key()
+}
+
+fn appended_entries(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    leader: ServerId,
+    (prev, entries): (EntryId, &[Entry]),
+) -> Explanation {
+    let appended = &reaction.effects.appended;
+    let index_of = |entry: Option<&(EntryId, Payload)>| entry.map_or(0, |(id, _)| id.index);
+    let first = index_of(appended.first());
+    let before = match narrator.skipped_consistency_check(reaction.server, prev) {
+        // The logs do not match here, which a separate sentence explains.
+        Some(_) => "unchecked".into(),
+        None => entry_or_none(entry_before(first, prev, entries)),
+    };
+    let args = [
+        ("server", reaction.server.into()),
+        ("leader", leader.into()),
+        ("before", before),
+        ("first", first.into()),
+        ("last", index_of(appended.last()).into()),
+        ("count", appended.len().into()),
+        ("values", entry_values(appended).into()),
+    ];
+    Explanation::by(Rule::AppendEntries, narrator.texts.with(key!("tell-writes"), &args)).key()
+}
+
+/// Returns the entry before `index`: the request's preceding entry, or `prev` for its first one.
+fn entry_before(index: Index, prev: EntryId, entries: &[Entry]) -> EntryId {
+    let before = (prev.index + 1..).zip(entries).find(|(at, _)| at + 1 == index);
+    before.map_or(prev, |(index, entry)| EntryId { index, term: entry.term })
+}
+
+/// Explains how a leader handled an AppendEntries reply.
+pub(crate) fn append_entries_reply(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    accepted: bool,
+) -> Vec<Explanation> {
+    let mut lines = Vec::from_iter(newer_term(narrator, reaction, envelope));
+    if covers_reply(&lines) {
+        return lines;
+    }
+    if let Some(reason) = reaction.effects.ignored {
+        lines.push(rejection::sentence(narrator, reaction.server, envelope, reason));
+        return lines;
+    }
+    match (commit::committed(narrator, reaction, Some(envelope.from)), reaction.effects.progress) {
+        (Some(line), _) => lines.push(line),
+        (None, Some(progress)) => lines.push(progressed(narrator, reaction, envelope, progress)),
+        (None, None) if accepted => lines.push(nothing_new(narrator, reaction, envelope.from)),
+        (None, None) => {}
+    }
+    if let Some((id, term)) = reaction.effects.held_back {
+        let few = narrator.too_few_replicas(reaction, id);
+        let held = if few.is_some() { "few" } else { "most" };
+        let args = [
+            ("server", reaction.server.into()),
+            ("id", id.into()),
+            ("term", term.into()),
+            ("held", held.into()),
+        ];
+        let text = narrator.texts.with(key!("tell-holds-back"), &args);
+        let broken = few.iter().map(|violation| violation.rule).collect();
+        lines.push(Explanation { broken, ..Explanation::by(Rule::CurrentTermOnly, text).key() });
+    }
+    lines.extend(answered(narrator, reaction));
+    lines
+}
+
+/// Returns whether the rejected request was pipelined, that is, sent before earlier entries were
+/// acknowledged.
+fn was_pipelined(narrator: &Narrator<'_>, envelope: &Envelope) -> bool {
+    let leader = narrator.node(envelope.to).and_then(Node::server);
+    let leader = leader.and_then(|server| server.role().as_leader());
+    leader.is_some_and(|leader| leader.under_way.iter().any(|it| it.follower == envelope.from))
+}
+
+/// Returns the back-up hint in an AppendEntries rejection, if there is one.
+fn hint_of(envelope: &Envelope) -> Option<BackUpHint> {
+    match envelope.message {
+        Message::AppendEntriesReply(AppendEntriesReply { hint, .. }) => hint,
+        _ => None,
+    }
+}
+
+/// Explains that a leader backs up by a whole term. If both logs are known, it also says how many
+/// round trips that saves.
+fn backed_up_far(
+    narrator: &Narrator<'_>,
+    envelope: &Envelope,
+    hint: BackUpHint,
+    progress: Progressed,
+) -> Explanation {
+    let (follower, leader) = (envelope.from, envelope.to);
+    let (hint, term, place) = match hint {
+        BackUpHint::Conflict(first) => ("conflict", first.term, first.index),
+        BackUpHint::End(last) => ("end", 0, last),
+    };
+    let args = [
+        ("server", leader.into()),
+        ("follower", follower.into()),
+        ("hint", hint.into()),
+        ("term", term.into()),
+        ("place", place.into()),
+        ("next", progress.next_index.into()),
+    ];
+    let text = narrator.texts.with(key!("tell-backs-up-far"), &args);
+    let rounds =
+        narrator.node(leader).zip(narrator.node(follower)).and_then(|(leader, follower)| {
+            let before = leader.server()?.role().as_leader()?.progress[follower.id().slot()];
+            let logs = (&leader.persistent().log, &follower.persistent().log);
+            Some(raft::refusals_until_logs_meet(logs.0, logs.1, before.next_index))
+        });
+    let saved = rounds.filter(|(by_terms, by_entries)| by_terms < by_entries);
+    let text = match saved {
+        Some((by_terms, by_entries)) => {
+            let args = [("terms", by_terms.into()), ("entries", by_entries.into())];
+            join_sentences(
+                narrator.texts,
+                text,
+                narrator.texts.with(key!("tell-backs-up-saved"), &args),
+            )
+        }
+        None => text,
+    };
+    Explanation::by(Rule::BackUp, text).key()
+}
+
+fn progressed(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    progress: Progressed,
+) -> Explanation {
+    let follower = envelope.from;
+    let sends_more = if reaction.effects.sent.is_empty() { "no" } else { "yes" };
+    let args = [
+        ("server", reaction.server.into()),
+        ("follower", follower.into()),
+        ("next", progress.next_index.into()),
+        ("match", progress.match_index.into()),
+        ("more", sends_more.into()),
+    ];
+    if progress.rule == Rule::BackUp && was_pipelined(narrator, envelope) {
+        let args = [
+            ("server", reaction.server.into()),
+            ("follower", follower.into()),
+            ("next", progress.next_index.into()),
+        ];
+        let text = narrator.texts.with(key!("tell-falls-back"), &args);
+        return Explanation::by(Rule::BackUp, text).key();
+    }
+    if let Some(hint) = hint_of(envelope).filter(|_| progress.rule == Rule::BackUp) {
+        return backed_up_far(narrator, envelope, hint, progress);
+    }
+    if progress.rule == Rule::BackUp {
+        return Explanation::by(Rule::BackUp, narrator.texts.with(key!("tell-backs-up"), &args))
+            .key();
+    }
+    if let Some(violation) = narrator.false_match(reaction, follower, progress.match_index) {
+        return narrator.explain_violations(
+            Rule::CountReplica,
+            key!("behavior-counts-copy"),
+            &args,
+            vec![violation],
+        );
+    }
+    Explanation::by(Rule::CountReplica, narrator.texts.with(key!("tell-replica"), &args))
+}
+
+fn nothing_new(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    follower: ServerId,
+) -> Explanation {
+    let args = [("server", reaction.server.into()), ("follower", follower.into())];
+    Explanation::by(Rule::CountReplica, narrator.texts.with(key!("tell-answer"), &args))
+}
+
+pub(crate) fn answered(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Explanation> {
+    let answered = &reaction.effects.answered;
+    if answered.is_empty() {
+        return None;
+    }
+    let args = [
+        ("server", reaction.server.into()),
+        ("count", answered.len().into()),
+        ("values", values(answered).into()),
+    ];
+    Some(Explanation::by(Rule::Apply, narrator.texts.with(key!("tell-answers"), &args)).key())
+}

@@ -1,0 +1,367 @@
+//! Explanations for membership changes (§6), snapshots (§7), leadership transfers and duplicate
+//! commands (§8). Most of these are side effects of another reaction.
+
+use cluster::Envelope;
+use raft::{Configuration, EntryId, LearnerChange, Rule, ServerId, ServerSet, Term};
+use text::{Arg, Key, key};
+
+use crate::context::narrator::Narrator;
+use crate::context::reaction::{Cause, ConfigChange, Reaction};
+use crate::explanation::Explanation;
+use crate::format::servers;
+
+/// Explains all side effects of a reaction.
+pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+    let effects = &reaction.effects;
+    let mut lines = Vec::new();
+    lines.extend(effects.skipped.first().map(|(id, session)| {
+        let args = [
+            ("server", reaction.server.into()),
+            ("id", (*id).into()),
+            ("session", session.to_string().into()),
+        ];
+        Explanation::by(Rule::Deduplicate, narrator.texts.with(key!("tell-skips"), &args)).key()
+    }));
+    lines.extend(narrator.applied_twice(reaction).map(|(id, payload, violation)| {
+        let args = [
+            ("server", reaction.server.into()),
+            ("id", id.into()),
+            ("values", crate::format::payload(&payload).into()),
+        ];
+        narrator.explain_violations(
+            Rule::Apply,
+            key!("behavior-applies-again"),
+            &args,
+            vec![violation],
+        )
+    }));
+    if let Some(learners) = effects.catch_up.filter(|_| effects.members.is_empty())
+        && let Some(violation) = narrator.early_change(reaction)
+    {
+        let learners = servers(narrator.texts, learners).into();
+        let args = [("server", reaction.server.into()), ("newcomers", learners)];
+        lines.push(narrator.explain_violations(
+            Rule::ChangeOneServer,
+            key!("behavior-lets-in"),
+            &args,
+            vec![violation],
+        ));
+    }
+    lines.extend(
+        effects.latest_config().map(|members| config_changed(narrator, reaction, *members)),
+    );
+    if effects.stepped_down == Some(Rule::LeaveCluster) {
+        lines.push(
+            about_server(narrator, reaction, Rule::LeaveCluster, key!("tell-leaves-cluster")).key(),
+        );
+    }
+    let lost = effects.catch_up_ended.filter(|_| effects.stepped_down.is_some());
+    lines.extend(lost.map(|newcomers| pending_change_lost(narrator, reaction.server, newcomers)));
+    if let Cause::Envelope(envelope) = reaction.cause
+        && lost.is_some_and(|newcomers| newcomers.contains(envelope.from))
+    {
+        let args = [("newcomer", envelope.from.into())];
+        let text = narrator.texts.with(key!("tell-newcomer-deposes"), &args);
+        lines.push(Explanation::by(Rule::CatchUp, text).key());
+    }
+    lines.extend(effects.snapshot.map(|last| snapshot(narrator, reaction, last)));
+    lines.extend(
+        effects.snapshot_sent().map(|(to, last)| snapshot_sent(narrator, reaction, to, last)),
+    );
+    lines.extend(effects.timeout_now_target().map(|target| {
+        let args = [("server", reaction.server.into()), ("target", target.into())];
+        let text = narrator.texts.with(key!("tell-hands-over"), &args);
+        Explanation::by(Rule::TransferLeadership, text).key()
+    }));
+    lines
+}
+
+/// Explains that a pending membership change was lost with the leadership. The change is not in any
+/// log while the new servers catch up.
+fn pending_change_lost(
+    narrator: &Narrator<'_>,
+    leader: ServerId,
+    newcomers: ServerSet,
+) -> Explanation {
+    let args =
+        [("server", leader.into()), ("newcomers", servers(narrator.texts, newcomers).into())];
+    Explanation::by(Rule::CatchUp, narrator.texts.with(key!("tell-catch-up-lost"), &args)).key()
+}
+
+/// Explains a leader crash that loses a pending membership change. Returns `None` if the server had
+/// no such change.
+pub(crate) fn crash_with_pending_change(
+    narrator: &Narrator<'_>,
+    server: ServerId,
+) -> Option<Explanation> {
+    let catch_up = narrator.node(server)?.server()?.role().as_leader()?.catch_up?;
+    let newcomers = servers(narrator.texts, catch_up.learners).into();
+    let args = [("server", server.into()), ("newcomers", newcomers)];
+    let text = narrator.texts.with(key!("tell-crashed-with-wish"), &args);
+    Some(Explanation::of(text).about(server).key())
+}
+
+fn about_server(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    rule: Rule,
+    key: Key,
+) -> Explanation {
+    Explanation::by(rule, narrator.texts.with(key, &[("server", reaction.server.into())]))
+}
+
+fn config_changed(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    members: ConfigChange,
+) -> Explanation {
+    let ConfigChange { rule, to, .. } = members;
+    if members.skips_joint_consensus() {
+        let args =
+            [("server", reaction.server.into()), ("old", servers(narrator.texts, to.old()).into())];
+        return narrator.explain_violations(
+            rule,
+            key!("behavior-members"),
+            &args,
+            vec![narrator.skipped_joint_consensus()],
+        );
+    }
+    if let Some(violation) = narrator.early_change(reaction) {
+        let args =
+            [("server", reaction.server.into()), ("new", servers(narrator.texts, to.old()).into())];
+        return narrator.explain_violations(
+            rule,
+            key!("behavior-one-server"),
+            &args,
+            vec![violation],
+        );
+    }
+    if members.keeps_voters() {
+        let learners = match to.learners() {
+            none if none.is_empty() => "none".to_owned(),
+            learners => servers(narrator.texts, learners),
+        };
+        let args = [("server", reaction.server.into()), ("learners", learners.into())];
+        return Explanation::by(rule, narrator.texts.with(key!("tell-learners"), &args)).key();
+    }
+    let key = match (rule, to.is_joint()) {
+        (Rule::RollBackMembers, _) => key!("tell-members-back"),
+        (Rule::ChangeMembers, _) => key!("tell-joint"),
+        (Rule::ChangeOneServer, _) => key!("tell-one-server"),
+        (Rule::LeaveJoint, _) => key!("tell-leaves-joint"),
+        (_, true) => key!("tell-joint-follows"),
+        (_, false) => key!("tell-members-follow"),
+    };
+    // The append is explained with the follower's log. This sentence is about the new
+    // configuration, so it cites §6.
+    let rule = if rule == Rule::AppendEntries { Rule::ChangeMembers } else { rule };
+    let args = [
+        ("server", reaction.server.into()),
+        ("old", servers(narrator.texts, to.old()).into()),
+        ("new", servers(narrator.texts, to.new_members().unwrap_or_default()).into()),
+    ];
+    Explanation::by(rule, narrator.texts.with(key, &args)).key()
+}
+
+fn snapshot(narrator: &Narrator<'_>, reaction: &Reaction<'_>, last: EntryId) -> Explanation {
+    let args = [("server", reaction.server.into()), ("last", last.into())];
+    Explanation::by(Rule::TakeSnapshot, narrator.texts.with(key!("tell-takes-snapshot"), &args))
+        .key()
+}
+
+fn snapshot_sent(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    to: ServerId,
+    last: EntryId,
+) -> Explanation {
+    let args = [("server", reaction.server.into()), ("follower", to.into()), ("last", last.into())];
+    Explanation::by(Rule::InstallSnapshot, narrator.texts.with(key!("tell-sends-snapshot"), &args))
+        .key()
+}
+
+/// Returns the `change` argument, which selects a variant of the text.
+fn learner_change(change: LearnerChange) -> (&'static str, Arg) {
+    let name = match change {
+        LearnerChange::Add => "add",
+        LearnerChange::Remove => "remove",
+        LearnerChange::Promote => "promote",
+        LearnerChange::Demote => "demote",
+    };
+    ("change", name.into())
+}
+
+/// Explains a request to add, remove, promote or demote a learner.
+pub(crate) fn asked_for_learner(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    change: LearnerChange,
+    target: ServerId,
+) -> Vec<Explanation> {
+    let args =
+        [("server", reaction.server.into()), ("target", target.into()), learner_change(change)];
+    let text = narrator.texts.with(key!("tell-asked-for-learner"), &args);
+    let asked = Explanation::by(Rule::ChangeMembers, text).key();
+    [asked].into_iter().chain(commit_against_rules(narrator, reaction)).collect()
+}
+
+/// Explains a request to change the cluster's membership.
+pub(crate) fn asked_for_members(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    target: ServerSet,
+) -> Vec<Explanation> {
+    let args = [
+        ("server", reaction.server.into()),
+        ("members", servers(narrator.texts, target).into()),
+        ("joined", servers(narrator.texts, reaction.effects.joined).into()),
+        ("count", reaction.effects.joined.len().into()),
+    ];
+    let text = narrator.texts.with(key!("tell-asked-for-members"), &args);
+    let mut lines = vec![Explanation::by(Rule::ChangeMembers, text).key()];
+    lines.extend(commit_against_rules(narrator, reaction));
+    let learners = [
+        (reaction.effects.catch_up, key!("tell-catch-up")),
+        (reaction.effects.catch_up_ended, key!("tell-catch-up-ended")),
+    ];
+    for (servers_of, key) in learners {
+        // Servers that are missing no entries have caught up immediately.
+        let Some(learners) = servers_of.filter(|_| reaction.effects.members.is_empty()) else {
+            continue;
+        };
+        let args = [
+            ("server", reaction.server.into()),
+            ("newcomers", servers(narrator.texts, learners).into()),
+            ("count", learners.len().into()),
+        ];
+        lines.push(Explanation::by(Rule::CatchUp, narrator.texts.with(key, &args)).key());
+    }
+    lines
+}
+
+/// Explains a request to transfer leadership.
+pub(crate) fn asked_to_transfer(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    target: ServerId,
+) -> Explanation {
+    let key = if reaction.effects.timeout_now_target().is_some() {
+        key!("tell-transfer-now")
+    } else {
+        key!("tell-transfer")
+    };
+    let args = [("server", reaction.server.into()), ("target", target.into())];
+    Explanation::by(Rule::TransferLeadership, narrator.texts.with(key, &args)).key()
+}
+
+/// Explains a leadership transfer that timed out, after which postponed work resumes.
+pub(crate) fn transfer_ended(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+    let Some(target) = reaction.effects.transfer_ended else { return Vec::new() };
+    let args = [("server", reaction.server.into()), ("target", target.into())];
+    let text = narrator.texts.with(key!("tell-transfer-ended"), &args);
+    let ended = Explanation::by(Rule::TransferLeadership, text).key();
+    [ended].into_iter().chain(commit_against_rules(narrator, reaction)).collect()
+}
+
+/// Explains a leader's immediate commit of a membership change, but only if it violates a rule.
+fn commit_against_rules(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Explanation> {
+    super::commit::committed(narrator, reaction, None).filter(|line| !line.broken.is_empty())
+}
+
+/// Explains a leader's check that a majority is still responding.
+pub(crate) fn quorum_checked(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {
+    if reaction.effects.stepped_down.is_some() {
+        about_server(narrator, reaction, Rule::CheckQuorum, key!("tell-loses-quorum")).key()
+    } else if let Some(violation) = narrator.leadership_violation(reaction) {
+        let args = [("server", reaction.server.into())];
+        narrator.explain_violations(
+            Rule::CheckQuorum,
+            key!("behavior-believes"),
+            &args,
+            vec![violation],
+        )
+    } else {
+        about_server(narrator, reaction, Rule::CheckQuorum, key!("tell-keeps-quorum"))
+    }
+}
+
+/// Explains how a server stored or rejected a snapshot chunk.
+pub(crate) fn install_snapshot(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    (term, last): (Term, EntryId),
+) -> Vec<Explanation> {
+    let mut lines = super::replication::leader_contact(narrator, reaction, envelope, term);
+    if let Some(reason) = reaction.effects.refused.or(reaction.effects.ignored) {
+        lines.push(super::rejection::sentence(narrator, reaction.server, envelope, reason).key());
+        return lines;
+    }
+    let (key, received) = match (reaction.effects.installed, reaction.effects.chunk) {
+        (Some((_, true)), _) => (key!("tell-installs-and-keeps"), 0),
+        (Some((_, false)), _) => (key!("tell-installs"), 0),
+        (None, Some((_, received))) => (key!("tell-stores-chunk"), received),
+        (None, None) => (key!("tell-snapshot-known"), 0),
+    };
+    let args = [
+        ("server", reaction.server.into()),
+        ("leader", envelope.from.into()),
+        ("last", last.into()),
+        ("received", received.into()),
+    ];
+    let line = Explanation::by(Rule::InstallSnapshot, narrator.texts.with(key, &args));
+    lines.push(if reaction.effects.installed.is_some() { line.key() } else { line });
+    lines
+}
+
+/// Explains that a follower acknowledged a snapshot chunk and is sent the next one.
+pub(crate) fn next_chunk(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+    received: u64,
+) -> Option<Explanation> {
+    let wanted = reaction.effects.newer_term.is_none() && reaction.effects.ignored.is_none();
+    wanted.then(|| {
+        let args = [
+            ("server", reaction.server.into()),
+            ("follower", envelope.from.into()),
+            ("received", received.into()),
+        ];
+        Explanation::by(Rule::InstallSnapshot, narrator.texts.with(key!("tell-next-chunk"), &args))
+    })
+}
+
+/// Explains how a server handled `TimeoutNow`, which tells it to start an election immediately.
+pub(crate) fn timeout_now(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+) -> Vec<Explanation> {
+    let mut lines = Vec::new();
+    lines.extend(super::election::newer_term(narrator, reaction, envelope));
+    if let Some(reason) = reaction.effects.ignored {
+        lines.push(super::rejection::sentence(narrator, reaction.server, envelope, reason));
+        return lines;
+    }
+    let term = reaction.effects.candidate_term.unwrap_or_default();
+    if reaction.effects.won.is_some() {
+        lines.extend(super::election::won_alone(narrator, reaction, term));
+        return lines;
+    }
+    let args = [
+        ("server", reaction.server.into()),
+        ("leader", envelope.from.into()),
+        ("term", term.into()),
+    ];
+    let text = narrator.texts.with(key!("tell-stands-told"), &args);
+    lines.push(Explanation::by(Rule::TimeoutNow, text).key());
+    lines
+}
+
+impl Narrator<'_> {
+    /// Returns whether the server was in a joint configuration before the step.
+    pub(crate) fn was_joint(&self, server: ServerId) -> bool {
+        self.node(server).is_some_and(|node| Configuration::is_joint(node.configuration()))
+    }
+}

@@ -1,0 +1,166 @@
+//! Explains the events of one step, reaction by reaction.
+
+use cluster::{Cluster, Envelope, Event};
+use raft::{
+    AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, Message, PreVote,
+    ReadIndex, RequestVote, RequestVoteReply, ServerId, ServerSet, Timer,
+};
+use text::{Texts, key};
+
+use super::{client, disk, election, external, replication, side_effects};
+use crate::context::narrator::Narrator;
+use crate::context::reaction::{self, Cause, Reaction, StepPart};
+use crate::explanation::Explanation;
+use crate::format::{self, join_sentences};
+
+/// Explains the events of one step in one to three sentences per server.
+#[must_use]
+pub fn tell_step(texts: &Texts, events: &[Event]) -> Vec<Explanation> {
+    explain(Narrator { texts, before: None, acted: ServerSet::default() }, events)
+}
+
+/// Explains a step like [`tell_step`], adding details from the cluster just before it: how long a
+/// server waited, what it had persisted, and whether it stepped down as leader or as candidate.
+#[must_use]
+pub fn tell_step_after(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<Explanation> {
+    explain(Narrator { texts, before: Some(before), acted: ServerSet::default() }, events)
+}
+
+fn explain(mut narrator: Narrator<'_>, events: &[Event]) -> Vec<Explanation> {
+    let mut lines = Vec::new();
+    for part in reaction::parts(events) {
+        match part {
+            StepPart::Reaction(reaction) => {
+                lines.extend(narrator.explain_reaction(&reaction));
+                narrator.acted.insert(reaction.server);
+            }
+            StepPart::External(event) => {
+                let line = external::explain(&narrator, event)
+                    .map(|line| Explanation { at: event.at, ..line });
+                // Several reads can be lost at once, and one sentence covers them all.
+                lines.extend(line.filter(|line| !lines.contains(line)));
+            }
+        }
+    }
+    lines
+}
+
+impl Narrator<'_> {
+    fn explain_reaction(&self, reaction: &Reaction<'_>) -> Vec<Explanation> {
+        let mut lines = match reaction.cause {
+            Cause::Timer(timer) => self.explain_timer(reaction, timer),
+            Cause::Client(value) => client::request(self, reaction, value),
+            Cause::ClientAgain(session, value) => {
+                client::retried_request(self, reaction, session, value)
+            }
+            Cause::Read => client::read(self, reaction),
+            Cause::Members(target) => side_effects::asked_for_members(self, reaction, target),
+            Cause::Learner(change, target) => {
+                side_effects::asked_for_learner(self, reaction, change, target)
+            }
+            Cause::Transfer(target) => {
+                vec![side_effects::asked_to_transfer(self, reaction, target)]
+            }
+            Cause::Snapshot => Vec::new(),
+            Cause::Disk(what) => disk::written(self, reaction, what),
+            Cause::Envelope(envelope) => self.explain_message(reaction, envelope),
+        };
+        lines.extend(side_effects::explain(self, reaction));
+        lines.extend(client::reads(self, reaction, matches!(reaction.cause, Cause::Read)));
+        lines.extend(self.explain_network_effects(reaction));
+        lines
+            .into_iter()
+            .map(|line| Explanation { at: reaction.at, ..line.about(reaction.server) })
+            .collect()
+    }
+
+    fn explain_timer(&self, reaction: &Reaction<'_>, timer: Timer) -> Vec<Explanation> {
+        match timer {
+            Timer::Election => election::timeout(self, reaction),
+            // A separate sentence reports that the network is full.
+            Timer::Heartbeat | Timer::Retry if reaction.effects.is_network_full() => Vec::new(),
+            Timer::Heartbeat => vec![replication::heartbeat(self, reaction)],
+            Timer::CheckQuorum => vec![side_effects::quorum_checked(self, reaction)],
+            Timer::Transfer => side_effects::transfer_ended(self, reaction),
+            Timer::Retry => {
+                let is_from_leader = |envelope: &&Envelope| {
+                    let message = &envelope.message;
+                    matches!(message, Message::AppendEntries(_) | Message::InstallSnapshot(_))
+                };
+                let is_leader = reaction.effects.sent.first().is_some_and(is_from_leader);
+                let retry = if is_leader { replication::retry } else { election::retry };
+                vec![retry(self, reaction)]
+            }
+        }
+    }
+
+    fn explain_message(&self, reaction: &Reaction<'_>, envelope: &Envelope) -> Vec<Explanation> {
+        let mut lines = match envelope.message {
+            Message::RequestVote(RequestVote { term, .. }) => {
+                election::request_vote(self, reaction, envelope, term)
+            }
+            Message::RequestVoteReply(RequestVoteReply { term, .. }) => {
+                election::request_vote_reply(self, reaction, envelope, term)
+            }
+            Message::AppendEntries(AppendEntries { term, prev, ref entries, .. }) => {
+                replication::append_entries(self, reaction, envelope, (term, prev, entries))
+            }
+            Message::AppendEntriesReply(AppendEntriesReply { accepted, .. }) => {
+                replication::append_entries_reply(self, reaction, envelope, accepted)
+            }
+            Message::PreVote(PreVote { term, .. }) => {
+                vec![election::pre_vote(self, reaction, envelope, term)]
+            }
+            Message::PreVoteReply(_) => election::pre_vote_reply(self, reaction, envelope),
+            Message::InstallSnapshot(InstallSnapshot { term, last, .. }) => {
+                side_effects::install_snapshot(self, reaction, envelope, (term, last))
+            }
+            Message::InstallSnapshotReply(InstallSnapshotReply {
+                done: false, received, ..
+            }) if let Some(line) = side_effects::next_chunk(self, reaction, envelope, received) => {
+                vec![line]
+            }
+            Message::InstallSnapshotReply(InstallSnapshotReply { done, .. }) => {
+                replication::append_entries_reply(self, reaction, envelope, done)
+            }
+            Message::TimeoutNow(_) => side_effects::timeout_now(self, reaction, envelope),
+            Message::ReadIndex(ReadIndex { term, .. }) => {
+                client::read_index(self, reaction, envelope, term)
+            }
+            Message::ReadIndexReply(_) => client::read_index_reply(self, reaction, envelope),
+        };
+        if let (Some(remark), Some(first)) = (self.remark(envelope), lines.first_mut()) {
+            first.text = join_sentences(self.texts, std::mem::take(&mut first.text), remark);
+        }
+        lines
+    }
+
+    /// Explains a reaction's effects on clients and the network: unanswered requests, duplicated
+    /// messages and messages that did not fit.
+    fn explain_network_effects(&self, reaction: &Reaction<'_>) -> Vec<Explanation> {
+        let effects = &reaction.effects;
+        let mut lines = Vec::new();
+        let own = |server: &&(ServerId, raft::Value)| server.0 == reaction.server;
+        let ours = effects.unanswered.iter().filter(own);
+        let unanswered: Vec<_> = ours.map(|(_, value)| *value).collect();
+        if !unanswered.is_empty() {
+            let args = [
+                ("server", reaction.server.into()),
+                ("values", format::values(&unanswered).into()),
+                ("count", unanswered.len().into()),
+            ];
+            lines.push(Explanation::of(self.texts.with(key!("tell-unanswered"), &args)).key());
+        }
+        if !effects.duplicated.is_empty() {
+            let messages =
+                format::list(self.texts, effects.duplicated.iter().map(ToString::to_string));
+            let args = [("notes", messages.into()), ("count", effects.duplicated.len().into())];
+            lines.push(Explanation::of(self.texts.with(key!("tell-doubled"), &args)));
+        }
+        if effects.unsent > 0 {
+            let args = [("server", reaction.server.into()), ("count", effects.unsent.into())];
+            lines.push(Explanation::of(self.texts.with(key!("tell-table-full"), &args)).key());
+        }
+        lines
+    }
+}

@@ -1,0 +1,18 @@
+//! Checks which text is shown for each event.
+//!
+//! The wording is kept in snapshots. After editing the catalog, run these tests with
+//! `UPDATE_EXPECT=1` and review the diff.
+
+mod narration {
+    mod back_up;
+    mod core_protocol;
+    mod disabled_rules;
+    mod evidence;
+    mod extensions;
+    mod random_runs;
+    mod script_errors;
+    mod support;
+    mod tasks;
+    mod variants;
+    mod why_column;
+}

@@ -1,0 +1,92 @@
+//! All lessons of a language.
+
+use std::rc::Rc;
+
+use crate::format::packed::{self, PackError};
+use crate::lesson::{LearnerQuestion, Lesson};
+
+/// The lessons of one language, in course order.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Catalog {
+    lessons: Vec<Rc<Lesson>>,
+}
+
+/// A learner question and the lesson that answers it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct AnswerPlace {
+    /// The learner's question.
+    pub question: LearnerQuestion,
+    /// The lesson that answers it.
+    pub lesson: Rc<Lesson>,
+}
+
+impl Catalog {
+    /// Creates a catalog and sorts its lessons into course order.
+    #[must_use]
+    pub fn new(lessons: impl IntoIterator<Item = Lesson>) -> Self {
+        let mut lessons: Vec<_> = lessons.into_iter().map(Rc::new).collect();
+        lessons.sort_unstable_by(|a, b| (a.order, &a.slug).cmp(&(b.order, &b.slug)));
+        Self { lessons }
+    }
+
+    /// Serializes the lessons in the packed format that the page downloads.
+    #[must_use]
+    pub fn pack(&self) -> String {
+        packed::pack(self.lessons.iter().map(Rc::as_ref))
+    }
+
+    /// Reads a catalog from the packed format.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the text is truncated, malformed or from another version.
+    pub fn unpack(packed: &str) -> Result<Self, PackError> {
+        packed::unpack(packed).map(Self::new)
+    }
+
+    /// Reads a catalog like [`Self::unpack`], but for display only: its scripts cannot be run.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the text is truncated, malformed or from another version.
+    pub fn unpack_to_read(packed: &str) -> Result<Self, PackError> {
+        packed::unpack_to_read(packed).map(Self::new)
+    }
+
+    /// Returns the lessons in course order.
+    #[must_use]
+    pub fn lessons(&self) -> &[Rc<Lesson>] {
+        &self.lessons
+    }
+
+    /// Returns the lesson with this slug.
+    #[must_use]
+    pub fn get(&self, slug: &str) -> Option<&Rc<Lesson>> {
+        self.lessons.iter().find(|lesson| lesson.slug == slug)
+    }
+
+    /// Returns the lesson after this one.
+    #[must_use]
+    pub fn after(&self, slug: &str) -> Option<&Rc<Lesson>> {
+        let index = self.lessons.iter().position(|lesson| lesson.slug == slug)?;
+        self.lessons.get(index + 1)
+    }
+
+    /// Returns the lesson before this one.
+    #[must_use]
+    pub fn before(&self, slug: &str) -> Option<&Rc<Lesson>> {
+        let index = self.lessons.iter().position(|lesson| lesson.slug == slug)?;
+        self.lessons.get(index.checked_sub(1)?)
+    }
+
+    /// Iterates over all learner questions in course order.
+    pub fn answers(&self) -> impl Iterator<Item = AnswerPlace> {
+        self.lessons.iter().flat_map(|lesson| {
+            let answer = |question: &LearnerQuestion| AnswerPlace {
+                question: question.clone(),
+                lesson: lesson.clone(),
+            };
+            lesson.questions.iter().map(answer)
+        })
+    }
+}

@@ -1,0 +1,174 @@
+//! Lesson plans: the lessons of a workshop in teaching order.
+
+use std::rc::Rc;
+
+use super::catalog::Catalog;
+use crate::lesson::Lesson;
+
+/// The maximum number of lessons in a plan.
+pub const MAX_PLAN: usize = 60;
+
+/// The slugs of a workshop's lessons in teaching order, without duplicates. The text form is
+/// `terms,game-1,game-2`.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Plan {
+    slugs: Vec<String>,
+}
+
+/// The slugs that were dropped while parsing a plan.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct LeftOut {
+    /// The slugs that match no lesson.
+    pub unknown: Vec<String>,
+    /// The number of slugs beyond the first [`MAX_PLAN`].
+    pub too_many: usize,
+}
+
+impl Plan {
+    /// Parses a plan, and also returns the slugs that had to be dropped.
+    #[must_use]
+    pub fn read(text: &str, catalog: &Catalog) -> (Self, LeftOut) {
+        let mut names = Vec::new();
+        let mut left_out = LeftOut::default();
+        for name in text.split(',').map(str::trim).filter(|name| !name.is_empty()) {
+            if names.len() == MAX_PLAN {
+                left_out.too_many += 1;
+            } else if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        let (known, unknown): (Vec<_>, Vec<_>) =
+            names.into_iter().map(str::to_owned).partition(|name| catalog.get(name).is_some());
+        left_out.unknown = unknown;
+        (Self { slugs: known }, left_out)
+    }
+
+    /// Serializes the plan for [`Plan::read`].
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        self.slugs.join(",")
+    }
+
+    /// Returns whether the plan has no lessons.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.slugs.is_empty()
+    }
+
+    /// Returns whether the plan has reached [`MAX_PLAN`] lessons.
+    #[must_use]
+    pub fn is_full(&self) -> bool {
+        self.slugs.len() >= MAX_PLAN
+    }
+
+    /// Returns whether the plan includes this lesson.
+    #[must_use]
+    pub fn contains(&self, slug: &str) -> bool {
+        self.index(slug).is_some()
+    }
+
+    fn index(&self, slug: &str) -> Option<usize> {
+        self.slugs.iter().position(|it| it == slug)
+    }
+
+    /// Removes this lesson if the plan includes it, and otherwise appends it if there is room.
+    #[must_use]
+    pub fn toggled(mut self, slug: &str) -> Self {
+        match self.index(slug) {
+            Some(index) => {
+                self.slugs.remove(index);
+            }
+            None if self.is_full() => {}
+            None => self.slugs.push(slug.to_owned()),
+        }
+        self
+    }
+
+    /// Moves this lesson one position earlier or later, if possible.
+    #[must_use]
+    pub fn moved(mut self, slug: &str, earlier: bool) -> Self {
+        let from = self.index(slug);
+        let to = from.and_then(|from| if earlier { from.checked_sub(1) } else { Some(from + 1) });
+        if let (Some(from), Some(to)) = (from, to)
+            && to < self.slugs.len()
+        {
+            self.slugs.swap(from, to);
+        }
+        self
+    }
+
+    /// Returns the plan's lessons in order.
+    #[must_use]
+    pub fn lessons(&self, catalog: &Catalog) -> Vec<Rc<Lesson>> {
+        self.slugs.iter().filter_map(|slug| catalog.get(slug)).cloned().collect()
+    }
+}
+
+/// The reading order: plan order for the lessons in a plan, and course order for all others.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Curriculum {
+    /// All lessons. The catalog is empty until it has been downloaded.
+    pub catalog: Rc<Catalog>,
+    /// The active plan, which is empty if there is none.
+    pub plan: Plan,
+}
+
+impl Curriculum {
+    /// Returns the next lesson, or `None` at the end of the plan or the course.
+    #[must_use]
+    pub fn after(&self, slug: &str) -> Option<&Rc<Lesson>> {
+        match self.plan.index(slug) {
+            Some(index) => self.planned(index + 1),
+            None => self.catalog.after(slug),
+        }
+    }
+
+    /// Returns the previous lesson, or `None` at the start of the plan or the course.
+    #[must_use]
+    pub fn before(&self, slug: &str) -> Option<&Rc<Lesson>> {
+        match self.plan.index(slug) {
+            Some(index) => self.planned(index.checked_sub(1)?),
+            None => self.catalog.before(slug),
+        }
+    }
+
+    /// Returns the first lesson of the plan.
+    #[must_use]
+    pub fn first_planned(&self) -> Option<&Rc<Lesson>> {
+        self.planned(0)
+    }
+
+    fn planned(&self, index: usize) -> Option<&Rc<Lesson>> {
+        self.catalog.get(self.plan.slugs.get(index)?)
+    }
+
+    /// Returns the progress through the plan at this page index of a lesson, or `None` if the
+    /// lesson is not in the plan.
+    #[must_use]
+    pub fn progress(&self, slug: &str, page: usize) -> Option<PlanProgress> {
+        let index = self.plan.index(slug)?;
+        let lessons = self.plan.lessons(&self.catalog);
+        let (now, later) = lessons.get(index..)?.split_first()?;
+        let pages = now.pages.len() as u64;
+        let left = pages.saturating_sub(page as u64) * u64::from(now.minutes);
+        let minutes_left = left.div_ceil(pages) + minutes(later);
+        Some(PlanProgress { lesson: index + 1, count: lessons.len(), minutes_left })
+    }
+}
+
+/// The progress through a plan.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct PlanProgress {
+    /// The position of the current lesson in the plan, starting at 1.
+    pub lesson: usize,
+    /// The number of lessons in the plan.
+    pub count: usize,
+    /// The estimated minutes for the rest of this lesson and all later ones.
+    pub minutes_left: u64,
+}
+
+/// Returns the total duration of these lessons in minutes.
+#[must_use]
+pub fn minutes(lessons: &[Rc<Lesson>]) -> u64 {
+    lessons.iter().map(|lesson| u64::from(lesson.minutes)).sum()
+}

@@ -1,0 +1,511 @@
+//! The packed format: parsed lessons, serialized with one element per line.
+//!
+//! The page's binary has no Markdown parser. The built-in lessons are packed at build time. A
+//! user's lesson file is packed by a separate WebAssembly module, which is downloaded when such a
+//! file is opened.
+//!
+//! The first line gives the format and the number of bytes that follow, so that a truncated text or
+//! another version is detected. Every other line is a one-character tag followed by its content.
+//! [`CLOSE`] ends the element that was opened last. Within the content, a line break is escaped as
+//! `\n` and a backslash as `\\`.
+
+use std::fmt::{self, Write};
+use std::rc::Rc;
+
+use script::{Instruction, Statement};
+
+use super::parse::words_in;
+use crate::error::Mistake;
+use crate::lesson::{LearnerQuestion, Lesson, Page};
+use crate::markdown::TextMistake;
+use crate::markdown::{self, Block, Inline, Link, PageChoice};
+use crate::target::Target;
+
+/// The format name and version for packed lessons.
+const LESSONS: &str = "lessons 3";
+
+/// The format name and version for the packed text of one page.
+const TEXT: &str = "text 2";
+
+/// The maximum nesting depth of blocks and inline markup, which is more than any lesson needs.
+const MAX_DEPTH: usize = 64;
+
+const LESSON: char = 'L';
+const TITLE: char = 'T';
+const SUMMARY: char = 'S';
+const MINUTES: char = 'M';
+const ORDER: char = 'O';
+const CHAPTER: char = 'C';
+const PAPER: char = 'R';
+const KEYWORDS: char = 'W';
+const STORY: char = 'A';
+const QUESTION: char = 'Q';
+const PAGE: char = 'P';
+const NOTES: char = 'N';
+const STATEMENT: char = 'X';
+
+const HEADING: char = 'h';
+const PARAGRAPH: char = 'p';
+const NUMBERED: char = 'o';
+const LIST: char = 'u';
+const ITEM: char = 'i';
+const CODE_BLOCK: char = 'c';
+const QUOTE: char = 'q';
+const CHOICES: char = 'a';
+const RIGHT: char = 'y';
+const WRONG: char = 'n';
+const WHY: char = 'v';
+
+const WORDS: char = 't';
+const CODE: char = 'k';
+const STRONG: char = 's';
+const EMPHASIS: char = 'e';
+const WEB: char = 'w';
+const TO_LESSON: char = 'l';
+const TO_STAGE: char = 'g';
+const BREAK: char = 'b';
+
+/// The tag that ends the element opened last.
+const CLOSE: char = '.';
+
+const MISTAKE_LINK: char = '1';
+const MISTAKE_TARGET: char = '2';
+const MISTAKE_PICTURE: char = '3';
+const MISTAKE_DEPTH: char = '4';
+const MISTAKE_CHOICE_COUNT: char = '5';
+const MISTAKE_CHOICE_WITHOUT_WHY: char = '6';
+const MISTAKE_CHOICES_MIXED: char = '7';
+
+/// The reason why a packed text cannot be unpacked.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PackError {
+    /// The input is not a packed text, or was packed by another version.
+    Format,
+    /// The text is truncated or has trailing data.
+    Length,
+    /// This line, counting from 1, is malformed.
+    Line(usize),
+}
+
+impl fmt::Display for PackError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Format => f.write_str("not a packed lesson in a supported format"),
+            Self::Length => f.write_str("the packed lesson is truncated or has trailing data"),
+            Self::Line(line) => write!(f, "line {line} of the packed lesson is malformed"),
+        }
+    }
+}
+
+impl std::error::Error for PackError {}
+
+/// Packs lessons for [`unpack`].
+pub fn pack<'a>(lessons: impl IntoIterator<Item = &'a Lesson>) -> String {
+    let mut packer = Packer::default();
+    lessons.into_iter().for_each(|lesson| packer.lesson(lesson));
+    packer.finish(LESSONS)
+}
+
+/// Unpacks lessons in the order in which they were packed.
+///
+/// # Errors
+///
+/// Returns an error if the text is truncated, malformed or from another version.
+pub fn unpack(packed: &str) -> Result<Vec<Lesson>, PackError> {
+    unpack_with(packed, Statement::new)
+}
+
+/// Unpacks lessons for display only, in a binary that has no simulator to run their scripts.
+///
+/// # Errors
+///
+/// Returns an error if the text is truncated, malformed or from another version.
+pub fn unpack_to_read(packed: &str) -> Result<Vec<Lesson>, PackError> {
+    unpack_with(packed, Statement::to_read)
+}
+
+/// A function that builds a statement from its line number and instruction.
+type StatementMaker = fn(usize, Instruction) -> Statement;
+
+fn unpack_with(packed: &str, statement: StatementMaker) -> Result<Vec<Lesson>, PackError> {
+    let mut lines = Lines::of(packed, LESSONS)?;
+    let mut lessons = Vec::new();
+    while let Some(slug) = lines.take(LESSON) {
+        lessons.push(lesson(slug, &mut lines, statement)?);
+    }
+    lines.end().map(|()| lessons)
+}
+
+/// Parses the Markdown of a page and packs the result, or the error, for [`unpack_text`].
+#[must_use]
+pub fn pack_text(markdown: &str) -> String {
+    let mut packer = Packer::default();
+    match markdown::read(markdown) {
+        Ok(blocks) => packer.blocks(&blocks),
+        Err(TextMistake { before, mistake }) => {
+            let (tag, what) = match &mistake {
+                Mistake::Link(to) => (MISTAKE_LINK, to.as_str()),
+                Mistake::NoSuchTarget(name) => (MISTAKE_TARGET, name.as_str()),
+                Mistake::Picture => (MISTAKE_PICTURE, ""),
+                Mistake::ChoiceCount => (MISTAKE_CHOICE_COUNT, ""),
+                Mistake::ChoiceWithoutWhy => (MISTAKE_CHOICE_WITHOUT_WHY, ""),
+                Mistake::ChoicesMixed => (MISTAKE_CHOICES_MIXED, ""),
+                _ => (MISTAKE_DEPTH, ""),
+            };
+            packer.line(tag, &format!("{before} {what}"));
+        }
+    }
+    packer.finish(TEXT)
+}
+
+/// Unpacks the text of a page.
+///
+/// # Errors
+///
+/// Returns the packed Markdown error, or [`Mistake::NoReader`] if the text is malformed or from
+/// another version.
+pub fn unpack_text(packed: &str) -> Result<Vec<Block>, TextMistake> {
+    unpacked_text(packed).unwrap_or(Err(TextMistake { before: 0, mistake: Mistake::NoReader }))
+}
+
+fn unpacked_text(packed: &str) -> Result<Result<Vec<Block>, TextMistake>, PackError> {
+    let mut lines = Lines::of(packed, TEXT)?;
+    let what: fn(&str) -> Mistake = match lines.tag() {
+        Some(MISTAKE_LINK) => |to| Mistake::Link(to.to_owned()),
+        Some(MISTAKE_TARGET) => |name| Mistake::NoSuchTarget(name.to_owned()),
+        Some(MISTAKE_PICTURE) => |_| Mistake::Picture,
+        Some(MISTAKE_DEPTH) => |_| Mistake::TooDeep,
+        Some(MISTAKE_CHOICE_COUNT) => |_| Mistake::ChoiceCount,
+        Some(MISTAKE_CHOICE_WITHOUT_WHY) => |_| Mistake::ChoiceWithoutWhy,
+        Some(MISTAKE_CHOICES_MIXED) => |_| Mistake::ChoicesMixed,
+        _ => {
+            let blocks = lines.blocks(0)?;
+            return lines.end().map(|()| Ok(blocks));
+        }
+    };
+    let (_, text) = lines.next().ok_or(PackError::Length)?;
+    let (before, about) = text.split_once(' ').ok_or(lines.error())?;
+    let before = before.parse().map_err(|_| lines.error())?;
+    let mistake = what(&lines.text(about)?);
+    lines.end().map(|()| Err(TextMistake { before, mistake }))
+}
+
+/// A writer for packed lines.
+#[derive(Default)]
+struct Packer {
+    lines: String,
+}
+
+impl Packer {
+    fn finish(self, format: &str) -> String {
+        format!("{format} {}\n{}", self.lines.len(), self.lines)
+    }
+
+    fn line(&mut self, tag: char, text: &str) {
+        self.lines.push(tag);
+        for letter in text.chars() {
+            match letter {
+                '\\' => self.lines.push_str("\\\\"),
+                '\n' => self.lines.push_str("\\n"),
+                letter => self.lines.push(letter),
+            }
+        }
+        self.lines.push('\n');
+    }
+
+    fn lesson(&mut self, lesson: &Lesson) {
+        self.line(LESSON, &lesson.slug);
+        self.line(TITLE, &lesson.title);
+        self.line(SUMMARY, &lesson.summary);
+        self.line(MINUTES, &lesson.minutes.to_string());
+        self.line(ORDER, &lesson.order.to_string());
+        self.line(CHAPTER, &lesson.chapter);
+        self.line(PAPER, &lesson.paper);
+        self.line(KEYWORDS, &lesson.words.join(","));
+        if lesson.is_story {
+            self.line(STORY, "");
+        }
+        for LearnerQuestion { page, text } in &lesson.questions {
+            self.line(QUESTION, &format!("{page} {text}"));
+        }
+        for page in &lesson.pages {
+            self.line(PAGE, "");
+            self.blocks(&page.body);
+            self.line(NOTES, "");
+            self.blocks(&page.notes);
+            for Statement { number, command, .. } in page.lines.iter() {
+                self.line(STATEMENT, &format!("{number} {command}"));
+            }
+        }
+    }
+
+    fn blocks(&mut self, blocks: &[Block]) {
+        for block in blocks {
+            match block {
+                Block::Heading(words) => self.open(HEADING, "", words),
+                Block::Paragraph(words) => self.open(PARAGRAPH, "", words),
+                Block::List(is_numbered, items) => {
+                    self.line(if *is_numbered { NUMBERED } else { LIST }, "");
+                    for item in items {
+                        self.line(ITEM, "");
+                        self.blocks(item);
+                        self.line(CLOSE, "");
+                    }
+                    self.line(CLOSE, "");
+                }
+                Block::Code(code) => self.line(CODE_BLOCK, code),
+                Block::Quote(inner) => {
+                    self.line(QUOTE, "");
+                    self.blocks(inner);
+                    self.line(CLOSE, "");
+                }
+                Block::Choices(choices) => {
+                    self.line(CHOICES, "");
+                    for PageChoice { answer, why, is_right } in choices {
+                        self.open(if *is_right { RIGHT } else { WRONG }, "", answer);
+                        self.open(WHY, "", why);
+                    }
+                    self.line(CLOSE, "");
+                }
+            }
+        }
+    }
+
+    fn open(&mut self, tag: char, text: &str, words: &[Inline]) {
+        self.line(tag, text);
+        for part in words {
+            match part {
+                Inline::Text(words) => self.line(WORDS, words),
+                Inline::Code(code) => self.line(CODE, code),
+                Inline::Strong(words) => self.open(STRONG, "", words),
+                Inline::Emphasis(words) => self.open(EMPHASIS, "", words),
+                Inline::Link(Link::Web(to), words) => self.open(WEB, to, words),
+                Inline::Link(Link::Lesson(slug), words) => self.open(TO_LESSON, slug, words),
+                Inline::Link(Link::Stage(target), words) => {
+                    let mut name = String::new();
+                    // Writing to a string cannot fail.
+                    let _ = write!(name, "{target}");
+                    self.open(TO_STAGE, &name, words);
+                }
+                Inline::Break => self.line(BREAK, ""),
+            }
+        }
+        self.line(CLOSE, "");
+    }
+}
+
+/// The unread lines of a packed text.
+struct Lines<'a> {
+    rest: &'a str,
+    /// The number of the last line read, starting at 1.
+    number: usize,
+}
+
+impl<'a> Lines<'a> {
+    fn of(packed: &'a str, format: &str) -> Result<Self, PackError> {
+        let (head, rest) = packed.split_once('\n').ok_or(PackError::Format)?;
+        let length = head.strip_prefix(format).and_then(|length| length.strip_prefix(' '));
+        let length = length.and_then(|length| length.parse().ok()).ok_or(PackError::Format)?;
+        if rest.len() == length { Ok(Self { rest, number: 1 }) } else { Err(PackError::Length) }
+    }
+
+    fn error(&self) -> PackError {
+        PackError::Line(self.number)
+    }
+
+    /// Returns the tag of the next line.
+    fn tag(&self) -> Option<char> {
+        self.rest.chars().next()
+    }
+
+    fn next(&mut self) -> Option<(char, &'a str)> {
+        let (line, rest) = self.rest.split_once('\n')?;
+        let tag = line.chars().next()?;
+        self.rest = rest;
+        self.number += 1;
+        Some((tag, &line[tag.len_utf8()..]))
+    }
+
+    /// Consumes the next line and returns its content if it has this tag.
+    fn take(&mut self, tag: char) -> Option<&'a str> {
+        if self.tag() == Some(tag) { self.next().map(|(_, text)| text) } else { None }
+    }
+
+    fn require(&mut self, tag: char) -> Result<&'a str, PackError> {
+        self.take(tag).ok_or(PackError::Line(self.number + 1))
+    }
+
+    fn end(&self) -> Result<(), PackError> {
+        if self.rest.is_empty() { Ok(()) } else { Err(PackError::Line(self.number + 1)) }
+    }
+
+    /// Unescapes the content of a line.
+    fn text(&self, packed: &str) -> Result<String, PackError> {
+        let mut text = String::with_capacity(packed.len());
+        let mut letters = packed.chars();
+        while let Some(letter) = letters.next() {
+            text.push(match letter {
+                '\\' => match letters.next() {
+                    Some('n') => '\n',
+                    Some('\\') => '\\',
+                    _ => return Err(self.error()),
+                },
+                letter => letter,
+            });
+        }
+        Ok(text)
+    }
+
+    fn text_of(&mut self, tag: char) -> Result<String, PackError> {
+        let packed = self.require(tag)?;
+        self.text(packed)
+    }
+
+    fn number_of(&mut self, tag: char) -> Result<u32, PackError> {
+        let number = self.require(tag)?;
+        number.parse().map_err(|_| self.error())
+    }
+
+    /// Reads blocks until it reaches a line that does not start one.
+    fn blocks(&mut self, depth: usize) -> Result<Vec<Block>, PackError> {
+        self.check_depth(depth)?;
+        let mut blocks = Vec::new();
+        loop {
+            blocks.push(match self.tag() {
+                Some(HEADING) => Block::Heading(self.inlines(depth)?),
+                Some(PARAGRAPH) => Block::Paragraph(self.inlines(depth)?),
+                Some(tag @ (NUMBERED | LIST)) => {
+                    self.next();
+                    Block::List(tag == NUMBERED, self.items(depth)?)
+                }
+                Some(CODE_BLOCK) => Block::Code(self.text_of(CODE_BLOCK)?),
+                Some(QUOTE) => {
+                    self.next();
+                    let inner = self.blocks(depth + 1)?;
+                    self.require(CLOSE)?;
+                    Block::Quote(inner)
+                }
+                Some(CHOICES) => {
+                    self.next();
+                    Block::Choices(self.choices()?)
+                }
+                _ => return Ok(blocks),
+            });
+        }
+    }
+
+    fn items(&mut self, depth: usize) -> Result<Vec<Vec<Block>>, PackError> {
+        let mut items = Vec::new();
+        while self.take(ITEM).is_some() {
+            items.push(self.blocks(depth + 1)?);
+            self.require(CLOSE)?;
+        }
+        self.require(CLOSE).map(|_| items)
+    }
+
+    fn choices(&mut self) -> Result<Vec<PageChoice>, PackError> {
+        let mut choices = Vec::new();
+        while let Some(tag @ (RIGHT | WRONG)) = self.tag() {
+            let answer = self.inlines(0)?;
+            if self.tag() != Some(WHY) {
+                return Err(PackError::Line(self.number + 1));
+            }
+            let why = self.inlines(0)?;
+            choices.push(PageChoice { answer, why, is_right: tag == RIGHT });
+        }
+        self.require(CLOSE).map(|_| choices)
+    }
+
+    /// Consumes an opening line and reads the inline content up to the matching [`CLOSE`].
+    fn inlines(&mut self, depth: usize) -> Result<Vec<Inline>, PackError> {
+        self.check_depth(depth)?;
+        self.next();
+        let mut words = Vec::new();
+        loop {
+            let inner = |lines: &mut Self| lines.inlines(depth + 1);
+            words.push(match self.tag() {
+                Some(WORDS) => Inline::Text(self.text_of(WORDS)?),
+                Some(CODE) => Inline::Code(self.text_of(CODE)?),
+                Some(STRONG) => Inline::Strong(inner(self)?),
+                Some(EMPHASIS) => Inline::Emphasis(inner(self)?),
+                Some(tag @ (WEB | TO_LESSON | TO_STAGE)) => {
+                    let link = self.link(tag)?;
+                    Inline::Link(link, inner(self)?)
+                }
+                Some(BREAK) => {
+                    self.next();
+                    Inline::Break
+                }
+                _ => return self.require(CLOSE).map(|_| words),
+            });
+        }
+    }
+
+    /// Parses the link on the next line without consuming it. [`Lines::inlines`] reads the link's
+    /// text.
+    fn link(&self, tag: char) -> Result<Link, PackError> {
+        let line = self.rest.split_once('\n').map_or(self.rest, |(line, _)| line);
+        let to = self.text(&line[tag.len_utf8()..])?;
+        Ok(match tag {
+            WEB => Link::Web(to),
+            TO_LESSON => Link::Lesson(to),
+            _ => Link::Stage(Target::from_name(&to).ok_or(PackError::Line(self.number + 1))?),
+        })
+    }
+
+    fn check_depth(&self, depth: usize) -> Result<(), PackError> {
+        if depth < MAX_DEPTH { Ok(()) } else { Err(PackError::Line(self.number + 1)) }
+    }
+}
+
+/// Reads the rest of a lesson after its `LESSON` line.
+fn lesson(
+    slug: &str,
+    lines: &mut Lines<'_>,
+    statement: StatementMaker,
+) -> Result<Lesson, PackError> {
+    let mut lesson = Lesson {
+        slug: lines.text(slug)?,
+        title: lines.text_of(TITLE)?,
+        summary: lines.text_of(SUMMARY)?,
+        minutes: lines.number_of(MINUTES)?,
+        order: lines.number_of(ORDER)?,
+        chapter: lines.text_of(CHAPTER)?,
+        paper: lines.text_of(PAPER)?,
+        words: words_in(&lines.text_of(KEYWORDS)?),
+        is_story: lines.take(STORY).is_some(),
+        questions: Vec::new(),
+        pages: Vec::new(),
+    };
+    while let Some(question) = lines.take(QUESTION) {
+        let (page, text) = question.split_once(' ').ok_or(lines.error())?;
+        let page = page.parse().map_err(|_| lines.error())?;
+        lesson.questions.push(LearnerQuestion { page, text: lines.text(text)? });
+    }
+    while lines.take(PAGE).is_some() {
+        let body = lines.blocks(0)?;
+        lines.require(NOTES)?;
+        let notes = lines.blocks(0)?;
+        lesson.pages.push(Page { body, notes, lines: statements(lines, statement)? });
+    }
+    // The page assumes that a lesson has at least one page and that every question refers to one.
+    let is_answered = |question: &LearnerQuestion| question.page < lesson.pages.len();
+    if lesson.pages.is_empty() || !lesson.questions.iter().all(is_answered) {
+        return Err(lines.error());
+    }
+    Ok(lesson)
+}
+
+fn statements(
+    lines: &mut Lines<'_>,
+    statement: StatementMaker,
+) -> Result<Rc<[Statement]>, PackError> {
+    let mut statements = Vec::new();
+    while let Some(line) = lines.take(STATEMENT) {
+        let (number, command) = line.split_once(' ').ok_or(lines.error())?;
+        let number = number.parse().map_err(|_| lines.error())?;
+        let command = script::parse_line(&lines.text(command)?).ok().flatten();
+        statements.push(statement(number, command.ok_or(lines.error())?));
+    }
+    Ok(statements.into())
+}

@@ -1,0 +1,306 @@
+//! Parses a lesson file.
+
+use script::{Instruction, Statement};
+
+use crate::error::{LessonError, Mistake};
+use crate::lesson::{LearnerQuestion, Lesson, Page};
+use crate::limits::{MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
+use crate::markdown::{self, Block, TextMistake};
+
+/// The line that separates pages and delimits the front matter.
+const PAGE: &str = "---";
+
+/// The line that starts the speaker notes.
+const NOTES: &str = "???";
+
+/// Returns whether a text looks like a lesson rather than a script, which never starts with `---`.
+#[must_use]
+pub fn is_lesson(text: &str) -> bool {
+    text.trim_start_matches('\u{feff}').lines().next().is_some_and(|line| line.trim_end() == PAGE)
+}
+
+/// Parses a lesson and names it `slug`.
+///
+/// # Errors
+///
+/// Returns the first error in the file, with its line number.
+pub fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
+    read_with(slug, text, &markdown::read)
+}
+
+/// A parser for the Markdown of a page.
+type TextReader<'a> = &'a dyn Fn(&str) -> Result<Vec<Block>, TextMistake>;
+
+/// Parses a lesson like [`read`], using `reader` for the Markdown. See
+/// [`pack_text`](crate::pack_text).
+///
+/// # Errors
+///
+/// Returns the first error in the file, with its line number.
+pub fn read_with(slug: &str, text: &str, reader: TextReader<'_>) -> Result<Lesson, LessonError> {
+    if text.len() > MAX_LESSON_BYTES {
+        return Err(LessonError { line: 1, mistake: Mistake::TooLong });
+    }
+    let text = text.trim_start_matches('\u{feff}');
+    let mut lines = (1..).zip(text.lines().map(str::trim_end));
+    let front = front(&mut lines)?;
+    let pages = pages(lines, reader)?;
+    front.into_lesson(slug, pages)
+}
+
+/// A line with its number, starting at 1.
+type Numbered<'a> = (usize, &'a str);
+
+fn at<T>(line: usize, result: Result<T, Mistake>) -> Result<T, LessonError> {
+    result.map_err(|mistake| LessonError { line, mistake })
+}
+
+/// The front matter, before validation.
+#[derive(Default)]
+struct FrontMatter {
+    title: Option<String>,
+    summary: Option<String>,
+    minutes: Option<u32>,
+    order: Option<u32>,
+    chapter: Option<String>,
+    paper: Option<String>,
+    words: Option<String>,
+    story: Option<bool>,
+    /// The questions, each with its line number.
+    questions: Vec<(usize, LearnerQuestion)>,
+}
+
+fn front<'a>(lines: &mut impl Iterator<Item = Numbered<'a>>) -> Result<FrontMatter, LessonError> {
+    if lines.next().is_none_or(|(_, line)| line != PAGE) {
+        return Err(LessonError { line: 1, mistake: Mistake::NoFront });
+    }
+    let mut front = FrontMatter::default();
+    for (number, line) in lines {
+        match line {
+            PAGE => return Ok(front),
+            "" => {}
+            _ => at(number, front.take(number, line))?,
+        }
+    }
+    Err(LessonError { line: 1, mistake: Mistake::FrontWithoutEnd })
+}
+
+impl FrontMatter {
+    fn take(&mut self, number: usize, line: &str) -> Result<(), Mistake> {
+        let (key, value) = line.split_once(':').ok_or(Mistake::NoKey)?;
+        let (key, value) = (key.trim(), value.trim());
+        let words = match key {
+            "title" => &mut self.title,
+            "summary" => &mut self.summary,
+            "chapter" => &mut self.chapter,
+            "paper" => &mut self.paper,
+            "words" => &mut self.words,
+            "story" => return set_once(&mut self.story, key, yes_or_no(key, value)?),
+            "minutes" => return set_once(&mut self.minutes, key, integer(value)?),
+            "order" => return set_once(&mut self.order, key, integer(value)?),
+            _ => return self.take_question(number, key, value),
+        };
+        set_once(words, key, value.to_owned())
+    }
+
+    fn take_question(&mut self, number: usize, key: &str, text: &str) -> Result<(), Mistake> {
+        let page = key.strip_prefix("question ");
+        let page = page.ok_or_else(|| Mistake::UnknownKey(key.to_owned()))?;
+        let page = integer(page.trim())? as usize;
+        let page = page.checked_sub(1).ok_or(Mistake::NoSuchPage(page))?;
+        self.questions.push((number, LearnerQuestion { page, text: text.to_owned() }));
+        Ok(())
+    }
+
+    fn into_lesson(self, slug: &str, pages: Vec<Page>) -> Result<Lesson, LessonError> {
+        let missing = |key| LessonError { line: 1, mistake: Mistake::Missing(key) };
+        let non_empty = |text: Option<String>| text.filter(|text| !text.is_empty());
+        for (line, question) in &self.questions {
+            if question.page >= pages.len() {
+                let mistake = Mistake::NoSuchPage(question.page + 1);
+                return Err(LessonError { line: *line, mistake });
+            }
+        }
+        Ok(Lesson {
+            slug: slug.to_owned(),
+            title: non_empty(self.title).ok_or(missing("title"))?,
+            summary: non_empty(self.summary).ok_or(missing("summary"))?,
+            minutes: self.minutes.ok_or(missing("minutes"))?,
+            order: self.order.ok_or(missing("order"))?,
+            chapter: self.chapter.unwrap_or_default(),
+            paper: self.paper.unwrap_or_default(),
+            words: words_in(&self.words.unwrap_or_default()),
+            is_story: self.story.unwrap_or_default(),
+            questions: self.questions.into_iter().map(|(_, question)| question).collect(),
+            pages,
+        })
+    }
+}
+
+fn set_once<T>(place: &mut Option<T>, key: &str, value: T) -> Result<(), Mistake> {
+    match place.replace(value) {
+        None => Ok(()),
+        Some(_) => Err(Mistake::Twice(key.to_owned())),
+    }
+}
+
+fn yes_or_no(key: &str, value: &str) -> Result<bool, Mistake> {
+    match value {
+        "yes" => Ok(true),
+        "no" => Ok(false),
+        _ => Err(Mistake::UnknownKey(format!("{key}: {value}"))),
+    }
+}
+
+/// Splits a text at ASCII and full-width commas.
+pub(crate) fn words_in(text: &str) -> Vec<String> {
+    let words = text.split([',', '，']).map(str::trim).filter(|word| !word.is_empty());
+    words.map(str::to_owned).collect()
+}
+
+fn integer(text: &str) -> Result<u32, Mistake> {
+    let number = text.parse().ok().filter(|&number| number <= MAX_MINUTES);
+    number.ok_or_else(|| Mistake::NoNumber(text.to_owned()))
+}
+
+/// A page whose Markdown has not been parsed yet.
+struct PageDraft {
+    /// The number of the page's first line in the file.
+    first: usize,
+    body: String,
+    /// The first line number and the text of the speaker notes, once they have begun.
+    notes: Option<(usize, String)>,
+    lines: Vec<Statement>,
+}
+
+impl PageDraft {
+    fn new(first: usize) -> Self {
+        Self { first, body: String::new(), notes: None, lines: Vec::new() }
+    }
+
+    fn add(&mut self, line: &str) {
+        let text = self.notes.as_mut().map_or(&mut self.body, |(_, notes)| notes);
+        text.push_str(line);
+        text.push('\n');
+    }
+
+    fn into_page(self, reader: TextReader<'_>) -> Result<Page, LessonError> {
+        let (notes_first, notes) = self.notes.unwrap_or_default();
+        let read_text = |first: usize, text: &str| {
+            let error =
+                |TextMistake { before, mistake }| LessonError { line: first + before, mistake };
+            reader(text).map_err(error)
+        };
+        let body = read_text(self.first, &self.body)?;
+        if body.is_empty() {
+            return Err(LessonError { line: self.first, mistake: Mistake::EmptyPage });
+        }
+        let page = Page { body, notes: read_text(notes_first, &notes)?, lines: self.lines.into() };
+        let is_limit = |line: &&Statement| matches!(line.command, Instruction::Limit(_));
+        match page.lines.iter().find(is_limit).filter(|_| page.goal().is_none()) {
+            Some(line) => {
+                Err(LessonError { line: line.number, mistake: Mistake::LimitWithoutGoal })
+            }
+            None => Ok(page),
+        }
+    }
+}
+
+fn pages<'a>(
+    lines: impl Iterator<Item = Numbered<'a>>,
+    reader: TextReader<'_>,
+) -> Result<Vec<Page>, LessonError> {
+    let mut pages = Vec::new();
+    let mut draft = None;
+    let mut fence: Option<Fence<'_>> = None;
+    let mut last = 1;
+    for (number, line) in lines {
+        last = number;
+        let page = draft.get_or_insert_with(|| PageDraft::new(number));
+        if let Some(open) = &fence {
+            let ends = open.ends_with(line);
+            at(number, open.take(number, line, ends, page))?;
+            if ends {
+                fence = None;
+            }
+            continue;
+        }
+        match line {
+            PAGE => {
+                pages.extend(draft.take().map(|draft| draft.into_page(reader)).transpose()?);
+                if pages.len() >= MAX_PAGES {
+                    return Err(LessonError { line: number, mistake: Mistake::TooManyPages });
+                }
+                draft = Some(PageDraft::new(number + 1));
+            }
+            NOTES if page.notes.is_some() => {
+                return Err(LessonError { line: number, mistake: Mistake::NotesTwice });
+            }
+            NOTES => page.notes = Some((number + 1, String::new())),
+            _ => {
+                fence = Fence::opened_by(number, line);
+                let is_raft = fence.as_ref().is_some_and(|fence| fence.is_raft);
+                if is_raft && page.notes.is_some() {
+                    return Err(LessonError { line: number, mistake: Mistake::CommandsInNotes });
+                }
+                page.add(if is_raft { "" } else { line });
+            }
+        }
+    }
+    if let Some(open) = fence {
+        return Err(LessonError { line: open.line, mistake: Mistake::FenceWithoutEnd });
+    }
+    let page = draft.unwrap_or_else(|| PageDraft::new(last));
+    pages.push(page.into_page(reader)?);
+    Ok(pages)
+}
+
+/// An open fenced code block.
+struct Fence<'a> {
+    /// The number of the line that opened it.
+    line: usize,
+    /// The backticks or tildes that close the block.
+    marker: &'a str,
+    is_raft: bool,
+}
+
+impl<'a> Fence<'a> {
+    fn opened_by(number: usize, line: &'a str) -> Option<Self> {
+        let line = line.trim_start();
+        let fence_char =
+            line.chars().next().filter(|fence_char| matches!(fence_char, '`' | '~'))?;
+        let rest = line.trim_start_matches(fence_char);
+        let marker = &line[..line.len() - rest.len()];
+        let is_fence = marker.len() >= 3 && !(fence_char == '`' && rest.contains('`'));
+        let is_raft = rest.split_whitespace().next() == Some("raft");
+        is_fence.then_some(Self { line: number, marker, is_raft })
+    }
+
+    fn ends_with(&self, line: &str) -> bool {
+        let line = line.trim();
+        line.starts_with(self.marker)
+            && line.trim_matches(self.marker.as_bytes()[0] as char).is_empty()
+    }
+
+    /// Handles a line inside the block, or its closing line.
+    fn take(
+        &self,
+        number: usize,
+        line: &str,
+        ends: bool,
+        page: &mut PageDraft,
+    ) -> Result<(), Mistake> {
+        if !self.is_raft {
+            page.add(line);
+            return Ok(());
+        }
+        // Leave a blank line in the Markdown, so that error line numbers stay correct.
+        page.add("");
+        if ends {
+            return Ok(());
+        }
+        let command = script::parse_line(line).map_err(Mistake::Script)?;
+        page.lines.extend(command.map(|command| Statement::new(number, command)));
+        Ok(())
+    }
+}

@@ -1,0 +1,411 @@
+//! The subset of Markdown used in lesson pages.
+//!
+//! Raw HTML is treated as plain text, images are rejected, and links may point only to the web, a
+//! lesson or the stage. The result is a small tree that contains no markup.
+
+mod paper;
+
+use std::ops::Range;
+
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+
+use crate::error::Mistake;
+use crate::limits::MAX_CHOICES;
+use crate::target::Target;
+
+/// The maximum nesting depth of lists and block quotes.
+const MAX_DEPTH: usize = 6;
+
+/// A block of text.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Block {
+    /// A heading.
+    Heading(Vec<Inline>),
+    /// A paragraph.
+    Paragraph(Vec<Inline>),
+    /// A list: whether it is numbered, and its items.
+    List(bool, Vec<Vec<Self>>),
+    /// A code block.
+    Code(String),
+    /// A block quote.
+    Quote(Vec<Self>),
+    /// The choices of a multiple-choice question.
+    Choices(Vec<PageChoice>),
+}
+
+/// One choice of a multiple-choice question.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PageChoice {
+    /// The text of the answer.
+    pub answer: Vec<Inline>,
+    /// The explanation shown once the choice has been selected.
+    pub why: Vec<Inline>,
+    /// Whether the choice is correct.
+    pub is_right: bool,
+}
+
+/// An inline element.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Inline {
+    /// Plain text.
+    Text(String),
+    /// Inline code.
+    Code(String),
+    /// Strong emphasis.
+    Strong(Vec<Self>),
+    /// Emphasis.
+    Emphasis(Vec<Self>),
+    /// A link and its text.
+    Link(Link, Vec<Self>),
+    /// A line break.
+    Break,
+}
+
+/// The destination of a link.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Link {
+    /// A URL that starts with `https://` or `http://`.
+    Web(String),
+    /// The lesson with this slug.
+    Lesson(String),
+    /// An element of the page.
+    Stage(Target),
+}
+
+impl Block {
+    /// Appends the targets that this block links to.
+    pub(super) fn add_targets(&self, targets: &mut Vec<Target>) {
+        match self {
+            Self::Heading(line) | Self::Paragraph(line) => add_targets(line, targets),
+            Self::List(_, items) => {
+                items.iter().flatten().for_each(|block| block.add_targets(targets));
+            }
+            Self::Code(_) => {}
+            Self::Quote(blocks) => blocks.iter().for_each(|block| block.add_targets(targets)),
+            // Skip the explanations, whose highlights would give away the answer.
+            Self::Choices(choices) => {
+                choices.iter().for_each(|choice| add_targets(&choice.answer, targets));
+            }
+        }
+    }
+}
+
+fn add_targets(line: &[Inline], targets: &mut Vec<Target>) {
+    for part in line {
+        match part {
+            Inline::Text(_) | Inline::Code(_) | Inline::Break => {}
+            Inline::Strong(line) | Inline::Emphasis(line) => add_targets(line, targets),
+            Inline::Link(link, line) => {
+                if let Link::Stage(target) = link {
+                    targets.push(target.clone());
+                }
+                add_targets(line, targets);
+            }
+        }
+    }
+}
+
+/// Returns the text of these blocks without formatting.
+pub(super) fn plain_text(blocks: &[Block]) -> String {
+    let mut text = String::new();
+    blocks.iter().for_each(|block| add_block(block, &mut text));
+    text
+}
+
+fn add_block(block: &Block, text: &mut String) {
+    match block {
+        Block::Heading(line) | Block::Paragraph(line) => add_words(line, text),
+        Block::List(_, items) => items.iter().flatten().for_each(|block| add_block(block, text)),
+        Block::Code(code) => text.push_str(code),
+        Block::Quote(blocks) => blocks.iter().for_each(|block| add_block(block, text)),
+        Block::Choices(choices) => {
+            for line in choices.iter().flat_map(|choice| [&choice.answer, &choice.why]) {
+                add_words(line, text);
+                text.push(' ');
+            }
+        }
+    }
+    text.push(' ');
+}
+
+fn add_words(line: &[Inline], text: &mut String) {
+    for part in line {
+        match part {
+            Inline::Text(words) | Inline::Code(words) => text.push_str(words),
+            Inline::Strong(line) | Inline::Emphasis(line) | Inline::Link(_, line) => {
+                add_words(line, text);
+            }
+            Inline::Break => text.push(' '),
+        }
+    }
+}
+
+/// An error in the Markdown of a page.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct TextMistake {
+    /// The number of lines before the error.
+    pub before: usize,
+    /// The kind of error.
+    pub mistake: Mistake,
+}
+
+/// Parses the Markdown of a page.
+pub(super) fn read(text: &str) -> Result<Vec<Block>, TextMistake> {
+    let mut builder = Builder::default();
+    let options = Options::ENABLE_SMART_PUNCTUATION | Options::ENABLE_TASKLISTS;
+    for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
+        builder.take(event).map_err(|mistake| {
+            let before = text.as_bytes().get(..range.start).unwrap_or_default();
+            let before = before.iter().filter(|&&byte| byte == b'\n').count();
+            TextMistake { before, mistake }
+        })?;
+    }
+    Ok(builder.blocks)
+}
+
+/// A builder that turns Markdown events into blocks, using a stack of open elements.
+#[derive(Default)]
+struct Builder {
+    /// The finished top-level blocks.
+    blocks: Vec<Block>,
+    open: Vec<OpenElement>,
+}
+
+enum OpenElement {
+    /// Inline content, such as a paragraph or the bare text of a list item.
+    Line(SpanKind, Vec<Inline>),
+    Code(String),
+    Blocks(Vec<Block>),
+    List(bool, Vec<Vec<Block>>),
+}
+
+enum SpanKind {
+    Heading,
+    Paragraph,
+    Strong,
+    Emphasis,
+    Link(Link),
+    /// A choice, and whether it is correct.
+    Choice(bool),
+}
+
+impl Builder {
+    fn take(&mut self, event: Event<'_>) -> Result<(), Mistake> {
+        match event {
+            Event::Start(tag) => self.start(tag)?,
+            Event::End(tag) => self.end(tag)?,
+            Event::TaskListMarker(is_right) => self.start_choice(is_right),
+            Event::Code(code) => self.add(Inline::Code(code.into_string())),
+            Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => {
+                self.add_text(&text);
+            }
+            Event::SoftBreak if self.is_in_answer() => self.add(Inline::Break),
+            Event::SoftBreak => self.add_text(" "),
+            Event::HardBreak => self.add(Inline::Break),
+            // The other events come from Markdown extensions, or are horizontal rules, which
+            // separate pages.
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn start(&mut self, tag: Tag<'_>) -> Result<(), Mistake> {
+        let open = match tag {
+            Tag::Heading { .. } => OpenElement::Line(SpanKind::Heading, Vec::new()),
+            Tag::Strong => OpenElement::Line(SpanKind::Strong, Vec::new()),
+            Tag::Emphasis => OpenElement::Line(SpanKind::Emphasis, Vec::new()),
+            Tag::Link { dest_url, .. } => {
+                OpenElement::Line(SpanKind::Link(link(&dest_url)?), Vec::new())
+            }
+            Tag::Image { .. } => return Err(Mistake::Picture),
+            Tag::CodeBlock(_) => OpenElement::Code(String::new()),
+            Tag::List(start) => OpenElement::List(start.is_some(), Vec::new()),
+            Tag::Item | Tag::BlockQuote(_) => OpenElement::Blocks(Vec::new()),
+            _ => OpenElement::Line(SpanKind::Paragraph, Vec::new()),
+        };
+        let is_inline = matches!(
+            open,
+            OpenElement::Line(SpanKind::Strong | SpanKind::Emphasis | SpanKind::Link(_), _)
+        );
+        if !is_inline {
+            self.close_bare_text();
+        }
+        self.open.push(open);
+        // A list and its item each take one stack entry.
+        if self.open.len() > 2 * MAX_DEPTH { Err(Mistake::TooDeep) } else { Ok(()) }
+    }
+
+    fn end(&mut self, tag: TagEnd) -> Result<(), Mistake> {
+        if matches!(tag, TagEnd::Item | TagEnd::BlockQuote(_)) {
+            self.close_bare_text();
+        }
+        self.close();
+        if matches!(tag, TagEnd::List(_)) { self.check_choices() } else { Ok(()) }
+    }
+
+    /// Marks the inline content that starts here as a choice.
+    fn start_choice(&mut self, is_right: bool) {
+        if let Some(OpenElement::Line(kind, _)) = self.open.last_mut() {
+            *kind = SpanKind::Choice(is_right);
+        } else {
+            self.open.push(OpenElement::Line(SpanKind::Choice(is_right), Vec::new()));
+        }
+    }
+
+    /// Returns whether the parser is on the first line of a choice. The following lines are its
+    /// explanation.
+    fn is_in_answer(&self) -> bool {
+        match self.open.last() {
+            Some(OpenElement::Line(SpanKind::Choice(_), line)) => !line.contains(&Inline::Break),
+            _ => false,
+        }
+    }
+
+    /// Validates the list that was just closed. If it contains choices, it must contain nothing
+    /// else, and it becomes a [`Block::Choices`].
+    fn check_choices(&mut self) -> Result<(), Mistake> {
+        let blocks = match self.open.last_mut() {
+            Some(OpenElement::Blocks(blocks)) => blocks,
+            _ => &mut self.blocks,
+        };
+        let Some(Block::List(_, items)) = blocks.last() else {
+            return Ok(());
+        };
+        let choice = |item: &Vec<Block>| match &item[..] {
+            [Block::Choices(choice)] => Some(choice[0].clone()),
+            _ => None,
+        };
+        let has_choice = |item: &Vec<Block>| item.iter().any(|it| matches!(it, Block::Choices(_)));
+        if !items.iter().any(has_choice) {
+            return Ok(());
+        }
+        let choices: Option<Vec<PageChoice>> = items.iter().map(choice).collect();
+        blocks.pop();
+        let is_alone = !blocks.iter().any(|block| matches!(block, Block::Choices(_)));
+        let choices = choices.filter(|_| is_alone).ok_or(Mistake::ChoicesMixed)?;
+        let is_right = |choice: &PageChoice| choice.is_right;
+        if !(2..=MAX_CHOICES).contains(&choices.len()) || !choices.iter().any(is_right) {
+            return Err(Mistake::ChoiceCount);
+        }
+        if choices.iter().any(|choice| !choice.is_right && choice.why.is_empty()) {
+            return Err(Mistake::ChoiceWithoutWhy);
+        }
+        blocks.push(Block::Choices(choices));
+        if self.open.is_empty() { Ok(()) } else { Err(Mistake::ChoicesMixed) }
+    }
+
+    /// Closes the bare text of a list item, which has no paragraph end event.
+    fn close_bare_text(&mut self) {
+        let is_bare_text = |open: &OpenElement| {
+            matches!(open, OpenElement::Line(SpanKind::Paragraph | SpanKind::Choice(_), _))
+        };
+        if self.open.len() > 1 && self.open.last().is_some_and(is_bare_text) {
+            self.close();
+        }
+    }
+
+    fn close(&mut self) {
+        match self.open.pop() {
+            Some(OpenElement::Line(SpanKind::Heading, line)) => {
+                self.add_block(Block::Heading(line))
+            }
+            Some(OpenElement::Line(SpanKind::Paragraph, line)) => {
+                self.add_block(Block::Paragraph(with_sections(line)))
+            }
+            Some(OpenElement::Line(SpanKind::Choice(is_right), mut answer)) => {
+                let end = answer.iter().position(|part| *part == Inline::Break);
+                let why = answer.split_off(end.unwrap_or(answer.len()));
+                let why = with_sections(why.into_iter().skip(1).collect());
+                self.add_block(Block::Choices(vec![PageChoice { answer, why, is_right }]))
+            }
+            Some(OpenElement::Line(SpanKind::Strong, line)) => self.add(Inline::Strong(line)),
+            Some(OpenElement::Line(SpanKind::Emphasis, line)) => self.add(Inline::Emphasis(line)),
+            Some(OpenElement::Line(SpanKind::Link(link), line)) => {
+                self.add(Inline::Link(link, line))
+            }
+            Some(OpenElement::Code(code)) => {
+                self.add_block(Block::Code(code.trim_end().to_owned()))
+            }
+            Some(OpenElement::List(numbered, items)) => {
+                self.add_block(Block::List(numbered, items))
+            }
+            Some(OpenElement::Blocks(blocks)) => match self.open.last_mut() {
+                Some(OpenElement::List(_, items)) => items.push(blocks),
+                _ => self.add_block(Block::Quote(blocks)),
+            },
+            None => {}
+        }
+    }
+
+    fn add_block(&mut self, block: Block) {
+        match self.open.last_mut() {
+            Some(OpenElement::Blocks(blocks)) => blocks.push(block),
+            _ => self.blocks.push(block),
+        }
+    }
+
+    fn add_text(&mut self, text: &str) {
+        match self.open.last_mut() {
+            Some(OpenElement::Code(code)) => code.push_str(text),
+            Some(OpenElement::Line(_, line)) => match line.last_mut() {
+                Some(Inline::Text(words)) => words.push_str(text),
+                _ => line.push(Inline::Text(text.to_owned())),
+            },
+            _ => self.add(Inline::Text(text.to_owned())),
+        }
+    }
+
+    /// Adds an inline element, opening a paragraph for the bare text of a list item.
+    fn add(&mut self, part: Inline) {
+        match self.open.last_mut() {
+            Some(OpenElement::Line(_, line)) => line.push(part),
+            Some(OpenElement::Code(_)) => {}
+            _ => self.open.push(OpenElement::Line(SpanKind::Paragraph, vec![part])),
+        }
+    }
+}
+
+/// Turns references to sections of the paper into links.
+fn with_sections(line: Vec<Inline>) -> Vec<Inline> {
+    let linked = |part| match part {
+        Inline::Text(words) => text_with_sections(&words),
+        part => vec![part],
+    };
+    line.into_iter().flat_map(linked).collect()
+}
+
+fn text_with_sections(words: &str) -> Vec<Inline> {
+    let text = |range: Range<usize>| Inline::Text(words[range].to_owned());
+    let (mut parts, mut done) = (Vec::new(), 0);
+    for (section, url) in paper::references(words) {
+        parts.push(text(done..section.start));
+        done = section.end;
+        parts.push(Inline::Link(Link::Web(url), vec![text(section)]));
+    }
+    parts.push(text(done..words.len()));
+    parts.retain(|part| *part != Inline::Text(String::new()));
+    parts
+}
+
+fn link(to: &str) -> Result<Link, Mistake> {
+    if let Some(name) = to.strip_prefix('#') {
+        let target = Target::from_name(name);
+        return target.map(Link::Stage).ok_or_else(|| Mistake::NoSuchTarget(to.to_owned()));
+    }
+    let lower = to.to_ascii_lowercase();
+    if lower.starts_with("https://") || lower.starts_with("http://") {
+        return Ok(Link::Web(to.to_owned()));
+    }
+    let slug = to.strip_suffix(".md").unwrap_or(to);
+    if is_slug(slug) {
+        Ok(Link::Lesson(slug.to_owned()))
+    } else {
+        Err(Mistake::Link(to.to_owned()))
+    }
+}
+
+/// Returns whether a name is a valid lesson slug.
+pub(super) fn is_slug(name: &str) -> bool {
+    let is_letter = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+    !name.is_empty() && name.len() <= 60 && name.chars().all(is_letter)
+}

@@ -1,0 +1,306 @@
+//! Parses a Fluent catalog and compiles it to tables.
+
+use std::fmt;
+use std::sync::LazyLock;
+
+use fluent_syntax::ast;
+use fluent_syntax::parser::{ParserError, parse_runtime};
+use fluent_syntax::unicode::unescape_unicode_to_string;
+
+use super::deferred::comes_later;
+use super::pattern::{self, Pattern, PatternPart, PatternSelector};
+use super::sources::ENGLISH;
+use crate::keys::{COUNT, Key};
+use crate::language::Language;
+use crate::table::{self, CHOICE};
+use crate::texts::Texts;
+
+/// The maximum depth of references between texts. Anything deeper is treated as a cycle.
+const MAX_DEPTH: usize = 5;
+
+/// The reason why a catalog is invalid.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum TextError {
+    /// There is no plural rule for this language.
+    UnknownLanguage(String),
+    /// The file is not valid Fluent.
+    Syntax {
+        /// The line of the first error, starting at 1.
+        line: usize,
+        /// The parser's error message, in English.
+        mistake: String,
+    },
+    /// A text uses an unsupported Fluent feature, such as a function.
+    Unsupported {
+        /// The key of the text.
+        key: String,
+        /// The name of the feature, in English.
+        part: &'static str,
+    },
+    /// This key is defined twice.
+    Twice(String),
+    /// This key is not in the English catalog, so no code can use it.
+    Idle(String),
+    /// A text references a text that does not exist.
+    NoSuchText {
+        /// The key of the referencing text.
+        key: String,
+        /// The key of the missing text.
+        named: String,
+    },
+    /// A text uses an argument that the English text does not use, so the code never passes it.
+    NoSuchArg {
+        /// The key of the text.
+        key: String,
+        /// The name of the unknown argument.
+        named: String,
+    },
+    /// This text references itself, directly or through other texts.
+    Circle(String),
+}
+
+impl fmt::Display for TextError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::UnknownLanguage(lang) => write!(f, "unsupported language {lang:?}"),
+            Self::Syntax { line, mistake } => write!(f, "line {line}: {mistake}"),
+            Self::Unsupported { key, part } => write!(f, "{key}: {part} are not supported"),
+            Self::Twice(key) => write!(f, "{key} is defined twice"),
+            Self::Idle(key) => write!(f, "{key} is not in the English catalog"),
+            Self::NoSuchText { key, named } => {
+                write!(f, "{key} references the unknown text {named}")
+            }
+            Self::NoSuchArg { key, named } => {
+                write!(f, "{key} uses ${named}, but the English text does not")
+            }
+            Self::Circle(key) => write!(f, "{key} references itself"),
+        }
+    }
+}
+
+impl std::error::Error for TextError {}
+
+impl Texts {
+    /// Returns the English texts.
+    ///
+    /// # Panics
+    ///
+    /// Panics if `static/texts/en` was invalid at compile time. A test checks that it is valid.
+    #[must_use]
+    pub fn english() -> Self {
+        static TABLES: LazyLock<[String; 2]> =
+            LazyLock::new(|| tables("en", ENGLISH).expect("the English catalog is valid"));
+        Self::from_tables(TABLES.clone())
+    }
+
+    /// Parses the Fluent catalog of a language. Missing texts fall back to English.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the language is unknown or the catalog is invalid.
+    pub fn from_ftl(lang: &str, source: &str) -> Result<Self, TextError> {
+        tables(lang, source).map(Self::from_tables)
+    }
+
+    fn from_tables([first, later]: [String; 2]) -> Self {
+        let texts = Self::from_table(first).expect("a compiled table is valid");
+        texts.complete(later).expect("a compiled table is valid");
+        texts
+    }
+}
+
+/// Compiles the Fluent catalog of a language to two tables: the texts needed for the first paint,
+/// for [`Texts::from_table`], and the deferred texts, for [`Texts::complete`]. Missing texts fall
+/// back to English.
+///
+/// # Errors
+///
+/// Returns an error if the language is unknown or the catalog is invalid.
+///
+/// # Panics
+///
+/// Panics if `static/texts/en` was invalid at compile time. A test checks that it is valid.
+pub fn tables(lang: &str, source: &str) -> Result<[String; 2], TextError> {
+    if Language::from_tag(lang).is_none() {
+        return Err(TextError::UnknownLanguage(lang.to_owned()));
+    }
+    let english = english();
+    let mut patterns = english.clone();
+    for (slot, read) in patterns.iter_mut().zip(read(source)?) {
+        if let Some(read) = read {
+            *slot = read;
+        }
+    }
+    check_cycles(&patterns)?;
+    for key in Key::all() {
+        let pattern = &patterns[key.index()];
+        let given = pattern::args(&english, &english[key.index()]);
+        let named = pattern::args(&patterns, pattern);
+        if let Some(named) = named.difference(&given).next() {
+            let (key, named) = (key.name().to_owned(), (*named).to_owned());
+            return Err(TextError::NoSuchArg { key, named });
+        }
+        if pattern::depth(&patterns, pattern) > table::MAX_DEPTH {
+            return Err(
+                PatternError::Unsupported("selectors nested this deeply").in_text(key.name())
+            );
+        }
+    }
+    let table = |is_later: bool| {
+        let is_here = |key: Key| comes_later(key.name()) == is_later;
+        pattern::table(lang, &patterns, is_here)
+    };
+    Ok([table(false), table(true)])
+}
+
+/// Returns the English patterns, indexed by key.
+fn english() -> Vec<Pattern> {
+    let patterns = read(ENGLISH).expect("the English catalog is valid");
+    let patterns = patterns.into_iter().collect::<Option<Vec<_>>>();
+    let patterns = patterns.expect("every key has an English text");
+    check_cycles(&patterns).expect("the English catalog has no cycles");
+    patterns
+}
+
+/// Parses a catalog into patterns, indexed by key.
+fn read(source: &str) -> Result<Vec<Option<Pattern>>, TextError> {
+    let file = parse_runtime(source).map_err(|(_, errors)| syntax_error(source, &errors))?;
+    let mut patterns = vec![None; COUNT];
+    for entry in file.body {
+        if let Some((name, pattern)) = read_entry(entry)? {
+            let key = Key::find(name).ok_or_else(|| TextError::Idle(name.to_owned()))?;
+            if patterns[key.index()].replace(pattern).is_some() {
+                return Err(TextError::Twice(name.to_owned()));
+            }
+        }
+    }
+    Ok(patterns)
+}
+
+fn syntax_error(source: &str, errors: &[ParserError]) -> TextError {
+    let first = errors.first();
+    let at = first.map_or(0, |error| error.pos.start);
+    TextError::Syntax {
+        line: source.bytes().take(at).filter(|&byte| byte == b'\n').count() + 1,
+        mistake: first.map(ToString::to_string).unwrap_or_default(),
+    }
+}
+
+/// An error in a pattern, before the text's key is attached.
+enum PatternError {
+    Unsupported(&'static str),
+    NoSuchText(String),
+}
+
+impl PatternError {
+    fn in_text(self, key: &str) -> TextError {
+        let key = key.to_owned();
+        match self {
+            Self::Unsupported(part) => TextError::Unsupported { key, part },
+            Self::NoSuchText(named) => TextError::NoSuchText { key, named },
+        }
+    }
+}
+
+/// Parses one catalog entry. Returns `None` for comments.
+fn read_entry(entry: ast::Entry<&str>) -> Result<Option<(&str, Pattern)>, TextError> {
+    match entry {
+        ast::Entry::Message(message) => {
+            let name = message.id.name;
+            let pattern = match message.value {
+                Some(value) if message.attributes.is_empty() => read_pattern(value),
+                _ => Err(PatternError::Unsupported("attributes")),
+            };
+            Ok(Some((name, pattern.map_err(|error| error.in_text(name))?)))
+        }
+        ast::Entry::Term(term) => Err(PatternError::Unsupported("terms").in_text(term.id.name)),
+        ast::Entry::Comment(_)
+        | ast::Entry::GroupComment(_)
+        | ast::Entry::ResourceComment(_)
+        | ast::Entry::Junk { .. } => Ok(None),
+    }
+}
+
+fn read_pattern(pattern: ast::Pattern<&str>) -> Result<Pattern, PatternError> {
+    let part = |element: ast::PatternElement<&str>| match element {
+        ast::PatternElement::TextElement { value } => words(value),
+        ast::PatternElement::Placeable { expression } => read_expression(expression),
+    };
+    pattern.elements.into_iter().map(part).collect()
+}
+
+fn words(words: &str) -> Result<PatternPart, PatternError> {
+    if words.chars().any(|c| c <= CHOICE) {
+        return Err(PatternError::Unsupported("the control characters U+0000 to U+0002"));
+    }
+    Ok(PatternPart::Words(words.to_owned()))
+}
+
+fn read_expression(expression: ast::Expression<&str>) -> Result<PatternPart, PatternError> {
+    match expression {
+        ast::Expression::Inline(inline) => read_inline(inline),
+        ast::Expression::Select {
+            selector: ast::InlineExpression::VariableReference { id },
+            variants,
+        } => read_choice(id.name, variants),
+        ast::Expression::Select { .. } => {
+            Err(PatternError::Unsupported("selectors other than variables"))
+        }
+    }
+}
+
+fn read_inline(inline: ast::InlineExpression<&str>) -> Result<PatternPart, PatternError> {
+    match inline {
+        ast::InlineExpression::StringLiteral { value } => words(&unescape_unicode_to_string(value)),
+        ast::InlineExpression::NumberLiteral { value } => Ok(PatternPart::Words(value.to_owned())),
+        ast::InlineExpression::VariableReference { id } => Ok(PatternPart::Arg(id.name.to_owned())),
+        ast::InlineExpression::MessageReference { id, attribute: None } => {
+            let key =
+                Key::find(id.name).ok_or_else(|| PatternError::NoSuchText(id.name.to_owned()))?;
+            Ok(PatternPart::Text(key))
+        }
+        ast::InlineExpression::Placeable { expression } => read_expression(*expression),
+        ast::InlineExpression::FunctionReference { .. } => {
+            Err(PatternError::Unsupported("functions"))
+        }
+        ast::InlineExpression::MessageReference { .. } => {
+            Err(PatternError::Unsupported("attributes"))
+        }
+        ast::InlineExpression::TermReference { .. } => Err(PatternError::Unsupported("terms")),
+    }
+}
+
+fn read_choice(arg: &str, variants: Vec<ast::Variant<&str>>) -> Result<PatternPart, PatternError> {
+    let otherwise = variants.iter().position(|variant| variant.default).unwrap_or_default();
+    let convert = |variant: ast::Variant<&str>| {
+        Ok::<_, PatternError>((read_selector(variant.key)?, read_pattern(variant.value)?))
+    };
+    let variants = variants.into_iter().map(convert).collect::<Result<_, _>>()?;
+    Ok(PatternPart::Choice { arg: arg.to_owned(), variants, otherwise })
+}
+
+fn read_selector(key: ast::VariantKey<&str>) -> Result<PatternSelector, PatternError> {
+    match key {
+        ast::VariantKey::Identifier { name } => Ok(PatternSelector::Word(name.to_owned())),
+        ast::VariantKey::NumberLiteral { value } => value
+            .parse()
+            .map(PatternSelector::Number)
+            .map_err(|_| PatternError::Unsupported("variant keys that are negative or fractional")),
+    }
+}
+
+fn check_cycles(patterns: &[Pattern]) -> Result<(), TextError> {
+    fn depth(patterns: &[Pattern], key: Key, above: usize) -> usize {
+        let texts =
+            pattern::parts(&patterns[key.index()]).into_iter().filter_map(|part| match part {
+                PatternPart::Text(key) => Some(*key),
+                _ => None,
+            });
+        match above {
+            MAX_DEPTH => MAX_DEPTH,
+            _ => texts.map(|key| depth(patterns, key, above + 1)).max().unwrap_or(above),
+        }
+    }
+    let cycle = Key::all().find(|&key| depth(patterns, key, 0) == MAX_DEPTH);
+    cycle.map_or(Ok(()), |key| Err(TextError::Circle(key.name().to_owned())))
+}

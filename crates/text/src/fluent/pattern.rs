@@ -1,0 +1,150 @@
+//! Patterns: parsed Fluent texts, and how they are written to a table.
+//!
+//! The catalogs use a small subset of Fluent: literal text, variables, references to other texts,
+//! and selectors on a number or a word. A full implementation with every language's plural rules
+//! would make the page about a fifth larger. The tests check every text against `fluent-bundle`.
+
+use std::collections::BTreeSet;
+
+use crate::keys::Key;
+use crate::table::{self, ARG, CHOICE, END, FIRST_NUMBER};
+
+/// A text with placeholders.
+pub(crate) type Pattern = Vec<PatternPart>;
+
+/// A part of a pattern.
+#[derive(Clone)]
+pub(crate) enum PatternPart {
+    /// Literal text.
+    Words(String),
+    /// A variable.
+    Arg(String),
+    /// A reference to another text, which gets the same arguments.
+    Text(Key),
+    /// A selector: one of several variants, chosen by a variable. `otherwise` is the index of the
+    /// default variant.
+    Choice { arg: String, variants: Vec<(PatternSelector, Pattern)>, otherwise: usize },
+}
+
+/// The key of a variant.
+#[derive(Clone)]
+pub(crate) enum PatternSelector {
+    /// Exactly this number.
+    Number(u64),
+    /// This word, or any number in this plural category.
+    Word(String),
+}
+
+/// Returns the variables used by a pattern and the texts it references, which must have no cycles.
+pub(crate) fn args<'a>(patterns: &'a [Pattern], pattern: &'a Pattern) -> BTreeSet<&'a str> {
+    let named = |part: &'a PatternPart| match part {
+        PatternPart::Words(_) => BTreeSet::new(),
+        PatternPart::Arg(name) | PatternPart::Choice { arg: name, .. } => {
+            BTreeSet::from([name.as_str()])
+        }
+        PatternPart::Text(key) => args(patterns, &patterns[key.index()]),
+    };
+    parts(pattern).into_iter().flat_map(named).collect()
+}
+
+/// Returns all parts of a pattern, including those inside its variants.
+pub(crate) fn parts(pattern: &Pattern) -> Vec<&PatternPart> {
+    fn add<'a>(pattern: &'a Pattern, all: &mut Vec<&'a PatternPart>) {
+        for part in pattern {
+            all.push(part);
+            if let PatternPart::Choice { variants, .. } = part {
+                variants.iter().for_each(|(_, variant)| add(variant, all));
+            }
+        }
+    }
+    let mut all = Vec::new();
+    add(pattern, &mut all);
+    all
+}
+
+/// Returns how deeply selectors are nested in a pattern and the texts it references, which must
+/// have no cycles.
+pub(crate) fn depth(patterns: &[Pattern], pattern: &Pattern) -> usize {
+    let of_part = |part: &PatternPart| match part {
+        PatternPart::Words(_) | PatternPart::Arg(_) => 0,
+        PatternPart::Text(key) => depth(patterns, &patterns[key.index()]),
+        PatternPart::Choice { variants, .. } => {
+            1 + variants
+                .iter()
+                .map(|(_, variant)| depth(patterns, variant))
+                .max()
+                .unwrap_or_default()
+        }
+    };
+    pattern.iter().map(of_part).max().unwrap_or_default()
+}
+
+/// Writes a table with one pattern per key. Keys for which `is_here` is false get an empty pattern.
+/// The patterns must have no cycles.
+pub(crate) fn table(lang: &str, patterns: &[Pattern], is_here: impl Fn(Key) -> bool) -> String {
+    let names: BTreeSet<&str> =
+        patterns.iter().flat_map(|pattern| args(patterns, pattern)).collect();
+    let names: Vec<&str> = names.into_iter().collect();
+    let table = table::begin(lang, &names);
+    let mut writer = PatternWriter { patterns, names: &names, table };
+    let nothing = Pattern::new();
+    for key in Key::all() {
+        writer.write(if is_here(key) { &patterns[key.index()] } else { &nothing });
+    }
+    writer.table
+}
+
+/// A writer that appends patterns to a table.
+struct PatternWriter<'a> {
+    patterns: &'a [Pattern],
+    /// The argument names, sorted.
+    names: &'a [&'a str],
+    table: String,
+}
+
+impl PatternWriter<'_> {
+    fn write(&mut self, pattern: &Pattern) {
+        self.write_parts(pattern);
+        self.table.push(END);
+    }
+
+    fn write_parts(&mut self, pattern: &Pattern) {
+        for part in pattern {
+            match part {
+                PatternPart::Words(words) => self.table.push_str(words),
+                PatternPart::Arg(name) => {
+                    self.table.push(ARG);
+                    self.write_name(name);
+                }
+                PatternPart::Text(key) => self.write_parts(&self.patterns[key.index()]),
+                PatternPart::Choice { arg, variants, otherwise } => {
+                    self.table.push(CHOICE);
+                    self.write_name(arg);
+                    self.write_number(*otherwise);
+                    for (selector, pattern) in variants {
+                        match selector {
+                            PatternSelector::Number(number) => {
+                                self.table.push_str(&number.to_string())
+                            }
+                            PatternSelector::Word(word) => self.table.push_str(word),
+                        }
+                        self.table.push(END);
+                        self.write(pattern);
+                    }
+                    self.table.push(END);
+                }
+            }
+        }
+    }
+
+    fn write_name(&mut self, name: &str) {
+        let number = self.names.binary_search(&name);
+        self.write_number(number.expect("every variable is listed in the header"));
+    }
+
+    fn write_number(&mut self, number: usize) {
+        let character = u32::try_from(number).ok();
+        let character = character.and_then(|number| char::from_u32(FIRST_NUMBER as u32 + number));
+        self.table.push(character.expect("the index is a valid code point"));
+    }
+}
