@@ -1,0 +1,56 @@
+//! The history that leads up to a question: the leaders of each term and their entries.
+
+use std::str::FromStr;
+
+use raft::{Index, MAX_SERVERS, ServerId, ServerSet};
+
+/// One leader's term: it is elected, appends entries and replicates part of its log.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Reign {
+    /// The leader of the term.
+    pub leader: ServerId,
+    /// The number of client requests that the leader appends.
+    pub entries: usize,
+    /// The followers that receive the leader's log, each with the last index that it receives.
+    pub reached: Vec<(ServerId, Index)>,
+}
+
+/// A sequence of reigns, starting in term 1.
+///
+/// In the text form `S1+2 *:2 | S3+1 S2:3`, S1 becomes leader, appends two entries and replicates
+/// them to all servers. Then S3 becomes leader, appends one entry and replicates it to S2.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Reigns(pub Vec<Reign>);
+
+/// The error for text that is not a valid sequence of reigns.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct NoReigns;
+
+impl FromStr for Reigns {
+    type Err = NoReigns;
+
+    fn from_str(text: &str) -> Result<Self, NoReigns> {
+        text.split('|').map(reign).collect::<Option<_>>().map(Self).ok_or(NoReigns)
+    }
+}
+
+fn reign(text: &str) -> Option<Reign> {
+    let mut words = text.split_whitespace();
+    let (leader, entries) = words.next()?.split_once('+')?;
+    let leader = server(leader)?;
+    let mut reached = Vec::new();
+    for word in words {
+        let (follower, index) = word.split_once(':')?;
+        let followers = match follower {
+            "*" => ServerSet::first(MAX_SERVERS).without(leader),
+            _ => ServerSet::default().with(server(follower)?),
+        };
+        let index = index.parse().ok()?;
+        reached.extend(followers.iter().map(|follower| (follower, index)));
+    }
+    Some(Reign { leader, entries: entries.parse().ok()?, reached })
+}
+
+fn server(word: &str) -> Option<ServerId> {
+    ServerId::new(word.strip_prefix('S')?.parse().ok()?)
+}

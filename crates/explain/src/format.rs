@@ -1,0 +1,156 @@
+//! Formatting of lists, values, numbers and times for use inside sentences.
+
+use cluster::Envelope;
+use raft::{
+    AppendEntries, AppendEntriesReply, EntryId, Message, Micros, Payload, PreVoteReply,
+    RequestVoteReply, ServerId, ServerSet, Tallies, Tally, Value,
+};
+use text::{Arg, Texts, key};
+
+/// The maximum number of characters that a sentence spends on entry values.
+pub(super) const MAX_VALUE_CHARS: usize = 40;
+
+/// Joins items into a list, such as `S1, S2 and S3`.
+pub(super) fn list(texts: &Texts, items: impl IntoIterator<Item = String>) -> String {
+    let mut items = items.into_iter().peekable();
+    let mut list = items.next().unwrap_or_default();
+    while let Some(item) = items.next() {
+        let key = if items.peek().is_some() { key!("list-more") } else { key!("list-last") };
+        list = texts.with(key, &[("list", list.into()), ("next", item.into())]);
+    }
+    list
+}
+
+/// Formats a set of servers as a list.
+pub fn servers(texts: &Texts, servers: ServerSet) -> String {
+    list(texts, servers.iter().map(|server| server.to_string()))
+}
+
+/// Joins two sentences.
+pub(super) fn join_sentences(texts: &Texts, first: String, second: String) -> String {
+    texts.with(key!("tell-both"), &[("first", first.into()), ("second", second.into())])
+}
+
+/// Lists as many of the entries' payloads as fit in a sentence.
+pub(super) fn entry_values<'a>(
+    entries: impl IntoIterator<Item = &'a (EntryId, Payload)>,
+) -> String {
+    payloads(entries.into_iter().map(|(_, payload)| payload), MAX_VALUE_CHARS)
+}
+
+/// Lists as many payloads as fit, such as `a b c +5`. The first is always included.
+pub(super) fn payloads<'a>(
+    payloads: impl IntoIterator<Item = &'a Payload>,
+    max_chars: usize,
+) -> String {
+    let words: Vec<String> = payloads.into_iter().map(payload).collect();
+    let length = |count: usize| {
+        let named: usize = words[..count].iter().map(|word| word.chars().count() + 1).sum();
+        let left = words.len() - count;
+        named - 1 + if left > 0 { format!(" +{left}").len() } else { 0 }
+    };
+    let fits = (1..=words.len()).rev().find(|&count| length(count) <= max_chars);
+    let count = fits.unwrap_or(1).min(words.len());
+    let named = words[..count].join(" ");
+    let left = words.len() - count;
+    if left > 0 { format!("{named} +{left}") } else { named }
+}
+
+/// Formats an entry's payload. Configurations get their names from the paper, because listing their
+/// members would take up the whole line.
+pub(super) fn payload(payload: &Payload) -> String {
+    match payload.members() {
+        Some(members) if members.is_joint() => "C-old,new".to_owned(),
+        Some(_) => "C-new".to_owned(),
+        None => payload.to_string(),
+    }
+}
+
+/// Returns the text arguments for a vote count among the old members and, if any, the new ones.
+pub(super) fn tallies(tallies: &Tallies) -> [(&'static str, Arg); 4] {
+    let part = |nth: usize| tallies.get(nth).copied().unwrap_or(Tally { have: 0, needed: 0 });
+    [
+        ("votes", part(0).have.into()),
+        ("majority", part(0).needed.into()),
+        ("newvotes", part(1).have.into()),
+        ("newmajority", part(1).needed.into()),
+    ]
+}
+
+/// Lists as many client values as fit in a sentence.
+pub(super) fn values(values: &[Value]) -> String {
+    let values: Vec<Payload> = values.iter().copied().map(Payload::Value).collect();
+    payloads(&values, MAX_VALUE_CHARS)
+}
+
+/// Formats a duration in milliseconds, without trailing zeros.
+pub(super) fn ms(texts: &Texts, span_us: Micros) -> Arg {
+    let (ms, us) = (span_us / 1_000, span_us % 1_000);
+    if us == 0 {
+        return ms.into();
+    }
+    decimal(texts, ms, format!("{us:03}").trim_end_matches('0')).into()
+}
+
+/// Formats a number with the language's decimal separator.
+#[must_use]
+pub fn decimal(texts: &Texts, whole: u64, decimals: &str) -> String {
+    texts.with(key!("number-decimal"), &[("whole", whole.into()), ("decimals", decimals.into())])
+}
+
+/// Formats a time in seconds with three decimals, enough to distinguish events.
+#[must_use]
+pub fn seconds(texts: &Texts, at: Micros) -> String {
+    decimal(texts, at / 1_000_000, &format!("{:03}", at / 1_000 % 1_000))
+}
+
+/// Formats a time like [`seconds`] and adds the unit.
+#[must_use]
+pub fn time(texts: &Texts, at: Micros) -> String {
+    in_seconds(texts, seconds(texts, at))
+}
+
+/// Adds the unit to a number of seconds.
+#[must_use]
+pub fn in_seconds(texts: &Texts, seconds: String) -> String {
+    texts.with(key!("number-seconds"), &[("seconds", seconds.into())])
+}
+
+/// Returns the entry as a text argument, or `none` for index 0.
+pub(super) fn entry_or_none(id: EntryId) -> Arg {
+    if id.index == 0 { "none".into() } else { id.into() }
+}
+
+/// Returns the server as a text argument, or `nobody`.
+pub(super) fn server_or_nobody(server: Option<ServerId>) -> Arg {
+    server.map_or_else(|| "nobody".into(), Arg::from)
+}
+
+/// Returns the selector that texts use to name a kind of message.
+pub(super) fn kind(message: &Message) -> &'static str {
+    match message {
+        Message::RequestVote(_) => "request-vote",
+        Message::RequestVoteReply(RequestVoteReply { granted: true, .. }) => "vote",
+        Message::RequestVoteReply(RequestVoteReply { granted: false, .. }) => "refusal",
+        Message::AppendEntries(AppendEntries { entries, .. }) if entries.is_empty() => "heartbeat",
+        Message::AppendEntries(_) => "entries",
+        Message::AppendEntriesReply(AppendEntriesReply { accepted: true, .. }) => "accepted",
+        Message::AppendEntriesReply(AppendEntriesReply { accepted: false, .. }) => "rejected",
+        Message::PreVote(_) => "pre-vote",
+        Message::PreVoteReply(PreVoteReply { granted: true, .. }) => "promise",
+        Message::PreVoteReply(PreVoteReply { granted: false, .. }) => "refusal",
+        Message::InstallSnapshot(_) => "snapshot",
+        Message::TimeoutNow(_) => "timeout-now",
+        Message::ReadIndex(_) => "read-index",
+        Message::InstallSnapshotReply(_) | Message::ReadIndexReply(_) => "accepted",
+    }
+}
+
+/// Returns the text arguments for a message's sender, receiver and kind.
+pub(super) fn message_args(envelope: &Envelope) -> [(&'static str, Arg); 3] {
+    [
+        ("from", envelope.from.into()),
+        ("to", envelope.to.into()),
+        ("kind", kind(&envelope.message).into()),
+    ]
+}

@@ -1,0 +1,207 @@
+//! Checks that every event of a random run is explained in a few short sentences.
+
+use std::collections::BTreeSet;
+
+use cluster::{
+    ClientEvent, Cluster, Command, Event, EventKind, NetworkEvent, OperatorEvent, ReadNews,
+    ServerEvent, Settings,
+};
+use explain::{Explanation, MAX_CAPTION_CHARS};
+use proptest::strategy::{Strategy, ValueTree};
+use proptest::test_runner::TestRunner;
+use raft::{Config as RaftConfig, Rule, ServerId, ServerSet};
+use test_support::cases::cases;
+use test_support::schedule::{Schedule, schedules};
+use text::Texts;
+
+use super::support::{assert_filled, assert_sentence};
+
+/// The maximum number of sentences about one reaction: three, plus its side effects.
+const MAX_SENTENCES_PER_REACTION: usize = 8;
+
+/// The number of steps and the rules that have been explained so far.
+#[derive(Default)]
+struct ExplainedSoFar {
+    steps: usize,
+    rules: BTreeSet<Rule>,
+}
+
+impl ExplainedSoFar {
+    /// Explains a step and checks all its texts.
+    fn check_step(&mut self, texts: &Texts, before: &Cluster, after: &Cluster, events: &[Event]) {
+        self.steps += 1;
+        let lines = explain::tell_step_after(texts, before, events);
+        let without_state = explain::tell_step(texts, events);
+        check_lines(&lines, events);
+        check_lines(&without_state, events);
+        assert_eq!(
+            lines.iter().map(|line| line.rule).collect::<Vec<_>>(),
+            without_state.iter().map(|line| line.rule).collect::<Vec<_>>(),
+        );
+        self.rules.extend(lines.iter().filter_map(|line| line.rule));
+        check_captions(texts, before, events);
+        for envelope in after.network().envelopes().iter().rev().take(9) {
+            let text = explain::note(texts, envelope);
+            assert!(text.title.chars().count() <= 16, "{text:?}");
+            assert!(text.detail.chars().count() <= 40, "{text:?}");
+            assert!(text.short.chars().count() <= 12, "{text:?}");
+            assert_filled(&text.detail);
+            assert_filled(&text.label);
+        }
+    }
+}
+
+fn check_lines(lines: &[Explanation], events: &[Event]) {
+    assert!(!lines.is_empty(), "no explanation for {events:?}");
+    let causes = events.iter().filter(|event| {
+        matches!(
+            event.kind,
+            EventKind::Network(NetworkEvent::Delivered(_))
+                | EventKind::Server(ServerEvent::TimedOut(..))
+                | EventKind::Client(ClientEvent::Asked(..))
+                | EventKind::Client(ClientEvent::AskedAgain(..))
+                | EventKind::Client(ClientEvent::Read(_, _, ReadNews::Asked))
+                | EventKind::Operator(
+                    OperatorEvent::MembersAsked(..) | OperatorEvent::LearnerAsked(..)
+                )
+                | EventKind::Operator(OperatorEvent::TransferAsked(..))
+                | EventKind::Operator(OperatorEvent::SnapshotAsked(_))
+        )
+    });
+    let reactions = causes.count();
+    let others = events.len() - events.iter().filter(|event| is_of_a_reaction(&event.kind)).count();
+    assert!(lines.len() <= reactions * MAX_SENTENCES_PER_REACTION + others, "{lines:#?}");
+    for line in lines {
+        assert_sentence(&line.text);
+        assert!(line.text.chars().count() <= 200, "{:?}", line.text);
+        assert!(line.rule.is_none() || line.section.contains('§'), "{line:?}");
+        assert_eq!(line.at, events[0].at);
+    }
+}
+
+fn is_of_a_reaction(kind: &EventKind) -> bool {
+    // An unanswered read can be caused by a crash, and then it gets its own sentence.
+    if matches!(kind, EventKind::Client(ClientEvent::Read(_, _, ReadNews::Unanswered))) {
+        return false;
+    }
+    matches!(
+        kind,
+        EventKind::Network(NetworkEvent::Delivered(_))
+            | EventKind::Server(ServerEvent::TimedOut(..))
+            | EventKind::Client(ClientEvent::Asked(..))
+            | EventKind::Server(ServerEvent::Acted(..))
+            | EventKind::Network(NetworkEvent::Sent(_))
+            | EventKind::Network(NetworkEvent::NoRoom(_))
+            | EventKind::Client(ClientEvent::SentOn(..))
+            | EventKind::Client(ClientEvent::NoLeaderKnown(..))
+            | EventKind::Client(ClientEvent::Answered(..))
+            | EventKind::Client(ClientEvent::AskedAgain(..))
+            | EventKind::Client(ClientEvent::Read(..))
+            | EventKind::Operator(
+                OperatorEvent::MembersAsked(..) | OperatorEvent::LearnerAsked(..)
+            )
+            | EventKind::Operator(OperatorEvent::TransferAsked(..))
+            | EventKind::Operator(OperatorEvent::SnapshotAsked(_))
+            | EventKind::Operator(OperatorEvent::Joined(_))
+    )
+}
+
+fn check_captions(texts: &Texts, before: &Cluster, events: &[Event]) {
+    let captions = explain::caption(texts, before, events);
+    let servers: Vec<ServerId> = captions.iter().map(|(server, _)| *server).collect();
+    assert!(servers.is_sorted_by(|a, b| a < b), "{captions:?}");
+    for (_, caption) in &captions {
+        assert_filled(caption);
+        assert!(caption.chars().count() <= MAX_CAPTION_CHARS, "{caption:?}");
+    }
+    for event in events {
+        if let EventKind::Network(NetworkEvent::Delivered(envelope)) = &event.kind {
+            assert!(servers.contains(&envelope.to), "{events:?}");
+        }
+    }
+}
+
+/// Enables the optional features. Pre-vote is a parameter because it suppresses the disruptions that
+/// some rules need in order to fire.
+fn with_everything(settings: Settings, pre_vote: bool) -> Settings {
+    let raft = RaftConfig {
+        pre_vote,
+        check_quorum: true,
+        snapshot_at: Some(5),
+        snapshot_chunk: 2,
+        ..settings.raft
+    };
+    Settings { raft, client_retry_us: Some(90_000), ..settings }
+}
+
+/// Returns an occasional extra command: a read, a snapshot, a transfer or a membership change.
+fn extra_command(nth: usize, cluster: &Cluster) -> Option<Command> {
+    let server = |number: usize| ServerId::new(1 + number % cluster.nodes().len());
+    match nth % 9 {
+        0 => Some(Command::Read(None)),
+        2 => Some(Command::Read(server(nth))),
+        3 => Some(Command::ReadHere(server(nth)?)),
+        4 => Some(Command::TakeSnapshot(server(nth)?)),
+        5 => Some(Command::Transfer(cluster.leader()?, server(nth)?)),
+        7 => {
+            let members = cluster.members();
+            let new = ServerId::new(cluster.nodes().len() + 1);
+            let grown = new.into_iter().chain(members.iter()).collect::<ServerSet>();
+            let shrunk = cluster.leader().map_or(members, |leader| members.without(leader));
+            let others = server(nth).map_or(members, |other| members.without(other));
+            Some(Command::ChangeMembers([grown, shrunk, others, cluster.servers()][nth / 9 % 4]))
+        }
+        _ => None,
+    }
+}
+
+/// Runs a schedule and checks the texts of every step.
+fn check_schedule(schedule: &Schedule, texts: &Texts, so_far: &mut ExplainedSoFar) {
+    let mut cluster = schedule.cluster();
+    let mut events: Vec<Event> = Vec::new();
+    let mut explained_events = 0;
+    for (nth, act) in schedule.acts.iter().enumerate() {
+        let mut before = cluster.clone();
+        let mut steps: Vec<(Cluster, Cluster)> = Vec::new();
+        let mut keep = |after: &Cluster, _: &[Event]| {
+            steps.push((std::mem::replace(&mut before, after.clone()), after.clone()));
+        };
+        act.carry_out(&mut cluster, &mut events, &mut keep);
+        if schedule.settings.client_retry_us.is_some()
+            && let Some(command) = extra_command(nth, &cluster)
+            && cluster.apply(&command, &mut events).is_ok()
+        {
+            keep(&cluster, &[]);
+        }
+        for (before, after) in &steps {
+            let of_step = |event: &&Event| event.step <= after.steps();
+            let count = events[explained_events..].iter().take_while(of_step).count();
+            let step = &events[explained_events..explained_events + count];
+            explained_events += count;
+            if !step.is_empty() {
+                so_far.check_step(texts, before, after, step);
+            }
+        }
+    }
+}
+
+#[test]
+fn every_step_is_explained_in_short_sentences() {
+    let texts = Texts::english();
+    let mut so_far = ExplainedSoFar::default();
+    let mut runner = TestRunner::new(cases(60));
+    let strategy = schedules(60..160);
+    for case in 0..runner.config().cases {
+        let mut schedule =
+            strategy.new_tree(&mut runner).expect("a schedule is generated").current();
+        if case % 2 == 0 {
+            schedule.settings = with_everything(schedule.settings, case % 4 == 0);
+        }
+        schedule.settings.raft.single_server_changes = case % 10 == 1;
+        check_schedule(&schedule, &texts, &mut so_far);
+    }
+    assert!(so_far.steps > 10_000, "only {} steps were explained", so_far.steps);
+    let unexplained: Vec<Rule> =
+        Rule::ALL.into_iter().filter(|rule| !so_far.rules.contains(rule)).collect();
+    assert!(unexplained.is_empty(), "these rules were never explained: {unexplained:?}");
+}

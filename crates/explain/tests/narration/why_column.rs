@@ -1,0 +1,191 @@
+//! Checks which explanations the Why column keeps and what it collapses between them.
+
+use std::collections::BTreeSet;
+
+use app_state::{
+    Action, AppState, BranchAction, ClockAction, ClusterAction, RunAction, TravelAction,
+};
+use cluster::history::{BranchId, Mark, MarkKind};
+use cluster::{Command, EventKind, ServerEvent, Settings};
+use expect_test::expect;
+use explain::{GivenReason, ReasonLine, ReasonTopic, Reasons, ReasonsOf, Tense};
+use raft::{Micros, Rule, Timer};
+use test_support::s;
+use text::Texts;
+
+fn fresh(servers: usize) -> AppState {
+    let settings = Settings { servers, ..Settings::default() };
+    let state = AppState::new(settings).expect("the settings are valid");
+    state.after(ClockAction::Animate(false)).at_slowness(1)
+}
+
+/// Plays the simulation for `span`, one animation frame at a time.
+fn run(mut state: AppState, span: Micros, mut each_frame: impl FnMut(&mut AppState)) -> AppState {
+    let until = state.cluster().now() + span;
+    if !state.is_playing() {
+        state = state.after(ClockAction::PlayPause);
+    }
+    while state.cluster().now() < until {
+        state = state.clone().after(ClockAction::Tick(state.cluster().now() + 16_667));
+        each_frame(&mut state);
+    }
+    state
+}
+
+thread_local! {
+    static TEXTS: Texts = Texts::english();
+}
+
+fn lines(reasons: &mut Reasons, state: &AppState, topic: Option<ReasonTopic>) -> Vec<ReasonLine> {
+    lines_with(reasons, state, topic, false)
+}
+
+fn lines_with(
+    reasons: &mut Reasons,
+    state: &AppState,
+    topic: Option<ReasonTopic>,
+    with_later: bool,
+) -> Vec<ReasonLine> {
+    let of = ReasonsOf {
+        branch: state.history().branch(),
+        place: state.place(),
+        past: state.past(),
+        topic,
+        readable: state.is_readable(),
+        with_later,
+    };
+    TEXTS.with(|texts| reasons.lines(texts, &of))
+}
+
+fn shown(lines: &[ReasonLine]) -> impl Iterator<Item = &GivenReason> {
+    lines.iter().filter_map(|line| match line {
+        ReasonLine::Said(reason) => Some(&**reason),
+        ReasonLine::Folded { .. } => None,
+    })
+}
+
+fn is_candidacy(reason: &GivenReason) -> bool {
+    reason.explanation.rule == Some(Rule::ElectionTimeout)
+}
+
+/// Returns whether this is the winning vote, the only counted vote that is a key moment.
+fn is_election_win(reason: &GivenReason) -> bool {
+    reason.explanation.rule == Some(Rule::CountVotes) && reason.explanation.key_moment
+}
+
+#[test]
+fn the_last_election_is_still_shown_after_a_minute_in_real_time() {
+    let mut reasons = Reasons::default();
+    let quiet = run(fresh(5), 60_000_000, |state| {
+        lines(&mut reasons, state, None);
+    });
+    let mut frames = 0;
+    let busy = run(fresh(5), 60_000_000, |state| {
+        frames += 1;
+        if frames % 6 == 0 {
+            *state = state.clone().after(ClusterAction::Request(None));
+        }
+    });
+    for state in [quiet, busy] {
+        assert!(state.cluster().leader().is_some() && state.place() > 5_000);
+        let lines = lines(&mut reasons, &state, None);
+        assert!(shown(&lines).any(is_election_win), "{lines:#?}");
+        assert!(shown(&lines).any(is_candidacy), "{lines:#?}");
+        assert!(shown(&lines).count() <= 60, "{lines:#?}");
+    }
+}
+
+#[test]
+fn heartbeats_between_explanations_collapse_into_a_count() {
+    let state = run(fresh(5), 2_000_000, |_| {});
+    let state = state.after(ClusterAction::Do(Command::Crash(s(5))));
+    let lines = lines(&mut Reasons::default(), &state, None);
+    let folded = lines.iter().position(|line| matches!(line, ReasonLine::Folded { .. }));
+    let at = folded.expect("there were heartbeats");
+    let (ReasonLine::Said(above), ReasonLine::Said(below)) = (&lines[at - 1], &lines[at + 1])
+    else {
+        panic!("{lines:#?}");
+    };
+    let between = state.history().branch().moments(below.place..above.place - 1);
+    let is_heartbeat = |event: &&cluster::Event| {
+        matches!(event.kind, EventKind::Server(ServerEvent::TimedOut(_, Timer::Heartbeat)))
+    };
+    let due = between.iter().flat_map(|moment| moment.events.iter()).filter(is_heartbeat).count();
+    assert!(due > 20, "{due}");
+    let expected = ReasonLine::Folded { heartbeats: due as u64, committed: 0, is_quiet: true };
+    assert_eq!(lines[at], expected);
+}
+
+#[test]
+fn the_column_can_be_filtered_by_topic() {
+    let mut state = run(fresh(5), 1_000_000, |_| {});
+    for _ in 0..30 {
+        state = state.after(ClusterAction::Request(None));
+        state = run(state, 100_000, |_| {});
+    }
+    for topic in ReasonTopic::ALL {
+        let lines = lines(&mut Reasons::default(), &state, Some(topic));
+        let rules = shown(&lines).map(|it| format!("{:?}", it.explanation.rule.expect("a rule")));
+        let expected = match topic {
+            ReasonTopic::Election => expect!["CountVotes ElectionTimeout"],
+            ReasonTopic::Refusal => expect![""],
+            ReasonTopic::Commit => expect!["AdvanceCommitIndex Apply FollowCommitIndex"],
+        };
+        expected.assert_eq(&Vec::from_iter(BTreeSet::from_iter(rules)).join(" "));
+        assert_eq!(lines.is_empty(), topic == ReasonTopic::Refusal, "{topic:?}");
+        assert!(lines.iter().all(|line| matches!(line, ReasonLine::Said(_))));
+    }
+}
+
+/// A user who jumps back to an explanation can still see the later ones.
+#[test]
+fn later_events_can_be_shown_while_viewing_the_past() {
+    let state = run(fresh(5), 3_000_000, |_| {}).after(ClusterAction::Request(None));
+    let state = run(state, 400_000, |_| {}).after(ClockAction::PlayPause);
+    let is_won = |mark: &&Mark| matches!(mark.kind, MarkKind::Elected(..));
+    let won = state.history().branch().marks().rfind(is_won);
+    let place = won.expect("a leader was elected").place;
+    let before_win = state.after(TravelAction::Seek(place - 2));
+    let lines = lines_with(&mut Reasons::default(), &before_win, None, true);
+    let tense_of =
+        |wanted: fn(&GivenReason) -> bool| shown(&lines).find(|it| wanted(it)).map(|it| it.tense);
+    assert_eq!(tense_of(is_election_win), Some(Tense::Later));
+    let without_later = lines_with(&mut Reasons::default(), &before_win, None, false);
+    assert!(!shown(&without_later).any(is_election_win));
+    assert_eq!(tense_of(is_candidacy), Some(Tense::Earlier));
+    let is_commit = |it: &GivenReason| it.explanation.rule == Some(Rule::AdvanceCommitIndex);
+    assert_eq!(tense_of(is_commit), Some(Tense::Later), "the commit comes seconds later");
+}
+
+/// The cached explanations of one run are never shown for another.
+#[test]
+fn the_cache_never_changes_the_result() {
+    let mut remembered = Reasons::default();
+    let mut state = run(fresh(3), 700_000, |_| {}).after(ClockAction::PlayPause);
+    let actions: [Action; 13] = [
+        TravelAction::Seek(20).into(),
+        ClusterAction::Do(Command::Crash(s(1))).into(),
+        ClockAction::Step.into(),
+        TravelAction::Back.into(),
+        TravelAction::Back.into(),
+        ClusterAction::Do(Command::Crash(s(2))).into(),
+        TravelAction::Seek(5).into(),
+        ClusterAction::Do(Command::Timeout(s(3))).into(),
+        TravelAction::Undo.into(),
+        BranchAction::LookAt(BranchId(1)).into(),
+        TravelAction::Seek(60).into(),
+        TravelAction::Seek(u64::MAX).into(),
+        RunAction::Restore(run(fresh(5), 700_000, |_| {}).after(ClockAction::PlayPause).into())
+            .into(),
+    ];
+    for action in actions {
+        state = state.after(action.clone());
+        for topic in [None, Some(ReasonTopic::Election)] {
+            for with_later in [false, true] {
+                let uncached = lines_with(&mut Reasons::default(), &state, topic, with_later);
+                let cached = lines_with(&mut remembered, &state, topic, with_later);
+                assert_eq!(cached, uncached, "after {action:?}");
+            }
+        }
+    }
+}

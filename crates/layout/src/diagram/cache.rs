@@ -1,0 +1,72 @@
+//! A cache of rows, so that scrolling back and forth does not replay the same moments again.
+
+use std::collections::VecDeque;
+use std::ops::Range;
+
+use cluster::history::{Branch, BranchId};
+
+use super::Row;
+
+/// The number of rows computed at a time.
+pub const BLOCK_ROWS: u64 = 128;
+
+/// The number of blocks cached, which is enough to scroll a few screens in each of two runs.
+const MAX_BLOCKS: usize = 24;
+
+/// A branch, its fork position and a block number. A branch changes only by growing at its end or
+/// by moving its fork earlier.
+type BlockKey = (BranchId, Option<u64>, u64);
+
+/// An LRU cache of blocks of rows.
+#[derive(Debug, Default)]
+pub struct Book {
+    /// The blocks, most recently used last.
+    blocks: VecDeque<(BlockKey, Vec<Row>)>,
+}
+
+impl Book {
+    /// Returns the rows of a branch in this range, up to the end of the branch.
+    pub fn rows(&mut self, branch: &Branch, range: Range<u64>) -> Vec<Row> {
+        let end = range.end.min(branch.len());
+        if range.start >= end {
+            return Vec::new();
+        }
+        let blocks = range.start / BLOCK_ROWS..=(end - 1) / BLOCK_ROWS;
+        let mut rows = Vec::new();
+        for block in blocks {
+            let first = block * BLOCK_ROWS;
+            let within = |place: u64| (place.saturating_sub(first)) as usize;
+            let cached = self.block(branch, block);
+            let until = within(end).min(cached.len());
+            rows.extend_from_slice(&cached[within(range.start).min(until)..until]);
+        }
+        rows
+    }
+
+    fn block(&mut self, branch: &Branch, block: u64) -> &[Row] {
+        let key = (branch.id(), branch.fork().map(|fork| fork.place), block);
+        let first = block * BLOCK_ROWS;
+        let wanted = branch.len().saturating_sub(first).min(BLOCK_ROWS);
+        let known = self.blocks.iter().position(|(other, _)| *other == key);
+        let known = known.and_then(|at| self.blocks.remove(at));
+        let mut rows = known.map_or_else(Vec::new, |(_, rows)| rows);
+        rows.truncate(wanted as usize);
+        if (rows.len() as u64) < wanted {
+            rows.extend(replay(branch, first + rows.len() as u64..first + wanted));
+        }
+        if self.blocks.len() == MAX_BLOCKS {
+            self.blocks.pop_front();
+        }
+        self.blocks.push_back((key, rows));
+        self.blocks.back().map_or(&[], |(_, rows)| rows)
+    }
+}
+
+/// Replays a range of moments. One extra moment is replayed to get the state after the last row.
+fn replay(branch: &Branch, range: Range<u64>) -> Vec<Row> {
+    let moments = branch.moments(range.start..range.end + 1);
+    let after = moments.iter().skip(1).map(|next| next.before.clone());
+    let afters: Vec<_> = after.chain([branch.tip().clone()]).collect();
+    let rows = moments.into_iter().zip(afters).map(|(moment, after)| Row { moment, after });
+    rows.take((range.end - range.start) as usize).collect()
+}

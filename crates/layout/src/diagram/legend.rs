@@ -1,0 +1,122 @@
+//! The symbols for the diagram's legend.
+
+use raft::Term;
+
+use super::PAGE;
+use super::pen::{LaneStyle, Pen};
+use super::shape::{Ink, Shape, Stroke};
+use super::sign::Sign;
+use crate::Point;
+
+/// The size of a sample.
+const WIDTH: f64 = 56.0;
+const HEIGHT: f64 = 24.0;
+const MIDDLE: Point = Point { x: WIDTH / 2.0, y: HEIGHT / 2.0 };
+
+/// The term in whose color samples are drawn.
+const TERM: Term = 1;
+
+/// A symbol in the legend.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Sample {
+    /// A follower's lane.
+    Follower,
+    /// A pre-candidate's lane.
+    PreCandidate,
+    /// A candidate's lane.
+    Candidate,
+    /// A leader's lane.
+    Leader,
+    /// The lane of a server whose role is unknown.
+    Unknown,
+    /// The lane of a paused server.
+    Paused,
+    /// The lane of a crashed server.
+    Crashed,
+    /// An election timeout.
+    TimedOut,
+    /// An election win.
+    Elected,
+    /// A vote.
+    Voted,
+    /// An appended entry.
+    Wrote,
+    /// An advance of the commit index.
+    Committed,
+    /// A delivered message.
+    Received,
+    /// A lost message.
+    Lost,
+    /// A duplicated or forged message.
+    Copy,
+    /// A message in flight.
+    UnderWay,
+    /// A client request or reply.
+    Client,
+    /// A network partition.
+    Wall,
+}
+
+/// Renders a symbol as an SVG element that uses the page's colors.
+#[must_use]
+pub fn sample(of: Sample) -> String {
+    let mut svg =
+        format!("<svg class=\"sample\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" aria-hidden=\"true\">");
+    shapes(of).iter().for_each(|shape| shape.write(&mut svg, &PAGE));
+    svg.push_str("</svg>");
+    svg
+}
+
+fn shapes(of: Sample) -> Vec<Shape> {
+    let pen = Pen { font: 16.0, row: HEIGHT };
+    match of {
+        Sample::Follower => lane(pen, LaneStyle::Follower),
+        Sample::PreCandidate => lane(pen, LaneStyle::PreCandidate),
+        Sample::Candidate => lane(pen, LaneStyle::Candidate),
+        Sample::Leader => lane(pen, LaneStyle::Leader),
+        Sample::Unknown => lane(pen, LaneStyle::Unknown),
+        Sample::Paused => lane(pen, LaneStyle::Paused),
+        Sample::Crashed => lane(pen, LaneStyle::Crashed),
+        Sample::TimedOut => mark(pen, Sign::TimedOut),
+        Sample::Elected => mark(pen, Sign::Leads(TERM)),
+        Sample::Voted => vec![pen.disk(MIDDLE, TERM)],
+        Sample::Wrote => mark(pen, Sign::Writes(1)),
+        Sample::Committed => mark(pen, Sign::Commits(1)),
+        Sample::Received => arrow(pen, None, WIDTH - 6.0, true),
+        Sample::Lost => {
+            let mut shapes = arrow(pen, None, WIDTH * 0.6, false);
+            shapes.extend(pen.cross(Point { x: WIDTH * 0.6, y: HEIGHT - 8.0 }, 6.0));
+            shapes
+        }
+        Sample::Copy => {
+            let mut shapes = arrow(pen, Some((9.0, 5.0)), WIDTH - 6.0, true);
+            let rim = Stroke::new(Ink::Term(TERM), 2.0);
+            shapes.push(Shape::Disk(Point { x: 8.0, y: 6.0 }, 4.0, Ink::Ground, rim));
+            shapes
+        }
+        Sample::UnderWay => arrow(pen, Some((2.0, 5.0)), WIDTH * 0.7, false),
+        Sample::Client => {
+            let (start, end) = (Point { x: 6.0, ..MIDDLE }, Point { x: WIDTH - 6.0, ..MIDDLE });
+            let stroke = Stroke::new(Ink::Ink, 1.8).dashed(3.0, 4.0);
+            vec![Shape::Line(vec![start, end], stroke), pen.head(start, end, Ink::Ink)]
+        }
+        Sample::Wall => pen.partition(MIDDLE.x, 0.0, HEIGHT).into(),
+    }
+}
+
+/// Draws a horizontal piece of a lane.
+fn lane(pen: Pen, style: LaneStyle) -> Vec<Shape> {
+    let points = vec![Point { x: 4.0, ..MIDDLE }, Point { x: WIDTH - 4.0, ..MIDDLE }];
+    pen.lane(style, TERM).map(|stroke| Shape::Line(points, stroke)).into_iter().collect()
+}
+
+fn mark(pen: Pen, sign: Sign) -> Vec<Shape> {
+    pen.mark(MIDDLE, sign, TERM)
+}
+
+fn arrow(pen: Pen, dash: Option<(f64, f64)>, end: f64, head: bool) -> Vec<Shape> {
+    let (start, end) = (Point { x: 8.0, y: 6.0 }, Point { x: end, y: HEIGHT - 8.0 });
+    let stroke = Stroke { dash, ..Stroke::new(Ink::Term(TERM), 2.0) };
+    let head = head.then(|| pen.head(start, end, Ink::Term(TERM)));
+    [Shape::Line(vec![start, end], stroke)].into_iter().chain(head).collect()
+}

@@ -1,0 +1,689 @@
+//! The timeline: a run's terms as in Figure 5 of the paper, and the events along them.
+//!
+//! The timeline shows a [`TapeWindow`] on a [`Strip`] of a given width. Items that are too close
+//! together are merged, so the number of shapes is bounded by the width, however long the run is.
+//!
+//! The axis normally measures time. While messages are held no time passes and all events would
+//! coincide, so the axis counts events instead ([`TapeUnit`]).
+
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+use cluster::history::{Branch, BranchId, History, Mark, MarkKind};
+use raft::{Micros, ServerSet, Term};
+use text::{Texts, key};
+
+/// The shortest time span that the timeline shows.
+pub const MIN_SPAN_US: Micros = 10_000;
+
+/// The minimum span of the whole-run view, used when a run has just begun.
+const MIN_WHOLE_SPAN_US: Micros = 200_000;
+
+/// The width in pixels below which adjacent bands are merged.
+const MIN_BAND_PX: f64 = 2.0;
+
+/// The minimum distance in pixels between the strokes that mark exact event positions.
+const STROKE_PX: f64 = 3.0;
+
+/// The maximum width of a digit or lowercase letter, relative to the font size.
+const LETTER_SHARE: f64 = 0.53;
+
+/// The position of the cursor, in eighths of the window, after the window has jumped back or
+/// forward to follow it.
+const FOLLOWED_AT: [u64; 2] = [1, 7];
+
+/// The possible tick intervals on a time axis, from 1 ms to 6 h.
+const TICK_STEPS_US: [Micros; 25] = [
+    1_000,
+    2_000,
+    5_000,
+    10_000,
+    20_000,
+    50_000,
+    100_000,
+    200_000,
+    500_000,
+    SECOND_US,
+    2 * SECOND_US,
+    5 * SECOND_US,
+    10 * SECOND_US,
+    20 * SECOND_US,
+    30 * SECOND_US,
+    MINUTE_US,
+    2 * MINUTE_US,
+    5 * MINUTE_US,
+    10 * MINUTE_US,
+    20 * MINUTE_US,
+    30 * MINUTE_US,
+    HOUR_US,
+    2 * HOUR_US,
+    3 * HOUR_US,
+    6 * HOUR_US,
+];
+
+const SECOND_US: Micros = 1_000_000;
+const MINUTE_US: Micros = 60 * SECOND_US;
+const HOUR_US: Micros = 60 * MINUTE_US;
+
+/// The possible tick intervals on an event axis.
+const TICK_STEPS_EVENTS: [u64; 19] = [
+    1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
+    200_000, 500_000, 1_000_000,
+];
+
+/// The unit of the timeline's axis.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum TapeUnit {
+    /// Microseconds.
+    #[default]
+    Time,
+    /// Events, each as wide as [`EVENT_US`].
+    Events,
+}
+
+/// The width of one event on an event axis, expressed in microseconds.
+pub const EVENT_US: Micros = 10_000;
+
+impl TapeUnit {
+    /// Returns a moment's position on the axis.
+    #[must_use]
+    pub fn position(self, place: u64, at: Micros) -> Micros {
+        match self {
+            Self::Time => at,
+            Self::Events => place * EVENT_US,
+        }
+    }
+}
+
+/// The visible range of the axis.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct TapeWindow {
+    /// The position at the left edge.
+    pub from: Micros,
+    /// The position at the right edge.
+    pub to: Micros,
+}
+
+impl TapeWindow {
+    /// Returns a window for a whole run up to `end`, with some slack so that it does not change
+    /// every time `end` grows.
+    #[must_use]
+    pub fn whole(end: Micros) -> Self {
+        let step = end.max(MIN_WHOLE_SPAN_US).next_power_of_two() / 8;
+        Self { from: 0, to: (end.max(MIN_WHOLE_SPAN_US) / step + 1) * step }
+    }
+
+    /// Returns a window of length `span` with `now` near its right edge.
+    #[must_use]
+    pub fn last(span: Micros, now: Micros) -> Self {
+        let [_, at] = FOLLOWED_AT;
+        let from = now.saturating_sub(span / 8 * at);
+        Self { from, to: from + span.max(MIN_SPAN_US) }
+    }
+
+    /// Returns the window's length.
+    #[must_use]
+    pub fn span(self) -> Micros {
+        self.to - self.from
+    }
+
+    /// Returns whether the window contains this position.
+    #[must_use]
+    pub fn contains(self, at: Micros) -> bool {
+        (self.from..self.to).contains(&at)
+    }
+
+    /// Moves the window, if necessary, so that it contains `at`.
+    #[must_use]
+    pub fn showing(self, at: Micros) -> Self {
+        if self.contains(at) {
+            return self;
+        }
+        let [early, late] = FOLLOWED_AT;
+        let eighths = if at < self.from { early } else { late };
+        let from = at.saturating_sub(self.span() / 8 * eighths);
+        Self { from, to: from + self.span() }
+    }
+
+    /// Scales the span by `times`, keeping `around` fixed. The result stays within `whole`.
+    #[must_use]
+    pub fn zoomed(self, times: f64, around: Micros, whole: Self) -> Self {
+        let span = ((self.span() as f64 * times) as Micros).max(MIN_SPAN_US);
+        if span >= whole.span() {
+            return whole;
+        }
+        let share = around.saturating_sub(self.from) as f64 / self.span() as f64;
+        let before = (share.min(1.0) * span as f64) as Micros;
+        let from = around.saturating_sub(before);
+        Self { from, to: from + span }.within(whole)
+    }
+
+    /// Pans by this fraction of the span. The result stays within `whole`.
+    #[must_use]
+    pub fn moved(self, share: f64, whole: Self) -> Self {
+        let by = (self.span() as f64 * share) as i64;
+        let from = self.from.saturating_add_signed(by);
+        Self { from, to: from + self.span() }.within(whole)
+    }
+
+    fn within(self, whole: Self) -> Self {
+        let from = self.from.min(whole.to.saturating_sub(self.span()));
+        Self { from, to: from + self.span() }
+    }
+
+    /// Converts a position to an x coordinate on a strip of this width. The result may be outside
+    /// the strip.
+    #[must_use]
+    pub fn x(self, at: Micros, width: f64) -> f64 {
+        (at as f64 - self.from as f64) * width / self.span() as f64
+    }
+
+    /// Converts an x coordinate on a strip of this width to a position, clamped to the window.
+    #[must_use]
+    pub fn time(self, x: f64, width: f64) -> Micros {
+        let share = (x / width.max(1.0)).clamp(0.0, 1.0);
+        self.from + (share * self.span() as f64) as Micros
+    }
+}
+
+/// The zoom and pan state of the timeline.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct TapeView {
+    unit: TapeUnit,
+    /// The visible window, or `None` for the whole run.
+    window: Option<TapeWindow>,
+    /// The current time at the moment when the user panned away from it.
+    left: Option<Micros>,
+}
+
+impl TapeView {
+    /// Sets the unit of the axis. Changing it resets the view to the whole run.
+    #[must_use]
+    pub fn on_axis(self, unit: TapeUnit) -> Self {
+        if self.unit == unit { self } else { Self { unit, ..Self::default() } }
+    }
+
+    /// Updates the view for the current time. The window follows that time, unless the user has
+    /// panned away and has not jumped anywhere since.
+    #[must_use]
+    pub fn following(self, now: Micros, playing: bool) -> Self {
+        let stays = self.left.is_some_and(|left| playing || left == now);
+        match self.window {
+            Some(window) if !stays || window.contains(now) => {
+                Self { window: Some(window.showing(now)), left: None, ..self }
+            }
+            _ => self,
+        }
+    }
+
+    /// Returns the visible window for a run that ends at `end`.
+    #[must_use]
+    pub fn window(&self, end: Micros) -> TapeWindow {
+        self.window.unwrap_or(TapeWindow::whole(end))
+    }
+
+    /// Shows the whole run.
+    pub fn show_whole(&mut self) {
+        *self = Self { window: None, left: None, ..*self };
+    }
+
+    /// Shows the last `span` before `now`.
+    pub fn show_last(&mut self, span: Micros, now: Micros) {
+        *self = Self { window: Some(TapeWindow::last(span, now)), left: None, ..*self };
+    }
+
+    /// Scales the span by `times`, keeping `around` fixed.
+    pub fn zoom(&mut self, times: f64, around: Micros, now: Micros, end: Micros) {
+        let window = self.window(end).zoomed(times, around, TapeWindow::whole(end));
+        self.set_window(window, now, end);
+    }
+
+    /// Pans by this fraction of the visible span.
+    pub fn pan(&mut self, share: f64, now: Micros, end: Micros) {
+        let window = self.window(end).moved(share, TapeWindow::whole(end));
+        self.set_window(window, now, end);
+    }
+
+    fn set_window(&mut self, window: TapeWindow, now: Micros, end: Micros) {
+        let part = (window != TapeWindow::whole(end)).then_some(window);
+        let left = (!window.contains(now)).then_some(now);
+        *self = Self { window: part, left, ..*self };
+    }
+}
+
+/// The dimensions of the strip that the timeline is drawn on.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Strip {
+    /// The width in pixels.
+    pub width: f64,
+    /// The width of an event icon in pixels.
+    pub sign: f64,
+    /// The font size in pixels.
+    pub font: f64,
+}
+
+impl Strip {
+    /// Returns an upper bound for a text's width in pixels.
+    #[must_use]
+    pub fn text_width(&self, text: &str) -> f64 {
+        text::letters(text) as f64 * LETTER_SHARE * self.font
+    }
+
+    /// Returns the first of these texts that fits in `room` pixels. Texts are never truncated.
+    #[must_use]
+    pub fn fitting(&self, texts: &[String], room: f64) -> Option<String> {
+        texts.iter().find(|text| self.text_width(text) <= room).cloned()
+    }
+
+    /// Clamps an icon's center so that the whole icon is on the strip.
+    fn middle(&self, x: f64) -> f64 {
+        x.clamp(self.sign / 2.0, (self.width - self.sign / 2.0).max(self.sign / 2.0))
+    }
+}
+
+/// A term, or several consecutive terms that are too short to draw separately.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Band {
+    /// The first and last term in the band.
+    pub terms: RangeInclusive<Term>,
+    /// The left edge in pixels.
+    pub from: f64,
+    /// The right edge, which is the end of the strip if the term is still running.
+    pub to: f64,
+    /// The point at which a leader was elected, or the right edge if none was.
+    pub elected: f64,
+    /// The servers that were elected.
+    pub leaders: ServerSet,
+    /// Whether the term has ended.
+    pub is_over: bool,
+}
+
+impl Band {
+    /// Returns whether the band covers several terms.
+    #[must_use]
+    pub fn is_merged(&self) -> bool {
+        self.terms.start() < self.terms.end()
+    }
+}
+
+/// A mark, or several that are too close together to draw separately.
+#[derive(Clone, PartialEq, Debug)]
+pub struct MarkGroup {
+    /// The center of the icon.
+    pub x: f64,
+    /// The most important mark, or the earliest of equally important ones.
+    pub mark: Mark,
+    /// The number of marks in the group.
+    pub count: usize,
+    /// The time of the last mark.
+    pub until: Micros,
+}
+
+/// A tick on the axis.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Tick {
+    /// The x coordinate.
+    pub x: f64,
+    /// The label, or `None` if it does not fit.
+    pub text: Option<String>,
+}
+
+/// A point where another branch forks from this one, or where this one forked from its parent.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Parting {
+    /// The number of moments that the two branches share.
+    pub place: u64,
+    /// The virtual time.
+    pub at: Micros,
+    /// The other branch.
+    pub branch: BranchId,
+    /// The other branch's name.
+    pub name: Rc<str>,
+}
+
+impl Parting {
+    /// Returns the forks of the current branch, in order.
+    #[must_use]
+    pub fn all(texts: &Texts, history: &History) -> Vec<Self> {
+        let here = history.branch();
+        let name = |branch: &Branch| Rc::from(explain::branch_name(texts, branch));
+        let origin = here.fork().and_then(|fork| {
+            let other = history.get(fork.branch)?;
+            Some(Self { place: fork.place, at: fork.at, branch: fork.branch, name: name(other) })
+        });
+        let others = history.branches().into_iter().filter_map(|other| {
+            let fork = other.fork().filter(|fork| fork.branch == here.id())?;
+            Some(Self { place: fork.place, at: fork.at, branch: other.id(), name: name(other) })
+        });
+        let mut all: Vec<Self> = origin.into_iter().chain(others).collect();
+        all.sort_by_key(|parting| parting.place);
+        all
+    }
+}
+
+/// A bookmark or a fork, or several that are too close together to draw separately.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Flag {
+    /// The x coordinate of the flagpole.
+    pub x: f64,
+    /// The number of moments before the flag.
+    pub place: u64,
+    /// The virtual time.
+    pub at: Micros,
+    /// The name of the bookmark or of the other branch.
+    pub name: Rc<str>,
+    /// The branch that forks here, or `None` for a bookmark.
+    pub branch: Option<BranchId>,
+    /// The number of bookmarks and forks merged into this flag.
+    pub count: usize,
+    /// The label, or `None` if it does not fit.
+    pub text: Option<String>,
+}
+
+/// Everything on the timeline except the cursor.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Tape {
+    /// The terms.
+    pub bands: Vec<Band>,
+    /// The icons for the run's marks, grouped so that no two overlap.
+    pub signs: Vec<MarkGroup>,
+    /// The exact positions of the marks.
+    pub strokes: Vec<f64>,
+    /// The bookmarks and forks.
+    pub flags: Vec<Flag>,
+    /// The ticks of the axis.
+    pub ticks: Vec<Tick>,
+    /// The x coordinate and time at which this branch forked from its parent.
+    pub fork: Option<(f64, Micros)>,
+}
+
+/// The input for laying out a timeline.
+#[derive(Clone, Copy, Debug)]
+pub struct TapeRun<'a> {
+    /// The branch to show.
+    pub branch: &'a Branch,
+    /// The branch's forks, in order.
+    pub partings: &'a [Parting],
+    /// The unit of the axis.
+    pub unit: TapeUnit,
+}
+
+impl<'a> From<&'a Branch> for TapeRun<'a> {
+    /// Uses a time axis and shows no forks.
+    fn from(branch: &'a Branch) -> Self {
+        Self { branch, partings: &[], unit: TapeUnit::Time }
+    }
+}
+
+impl<'a> TapeRun<'a> {
+    fn position(&self, mark: &Mark) -> Micros {
+        self.unit.position(mark.place, mark.at)
+    }
+
+    /// Returns the marks at or after a position.
+    fn marks_from(&self, from: Micros) -> Box<dyn Iterator<Item = &'a Mark> + 'a> {
+        match self.unit {
+            TapeUnit::Time => Box::new(self.branch.marks_between(from, Micros::MAX)),
+            // A mark's place counts from 1, and `marks_after` excludes the place that it is given.
+            TapeUnit::Events => {
+                Box::new(self.branch.marks_after(from.div_ceil(EVENT_US).saturating_sub(1)))
+            }
+        }
+    }
+
+    /// Returns the marks in a window that have an icon.
+    fn signs_in(&self, window: TapeWindow) -> impl Iterator<Item = &'a Mark> {
+        let (unit, marks) = (self.unit, self.marks_from(window.from));
+        let in_window = move |mark: &&Mark| unit.position(mark.place, mark.at) <= window.to;
+        marks.take_while(in_window).filter(has_sign)
+    }
+
+    /// Returns the mark that began the term in effect at a position.
+    fn term_at(&self, position: Micros) -> Option<&'a Mark> {
+        let begins = |mark: &&Mark| matches!(mark.kind, MarkKind::Term(_));
+        match self.unit {
+            TapeUnit::Time => self.branch.marks_between(0, position).rev().find(begins),
+            TapeUnit::Events => {
+                self.branch.marks_before(position / EVENT_US + 1).rev().find(begins)
+            }
+        }
+    }
+}
+
+impl Tape {
+    /// Lays out the part of a run that is inside `window`.
+    #[must_use]
+    pub fn new<'a>(
+        texts: &Texts,
+        run: impl Into<TapeRun<'a>>,
+        window: TapeWindow,
+        strip: Strip,
+    ) -> Self {
+        let run = &run.into();
+        let flags = flags(run, window, strip);
+        let fork = run.branch.fork().map(|fork| (run.unit.position(fork.place, fork.at), fork.at));
+        let fork = fork.filter(|&(position, _)| window.contains(position));
+        Self {
+            bands: bands(&spans(run, window), window, strip),
+            signs: signs(run, window, strip),
+            strokes: strokes(run, window, strip),
+            ticks: ticks(texts, run.unit, window, strip, &flags),
+            fork: fork.map(|(position, at)| (window.x(position, strip.width), at)),
+            flags,
+        }
+    }
+}
+
+/// A term's extent on the axis.
+struct TermSpan {
+    term: Term,
+    from: Micros,
+    /// The start of the next term.
+    to: Option<Micros>,
+    /// The position at which a leader was first elected.
+    elected: Option<Micros>,
+    leaders: ServerSet,
+}
+
+/// Returns the terms that overlap a window, with their outcomes.
+fn spans(run: &TapeRun<'_>, window: TapeWindow) -> Vec<TermSpan> {
+    let first = run.term_at(window.from).map_or(window.from, |mark| run.position(mark));
+    let mut spans: Vec<TermSpan> = Vec::new();
+    for mark in run.marks_from(first) {
+        let position = run.position(mark);
+        let decided = |span: &TermSpan| span.elected.is_some();
+        if position > window.to && spans.last().is_none_or(decided) {
+            break;
+        }
+        match mark.kind {
+            MarkKind::Term(term) => {
+                if let Some(last) = spans.last_mut() {
+                    last.to = Some(position);
+                }
+                if position > window.to {
+                    break;
+                }
+                let (from, leaders) = (position, ServerSet::default());
+                spans.push(TermSpan { term, from, to: None, elected: None, leaders });
+            }
+            MarkKind::Elected(server, term) => {
+                if let Some(span) = spans.iter_mut().rev().find(|span| span.term == term) {
+                    span.elected.get_or_insert(position);
+                    span.leaders.insert(server);
+                }
+            }
+            _ => {}
+        }
+    }
+    spans
+}
+
+fn bands(spans: &[TermSpan], window: TapeWindow, strip: Strip) -> Vec<Band> {
+    let x = |at: Micros| window.x(at, strip.width).clamp(0.0, strip.width);
+    let mut bands: Vec<Band> = Vec::new();
+    for span in spans {
+        let (from, to) = (x(span.from), span.to.map_or(strip.width, x));
+        let narrow = |from: f64, to: f64| to - from < MIN_BAND_PX;
+        // Merge a short term into the previous band if that also consists of short terms.
+        if let Some(last) = bands.last_mut()
+            && narrow(from, to)
+            && (last.is_merged() || narrow(last.from, last.to))
+        {
+            let terms = *last.terms.start()..=span.term;
+            let leaders = ServerSet::default();
+            let is_over = span.to.is_some();
+            *last = Band { terms, from: last.from, to, elected: to, leaders, is_over };
+            continue;
+        }
+        bands.push(Band {
+            terms: span.term..=span.term,
+            from,
+            to,
+            // Votes can arrive after the next term has begun.
+            elected: span.elected.map_or(to, |at| x(at).min(to)),
+            leaders: span.leaders,
+            is_over: span.to.is_some(),
+        });
+    }
+    bands
+}
+
+/// Returns a mark's priority within a group, or 0 if it has no icon.
+fn importance(kind: MarkKind) -> u8 {
+    match kind {
+        MarkKind::Violated(_) => 9,
+        MarkKind::Crashed(_) => 8,
+        MarkKind::Split(_) | MarkKind::Cut(..) => 7,
+        MarkKind::SplittingVote(_) => 6,
+        MarkKind::Elected(..) => 5,
+        MarkKind::Restarted(_)
+        | MarkKind::Paused(_)
+        | MarkKind::Resumed(_)
+        | MarkKind::Healed
+        | MarkKind::LinkHealed(..) => 4,
+        MarkKind::Members(_) | MarkKind::Transfer(..) | MarkKind::Settings => 3,
+        MarkKind::Asked(_) => 2,
+        MarkKind::Committed(..) => 1,
+        // The bands or the Why column already show these.
+        MarkKind::Term(_) | MarkKind::Stood(..) | MarkKind::Refused(_) => 0,
+    }
+}
+
+fn has_sign(mark: &&Mark) -> bool {
+    importance(mark.kind) > 0
+}
+
+fn signs(run: &TapeRun<'_>, window: TapeWindow, strip: Strip) -> Vec<MarkGroup> {
+    let mut signs: Vec<MarkGroup> = Vec::new();
+    for mark in run.signs_in(window) {
+        let x = strip.middle(window.x(run.position(mark), strip.width));
+        match signs.last_mut().filter(|sign| x - sign.x < strip.sign) {
+            Some(sign) => {
+                sign.count += 1;
+                sign.until = mark.at;
+                if importance(mark.kind) > importance(sign.mark.kind) {
+                    sign.mark = *mark;
+                }
+            }
+            None => signs.push(MarkGroup { x, mark: *mark, count: 1, until: mark.at }),
+        }
+    }
+    signs
+}
+
+fn strokes(run: &TapeRun<'_>, window: TapeWindow, strip: Strip) -> Vec<f64> {
+    let mut strokes: Vec<f64> = Vec::new();
+    for mark in run.signs_in(window) {
+        let x = window.x(run.position(mark), strip.width);
+        if strokes.last().is_none_or(|last| x - last >= STROKE_PX) {
+            strokes.push(x);
+        }
+    }
+    strokes
+}
+
+fn flags(run: &TapeRun<'_>, window: TapeWindow, strip: Strip) -> Vec<Flag> {
+    let flag = |(place, at, name): (u64, Micros, &Rc<str>), branch| {
+        let position = run.unit.position(place, at);
+        let x = strip.middle(window.x(position, strip.width));
+        let flag = Flag { x, place, at, name: name.clone(), branch, count: 1, text: None };
+        window.contains(position).then_some(flag)
+    };
+    let bookmarks = run.branch.bookmarks().iter();
+    let bookmarks = bookmarks.filter_map(|it| flag((it.place, it.at, &it.name), None));
+    let partings = run.partings.iter();
+    let partings = partings.filter_map(|it| flag((it.place, it.at, &it.name), Some(it.branch)));
+    let mut all: Vec<Flag> = bookmarks.chain(partings).collect();
+    all.sort_by(|a, b| a.x.total_cmp(&b.x));
+    let mut flags: Vec<Flag> = Vec::new();
+    for flag in all {
+        match flags.last_mut().filter(|last| flag.x - last.x < strip.sign) {
+            Some(last) => last.count += 1,
+            None => flags.push(flag),
+        }
+    }
+    let ends: Vec<f64> = flags.iter().skip(1).map(|flag| flag.x).chain([strip.width]).collect();
+    for (flag, end) in flags.iter_mut().zip(ends) {
+        let text = match flag.count {
+            1 => flag.name.to_string(),
+            count => format!("{} +{}", flag.name, count - 1),
+        };
+        flag.text = strip.fitting(&[text], end - flag.x - strip.sign);
+    }
+    flags
+}
+
+fn ticks(
+    texts: &Texts,
+    unit: TapeUnit,
+    window: TapeWindow,
+    strip: Strip,
+    flags: &[Flag],
+) -> Vec<Tick> {
+    let (steps, unit_us, longest): (&[Micros], _, _) = match unit {
+        TapeUnit::Time => (&TICK_STEPS_US, 1, "00:00:00 s".to_owned()),
+        TapeUnit::Events => (&TICK_STEPS_EVENTS, EVENT_US, event_text(texts, window.to / EVENT_US)),
+    };
+    let widest = strip.text_width(&longest);
+    let room = |step: Micros| (step * unit_us) as f64 * strip.width / window.span() as f64;
+    let fitting = steps.iter().copied().find(|&step| room(step) >= 1.2 * widest);
+    let step = fitting.unwrap_or(steps[steps.len() - 1]) * unit_us;
+    let written = |position: Micros| match unit {
+        TapeUnit::Time => tick_text(texts, position, step),
+        TapeUnit::Events => event_text(texts, position / EVENT_US),
+    };
+    let flag_end = |flag: &Flag| {
+        let text = flag.text.as_deref().unwrap_or_default();
+        flag.x + strip.sign + strip.text_width(text)
+    };
+    let times = (window.from.div_ceil(step)..=window.to / step).map(|nth| nth * step);
+    times
+        .map(|at| {
+            let (x, text) = (window.x(at, strip.width), written(at));
+            let end = x + strip.text_width(&text) + strip.font / 2.0;
+            let free = |flag: &Flag| end < flag.x || x > flag_end(flag);
+            let has_room = end <= strip.width && flags.iter().all(free);
+            Tick { x, text: has_room.then_some(text) }
+        })
+        .collect()
+}
+
+fn event_text(texts: &Texts, number: u64) -> String {
+    texts.with(key!("tape-event"), &[("number", number.into())])
+}
+
+/// Formats a time with as many digits as the tick interval needs.
+fn tick_text(texts: &Texts, at: Micros, step: Micros) -> String {
+    let (seconds, us) = (at / SECOND_US, at % SECOND_US);
+    let (minutes, hours) = (seconds / 60, seconds / 3600);
+    let parts =
+        |decimals: String| explain::in_seconds(texts, explain::decimal(texts, seconds, &decimals));
+    match step {
+        _ if step < 10_000 => parts(format!("{:03}", us / 1_000)),
+        _ if step < 100_000 => parts(format!("{:02}", us / 10_000)),
+        _ if step < SECOND_US => parts(format!("{}", us / 100_000)),
+        _ if minutes == 0 => explain::in_seconds(texts, seconds.to_string()),
+        _ if hours == 0 => format!("{minutes}:{:02}", seconds % 60),
+        _ => format!("{hours}:{:02}:{:02}", minutes % 60, seconds % 60),
+    }
+}

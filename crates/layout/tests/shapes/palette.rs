@@ -1,0 +1,105 @@
+//! Checks the WCAG 2.2 contrast of every text color against its backgrounds, in both themes.
+
+use std::collections::HashMap;
+
+const PAGE: &str = include_str!("../../../../static/style/page.css");
+
+/// The minimum contrast ratios for ordinary text and for large text (WCAG 1.4.3).
+const TEXT: f64 = 4.5;
+const LARGE: f64 = 3.0;
+
+type Color = [f64; 3];
+
+/// The colors of one theme, by name.
+struct Theme(HashMap<String, Color>);
+
+impl Theme {
+    /// Reads the first definition of each color variable in a part of the stylesheet.
+    fn read(css: &str) -> Self {
+        let mut colors = HashMap::new();
+        for declaration in css.split(';') {
+            let Some((name, value)) =
+                declaration.rsplit_once("--").and_then(|(_, it)| it.split_once(": #"))
+            else {
+                continue;
+            };
+            let channel = |at: usize| u8::from_str_radix(value.get(at..at + 2)?, 16).ok();
+            if let (Some(red), Some(green), Some(blue)) = (channel(0), channel(2), channel(4)) {
+                colors.entry(name.to_owned()).or_insert([red, green, blue].map(f64::from));
+            }
+        }
+        Self(colors)
+    }
+
+    fn color(&self, name: &str) -> Color {
+        *self.0.get(name).unwrap_or_else(|| panic!("there is no --{name}"))
+    }
+
+    /// Mixes two colors like `color-mix(in srgb, over share, under)`.
+    fn mix(&self, over: &str, share: f64, under: &str) -> Color {
+        let (over, under) = (self.color(over), self.color(under));
+        [0, 1, 2].map(|nth| over[nth] * share + under[nth] * (1.0 - share))
+    }
+}
+
+fn luminance(color: Color) -> f64 {
+    let linear = |channel: f64| match channel / 255.0 {
+        low if low <= 0.04045 => low / 12.92,
+        high => ((high + 0.055) / 1.055).powf(2.4),
+    };
+    let [red, green, blue] = color.map(linear);
+    0.2126 * red + 0.7152 * green + 0.0722 * blue
+}
+
+fn contrast(a: Color, b: Color) -> f64 {
+    let (a, b) = (luminance(a), luminance(b));
+    (a.max(b) + 0.05) / (a.min(b) + 0.05)
+}
+
+#[test]
+fn all_text_has_enough_contrast_in_both_themes() {
+    let (light, dark) =
+        PAGE.split_once("prefers-color-scheme: dark").expect("the stylesheet has a dark theme");
+    let mut poor = Vec::new();
+    for (name, theme) in [("light", Theme::read(light)), ("dark", Theme::read(dark))] {
+        let mut check = |text: &str, surface: &str, color: Color, minimum: f64| {
+            let contrast = contrast(theme.color(text), color);
+            if contrast < minimum {
+                poor.push(format!("{name}: {text} on {surface}: {contrast:.2}"));
+            }
+        };
+        for text in ["ink", "soft", "ok", "no"] {
+            for surface in ["table", "felt", "paper", "bar", "head", "note"] {
+                check(text, surface, theme.color(surface), TEXT);
+            }
+        }
+        check("bar", "ink", theme.color("ink"), TEXT);
+        check("on-down", "down", theme.color("down"), TEXT);
+        for term in (0..=6).map(|term| format!("term-{term}")) {
+            check("on-term", &term, theme.color(&term), TEXT);
+            check(&term, "paper", theme.color("paper"), TEXT);
+            // The tinted backgrounds: a card's header, its stripes, a log cell and a message.
+            check(&term, "a card header", theme.mix(&term, 0.15, "paper"), TEXT);
+            check(&term, "a candidate's header", theme.mix(&term, 0.28, "paper"), LARGE);
+            check("ink", "a cell", theme.mix(&term, 0.15, "paper"), TEXT);
+            check(&term, "a cell", theme.mix(&term, 0.15, "paper"), TEXT);
+            check("soft", "a message", theme.mix(&term, 0.1, "note"), TEXT);
+        }
+        for kind in ["ok", "no"] {
+            check(kind, "a reply", theme.mix(kind, 0.1, "note"), TEXT);
+            check("soft", "a reply", theme.mix(kind, 0.1, "note"), TEXT);
+        }
+    }
+    assert!(poor.is_empty(), "{poor:#?}");
+}
+
+/// In the dark theme, surfaces that are closer to the viewer are lighter.
+#[test]
+fn dark_surfaces_get_lighter_from_stage_to_card_to_message() {
+    let (_, dark) =
+        PAGE.split_once("prefers-color-scheme: dark").expect("the stylesheet has a dark theme");
+    let theme = Theme::read(dark);
+    let [table, felt, paper, note] =
+        ["table", "felt", "paper", "note"].map(|name| luminance(theme.color(name)));
+    assert!(table < felt && felt < paper && paper < note, "{table} {felt} {paper} {note}");
+}

@@ -1,0 +1,135 @@
+//! Errors in a lesson file.
+
+#[cfg(feature = "english")]
+use std::fmt;
+
+use script::Sentence;
+use text::key;
+
+use super::limits::{MAX_CHOICES, MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
+
+/// An error in a lesson file, displayed as `line: message`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct LessonError {
+    /// The line number, starting at 1.
+    pub line: usize,
+    /// The kind of error.
+    pub mistake: Mistake,
+}
+
+/// A kind of error in a lesson file.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Mistake {
+    /// The file is larger than [`MAX_LESSON_BYTES`].
+    TooLong,
+    /// The lesson has more than [`MAX_PAGES`] pages.
+    TooManyPages,
+    /// The front matter is missing.
+    NoFront,
+    /// The front matter has no closing `---`.
+    FrontWithoutEnd,
+    /// A line of the front matter has no colon.
+    NoKey,
+    /// The front matter has an unknown key.
+    UnknownKey(String),
+    /// This key occurs twice.
+    Twice(String),
+    /// This required key is missing.
+    Missing(&'static str),
+    /// This value is not an integer in the allowed range.
+    NoNumber(String),
+    /// A question refers to a page that does not exist.
+    NoSuchPage(usize),
+    /// A fenced code block is not closed.
+    FenceWithoutEnd,
+    /// The speaker notes contain commands.
+    CommandsInNotes,
+    /// A page has a second `???`.
+    NotesTwice,
+    /// A page has no text.
+    EmptyPage,
+    /// A link does not point to a web page, a lesson or the stage.
+    Link(String),
+    /// A link points to an unknown element of the stage.
+    NoSuchTarget(String),
+    /// The text contains an image, which is not supported.
+    Picture,
+    /// Lists or block quotes are nested too deeply.
+    TooDeep,
+    /// A question has too few or too many choices, or no correct one.
+    ChoiceCount,
+    /// A wrong choice has no explanation.
+    ChoiceWithoutWhy,
+    /// Choices are nested or mixed with ordinary list items, or a page has two lists of them.
+    ChoicesMixed,
+    /// A page has a `limit` but no `goal`.
+    LimitWithoutGoal,
+    /// The Markdown parser module failed to load or is from another version.
+    NoReader,
+    /// A command does not parse, for this reason.
+    Script(Sentence),
+}
+
+#[cfg(feature = "english")]
+impl fmt::Display for LessonError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.line, self.mistake)
+    }
+}
+
+#[cfg(feature = "english")]
+impl std::error::Error for LessonError {}
+
+impl Mistake {
+    /// Returns the error message in a translatable form.
+    #[must_use]
+    pub fn sentence(&self) -> Sentence {
+        let word = |key, name, word: &str| Sentence::with(key, [(name, word.into())]);
+        match self {
+            Self::TooLong => {
+                let most = (MAX_LESSON_BYTES >> 10).into();
+                Sentence::with(key!("lesson-error-too-long"), [("most", most)])
+            }
+            Self::TooManyPages => {
+                Sentence::with(key!("lesson-error-too-many-pages"), [("most", MAX_PAGES.into())])
+            }
+            Self::NoFront => Sentence::of(key!("lesson-error-no-front")),
+            Self::FrontWithoutEnd => Sentence::of(key!("lesson-error-front-without-end")),
+            Self::NoKey => Sentence::of(key!("lesson-error-no-key")),
+            Self::UnknownKey(key) => word(key!("lesson-error-unknown-key"), "key", key),
+            Self::Twice(key) => word(key!("lesson-error-twice"), "key", key),
+            Self::Missing(key) => word(key!("lesson-error-missing"), "key", key),
+            Self::NoNumber(text) => {
+                let parts =
+                    [("most", u64::from(MAX_MINUTES).into()), ("found", text.as_str().into())];
+                Sentence::with(key!("lesson-error-no-number"), parts)
+            }
+            Self::NoSuchPage(page) => {
+                Sentence::with(key!("lesson-error-no-such-page"), [("page", (*page).into())])
+            }
+            Self::FenceWithoutEnd => Sentence::of(key!("lesson-error-fence-without-end")),
+            Self::CommandsInNotes => Sentence::of(key!("lesson-error-commands-in-notes")),
+            Self::NotesTwice => Sentence::of(key!("lesson-error-notes-twice")),
+            Self::EmptyPage => Sentence::of(key!("lesson-error-empty-page")),
+            Self::Link(to) => word(key!("lesson-error-link"), "to", to),
+            Self::NoSuchTarget(name) => word(key!("lesson-error-no-such-target"), "name", name),
+            Self::Picture => Sentence::of(key!("lesson-error-picture")),
+            Self::TooDeep => Sentence::of(key!("lesson-error-too-deep")),
+            Self::ChoiceCount => {
+                Sentence::with(key!("lesson-error-choice-count"), [("most", MAX_CHOICES.into())])
+            }
+            Self::ChoiceWithoutWhy => Sentence::of(key!("lesson-error-choice-without-why")),
+            Self::ChoicesMixed => Sentence::of(key!("lesson-error-choices-mixed")),
+            Self::LimitWithoutGoal => Sentence::of(key!("lesson-error-limit-without-goal")),
+            Self::NoReader => Sentence::of(key!("lesson-error-no-reader")),
+            Self::Script(sentence) => sentence.clone(),
+        }
+    }
+}
+
+#[cfg(feature = "english")]
+impl fmt::Display for Mistake {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.sentence().fmt(f)
+    }
+}
