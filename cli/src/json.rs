@@ -133,6 +133,10 @@ fn operator(event: &OperatorEvent) -> (&'static str, Value) {
         OperatorEvent::VoteSplit(term) => ("vote-split", json!({ "term": term })),
         OperatorEvent::Deviates(server, _) => ("deviates", of(*server)),
         OperatorEvent::Wiped(server) => ("wiped", of(*server)),
+        OperatorEvent::DiskSet(server, latency) => {
+            let (min_us, max_us) = latency.unzip();
+            ("disk-set", json!({ "server": id(*server), "min_us": min_us, "max_us": max_us }))
+        }
         OperatorEvent::WriteWillFail(server) => ("write-will-fail", of(*server)),
     }
 }
@@ -310,6 +314,7 @@ fn reason(reason: Reason) -> Value {
         Reason::LeadsItself => json!({ "name": "leads-itself" }),
         Reason::LeaderAlive(leader) => json!({ "name": "leader-alive", "leader": id(leader) }),
         Reason::NotAVoter => json!({ "name": "not-a-voter" }),
+        Reason::StaleRequest => json!({ "name": "stale-request" }),
         Reason::LeaseMayHold => json!({ "name": "lease-may-hold" }),
         Reason::ChunkMissing { received } => {
             json!({ "name": "chunk-missing", "received": received })

@@ -9,11 +9,11 @@ use std::ops::ControlFlow;
 use anyhow::anyhow;
 use cluster::{Cluster, Event, Settings};
 use script::{Runner, Statement, transcript};
-use share::file::from_json;
+use share::{Opened, ReplayWarning};
 use trace::Tracer;
 
 use crate::json;
-use crate::output::Format;
+use crate::output::{Format, complain};
 
 /// The work limit for a script, measured in events. It is far above the page's
 /// [`script::MAX_EVENTS_PER_SCRIPT`], because the page opens untrusted scripts and keeps every
@@ -121,6 +121,7 @@ pub struct Wanted<'a> {
 pub fn play(script: &str, mut wanted: Wanted<'_>) -> Result<(), Stop> {
     let mut runner = Runner::with_limit(MAX_EVENTS);
     let mut last = 1;
+    let mut lease_warning = LeaseWarning::default();
     for line in lines(script) {
         let line = line.map_err(Stop::AtLine)?;
         wanted.begin(&line)?;
@@ -133,6 +134,7 @@ pub fn play(script: &str, mut wanted: Wanted<'_>) -> Result<(), Stop> {
         // The listener only stops a line after a write error, which was returned above.
         let _ = done.map_err(Stop::AtLine)?;
         wanted.end(&line, runner.cluster())?;
+        lease_warning.check(runner.cluster());
         last = line.number;
     }
     runner
@@ -183,16 +185,47 @@ fn lines(text: &str) -> Box<dyn Iterator<Item = Result<Statement, script::Error>
 /// Fails without any output if the file is invalid. Also fails if the output cannot be written.
 pub fn play_saved(file: &str, transcript: &mut Transcript<'_>) -> Result<(), Stop> {
     let invalid = |error: &dyn Error| Stop::InSavedRun(error.to_string());
-    let run = from_json(file.as_bytes()).map_err(|error| invalid(&error))?.run;
+    let Opened { saved, warning } =
+        share::file::open(file.as_bytes()).map_err(|error| invalid(&error))?;
+    warning.iter().for_each(report_replay_warning);
+    let run = saved.run;
     transcript.write(&run.stage().map_err(|error| invalid(&error))?)?;
-    let mut written = Ok(());
-    run.play_while(|_, events| {
+    let (mut written, mut lease_warning) = (Ok(()), LeaseWarning::default());
+    run.play_while(|cluster, events| {
+        lease_warning.check(cluster);
         written = transcript.write(events);
         written.is_ok()
     })
     .map_err(|error| invalid(&error))?;
     written?;
     transcript.flush()
+}
+
+/// Prints the warning to standard error, followed by each skipped command and its reason.
+fn report_replay_warning(warning: &ReplayWarning) {
+    complain(format_args!("warning: {warning}"));
+    for skipped in &warning.skipped {
+        let (index, line, refusal) = (skipped.number - 1, &skipped.line, skipped.refusal);
+        complain(format_args!("warning: acts[{index}]: skipped `{line}`: {refusal}"));
+    }
+}
+
+/// Warns once per run about settings under which lease reads can be stale.
+#[derive(Default)]
+struct LeaseWarning {
+    is_printed: bool,
+}
+
+impl LeaseWarning {
+    fn check(&mut self, cluster: &Cluster) {
+        if !self.is_printed && cluster.settings().raft.has_unsafe_leases() {
+            self.is_printed = true;
+            complain(format_args!(
+                "warning: `lease on` with `leader-stickiness off` is unsafe: a new leader can be \
+                 elected while the old one still serves reads"
+            ));
+        }
+    }
 }
 
 #[cfg(test)]
@@ -264,7 +297,7 @@ mod tests {
         let file = r#"
             {"format": "raft-workshop-run", "version": 1, "settings": {"servers": 3},
              "acts": [{"after": 0, "at_us": 90001, "do": "crash S2"}], "events": 9}"#;
-        let run = from_json(file.as_bytes()).expect("it opens").run;
+        let run = share::file::from_json(file.as_bytes()).expect("it opens").run;
         let script = share::to_script(&run).expect("it can be copied");
         assert!(script.contains("\ncrash S2\n"), "{script}");
         assert_eq!(played_saved(file), played(&script));

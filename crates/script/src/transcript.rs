@@ -160,6 +160,12 @@ fn operator(event: &OperatorEvent) -> String {
             format!("{server} will say {how} next, whatever Raft says")
         }
         OperatorEvent::Wiped(server) => format!("{server} has an empty disk"),
+        OperatorEvent::DiskSet(server, Some((min, max))) => {
+            format!("writes of {server} take {}..{}", Span(*min), Span(*max))
+        }
+        OperatorEvent::DiskSet(server, None) => {
+            format!("writes of {server} take as long as the cluster's")
+        }
         OperatorEvent::WriteWillFail(server) => format!("the next write of {server} will fail"),
     }
 }
@@ -364,6 +370,9 @@ fn range(first: EntryId, last: EntryId) -> String {
 /// Describes why a message was rejected or ignored.
 fn reason_text(reason: Reason) -> String {
     match reason {
+        Reason::StaleTerm { theirs, ours } if theirs == ours => {
+            format!("term {ours} has already begun")
+        }
         Reason::StaleTerm { theirs, ours } => format!("stale term {theirs} < {ours}"),
         Reason::AlreadyVoted(candidate) => format!("already voted for {candidate}"),
         Reason::LogBehind { theirs, ours } => format!("log behind {theirs} < {ours}"),
@@ -378,6 +387,7 @@ fn reason_text(reason: Reason) -> String {
         Reason::NotAVoter => "not a member".to_string(),
         Reason::ChunkMissing { received } => format!("has only {received} values"),
         Reason::NoSuchRead(round) => format!("no read waits for round {round}"),
+        Reason::StaleRequest => "rejects a request from an earlier term".to_string(),
         Reason::LeaseMayHold => "a leader may still go by its lease".to_string(),
         Reason::OtherSnapshot(last) => format!("snapshot up to {last} is not being sent"),
     }

@@ -7,6 +7,7 @@ mod script {
     mod forms;
     mod golden;
     mod limits;
+    mod reasons;
     mod round_trip;
     mod runner;
     mod slices;

@@ -281,6 +281,7 @@ what-if-had-not = What if it had not?
 what-if-without = Another future, without “{ $rule }”
 what-if-with = Another future, with “{ $rule }”
 figure-stale = term { $theirs } < currentTerm { $ours }: refuse
+figure-begun = term { $theirs } = currentTerm { $ours }, so it has already begun: reject
 figure-voted = votedFor = { $other }, not { $from }: refuse
 figure-log-term = last log term { $theirs } < { $ours }: refuse
 figure-log-index = last log index { $theirs } < { $ours }: refuse
@@ -359,6 +360,7 @@ banner-broken =
        *[other] This is not Raft: { $count } rules are broken. { $rules }.
     }
 banner-stopped = The run has stopped here: go back, or start a new cluster.
+banner-unsafe-lease = Unsafe: lease reads need leader stickiness. Without it, a new leader can be elected while the old one still serves reads.
 banner-show = Show
 banner-mend = Mend all rules
 switch-on = on
@@ -998,6 +1000,7 @@ tell-next-chunk =
 tell-chunk-missing = { $server } lacks what comes before this part of { $from }’s snapshot: it has { $received } values.
 tell-late-snapshot = { $from }’s { note-word } comes late: the snapshot up to { $last } is not being sent any more.
 tell-late-read = { $from }’s { note-word } comes late: the read it is about is over.
+tell-stale-request = { $server } ignores this reply: { $from } is rejecting a request from an earlier term, so it confirms nothing in term { $term }.
 
 tell-transfer = { $server } is to hand its leadership over to { $target }: it takes no more requests and first brings { $target }’s log up to date.
 tell-transfer-now = { $server } is to hand its leadership over to { $target }: it takes no more requests.
@@ -1090,6 +1093,8 @@ tell-disk-lost = { $server } has lost { $what }: the disk did not have it.
 tell-deviates = { $server } will answer the next note as it was told, whatever Raft says.
 tell-wiped = The disk of { $server } is empty: term, vote and log are gone, and with them what it promised.
 tell-write-will-fail = The next write of { $server } will fail.
+tell-disk-set = Disk writes on { $server } now take { $min }–{ $max } ms.
+tell-disk-reset = The disk of { $server } uses the cluster’s write latency again.
 tell-set = The settings change: election timeout { $timeoutmin }–{ $timeoutmax } ms, heartbeat { $heartbeat } ms, latency { $latencymin }–{ $latencymax } ms, { $loss } % lost, { $doubled } % doubled.
 tell-switched-on = Switched on: { $setting }.
 tell-switched-off = Switched off: { $setting }.
@@ -1296,6 +1301,7 @@ cap-index-told = may answer once entry { $index } is applied
 cap-confirms = confirms that it follows { $leader }
 cap-confirmed = { $follower } still follows
 cap-late-read = late note of { $from } · the read is over
+cap-stale-request = ignores { $from } · reply to an earlier term
 cap-crashed = crashed · only the sheet stays
 cap-writes-first = writes { $what } first
 cap-wrote = has written { $what }

@@ -283,6 +283,7 @@ what-if-had-not = А если бы нет?
 what-if-without = Другой вариант, без правила «{ $rule }»
 what-if-with = Другой вариант, с правилом «{ $rule }»
 figure-stale = терм { $theirs } < currentTerm { $ours }: отказать
+figure-begun = терм { $theirs } = currentTerm { $ours }, он уже начался: отклонить
 figure-voted = votedFor = { $other }, а не { $from }: отказать
 figure-log-term = терм последней записи { $theirs } < { $ours }: отказать
 figure-log-index = индекс последней записи { $theirs } < { $ours }: отказать
@@ -362,6 +363,7 @@ banner-broken =
        *[other] Это не Raft: отключено { $count } правил. { $rules }.
     }
 banner-stopped = Прогон здесь остановлен: вернитесь назад или начните новый кластер.
+banner-unsafe-lease = Небезопасно: для чтения по аренде серверы должны игнорировать кандидатов, пока слышат лидера. Иначе нового лидера могут выбрать, пока старый ещё отвечает на чтения.
 banner-show = Показать
 banner-mend = Вернуть все правила
 switch-on = вкл.
@@ -1009,6 +1011,7 @@ tell-next-chunk =
 tell-chunk-missing = У { $server } нет того, что идёт перед этой частью снимка { $from }: значений у него { $received }.
 tell-late-snapshot = Записка от { $from } ({ note-word }) опоздала: снимок до { $last } больше не отправляют.
 tell-late-read = Записка от { $from } ({ note-word }) опоздала: её чтение уже закончено.
+tell-stale-request = { $server } игнорирует этот ответ: { $from } отклоняет запрос из прошлого терма, поэтому в терме { $term } он ничего не подтверждает.
 
 tell-transfer = { $server } должен передать лидерство { $target }: новых запросов он не принимает и сначала подтягивает журнал { $target } к своему.
 tell-transfer-now = { $server } должен передать лидерство { $target }: новых запросов он не принимает.
@@ -1118,6 +1121,8 @@ tell-disk-lost = { $server } потерял { $what }: на диске этог�
 tell-deviates = На следующую записку { $server } ответит как велено, что бы ни говорил Raft.
 tell-wiped = Диск { $server } пуст: терм, голос и журнал пропали, а с ними и всё, что он обещал.
 tell-write-will-fail = Следующая запись на диск { $server } не удастся.
+tell-disk-set = Запись на диск { $server } теперь занимает { $min }–{ $max } мс.
+tell-disk-reset = Диск { $server } снова работает с общей для кластера задержкой записи.
 tell-set = Настройки изменились: таймаут выборов { $timeoutmin }–{ $timeoutmax } мс, heartbeat { $heartbeat } мс, задержка { $latencymin }–{ $latencymax } мс, потери { $loss } %, копии { $doubled } %.
 tell-switched-on = Включено: { $setting }.
 tell-switched-off = Выключено: { $setting }.
@@ -1326,6 +1331,7 @@ cap-index-told = ответит, когда применит запись { $ind
 cap-confirms = подтверждает, что следует за { $leader }
 cap-confirmed = { $follower } по-прежнему следует
 cap-late-read = записка { $from } опоздала · чтение закончено
+cap-stale-request = игнорирует { $from } · ответ на старый запрос
 cap-crashed = упал · остался только лист
 cap-writes-first = сначала пишет на диск { $what }
 cap-wrote = на диске { $what }

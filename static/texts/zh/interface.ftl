@@ -231,6 +231,7 @@ what-if-had-not = 如果它没做呢？
 what-if-without = 另一个分支：没有规则“{ $rule }”
 what-if-with = 另一个分支：有规则“{ $rule }”
 figure-stale = 任期 { $theirs } < currentTerm { $ours }：拒绝
+figure-begun = 任期 { $theirs } = currentTerm { $ours }，该任期已经开始：拒绝
 figure-voted = votedFor = { $other }，不是 { $from }：拒绝
 figure-log-term = 最后条目的任期 { $theirs } < { $ours }：拒绝
 figure-log-index = 最后条目的索引 { $theirs } < { $ours }：拒绝
@@ -301,6 +302,7 @@ client-unanswered = ✗ { $server }：没有回答
 
 banner-broken = 这不是 Raft：有 { $count } 条规则被打破。{ $rules }。
 banner-stopped = 运行停在这里：请后退，或者新建集群。
+banner-unsafe-lease = 不安全：租约读要求服务器在能听到领导者时忽略候选人。否则旧领导者仍在响应读请求时，就可能选出新领导者。
 banner-show = 查看
 banner-mend = 恢复全部规则
 switch-on = 开
@@ -843,6 +845,7 @@ tell-next-chunk =
 tell-chunk-missing = { $server } 缺少 { $from } 的快照在这一块之前的部分：它只有 { $received } 个值。
 tell-late-snapshot = { $from } 的{ note-word }来晚了：到 { $last } 的快照已经不再发送。
 tell-late-read = { $from } 的{ note-word }来晚了：对应的读请求已经结束。
+tell-stale-request = { $server } 忽略这条回复：{ $from } 拒绝的是更早任期的请求，在任期 { $term } 中不能作为任何确认。
 
 tell-transfer = { $server } 要把领导权移交给 { $target }：它不再接收请求，先让 { $target } 的日志跟上。
 tell-transfer-now = { $server } 要把领导权移交给 { $target }：它不再接收请求。
@@ -931,6 +934,8 @@ tell-disk-lost = { $server } 丢了{ $what }：磁盘上没有。
 tell-deviates = 不管 Raft 怎么规定，{ $server } 将按指示回答下一张纸条。
 tell-wiped = { $server } 的磁盘空了：任期、投票和日志都没了，它答应过的也没了。
 tell-write-will-fail = { $server } 的下一次写盘会失败。
+tell-disk-set = { $server } 的写盘现在需要 { $min }–{ $max } ms。
+tell-disk-reset = { $server } 的磁盘恢复使用集群的写入延迟。
 tell-set = 设置改变：选举超时 { $timeoutmin }–{ $timeoutmax } ms，心跳 { $heartbeat } ms，延迟 { $latencymin }–{ $latencymax } ms，丢失 { $loss }%，重复 { $doubled }%。
 tell-switched-on = 已开启：{ $setting }。
 tell-switched-off = 已关闭：{ $setting }。
@@ -1125,6 +1130,7 @@ cap-index-told = 应用到条目 { $index } 就能回答
 cap-confirms = 确认仍跟随 { $leader }
 cap-confirmed = { $follower } 仍在跟随
 cap-late-read = { $from } 的纸条迟到 · 读请求已结束
+cap-stale-request = 忽略 { $from } · 对旧任期请求的回复
 cap-crashed = 崩溃 · 只剩状态表
 cap-writes-first = 先写盘：{ $what }
 cap-wrote = 已写盘：{ $what }

@@ -470,6 +470,7 @@ fn of_external_event(texts: &Texts, event: &Event) -> Option<(ServerId, Caption)
         OperatorEvent::Wiped(server) => simple(server, key!("cap-wiped")),
         OperatorEvent::WriteWillFail(server) => simple(server, key!("cap-write-will-fail")),
         OperatorEvent::Set(_)
+        | OperatorEvent::DiskSet(..)
         | OperatorEvent::Split(_)
         | OperatorEvent::Cut(..)
         | OperatorEvent::Healed

@@ -84,7 +84,8 @@ impl EvidenceSearch<'_> {
         let (deciding, condition) = match reason {
             Reason::StaleTerm { theirs, ours } => {
                 let args = [("theirs", theirs.into()), ("ours", ours.into())];
-                (vec![self.here(SheetPart::Term)], self.format(key!("figure-stale"), &args))
+                let key = if theirs == ours { key!("figure-begun") } else { key!("figure-stale") };
+                (vec![self.here(SheetPart::Term)], self.format(key, &args))
             }
             Reason::AlreadyVoted(other) => {
                 let args = [("other", other.into()), ("from", from.into())];

@@ -85,6 +85,12 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent) -> Option<Explanatio
         OperatorEvent::VoteSplit(term) => Some(vote_split(narrator, *term)),
         OperatorEvent::Deviates(server, _) => Some(of(key!("tell-deviates"), *server)),
         OperatorEvent::Wiped(server) => Some(of(key!("tell-wiped"), *server)),
+        OperatorEvent::DiskSet(server, Some((min, max))) => {
+            let args =
+                [("server", (*server).into()), ("min", ms(texts, *min)), ("max", ms(texts, *max))];
+            Some(Explanation::of(texts.with(key!("tell-disk-set"), &args)).about(*server).key())
+        }
+        OperatorEvent::DiskSet(server, None) => Some(of(key!("tell-disk-reset"), *server)),
         OperatorEvent::WriteWillFail(server) => Some(of(key!("tell-write-will-fail"), *server)),
         OperatorEvent::MembersAsked(..)
         | OperatorEvent::LearnerAsked(..)

@@ -11,7 +11,10 @@ use crate::format::{entry_or_none, kind};
 /// Returns the section of the paper that a reason is based on.
 pub(crate) fn section(reason: Reason) -> &'static str {
     match reason {
-        Reason::StaleTerm { .. } | Reason::NotCandidate | Reason::NotLeader => "§5.1",
+        Reason::StaleTerm { .. }
+        | Reason::StaleRequest
+        | Reason::NotCandidate
+        | Reason::NotLeader => "§5.1",
         Reason::AlreadyVoted(_) | Reason::LeadsItself => "§5.2",
         Reason::LogBehind { .. } => "§5.4.1",
         Reason::PrevEntryMissing { .. }
@@ -40,6 +43,7 @@ pub(crate) fn rule(reason: Reason) -> Rule {
         | Reason::NotAVoter
         | Reason::OtherSnapshot(_)
         | Reason::NoSuchRead(_)
+        | Reason::StaleRequest
         | Reason::LeadsItself => Rule::LateReply,
         Reason::LeaderAlive(_) => Rule::RefusePreVote,
         Reason::LeaseMayHold => Rule::StickToLeader,
@@ -110,6 +114,7 @@ pub(crate) fn sentence(
         }
         Reason::LeadsItself => format(key!("tell-leads-too"), &[]),
         Reason::LeaderAlive(leader) => return leader_alive(narrator, server, envelope, leader),
+        Reason::StaleRequest => format(key!("tell-stale-request"), &[]),
         Reason::LeaseMayHold => format(key!("tell-lease-may-hold"), &[]),
         Reason::NotAVoter => format(key!("tell-not-a-voter"), &[]),
         Reason::ChunkMissing { received } => {
@@ -195,6 +200,7 @@ pub(crate) fn caption(
         Reason::LeaderAlive(leader) => {
             texts.with(key!("cap-leader-alive"), &[from, ("leader", leader.into())])
         }
+        Reason::StaleRequest => texts.with(key!("cap-stale-request"), &[from]),
         Reason::LeaseMayHold => texts.with(key!("cap-lease-may-hold"), &[from]),
         Reason::NotAVoter => texts.with(key!("cap-not-a-voter"), &[from]),
         Reason::ChunkMissing { received } => {
@@ -242,6 +248,7 @@ pub(crate) fn detail(texts: &Texts, reason: Reason) -> Option<String> {
         | Reason::AlreadyBackedUp(_)
         | Reason::NotAVoter
         | Reason::LeaseMayHold
+        | Reason::StaleRequest
         | Reason::OtherSnapshot(_)
         | Reason::NoSuchRead(_)
         | Reason::LeadsItself => None,

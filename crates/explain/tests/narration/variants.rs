@@ -294,6 +294,7 @@ fn reasons() -> Vec<Reason> {
         Reason::OtherSnapshot(_) => 13,
         Reason::AlreadyBackedUp(_) => 14,
         Reason::LeaseMayHold => 15,
+        Reason::StaleRequest => 16,
     };
     let all = vec![
         Reason::StaleTerm { theirs: 2, ours: 3 },
@@ -312,6 +313,7 @@ fn reasons() -> Vec<Reason> {
         Reason::OtherSnapshot(at(4, 2)),
         Reason::AlreadyBackedUp(4),
         Reason::LeaseMayHold,
+        Reason::StaleRequest,
     ];
     assert!(all.iter().map(number).eq(0..=15));
     all

@@ -84,7 +84,7 @@ macro_rules! commands {
         pub fn name(command: &Command) -> &'static str {
             match *command {
                 $($command => $name,)*
-                Command::Set(_) => "set",
+                Command::Set(_) | Command::SetDisk(..) => "set",
                 Command::Run(_) => "run",
                 Command::Step => "step",
             }
@@ -95,6 +95,11 @@ macro_rules! commands {
             f.write_str(name(command))?;
             match *command {
                 $($command => write!(f, $($print),+),)*
+                // This shares its keyword with the settings, so `set` parses it.
+                Command::SetDisk(server, None) => write!(f, " disk {server} off"),
+                Command::SetDisk(server, Some((min, max))) => {
+                    write!(f, " disk {server} {}..{}", Span(min), Span(max))
+                }
                 // These have their own `Instruction` variants, which print them.
                 Command::Set(_) | Command::Run(_) | Command::Step => Ok(()),
             }
@@ -114,7 +119,7 @@ macro_rules! commands {
         fn undo_key(command: &Command) -> Key {
             match *command {
                 $($($command => $undo,)?)*
-                Command::Set(_) => key!("did-settings"),
+                Command::Set(_) | Command::SetDisk(..) => key!("did-settings"),
                 _ => key!("did-something"),
             }
         }

@@ -24,7 +24,7 @@ use crate::syntax::cursor::Cursor;
 const VERBS: &[(&str, Read)] = &[
     ("cluster", |cursor| count(cursor).map(Instruction::Cluster)),
     ("seed", |cursor| cursor.whole_number().map(Instruction::Seed)),
-    ("set", |cursor| setting(cursor).map(Instruction::Set)),
+    ("set", set_instruction),
     ("run", |cursor| cursor.time().map(Instruction::Run)),
     ("step", step),
     ("until", |cursor| conditions(cursor).map(Instruction::Until)),
@@ -48,6 +48,17 @@ pub(crate) fn command(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> 
     // An error lists the valid keywords, and each should appear once.
     verbs.dedup_by_key(|(name, _)| *name);
     cursor.one_of(key!("error-what-command"), &verbs)?(cursor)
+}
+
+/// Parses a setting of the whole cluster, or the write latency of one server: `disk S2 50ms..80ms`.
+fn set_instruction(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
+    let mut ahead = *cursor;
+    if !(ahead.eat_word("disk") && ahead.at_server()) {
+        return setting(cursor).map(Instruction::Set);
+    }
+    *cursor = ahead;
+    let command = Command::SetDisk(cursor.server()?, unless_off(cursor, Cursor::times)?);
+    Ok(Instruction::Apply { commands: vec![command] })
 }
 
 fn step(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {

@@ -244,6 +244,7 @@ fn name_of(reason: Reason) -> &'static str {
         Reason::NoSuchRead(_) => "NoSuchRead",
         Reason::OtherSnapshot(_) => "OtherSnapshot",
         Reason::LeaseMayHold => "LeaseMayHold",
+        Reason::StaleRequest => "StaleRequest",
     }
 }
 
@@ -260,7 +261,7 @@ const TIMER_RULES: [Rule; 9] = [
     Rule::TimeoutNow,
 ];
 
-const REASONS: [&str; 16] = [
+const REASONS: [&str; 17] = [
     "StaleTerm",
     "AlreadyVoted",
     "LogBehind",
@@ -277,6 +278,7 @@ const REASONS: [&str; 16] = [
     "NoSuchRead",
     "OtherSnapshot",
     "LeaseMayHold",
+    "StaleRequest",
 ];
 
 #[test]

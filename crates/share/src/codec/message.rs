@@ -170,6 +170,7 @@ pub(crate) fn write_reason(out: &mut ByteWriter, reason: &Reason) {
         Reason::OtherSnapshot(last) => numbers(out, 13, &[last.index, last.term]),
         Reason::AlreadyBackedUp(index) => numbers(out, 14, &[index]),
         Reason::LeaseMayHold => out.byte(15),
+        Reason::StaleRequest => out.byte(16),
     }
 }
 
@@ -196,6 +197,7 @@ pub(crate) fn read_reason(bytes: &mut ByteReader<'_>) -> Option<Reason> {
         13 => Reason::OtherSnapshot(read_id(bytes)?),
         14 => Reason::AlreadyBackedUp(bytes.number()?),
         15 => Reason::LeaseMayHold,
+        16 => Reason::StaleRequest,
         _ => return None,
     })
 }

@@ -84,7 +84,7 @@ impl Trial {
         let end = run.play_while(|cluster, events| {
             place += 1;
             has_deliveries |= cluster.deliveries() > 0;
-            met |= met_corrected_rule(cluster);
+            met |= cluster.met_corrected_rule();
             while let [next, rest @ ..] = waypoints
                 && *next.place <= place
             {
@@ -110,12 +110,6 @@ impl Trial {
     pub(super) fn fits(&self) -> bool {
         self.fits_until == u64::MAX
     }
-}
-
-/// Returns whether the run has passed a point where rules version 3 behaves differently from
-/// version 2.
-fn met_corrected_rule(_cluster: &Cluster) -> bool {
-    false
 }
 
 /// Replays a run with at most `max_work`, measured in events, and returns the final cluster.

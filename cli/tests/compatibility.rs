@@ -1,0 +1,97 @@
+//! Plays the run files that earlier releases saved.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use expect_test::expect;
+use script::Sentence;
+use serde_json::{Value, json};
+use text::key;
+
+fn fixture(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/share/tests/fixtures").join(name)
+}
+
+/// Plays a file, which must succeed, and returns its events and the standard error.
+fn play(path: &Path) -> (Vec<Value>, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_raft-workshop"));
+    let output = command.args(["play", "--format", "json"]).arg(path).output();
+    let output = output.expect("the binary starts");
+    let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!(output.status.code(), Some(0), "{}: {stderr}", path.display());
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    let events = stdout.lines().map(|line| serde_json::from_str(line).expect("an event is JSON"));
+    (events.collect(), stderr)
+}
+
+fn mentions_earlier_rules(stderr: &str) -> bool {
+    stderr.contains(&Sentence::of(key!("replay-earlier-rules")).to_string())
+}
+
+/// Returns an election, commit or reply in the notation of the `.story` fixtures.
+fn story_line(event: &Value) -> Option<Value> {
+    let details: &[&str] = match event["event"].as_str()? {
+        "became-leader" => &["term"],
+        "commit-advanced" => &["to"],
+        "applied" => &["entry", "payload"],
+        "answered" => &["value"],
+        "read-answered" => &["values"],
+        "snapshot-installed" | "truncated" => &[],
+        _ => return None,
+    };
+    let fields = ["at_us", "event", "server"].iter().chain(details);
+    Some(fields.map(|field| event[field].clone()).collect())
+}
+
+#[test]
+fn rules_2_runs_keep_their_elections_commits_and_replies() {
+    for name in ["1-disks-and-members", "2-leases-and-splits", "3-trouble-and-joint"] {
+        let (events, stderr) = play(&fixture(&format!("rules-2/{name}.json")));
+        let story = fs::read_to_string(fixture(&format!("rules-2/{name}.story")));
+        let story = story.expect("the fixture exists");
+        let parse = |line| serde_json::from_str(line).expect("a story line is JSON");
+        let expected: Vec<Value> = story.lines().map(parse).collect();
+        assert_eq!(events.iter().filter_map(story_line).collect::<Vec<_>>(), expected, "{name}");
+        assert_eq!(stderr, "", "{name}");
+    }
+}
+
+#[test]
+fn rules_2_runs_that_meet_a_corrected_rule_play_with_a_warning() {
+    let folder = fs::read_dir(fixture("rules-2/corrected")).expect("the folder exists");
+    let paths: Vec<PathBuf> = folder.map(|entry| entry.expect("it is readable").path()).collect();
+    assert_eq!(paths.len(), 4);
+    for path in paths {
+        assert!(mentions_earlier_rules(&play(&path).1), "{}", path.display());
+    }
+}
+
+#[test]
+fn rules_1_runs_play_with_a_warning() {
+    let (events, stderr) = play(&fixture("rules-1/refused-today.json"));
+    let last_election = events.iter().rfind(|event| event["event"] == "became-leader");
+    let expected = json!([2_344_108, "became-leader", "S3", 10]);
+    assert_eq!(last_election.and_then(story_line), Some(expected));
+    assert!(mentions_earlier_rules(&stderr), "{stderr}");
+
+    let (_, stderr) = play(&fixture("rules-1/another-story-today.json"));
+    assert!(mentions_earlier_rules(&stderr), "{stderr}");
+}
+
+#[test]
+fn each_skipped_command_is_reported_with_its_reason() {
+    let file = json!({
+        "format": "raft-workshop-run",
+        "version": 1,
+        "settings": {"servers": 3},
+        "acts": [{"after": 20, "at_us": 900_000, "do": "timeout S9"}],
+        "events": 30,
+    });
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("skipped-command.json");
+    fs::write(&path, file.to_string()).expect("the temporary folder is writable");
+    expect![[r#"
+        warning: this run was recorded under earlier rules and cannot be replayed exactly; 1 of its commands had to be skipped: `timeout S9`
+        warning: acts[0]: skipped `timeout S9`: there is no server S9
+    "#]].assert_eq(&play(&path).1);
+}
