@@ -113,7 +113,8 @@ fn the_best_match_comes_first() {
     let catalog = catalog("en");
     let index = index(&catalog);
     assert_eq!(first(&index, "terms"), Some(("terms".to_owned(), 0)));
-    let question = "What if the follower sends the client to a leader that is dead?";
+    let questions = &catalog.get("redirect").expect("the lesson exists").questions;
+    let question = &questions.iter().find(|it| it.page == 2).expect("page 3 has a question").text;
     assert_eq!(first(&index, question), Some(("redirect".to_owned(), 2)));
     let answers: Vec<_> = index.answers(question).map(|answer| answer.question.page).collect();
     assert_eq!(answers, [2]);

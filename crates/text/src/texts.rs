@@ -16,8 +16,7 @@ pub struct Texts {
 }
 
 impl Texts {
-    /// Loads the texts from a compiled table, as the page does. The [`table`](mod@super::table)
-    /// module describes the format.
+    /// Loads the texts from a compiled table, as the page does. `table.rs` describes the format.
     ///
     /// # Errors
     ///
