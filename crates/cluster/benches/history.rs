@@ -1,10 +1,9 @@
-//! The cost of the history: the time to seek to a moment, and the memory of its keyframes.
+//! Measures the history's seek time and the memory that its keyframes use.
 //!
-//! `cargo xtask bench history` runs it. A run has 5 servers and a client that asks every 20 ms.
-//! Every figure is a line `name: value`: the median and the 99th percentile of the wall time of
-//! seeks to places drawn at random, how many times faster the median is than carrying the run out
-//! from its beginning (measured in the same run), and the bytes that the history holds for 1,000
-//! events, counted by the crate `allocation-counter`.
+//! Run it with `cargo xtask bench history`. Each run has 5 servers and a client that sends a
+//! request every 20 ms. Every result is a `name: value` line: the median and 99th percentile wall
+//! time of random seeks, the speedup of the median seek over a full replay, and the history's
+//! memory per 1,000 events as counted by `allocation-counter`.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod history {
@@ -16,25 +15,24 @@ mod history {
     use cluster::{Cluster, Command, Settings};
     use raft::Value;
 
-    /// How many events the runs have.
+    /// The lengths of the runs, in events.
     const SIZES: [u64; 3] = [1_000, 10_000, 100_000];
 
-    /// How often the client asks.
+    /// The interval between client requests.
     const REQUEST_EVERY_US: u64 = 20_000;
 
-    /// After so many requests it has what it wanted: logs have a limit.
+    /// The number of requests after which the client stops, because logs are limited.
     const REQUESTS: usize = 5_000;
 
-    /// How many places are gone to.
+    /// The number of seeks per run.
     const SEEKS: usize = 2_000;
 
     pub fn run() {
         for events in SIZES {
             let run = with_requests(events);
-            let mut history = History::new(Settings::default()).expect("the settings are right");
-            let bytes =
-                measure(|| history.open(&run, None, Vec::new()).expect("it can be carried out"))
-                    .bytes_current;
+            let mut history = History::new(Settings::default()).expect("the settings are valid");
+            let bytes = measure(|| history.open(&run, None, Vec::new()).expect("the run replays"))
+                .bytes_current;
             let mut seeks = seeks(&history);
             seeks.sort_by(f64::total_cmp);
             let (median, high) = (seeks[SEEKS / 2], seeks[SEEKS * 99 / 100]);
@@ -48,36 +46,36 @@ mod history {
         }
     }
 
-    /// The run: what the client asked, and when.
+    /// Builds a run of this length with periodic client requests.
     fn with_requests(events: u64) -> Run {
         let settings = Settings::default();
-        let mut cluster = Cluster::new(settings).expect("the settings are right");
-        let (mut acts, mut moments, mut ask_at) = (Vec::new(), 0, 2_000_000);
+        let mut cluster = Cluster::new(settings).expect("the settings are valid");
+        let (mut acts, mut moments, mut request_at) = (Vec::new(), 0, 2_000_000);
         while moments < events {
             let next = cluster.next().map_or(u64::MAX, |(at, _)| at);
-            let command = if next > ask_at && acts.len() < REQUESTS {
-                cluster.apply(&Command::Run(ask_at), &mut Vec::new()).expect("nothing is due");
-                ask_at += REQUEST_EVERY_US;
-                let command = Command::Request(None, Value::new("x").expect("the value is fit"));
+            let command = if next > request_at && acts.len() < REQUESTS {
+                cluster.apply(&Command::Run(request_at), &mut Vec::new()).expect("nothing is due");
+                request_at += REQUEST_EVERY_US;
+                let command = Command::Request(None, Value::new("x").expect("the value is valid"));
                 acts.push(Act { after: moments, at: cluster.now(), command: command.clone() });
                 command
             } else {
                 Command::Step
             };
-            cluster.apply(&command, &mut Vec::new()).expect("the run goes on");
+            cluster.apply(&command, &mut Vec::new()).expect("the command is valid");
             moments += 1;
         }
         Run { settings, start: None, acts, moments }
     }
 
-    /// How long it took to reach places all over the run, in microseconds.
+    /// Returns the durations of random seeks, in microseconds.
     fn seeks(history: &History) -> Vec<f64> {
         let branch = history.branch();
-        let mut place = 1;
+        let mut position = 1;
         let mut seek = || {
-            place = (place * 48_271) % 2_147_483_647;
+            position = (position * 48_271) % 2_147_483_647;
             let start = Instant::now();
-            black_box(branch.seek(place % branch.len()));
+            black_box(branch.seek(position % branch.len()));
             start.elapsed().as_secs_f64() * 1e6
         };
         (0..SEEKS).map(|_| seek()).collect()
@@ -85,7 +83,7 @@ mod history {
 
     fn whole_run_us(run: &Run) -> f64 {
         let start = Instant::now();
-        black_box(run.play(|_, _| ()).expect("it can be carried out"));
+        black_box(run.play(|_, _| ()).expect("the run replays"));
         start.elapsed().as_secs_f64() * 1e6
     }
 }

@@ -1,15 +1,14 @@
-//! The cost of a snapshot of a whole cluster: going back means keeping an earlier clone.
+//! Measures the cost of cloning a cluster, which is how a run is rewound.
 //!
-//! `cargo bench --bench snapshot` runs it; so does `cargo xtask bench snapshot`. The cluster has 5
-//! servers, and every log as many entries as a figure's name says. A figure is a line
-//! `name: value`: microseconds of CPU time for a clone that takes the place of an old one, the
-//! median of several runs, and the bytes asked of the allocator (growing counts in full), counted
-//! by the crate `allocation-counter`. What is equal is shared until one of the two changes, and
-//! the copying is put off until then: so the bytes of one more request are counted too, with and
-//! without a snapshot to be kept.
+//! Run it with `cargo bench --bench snapshot` or `cargo xtask bench snapshot`. The cluster has 5
+//! servers, with the number of log entries given in each result's name. Every result is a `name:
+//! value` line: the median CPU time in microseconds for a clone that replaces an older one, and the
+//! bytes requested from the allocator as counted by `allocation-counter` (a reallocation counts in
+//! full). Clones are copy-on-write, so the benchmark also counts the bytes for one more request,
+//! with and without a live clone.
 //!
-//! A history keeps a snapshot, a keyframe, every `STEPS_PER_KEYFRAME` steps. What all
-//! of them take at the end of a run is counted, for 1,000 steps of the run.
+//! A history keeps a clone as a keyframe every `STEPS_PER_KEYFRAME` steps. Their total memory at
+//! the end of a run is reported per 1,000 steps.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod snapshot {
@@ -21,38 +20,38 @@ mod snapshot {
 
     use test_support::host;
 
-    /// How often a time is taken; the median counts.
+    /// The number of timing runs, of which the median is reported.
     const RUNS: usize = 5;
 
-    /// How long one run takes at least, in seconds of CPU time.
+    /// The minimum duration of one run, in seconds of CPU time.
     const RUN_S: f64 = 0.4;
 
-    /// So many clones are kept; each new one takes the place of the oldest.
+    /// The number of live clones. Each new one replaces the oldest.
     const KEPT: usize = 500;
 
-    /// As many entries as short runs have, and as many as leave room for the requests that are
-    /// measured.
+    /// The log lengths: that of a short run, and the longest that leaves room for the measured
+    /// requests.
     const ENTRIES: [usize; 2] = [1_000, MAX_LOG_ENTRIES - 2];
 
-    /// How many steps a history goes on from one keyframe to the next.
+    /// The number of steps between a history's keyframes.
     const STEPS_PER_KEYFRAME: u64 = 256;
 
-    /// How long the run is of which keyframes are kept.
+    /// The length of the run whose keyframes are measured.
     const STEPS: u64 = 100_000;
 
-    /// How often a client asks in that run.
+    /// The interval between client requests in that run.
     const REQUEST_EVERY_US: u64 = 20_000;
 
     pub fn run() {
         for (name, checks) in [("checked", true), ("unchecked", false)] {
             for entries in ENTRIES {
-                tell_clone(&format!("{name}, {entries} entries,"), entries, checks);
+                report_clone(&format!("{name}, {entries} entries,"), entries, checks);
             }
-            tell_keyframes(name, checks);
+            report_keyframes(name, checks);
         }
     }
 
-    fn tell_clone(name: &str, entries: usize, checks: bool) {
+    fn report_clone(name: &str, entries: usize, checks: bool) {
         let cluster = cluster(entries, checks);
         let bytes = measure(|| drop(black_box(cluster.clone()))).bytes_total;
         host::say(&format!("{name} clone us: {:.2}", median_us(&cluster)));
@@ -61,7 +60,7 @@ mod snapshot {
         host::say(&format!("{name} request bytes after a clone: {}", request_bytes(cluster, true)));
     }
 
-    fn tell_keyframes(name: &str, checks: bool) {
+    fn report_keyframes(name: &str, checks: bool) {
         let mut cluster = with_leader(checks);
         let (start, mut keyframes) = (cluster.steps(), Vec::new());
         let bytes = measure(|| keyframes = keep_keyframes(&mut cluster)).bytes_current as f64;
@@ -71,11 +70,11 @@ mod snapshot {
         host::say(&format!("{name} keyframes, bytes each: {per_keyframe:.0}"));
     }
 
-    /// The keyframes of a run in which a client asks again and again.
+    /// Returns the keyframes of a run with periodic client requests.
     fn keep_keyframes(cluster: &mut Cluster) -> Vec<Cluster> {
         let (start, mut keyframes) = (cluster.steps(), Vec::new());
         while cluster.steps() < start + STEPS {
-            ask(cluster);
+            submit(cluster);
             advance(cluster, REQUEST_EVERY_US);
             if cluster.steps() >= start + keyframes.len() as u64 * STEPS_PER_KEYFRAME {
                 keyframes.push(cluster.clone());
@@ -84,7 +83,7 @@ mod snapshot {
         keyframes
     }
 
-    /// Every server has all entries, and knows that they are committed.
+    /// Returns a cluster in which every server has committed this many entries.
     fn cluster(entries: usize, checks: bool) -> Cluster {
         let mut cluster = with_leader(checks);
         for _ in 0..entries {
@@ -98,23 +97,23 @@ mod snapshot {
     }
 
     fn with_leader(checks: bool) -> Cluster {
-        let cluster = Cluster::new(Settings::default()).expect("the settings are right");
+        let cluster = Cluster::new(Settings::default()).expect("the settings are valid");
         let mut cluster = if checks { cluster } else { cluster.without_checks() };
         advance(&mut cluster, 2_000_000);
         assert!(cluster.leader().is_some());
         cluster
     }
 
-    /// A request that is replicated everywhere.
+    /// Submits a request and lets it replicate to every server.
     fn request(cluster: &mut Cluster) {
-        ask(cluster);
+        submit(cluster);
         advance(cluster, 100_000);
     }
 
-    fn ask(cluster: &mut Cluster) {
-        let value = Value::new("x").expect("the value is fit");
+    fn submit(cluster: &mut Cluster) {
+        let value = Value::new("x").expect("the value is valid");
         let request = Command::Request(None, value);
-        cluster.apply(&request, &mut Vec::new()).expect("somebody leads");
+        cluster.apply(&request, &mut Vec::new()).expect("there is a leader");
     }
 
     fn advance(cluster: &mut Cluster, span_us: u64) {
@@ -122,7 +121,7 @@ mod snapshot {
         cluster.apply(&Command::Run(until), &mut Vec::new()).expect("the clock can run");
     }
 
-    /// Microseconds for a clone that takes the place of another.
+    /// Returns the median time, in microseconds, for a clone that replaces another.
     fn median_us(cluster: &Cluster) -> f64 {
         let mut runs: Vec<f64> = (0..=RUNS).map(|_| us_per_clone(cluster)).skip(1).collect();
         runs.sort_by(f64::total_cmp);
@@ -139,13 +138,13 @@ mod snapshot {
                 return spent * 1e6 / f64::from(rounds) / KEPT as f64;
             }
         }
-        unreachable!("a run comes to its end")
+        unreachable!("the loop returns")
     }
 
-    /// The bytes for one request that is replicated everywhere, by a cluster of which a clone is
-    /// kept or not.
+    /// Returns the bytes allocated to replicate one request, with or without a live clone.
     fn request_bytes(mut cluster: Cluster, after_clone: bool) -> u64 {
-        // The cluster that was handed over shares its logs with others: now it has its own.
+        // The cluster initially shares its logs with the caller's clones. One request unshares
+        // them.
         request(&mut cluster);
         let kept = after_clone.then(|| cluster.clone());
         let bytes = measure(|| request(&mut cluster)).bytes_total;
@@ -159,6 +158,6 @@ fn main() {
     snapshot::run();
 }
 
-/// Memory is counted natively only.
+/// Does nothing, because allocations can only be counted natively.
 #[cfg(target_arch = "wasm32")]
 fn main() {}

@@ -1,13 +1,13 @@
-//! The servers' disks, and the messages that wait for them.
+//! Simulated disks, and the messages that wait for them.
 //!
-//! Figure 2 has the term, the vote and the log "updated on stable storage before responding to RPCs".
-//! A server's [`Persistent`] is the state that it means to have written; its disk may be behind. A
-//! message that promises something goes out once that is written; a leader's entries go out at once
-//! (dissertation §10.2.1). Only the written state survives a crash.
+//! Figure 2 requires the term, vote and log to be "updated on stable storage before responding to
+//! RPCs". A server's [`Persistent`] is the state that it wants persisted, and its disk may lag
+//! behind. A message is sent only once the state it depends on is durable, except that a leader
+//! sends entries while it writes them (dissertation §10.2.1). Only durable state survives a crash.
 //!
-//! Writes are done in order, one at a time, and each takes all that has changed since the last one.
-//! A disk that lies says at once that it has written, and keeps everything in its cache until it is
-//! honest again. Where writes take no time, and no disk lies or fails, there is nothing of all this.
+//! Each disk performs one write at a time, and a write includes every change since the previous
+//! one. A lying disk acknowledges writes immediately but keeps them in its cache until it stops
+//! lying. If writes are instant and no disk lies or fails, disks are not simulated at all.
 
 use raft::{
     AppendEntriesReply, Index, InstallSnapshotReply, Log, Message, Micros, Persistent, Reason,
@@ -15,55 +15,55 @@ use raft::{
 };
 use rand_pcg::Pcg32;
 
-use super::node::Node;
+use crate::node::Node;
 
 /// The disks of all servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Disks {
-    /// By [`ServerId::slot`].
-    pub(super) disks: Vec<Disk>,
-    /// Draws how long writes take.
-    pub(super) random: Pcg32,
+pub(crate) struct Disks {
+    /// The disks, indexed by [`ServerId::slot`].
+    pub(crate) disks: Vec<Disk>,
+    /// The source of write latencies.
+    pub(crate) random: Pcg32,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Disk {
-    /// The part that a crash leaves.
-    pub(super) written: Persistent,
-    /// The write under way, and when it is done.
-    pub(super) write: Option<(Persistent, Micros)>,
-    /// The messages that go out once it is written, the oldest first.
-    pub(super) waiting: Vec<PromisedMessage>,
+pub(crate) struct Disk {
+    /// The durable state, which survives a crash.
+    pub(crate) written: Persistent,
+    /// The write in progress and its completion time.
+    pub(crate) write: Option<(Persistent, Micros)>,
+    /// The messages that are waiting for a write, oldest first.
+    pub(crate) waiting: Vec<PendingMessage>,
     /// Whether the next write fails.
-    pub(super) will_fail: bool,
+    pub(crate) will_fail: bool,
 }
 
-/// A message that promises what is not written yet.
+/// A message that depends on state that is not durable yet.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct PromisedMessage {
-    pub(super) to: ServerId,
-    pub(super) content: (Message, Option<Box<Reason>>),
-    pub(super) rule: Rule,
-    /// Whether the write that is under way has what it promises; otherwise the next one has.
-    pub(super) is_being_written: bool,
+pub(crate) struct PendingMessage {
+    pub(crate) to: ServerId,
+    pub(crate) content: (Message, Option<Box<Reason>>),
+    pub(crate) rule: Rule,
+    /// Whether the write in progress covers that state. If not, the next write does.
+    pub(crate) is_being_written: bool,
 }
 
-/// The part of a server's state that its disk lacks: the part that tells most.
+/// The most significant change that a server's disk is missing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unwritten {
-    /// The entries from this index to that.
+    /// The entries in this inclusive index range.
     Entries(Index, Index),
     /// The vote for this server.
     Vote(ServerId),
-    /// This term.
+    /// This `currentTerm`.
     Term(Term),
-    /// That some entries are gone, or stand in a snapshot.
+    /// The truncation or compaction of entries.
     Removal,
 }
 
 impl Unwritten {
-    /// `None` if the disk has everything.
-    pub(super) fn between(persistent: &Persistent, disk: &Persistent) -> Option<Self> {
+    /// Compares a server's state with its disk. Returns `None` if the disk is up to date.
+    pub(crate) fn between(persistent: &Persistent, disk: &Persistent) -> Option<Self> {
         if persistent == disk {
             return None;
         }
@@ -83,21 +83,23 @@ impl Unwritten {
     }
 }
 
-pub(super) fn written_of(persistent: &Persistent) -> Written {
+pub(crate) fn written_of(persistent: &Persistent) -> Written {
     Written { term: persistent.current_term, index: persistent.log.last_index() }
 }
 
-/// Up to where two logs of one server are the same: equal terms at an index make them so (§5.3).
-pub(super) fn common_index(one: &Log, other: &Log) -> Index {
+/// Returns the highest index up to which two logs of the same server agree. By Log Matching,
+/// comparing terms is enough (§5.3).
+pub(crate) fn common_index(one: &Log, other: &Log) -> Index {
     let start = one.start().index.max(other.start().index);
     let end = one.last_index().min(other.last_index());
     let agrees = |&index: &Index| one.term_at(index) == other.term_at(index);
     (start..=end).rev().find(agrees).unwrap_or(start.min(end))
 }
 
-/// Figure 2: whether this persistent state has what a message promises of another: the term that it names,
-/// the vote that it gives or claims, the entries that it says are there.
-pub(super) fn has_promised(persistent: &Persistent, own: &Persistent, message: &Message) -> bool {
+/// Returns whether `persistent` contains everything that `message` depends on: its term, the vote
+/// it grants or claims, and the entries it acknowledges (Figure 2). `own` is the sender's current
+/// state.
+pub(crate) fn covers_message(persistent: &Persistent, own: &Persistent, message: &Message) -> bool {
     let has_entry = |index| {
         let term = persistent.log.term_at(index);
         index <= persistent.log.start().index || (term.is_some() && term == own.log.term_at(index))
@@ -120,21 +122,21 @@ pub(super) fn has_promised(persistent: &Persistent, own: &Persistent, message: &
 }
 
 impl Disks {
-    /// Disks that have everything written.
-    pub(super) fn new(nodes: &[Node], random: Pcg32) -> Self {
+    /// Creates disks that hold each node's current state.
+    pub(crate) fn new(nodes: &[Node], random: Pcg32) -> Self {
         Self { disks: nodes.iter().map(Disk::of).collect(), random }
     }
 
-    /// The write that is done first of those whose server is there to go on.
-    pub(super) fn next_write(&self, nodes: &[Node]) -> Option<(Micros, ServerId)> {
-        let under_way = nodes.iter().zip(&self.disks).filter(|(node, _)| node.is_up());
-        under_way.filter_map(|(node, disk)| Some((disk.write.as_ref()?.1, node.id()))).min()
+    /// Returns the next write to complete on a running server, and its time.
+    pub(crate) fn next_write(&self, nodes: &[Node]) -> Option<(Micros, ServerId)> {
+        let running = nodes.iter().zip(&self.disks).filter(|(node, _)| node.is_up());
+        running.filter_map(|(node, disk)| Some((disk.write.as_ref()?.1, node.id()))).min()
     }
 }
 
 impl Disk {
-    /// The disk of a server that has written everything.
-    pub(super) fn of(node: &Node) -> Self {
+    /// Creates a disk that holds the node's current state.
+    pub(crate) fn of(node: &Node) -> Self {
         Self { written: node.persistent().clone(), ..Self::default() }
     }
 }

@@ -1,4 +1,4 @@
-//! Everything that happens in the cluster.
+//! The events that a cluster reports.
 
 use std::rc::Rc;
 
@@ -6,69 +6,69 @@ use raft::{
     BreakableRule, ClientSession, LearnerChange, Micros, ServerId, ServerSet, Term, Timer, Value,
 };
 
-use super::deviation::Deviation;
-use super::disk::Unwritten;
-use super::network::{Envelope, EnvelopeId};
-use super::safety::Violation;
-use super::settings::Settings;
+use crate::check::Violation;
+use crate::command::Deviation;
+use crate::disk::Unwritten;
+use crate::network::{Envelope, EnvelopeId};
+use crate::settings::Settings;
 
-/// One thing that happened.
+/// One entry in the event log of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Event {
     /// The virtual time.
     pub at: Micros,
-    /// The step it belongs to: a delivery, a timeout or a command, with all that came of it,
-    /// counted from 1.
+    /// The step that the event belongs to, counted from 1. A step is a delivery, timeout or
+    /// command, together with its consequences.
     pub step: u64,
-    /// The event itself, by who acts.
+    /// The event's content.
     pub kind: EventKind,
 }
 
-/// Events by who acts.
+/// The content of an event, grouped by its source.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum EventKind {
-    /// A server.
+    /// A server event.
     Server(ServerEvent),
-    /// The network.
+    /// A network event.
     Network(NetworkEvent),
-    /// A client, or a server toward it.
+    /// A client request or response.
     Client(ClientEvent),
-    /// Somebody outside.
+    /// An operator action.
     Operator(OperatorEvent),
-    /// A safety property fell. The run stops here.
+    /// A safety property was violated. The run stops here.
     Violated(Violation),
 }
 
-/// An act of a server, by itself or because of a message.
+/// An event on a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ServerEvent {
-    /// A server's timer ran out.
+    /// A timer expired.
     TimedOut(ServerId, Timer),
-    /// A server did something. Messages it sent are [`NetworkEvent::Sent`].
+    /// A step had an effect. Outgoing messages are reported as [`NetworkEvent::Sent`] instead.
     Acted(ServerId, raft::StepEvent),
-    /// News of a server's disk.
+    /// The server's disk started, finished or lost a write.
     Disk(ServerId, DiskNews),
 }
 
-/// News of a disk.
+/// A disk event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DiskNews {
-    /// The server begins to write.
+    /// A write started.
     Writes {
-        /// The part of the persistent state that it is about.
+        /// The change being written.
         what: Unwritten,
-        /// Whether an answer, or a call for votes, waits for it.
+        /// Whether a reply or a vote request is waiting for the write.
         answers: bool,
     },
-    /// The server has written this.
+    /// This change became durable.
     Wrote(Unwritten),
-    /// A write has failed, and the server stops.
+    /// A write failed, which stops the server.
     Failed,
-    /// A crash has taken this, which was not written.
+    /// This change was lost in a crash because it was not durable.
     Lost(Unwritten),
 }
 
-/// News of a message under way.
+/// An event in the life of a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NetworkEvent {
     /// A message reached its receiver.
@@ -77,111 +77,111 @@ pub enum NetworkEvent {
     Lost(Rc<Envelope>, Loss),
     /// A message was sent.
     Sent(Rc<Envelope>),
-    /// A server's message found no room in the network, see [`MAX_ENVELOPES`](super::MAX_ENVELOPES).
+    /// A server's message was discarded because [`MAX_ENVELOPES`](crate::MAX_ENVELOPES) messages
+    /// were in flight.
     NoRoom(ServerId),
-    /// A message was copied.
+    /// A message was duplicated. Holds the IDs of the original and the copy.
     Duplicated(EnvelopeId, EnvelopeId),
 }
 
 /// An exchange between a client and a server (§8).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientEvent {
-    /// A client asked a server.
+    /// A client submitted a command to a server.
     Asked(ServerId, Value),
-    /// The server sent the client on.
+    /// The first server redirected the client to the second.
     SentOn(ServerId, ServerId, Value),
-    /// The server knew nobody to send the client to.
+    /// The server could not redirect the client because it knows no leader.
     NoLeaderKnown(ServerId, Value),
-    /// The server answered: the value is committed and applied.
+    /// The server acknowledged that the command is committed and applied.
     Answered(ServerId, Value),
-    /// The server can't answer any more; the value may or may not be committed in the end.
+    /// The server can no longer respond. The command may or may not be committed eventually.
     Unanswered(ServerId, Value),
-    /// A client that got no answer in time asks this server for the same again (§8).
+    /// A client timed out and retried its command on this server (§8).
     AskedAgain(ServerId, ClientSession, Value),
-    /// News of a client's question for the content of the state machine; its number, and the server
-    /// concerned.
+    /// A read made progress. Holds the read's ID and the server involved.
     Read(u64, ServerId, ReadNews),
 }
 
-/// A change to the cluster from outside.
+/// An external change to the cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum OperatorEvent {
-    /// A server will answer the next call otherwise than Raft.
+    /// A server will answer its next request against the protocol.
     Deviates(ServerId, Deviation),
     /// A server crashed.
     Crashed(ServerId),
-    /// A server started from what it had written down.
+    /// A server restarted from its persistent state.
     Restarted(ServerId),
-    /// A server fell asleep.
+    /// A server was paused.
     Paused(ServerId),
-    /// A server woke up.
+    /// A server was resumed.
     Resumed(ServerId),
-    /// A server was given something to start from, as if it had written it down.
+    /// A server was given its initial persistent state.
     Booted(ServerId),
     /// The settings changed.
     Set(Box<Settings>),
-    /// An election timer was set by hand.
+    /// An election timer was set manually.
     TimerSet(ServerId, Micros),
-    /// The network fell apart into sides.
+    /// The network was partitioned into these groups.
     Split(Vec<ServerSet>),
-    /// One direction was cut.
+    /// A one-way link was cut.
     Cut(ServerId, ServerId),
-    /// All walls and cuts are gone.
+    /// The partition and all cut links were healed.
     Healed,
-    /// One direction is not cut any more.
+    /// A one-way link was restored.
     LinkHealed(ServerId, ServerId),
-    /// A server that is no member yet was started.
+    /// A new server was started. It is not a member yet.
     Joined(ServerId),
-    /// Somebody asked a leader for other members (§6).
+    /// A leader was asked to change the voters (§6).
     MembersAsked(ServerId, ServerSet),
-    /// Somebody asked a leader to add, remove, promote or demote a server.
+    /// A leader was asked to add, remove, promote or demote a learner.
     LearnerAsked(ServerId, LearnerChange, ServerId),
-    /// Somebody asked a leader to hand over to another server.
+    /// A leader was asked to transfer leadership to another server.
     TransferAsked(ServerId, ServerId),
-    /// Somebody asked a server for a snapshot.
+    /// A server was asked to take a snapshot.
     SnapshotAsked(ServerId),
-    /// A rule was switched off.
+    /// A rule was disabled.
     Broken(BreakableRule),
-    /// A rule was switched on again.
+    /// A rule was restored.
     Mended(BreakableRule),
-    /// A server got an empty disk.
+    /// A server's disk was erased.
     Wiped(ServerId),
-    /// A server's next write was made to fail.
+    /// A server's next write was set to fail.
     WriteWillFail(ServerId),
     /// One server's write latency was set, or (`None`) returned to the cluster's setting.
     DiskSet(ServerId, Option<(Micros, Micros)>),
-    /// The vote of this term is being split between these candidates.
+    /// A split vote is being forced in this term, between these candidates.
     SplittingVote(Term, ServerSet),
     /// The term ended without a leader, as intended.
     VoteSplit(Term),
 }
 
-/// News of a read.
+/// An event in the life of a read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReadNews {
-    /// A client asked the server.
+    /// A client sent the read to the server.
     Asked,
-    /// The server sent the client on to this one.
+    /// The server redirected the client to this server.
     SentOn(ServerId),
-    /// The server knew nobody to send the client to.
+    /// The server could not redirect the client because it knows no leader.
     NoLeaderKnown,
-    /// The server answered: the values, one after the other.
+    /// The server returned these concatenated values.
     Answered(String),
-    /// The server answered with what had been true before the client asked.
+    /// The server returned these stale values, which violates linearizability.
     Stale(String),
-    /// The server can't answer any more.
+    /// The server can no longer respond.
     Unanswered,
 }
 
-/// Why a message was lost.
+/// The reason a message was lost.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Loss {
-    /// The network lost it.
+    /// Random packet loss.
     ByChance,
-    /// It broke at a wall or a cut.
+    /// A partition or a cut link.
     AtWall,
-    /// Its receiver was crashed.
+    /// The receiver was crashed.
     ReceiverCrashed,
-    /// Somebody dropped it.
+    /// An operator dropped the message.
     Dropped,
 }

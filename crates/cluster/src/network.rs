@@ -1,4 +1,4 @@
-//! Messages between the servers: under way, late, lost, doubled, stopped at a wall.
+//! The simulated network: latency, loss, duplication, partitions and cut links.
 
 use std::fmt;
 use std::rc::Rc;
@@ -7,12 +7,12 @@ use raft::{MAX_SERVERS, Message, Micros, Reason, Rule, ServerId, ServerSet};
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 
-use super::settings::Settings;
+use crate::settings::Settings;
 
-/// The most messages that can be in flight at once.
+/// The maximum number of messages in flight.
 pub const MAX_ENVELOPES: usize = 1_000;
 
-/// The number of a message; a later message has a higher one. Printed `#12`.
+/// The ID of a message, displayed as `#12`. IDs increase over time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct EnvelopeId(pub u64);
 
@@ -22,59 +22,60 @@ impl fmt::Display for EnvelopeId {
     }
 }
 
-/// A message under way. It is made once: the network and the events that tell of it share it.
+/// A message in flight, with its routing and timing. The network and the events that mention it
+/// share one allocation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Envelope {
-    /// Its number.
+    /// The message's ID.
     pub id: EnvelopeId,
     /// The sender.
     pub from: ServerId,
     /// The receiver.
     pub to: ServerId,
-    /// Its content.
+    /// The message itself.
     pub message: Message,
-    /// In a refusal: why. For those who watch; the receiver doesn't learn it.
+    /// For a rejection, its reason. This is for observers and is not visible to the receiver.
     pub reason: Option<Box<Reason>>,
-    /// How it came about.
+    /// The message's origin.
     pub origin: Origin,
-    /// When it left.
+    /// The send time.
     pub sent_at: Micros,
-    /// When it is to arrive.
+    /// The scheduled arrival time.
     pub arrives_at: Micros,
-    /// Its fate, as things stand.
+    /// The message's fate under the current network conditions.
     pub fate: Fate,
 }
 
-/// How a message came about.
+/// The origin of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Origin {
-    /// A server sent it, by this rule.
+    /// A server sent it because of this rule.
     Sent(Rule),
-    /// The network, or somebody, copied another message.
+    /// It is a duplicate of this message.
     CopyOf(EnvelopeId),
-    /// Nobody sent it; a script forged it.
+    /// It was forged.
     Forged,
 }
 
-/// The fate of a message under way.
+/// The fate of a message in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Fate {
     /// It will arrive.
     Arrives,
-    /// The network will lose it half-way.
+    /// It will be lost at random, halfway to its receiver.
     LostByChance,
-    /// It will break at the wall of a split, half-way.
+    /// It will be lost to a partition or a cut link, halfway to its receiver.
     LostAtWall,
 }
 
 impl Envelope {
-    /// Half of its way: where it breaks if it is to be lost.
+    /// Returns the midpoint of the message's flight, which is when a lost message disappears.
     #[must_use]
     pub fn halfway_at(&self) -> Micros {
         self.sent_at.midpoint(self.arrives_at)
     }
 
-    /// When it arrives or breaks.
+    /// Returns the time at which the message arrives or is lost.
     #[must_use]
     pub fn ends_at(&self) -> Micros {
         match self.fate {
@@ -84,21 +85,21 @@ impl Envelope {
     }
 }
 
-/// The messages in flight and the walls between the servers.
+/// The messages in flight and the connectivity between the servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Network {
-    /// In the order of their numbers.
+    /// The messages in flight, sorted by ID.
     envelopes: Vec<Rc<Envelope>>,
     next_id: u64,
     random: Pcg32,
-    /// The sides of a split, none if there is no split.
+    /// The groups of the partition. Empty if there is none.
     sides: Vec<ServerSet>,
-    /// By sender: to whom its messages are cut off, besides the split.
+    /// For each sender, the receivers to which its link is cut, independently of the partition.
     cuts: [ServerSet; MAX_SERVERS],
 }
 
 impl Network {
-    pub(super) fn new(random: Pcg32) -> Self {
+    pub(crate) fn new(random: Pcg32) -> Self {
         Self {
             envelopes: Vec::new(),
             next_id: 1,
@@ -108,8 +109,8 @@ impl Network {
         }
     }
 
-    /// As in another run.
-    pub(super) fn resumed(
+    /// Restores a network from the state of another run.
+    pub(crate) fn resumed(
         random: Pcg32,
         (envelopes, next_id): (Vec<Rc<Envelope>>, u64),
         (sides, cuts): (Vec<ServerSet>, [ServerSet; MAX_SERVERS]),
@@ -117,79 +118,80 @@ impl Network {
         Self { envelopes, next_id, random, sides, cuts }
     }
 
-    /// The number of the next message.
-    pub(super) fn next_id(&self) -> u64 {
+    /// Returns the ID that the next message will get.
+    pub(crate) fn next_id(&self) -> u64 {
         self.next_id
     }
 
-    /// By sender: to whom its messages are cut off, besides the split.
-    pub(super) fn cuts(&self) -> [ServerSet; MAX_SERVERS] {
+    /// Returns the cut links of each sender.
+    pub(crate) fn cuts(&self) -> [ServerSet; MAX_SERVERS] {
         self.cuts
     }
 
-    /// The messages in flight, the oldest first.
+    /// Returns the messages in flight, oldest first.
     #[must_use]
     pub fn envelopes(&self) -> &[Rc<Envelope>] {
         &self.envelopes
     }
 
-    /// The message with this number, if it is in flight.
+    /// Returns the message with this ID if it is in flight.
     #[must_use]
     pub fn envelope(&self, id: EnvelopeId) -> Option<&Rc<Envelope>> {
-        self.place(id).map(|place| &self.envelopes[place])
+        self.position(id).map(|position| &self.envelopes[position])
     }
 
-    fn place(&self, id: EnvelopeId) -> Option<usize> {
+    fn position(&self, id: EnvelopeId) -> Option<usize> {
         self.envelopes.binary_search_by_key(&id, |envelope| envelope.id).ok()
     }
 
-    /// The sides of a split, none if there is no split.
+    /// Returns the groups of the partition, or an empty slice if there is none.
     #[must_use]
     pub fn sides(&self) -> &[ServerSet] {
         &self.sides
     }
 
-    /// Whether messages can't get from one to the other.
+    /// Returns whether a partition or a cut link blocks messages from `from` to `to`.
     #[must_use]
     pub fn is_cut(&self, from: ServerId, to: ServerId) -> bool {
         let split = self.sides.iter().any(|side| side.contains(from) != side.contains(to));
         split || self.is_link_cut(from, to)
     }
 
-    /// Whether this one direction is cut, besides the split.
+    /// Returns whether this one-way link is cut, regardless of any partition.
     #[must_use]
     pub fn is_link_cut(&self, from: ServerId, to: ServerId) -> bool {
         self.cuts[from.slot()].contains(to)
     }
 
-    /// Whether every message gets through to where it should.
+    /// Returns whether the network has no partition and no cut link.
     #[must_use]
     pub fn is_whole(&self) -> bool {
         self.sides.is_empty() && self.cuts.iter().all(|cut| cut.is_empty())
     }
 
-    pub(super) fn split(&mut self, now: Micros, sides: Vec<ServerSet>) {
+    pub(crate) fn split(&mut self, now: Micros, sides: Vec<ServerSet>) {
         self.sides = sides;
         self.decide_fates(now);
     }
 
-    pub(super) fn cut(&mut self, now: Micros, from: ServerId, to: ServerId) {
+    pub(crate) fn cut(&mut self, now: Micros, from: ServerId, to: ServerId) {
         self.cuts[from.slot()].insert(to);
         self.decide_fates(now);
     }
 
-    pub(super) fn heal(&mut self, now: Micros) {
+    pub(crate) fn heal(&mut self, now: Micros) {
         self.sides.clear();
         self.cuts = [ServerSet::default(); MAX_SERVERS];
         self.decide_fates(now);
     }
 
-    pub(super) fn heal_link(&mut self, now: Micros, from: ServerId, to: ServerId) {
+    pub(crate) fn heal_link(&mut self, now: Micros, from: ServerId, to: ServerId) {
         self.cuts[from.slot()].remove(to);
         self.decide_fates(now);
     }
 
-    /// A wall stops the messages that haven't passed the middle of their way yet.
+    /// Updates the messages' fates after connectivity changes. A blocked link only stops messages
+    /// that have not passed their midpoint.
     fn decide_fates(&mut self, now: Micros) {
         let mut envelopes = std::mem::take(&mut self.envelopes);
         for envelope in envelopes.iter_mut().filter(|envelope| envelope.fate != Fate::LostByChance)
@@ -203,9 +205,9 @@ impl Network {
         self.envelopes = envelopes;
     }
 
-    /// Puts a new message in flight; `None` if there are [`MAX_ENVELOPES`] already.
+    /// Puts a new message in flight. Returns `None` if [`MAX_ENVELOPES`] are already in flight.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(super) fn put(
+    pub(crate) fn put(
         &mut self,
         now: Micros,
         settings: &Settings,
@@ -241,26 +243,26 @@ impl Network {
         self.envelopes.last()
     }
 
-    /// A message that is handed over by hand isn't lost by chance; a wall stops it all the same.
-    pub(super) fn spare(&mut self, id: EnvelopeId) {
-        let envelope = self.place(id).map(|place| &mut self.envelopes[place]);
+    /// Exempts a manually delivered message from random loss. A partition still stops it.
+    pub(crate) fn exempt_from_loss(&mut self, id: EnvelopeId) {
+        let envelope = self.position(id).map(|position| &mut self.envelopes[position]);
         if let Some(envelope) = envelope.filter(|envelope| envelope.fate == Fate::LostByChance) {
             Rc::make_mut(envelope).fate = Fate::Arrives;
         }
     }
 
     /// Returns the messages in flight for editing, each with its sender.
-    pub(super) fn messages_mut(&mut self) -> impl Iterator<Item = (ServerId, &mut Message)> {
+    pub(crate) fn messages_mut(&mut self) -> impl Iterator<Item = (ServerId, &mut Message)> {
         self.envelopes.iter_mut().map(Rc::make_mut).map(|it| (it.from, &mut it.message))
     }
 
-    /// Takes a message out of the network.
-    pub(super) fn take(&mut self, id: EnvelopeId) -> Option<Rc<Envelope>> {
-        self.place(id).map(|place| self.envelopes.remove(place))
+    /// Removes a message from the network.
+    pub(crate) fn take(&mut self, id: EnvelopeId) -> Option<Rc<Envelope>> {
+        self.position(id).map(|position| self.envelopes.remove(position))
     }
 
-    /// Whether something happens that does so in `percent` of a hundred cases.
-    pub(super) fn chance(&mut self, percent: u8) -> bool {
+    /// Returns `true` with a probability of `percent` percent.
+    pub(crate) fn chance(&mut self, percent: u8) -> bool {
         percent > 0 && self.draw(0, 99) < Micros::from(percent)
     }
 

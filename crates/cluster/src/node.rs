@@ -1,46 +1,49 @@
-//! A server, and how it is doing.
+//! A server together with its process state: running, paused or crashed.
 
 use raft::{
     Config, Configuration, Index, Micros, Persistent, Role, Server, ServerId, ServerSet, Timer,
 };
 use rand_pcg::Pcg32;
 
-/// A server, up or not. The type says what a crash leaves: nothing but what is written down.
+/// A server that is running, paused or crashed. A crashed node holds no volatile state.
+///
+/// The crashed variant is much smaller, but boxing the others would add allocations to every clone
+/// of a cluster.
 // A crashed server is smaller than one that is up, but boxing it would make every snapshot
 // allocate.
 #[allow(clippy::large_enum_variant)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Node {
-    /// The server works.
+    /// The server is running.
     Up(Server),
-    /// The server hears and does nothing, but forgets nothing.
+    /// The server keeps its state but processes no messages or timers.
     Paused(Server),
-    /// Only what was written down is left. The generator is the world's, not the server's.
+    /// Only the persistent state remains, along with the simulation's random number generator.
     Crashed {
-        /// The server's name.
+        /// The server's ID.
         id: ServerId,
-        /// The members that its cluster began with.
+        /// The cluster's initial voters.
         first_members: ServerSet,
-        /// The state that it wrote down.
+        /// The state that survived the crash.
         persistent: Persistent,
-        /// Draws its election timeouts when it is back.
+        /// The source of election timeouts after a restart.
         random: Pcg32,
     },
 }
 
-/// How a server is doing: a [`Node`] without its data.
+/// The process state of a [`Node`], without its data.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum NodeState {
-    /// It works.
+    /// The server is running.
     Up,
-    /// It does nothing, and forgets nothing.
+    /// The server is paused.
     Paused,
-    /// Only what it had written down is left.
+    /// The server is crashed.
     Crashed,
 }
 
 impl NodeState {
-    /// The word for it where the page names it to programs.
+    /// Returns the state's name in the page's data attributes.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -52,7 +55,7 @@ impl NodeState {
 }
 
 impl Node {
-    /// The server's name.
+    /// Returns the server's ID.
     #[must_use]
     pub fn id(&self) -> ServerId {
         match self {
@@ -61,7 +64,7 @@ impl Node {
         }
     }
 
-    /// The members that its cluster began with.
+    /// Returns the cluster's initial voters, or the empty set for a server that joined later.
     #[must_use]
     pub fn first_members(&self) -> ServerSet {
         match self {
@@ -70,7 +73,7 @@ impl Node {
         }
     }
 
-    /// The state that the server has written down.
+    /// Returns the server's persistent state.
     #[must_use]
     pub fn persistent(&self) -> &Persistent {
         match self {
@@ -79,7 +82,7 @@ impl Node {
         }
     }
 
-    /// The server with all it has in its head, unless it is crashed.
+    /// Returns the server unless it is crashed.
     #[must_use]
     pub fn server(&self) -> Option<&Server> {
         match self {
@@ -88,7 +91,7 @@ impl Node {
         }
     }
 
-    /// The server if it is up.
+    /// Returns the server if it is running.
     #[must_use]
     pub fn up(&self) -> Option<&Server> {
         match self {
@@ -97,37 +100,37 @@ impl Node {
         }
     }
 
-    /// Whether the server works.
+    /// Returns whether the server is running.
     #[must_use]
     pub fn is_up(&self) -> bool {
         matches!(self, Self::Up(_))
     }
 
-    /// Whether the server sleeps.
+    /// Returns whether the server is paused.
     #[must_use]
     pub fn is_paused(&self) -> bool {
         matches!(self, Self::Paused(_))
     }
 
-    /// Whether the server is crashed.
+    /// Returns whether the server is crashed.
     #[must_use]
     pub fn is_crashed(&self) -> bool {
         matches!(self, Self::Crashed { .. })
     }
 
-    /// Whether the server leads, or believes so; a crashed one does not.
+    /// Returns whether the server is in the leader role. A crashed server never is.
     #[must_use]
     pub fn is_leader(&self) -> bool {
         self.server().is_some_and(Server::is_leader)
     }
 
-    /// Whether the server stands for election.
+    /// Returns whether the server is a candidate.
     #[must_use]
     pub fn is_candidate(&self) -> bool {
         self.server().is_some_and(|server| matches!(server.role(), Role::Candidate(_)))
     }
 
-    /// How the server is doing.
+    /// Returns the process state.
     #[must_use]
     pub fn state(&self) -> NodeState {
         match self {
@@ -137,7 +140,7 @@ impl Node {
         }
     }
 
-    /// The configuration according to this server's log (§6).
+    /// Returns the configuration according to this server's log (§6).
     #[must_use]
     pub fn configuration(&self) -> Configuration {
         match self {
@@ -148,13 +151,13 @@ impl Node {
         }
     }
 
-    /// The timer that runs out next; only who is up has timers that run.
+    /// Returns the next timer to expire. Timers only fire on a running server.
     #[must_use]
     pub fn next_timer(&self) -> Option<(Micros, Timer)> {
         self.up().and_then(Server::next_timer)
     }
 
-    /// The server, if it is up.
+    /// Returns the server mutably if it is running.
     pub fn up_mut(&mut self) -> Option<&mut Server> {
         match self {
             Self::Up(server) => Some(server),
@@ -162,14 +165,14 @@ impl Node {
         }
     }
 
-    pub(super) fn server_mut(&mut self) -> Option<&mut Server> {
+    pub(crate) fn server_mut(&mut self) -> Option<&mut Server> {
         match self {
             Self::Up(server) | Self::Paused(server) => Some(server),
             Self::Crashed { .. } => None,
         }
     }
 
-    /// The crash; a crashed server stays as it is.
+    /// Crashes the server. Has no effect if it is already crashed.
     pub fn crashed(self) -> Self {
         match self {
             Self::Up(server) | Self::Paused(server) => {
@@ -181,7 +184,7 @@ impl Node {
         }
     }
 
-    /// A crashed server whose disk is empty.
+    /// Crashes the server and erases its persistent state.
     pub fn wiped(self) -> Self {
         match self.crashed() {
             Self::Crashed { id, first_members, random, .. } => {
@@ -191,7 +194,7 @@ impl Node {
         }
     }
 
-    /// The restart of a crashed server; one that is up or paused stays as it is.
+    /// Restarts a crashed server. Has no effect on a running or paused one.
     pub fn restarted(self, config: Config, now: Micros) -> Self {
         match self {
             Self::Crashed { id, first_members, persistent, random } => {
@@ -201,14 +204,14 @@ impl Node {
         }
     }
 
-    pub(super) fn paused(self) -> Self {
+    pub(crate) fn paused(self) -> Self {
         match self {
             Self::Up(server) => Self::Paused(server),
             Self::Paused(_) | Self::Crashed { .. } => self,
         }
     }
 
-    pub(super) fn resumed(self) -> Self {
+    pub(crate) fn resumed(self) -> Self {
         match self {
             Self::Paused(server) => Self::Up(server),
             Self::Up(_) | Self::Crashed { .. } => self,

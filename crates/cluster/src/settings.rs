@@ -1,4 +1,4 @@
-//! How a cluster is set up.
+//! The settings of a simulation.
 
 use std::fmt;
 
@@ -6,50 +6,50 @@ use raft::{
     Config, ConfigError, MAX_SERVERS, MAX_TIMER_US, MIN_PERIOD_US, Micros, ServerId, ServerSet,
 };
 
-/// The longest one-way latency: ten seconds.
+/// The maximum one-way latency: ten seconds.
 pub const MAX_LATENCY_US: Micros = 10_000_000;
 
-/// Everything that decides a run, besides the commands: equal settings and equal commands at
-/// equal times make equal runs.
+/// The parameters of a run. The same settings and the same timed commands always produce the same
+/// run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Settings {
-    /// How many servers there are, 1 to 9.
+    /// The initial number of servers, 1 to 9.
     pub servers: usize,
-    /// Where all chance comes from.
+    /// The seed for all randomness.
     pub seed: u64,
-    /// The timing of the servers.
+    /// The servers' timeouts and optional features.
     pub raft: Config,
-    /// The shortest time that a message is under way.
+    /// The minimum message latency.
     pub latency_min_us: Micros,
-    /// The longest time that a message is under way; each one's is drawn between the two.
+    /// The maximum message latency. Each latency is chosen at random between the two bounds.
     pub latency_max_us: Micros,
-    /// How many of a hundred messages are lost.
+    /// The percentage of messages that are lost.
     pub loss_percent: u8,
-    /// How many of a hundred messages arrive twice.
+    /// The percentage of messages that are duplicated.
     pub duplication_percent: u8,
-    /// How long a client waits for an answer before it asks another server (§8); `None` if
-    /// clients give up. Clients that try again have sessions.
+    /// How long a client waits before it retries on another server (§8), or `None` if clients never
+    /// retry. Clients that retry use sessions.
     pub client_retry_us: Option<Micros>,
-    /// The shortest and the longest time that a write to a disk takes; `None` if it takes none.
+    /// The minimum and maximum latency of a disk write, or `None` for instant writes.
     pub disk_us: Option<(Micros, Micros)>,
-    /// Whose disks say that they have written what they have not.
+    /// The servers whose disks acknowledge writes without making them durable.
     pub disk_lies: ServerSet,
-    /// How fast the servers' clocks run.
+    /// The drift of each server's clock.
     pub clocks: ClockDrifts,
 }
 
-/// By server: by how many percent its clock runs fast, or slow if that is below 0.
+/// The drift of each server's clock, in percent. Positive is fast and negative is slow.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ClockDrifts([i8; MAX_SERVERS]);
 
 impl ClockDrifts {
-    /// By how many percent this server's clock runs fast.
+    /// Returns the drift of this server's clock, in percent.
     #[must_use]
     pub fn of(self, server: ServerId) -> i8 {
         self.0[server.slot()]
     }
 
-    /// These drifts with this server's set to `percent`.
+    /// Returns these drifts with this server's set to `percent`.
     #[must_use]
     pub fn with(mut self, server: ServerId, percent: i8) -> Self {
         self.0[server.slot()] = percent;
@@ -57,7 +57,7 @@ impl ClockDrifts {
     }
 }
 
-/// By how many percent a clock can run slow, and fast.
+/// The allowed range of clock drift, in percent.
 pub const CLOCK_PERCENT: std::ops::RangeInclusive<i8> = -50..=100;
 
 impl Default for Settings {
@@ -78,52 +78,52 @@ impl Default for Settings {
     }
 }
 
-/// Why [`Settings`] can't be used.
+/// The reason [`Settings`] are invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SettingsError {
-    /// Not 1 to 9 servers.
+    /// The number of servers is not 1 to 9.
     Servers,
-    /// The timing of the servers is off.
+    /// The servers' [`Config`] is invalid.
     Raft(ConfigError),
-    /// The shortest latency is longer than the longest.
+    /// The minimum latency exceeds the maximum.
     LatencyReversed,
-    /// The latency is over [`MAX_LATENCY_US`].
+    /// The latency exceeds [`MAX_LATENCY_US`].
     LatencyRange,
-    /// A share of more than 100 %.
+    /// A percentage exceeds 100.
     Percent,
-    /// How long clients wait before they ask again is under [`MIN_PERIOD_US`] or over [`MAX_TIMER_US`].
+    /// The client retry interval is below [`MIN_PERIOD_US`] or above [`MAX_TIMER_US`].
     ClientRetryRange,
-    /// A write takes longer than [`MAX_LATENCY_US`], or the shortest time is longer than the longest.
+    /// The write latency exceeds [`MAX_LATENCY_US`], or its minimum exceeds its maximum.
     DiskRange,
-    /// A clock runs slower or faster than [`CLOCK_PERCENT`].
+    /// A clock drift is outside [`CLOCK_PERCENT`].
     ClockRange,
 }
 
 impl fmt::Display for SettingsError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Servers => write!(f, "a cluster has 1 to {MAX_SERVERS} servers"),
+            Self::Servers => write!(f, "a cluster must have 1 to {MAX_SERVERS} servers"),
             Self::Raft(error) => error.fmt(f),
-            Self::LatencyReversed => write!(f, "the shortest latency is longer than the longest"),
+            Self::LatencyReversed => write!(f, "the minimum latency exceeds the maximum"),
             Self::LatencyRange => {
-                write!(f, "a latency is at most {} s", MAX_LATENCY_US / 1_000_000)
+                write!(f, "the latency cannot exceed {} s", MAX_LATENCY_US / 1_000_000)
             }
-            Self::Percent => write!(f, "a share is 0 % to 100 %"),
+            Self::Percent => write!(f, "a percentage must be 0 to 100"),
             Self::ClientRetryRange => write!(
                 f,
-                "client-retry is {} ms to {} s, or off",
+                "client-retry must be {} ms to {} s, or off",
                 MIN_PERIOD_US / 1_000,
                 MAX_TIMER_US / 1_000_000
             ),
             Self::DiskRange => write!(
                 f,
-                "a write takes at most {} s, and its shortest time comes first",
+                "the write latency cannot exceed {} s, and its minimum cannot exceed its maximum",
                 MAX_LATENCY_US / 1_000_000
             ),
             Self::ClockRange => {
                 write!(
                     f,
-                    "a clock runs {}% to +{}% fast",
+                    "clock drift must be {}% to +{}%",
                     CLOCK_PERCENT.start(),
                     CLOCK_PERCENT.end()
                 )
@@ -141,27 +141,28 @@ impl From<ConfigError> for SettingsError {
 }
 
 impl Settings {
-    /// How one server is set up. Where its clock runs fast, all that it waits for comes sooner.
+    /// Returns one server's config, with its timeouts scaled by its clock drift. A fast clock
+    /// shortens them.
     #[must_use]
     pub fn config_of(&self, server: ServerId) -> Config {
         let speed = (100 + i16::from(self.clocks.of(server))).unsigned_abs();
         if speed == 100 {
             return self.raft;
         }
-        let own = |span: Micros| span * 100 / Micros::from(speed);
+        let scaled = |duration: Micros| duration * 100 / Micros::from(speed);
         Config {
-            election_timeout_min_us: own(self.raft.election_timeout_min_us),
-            election_timeout_max_us: own(self.raft.election_timeout_max_us),
-            heartbeat_us: own(self.raft.heartbeat_us),
-            retry_us: own(self.raft.retry_us),
+            election_timeout_min_us: scaled(self.raft.election_timeout_min_us),
+            election_timeout_max_us: scaled(self.raft.election_timeout_max_us),
+            heartbeat_us: scaled(self.raft.heartbeat_us),
+            retry_us: scaled(self.raft.retry_us),
             ..self.raft
         }
     }
 
-    /// Says what can't be right.
+    /// Checks that every setting is within its range.
     ///
     /// # Errors
-    /// The first [`SettingsError`] there is.
+    /// Returns the first [`SettingsError`] found.
     pub fn validate(&self) -> Result<(), SettingsError> {
         self.raft.validate()?;
         let checks = [

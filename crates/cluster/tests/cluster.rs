@@ -1,5 +1,5 @@
-//! The world around the servers: the network, faults, clients, the clock, forced split votes, the
-//! safety checks, and what is refused.
+//! Tests of the simulator: the network, faults, clients, the clock, forced split votes, the safety
+//! checker and rejected commands.
 
 mod cluster {
     mod clients;
@@ -10,10 +10,10 @@ mod cluster {
     mod limits;
     mod linearizability;
     mod network;
+    mod random_faults;
     mod reachable;
     mod refusals;
     mod safety;
     mod split_vote;
     mod starting_state;
-    mod trouble;
 }

@@ -1,23 +1,23 @@
-//! Random schedules: thousands of events each, with every fault there is, watched by an audit
-//! that knows nothing of how the servers or the checks work.
+//! Randomized tests. Each schedule runs thousands of events with every kind of fault, and is
+//! checked by an auditor that is independent of the servers and the built-in safety checker.
 //!
-//! The schedules are the same in every run. `PROPTEST_RNG_SEED` makes others and
-//! `PROPTEST_CASES` more.
+//! The schedules are the same in every run. Set `PROPTEST_RNG_SEED` for different ones and
+//! `PROPTEST_CASES` for more.
 
 mod random {
     mod audit;
 
-    mod anything;
+    mod continued_runs;
     mod determinism;
-    mod going_on;
+    mod disabled_rules;
+    mod fuzz;
     mod history;
+    mod idempotence;
     mod labs;
     mod leases;
     mod liveness;
-    mod repeated;
     mod safety;
     mod stragglers;
-    mod teeth;
 
     use test_support::cases::cases;
 }

@@ -1,5 +1,5 @@
-//! The core in WebAssembly does exactly what it does natively: the same runs give the same
-//! digests in both (`random.rs` has the native half).
+//! Checks that the simulator behaves identically in WebAssembly: the fixed runs must produce the
+//! digests that `random/determinism.rs` checks natively.
 #![cfg(target_arch = "wasm32")]
 
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -7,6 +7,6 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
-fn fixed_runs_give_the_digests_they_give_natively() {
+fn fixed_runs_match_their_native_digests() {
     test_support::transcripts::check();
 }

@@ -1,12 +1,12 @@
-//! How fast the core is: simulated seconds and delivered messages per second of CPU time.
+//! Measures simulator throughput: simulated seconds and delivered messages per second of CPU time.
 //!
-//! `cargo bench --bench core` runs it natively; `cargo xtask bench` also compiles it to
-//! WebAssembly, runs that under Node.js, and sets the two side by side. Every figure is a line of
-//! its own, `name: value`; each is the median of several runs.
+//! `cargo bench --bench core` runs it natively. `cargo xtask bench` also runs it as WebAssembly
+//! under Node.js and compares the two. Every result is a `name: value` line and is the median of
+//! several runs.
 //!
-//! The cluster is that of the published figures of other implementations: 5 servers, latency
-//! 10–15 ms, heartbeat 50 ms, election timeout 100–200 ms. All events are made, and looked
-//! through for deliveries. Natively the crate `raft` does the same work in the same run.
+//! The cluster matches the one behind other implementations' published figures: 5 servers, 10–15 ms
+//! latency, a 50 ms heartbeat and a 100–200 ms election timeout. All events are generated and
+//! scanned for deliveries. The native run also measures TiKV's raft-rs on the same workloads.
 
 use test_support::host;
 #[cfg(not(target_arch = "wasm32"))]
@@ -15,16 +15,16 @@ mod peer;
 use cluster::{ClientEvent, Cluster, Command, Event, EventKind, NetworkEvent, Settings};
 use raft::{Config, Value};
 
-/// How often each figure is taken; the median counts.
+/// The number of runs, of which the median is reported.
 const RUNS: usize = 25;
 
-/// How long one run takes at least, in seconds of CPU time.
+/// The minimum duration of one run, in seconds of CPU time.
 const RUN_S: f64 = 0.1;
 
-/// After so many requests a new cluster begins: logs have a limit, and people's are short.
+/// The number of requests per cluster. Logs are limited, and interactive runs are short.
 const REQUESTS_PER_CLUSTER: usize = 2_000;
 
-/// The amounts of work done in one stretch of a benchmark.
+/// The amount of work done in part of a benchmark.
 #[derive(Clone, Copy, Default)]
 struct Done {
     simulated_s: f64,
@@ -32,10 +32,10 @@ struct Done {
     commits: f64,
 }
 
-/// Some amount of work, a fraction of a second.
+/// A workload that takes a fraction of a second.
 type Work = fn() -> Done;
 
-/// An implementation's name, and its function for each of the three kinds of work.
+/// An implementation's name and its function for each of the three workloads.
 type Subject = (&'static str, [Work; 3]);
 
 const OURS: [Subject; 2] = [
@@ -48,7 +48,7 @@ const PEERS: [Subject; 1] = [("crate raft", [peer::idle, peer::load, peer::commi
 #[cfg(target_arch = "wasm32")]
 const PEERS: [Subject; 0] = [];
 
-/// A kind of work, and what counts in it besides messages, with its unit.
+/// A workload's name, and the unit and accessor of its main metric.
 type Kind = (&'static str, &'static str, fn(&Done) -> f64);
 
 const KINDS: [Kind; 3] = [
@@ -58,10 +58,10 @@ const KINDS: [Kind; 3] = [
 ];
 
 fn main() {
-    // Cargo hands over options such as `--bench`; there is nothing to choose.
+    // Ignore the arguments that Cargo passes, such as `--bench`.
     let subjects = || OURS.iter().chain(&PEERS);
     for (nth, (kind, unit, figure)) in KINDS.into_iter().enumerate() {
-        // They take turns: a shared machine changes its speed from second to second.
+        // Interleave the subjects, because a shared machine's speed varies from second to second.
         let round = || subjects().map(|(_, works)| rates(works[nth])).collect::<Vec<_>>();
         let rounds: Vec<Vec<Done>> = (0..RUNS).map(|_| round()).collect();
         for (subject, (name, _)) in subjects().enumerate() {
@@ -72,7 +72,7 @@ fn main() {
     }
 }
 
-/// A subject's median work per second of CPU time.
+/// Returns a subject's median work per second of CPU time.
 fn median_rates(rounds: &[Vec<Done>], subject: usize) -> Done {
     let median = |figure: fn(&Done) -> f64| {
         let mut figures: Vec<f64> = rounds.iter().map(|round| figure(&round[subject])).collect();
@@ -105,7 +105,7 @@ fn rates(work: Work) -> Done {
     }
 }
 
-/// A leader and its heartbeats.
+/// Runs a leader that only sends heartbeats.
 fn idle(checks: bool) -> Done {
     let mut bench = Bench::new(checks);
     for _ in 0..10_000 {
@@ -114,7 +114,7 @@ fn idle(checks: bool) -> Done {
     bench.done()
 }
 
-/// 20 requests a second, one by one.
+/// Submits 20 requests per second.
 fn load(checks: bool) -> Done {
     let mut bench = Bench::new(checks);
     for _ in 0..REQUESTS_PER_CLUSTER {
@@ -124,21 +124,21 @@ fn load(checks: bool) -> Done {
     bench.done()
 }
 
-/// A request, then every note until none is left; and again.
+/// Submits requests one at a time, delivering all messages after each.
 fn commits(checks: bool) -> Done {
     let mut bench = Bench::new(checks);
-    bench.does(&Command::Hold);
+    bench.apply(&Command::Hold);
     for _ in 0..REQUESTS_PER_CLUSTER {
         bench.request();
         while !bench.cluster.network().envelopes().is_empty() {
-            bench.does(&Command::Step);
+            bench.apply(&Command::Step);
         }
         bench.count();
     }
     bench.done()
 }
 
-/// A cluster at work.
+/// A cluster being measured.
 struct Bench {
     cluster: Cluster,
     events: Vec<Event>,
@@ -147,7 +147,7 @@ struct Bench {
 }
 
 impl Bench {
-    /// A cluster with a leader.
+    /// Creates a cluster that has elected a leader.
     fn new(checks: bool) -> Self {
         let raft = Config {
             election_timeout_min_us: 100_000,
@@ -155,9 +155,9 @@ impl Bench {
             ..Config::default()
         };
         let cluster = Cluster::new(Settings { raft, ..Settings::default() });
-        let cluster = cluster.expect("the settings are right");
+        let cluster = cluster.expect("the settings are valid");
         let cluster = if checks { cluster } else { cluster.without_checks() };
-        let value = Value::new("x").expect("the value is fit");
+        let value = Value::new("x").expect("the value is valid");
         let mut bench = Self { cluster, events: Vec::new(), value, done: Done::default() };
         bench.run(2_000_000);
         assert!(bench.cluster.leader().is_some());
@@ -165,21 +165,21 @@ impl Bench {
         bench
     }
 
-    fn does(&mut self, command: &Command) {
-        self.cluster.apply(command, &mut self.events).expect("the bench asks nothing impossible");
+    fn apply(&mut self, command: &Command) {
+        self.cluster.apply(command, &mut self.events).expect("the command is valid");
     }
 
     fn run(&mut self, span_us: u64) {
-        self.does(&Command::Run(self.cluster.now() + span_us));
+        self.apply(&Command::Run(self.cluster.now() + span_us));
         self.done.simulated_s += span_us as f64 / 1e6;
         self.count();
     }
 
     fn request(&mut self) {
-        self.does(&Command::Request(None, self.value));
+        self.apply(&Command::Request(None, self.value));
     }
 
-    /// Looks through what has happened and forgets it.
+    /// Counts and discards the buffered events.
     fn count(&mut self) {
         for event in self.events.drain(..) {
             match event.kind {

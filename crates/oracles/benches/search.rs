@@ -1,11 +1,11 @@
-//! How fast the search is: states made per second of CPU time on one core, equal ones included,
-//! and what it takes to find each counterexample.
+//! Measures the model checker: states generated per second of CPU time on one core, duplicates
+//! included, and the cost of finding each counterexample.
 //!
-//! The engine of the model checker stateright looks through the same model in the same run: the
-//! servers are ours there too, as its actors, and so are the events (any note on the table is
-//! delivered, any election timer runs out, a client asks a leader) and the bounds. Its properties
-//! look at the present state only; ours at all that has happened. It treats states as different
-//! that are equal up to the names of the servers, so that it makes more of them.
+//! For comparison, stateright explores the same model in the same run, with our servers as its
+//! actors and the same bounds and events: any message can be delivered, any election timer can
+//! expire, and a client can send a request to a leader. Its properties see only the current state,
+//! while ours see the whole history. It has no symmetry reduction over server IDs here, so it
+//! generates more states.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
@@ -27,12 +27,12 @@ mod native {
         println!("{line}");
     }
 
-    /// How often each figure is taken; the median counts.
+    /// The number of runs, of which the median is reported.
     const RUNS: usize = 3;
 
     const SERVERS: usize = 3;
 
-    /// How many states stateright makes at most; with two terms it would take all memory there is.
+    /// The limit on stateright's states. With two terms it would otherwise run out of memory.
     const MAX_STATES: usize = 500_000;
 
     const REQUESTS: u8 = 1;
@@ -52,19 +52,19 @@ mod native {
         }
         for rule in BreakableRule::ALL {
             for servers in [3, 5] {
-                tell_counterexample(rule, servers);
+                report_counterexample(rule, servers);
             }
         }
     }
 
-    fn tell_counterexample(rule: BreakableRule, servers: usize) {
+    fn report_counterexample(rule: BreakableRule, servers: usize) {
         let model = Model::for_rules([rule].into_iter().collect(), servers);
         if model.is_about_liveness_only() && servers > 3 {
             return;
         }
         let start = Instant::now();
-        let mut search = Search::new(model).expect("the model is sound");
-        let outcome = search.advance(u64::MAX).expect("the search has an end").clone();
+        let mut search = Search::new(model).expect("the model is valid");
+        let outcome = search.advance(u64::MAX).expect("the search terminates").clone();
         let (spent_ms, progress) = (start.elapsed().as_secs_f64() * 1e3, search.progress());
         let name = format!("{}, {servers} servers", rule.name());
         if let Outcome::Found(found) = outcome {
@@ -76,7 +76,7 @@ mod native {
         say(&format!("{name}, ms: {spent_ms:.1}"));
     }
 
-    /// The median rate.
+    /// Returns the median of several measurements.
     fn median(measure: impl Fn() -> f64) -> f64 {
         let mut runs: Vec<f64> = (0..RUNS).map(|_| measure()).collect();
         runs.sort_by(f64::total_cmp);
@@ -89,14 +89,15 @@ mod native {
         states as f64 / (cpu_seconds() - start)
     }
 
-    /// The CPU time of all threads, those that have ended included: stateright has one of its own.
-    /// In hundredths of a second; where the system doesn't tell, the time on the wall.
+    /// Returns the CPU time of all threads, including finished ones, because stateright uses its
+    /// own thread. The resolution is 10 ms. Falls back to wall-clock time if the system does not
+    /// report it.
     fn cpu_seconds() -> f64 {
         static START: LazyLock<Instant> = LazyLock::new(Instant::now);
         let in_ticks = || {
             let text = std::fs::read_to_string("/proc/self/stat").ok()?;
             let (_, fields) = text.rsplit_once(')')?;
-            // User and system time are the 14th and 15th of all fields.
+            // User and system time are fields 14 and 15.
             let times = fields.split_whitespace().skip(11).take(2);
             Some(times.filter_map(|ticks| ticks.parse::<f64>().ok()).sum::<f64>())
         };
@@ -104,9 +105,9 @@ mod native {
     }
 
     fn states_until(conditions: &str) -> u64 {
-        let goal = SearchGoal::read(conditions, 5).expect("these are conditions");
+        let goal = SearchGoal::read(conditions, 5).expect("the conditions are valid");
         let model = Model::for_goal(&goal, BrokenRules::default(), 5);
-        let mut search = Search::until(goal, model).expect("the model is sound");
+        let mut search = Search::until(goal, model).expect("the model is valid");
         search.advance(MAX_STATES as u64);
         search.progress().generated
     }
@@ -118,18 +119,18 @@ mod native {
             bounds,
             ..Model::for_rules(BrokenRules::default(), SERVERS)
         };
-        let mut search = Search::new(model).expect("the model is sound");
+        let mut search = Search::new(model).expect("the model is valid");
         assert!(matches!(search.advance(u64::MAX), Some(Outcome::Nothing(_))));
         search.progress().generated
     }
 
-    /// One of our servers as stateright's actor.
+    /// One of our servers as a stateright actor.
     struct Peer;
 
     #[derive(Clone, PartialEq, Debug)]
     struct Node {
         server: Server,
-        /// How many requests it took.
+        /// The number of requests that it has accepted.
         requests: u8,
     }
 
@@ -172,7 +173,7 @@ mod native {
     }
 
     fn server_id(id: Id) -> ServerId {
-        ServerId::new(usize::from(id) + 1).expect("there are that few actors")
+        ServerId::new(usize::from(id) + 1).expect("there are at most 9 actors")
     }
 
     impl Actor for Peer {
@@ -186,9 +187,9 @@ mod native {
             out.set_timer(Alarm::Election, model_timeout());
             out.set_timer(Alarm::Request, model_timeout());
             let members = ServerSet::first(SERVERS);
-            let (sheet, random) = (Persistent::default(), Pcg32::new(0, 0));
+            let (persistent, random) = (Persistent::default(), Pcg32::new(0, 0));
             let config = Config::default();
-            let server = Server::start(server_id(id), members, config, sheet, random, 0);
+            let server = Server::start(server_id(id), members, config, persistent, random, 0);
             Node { server, requests: 0 }
         }
 
@@ -212,7 +213,7 @@ mod native {
                 Alarm::Request if state.server.is_leader() => {
                     let node = state.to_mut();
                     node.requests += 1;
-                    node.step(Input::Request(Value::new("a").expect("a fit value")), out);
+                    node.step(Input::Request(Value::new("a").expect("the value is valid")), out);
                 }
                 Alarm::Request => {}
             }
@@ -226,7 +227,7 @@ mod native {
             let in_terms = |it: &Arc<Node>| it.server.current_term() <= u64::from(*terms);
             nodes.iter().all(in_terms) && nodes.iter().map(|it| it.requests).sum::<u8>() <= REQUESTS
         }
-        fn has_one_leader_a_term(state: &State) -> bool {
+        fn has_one_leader_per_term(state: &State) -> bool {
             let mut terms = [0; MAX_SERVERS];
             let leaders = state.actor_states.iter().filter(|it| it.server.is_leader());
             leaders.into_iter().all(|leader| {
@@ -235,7 +236,7 @@ mod native {
                 *count == 1
             })
         }
-        fn applies_the_same(state: &State) -> bool {
+        fn applied_entries_agree(state: &State) -> bool {
             let applied = |nth: usize| state.actor_states[nth].server.applied();
             (0..SERVERS).all(|one| {
                 (0..one).all(|other| applied(one).zip(applied(other)).all(|(it, that)| it == that))
@@ -245,8 +246,10 @@ mod native {
             .actors((0..SERVERS).map(|_| Peer))
             .init_network(Network::new_unordered_nonduplicating([]))
             .within_boundary(is_within_bounds)
-            .property(Expectation::Always, "election-safety", |_, it| has_one_leader_a_term(it))
-            .property(Expectation::Always, "state-machine-safety", |_, it| applies_the_same(it))
+            .property(Expectation::Always, "election-safety", |_, it| has_one_leader_per_term(it))
+            .property(Expectation::Always, "state-machine-safety", |_, it| {
+                applied_entries_agree(it)
+            })
             .checker()
             .threads(1)
             .target_state_count(MAX_STATES)
@@ -258,7 +261,7 @@ mod native {
 }
 
 fn main() {
-    // Natively only: stateright has threads.
+    // stateright needs threads, so this only runs natively.
     #[cfg(not(target_arch = "wasm32"))]
     native::main();
 }

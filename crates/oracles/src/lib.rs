@@ -1,5 +1,6 @@
-//! Our Raft held against the work of others.
+//! Tests and benchmarks that compare this Raft implementation with independent ones.
 //!
-//! There is nothing to call: `tests/oracle.rs` runs the same schedules through the crate `raft`,
-//! `tests/linear.rs` has the crate `stateright` judge what clients saw, and the benches measure
-//! speed beside both. They stand by themselves so that nothing else waits for these crates to build.
+//! The library is empty. `tests/oracle.rs` runs the same schedules through TiKV's raft-rs,
+//! `tests/linear.rs` checks client histories with stateright, and the benchmarks compare speed with
+//! both. They live in their own crate so that nothing else has to wait for those dependencies to
+//! build.

@@ -1,6 +1,5 @@
-//! Client histories are linearizable: as if one server without faults had answered the requests one
-//! after the other, each at some point between request and reply (§8). The histories are judged by
-//! the checker of the crate `stateright`.
+//! Uses stateright to check that client histories are linearizable (§8): each request appears to
+//! take effect on a single fault-free server at some point between its invocation and its response.
 
 #[path = "linear/history.rs"]
 mod history;
@@ -16,55 +15,54 @@ use raft::{BreakableRule, BrokenRules, Micros};
 use history::History;
 use schedule::{Plan, plans};
 
-/// How many schedules each claim is tried with.
+/// The number of schedules per test.
 const CASES: u32 = 60;
 
-/// How long clients wait that try again.
+/// The client retry interval.
 const RETRY_US: Micros = 180_000;
 
-/// Clients that ask once: a command whose answer is lost may be carried out or not, but nothing
-/// is carried out twice and no read is out of date. §8
+/// Without retries, an unanswered command may or may not be applied, but none is applied twice and
+/// no read is stale. §8
 #[test]
-fn without_retries_what_clients_see_is_linearizable() {
+fn histories_without_retries_are_linearizable() {
     check(&|plan| plan.run(None, BrokenRules::default()));
 }
 
-/// Clients that try again at another server: with sessions each command is carried out once. §8
+/// With retries and sessions, each command is applied once. §8
 #[test]
-fn with_retries_and_sessions_what_clients_see_is_linearizable() {
+fn histories_with_retries_and_sessions_are_linearizable() {
     check(&|plan| plan.run(Some(RETRY_US), BrokenRules::default()));
 }
 
-/// Without the session's memory a command that is asked for again is carried out again, and
-/// somebody reads it twice. §8
+/// Without deduplication, a retried command is applied again and a read returns it twice. §8
 #[test]
-fn without_session_dedup_a_repeated_command_shows() {
+fn without_deduplication_some_history_is_not_linearizable() {
     let broken = BrokenRules::default().with(BreakableRule::SessionDedup);
     assert!(some_plan_fails(&|plan| plan.run(Some(RETRY_US), broken)));
 }
 
-/// Where half of the servers are enough, two leaders answer at once, and reads are out of date.
-/// §5.2
+/// If half of the servers are a quorum, two leaders can answer at once and reads are stale. §5.2
 #[test]
-fn without_majorities_what_clients_see_is_not_linearizable() {
+fn without_majorities_some_history_is_not_linearizable() {
     let broken = BrokenRules::default().with(BreakableRule::Majority);
     assert!(some_plan_fails(&|plan| plan.run(None, broken)));
 }
 
-/// Our lamp falls exactly where the other checker finds no order. §8
+/// Our checker reports a violation exactly when stateright finds no valid order. §8
 #[test]
-fn the_lamp_for_reads_falls_where_no_order_can_be_found() {
-    let mut fallen = 0;
+fn our_linearizability_check_agrees_with_stateright() {
+    let mut violations = 0;
     for (nth, plan) in sample(2_000).into_iter().enumerate() {
         let (history, property) = plan.run_checked();
         assert!(matches!(property, None | Some(Property::Linearizability)), "{property:?}");
-        fallen += usize::from(property.is_some());
-        // The other checker tries orders, which takes long.
+        violations += usize::from(property.is_some());
+        // stateright searches over orderings, which is slow, so check only some of the passing
+        // runs.
         if property.is_some() || nth < CASES as usize {
             assert_eq!(history.is_linearizable(), property.is_none(), "{history}");
         }
     }
-    assert!(fallen > 50, "only {fallen} reads were out of date");
+    assert!(violations > 50, "only {violations} reads were stale");
 }
 
 fn check(run: &dyn Fn(&Plan) -> History) {
@@ -77,7 +75,7 @@ fn check(run: &dyn Fn(&Plan) -> History) {
     if let Err(error) = result {
         panic!("{error}");
     }
-    // Faults must leave something to be judged.
+    // The faults must leave enough responses to check.
     for plan in sample(10) {
         answered += run(&plan).answered();
     }
@@ -101,12 +99,12 @@ fn sample(count: usize) -> Vec<Plan> {
         .collect()
 }
 
-/// A deterministic runner: it generates the same schedules each time.
+/// Returns a runner that generates the same schedules each time.
 fn runner() -> TestRunner {
     let config = Config {
         cases: CASES,
         failure_persistence: None,
-        // The checker tries orders: making a history smaller takes long, and it is short already.
+        // Shrinking is slow with stateright's checker, and the histories are already short.
         max_shrink_iters: 0,
         ..Config::default()
     };

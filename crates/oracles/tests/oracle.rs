@@ -1,50 +1,55 @@
-//! The same random schedules through this project's servers and through those of the crate `raft`
-//! (TiKV's, version 0.7.0): at every quiet point the two clusters must be in the same state.
+//! Differential test against TiKV's raft-rs 0.7.0 (the `raft` crate on crates.io). Both
+//! implementations run the same random schedules and must be in the same state whenever no message
+//! is in flight.
 //!
-//! No clock runs. A schedule lets election timers run out, asks leaders, crashes servers and puts
-//! walls up; notes are lost, late, doubled, or overtake each other. They are handed over in
-//! rounds, in both clusters in the same order. When none is under way any more, these are
-//! compared: everybody's term, vote, known leader and log with its values; who leads, with its
-//! commit index and what it knows about its followers' logs; which calls for votes and votes are
-//! late; and whose election timer started anew. Once a leader's heartbeats have gone round, so is
-//! what is committed and applied by all who follow it. Every schedule ends with the faults taken
-//! away, a leader, and equal logs.
+//! There is no clock. A schedule fires election timers, sends requests to leaders, crashes servers
+//! and partitions the network. Messages are lost, delayed, duplicated or reordered, and both
+//! clusters deliver them in rounds in the same order. After each action the test compares:
 //!
-//! # Where the two differ
+//! - each server's term, vote, known leader and log
+//! - each leader's `commitIndex` and `matchIndex` values
+//! - the delayed vote requests and votes
+//! - whose election timer was reset
+//! - after a round of heartbeats, the entries that the followers have committed and applied
 //!
-//! Each difference is brought to common ground, mostly by losing a note that a network may lose.
+//! Every schedule ends by removing the faults, electing a leader and checking that all logs are
+//! equal.
 //!
-//! | the crate `raft` | here | common ground |
+//! # Differences between the implementations
+//!
+//! The test neutralizes each difference, usually by dropping a message that a network could lose.
+//!
+//! | raft-rs | this project | how the test handles it |
 //! | --- | --- | --- |
-//! | opens every term with an empty entry | a setting (§8) | `no_op` is on |
-//! | drops calls and entries of an old term without a word | refuses them, with its term (§5.1, Figure 2) | the network loses these refusals |
-//! | refuses its free vote when it knows the term's leader | grants it (Figure 2): with a leader elected it decides nothing | the network loses such calls for votes |
-//! | heartbeats carry no entries, and `min(matchIndex, commitIndex)` | they are `AppendEntries` (§5.2) | logs are compared after whole dialogues, commit indexes after heartbeats |
-//! | a refusal names the place to go on at | one entry back at a time (§5.3) | the same; a dialogue is broken off only where both take as many rounds, and nextIndex is not compared |
-//! | sends on before it has an answer, and stops after a loss | sends all from nextIndex until there is an answer | heartbeats go round before a request |
-//! | refuses what has overtaken the entries before it, and goes on with a heartbeat | sends all again | heartbeats go round after notes that overtook each other |
-//! | replicates with other notes, and other numbers of them | Figure 2's | copies of old ones arrive late only where nobody may heed them, or where heartbeats follow |
-//! | entries before the commit index are acknowledged unseen | the consistency check comes first | none needed: the logs agree there |
-//! | an extra empty append tells of a commit | the next heartbeat does (§5.3) | followers' commit indexes are compared after heartbeats |
-//! | the commit index survives a crash | it starts at 0 (Figure 2) | it is cleared in the crate's storage |
-//! | calls for votes and refusals carry the commit index | they carry the last entry (Figure 2) | it is cleared in the notes |
-//! | a candidate refused by a majority becomes a follower at once | it stays a candidate until its time is over | only leadership is compared |
-//! | the election timer starts anew at every change of term, and with such a refusal | it goes on (§5.2) | timers are compared where neither happened |
-//! | a follower passes a request on to its leader | it names the leader | only leaders are asked |
-//! | counts ticks, with timeouts of the thread's own generator | microseconds, and a generator that is part of the server (§5.2) | no tick ever comes, and timers run out when the schedule says so |
-//! | unanswered calls for votes are not repeated | they are (§5.5) | no retry timer runs out here |
-//! | membership changes take effect when applied | when appended (§6) | membership never changes here |
-//! | the order of a broadcast is that of a hash table | that of the servers' numbers | every round is sorted |
+//! | Starts every term with a no-op | Optional (§8) | `no_op` is on |
+//! | Silently drops requests from an earlier term | Rejects them with its term (§5.1, Figure 2) | These rejections are dropped |
+//! | Denies an unused vote if it knows the term's leader | Grants it (Figure 2), which cannot change the outcome | Such requests are dropped |
+//! | Heartbeats carry `min(matchIndex, commitIndex)` and no entries | Heartbeats are `AppendEntries` (§5.2) | Logs are compared after complete exchanges, and commit indexes after heartbeats |
+//! | A rejection names the index to resume at | Backs up one entry at a time (§5.3) | An exchange is cut short only if both take equally many rounds, and `nextIndex` is not compared |
+//! | Pipelines entries, and pauses after a loss | Sends everything from `nextIndex` until it gets a reply | Heartbeats precede each request |
+//! | Rejects entries that overtook earlier ones, and resumes on a heartbeat | Resends everything | Heartbeats follow reordered messages |
+//! | Replicates with different kinds and numbers of messages | Follows Figure 2 | Old messages are redelivered only if they must be ignored or heartbeats follow |
+//! | Acknowledges entries below `commitIndex` without checking them | Runs the consistency check first | Nothing is needed, because the logs match there |
+//! | Announces a commit with an extra empty append | Announces it in the next heartbeat (§5.3) | Followers' commit indexes are compared after heartbeats |
+//! | Persists `commitIndex` | Restarts at 0 (Figure 2) | It is cleared in raft-rs's storage |
+//! | Vote requests and denials carry `commitIndex` | Requests carry only the last entry (Figure 2) | It is cleared in the messages |
+//! | A candidate denied by a majority steps down immediately | It remains a candidate until it times out | Only leadership is compared |
+//! | Resets the election timer on such a denial and on every term change | Keeps the timer running (§5.2) | Timers are compared only if neither happened |
+//! | A follower forwards a request to its leader | Redirects the client | Requests go only to leaders |
+//! | Counts ticks and draws timeouts from a thread-local generator | Uses microseconds and a per-server generator (§5.2) | There are no ticks, and only the schedule fires timers |
+//! | Does not retry vote requests | Retries them (§5.5) | The retry timer never fires |
+//! | A membership change takes effect when applied | It takes effect when appended (§6) | The membership never changes |
+//! | Broadcasts in hash table order | Broadcasts in order of server ID | Each round is sorted |
 //!
-//! The schedules are the same in every run. `PROPTEST_RNG_SEED` makes others and
-//! `PROPTEST_CASES` more.
+//! The schedules are the same in every run. Set `PROPTEST_RNG_SEED` for different ones and
+//! `PROPTEST_CASES` for more.
 
 mod oracle {
     mod compare;
+    mod driver;
     mod node;
     mod ours;
     mod schedule;
-    mod table;
     mod theirs;
 
     mod agreement;

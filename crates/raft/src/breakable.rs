@@ -1,53 +1,57 @@
-//! Rules that can be switched off, to see what they are there for.
+//! Rules that can be disabled to demonstrate why Raft needs them.
 
-/// A rule of the algorithm that a run can do without.
+/// A rule of the algorithm that can be disabled.
 ///
-/// The functions that carry the rules ask [`BrokenRules::contains`]; nothing else changes.
+/// The function that implements a rule checks [`BrokenRules::contains`]. Nothing else changes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum BreakableRule {
-    /// A server votes once a term (§5.2). Broken: it votes for whoever asks.
+    /// A server votes at most once per term (§5.2). If disabled, it may vote for several
+    /// candidates.
     VoteOnce,
-    /// Term and vote are written down before any answer (§5.2). Broken: a crash wipes them.
+    /// `currentTerm` and `votedFor` are persisted before replying (§5.2). If disabled, a crash
+    /// erases them.
     PersistVote,
-    /// No vote for a candidate whose log is behind (§5.4.1). Broken: logs are not compared.
+    /// A voter denies a candidate whose log is less up-to-date (§5.4.1). If disabled, logs are not
+    /// compared.
     UpToDateCheck,
-    /// Only entries of the leader's own term are committed by counting (§5.4.2). Broken: any are.
+    /// A leader commits only entries of its own term by counting replicas (§5.4.2). If disabled, it
+    /// commits entries of any term that way.
     CurrentTermCommit,
-    /// New entries are taken only behind a place that both logs hold (§5.3). Broken: they are put
-    /// behind whatever is there.
+    /// A follower accepts entries only if the preceding entry matches (§5.3). If disabled, it skips
+    /// this consistency check.
     LogMatchingCheck,
-    /// Only an entry that conflicts removes anything (§5.3). Broken: all that lies behind the
-    /// place before the new entries goes.
+    /// A follower truncates its log only on a conflict (§5.3). If disabled, it always truncates
+    /// after `prevLogIndex`.
     TruncateOnlyOnConflict,
-    /// Election timeouts are drawn at random (§5.2). Broken: all are the shortest one.
+    /// Election timeouts are randomized (§5.2). If disabled, every timeout is the minimum.
     RandomTimeouts,
-    /// Decisions need a majority (§5.2). Broken: half is enough.
+    /// A quorum is a majority (§5.2). If disabled, half of the servers are enough.
     Majority,
-    /// A newer term makes a candidate or leader step down (§5.1). Broken: it takes the term and
-    /// stays what it is.
+    /// A candidate or leader steps down when it sees a newer term (§5.1). If disabled, it adopts
+    /// the term and keeps its role.
     StepDownOnNewerTerm,
-    /// A change of members goes through both majorities (§6). Broken: it goes to the new members
-    /// directly.
+    /// Membership changes use joint consensus (§6). If disabled, the cluster switches directly to
+    /// the new configuration.
     JointConsensus,
-    /// A command that is repeated is applied once (§8). Broken: as often as it is in the log.
+    /// A retried command is applied once (§8). If disabled, every copy in the log is applied.
     SessionDedup,
-    /// Nobody answers a read before a majority has confirmed who leads (§8). Broken: who is asked
-    /// answers from what it has.
+    /// A read is answered only after a majority confirms the leader (§8). If disabled, the server
+    /// answers from its local state.
     ReadConfirmation,
-    /// A leader answers reads only once an entry of its own term is committed, which is what the no-op
-    /// is for (§8). Broken: it goes by the commit index that it has. Whether there is a no-op is a
-    /// setting of its own, [`Config::no_op`](super::Config::no_op).
+    /// A leader answers reads only after committing an entry of its own term, which is the purpose
+    /// of the no-op (§8). If disabled, it trusts its current `commitIndex`. The no-op itself is a
+    /// separate setting, [`Config::no_op`](crate::Config::no_op).
     CommitBeforeRead,
-    /// Entries are written down before any answer (Figure 2). Broken: a crash wipes them.
+    /// Log entries are persisted before replying (Figure 2). If disabled, a crash erases them.
     PersistLog,
-    /// Where members change one server at a time, a leader writes new ones into its log only once it has
-    /// committed an entry of its own term (Ongaro's repair of 2015 to the dissertation's §4.1). Broken: it
-    /// writes them at once.
+    /// With single-server changes, a leader appends a new configuration only after committing an
+    /// entry of its own term (Ongaro's 2015 fix to dissertation §4.1). If disabled, it appends the
+    /// configuration immediately.
     CommitBeforeChange,
 }
 
 impl BreakableRule {
-    /// All of them, in the order of the paper's sections; what came later stands at the end.
+    /// All rules, in the order of the paper's sections. Rules added later are at the end.
     pub const ALL: [Self; 15] = [
         Self::StepDownOnNewerTerm,
         Self::VoteOnce,
@@ -66,7 +70,7 @@ impl BreakableRule {
         Self::CommitBeforeChange,
     ];
 
-    /// The name that scripts use.
+    /// Returns the rule's name in scripts.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -88,7 +92,7 @@ impl BreakableRule {
         }
     }
 
-    /// The section of the paper that states the rule; `diss.` where Ongaro's dissertation does.
+    /// Returns the section of the paper that states the rule. `diss.` marks Ongaro's dissertation.
     #[must_use]
     pub fn section(self) -> &'static str {
         match self {
@@ -104,36 +108,36 @@ impl BreakableRule {
     }
 }
 
-/// The rules that are broken in a run; normally none.
+/// The set of disabled rules, normally empty.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct BrokenRules(u16);
 
 impl BrokenRules {
-    /// Whether the rule is broken.
+    /// Returns whether the rule is disabled.
     #[must_use]
     pub fn contains(self, rule: BreakableRule) -> bool {
         self.0 & (1 << rule as u16) != 0
     }
 
-    /// Whether all rules hold.
+    /// Returns whether every rule is enabled.
     #[must_use]
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// These rules and this one.
+    /// Returns this set with `rule` added.
     #[must_use]
     pub fn with(self, rule: BreakableRule) -> Self {
         Self(self.0 | 1 << rule as u16)
     }
 
-    /// These rules but for this one.
+    /// Returns this set with `rule` removed.
     #[must_use]
     pub fn without(self, rule: BreakableRule) -> Self {
         Self(self.0 & !(1 << rule as u16))
     }
 
-    /// The broken rules, in the order of [`BreakableRule::ALL`].
+    /// Iterates over the disabled rules in the order of [`BreakableRule::ALL`].
     pub fn iter(self) -> impl Iterator<Item = BreakableRule> {
         BreakableRule::ALL.into_iter().filter(move |&rule| self.contains(rule))
     }

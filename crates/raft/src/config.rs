@@ -1,57 +1,60 @@
-//! The numbers that the paper leaves to whoever runs it.
+//! Timeouts and optional features of a server.
 
 use std::fmt;
 
-use super::breakable::BrokenRules;
-use super::types::Micros;
+use crate::breakable::BrokenRules;
+use crate::types::Micros;
 
-/// The longest span that a timer can be set to: one minute.
+/// The maximum duration of any timer: one minute.
 pub const MAX_TIMER_US: Micros = 60_000_000;
 
-/// The shortest span between heartbeats or retries: one millisecond.
+/// The minimum election timeout, heartbeat interval and retry interval: one millisecond.
 pub const MIN_PERIOD_US: Micros = 1_000;
 
-/// The most `AppendEntries` with entries that can be under way to a follower.
+/// The maximum pipeline depth, in non-empty `AppendEntries` requests per follower.
 pub const MAX_PIPELINE: usize = 16;
 
-/// How the servers of a cluster are set up, all alike.
+/// A server's timeouts and optional features. The cluster's membership is a
+/// [`Configuration`](crate::Configuration).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Config {
-    /// The shortest election timeout.
+    /// The minimum election timeout.
     pub election_timeout_min_us: Micros,
-    /// The longest election timeout; each one is drawn between the two (§5.2).
+    /// The maximum election timeout. Each timeout is chosen at random between the two bounds
+    /// (§5.2).
     pub election_timeout_max_us: Micros,
-    /// How long a leader waits before it sends `AppendEntries` to everybody again.
+    /// The interval between a leader's heartbeats.
     pub heartbeat_us: Micros,
-    /// How long a server waits for an answer before it asks again.
+    /// How long a server waits for a reply before it resends a request.
     pub retry_us: Micros,
-    /// The most entries in one `AppendEntries`.
+    /// The maximum number of entries in one `AppendEntries`.
     pub max_entries: usize,
-    /// Whether after a refusal the leader goes back a whole term, and not one entry (§5.3).
+    /// Whether the leader backs up by a whole term after a rejection, instead of by one entry
+    /// (§5.3).
     pub back_up_by_terms: bool,
-    /// How many `AppendEntries` with entries can be under way to a follower; with 1 the leader waits
-    /// for each answer before nextIndex moves, as in Figure 2 (dissertation §10.2.2).
+    /// How many non-empty `AppendEntries` may be in flight to one follower (dissertation §10.2.2).
+    /// With 1, `nextIndex` advances only on a reply, as in Figure 2.
     pub pipeline: usize,
-    /// Whether a leader opens its term with an empty entry (§8).
+    /// Whether a new leader appends a no-op entry (§8).
     pub no_op: bool,
-    /// Whether a server asks before it raises its term (dissertation §9.6).
+    /// Whether a server runs a pre-vote before it increments its term (dissertation §9.6).
     pub pre_vote: bool,
-    /// Whether a server that has just heard from a leader takes no notice of candidates (§6);
-    /// without it Figure 2 alone holds.
+    /// Whether a server that recently heard from a leader ignores candidates (§6). If false, it
+    /// follows Figure 2 alone.
     pub leader_stickiness: bool,
-    /// Whether a leader steps down that a majority doesn't answer (dissertation §6.2).
+    /// Whether a leader steps down when a majority stops replying (dissertation §6.2).
     pub check_quorum: bool,
-    /// Whether a leader that a majority has confirmed answers reads without asking again for the shortest
-    /// election timeout (dissertation §6.4.1).
+    /// Whether a leader that a majority has confirmed serves reads locally for the minimum election
+    /// timeout (dissertation §6.4.1).
     pub lease: bool,
-    /// How many applied entries a log holds before they become a snapshot; `None` for never.
+    /// The number of applied entries that triggers a snapshot. `None` disables automatic snapshots.
     pub snapshot_at: Option<usize>,
-    /// The most values in one chunk of a snapshot.
+    /// The maximum number of values in one snapshot chunk.
     pub snapshot_chunk: usize,
-    /// Whether the members change one server at a time, by one entry each, and not by joint consensus
-    /// (dissertation §4.1). A leader then opens its term with an empty entry, whatever `no_op` says.
+    /// Whether membership changes one server at a time instead of by joint consensus (dissertation
+    /// §4.1). If true, a new leader appends a no-op regardless of `no_op`.
     pub single_server_changes: bool,
-    /// The rules that are switched off.
+    /// The disabled rules.
     pub broken: BrokenRules,
 }
 
@@ -78,24 +81,24 @@ impl Default for Config {
     }
 }
 
-/// Why a [`Config`] can't be used.
+/// The reason a [`Config`] is invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ConfigError {
-    /// The shortest election timeout is longer than the longest.
+    /// The minimum election timeout exceeds the maximum.
     ElectionTimeoutReversed,
-    /// The election timeout is under [`MIN_PERIOD_US`] or over [`MAX_TIMER_US`].
+    /// An election timeout is below [`MIN_PERIOD_US`] or above [`MAX_TIMER_US`].
     ElectionTimeoutRange,
-    /// The heartbeat is under [`MIN_PERIOD_US`] or over [`MAX_TIMER_US`].
+    /// The heartbeat interval is below [`MIN_PERIOD_US`] or above [`MAX_TIMER_US`].
     HeartbeatRange,
-    /// The retry is under [`MIN_PERIOD_US`] or over [`MAX_TIMER_US`].
+    /// The retry interval is below [`MIN_PERIOD_US`] or above [`MAX_TIMER_US`].
     RetryRange,
-    /// An `AppendEntries` must be able to carry at least one entry.
+    /// [`Config::max_entries`] is 0.
     NoEntries,
-    /// The pipeline is under 1 or over [`MAX_PIPELINE`].
+    /// The pipeline depth is 0 or above [`MAX_PIPELINE`].
     PipelineRange,
-    /// A snapshot needs at least one entry.
+    /// [`Config::snapshot_at`] is `Some(0)`.
     NothingToSnapshot,
-    /// A chunk of a snapshot must be able to carry at least one value.
+    /// [`Config::snapshot_chunk`] is 0.
     EmptyChunk,
 }
 
@@ -104,17 +107,19 @@ impl fmt::Display for ConfigError {
         let (min_ms, max_s) = (MIN_PERIOD_US / 1_000, MAX_TIMER_US / 1_000_000);
         match self {
             Self::ElectionTimeoutReversed => {
-                write!(f, "the shortest election timeout is longer than the longest")
+                write!(f, "the minimum election timeout exceeds the maximum")
             }
             Self::ElectionTimeoutRange => {
-                write!(f, "an election timeout is {min_ms} ms to {max_s} s")
+                write!(f, "the election timeout must be {min_ms} ms to {max_s} s")
             }
-            Self::HeartbeatRange => write!(f, "a heartbeat is {min_ms} ms to {max_s} s"),
-            Self::RetryRange => write!(f, "a retry is {min_ms} ms to {max_s} s"),
-            Self::NoEntries => write!(f, "max-entries is at least 1"),
-            Self::PipelineRange => write!(f, "a pipeline is 1 to {MAX_PIPELINE} notes"),
-            Self::NothingToSnapshot => write!(f, "snapshot-at is at least 1, or off"),
-            Self::EmptyChunk => write!(f, "snapshot-chunk is at least 1"),
+            Self::HeartbeatRange => {
+                write!(f, "the heartbeat interval must be {min_ms} ms to {max_s} s")
+            }
+            Self::RetryRange => write!(f, "the retry interval must be {min_ms} ms to {max_s} s"),
+            Self::NoEntries => write!(f, "max-entries must be at least 1"),
+            Self::PipelineRange => write!(f, "the pipeline depth must be 1 to {MAX_PIPELINE}"),
+            Self::NothingToSnapshot => write!(f, "snapshot-at must be at least 1, or off"),
+            Self::EmptyChunk => write!(f, "snapshot-chunk must be at least 1"),
         }
     }
 }
@@ -141,10 +146,10 @@ impl Config {
         self.lease && !self.leader_stickiness
     }
 
-    /// Says what can't be right.
+    /// Checks that every setting is within its range.
     ///
     /// # Errors
-    /// The first [`ConfigError`] there is.
+    /// Returns the first [`ConfigError`] found.
     pub fn validate(&self) -> Result<(), ConfigError> {
         let period = MIN_PERIOD_US..=MAX_TIMER_US;
         let checks = [

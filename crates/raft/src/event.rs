@@ -1,273 +1,278 @@
-//! Accounts of a step: the effects, the rule behind each, and the reasons for refusals.
+//! The output of a step: its effects, the rule that caused each, and the reasons for rejections.
 //!
-//! Captions, the column that says why, transcripts and tests are all made from these.
+//! Narration, explanations, transcripts and tests are all derived from these events.
 
-use super::configuration::{Configuration, Tallies};
-use super::entry::Payload;
-use super::message::{Message, MessageKind};
-use super::state_machine::ClientSession;
-use super::types::{EntryId, Index, Micros, ServerId, ServerSet, Term, Value};
+use crate::log::Payload;
+use crate::message::{Message, MessageKind};
+use crate::quorum::{Configuration, Tallies};
+use crate::state_machine::ClientSession;
+use crate::types::{EntryId, Index, Micros, ServerId, ServerSet, Term, Value};
 
-/// One thing that a server did, and the rule of the paper that made it do so.
+/// One effect of a step, and the rule that caused it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StepEvent {
     /// The rule that fired.
     pub rule: Rule,
-    /// The outcome.
+    /// The rule's effect.
     pub effect: Effect,
 }
 
-/// An effect of a step.
+/// Something that a server did during a step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Effect {
-    /// It adopted a newer term and has voted for nobody in it.
+    /// The server moved to a newer term and cleared its vote.
     TermAdvanced {
-        /// The term before.
+        /// The previous term.
         from: Term,
-        /// The term now.
+        /// The new term.
         to: Term,
     },
-    /// It asks whether it would get the votes of this term; it has not gone on to it.
+    /// The server started a pre-vote, without changing its term.
     BecamePreCandidate {
-        /// The term in which it would stand.
+        /// The term in which it would be a candidate.
         term: Term,
     },
-    /// It is a candidate now, in its current term.
+    /// The server became a candidate.
     BecameCandidate {
-        /// The term in which it campaigns.
+        /// The term of the election.
         term: Term,
     },
-    /// It leads its current term now.
+    /// The server became leader.
     BecameLeader {
         /// The term that it leads.
         term: Term,
         /// The servers that voted for it.
         votes: ServerSet,
     },
-    /// It was a pre-candidate, a candidate or a leader and is a follower now.
+    /// A pre-candidate, candidate or leader became a follower.
     SteppedDown {
         /// Its current term, which may be newer than the one it led.
         term: Term,
     },
-    /// It learned who leads its term.
+    /// The server learned which server leads its current term.
     FoundLeader {
         /// The leader.
         leader: ServerId,
     },
-    /// It wrote down its vote.
+    /// The server recorded its vote in `votedFor`.
     Voted {
-        /// The candidate; itself when it becomes one.
+        /// The candidate, which may be the server itself.
         candidate: ServerId,
     },
-    /// It counted a vote for itself, or the promise of one.
+    /// A candidate counted a vote, or a pre-candidate counted a pre-vote.
     VoteCounted {
         /// The server that granted its vote.
         voter: ServerId,
-        /// All votes it has.
+        /// All votes received so far.
         votes: ServerSet,
-        /// How many of them count, and how many it needs.
+        /// The progress toward each required majority.
         tallies: Tallies,
     },
-    /// It noted that a voter refused.
+    /// A candidate or pre-candidate recorded a denied vote.
     RefusalCounted {
-        /// The server that refused its vote.
+        /// The server that denied its vote.
         voter: ServerId,
     },
-    /// Its election timer started anew, with a span drawn at random.
+    /// The server reset its election timer.
     TimerStarted {
-        /// The span.
+        /// The new, randomized timeout.
         timeout_us: Micros,
     },
-    /// It wrote an entry behind the last one of its log.
+    /// The server appended an entry to its log.
     Appended {
-        /// Where it stands.
+        /// The entry's index and term.
         id: EntryId,
-        /// Its content.
+        /// The entry's content.
         payload: Payload,
     },
-    /// It removed entries that conflict with the leader's.
+    /// The server truncated entries that conflict with the leader's log.
     Truncated {
-        /// The first one removed.
+        /// The first entry removed.
         first: EntryId,
-        /// The last one removed.
+        /// The last entry removed.
         last: EntryId,
     },
-    /// It learned that entries are committed.
+    /// The server advanced its `commitIndex`.
     CommitAdvanced {
-        /// Commit index before.
+        /// The previous `commitIndex`.
         from: Index,
-        /// Commit index now.
+        /// The new `commitIndex`.
         to: Index,
     },
-    /// As leader it did not commit an entry that a majority holds, as it is of an older term.
+    /// The leader did not commit an entry stored on a majority, because it is from an earlier term.
     CommitHeldBack {
         /// The entry.
         id: EntryId,
         /// The leader's term.
         term: Term,
     },
-    /// It gave an entry to its state machine.
+    /// The server applied an entry to its state machine.
     Applied {
         /// The entry.
         id: EntryId,
-        /// Its content.
+        /// The entry's content.
         payload: Payload,
     },
-    /// It met a command that has been applied before, and left it (§8).
+    /// The server skipped an entry whose command was already applied (§8).
     SkippedDuplicate {
         /// The entry.
         id: EntryId,
-        /// Whose command it is.
+        /// The command's client and serial number.
         session: ClientSession,
     },
-    /// A client repeated a command that has been applied: it is answered at once (§8).
+    /// A client retried a command that was already applied, so the leader answers immediately (§8).
     KnowsAnswer {
-        /// Whose command it is.
+        /// The command's client and serial number.
         session: ClientSession,
         /// The command.
         value: Value,
     },
-    /// Its members are others from now on: an entry that says so was appended or removed, or a
-    /// snapshot was taken over (§6).
+    /// The server's configuration changed, because a configuration entry was appended or truncated
+    /// or a snapshot was installed (§6).
     MembersChanged {
-        /// The members before.
+        /// The previous configuration.
         from: Configuration,
-        /// The members now.
+        /// The new configuration.
         to: Configuration,
     },
-    /// As leader it sends its log to new servers that have no vote yet (§6).
+    /// The leader started replicating to new servers that cannot vote yet (§6).
     CatchUpStarted {
         /// The new servers.
         learners: ServerSet,
     },
-    /// As leader it gave up a change of members before it began: that was taken back, or it leads no more.
+    /// The leader abandoned a membership change during catch-up, because the change was canceled or
+    /// the leader stepped down.
     CatchUpEnded {
         /// The new servers.
         learners: ServerSet,
     },
-    /// It put a snapshot in the place of the log's beginning (§7).
+    /// The server replaced a prefix of its log with a snapshot (§7).
     SnapshotTaken {
-        /// The last entry that it stands for.
+        /// The last entry that the snapshot covers.
         last: EntryId,
     },
-    /// It stored a part of the leader's snapshot.
+    /// The server stored a chunk of the leader's snapshot.
     ChunkStored {
-        /// The last entry that the snapshot stands for.
+        /// The last entry that the snapshot covers.
         last: EntryId,
-        /// How many values it has now.
+        /// The number of values received so far.
         received: u64,
     },
-    /// It took over the leader's snapshot (§7).
+    /// The server installed the leader's snapshot (§7).
     SnapshotInstalled {
-        /// The last entry that it stands for.
+        /// The last entry that the snapshot covers.
         last: EntryId,
-        /// Whether the log held that entry, so that what follows it was kept.
+        /// Whether the log contained that entry, in which case the later entries were kept.
         kept_log: bool,
     },
-    /// As leader it hands its leadership over (dissertation §3.10).
+    /// The leader started a leadership transfer (dissertation §3.10).
     TransferStarted {
-        /// To whom.
+        /// The intended new leader.
         target: ServerId,
     },
-    /// As leader it gave up handing over: the other did not take it in time.
+    /// The leader aborted a leadership transfer that timed out.
     TransferEnded {
-        /// To whom it was to go.
+        /// The intended new leader.
         target: ServerId,
     },
-    /// As leader it took a read, to be answered once it is sure that it leads (§8).
+    /// The server accepted a read, or learned the read index of a pending one (§8).
     ReadTaken {
-        /// The read's number.
+        /// The read's ID.
         id: u64,
-        /// How much must be applied first; `None` until an entry of its term is committed.
+        /// The read index, which must be applied before answering. `None` until the leader has
+        /// committed an entry of its term.
         index: Option<Index>,
     },
-    /// As leader it is sure that it led when the read came, and answers it.
+    /// The leader confirmed its leadership with a quorum and answered a read.
     ReadReady {
-        /// The read's number.
+        /// The read's ID.
         id: u64,
-        /// How much was committed when the read came.
+        /// The read index.
         index: Index,
     },
-    /// It did not take a read.
+    /// The server rejected a read because it is not the leader.
     ReadRedirected {
-        /// The read's number.
+        /// The read's ID.
         id: u64,
-        /// The leader, if it knows one.
+        /// The leader, if known.
         leader: Option<ServerId>,
     },
-    /// As leader it changed what it holds about a follower's log.
+    /// The leader updated a follower's `nextIndex` or `matchIndex`.
     Progressed {
         /// The follower.
         follower: ServerId,
         /// The index of the next entry to send to it.
         next_index: Index,
-        /// Up to where its log is known to equal the leader's.
+        /// The highest index known to be replicated on it.
         match_index: Index,
     },
-    /// As follower it took a read to answer itself, and asks its leader how much is committed
-    /// (dissertation §6.4).
+    /// A follower asked the leader for a read index in order to serve a read (dissertation §6.4).
     IndexAsked {
-        /// The read's number.
+        /// The read's ID.
         id: u64,
-        /// The leader that it asks.
+        /// The leader.
         leader: ServerId,
     },
-    /// As leader it answers a read without asking anybody, as a majority has confirmed it a moment ago
-    /// (dissertation §6.4.1).
+    /// The leader answered a read under its lease, without contacting a quorum (dissertation
+    /// §6.4.1).
     ReadByLease {
-        /// The read's number.
+        /// The read's ID.
         id: u64,
-        /// How much was committed when it came.
+        /// The read index.
         index: Index,
-        /// Until when it need not ask.
+        /// The time at which the lease expires.
         until: Micros,
     },
-    /// It answers a read from what it has applied: as a follower that has applied enough (dissertation
-    /// §6.4), or without a word from anybody, where that rule is broken.
+    /// The server answered a read from its state machine. Either it is a follower that has applied
+    /// the read index (dissertation §6.4), or read confirmation is disabled.
     ReadFromApplied {
-        /// The read's number.
+        /// The read's ID.
         id: u64,
-        /// How much it had to apply.
+        /// The read index.
         index: Index,
     },
-    /// It has no leader to ask any more for a read that it was to answer itself.
+    /// The server abandoned a follower read because it no longer has a leader to ask.
     ReadGivenUp {
-        /// The read's number.
+        /// The read's ID.
         id: u64,
     },
-    /// It did not grant what it was asked for.
+    /// The server rejected a request.
     Refused {
         /// The sender of the request.
         from: ServerId,
-        /// The kind of call.
+        /// The kind of request.
         kind: MessageKind,
-        /// Why not.
+        /// The reason for the rejection.
         reason: Reason,
     },
-    /// It took no notice of a message.
+    /// The server ignored a message.
     Ignored {
         /// The sender of the message.
         from: ServerId,
         /// The kind of message.
         kind: MessageKind,
-        /// The condition that was not met.
+        /// The reason for ignoring it.
         reason: Reason,
     },
-    /// It did not take a client's command.
+    /// The server rejected a client's command because it is not the leader, or is transferring
+    /// leadership.
     Redirected {
         /// The command.
         value: Value,
-        /// The leader, if it knows one.
+        /// The leader, if known.
         leader: Option<ServerId>,
     },
-    /// It sent a message.
+    /// The server produced a message for the caller to send.
+    ///
+    /// The caller must first persist the state that the message depends on. See [the caller's
+    /// duties](crate#the-callers-duties).
     Sent {
-        /// To whom.
+        /// The receiver.
         to: ServerId,
         /// The message.
         message: Message,
-        /// In a refusal: why. It is not part of the message, the receiver doesn't learn it. It is
-        /// rare and would take much room in every event.
+        /// For a rejection, its reason. This is for observers and is not sent to the receiver. It
+        /// is boxed because it is rare and would enlarge every event.
         reason: Option<Box<Reason>>,
     },
 }
@@ -275,89 +280,93 @@ pub enum Effect {
 /// A rule of the Raft paper.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Rule {
-    /// A server starts as follower with what it wrote down, and nothing else.
+    /// A server starts as a follower with only its persistent state.
     Start,
-    /// A newer term in a message makes any server a follower in that term.
+    /// A server that sees a newer term adopts it and becomes a follower.
     NewerTerm,
-    /// A message with an older term is refused, or ignored if it is a reply.
+    /// A request from an older term is rejected, and a reply from one is ignored.
     StaleTerm,
-    /// No word from a leader within the election timeout: become a candidate, vote for
-    /// yourself, ask everybody.
+    /// A server that hears from no leader within its election timeout becomes a candidate, votes
+    /// for itself and requests votes.
     ElectionTimeout,
-    /// A vote goes to the first candidate of a term that asks and whose log is up to date.
+    /// A server votes for the first candidate of a term whose log is at least as up-to-date as its
+    /// own.
     GrantVote,
-    /// One vote a term, and none to a candidate whose log is behind.
+    /// A server denies its vote if it has already voted or the candidate's log is less up-to-date.
     RefuseVote,
-    /// A candidate counts its votes; a majority makes it leader.
+    /// A candidate that receives votes from a majority becomes leader.
     CountVotes,
-    /// The new leader says so at once, to keep others from standing.
+    /// A new leader sends heartbeats immediately to prevent further elections.
     BecomeLeader,
-    /// A candidate that hears from the leader of its term follows it.
+    /// A candidate that hears from the leader of its term becomes a follower.
     RecognizeLeader,
-    /// A leader repeats `AppendEntries` so that nobody misses it.
+    /// A leader sends `AppendEntries` periodically to maintain its authority.
     Heartbeat,
-    /// A leader appends a client's command to its log and sends it on.
+    /// A leader appends a client's command to its log and replicates it.
     ClientRequest,
     /// A server that is not the leader redirects the client to the leader.
     RedirectClient,
-    /// A follower takes entries only behind a place that it holds as well.
+    /// A follower accepts entries only if its log contains the entry that precedes them.
     ConsistencyCheck,
-    /// An entry that conflicts with the leader's goes, and all behind it.
+    /// A follower deletes a conflicting entry and all entries after it.
     TruncateConflict,
-    /// A follower writes the leader's entries into its log.
+    /// A follower appends the leader's entries to its log.
     AppendEntries,
-    /// After a success the leader knows up to where a follower's log equals its own.
+    /// After a successful `AppendEntries`, the leader advances `nextIndex` and `matchIndex`.
     CountReplica,
-    /// After a refusal the leader tries one entry earlier.
+    /// After a rejected `AppendEntries`, the leader lowers `nextIndex` and retries.
     BackUp,
-    /// The leader commits an entry of its own term that a majority holds.
+    /// The leader commits an entry of its own term once a majority has stored it.
     AdvanceCommitIndex,
-    /// An entry of an older term isn't committed by counting copies.
+    /// An entry from an earlier term is never committed by counting replicas.
     CurrentTermOnly,
-    /// A follower commits as far as its leader has, and its own log is known to agree.
+    /// A follower adopts the leader's `commitIndex`, up to the last entry known to match.
     FollowCommitIndex,
     /// Committed entries are applied to the state machine, in log order.
     Apply,
-    /// A call that isn't answered in time is made again.
+    /// A request that gets no reply in time is resent.
     Retry,
-    /// A reply that no longer concerns its receiver changes nothing.
+    /// An obsolete reply is ignored.
     LateReply,
-    /// A server that would stand asks first whether it would win, and disturbs nobody.
+    /// Before starting an election, a server checks that it could win.
     PreVote,
-    /// A promise goes to a server that could get the vote, unless a leader was heard from lately.
+    /// A server grants a pre-vote if the log is up-to-date and it has not recently heard from a
+    /// leader.
     GrantPreVote,
-    /// No promise to a candidate whose log is behind, or while there is a leader.
+    /// A server denies a pre-vote if the log is less up-to-date or it has recently heard from a
+    /// leader.
     RefusePreVote,
-    /// The promises of a majority make a candidate.
+    /// A pre-candidate that receives pre-votes from a majority becomes a candidate.
     CountPreVotes,
-    /// A leader that a majority doesn't answer steps down.
+    /// A leader steps down when a majority stops replying.
     CheckQuorum,
-    /// A server that has just heard from a leader takes no notice of candidates.
+    /// A server that recently heard from a leader ignores candidates.
     StickToLeader,
-    /// The leader takes a change of members; both the old and the new majority decide.
+    /// The leader starts a membership change, during which decisions need both the old and the new
+    /// majority.
     ChangeMembers,
-    /// The leader takes a change of one server: any old majority has somebody in common with any new one,
-    /// and one entry is enough.
+    /// The leader adds or removes one server with a single entry, because any old majority overlaps
+    /// any new one.
     ChangeOneServer,
-    /// New servers get the log before they get a vote.
+    /// New servers catch up on the log before they become voters.
     CatchUp,
-    /// Once C-old,new is committed, C-new follows.
+    /// Once C-old,new is committed, the leader appends C-new.
     LeaveJoint,
-    /// A leader that is no member of the committed C-new steps down.
+    /// A leader that is not in C-new steps down once C-new is committed.
     LeaveCluster,
-    /// An entry with members that is removed no longer holds.
+    /// A server reverts to the previous configuration when a configuration entry is truncated.
     RollBackMembers,
-    /// A snapshot takes the place of applied entries.
+    /// A snapshot replaces applied entries.
     TakeSnapshot,
-    /// A follower that is too far behind gets the leader's snapshot.
+    /// A follower that needs compacted entries receives the leader's snapshot.
     InstallSnapshot,
-    /// A leader hands over to a follower that has everything.
+    /// A leader transfers leadership to a follower that has its entire log.
     TransferLeadership,
-    /// A server stands for election at once when its leader tells it to.
+    /// A server that receives `TimeoutNow` starts an election immediately.
     TimeoutNow,
-    /// A command that is repeated is applied once.
+    /// A retried command is applied only once.
     Deduplicate,
-    /// A read is answered once the leader is sure that it led when the read came.
+    /// A read is answered after the leader confirms that it was still leader when the read arrived.
     ReadIndex,
 }
 
@@ -407,7 +416,7 @@ impl Rule {
         Self::ReadIndex,
     ];
 
-    /// Its name, as transcripts print it.
+    /// Returns the rule's name in transcripts.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -455,8 +464,8 @@ impl Rule {
         }
     }
 
-    /// The section of the extended Raft paper that states it; `diss.` where Ongaro's dissertation
-    /// does.
+    /// Returns the section of the extended Raft paper that states the rule. `diss.` marks Ongaro's
+    /// dissertation.
     #[must_use]
     pub fn section(self) -> &'static str {
         match self {
@@ -495,7 +504,7 @@ impl Rule {
     }
 }
 
-/// Why a server refused or ignored something.
+/// The reason a server rejected or ignored a message.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Reason {
     /// The message is from an earlier term (§5.1). The two terms are equal for a `PreVote`, or a
@@ -506,55 +515,55 @@ pub enum Reason {
         /// The server's own term.
         ours: Term,
     },
-    /// The vote of this term has gone to somebody else (§5.2).
+    /// The server has already voted for another candidate in this term (§5.2).
     AlreadyVoted(ServerId),
-    /// The candidate's log is behind the voter's (§5.4.1).
+    /// The candidate's log is less up-to-date than the voter's (§5.4.1).
     LogBehind {
         /// The last entry of the candidate's log.
         theirs: EntryId,
         /// The last entry of the voter's log.
         ours: EntryId,
     },
-    /// The follower's log ends before the place where the new entries would go (§5.3).
+    /// The follower's log ends before `prevLogIndex` (§5.3).
     PrevEntryMissing {
-        /// The place before the new entries, in the leader's log.
+        /// The request's `prevLogIndex` and `prevLogTerm`.
         prev: EntryId,
         /// The last entry of the follower's log.
         ours: EntryId,
     },
-    /// The follower's log has another entry at the place before the new ones (§5.3).
+    /// The follower's entry at `prevLogIndex` has a different term (§5.3).
     PrevEntryConflicts {
-        /// The place before the new entries, in the leader's log.
+        /// The request's `prevLogIndex` and `prevLogTerm`.
         prev: EntryId,
-        /// The follower's entry there.
+        /// The follower's entry at that index.
         ours: EntryId,
     },
-    /// The receiver is no candidate any more: it has won, or somebody else has.
+    /// The receiver is no longer a candidate, because the election has been decided.
     NotCandidate,
-    /// The receiver is no leader any more.
+    /// The receiver is no longer the leader.
     NotLeader,
-    /// A refusal from before the follower's log was found to agree up to this index.
+    /// The rejection is obsolete: the follower's log is now known to match up to this index.
     AlreadyMatched(Index),
-    /// A refusal from before the leader went back behind this place.
+    /// The rejection is obsolete: the leader has already backed up past this index.
     AlreadyBackedUp(Index),
-    /// The receiver leads this term itself; only a message that nobody wrote can say otherwise, or
-    /// can come from itself.
+    /// The receiver is the leader of this term, and the message claims to come from that leader or
+    /// from the receiver itself. Only a forged message can do that.
     LeadsItself,
-    /// The receiver has heard from a leader within the shortest election timeout (§6), or leads.
+    /// The receiver is the leader, or heard from this one within the minimum election timeout (§6).
     LeaderAlive(ServerId),
-    /// The receiver is not a member, and must not stand.
+    /// The receiver is not a voter and must not start an election.
     NotAVoter,
-    /// A part of the snapshot that came before is missing (§7).
+    /// An earlier chunk of the snapshot is missing (§7).
     ChunkMissing {
-        /// How many values the follower has.
+        /// The number of values that the follower has.
         received: u64,
     },
-    /// The round of a read that has been answered, or given up.
+    /// The read or round with this number was already answered or abandoned.
     NoSuchRead(u64),
-    /// An answer about a snapshot, or a part of it, that is not being sent any more.
+    /// The reply is about a snapshot or chunk that the leader is no longer sending.
     OtherSnapshot(EntryId),
-    /// The receiver may have confirmed a leader that still answers reads by that (dissertation §6.4.1);
-    /// it doesn't remember which one.
+    /// A leader may still hold a lease that the receiver confirmed (dissertation §6.4.1). The
+    /// receiver does not remember which leader.
     LeaseMayHold,
     /// The reply is from the current term, but rejects a request from an earlier one (§5.1).
     StaleRequest,

@@ -1,138 +1,218 @@
-//! The Raft consensus algorithm: Figure 2 of the paper, and what the paper and Ongaro's dissertation
-//! add to it.
+//! A readable implementation of the Raft consensus algorithm, for teaching and simulation.
 //!
-//! A [`Server`] keeps a log of commands that must become the same on every server. Each server is
-//! a follower, a candidate or a leader. Time is cut into terms; a term begins with an election
-//! and has at most one leader. A follower that hears from no leader for a random while stands for
-//! election; whoever gets the votes of a majority leads. The leader takes commands from clients,
-//! writes them into its log and sends them on in `AppendEntries`; a follower takes them only where
-//! its log agrees with the leader's just before them. What a majority holds, in the leader's own
-//! term, is committed: it is applied to the state machine and never lost again.
+//! Raft keeps a log of commands identical across a cluster of servers (which other implementations
+//! call nodes). Time is divided into terms, each with at most one leader. A follower that hears
+//! from no leader for a randomized timeout starts an election, and wins it with the votes of a
+//! majority. The leader appends client commands to its log and replicates them with
+//! `AppendEntries`. Once a majority has stored an entry from the leader's current term, that entry
+//! and all earlier ones are committed, and every server applies them to its state machine in order.
 //!
-//! A server is a pure value. Whatever happens to it is an [`Input`]; [`Server::step`] changes the
-//! server and says in [`StepEvent`]s what it did, each with the [`Rule`] that made it do so. It knows
-//! no clock but the `now` it is given and no chance but its own generator, so that a run can be
-//! repeated, copied and taken back.
+//! This crate implements Figure 2 of the extended Raft paper, along with membership changes,
+//! snapshots, client sessions, linearizable reads, pre-vote, check quorum, leadership transfer and
+//! pipelining. A reference such as §5.2 is to the paper, unless it names Ongaro's dissertation.
+//! Each [`BreakableRule`] can be disabled to show what goes wrong without it.
 //!
-//! Membership is itself stored in the log: a membership change is an entry, and goes through a
-//! phase in which the old and the new members decide together. Applied entries may be compacted
-//! into a [`Snapshot`], which replaces a prefix of the log and is sent to followers that are behind
-//! it. A server may ask for pre-votes before it campaigns; a leader may transfer leadership, step
-//! down when a majority falls silent, and answer reads without logging them; a command that a
-//! client repeats is applied once. Each rule that a [`BreakableRule`] names can be switched off, to
-//! see what it is for.
+//! A [`Server`] is deterministic and performs no I/O. The caller passes an [`Input`] and the
+//! current time to [`Server::step`], which updates the server and reports what it did as
+//! [`StepEvent`]s, each labeled with the [`Rule`] that caused it. The only source of randomness is
+//! the server's seeded generator, so a run can be replayed, cloned and rewound.
 //!
-//! # Where each rule of the paper is
+//! # Example
+//!
+//! Three servers elect a leader and replicate one command over a perfect network:
+//!
+//! ```
+//! use std::collections::VecDeque;
+//!
+//! use raft::{Config, Effect, Input, Micros, Pcg32, Persistent, Server, ServerId, ServerSet, Value};
+//!
+//! /// Steps one server, then delivers messages until none is left in flight.
+//! fn run(servers: &mut [Server], now: Micros, id: ServerId, input: Input<'_>) {
+//!     let mut network = VecDeque::new();
+//!     let mut step = |id: ServerId, input: Input<'_>, network: &mut VecDeque<_>| {
+//!         let mut events = Vec::new();
+//!         servers[id.slot()].step(now, input, &mut events);
+//!         // With a real disk, persist `servers[id.slot()].persistent()` here, before sending.
+//!         for event in events {
+//!             if let Effect::Sent { to, message, .. } = event.effect {
+//!                 network.push_back((id, to, message));
+//!             }
+//!         }
+//!     };
+//!     step(id, input, &mut network);
+//!     while let Some((from, to, message)) = network.pop_front() {
+//!         step(to, Input::Receive { from, message: &message }, &mut network);
+//!     }
+//! }
+//!
+//! /// Fires the earliest timer in the cluster. Returns the new time and the timer's server.
+//! fn fire_next_timer(servers: &mut [Server]) -> (Micros, ServerId) {
+//!     let timers = servers.iter().filter_map(|server| Some((server.next_timer()?, server.id())));
+//!     let ((now, timer), id) = timers.min().expect("every voter has a timer");
+//!     run(servers, now, id, Input::Timer(timer));
+//!     (now, id)
+//! }
+//!
+//! let config = Config::default();
+//! config.validate()?;
+//! let members = ServerSet::first(3);
+//! let start = |id: ServerId| {
+//!     let random = Pcg32::new(42, id.number() as u64);
+//!     Server::start(id, members, config, Persistent::default(), random, 0)
+//! };
+//! let mut servers: Vec<Server> = members.iter().map(start).collect();
+//!
+//! // The first server to time out wins the election.
+//! let (now, leader) = fire_next_timer(&mut servers);
+//! assert!(servers[leader.slot()].is_leader());
+//!
+//! // The leader commits a command. The followers learn of the commit from the next heartbeat.
+//! let command = Value::new("x=1")?;
+//! run(&mut servers, now, leader, Input::Request(command));
+//! fire_next_timer(&mut servers);
+//! assert!(servers.iter().all(|server| server.applied().eq([&command])));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! The `cluster` crate is a complete caller, with a faulty network, disks, clients and a safety
+//! checker.
+//!
+//! # The caller's duties
+//!
+//! - **Persist before sending.** [`Effect::Sent`] asks the caller to send a message. Make
+//!   [`Server::persistent`] durable first, and before answering a client. Otherwise a server that
+//!   crashes can forget a vote or an entry that it has acknowledged, which can elect two leaders or
+//!   lose a committed entry.
+//! - **Report asynchronous writes.** A leader may send entries while it is still writing them
+//!   (dissertation §10.2.1). To allow that, call [`Server::set_written`] after starting the server
+//!   and pass [`Input::Written`] after each write. All other messages must still wait for the state
+//!   that they depend on.
+//! - **Restart from the durable state.** Pass it to [`Server::start`] with the same initial members.
+//!   If a write fails, stop the server instead of retrying.
+//! - **Drive the timers.** After each step, read [`Server::next_timer`] and pass [`Input::Timer`]
+//!   when it is due. Time must not go backward.
+//! - **Deliver messages with the correct sender.** They may be lost, delayed, reordered or
+//!   duplicated, but not altered.
+//! - **Validate the settings** with [`Config::validate`], and give each server its own random
+//!   stream.
+//! - **Answer clients from the events:** a write on [`Effect::Applied`],
+//!   [`Effect::SkippedDuplicate`] or [`Effect::KnowsAnswer`], and a read on [`Effect::ReadReady`],
+//!   [`Effect::ReadByLease`] or [`Effect::ReadFromApplied`].
+//!
+//! # Limits
+//!
+//! This is a teaching core, not a production library.
+//!
+//! - A cluster has at most 9 servers ([`MAX_SERVERS`]), and a command at most 16 bytes
+//!   ([`MAX_VALUE_BYTES`]).
+//! - The [`StateMachine`] is fixed: it is the list of applied commands. It and the log are held in
+//!   memory.
+//! - There is no storage, transport or serialization.
+//! - Client sessions never expire (dissertation §6.3).
+//! - A removed server is notified once, which the paper leaves open. If it misses that message, it
+//!   keeps starting elections.
+//! - A new server catches up to the commit index, not in timed rounds (dissertation §4.2.1).
+//! - `RequestVote` and `PreVote` replies identify only a term, not a request. A candidate therefore
+//!   counts the denial of an older request, and a pre-candidate counts a pre-vote that was granted
+//!   in an earlier attempt for the same term. Neither affects safety.
+//! - Lease reads assume that all clocks run at the same rate.
+//! - Like Raft itself, it does not tolerate Byzantine faults.
+//!
+//! # Where each rule is implemented
+//!
+//! Each rule has its own function, in the module for its topic: `election`, `replication`,
+//! `membership`, `snapshot` or `read`. The rules for all servers are in `server`.
 //!
 //! | section | rule | function |
 //! | --- | --- | --- |
-//! | §5.1 | a newer term makes everybody a follower | `adopt_term`, `become_follower` |
-//! | §5.1 | an old term's reply is ignored | `ignore` |
-//! | §5.1 | the rejection of an earlier term's request confirms nothing | `reason_to_ignore_reply` |
-//! | §5.2 | a server starts as follower | `start` |
-//! | §5.2 | no word from a leader: stand for election | `handle_election_timeout`, `become_candidate` |
-//! | §5.2 | timeouts are drawn at random | `draw_election_timer` |
-//! | §5.2 | one vote a term, first come first served | `handle_request_vote`, `vote_for` |
-//! | §5.2 | a majority of votes makes a leader | `handle_request_vote_reply`, `become_leader_if_elected`, `become_leader` |
-//! | §5.2 | a candidate follows the leader of its term | `recognize_leader` |
-//! | §5.2 | heartbeats | `handle_heartbeat_due` |
-//! | §5.3 | the leader appends a client's command | `handle_client_request`, `append_as_leader` |
-//! | §5.3 | the leader sends what follows nextIndex | `send_append_entries` |
-//! | §5.3 | the consistency check | `handle_append_entries`, `reason_to_refuse_entries` |
-//! | §5.3 | conflicting entries are removed | `store_entries`, `truncate_conflict` |
-//! | §5.3 | after a success, nextIndex and matchIndex follow | `handle_append_entries_reply`, `count_replica` |
-//! | §5.3 | after a refusal, one entry earlier | `back_up` |
-//! | §5.3 | who has lost its log gets it anew | `doubt`, `believe_loss` |
-//! | §5.3 | if desired, a whole term earlier | `pass_over` |
-//! | §5.3 | followers commit as far as the leader | `follow_commit_index` |
-//! | §5.3 | what is committed is applied in order | `apply_committed` |
-//! | §5.4.1 | no vote for a candidate whose log is behind | `reason_to_refuse_vote`, `is_up_to_date` |
-//! | Figure 2 | what is written down survives a crash; a server counts its own vote and its own copy once they are written | `after_crash`, `count_own_copy` |
-//! | §5.4.2 | only entries of the current term are committed by counting | `advance_commit_index` |
-//! | §5.5 | unanswered calls are made again | `handle_retry_due`, `retry_request_votes` |
-//! | §5.5 | what comes twice gets the same answer, and has no other effect | `vote_for`, `back_up`, `count_replica` |
-//! | §6 | one change of members at a time | `handle_change_members`, `reason_to_refuse_change` |
-//! | §6 | new servers get the log before a vote | `admit`, `begin_change_if_caught_up` |
-//! | §6 | C-old,new, and once that is committed C-new; those who leave are told once | `begin_change`, `go_on_with_change`, `leaving` |
-//! | §4.1 of the dissertation | or one server at a time, by one entry, once something of the term is committed | `reason_against_one_entry`, `begin_change_to` |
-//! | §6 | the latest members in the log hold, committed or not | `adopt_configuration`, `roll_back_configuration` |
-//! | §6 | both majorities decide | `has_quorum`, `reached_by_quorum` |
-//! | §6 | who has no vote does not stand | `may_campaign` |
-//! | §6 | who hears a leader takes no notice of candidates, unless their election was forced | `is_disturbance` |
-//! | §7 | a snapshot takes the place of what was applied | `take_snapshot`, `take_snapshot_if_due` |
-//! | §7 | who is too far behind gets the snapshot, in chunks | `send_snapshot_chunk`, `pin_snapshot`, `handle_install_snapshot_reply` |
-//! | §7 | it replaces the log, or a beginning of it | `handle_install_snapshot`, `store_chunk`, `install_snapshot` |
-//! | §8 | the term may begin with an empty entry | `become_leader` |
-//! | §8 | a repeated command is applied once | `take_command`, `apply` |
-//! | §8 | a read waits until the leader is sure that it leads | `handle_read`, `release_reads`, `confirm_leadership`, `answer_reads` |
-//! | §8 | the others tell it | `handle_read_index`, `handle_read_index_reply` |
-//! | §6.4.1 of the dissertation | who was confirmed a moment ago need not ask again | `lease_ends_at`, `owes_lease_until`, `waits_for_lease` |
-//! | §6.4 of the dissertation | a follower answers once it has applied what its leader says is committed | `handle_read_here`, `take_index`, `answer_own_reads`, `ask_again_for_index`, `give_up_own_reads` |
-//! | §3.10 of the dissertation | the leadership is handed over | `handle_transfer`, `transfer_if_caught_up`, `give_up_transfer` |
-//! | §3.10 of the dissertation | meanwhile the end of the log stands still | `append_as_leader`, `hands_over_to` |
-//! | §3.10 of the dissertation | who is told to stands at once | `handle_timeout_now` |
-//! | §4.2.1 of the dissertation | members without a vote that stay | `handle_change_learner`, `receivers` |
-//! | §6.2 of the dissertation | a leader without a majority steps down | `check_quorum`, `record_answer` |
-//! | §10.2.2 of the dissertation | entries are sent ahead of the answers | `send_ahead`, `fall_back_if_sent_ahead` |
-//! | §9.6 of the dissertation | ask before you stand | `ask_for_pre_votes`, `handle_pre_vote`, `handle_pre_vote_reply`, `campaign_if_pre_vote_won` |
-//!
-//! # What is left out
-//!
-//! Sessions that expire (§6.3 of the dissertation): a client's last number is kept for ever. Whoever is removed
-//! is told once, which the paper leaves open; who misses that stands again and again. New servers catch
-//! up to the commit index, not in rounds (§4.2.1 there). Raft doesn't defend against servers that lie,
-//! and neither does this.
+//! | §5.1 | A server that sees a newer term becomes a follower | `adopt_term`, `become_follower` |
+//! | §5.1 | A reply from an earlier term is ignored | `ignore` |
+//! | §5.1 | The rejection of an earlier term's request confirms nothing | `reason_to_ignore_reply` |
+//! | §5.2 | A server starts as a follower | `start` |
+//! | §5.2 | A server that times out starts an election | `handle_election_timeout`, `become_candidate` |
+//! | §5.2 | Election timeouts are randomized | `draw_election_timer` |
+//! | §5.2 | One vote per term, first come, first served | `handle_request_vote`, `vote_for` |
+//! | §5.2 | A candidate with a majority becomes leader | `handle_request_vote_reply`, `become_leader_if_elected`, `become_leader` |
+//! | §5.2 | A candidate follows the leader of its term | `recognize_leader` |
+//! | §5.2 | The leader sends heartbeats | `handle_heartbeat_due` |
+//! | §5.3 | The leader appends a client's command | `handle_client_request`, `append_as_leader` |
+//! | §5.3 | The leader sends the entries from `nextIndex` on | `send_append_entries` |
+//! | §5.3 | The follower performs the consistency check | `handle_append_entries`, `reason_to_refuse_entries` |
+//! | §5.3 | Conflicting entries are truncated | `store_entries`, `truncate_conflict` |
+//! | §5.3 | A success advances `nextIndex` and `matchIndex` | `handle_append_entries_reply`, `count_replica` |
+//! | §5.3 | A rejection decrements `nextIndex` | `back_up` |
+//! | §5.3 | Optionally, a rejection skips a whole term | `pass_over` |
+//! | §5.3 | A follower that lost its log receives it again | `doubt`, `reset_if_log_lost` |
+//! | §5.3 | Followers adopt the leader's `commitIndex` | `follow_commit_index` |
+//! | §5.3 | Committed entries are applied in order | `apply_committed` |
+//! | §5.4.1 | A voter denies a candidate whose log is less up-to-date | `reason_to_refuse_vote`, `is_up_to_date` |
+//! | Figure 2 | Persistent state survives a crash, and a server counts its own vote and entries only once they are durable | `after_crash`, `handle_written` |
+//! | §5.4.2 | Only entries of the current term are committed by counting replicas | `advance_commit_index` |
+//! | §5.5 | Unanswered requests are retried | `handle_retry_due`, `retry_request_votes` |
+//! | §5.5 | RPCs are idempotent | `vote_for`, `back_up`, `count_replica` |
+//! | §6 | Only one membership change runs at a time | `handle_change_members`, `reason_to_refuse_change` |
+//! | §6 | New servers catch up before they vote | `admit`, `begin_change_if_caught_up` |
+//! | §6 | C-new follows once C-old,new is committed, and removed servers are notified once | `begin_change`, `continue_change`, `leaving` |
+//! | §6 | A server uses the latest configuration in its log, committed or not | `adopt_configuration`, `roll_back_configuration` |
+//! | §6 | A joint configuration needs both majorities | `has_quorum`, `reached_by_quorum` |
+//! | §6 | A non-voter starts no election | `may_campaign` |
+//! | §6 | A server with a live leader ignores candidates, unless their election was forced | `is_disruptive` |
+//! | §7 | A snapshot replaces the applied entries | `take_snapshot`, `take_snapshot_if_due` |
+//! | §7 | A follower that needs compacted entries receives the snapshot in chunks | `send_snapshot_chunk`, `pin_snapshot`, `handle_install_snapshot_reply` |
+//! | §7 | An installed snapshot replaces the log or a prefix of it | `handle_install_snapshot`, `store_chunk`, `install_snapshot` |
+//! | §8 | A leader may start its term with a no-op | `become_leader` |
+//! | §8 | A retried command is applied once | `accept_command`, `apply` |
+//! | §8 | A read waits until the leader has confirmed its leadership | `handle_read`, `release_reads`, `confirm_leadership`, `answer_reads` |
+//! | §8 | Followers confirm the leader | `handle_read_index`, `handle_read_index_reply` |
+//! | §3.10 of the dissertation | A leader transfers leadership | `handle_transfer`, `transfer_if_caught_up`, `abort_transfer` |
+//! | §3.10 of the dissertation | The leader appends nothing during a transfer | `append_as_leader`, `transfer_target` |
+//! | §3.10 of the dissertation | The target starts an election immediately | `handle_timeout_now` |
+//! | §4.1 of the dissertation | A single-server change takes one entry, after a commit in the leader's term | `reason_to_refuse_single_server_change`, `begin_change_to` |
+//! | §4.2.1 of the dissertation | Learners receive the log but do not vote | `handle_change_learner`, `receivers` |
+//! | §6.2 of the dissertation | A leader without a quorum steps down | `check_quorum`, `record_contact` |
+//! | §6.4 of the dissertation | A follower serves a read once it has applied the read index | `handle_read_here`, `record_read_index`, `answer_follower_reads`, `retry_follower_reads`, `abort_follower_reads` |
+//! | §6.4.1 of the dissertation | A leader with a lease serves reads locally | `lease_ends_at`, `owes_lease_until`, `waits_for_lease` |
+//! | §9.6 of the dissertation | A pre-vote precedes the election | `become_pre_candidate`, `handle_pre_vote`, `handle_pre_vote_reply`, `campaign_if_pre_vote_won` |
+//! | §10.2.2 of the dissertation | Entries are pipelined | `send_pipelined`, `fall_back_if_pipelined` |
 
-mod back_up;
+// Data types.
 mod breakable;
-mod check_quorum;
-mod compaction;
 mod config;
-mod configuration;
-mod election;
-mod entry;
 mod event;
-mod follower_read;
-mod invariants;
-mod learners;
-mod lease;
 mod log;
-mod membership;
 mod message;
-mod pipeline;
-mod pre_vote;
-mod read;
-mod replication;
-mod reply;
-mod server;
-mod snapshot_transfer;
+mod quorum;
 mod state;
 mod state_machine;
-mod transfer;
 mod types;
 
-pub use back_up::{BackUpHint, refusals_until_logs_meet};
+// The server and its rules.
+mod election;
+mod membership;
+mod read;
+mod replication;
+mod server;
+mod snapshot;
+
 pub use breakable::{BreakableRule, BrokenRules};
 pub use config::{Config, ConfigError, MAX_PIPELINE, MAX_TIMER_US, MIN_PERIOD_US};
-pub use configuration::{Configuration, LearnerChange, Tallies, Tally};
-pub use election::is_up_to_date;
-pub use entry::{Entries, Entry, Payload};
+pub use election::{TransferRefusal, is_up_to_date};
 pub use event::{Effect, Reason, Rule, StepEvent};
-pub use invariants::Unsound;
-pub use log::Log;
+pub use log::{BackUpHint, Entries, Entry, Log, Payload, refusals_until_logs_meet};
 pub use membership::ChangeRefusal;
 pub use message::{
     AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, Message, MessageKind,
     PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply, TimeoutNow,
 };
-pub use server::{Input, Server, Timer};
+pub use quorum::{Configuration, LearnerChange, Tallies, Tally};
+pub use rand_pcg::Pcg32;
+pub use server::{Input, Server, Timer, Unsound};
 pub use state::{
     Candidate, CatchUp, Countdown, EntriesUnderWay, FollowerRead, Incoming, Leader, Lease,
     PendingRead, Persistent, Progress, QuorumWatch, Role, RoleKind, Snapshot, Transfer, Volatile,
     Written,
 };
 pub use state_machine::{ClientId, ClientSession, StateMachine};
-pub use transfer::TransferRefusal;
 pub use types::{
     EntryId, Index, MAX_SERVERS, MAX_VALUE_BYTES, Micros, ServerId, ServerSet, Term, Value,
     ValueError,

@@ -1,72 +1,69 @@
-//! The remote procedure calls and their replies: the two of the basic algorithm (Figure 2),
-//! InstallSnapshot (§7), and what the dissertation adds.
+//! The RPC requests and replies: the two RPCs of Figure 2, `InstallSnapshot` (§7), and the
+//! dissertation's extensions.
 //!
-//! Sender and receiver stand on the envelope, so that Figure 2's `candidateId` and
-//! `leaderId` are not repeated inside.
+//! The transport identifies the sender, so Figure 2's `candidateId` and `leaderId` are omitted.
 
 use std::sync::Arc;
 
-use super::back_up::BackUpHint;
-use super::configuration::Configuration;
-use super::entry::Entries;
-use super::state_machine::StateMachine;
-use super::types::{EntryId, Index, Term};
+use crate::log::{BackUpHint, Entries};
+use crate::quorum::Configuration;
+use crate::state_machine::StateMachine;
+use crate::types::{EntryId, Index, Term};
 
 /// A message from one server to another.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Message {
-    /// A candidate gathers votes (§5.2).
+    /// A candidate's request for a vote (§5.2).
     RequestVote(RequestVote),
-    /// The answer to a `RequestVote`.
+    /// The reply to a `RequestVote`.
     RequestVoteReply(RequestVoteReply),
-    /// A leader replicates entries; without any it is a heartbeat (§5.2, §5.3).
+    /// A leader's request to append entries. Without entries it is a heartbeat (§5.2, §5.3).
     AppendEntries(AppendEntries),
-    /// The answer to an `AppendEntries`.
+    /// The reply to an `AppendEntries`.
     AppendEntriesReply(AppendEntriesReply),
-    /// A server asks whether it would get the vote in `term`, without raising its own term
-    /// (dissertation §9.6).
+    /// A request for a pre-vote (dissertation §9.6).
     PreVote(PreVote),
-    /// The answer to a `PreVote`.
+    /// The reply to a `PreVote`.
     PreVoteReply(PreVoteReply),
-    /// A leader sends a part of its snapshot to a follower that is too far behind (§7).
+    /// A chunk of the leader's snapshot (§7).
     InstallSnapshot(InstallSnapshot),
-    /// The answer to an `InstallSnapshot`.
+    /// The reply to an `InstallSnapshot`.
     InstallSnapshotReply(InstallSnapshotReply),
-    /// A leader asks the receiver to stand for election at once (dissertation §3.10).
+    /// A leader's request to start an election immediately (dissertation §3.10).
     TimeoutNow(TimeoutNow),
-    /// A leader makes sure that it still leads before it answers a read (§8).
+    /// A request to confirm leadership for a read, or to obtain a read index (§8).
     ReadIndex(ReadIndex),
-    /// The answer to a `ReadIndex`.
+    /// The reply to a `ReadIndex`.
     ReadIndexReply(ReadIndexReply),
 }
 
-/// A candidate gathers votes (§5.2).
+/// A candidate's request for a vote (§5.2).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct RequestVote {
     /// The candidate's term.
     pub term: Term,
-    /// The last entry of the candidate's log (§5.4.1).
+    /// The candidate's `lastLogIndex` and `lastLogTerm` (§5.4.1).
     pub last: EntryId,
-    /// Whether a leader told the candidate to stand, or somebody made its timer run out by hand:
-    /// then it is heard even by who hears a leader (§6; dissertation §4.2.3).
+    /// Whether a leadership transfer or an operator triggered the election. A forced election
+    /// overrides leader stickiness (§6; dissertation §4.2.3).
     pub forced: bool,
 }
 
-/// The answer to a `RequestVote`.
+/// The reply to a `RequestVote`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct RequestVoteReply {
     /// The voter's term, for the candidate to update itself.
     pub term: Term,
-    /// Whether the candidate has the vote.
+    /// Whether the vote was granted.
     pub granted: bool,
 }
 
-/// A leader replicates entries; without any it is a heartbeat (§5.2, §5.3).
+/// A leader's request to append entries. Without entries it is a heartbeat (§5.2, §5.3).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct AppendEntries {
     /// The leader's term.
     pub term: Term,
-    /// The place just before the entries, for the consistency check.
+    /// `prevLogIndex` and `prevLogTerm`, for the consistency check.
     pub prev: EntryId,
     /// The entries to store, empty for a heartbeat.
     pub entries: Entries,
@@ -74,106 +71,106 @@ pub struct AppendEntries {
     pub commit: Index,
 }
 
-/// The answer to an `AppendEntries`.
+/// The reply to an `AppendEntries`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct AppendEntriesReply {
     /// The follower's term, for the leader to update itself.
     pub term: Term,
-    /// Whether the follower's log held the place just before the entries.
+    /// Whether the consistency check passed (`success` in Figure 2).
     pub accepted: bool,
-    /// Up to where the follower's log is known to equal the leader's; in a refusal the place
-    /// before the entries, where it does not, or 0 if the request was from an earlier term.
+    /// On success, the highest index known to match the leader's log. On rejection, the request's
+    /// `prevLogIndex`, or 0 if the request was from an earlier term.
     ///
-    /// Figure 2 lets the leader infer it from its request; on a network that reorders and
-    /// doubles messages the reply has to say it.
+    /// In Figure 2 the leader infers this from its request. Here messages can be reordered and
+    /// duplicated, so the reply carries it.
     pub match_index: Index,
-    /// In a refusal, if logs are backed up by terms: what the follower has at that place (§5.3).
+    /// On rejection, a hint about the follower's log, if backing up by terms is enabled (§5.3).
     pub hint: Option<BackUpHint>,
 }
 
-/// A server asks whether it would get the vote in `term`, without raising its own term
+/// A request that asks whether the sender would get a vote in `term`. Neither side changes its term
 /// (dissertation §9.6).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct PreVote {
-    /// The term in which it would stand.
+    /// The term in which the sender would be a candidate.
     pub term: Term,
-    /// The last entry of its log.
+    /// The last entry of the sender's log.
     pub last: EntryId,
 }
 
-/// The answer to a `PreVote`.
+/// The reply to a `PreVote`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct PreVoteReply {
-    /// In a yes the term asked about; in a no the voter's own.
+    /// The requested term if granted, and the voter's current term otherwise.
     pub term: Term,
-    /// Whether it would get the vote.
+    /// Whether the pre-vote was granted.
     pub granted: bool,
 }
 
-/// A leader sends a part of its snapshot to a follower that is too far behind (§7).
+/// A chunk of the leader's snapshot, for a follower that needs compacted entries (§7).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct InstallSnapshot {
     /// The leader's term.
     pub term: Term,
-    /// The last entry that the snapshot stands for.
+    /// The last entry that the snapshot covers.
     pub last: EntryId,
-    /// The members as of that entry.
+    /// The configuration as of that entry.
     pub configuration: Configuration,
-    /// How many values came before those in this chunk.
+    /// The number of values that precede this chunk.
     pub offset: u64,
-    /// The values of this chunk; with the last one, the sessions as well.
+    /// The values in this chunk. The last chunk also carries the client sessions.
     pub chunk: Arc<StateMachine>,
     /// Whether this is the last chunk.
     pub done: bool,
 }
 
-/// The answer to an `InstallSnapshot`.
+/// The reply to an `InstallSnapshot`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct InstallSnapshotReply {
     /// The follower's term, for the leader to update itself.
     pub term: Term,
     /// The snapshot that this reply is about; `0@0` if the request was from an earlier term.
     pub last: EntryId,
-    /// How many of its values the follower has.
+    /// The number of values that the follower has received.
     pub received: u64,
-    /// Whether it has all that the snapshot holds.
+    /// Whether the follower has everything that the snapshot covers.
     ///
-    /// Figure 13 lets the leader infer this; on a network that reorders and doubles messages the
-    /// reply has to say it.
+    /// In Figure 13 the leader infers this from its request. Here messages can be reordered and
+    /// duplicated, so the reply carries it.
     pub done: bool,
 }
 
-/// A leader asks the receiver to stand for election at once (dissertation §3.10).
+/// A leader's request to start an election immediately (dissertation §3.10).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct TimeoutNow {
     /// The leader's term.
     pub term: Term,
 }
 
-/// A leader makes sure that it still leads before it answers a read (§8); or a follower that is to
-/// answer one itself asks its leader how much is committed (dissertation §6.4).
+/// A leader's request to confirm its leadership before it answers a read (§8), or a follower's
+/// request for a read index (dissertation §6.4).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ReadIndex {
     /// The sender's term.
     pub term: Term,
-    /// The number of the round; of the read, where a follower asks.
+    /// The leader's round number, or the read's ID if a follower sent the request.
     pub round: u64,
-    /// Whether a follower asks.
+    /// Whether a follower sent the request.
     pub follower: bool,
 }
 
-/// The answer to a `ReadIndex`.
+/// The reply to a `ReadIndex`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ReadIndexReply {
-    /// The follower's term.
+    /// The sender's term.
     pub term: Term,
     /// The round that this reply answers; 0 if the request was from an earlier term.
     pub round: u64,
-    /// How much is committed, where a follower asked and the sender led.
+    /// The read index, in a leader's reply to a follower.
     pub commit: Option<Index>,
 }
 
-/// A call or a reply is a message as it stands.
+/// Implements `From` for each request and reply type.
 macro_rules! into_message {
     ($($kind:ident)*) => {$(
         impl From<$kind> for Message {
@@ -189,30 +186,30 @@ into_message! {
     InstallSnapshot InstallSnapshotReply TimeoutNow ReadIndex ReadIndexReply
 }
 
-/// The kind of a [`Message`], by the name of its RPC.
+/// The kind of a [`Message`], without its fields.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum MessageKind {
-    /// A candidate asks for a vote.
+    /// A [`RequestVote`].
     RequestVote,
-    /// The answer to it.
+    /// A [`RequestVoteReply`].
     RequestVoteReply,
-    /// A leader sends entries or a heartbeat.
+    /// An [`AppendEntries`].
     AppendEntries,
-    /// The answer to it.
+    /// An [`AppendEntriesReply`].
     AppendEntriesReply,
-    /// A server asks whether it would get a vote.
+    /// A [`PreVote`].
     PreVote,
-    /// The answer to it.
+    /// A [`PreVoteReply`].
     PreVoteReply,
-    /// A leader sends a part of its snapshot.
+    /// An [`InstallSnapshot`].
     InstallSnapshot,
-    /// The answer to it.
+    /// An [`InstallSnapshotReply`].
     InstallSnapshotReply,
-    /// A leader hands its leadership over.
+    /// A [`TimeoutNow`].
     TimeoutNow,
-    /// A leader makes sure that it leads.
+    /// A [`ReadIndex`].
     ReadIndex,
-    /// The answer to it.
+    /// A [`ReadIndexReply`].
     ReadIndexReply,
 }
 
@@ -232,7 +229,7 @@ impl MessageKind {
         Self::ReadIndexReply,
     ];
 
-    /// The name as the paper writes it.
+    /// Returns the name of the message type, such as `AppendEntries`.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -250,7 +247,7 @@ impl MessageKind {
         }
     }
 
-    /// Whether this is an answer.
+    /// Returns whether this is a reply.
     #[must_use]
     pub fn is_reply(self) -> bool {
         matches!(
@@ -265,7 +262,7 @@ impl MessageKind {
 }
 
 impl Message {
-    /// The sender's term; in a `PreVote` and a yes to it the term in which it would stand.
+    /// Returns the sender's term or, for a `PreVote` and a granted reply to one, the proposed term.
     #[must_use]
     pub fn term(&self) -> Term {
         match *self {
@@ -283,13 +280,13 @@ impl Message {
         }
     }
 
-    /// Whether its term is one that somebody is in, and not only asks about.
+    /// Returns whether [`Message::term`] is the sender's actual term rather than a proposed one.
     #[must_use]
     pub fn has_real_term(&self) -> bool {
         !matches!(self, Self::PreVote(_) | Self::PreVoteReply(PreVoteReply { granted: true, .. }))
     }
 
-    /// Which RPC, and whether it is the request or the reply.
+    /// Returns the kind of this message.
     #[must_use]
     pub fn kind(&self) -> MessageKind {
         match self {

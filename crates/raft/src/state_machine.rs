@@ -1,4 +1,4 @@
-//! The state machine: committed values in order, each client's command once (§8).
+//! The replicated state machine: a list of values, with client sessions for deduplication (§8).
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use list::List;
 
-use super::types::Value;
+use crate::types::Value;
 
-/// The name of a client's session, `C1`, `C2`, ….
+/// A client's ID, displayed as `C1`, `C2` and so on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ClientId(pub u16);
 
@@ -18,12 +18,12 @@ impl fmt::Display for ClientId {
     }
 }
 
-/// Which command of which client: the same when the client asks again (§8). Printed `C1.3`.
+/// The client and serial number that identify a command across retries (§8). Displayed as `C1.3`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ClientSession {
     /// The client.
     pub client: ClientId,
-    /// The number of the command, from 1; a client's next command has the next number.
+    /// The command's serial number. Each client numbers its commands consecutively from 1.
     pub serial: u32,
 }
 
@@ -33,9 +33,9 @@ impl fmt::Display for ClientSession {
     }
 }
 
-/// The state machine: the values that were applied, and the latest serial number of each client.
+/// The applied values, and the latest serial number of each client.
 ///
-/// A copy costs nothing until one of the two changes, and then little.
+/// Cloning is cheap because clones share their unchanged data.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct StateMachine {
     values: List<Value>,
@@ -43,13 +43,13 @@ pub struct StateMachine {
 }
 
 impl StateMachine {
-    /// The state after these values, without sessions.
+    /// Creates a state machine with the given values and no sessions.
     #[must_use]
     pub fn of(values: Vec<Value>) -> Self {
         Self { values: values.into_iter().collect(), sessions: Arc::default() }
     }
 
-    /// The state after these values, and after these latest numbers of clients' commands (§8).
+    /// Creates a state machine with the given values and each client's latest command (§8).
     #[must_use]
     pub fn with_sessions(
         values: impl IntoIterator<Item = Value>,
@@ -59,50 +59,50 @@ impl StateMachine {
         Self { values: values.into_iter().collect(), sessions: Arc::new(sessions) }
     }
 
-    /// The latest number of each client's commands (§8).
+    /// Iterates over each client's latest command (§8).
     pub fn sessions(&self) -> impl ExactSizeIterator<Item = ClientSession> {
         self.sessions.iter().map(|(&client, &serial)| ClientSession { client, serial })
     }
 
-    /// The values that were applied, in order.
+    /// Iterates over the applied values in order.
     #[must_use]
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &Value> + ExactSizeIterator + Clone {
         self.values.iter()
     }
 
-    /// The values that were applied, without the first `count`.
-    pub(super) fn values_from(
+    /// Iterates over the applied values, skipping the first `count`.
+    pub(crate) fn values_from(
         &self,
         count: usize,
     ) -> impl ExactSizeIterator<Item = &Value> + Clone {
         self.values.iter_from(count)
     }
 
-    /// The values, one after the other.
+    /// Returns the concatenation of the applied values.
     #[must_use]
     pub fn text(&self) -> String {
         self.values.iter().map(Value::as_str).collect()
     }
 
-    /// Whether this command has been applied, or a later one of the same client (§8).
+    /// Returns whether this command, or a later one from the same client, has been applied (§8).
     #[must_use]
     pub fn has_applied(&self, session: ClientSession) -> bool {
         self.sessions.get(&session.client).is_some_and(|&latest| session.serial <= latest)
     }
 
-    /// Takes a command.
-    pub(super) fn apply(&mut self, value: Value) {
+    pub(crate) fn apply(&mut self, value: Value) {
         self.values.push(value);
     }
 
     /// Records that this command of a client has been applied.
-    pub(super) fn remember(&mut self, session: ClientSession) {
+    pub(crate) fn remember(&mut self, session: ClientSession) {
         let latest = Arc::make_mut(&mut self.sessions).entry(session.client).or_default();
         *latest = session.serial.max(*latest);
     }
 
-    /// A state machine with these sessions and other values: what the last chunk of a snapshot carries.
-    pub(super) fn with_values(&self, values: Vec<Value>) -> Self {
+    /// Returns a state machine with the same sessions and different values. Used to build and to
+    /// reassemble snapshot chunks.
+    pub(crate) fn with_values(&self, values: Vec<Value>) -> Self {
         Self { values: values.into_iter().collect(), sessions: self.sessions.clone() }
     }
 }

@@ -1,42 +1,42 @@
-//! The small vocabulary of the algorithm: who, when, where in the log, what.
+//! Basic types: server IDs, time, terms, log positions and client values.
 
 use std::fmt;
 
 use arrayvec::ArrayString;
 
-/// Virtual time or a span of it, in microseconds.
+/// A virtual time or duration, in microseconds.
 pub type Micros = u64;
 
-/// A term, Raft's logical clock (§5.1). 0 before the first election.
+/// A term, Raft's logical clock (§5.1). It is 0 before the first election.
 pub type Term = u64;
 
-/// A position in the log, counted from 1. 0 stands before the first entry.
+/// A log index. The first entry has index 1, and 0 means "before the first entry".
 pub type Index = u64;
 
-/// The most servers that a cluster can have.
+/// The maximum number of servers in a cluster.
 pub const MAX_SERVERS: usize = 9;
 
-/// The most bytes that the value of a client request can have.
+/// The maximum size of a client's value, in bytes.
 pub const MAX_VALUE_BYTES: usize = 16;
 
-/// The name of a server, `S1` to `S9`.
+/// A server's ID, from `S1` to `S9`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ServerId(u8);
 
 impl ServerId {
-    /// The server with this number; `None` unless it is 1 to 9.
+    /// Returns the ID with this number, or `None` unless the number is 1 to 9.
     #[must_use]
     pub fn new(number: usize) -> Option<Self> {
         (1..=MAX_SERVERS).contains(&number).then_some(Self(number as u8))
     }
 
-    /// The number in the name: 3 for `S3`.
+    /// Returns the server's number: 3 for `S3`.
     #[must_use]
     pub fn number(self) -> usize {
         usize::from(self.0)
     }
 
-    /// The place of this server in arrays that hold one item a server: 2 for `S3`.
+    /// Returns the server's zero-based index in per-server arrays: 2 for `S3`.
     #[must_use]
     pub fn slot(self) -> usize {
         self.number() - 1
@@ -55,83 +55,83 @@ impl fmt::Debug for ServerId {
     }
 }
 
-/// A set of servers, iterated in the order of their numbers.
+/// A set of servers, iterated in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct ServerSet(u16);
 
 impl ServerSet {
-    /// The first `count` servers: `S1` to `S{count}`.
+    /// Returns the first `count` servers: `S1` to `S{count}`.
     #[must_use]
     pub fn first(count: usize) -> Self {
         (1..=count).filter_map(ServerId::new).collect()
     }
 
-    /// Adds a server; adding it again changes nothing.
+    /// Adds a server to the set.
     pub fn insert(&mut self, server: ServerId) {
         self.0 |= 1 << server.slot();
     }
 
-    /// Removes a server; removing it again changes nothing.
+    /// Removes a server from the set, if present.
     pub fn remove(&mut self, server: ServerId) {
         self.0 &= !(1 << server.slot());
     }
 
-    /// Whether the server is in the set.
+    /// Returns whether the server is in the set.
     #[must_use]
     pub fn contains(self, server: ServerId) -> bool {
         self.0 & (1 << server.slot()) != 0
     }
 
-    /// How many servers there are.
+    /// Returns the number of servers in the set.
     #[must_use]
     pub fn len(self) -> usize {
         self.0.count_ones() as usize
     }
 
-    /// Whether there is none.
+    /// Returns whether the set is empty.
     #[must_use]
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// The set and this server.
+    /// Returns this set with `server` added.
     #[must_use]
     pub fn with(mut self, server: ServerId) -> Self {
         self.insert(server);
         self
     }
 
-    /// The set without this server.
+    /// Returns this set with `server` removed.
     #[must_use]
     pub fn without(mut self, server: ServerId) -> Self {
         self.remove(server);
         self
     }
 
-    /// The servers that are in either set.
+    /// Returns the servers that are in either set.
     #[must_use]
     pub fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// The servers that are in both sets.
+    /// Returns the servers that are in both sets.
     #[must_use]
     pub fn intersection(self, other: Self) -> Self {
         Self(self.0 & other.0)
     }
 
-    /// The servers of this set that are not in the other.
+    /// Returns the servers that are in this set but not in `other`.
     #[must_use]
     pub fn difference(self, other: Self) -> Self {
         Self(self.0 & !other.0)
     }
 
-    /// The servers in the order of their numbers.
+    /// Iterates over the servers in ascending order.
     pub fn iter(self) -> impl DoubleEndedIterator<Item = ServerId> + Clone {
         (1..=MAX_SERVERS as u8).map(ServerId).filter(move |&server| self.contains(server))
     }
 
-    /// How many of these servers make a majority: any two majorities overlap (§5.2).
+    /// Returns the size of a majority of this set. Any two majorities overlap (§5.2).
     #[must_use]
     pub fn majority(self) -> usize {
         self.len() / 2 + 1
@@ -161,15 +161,15 @@ impl fmt::Debug for ServerSet {
     }
 }
 
-/// Where an entry stands and in which term it was made, printed `4@2`.
+/// The index and term of an entry, displayed as `4@2`.
 ///
-/// Two entries with the same id hold the same value (Log Matching, §5.3). `0@0` stands before
-/// the first entry.
+/// Two entries with the same ID have the same content (Log Matching, §5.3). `0@0` precedes the
+/// first entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct EntryId {
-    /// Position in the log, from 1.
+    /// The position in the log, starting at 1.
     pub index: Index,
-    /// The term of the leader that made the entry.
+    /// The term of the leader that created the entry.
     pub term: Term,
 }
 
@@ -179,54 +179,54 @@ impl fmt::Display for EntryId {
     }
 }
 
-/// A value that a client gives the state machine: one to [`MAX_VALUE_BYTES`] bytes of visible
-/// text.
+/// A client's command for the state machine: 1 to [`MAX_VALUE_BYTES`] bytes of visible text.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Value(ArrayString<MAX_VALUE_BYTES>);
 
-/// Why a text can't be a [`Value`].
+/// The reason a string is not a valid [`Value`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ValueError {
-    /// There is nothing in it.
+    /// The string is empty.
     Empty,
-    /// More than [`MAX_VALUE_BYTES`] bytes.
+    /// The string is longer than [`MAX_VALUE_BYTES`] bytes.
     TooLong,
-    /// A character that the script language needs for itself, or one that can't be seen.
+    /// The string contains whitespace, a control character or a character reserved by the script
+    /// language.
     Forbidden(char),
-    /// A word that stands for an entry that no client asks for.
+    /// The string would be mistaken for a no-op or a configuration entry.
     Reserved,
 }
 
 impl fmt::Display for ValueError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Empty => write!(f, "a value needs at least one character"),
-            Self::TooLong => write!(f, "a value has at most {MAX_VALUE_BYTES} bytes"),
+            Self::Empty => write!(f, "a value cannot be empty"),
+            Self::TooLong => write!(f, "a value cannot be longer than {MAX_VALUE_BYTES} bytes"),
             Self::Forbidden(c) => write!(
                 f,
-                "a value can't contain {c:?} (visible characters other than \", @ and # only)"
+                "a value cannot contain {c:?}: use visible characters other than \", @ and #"
             ),
-            Self::Reserved => write!(
-                f,
-                "{NO_OP} stands for a leader's own empty entry, {MEMBERS}… for a change of members"
-            ),
+            Self::Reserved => {
+                write!(f, "{NO_OP} and {MEMBERS}… are reserved for no-op and configuration entries")
+            }
         }
     }
 }
 
 impl std::error::Error for ValueError {}
 
-/// How an empty entry is written.
-pub(super) const NO_OP: &str = "no-op";
+/// The text form of a no-op entry.
+pub(crate) const NO_OP: &str = "no-op";
 
-/// How an entry with members begins: `members:S1,S2`, or `members:S1,S2/S2,S3` for C-old,new.
-pub(super) const MEMBERS: &str = "members:";
+/// The prefix of a configuration entry's text form: `members:S1,S2`, or `members:S1,S2/S2,S3` for
+/// C-old,new.
+pub(crate) const MEMBERS: &str = "members:";
 
 impl Value {
-    /// Checks a text that came from a person.
+    /// Validates `text` as a value.
     ///
     /// # Errors
-    /// A [`ValueError`] that says what is wrong with it.
+    /// Fails if the text is empty, too long or reserved, or contains a forbidden character.
     pub fn new(text: &str) -> Result<Self, ValueError> {
         if text.is_empty() {
             return Err(ValueError::Empty);
@@ -234,14 +234,14 @@ impl Value {
         if text == NO_OP || text.starts_with(MEMBERS) {
             return Err(ValueError::Reserved);
         }
-        let unfit = |c: &char| c.is_whitespace() || c.is_control() || "\"@#".contains(*c);
-        if let Some(c) = text.chars().find(unfit) {
+        let is_forbidden = |c: &char| c.is_whitespace() || c.is_control() || "\"@#".contains(*c);
+        if let Some(c) = text.chars().find(is_forbidden) {
             return Err(ValueError::Forbidden(c));
         }
         ArrayString::from(text).map(Self).map_err(|_| ValueError::TooLong)
     }
 
-    /// The text.
+    /// Returns the value as a string.
     #[must_use]
     pub fn as_str(&self) -> &str {
         self.0.as_str()

@@ -1,5 +1,6 @@
-//! The Raft paper ("In Search of an Understandable Consensus Algorithm", extended version) and
-//! what Ongaro's dissertation adds, sentence by sentence: one test a claim, named for it.
+//! Tests the claims of the Raft paper ("In Search of an Understandable Consensus Algorithm",
+//! extended version) and of Ongaro's dissertation. Each test is named after the claim that it
+//! checks.
 
 mod paper {
     mod back_up;
@@ -12,11 +13,11 @@ mod paper {
     mod membership;
     mod pipeline;
     mod pre_vote;
-    mod prose;
     mod reads;
     mod replication;
     mod restart;
     mod restriction;
+    mod rule_table;
     mod sessions;
     mod single_server;
     mod terms;

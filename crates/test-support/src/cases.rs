@@ -1,16 +1,16 @@
-//! How many inputs a test draws, and from which seed: the same in every run, unless
-//! `PROPTEST_RNG_SEED` and `PROPTEST_CASES` ask for others.
+//! The number of cases and the seed for property tests. Both are fixed, unless `PROPTEST_CASES` or
+//! `PROPTEST_RNG_SEED` overrides them.
 
 use proptest::test_runner::{Config, RngSeed};
 
-/// So many cases, unless the environment asks for another number.
-pub fn cases(usual: u32) -> Config {
-    let by_environment = Config::default();
-    let rng_seed = match by_environment.rng_seed {
+/// Returns a config that runs `default_cases` cases, unless the environment overrides it.
+pub fn cases(default_cases: u32) -> Config {
+    let from_env = Config::default();
+    let rng_seed = match from_env.rng_seed {
         RngSeed::Random => RngSeed::Fixed(20_141_010),
         fixed => fixed,
     };
-    let asked_for = std::env::var_os("PROPTEST_CASES").is_some();
-    let cases = if asked_for { by_environment.cases } else { usual };
-    Config { cases, rng_seed, failure_persistence: None, ..by_environment }
+    let is_overridden = std::env::var_os("PROPTEST_CASES").is_some();
+    let cases = if is_overridden { from_env.cases } else { default_cases };
+    Config { cases, rng_seed, failure_persistence: None, ..from_env }
 }

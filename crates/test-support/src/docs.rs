@@ -1,49 +1,49 @@
-//! The pages for those who use the project, README.md and docs/*.md, and the code that they show.
+//! Extracts code blocks and commands from README.md and docs/*.md, so that tests can run them.
 
 use std::fs;
 use std::path::PathBuf;
 
-/// A block of code on a page.
+/// A code block in the documentation.
 pub struct CodeBlock {
-    /// `page:line` of its first line.
+    /// The location of its first line, as `page:line`.
     pub place: String,
-    /// The text after the opening fence; empty if the block is indented by four spaces instead.
+    /// The text after the opening fence, or empty for an indented block.
     pub language: String,
     pub text: String,
 }
 
 impl CodeBlock {
-    /// The name of its page, such as `lab.md`.
+    /// Returns the file name of the block's page, such as `lab.md`.
     pub fn page(&self) -> &str {
         self.place.split(':').next().unwrap_or_default()
     }
 
-    /// Whether it is for a shell: its first line calls the program or Cargo.
+    /// Returns whether the block's first line runs `raft-workshop` or `cargo`.
     pub fn has_calls(&self) -> bool {
         let first = self.text.lines().next().unwrap_or_default();
         ["raft-workshop", "cargo"].iter().any(|program| !calls_in(program, first).is_empty())
     }
 
-    /// Whether it is HTML that shows the page in a frame.
+    /// Returns whether the block is an `<iframe>` that embeds the app.
     pub fn is_frame(&self) -> bool {
         self.text.starts_with("<iframe ")
     }
 }
 
-/// A call of a program of this project, somewhere on a page.
+/// A command line in the documentation that runs one of this project's binaries.
 pub struct DocCall {
-    /// `page:line`.
+    /// The location, as `page:line`.
     pub place: String,
-    /// The arguments, without the name of the program.
+    /// The arguments, without the program name.
     pub arguments: Vec<String>,
 }
 
-/// The pages, each with the name by which errors call it.
+/// Returns the file name and text of each page.
 fn pages() -> Vec<(String, String)> {
     let top = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..");
     let docs = fs::read_dir(top.join("docs")).expect("the docs can be read");
     let docs = docs.map(|entry| entry.expect("an entry can be read").path());
-    let is_page = |path: &PathBuf| path.extension().is_some_and(|ending| ending == "md");
+    let is_page = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "md");
     let mut paths: Vec<PathBuf> = docs.filter(is_page).collect();
     paths.push(top.join("README.md"));
     paths.sort();
@@ -54,12 +54,12 @@ fn pages() -> Vec<(String, String)> {
     paths.into_iter().map(page).collect()
 }
 
-/// All blocks of code on all pages.
+/// Returns the code blocks of all pages.
 pub fn blocks() -> Vec<CodeBlock> {
     pages().iter().flat_map(|(name, page)| blocks_of(name, page)).collect()
 }
 
-/// The blocks of a page: those between fences, and those that are set in by four spaces.
+/// Returns the fenced and indented code blocks of a page.
 fn blocks_of(name: &str, page: &str) -> Vec<CodeBlock> {
     let mut blocks: Vec<CodeBlock> = Vec::new();
     let lines: Vec<&str> = page.lines().collect();
@@ -92,7 +92,8 @@ fn blocks_of(name: &str, page: &str) -> Vec<CodeBlock> {
     blocks
 }
 
-/// All calls of a program, such as `cargo xtask`, on all pages: in blocks and in running text.
+/// Returns every invocation of a program, such as `cargo xtask`, in indented blocks and inline
+/// code.
 pub fn calls_of(program: &str) -> Vec<DocCall> {
     let mut calls = Vec::new();
     for (name, page) in pages() {
@@ -108,14 +109,14 @@ pub fn calls_of(program: &str) -> Vec<DocCall> {
     calls
 }
 
-/// The arguments of each call of a program in a line for a shell, which may have quotes, pipes, a
-/// redirection at the end of a call, and a comment.
+/// Returns the arguments of each invocation of a program in a shell command line. Supports quotes,
+/// pipes, a trailing redirection and a comment.
 pub fn calls_in(program: &str, line: &str) -> Vec<Vec<String>> {
     let mut commands = vec![vec![String::new()]];
     let mut quote = None;
     for c in line.chars() {
-        let command = commands.last_mut().expect("there is always one");
-        let word = command.last_mut().expect("there is always one");
+        let command = commands.last_mut().expect("the list is never empty");
+        let word = command.last_mut().expect("the list is never empty");
         match c {
             _ if quote == Some(c) => quote = None,
             '\'' | '"' if quote.is_none() => quote = Some(c),
@@ -141,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_for_a_shell_is_read_as_a_shell_reads_it() {
+    fn parses_quotes_pipes_redirections_and_comments() {
         let line = "echo 'until | leader' | xt play -  --to \"a b\" > out.txt # says xt too";
         assert_eq!(calls_in("xt", line), [["play", "-", "--to", "a b"]]);
         assert_eq!(calls_in("cargo xt", "cargo xt test | cargo xt"), [vec!["test"], vec![]]);

@@ -1,61 +1,60 @@
-//! Goldens: files that hold, to the letter, what a test must come to.
+//! Golden files, which hold the exact expected output of a test.
 //!
-//! With the environment variable `UPDATE_GOLDENS=1` the tests write them anew; look at the diff
-//! before you keep it.
+//! Set `UPDATE_EXPECT=1` or `UPDATE_GOLDENS=1` to regenerate them, and review the diff.
 //!
-//! A golden of a script is one file: the script, and behind each command, as comments, what must
-//! come of it. So the file stays a script, which `cargo xtask play FILE` runs.
+//! A golden script holds each command's expected output in comments after that command. It
+//! therefore remains a valid script, which `cargo xtask play FILE` can run.
 
 use std::fs;
 use std::path::Path;
 
-/// How the lines begin that the tests write into a script: what came of the command above.
-const WRITTEN: [&str; 2] = [OUTPUT, ERROR];
+/// The prefixes of the generated lines in a golden script.
+const GENERATED: [&str; 2] = [OUTPUT, ERROR];
 
-/// The prefix of a line with output of the command above.
+/// The prefix of a line of output from the preceding command.
 pub const OUTPUT: &str = "#|";
 
-/// The error with which the command above ended.
+/// The prefix of the preceding command's error.
 pub const ERROR: &str = "#!";
 
-/// Holds what a test came to against a golden; `UPDATE_GOLDENS=1` writes the golden instead.
+/// Compares `actual` with a golden file, or overwrites the file if an update was requested.
 ///
 /// # Errors
-/// Where they differ first.
-pub fn hold(golden: &Path, is: &str) -> Result<(), String> {
+/// Describes the first line that differs.
+pub fn hold(golden: &Path, actual: &str) -> Result<(), String> {
     if ["UPDATE_EXPECT", "UPDATE_GOLDENS"].iter().any(|name| std::env::var_os(name).is_some()) {
-        fs::write(golden, is).map_err(|error| format!("{}: {error}", golden.display()))?;
+        fs::write(golden, actual).map_err(|error| format!("{}: {error}", golden.display()))?;
         return Ok(());
     }
-    let should_be = fs::read_to_string(golden).unwrap_or_default();
-    let (mut is_lines, mut should_be_lines) = (is.lines(), should_be.lines());
+    let expected = fs::read_to_string(golden).unwrap_or_default();
+    let (mut actual_lines, mut expected_lines) = (actual.lines(), expected.lines());
     let mut number = 0;
     loop {
         number += 1;
-        let (is, should_be) = (is_lines.next(), should_be_lines.next());
-        if is.is_none() && should_be.is_none() {
+        let (actual, expected) = (actual_lines.next(), expected_lines.next());
+        if actual.is_none() && expected.is_none() {
             return Ok(());
         }
-        if is != should_be {
-            let [is, should_be] = [is, should_be].map(|line| line.unwrap_or("the end"));
+        if actual != expected {
+            let [actual, expected] = [actual, expected].map(|line| line.unwrap_or("<end of file>"));
             let golden = golden.display();
             return Err(format!(
-                "{golden}:{number}:\n  is        {is}\n  should be {should_be}\n\
-                 (UPDATE_GOLDENS=1 writes it anew)"
+                "{golden}:{number}:\n  actual   {actual}\n  expected {expected}\n\
+                 (set UPDATE_EXPECT=1 to regenerate it)"
             ));
         }
     }
 }
 
-/// A golden script with the lines that come of it now: all that is somebody's own stays, and behind
-/// each line stands what `comes_of` tells of it, given its number in `golden`, from 1.
-pub fn with_output(golden: &str, mut comes_of: impl FnMut(usize, &str) -> Vec<String>) -> String {
+/// Regenerates the output lines of a golden script and keeps all other lines. `output_of` receives
+/// each kept line with its 1-based number and returns the lines to insert after it.
+pub fn with_output(golden: &str, mut output_of: impl FnMut(usize, &str) -> Vec<String>) -> String {
     let mut written = String::new();
     for (number, line) in (1..).zip(golden.lines()) {
-        if WRITTEN.iter().any(|mark| line.starts_with(mark)) {
+        if GENERATED.iter().any(|mark| line.starts_with(mark)) {
             continue;
         }
-        for line in std::iter::once(line.to_owned()).chain(comes_of(number, line)) {
+        for line in std::iter::once(line.to_owned()).chain(output_of(number, line)) {
             written += &line;
             written.push('\n');
         }
@@ -68,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn old_output_makes_room_for_new() {
+    fn new_output_replaces_old_output() {
         let golden = "# a point\nhold\ntimeout S1\n#| old\n#! error\n# a remark\n";
         let written = with_output(golden, |number, line| match line {
             "timeout S1" => vec![format!("{OUTPUT} new, of line {number}")],

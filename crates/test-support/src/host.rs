@@ -1,4 +1,4 @@
-//! The machine that the bench runs on: its output and its clock.
+//! Output and CPU time for benchmarks, both natively and under Node.js.
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use native::{cpu_seconds, say};
@@ -15,7 +15,8 @@ mod native {
         println!("{line}");
     }
 
-    /// The CPU time of this thread, where the system tells it; else the time on the wall.
+    /// Returns this thread's CPU time, or the elapsed wall-clock time if the system does not report
+    /// it.
     pub fn cpu_seconds() -> f64 {
         static START: LazyLock<Instant> = LazyLock::new(Instant::now);
         let on_cpu_ns = std::fs::read_to_string("/proc/thread-self/schedstat")
@@ -51,7 +52,7 @@ mod node {
         log(line);
     }
 
-    /// The CPU time of Node.js.
+    /// Returns the CPU time of the Node.js process.
     pub fn cpu_seconds() -> f64 {
         let usage = cpu_usage();
         (usage.user() + usage.system()) / 1e6

@@ -1,12 +1,13 @@
-//! Lessons for tests: pages, and what makes a lesson of them.
+//! Lesson fixtures for tests.
 
-/// The file of a lesson with these pages.
+/// Returns a lesson file with these pages.
 pub fn lesson_file(pages: &[&str]) -> String {
     let front = "---\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n";
     format!("{front}\n{}", pages.join("\n---\n\n"))
 }
 
-/// Three questions; the first answer is wrong, the second one right. S1 leads from the second page on.
+/// Three quiz pages. In each, the first answer is wrong and the second is right. S1 is the leader
+/// from the second page on.
 pub const QUESTIONS: [&str; 3] = [
     "Who leads?
 
@@ -41,7 +42,7 @@ expect leader S1
 ",
 ];
 
-/// A task that there are several ways to do, and a page behind it.
+/// A task with several solutions, followed by a closing page.
 pub const TASK: [&str; 2] = [
     "Make S3 the leader.
 

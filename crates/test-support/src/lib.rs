@@ -1,5 +1,6 @@
-//! Shared test helpers: shorthands for logs and messages, one server alone, a table of servers.
-#![allow(missing_docs, reason = "for tests only; the names say it")]
+//! Shared test helpers: constructors for logs and messages, and harnesses for a single server and
+//! for a cluster.
+#![allow(missing_docs, reason = "simple test accessors need no documentation")]
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cases;
@@ -26,17 +27,17 @@ use raft::{
     RequestVote, RequestVoteReply, ServerId, ServerSet, Snapshot, StateMachine, Term, Value,
 };
 
-/// The server with this number.
+/// Returns the ID of the server with this number.
 pub fn s(number: usize) -> ServerId {
     ServerId::new(number).expect("a server has a number from 1 to 9")
 }
 
-/// The servers with these numbers.
+/// Returns the set of servers with these numbers.
 pub fn servers(numbers: &[usize]) -> ServerSet {
     numbers.iter().map(|&number| s(number)).collect()
 }
 
-/// The terms of the logs in Figure 7: the leader's, and those of its followers (a) to (f).
+/// The terms of the logs in Figure 7: the leader's, then those of followers (a) to (f).
 pub const FIGURE_7: [&[Term]; 7] = [
     &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
     &[1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -47,67 +48,68 @@ pub const FIGURE_7: [&[Term]; 7] = [
     &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 ];
 
-/// A client's value.
+/// Builds a client value.
 pub fn value(text: &str) -> Value {
-    Value::new(text).expect("a test's value is fit")
+    Value::new(text).expect("the value is valid")
 }
 
-/// A client that asks the leader.
+/// Builds a client command addressed to the leader.
 pub fn request(text: &str) -> Command {
     Command::Request(None, value(text))
 }
 
-/// A place in a log.
+/// Builds an entry ID.
 pub fn at(index: Index, term: Term) -> EntryId {
     EntryId { index, term }
 }
 
-/// The entry at a place. Its value tells the place, so that equal places hold equal values.
+/// Builds an entry whose value is derived from its index and term, so that equal IDs have equal
+/// values.
 pub fn entry(index: Index, term: Term) -> Entry {
     Entry { term, payload: Payload::Value(value(&format!("{index}.{term}"))) }
 }
 
-/// Entries of these terms, from `first` on.
+/// Builds entries with these terms, starting at index `first`.
 pub fn entries(first: Index, terms: &[Term]) -> Entries {
     (first..).zip(terms).map(|(index, &term)| entry(index, term)).collect()
 }
 
-/// A log whose entries have these terms.
+/// Builds a log whose entries have these terms.
 pub fn log(terms: &[Term]) -> Log {
     entries(1, terms).iter().copied().collect()
 }
 
-/// The terms of a log.
+/// Returns the terms of a log's entries.
 pub fn terms(log: &Log) -> Vec<Term> {
     log.entries().map(|entry| entry.term).collect()
 }
 
-/// A sheet: the current term, the vote, the terms of the log.
+/// Builds a persistent state from a term, a vote and the terms of the log.
 pub fn sheet(current_term: Term, voted_for: Option<usize>, terms: &[Term]) -> Persistent {
     Persistent { current_term, voted_for: voted_for.map(s), log: log(terms), snapshot: None }
 }
 
-/// A candidate asks for a vote.
+/// Builds a `RequestVote`.
 pub fn request_vote(term: Term, last: EntryId) -> Message {
     Message::RequestVote(RequestVote { term, last, forced: false })
 }
 
-/// A candidate asks for a vote that somebody made stand.
+/// Builds the `RequestVote` of a forced election.
 pub fn forced_request_vote(term: Term, last: EntryId) -> Message {
     Message::RequestVote(RequestVote { term, last, forced: true })
 }
 
-/// A voter grants its vote.
+/// Builds a reply that grants a vote.
 pub fn granted(term: Term) -> Message {
     Message::RequestVoteReply(RequestVoteReply { term, granted: true })
 }
 
-/// A voter refuses.
+/// Builds a reply that denies a vote.
 pub fn denied(term: Term) -> Message {
     Message::RequestVoteReply(RequestVoteReply { term, granted: false })
 }
 
-/// A leader sends entries of these terms behind `prev`.
+/// Builds an `AppendEntries` with entries of these terms after `prev`.
 pub fn append_entries(term: Term, prev: EntryId, terms: &[Term], commit: Index) -> Message {
     Message::AppendEntries(AppendEntries {
         term,
@@ -117,7 +119,7 @@ pub fn append_entries(term: Term, prev: EntryId, terms: &[Term], commit: Index) 
     })
 }
 
-/// A follower accepts entries.
+/// Builds a successful `AppendEntries` reply.
 pub fn accepted(term: Term, match_index: Index) -> Message {
     Message::AppendEntriesReply(AppendEntriesReply {
         term,
@@ -127,64 +129,63 @@ pub fn accepted(term: Term, match_index: Index) -> Message {
     })
 }
 
-/// A follower refuses entries, as the logs don't agree at this place.
-pub fn refused_at(term: Term, place: Index) -> Message {
+/// Builds the rejection of an `AppendEntries` whose consistency check failed at `prev_index`.
+pub fn refused_at(term: Term, prev_index: Index) -> Message {
     Message::AppendEntriesReply(AppendEntriesReply {
         term,
         accepted: false,
-        match_index: place,
+        match_index: prev_index,
         hint: None,
     })
 }
 
-/// A follower refuses entries, and doesn't say at which place.
+/// Builds the rejection of an `AppendEntries` from an earlier term.
 pub fn refused(term: Term) -> Message {
     refused_at(term, 0)
 }
 
-/// These members.
+/// Builds a configuration with these voters.
 pub fn simple(numbers: &[usize]) -> Configuration {
     Configuration::simple(servers(numbers))
 }
 
-/// C-old,new.
+/// Builds the joint configuration C-old,new.
 pub fn joint(old: &[usize], new: &[usize]) -> Configuration {
     Configuration::joint(servers(old), servers(new))
 }
 
-/// The entry of this term that sets the members.
+/// Builds a configuration entry.
 pub fn members_entry(term: Term, configuration: Configuration) -> Entry {
     Entry { term, payload: Payload::Members(configuration) }
 }
 
-/// A leader sends these very entries behind `prev`.
+/// Builds an `AppendEntries` with the given entries after `prev`.
 pub fn append(term: Term, prev: EntryId, entries: &[Entry], commit: Index) -> Message {
     Message::AppendEntries(AppendEntries { term, prev, entries: entries.into(), commit })
 }
 
-/// The values that a log of these terms leaves in a state machine, see [`entry`].
+/// Returns the values of a log with these terms, as built by [`entry`].
 pub fn values(terms: &[Term]) -> Vec<Value> {
     let payloads = (1..).zip(terms).map(|(index, &term)| entry(index, term).payload);
     payloads.filter_map(|payload| payload.value().copied()).collect()
 }
 
-/// A sheet whose snapshot stands for the first so many of the entries, among these members.
+/// Builds a persistent state whose first `upto` entries are compacted into a snapshot.
 pub fn compacted(
     current_term: Term,
     terms: &[Term],
     upto: usize,
     configuration: Configuration,
 ) -> Persistent {
-    let mut sheet = sheet(current_term, None, terms);
+    let mut persistent = sheet(current_term, None, terms);
     let last = at(upto as Index, terms[upto - 1]);
     let state = StateMachine::of(values(&terms[..upto]));
-    sheet.log.compact(last);
-    sheet.snapshot = Some(Arc::new(Snapshot { last, configuration, state }));
-    sheet
+    persistent.log.compact(last);
+    persistent.snapshot = Some(Arc::new(Snapshot { last, configuration, state }));
+    persistent
 }
 
-/// A leader sends a part of its snapshot: all values from `offset` to `end` of a log of these
-/// terms.
+/// Builds an `InstallSnapshot` with the values `offset..end` of a log with these terms.
 pub fn chunk(
     term: Term,
     terms: &[Term],
@@ -201,12 +202,12 @@ pub fn chunk(
     })
 }
 
-/// A follower has so much of a snapshot, or all of it.
+/// Builds an `InstallSnapshot` reply.
 pub fn installed(term: Term, last: EntryId, received: u64, done: bool) -> Message {
     Message::InstallSnapshotReply(InstallSnapshotReply { term, last, received, done })
 }
 
-/// The number of a client's command.
+/// Builds the session ID of a client's command.
 pub fn session(client: u16, serial: u32) -> ClientSession {
     ClientSession { client: ClientId(client), serial }
 }

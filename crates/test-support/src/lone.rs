@@ -1,4 +1,4 @@
-//! One server alone: the test is everybody else.
+//! A harness for a single server. The test plays the rest of the cluster.
 
 use raft::{
     Config, Effect, Index, Input, Leader, Message, Micros, Persistent, Role, RoleKind, Rule,
@@ -8,7 +8,7 @@ use rand_pcg::Pcg32;
 
 use super::{granted, s, terms, value};
 
-/// `S1`, and what it did in its last step.
+/// Server `S1` and the events of its last step.
 #[derive(Clone)]
 pub struct Lone {
     pub server: Server,
@@ -19,38 +19,38 @@ pub struct Lone {
 }
 
 impl Lone {
-    /// `S1` of so many servers, fresh.
+    /// Starts `S1` in a cluster of `count` servers, with an empty state.
     pub fn of(count: usize) -> Self {
         Self::with(count, Persistent::default())
     }
 
-    /// `S1` of so many servers, with this sheet.
-    pub fn with(count: usize, sheet: Persistent) -> Self {
-        Self::seeded(1, count, Config::default(), sheet)
+    /// Starts `S1` with this persistent state.
+    pub fn with(count: usize, persistent: Persistent) -> Self {
+        Self::seeded(1, count, Config::default(), persistent)
     }
 
-    /// `S1` of so many servers, with these settings and this sheet.
-    pub fn configured(count: usize, config: Config, sheet: Persistent) -> Self {
-        Self::seeded(1, count, config, sheet)
+    /// Starts `S1` with these settings and this persistent state.
+    pub fn configured(count: usize, config: Config, persistent: Persistent) -> Self {
+        Self::seeded(1, count, config, persistent)
     }
 
-    /// `S1` whose timeouts come from this seed.
-    pub fn seeded(seed: u64, count: usize, config: Config, sheet: Persistent) -> Self {
+    /// Starts `S1` with this seed for its election timeouts.
+    pub fn seeded(seed: u64, count: usize, config: Config, persistent: Persistent) -> Self {
         let members = ServerSet::first(count);
         let random = Pcg32::new(seed, 1);
-        let server = Server::start(s(1), members, config, sheet, random, 0);
+        let server = Server::start(s(1), members, config, persistent, random, 0);
         Self { server, now: 0, step_events: Vec::new(), members, config }
     }
 
-    /// `S1` of so many servers as the leader of `term`, just elected, with a log of these terms.
+    /// Returns `S1` as the newly elected leader of `term`, with a log of these terms.
     pub fn leader(count: usize, term: Term, log: &[Term]) -> Self {
         Self::configured_leader(count, Config::default(), term, log)
     }
 
-    /// Like `leader`, with this configuration.
+    /// Like `leader`, with these settings.
     pub fn configured_leader(count: usize, config: Config, term: Term, log: &[Term]) -> Self {
-        let sheet = super::sheet(term - 1, None, log);
-        let mut lone = Self::configured(count, config, sheet);
+        let persistent = super::sheet(term - 1, None, log);
+        let mut lone = Self::configured(count, config, persistent);
         lone.run_out(Timer::Election);
         for voter in 2..=count / 2 + 1 {
             lone.receive(voter, granted(term));
@@ -59,7 +59,7 @@ impl Lone {
         lone
     }
 
-    /// `S1` of so many servers as a candidate of `term`, with a log of these terms.
+    /// Returns `S1` as a candidate in `term`, with a log of these terms.
     pub fn candidate(count: usize, term: Term, log: &[Term]) -> Self {
         let mut lone = Self::with(count, super::sheet(term - 1, None, log));
         lone.run_out(Timer::Election);
@@ -67,63 +67,63 @@ impl Lone {
         lone
     }
 
-    /// `S1`, which nobody has told who the members are.
+    /// Starts `S1` as a joining server that does not know the configuration yet.
     pub fn stranger() -> Self {
         Self::of(0)
     }
 
-    /// As leader: this follower says that it has everything.
+    /// Delivers a reply in which `follower` acknowledges the entire log.
     pub fn match_all(&mut self, follower: usize) -> Vec<(usize, Message)> {
         let last = self.server.persistent().log.last_index();
         self.receive(follower, super::accepted(self.term(), last))
     }
 
-    /// Somebody asks for these members.
+    /// Requests a membership change to these voters.
     pub fn change(&mut self, numbers: &[usize]) -> Vec<(usize, Message)> {
         self.step(Input::ChangeMembers(super::servers(numbers)))
     }
 
-    /// The log entries after the snapshot, as text.
+    /// Returns the log entries after the snapshot, as text.
     pub fn entries(&self) -> Vec<String> {
         self.server.persistent().log.entries().map(ToString::to_string).collect()
     }
 
-    /// The index up to which its snapshot goes.
+    /// Returns the last index that the snapshot covers.
     pub fn snapshot(&self) -> Index {
         self.server.persistent().log.start().index
     }
 
-    /// Takes a step and tells what the server sent.
+    /// Steps the server and returns the messages that it sent.
     pub fn step(&mut self, input: Input<'_>) -> Vec<(usize, Message)> {
         self.step_events.clear();
         self.server.step(self.now, input, &mut self.step_events);
         self.sent()
     }
 
-    /// A message arrives.
+    /// Delivers a message.
     pub fn receive(&mut self, from: usize, message: Message) -> Vec<(usize, Message)> {
         self.step(Input::Receive { from: s(from), message: &message })
     }
 
-    /// As leader: this follower refuses what was sent to it last.
+    /// Delivers a reply in which `follower` rejects the entries from its current `nextIndex`.
     pub fn hear_refusal(&mut self, follower: usize, term: Term) -> Vec<(usize, Message)> {
         let leader = self.server.role().as_leader();
         let next = leader.map_or(1, |leader| leader.progress[s(follower).slot()].next_index);
         self.receive(follower, super::refused_at(term, next - 1))
     }
 
-    /// A client asks.
+    /// Submits a client command.
     pub fn request(&mut self, text: &str) -> Vec<(usize, Message)> {
         self.step(Input::Request(value(text)))
     }
 
-    /// Time passes until this timer runs out; whatever else may be due before is left out.
+    /// Advances time to this timer's deadline and fires it, skipping any earlier timers.
     pub fn run_out(&mut self, timer: Timer) -> Vec<(usize, Message)> {
         self.now = self.now.max(self.ends_at(timer).expect("this timer is running"));
         self.step(Input::Timer(timer))
     }
 
-    /// When this timer runs out.
+    /// Returns this timer's deadline if it is running.
     pub fn ends_at(&self, timer: Timer) -> Option<Micros> {
         match (timer, self.server.role()) {
             (Timer::Election, role) => role.election_timer().map(|timer| timer.ends_at),
@@ -144,13 +144,13 @@ impl Lone {
         }
     }
 
-    /// The crash and the start after it.
+    /// Crashes and restarts the server.
     pub fn restart(&mut self) {
         let (persistent, random) = self.server.clone().crash();
         self.server = Server::start(s(1), self.members, self.config, persistent, random, self.now);
     }
 
-    /// The messages that the server sent in its last step, each with its recipient.
+    /// Returns the messages sent in the last step, each with its receiver.
     pub fn sent(&self) -> Vec<(usize, Message)> {
         let sent = self.step_events.iter().filter_map(|event| match &event.effect {
             Effect::Sent { to, message, .. } => Some((to.number(), message.clone())),
@@ -159,12 +159,12 @@ impl Lone {
         sent.collect()
     }
 
-    /// Whether a rule fired in the last step.
+    /// Returns whether a rule fired in the last step.
     pub fn fired(&self, rule: Rule) -> bool {
         self.step_events.iter().any(|event| event.rule == rule)
     }
 
-    /// The values that the server applied in its last step.
+    /// Returns the indexes applied in the last step.
     pub fn just_applied(&self) -> Vec<Index> {
         let applied = self.step_events.iter().filter_map(|event| match event.effect {
             Effect::Applied { id, .. } => Some(id.index),
@@ -197,7 +197,7 @@ impl Lone {
         self.server.role().as_leader().expect("S1 leads")
     }
 
-    /// nextIndex and matchIndex for a follower.
+    /// Returns a follower's `nextIndex` and `matchIndex`.
     pub fn progress(&self, follower: usize) -> (Index, Index) {
         let progress = self.as_leader().progress[s(follower).slot()];
         (progress.next_index, progress.match_index)

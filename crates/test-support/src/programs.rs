@@ -1,4 +1,4 @@
-//! Programs that tests start, and that end with them: the host of rooms, NATS, and web servers.
+//! Child processes that live as long as a test: the room host, NATS and web servers.
 
 use std::io::{BufRead, BufReader, Read};
 use std::path::PathBuf;
@@ -8,10 +8,10 @@ use std::sync::mpsc;
 use std::time::Duration;
 use std::{env, fs, iter, process, thread};
 
-/// A program that is starting and says nothing for so long will not say what a test waits for.
-const LONGEST_SILENCE: Duration = Duration::from_secs(120);
+/// How long to wait for the next line of output from a starting process.
+const OUTPUT_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// A folder that is removed when the test ends.
+/// A temporary folder that is removed on drop.
 pub struct Folder(pub PathBuf);
 
 impl Folder {
@@ -24,14 +24,16 @@ impl Folder {
         Self(folder)
     }
 
-    /// Puts `fullchain.pem` and `privkey.pem` into it, self-signed, for 127.0.0.1 and `raft.example.org`.
+    /// Creates a self-signed `fullchain.pem` and `privkey.pem` for 127.0.0.1 and
+    /// `raft.example.org`.
     pub fn add_certificate(&self) {
-        let call = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=docs \
+        let arguments = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=docs \
             -addext subjectAltName=IP:127.0.0.1,DNS:raft.example.org \
             -out fullchain.pem -keyout privkey.pem";
-        let made = Command::new("openssl").args(call.split(' ')).current_dir(&self.0).output();
-        let made = made.expect("OpenSSL is installed, as by `cargo xtask test`");
-        assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
+        let result =
+            Command::new("openssl").args(arguments.split(' ')).current_dir(&self.0).output();
+        let result = result.expect("OpenSSL is required; `cargo xtask test` installs it");
+        assert!(result.status.success(), "{}", String::from_utf8_lossy(&result.stderr));
     }
 }
 
@@ -41,11 +43,11 @@ impl Drop for Folder {
     }
 }
 
-/// A program that is stopped when the test ends.
+/// A child process that is killed on drop.
 pub struct Running(Child);
 
 impl Running {
-    /// Ends it at once, by SIGKILL.
+    /// Kills the process with SIGKILL and waits for it to exit.
     pub fn kill(&mut self) {
         let _ = self.0.kill();
         let _ = self.0.wait();
@@ -58,43 +60,45 @@ impl Drop for Running {
     }
 }
 
-/// Starts the host of rooms on this port, 0 for a free one, and waits for its address, such as `127.0.0.1:40123`.
+/// Starts the room host on this port, or on a free one for 0. Returns it with its address, such as
+/// `127.0.0.1:40123`.
 pub fn serve(program: &str, port: &str, arguments: &[String]) -> (Running, String) {
     let mut command = Command::new(program);
     command.args(["serve", "--port", port]).args(arguments);
     start_host(command)
 }
 
-/// Starts a command that becomes a host of rooms, and waits for its address.
+/// Spawns a room host and waits for it to print its address.
 pub fn start_host(mut command: Command) -> (Running, String) {
     let mut program = command.stdout(Stdio::piped()).spawn().expect("the program starts");
-    let said = program.stdout.take().expect("it is piped");
-    let address = find_line(said, "://");
+    let output = program.stdout.take().expect("it is piped");
+    let address = find_line(output, "://");
     (Running(program), address.split('/').next().unwrap_or_default().to_owned())
 }
 
-/// Starts a command, and waits until it says these words on its standard error. Returns the rest of that
-/// line, too.
-pub fn start_until(command: &mut Command, words: &str) -> (Running, String) {
+/// Spawns a command and waits for `marker` on its standard error. Also returns the rest of that
+/// line.
+pub fn start_until(command: &mut Command, marker: &str) -> (Running, String) {
     let program = command.stderr(Stdio::piped()).spawn();
     let mut program = program.unwrap_or_else(|error| panic!("{command:?}: {error}"));
-    let said = program.stderr.take().expect("it is piped");
-    (Running(program), find_line(said, words))
+    let output = program.stderr.take().expect("it is piped");
+    (Running(program), find_line(output, marker))
 }
 
-/// The rest of the first line behind these words. What the program says later does not fill the pipe.
-fn find_line(said: impl Read + Send + 'static, words: &str) -> String {
+/// Returns the text after `marker` on the first line that contains it. Keeps draining the output so
+/// that the pipe never fills up.
+fn find_line(output: impl Read + Send + 'static, marker: &str) -> String {
     let (sender, lines) = mpsc::channel();
-    let said = BufReader::new(said).lines().map_while(Result::ok);
-    thread::spawn(move || said.for_each(|line| _ = sender.send(line)));
-    let lines = iter::from_fn(|| lines.recv_timeout(LONGEST_SILENCE).ok());
-    // Seen only if the test fails.
+    let output = BufReader::new(output).lines().map_while(Result::ok);
+    thread::spawn(move || output.for_each(|line| _ = sender.send(line)));
+    let lines = iter::from_fn(|| lines.recv_timeout(OUTPUT_TIMEOUT).ok());
+    // The test harness shows this output only on failure.
     let mut lines = lines.inspect(|line| println!("{line}"));
-    let found = lines.find_map(|line| Some(line.split_once(words)?.1.to_owned()));
-    found.unwrap_or_else(|| panic!("the program has not said {words}"))
+    let found = lines.find_map(|line| Some(line.split_once(marker)?.1.to_owned()));
+    found.unwrap_or_else(|| panic!("the process never printed {marker}"))
 }
 
-/// A server of NATS with JetStream.
+/// A NATS server with JetStream.
 pub struct Nats {
     program: Running,
     pub url: String,
@@ -104,20 +108,20 @@ pub struct Nats {
 impl Nats {
     pub fn start(name: &str) -> Self {
         let folder = Folder::new(name);
-        // Any port that is free.
-        let (program, url) = Self::call(&folder, "-1");
+        // Port -1 selects a free port.
+        let (program, url) = Self::spawn(&folder, "-1");
         Self { program, url, folder }
     }
 
-    /// Dies at once, by SIGKILL, and is started again.
+    /// Kills the server with SIGKILL and restarts it on the same port.
     pub fn restart(&mut self) {
         self.program.kill();
         let port = self.url.rsplit(':').next().unwrap_or_default();
-        (self.program, self.url) = Self::call(&self.folder, port);
+        (self.program, self.url) = Self::spawn(&self.folder, port);
     }
 
-    fn call(folder: &Folder, port: &str) -> (Running, String) {
-        // Debian has it where only root looks for programs.
+    fn spawn(folder: &Folder, port: &str) -> (Running, String) {
+        // Debian installs `nats-server` in /usr/sbin, which is usually only on root's PATH.
         let path = env::var("PATH").unwrap_or_default() + ":/usr/sbin";
         let mut command = Command::new("nats-server");
         command.args(["--addr", "127.0.0.1", "--port", port, "--jetstream", "--store_dir"]);

@@ -1,4 +1,4 @@
-//! Random schedules of things that happen to a cluster.
+//! Random schedules of commands and faults for property tests.
 
 use cluster::{Cluster, Command, Event, Mode, Settings};
 use proptest::collection::vec;
@@ -7,19 +7,20 @@ use raft::{Config, LearnerChange, MAX_SERVERS, Micros, ServerId, ServerSet};
 
 use super::{s, value};
 
-/// One act of a schedule. Numbers stand for whatever is there when it comes to it.
+/// One action in a schedule. A `usize` selects a server or message, modulo the number that exist
+/// when the action runs.
 #[derive(Clone, Debug)]
 pub enum RandomAct {
-    /// So many steps.
+    /// Takes this many steps.
     Steps(u8),
-    /// Everything that happens in this time.
+    /// Runs for this duration.
     Run(Micros),
     Timeout(usize),
     SetTimer(usize, Micros),
     Heartbeat(usize),
-    /// A request to the leader.
+    /// Submits a command to the leader.
     Request,
-    /// A request to a server.
+    /// Submits a command to a server.
     RequestTo(usize),
     Deliver(usize),
     Drop(usize),
@@ -29,46 +30,46 @@ pub enum RandomAct {
     Restart(usize),
     Pause(usize),
     Resume(usize),
-    /// On which of three sides each server is.
+    /// Partitions the network, assigning each server to one of three groups.
     Split([u8; MAX_SERVERS]),
     Cut(usize, usize),
     Heal,
     Hold,
     Flow,
     SplitVote,
-    /// Loss and duplication, in percent.
+    /// Sets the loss and duplication rates, in percent.
     Network(u8, u8),
     MaxEntries(usize),
     NoOp(bool),
-    /// A read from the leader.
+    /// Reads from the leader.
     Read,
-    /// A read from a server.
+    /// Reads from a server.
     ReadFrom(usize),
     ReadHere(usize),
-    /// One more member: the next new server, or one that is at the table.
+    /// Adds a voter: a new server, or an existing one that is not a member.
     Add(usize),
-    /// One member less.
+    /// Removes a voter.
     Remove(usize),
-    /// Any members of those at the table and one new one, by a bit each.
+    /// Changes the voters to this bitmask of the existing servers and one new one.
     Members(u16),
-    /// A server without a vote comes, goes, gets a vote, or loses it.
+    /// Adds, removes, promotes or demotes a learner.
     Learner(usize),
     Snapshot(usize),
-    /// The leader is to hand over.
+    /// Transfers leadership.
     Transfer(usize),
     PreVote(bool),
     CheckQuorum(bool),
     LeaderStickiness(bool),
-    /// The leader goes back by terms or by entries.
+    /// Sets whether the leader backs up by terms.
     BackUpByTerms(bool),
-    /// So many notes with entries can be under way.
+    /// Sets the pipeline depth.
     Pipeline(usize),
-    /// Members change one server at a time, or by joint consensus.
+    /// Sets whether membership changes one server at a time.
     SingleServerChanges(bool),
     SnapshotAt(Option<usize>),
     SnapshotChunk(usize),
     ClientRetry(Option<Micros>),
-    /// Writes take so long, or no time.
+    /// Sets the write latency of all disks.
     Disk(Option<(Micros, Micros)>),
     FinishWrite(usize),
     FailWrite(usize),
@@ -83,22 +84,23 @@ pub enum RandomAct {
     ElectionTimeout(Micros),
 }
 
-/// How a cluster is set up, and what happens to it.
+/// A cluster's settings and the actions to run on it.
 #[derive(Clone, Debug)]
 pub struct Schedule {
     pub settings: Settings,
     pub acts: Vec<RandomAct>,
 }
 
-/// Schedules with so many acts.
+/// Generates general schedules whose number of actions is in the range `acts`.
 pub fn schedules(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
-    (any_settings(), vec(any_act(), acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
+    (any_settings(), vec(any_action(), acts))
+        .prop_map(|(settings, acts)| Schedule { settings, acts })
 }
 
-/// Schedules in which leaders come and go before their entries are everywhere, as in Figure 8:
-/// logs grow apart, and what is committed is in danger.
+/// Generates schedules in which leaders change before their entries are fully replicated, as in
+/// Figure 8. Logs diverge, which puts committed entries at risk.
 pub fn churns(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
-    let act = prop_oneof![
+    let action = prop_oneof![
         6 => Just(RandomAct::Request),
         6 => (0..60_000_u64).prop_map(RandomAct::Run),
         2 => (200_000..500_000_u64).prop_map(RandomAct::Run),
@@ -114,13 +116,14 @@ pub fn churns(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
         loss_percent: settings.loss_percent / 2,
         ..settings
     });
-    (settings, vec(act, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
+    (settings, vec(action, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
 }
 
-/// Schedules in which clients read everywhere, while leaders are cut off and come and go.
+/// Generates schedules in which clients read from all servers while leaders crash or are
+/// partitioned.
 pub fn readings(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
-    let act = prop_oneof![
+    let action = prop_oneof![
         4 => Just(RandomAct::Request),
         2 => Just(RandomAct::Read),
         4 => number().prop_map(RandomAct::ReadFrom),
@@ -140,16 +143,16 @@ pub fn readings(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule>
         loss_percent: settings.loss_percent / 4,
         ..settings
     });
-    (settings, vec(act, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
+    (settings, vec(action, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
 }
 
-/// Schedules in which writes take time, some of them fail, and servers crash anywhere.
+/// Generates schedules with slow and failing disk writes and frequent crashes.
 pub fn slow_disks(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
     let times = prop_oneof![Just((0, 0)), Just((5_000, 10_000)), Just((0, 60_000))];
     let disk = prop::option::weighted(0.8, times);
-    let act = prop_oneof![
-        30 => any_act(),
+    let action = prop_oneof![
+        30 => any_action(),
         4 => number().prop_map(RandomAct::Crash),
         2 => Just(RandomAct::CrashLeader),
         6 => number().prop_map(RandomAct::Restart),
@@ -159,13 +162,13 @@ pub fn slow_disks(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedul
     ];
     let settings = (any_settings(), disk);
     let settings = settings.prop_map(|(settings, disk_us)| Settings { disk_us, ..settings });
-    (settings, vec(act, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
+    (settings, vec(action, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
 }
 
-/// Schedules in which several servers stand at once, and voters crash in between.
+/// Generates schedules with competing candidates and voters that crash between requests.
 pub fn duels(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
-    let act = prop_oneof![
+    let action = prop_oneof![
         6 => number().prop_map(RandomAct::Timeout),
         8 => (1..=12_u8).prop_map(RandomAct::Steps),
         3 => number().prop_map(RandomAct::Deliver),
@@ -182,14 +185,13 @@ pub fn duels(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
         loss_percent: 0,
         ..settings
     });
-    (settings, vec(act, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
+    (settings, vec(action, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
 }
 
-/// Schedules in which members come and go on a lossy network, one change after the other, while
-/// leaders crash.
+/// Generates schedules with repeated membership changes, a lossy network and crashing leaders.
 pub fn moves(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
-    let act = prop_oneof![
+    let action = prop_oneof![
         4 => Just(RandomAct::Request),
         1 => Just(RandomAct::Read),
         6 => (0..80_000_u64).prop_map(RandomAct::Run),
@@ -209,27 +211,26 @@ pub fn moves(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
         loss_percent: settings.loss_percent / 2,
         ..settings
     });
-    (settings, vec(act, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
+    (settings, vec(action, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
 }
 
-/// Like `moves`, but servers also join as learners, and gain and lose their vote (dissertation
-/// §4.2.1).
+/// Like `moves`, but learners are also added, promoted and demoted (dissertation §4.2.1).
 pub fn learnings(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
-    let learns = |act: RandomAct| match act {
+    let with_learners = |action: RandomAct| match action {
         RandomAct::Members(bits) => RandomAct::Learner(usize::from(bits)),
         RandomAct::Remove(number) => RandomAct::Learner(number),
         other => other,
     };
     moves(acts).prop_map(move |Schedule { settings, acts }| Schedule {
         settings,
-        acts: acts.into_iter().map(learns).collect(),
+        acts: acts.into_iter().map(with_learners).collect(),
     })
 }
 
-/// Like `moves`, but mostly one server joins or leaves at a time (dissertation §4.1), and the
-/// network splits again and again, so that leaders don't hear of each other's changes.
+/// Like `moves`, but mostly with single-server changes (dissertation §4.1). Frequent partitions
+/// keep leaders from seeing each other's changes.
 pub fn single_moves(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
-    let by_one = |act: RandomAct| match act {
+    let single_server = |action: RandomAct| match action {
         RandomAct::Members(bits) => {
             RandomAct::Split(std::array::from_fn(|slot| (bits >> slot & 1) as u8))
         }
@@ -242,14 +243,14 @@ pub fn single_moves(acts: std::ops::Range<usize>) -> impl Strategy<Value = Sched
             raft: Config { single_server_changes: true, ..settings.raft },
             ..settings
         },
-        acts: acts.into_iter().map(by_one).collect(),
+        acts: acts.into_iter().map(single_server).collect(),
     })
 }
 
-/// Schedules in which servers crash and fall behind snapshots on a lossy network.
+/// Generates schedules in which servers crash and need snapshots, on a lossy network.
 pub fn gaps(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
-    let act = prop_oneof![
+    let action = prop_oneof![
         8 => Just(RandomAct::Request),
         6 => (0..80_000_u64).prop_map(RandomAct::Run),
         2 => (200_000..500_000_u64).prop_map(RandomAct::Run),
@@ -272,14 +273,14 @@ pub fn gaps(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
         },
         ..settings
     });
-    (settings, vec(act, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
+    (settings, vec(action, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
 }
 
-/// Schedules that combine every optional feature with every kind of fault.
+/// Generates schedules that combine every optional feature with every kind of fault.
 pub fn all_features(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
-    let act = prop_oneof![
-        20 => any_act(),
+    let action = prop_oneof![
+        20 => any_action(),
         8 => Just(RandomAct::Request),
         6 => (0..120_000_u64).prop_map(RandomAct::Run),
         3 => number().prop_map(RandomAct::Add),
@@ -295,8 +296,8 @@ pub fn all_features(acts: std::ops::Range<usize>) -> impl Strategy<Value = Sched
         2 => Just(RandomAct::Heal),
     ];
     let disk = prop::option::weighted(0.3, Just((1_000, 10_000)));
-    (any_settings(), 1..=4_usize, 1..=4_usize, any::<[bool; 3]>(), disk, vec(act, acts)).prop_map(
-        |(settings, servers, pipeline, switches, disk_us, acts)| {
+    (any_settings(), 1..=4_usize, 1..=4_usize, any::<[bool; 3]>(), disk, vec(action, acts))
+        .prop_map(|(settings, servers, pipeline, switches, disk_us, acts)| {
             let [back_up_by_terms, single_server_changes, lease] = switches;
             let raft = Config {
                 pipeline,
@@ -306,15 +307,14 @@ pub fn all_features(acts: std::ops::Range<usize>) -> impl Strategy<Value = Sched
                 ..settings.raft
             };
             Schedule { settings: Settings { servers, raft, disk_us, ..settings }, acts }
-        },
-    )
+        })
 }
 
-/// Schedules in which an operator starts elections and changes the timing while leaders hold
-/// leases.
+/// Generates schedules in which an operator starts elections and changes the timing while leaders
+/// hold leases.
 pub fn lease_hazards(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
-    let act = prop_oneof![
+    let action = prop_oneof![
         8 => Just(RandomAct::Request),
         12 => number().prop_map(RandomAct::ReadFrom),
         14 => (1..=12_u8).prop_map(RandomAct::Steps),
@@ -328,14 +328,14 @@ pub fn lease_hazards(acts: std::ops::Range<usize>) -> impl Strategy<Value = Sche
         1 => prop::bool::weighted(0.8).prop_map(RandomAct::Lease),
         1 => (100_000..600_000_u64).prop_map(RandomAct::ElectionTimeout),
     ];
-    (any_settings(), vec(act, acts)).prop_map(|(settings, acts)| {
+    (any_settings(), vec(action, acts)).prop_map(|(settings, acts)| {
         let raft = Config { lease: true, no_op: true, ..settings.raft };
         let settings = Settings { servers: 3, seed: settings.seed, raft, ..Settings::default() };
         Schedule { settings, acts }
     })
 }
 
-/// Settings under which leaders are elected now and then.
+/// Generates settings under which elections can succeed.
 fn any_settings() -> impl Strategy<Value = Settings> {
     let raft = (1..=5_usize, any::<bool>(), 20_000..80_000_u64, 10_000..100_000_u64);
     let raft = raft.prop_map(|(max_entries, no_op, heartbeat_us, retry_us)| {
@@ -377,7 +377,7 @@ fn client_retry() -> impl Strategy<Value = Option<Micros>> {
     prop_oneof![1 => Just(None), 1 => (30_000..600_000_u64).prop_map(Some)]
 }
 
-fn any_act() -> impl Strategy<Value = RandomAct> {
+fn any_action() -> impl Strategy<Value = RandomAct> {
     let number = || 0..1_000_usize;
     prop_oneof![
         30 => (1..=40_u8).prop_map(RandomAct::Steps),
@@ -423,14 +423,14 @@ fn any_act() -> impl Strategy<Value = RandomAct> {
 }
 
 impl Schedule {
-    /// The cluster before the first act.
+    /// Creates the cluster in its initial state.
     pub fn cluster(&self) -> Cluster {
-        Cluster::new(self.settings).expect("the settings are right")
+        Cluster::new(self.settings).expect("the settings are valid")
     }
 }
 
 impl RandomAct {
-    /// Whether nothing of it goes beyond Figure 2.
+    /// Returns whether the action uses only the basic algorithm of Figure 2.
     pub fn is_of_figure_2(&self) -> bool {
         !matches!(
             self,
@@ -461,15 +461,15 @@ impl RandomAct {
         )
     }
 
-    /// Does to the cluster what the act says, command by command, and calls `after` each of them
-    /// with what it made happen. What is refused is left out.
+    /// Applies the action's commands one at a time, skipping rejected ones. Calls `after` with the
+    /// events of each command.
     pub fn carry_out(
         &self,
         cluster: &mut Cluster,
         events: &mut Vec<Event>,
         after: &mut impl FnMut(&Cluster, &[Event]),
     ) {
-        let mut carry_out = |cluster: &mut Cluster, command: &Command| {
+        let mut apply = |cluster: &mut Cluster, command: &Command| {
             let before = events.len();
             let done = cluster.apply(command, events).is_ok();
             after(cluster, &events[before..]);
@@ -478,25 +478,25 @@ impl RandomAct {
         match *self {
             Self::Steps(count) => {
                 for _ in 0..count {
-                    carry_out(cluster, &Command::Step);
+                    apply(cluster, &Command::Step);
                 }
             }
             Self::Run(span_us) => {
                 let until = cluster.now() + span_us;
                 while cluster.next().is_some_and(|(at, _)| at <= until)
-                    && carry_out(cluster, &Command::Step)
+                    && apply(cluster, &Command::Step)
                 {}
-                carry_out(cluster, &Command::Run(until.max(cluster.now())));
+                apply(cluster, &Command::Run(until.max(cluster.now())));
             }
             _ => {
                 for command in self.commands(cluster) {
-                    carry_out(cluster, &command);
+                    apply(cluster, &command);
                 }
             }
         }
     }
 
-    /// The commands of an act, given to the cluster as it is.
+    /// Returns the commands that this action expands to in the cluster's current state.
     pub fn commands(&self, cluster: &Cluster) -> Vec<Command> {
         match *self {
             Self::Steps(count) => vec![Command::Step; usize::from(count)],
@@ -519,12 +519,12 @@ impl RandomAct {
         }
     }
 
-    /// The command for an act that is one.
+    /// Returns the command for an action that maps to a single command.
     pub fn command(&self, cluster: &Cluster) -> Option<Command> {
         let server = |number: usize| s(1 + number % cluster.nodes().len());
-        let note = |number: usize| {
-            let notes = cluster.network().envelopes();
-            (!notes.is_empty()).then(|| notes[number % notes.len()].id)
+        let message = |number: usize| {
+            let messages = cluster.network().envelopes();
+            (!messages.is_empty()).then(|| messages[number % messages.len()].id)
         };
         let settings = *cluster.settings();
         if let Some(raft) = self.config(settings.raft) {
@@ -536,9 +536,9 @@ impl RandomAct {
             Self::Heartbeat(number) => Command::Heartbeat(server(number)),
             Self::Request => Command::Request(None, next_value(cluster)),
             Self::RequestTo(number) => Command::Request(Some(server(number)), next_value(cluster)),
-            Self::Deliver(number) => Command::Deliver(note(number)?),
-            Self::Drop(number) => Command::Drop(note(number)?),
-            Self::Duplicate(number) => Command::Duplicate(note(number)?),
+            Self::Deliver(number) => Command::Deliver(message(number)?),
+            Self::Drop(number) => Command::Drop(message(number)?),
+            Self::Duplicate(number) => Command::Duplicate(message(number)?),
             Self::Crash(number) => Command::Crash(server(number)),
             Self::CrashLeader => Command::Crash(cluster.leader()?),
             Self::Restart(number) => Command::Restart(server(number)),
@@ -586,7 +586,7 @@ impl RandomAct {
         Some(command)
     }
 
-    /// How the servers are set up after an act that changes that.
+    /// Returns the new config if this action changes it.
     fn config(&self, raft: Config) -> Option<Config> {
         Some(match *self {
             Self::MaxEntries(max_entries) => Config { max_entries, ..raft },
@@ -608,13 +608,13 @@ impl RandomAct {
     }
 }
 
-/// The members that there are, or will be once the change is over.
+/// Returns the voters, or those of C-new during a membership change.
 fn members(cluster: &Cluster) -> ServerSet {
     let configuration = cluster.configuration();
     configuration.new_members().unwrap_or(configuration.old())
 }
 
-/// Somebody who is no member: mostly a new server, as long as there is room.
+/// Picks a non-member, usually a new server if there is room for one.
 fn new_server(cluster: &Cluster, number: usize) -> Option<ServerId> {
     let outsiders: Vec<ServerId> = cluster.servers().difference(members(cluster)).iter().collect();
     let new = ServerId::new(cluster.nodes().len() + 1);
@@ -622,22 +622,22 @@ fn new_server(cluster: &Cluster, number: usize) -> Option<ServerId> {
     if number.is_multiple_of(3) { old.or(new) } else { new.or(old) }
 }
 
-/// Anything done to a server that is there, or to the next new one.
+/// Picks a learner change for an existing server or the next new one.
 fn learner_change(cluster: &Cluster, number: usize) -> Option<Command> {
     let change = LearnerChange::ALL[number % LearnerChange::ALL.len()];
     let server = number / LearnerChange::ALL.len() % (cluster.nodes().len() + 1);
     Some(Command::ChangeLearner(change, ServerId::new(server + 1)?))
 }
 
-/// A value that no other request has: logs that differ are seen to differ.
+/// Returns a unique value, so that diverging logs can be told apart.
 fn next_value(cluster: &Cluster) -> raft::Value {
     value(&format!("v{}", cluster.steps()))
 }
 
 fn split(side_of: &[u8], members: ServerSet) -> Vec<ServerSet> {
     let on = |side: u8| {
-        let stands = move |server: &ServerId| side_of[server.slot()] == side;
-        members.iter().filter(stands).collect::<ServerSet>()
+        let is_on_side = move |server: &ServerId| side_of[server.slot()] == side;
+        members.iter().filter(is_on_side).collect::<ServerSet>()
     };
     (0..3).map(on).filter(|side| !side.is_empty()).collect()
 }

@@ -1,4 +1,4 @@
-//! A table of servers with everything that has happened at it.
+//! A test harness for a cluster, which records all of its events.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use raft::{
 
 use super::{s, terms};
 
-/// A cluster, and all that has happened to it.
+/// A cluster and its event log.
 #[derive(Clone)]
 pub struct Table {
     pub cluster: Cluster,
@@ -21,33 +21,33 @@ pub struct Table {
 }
 
 impl Table {
-    /// So many fresh servers with the usual settings.
+    /// Creates a cluster of this size with the default settings.
     pub fn of(servers: usize) -> Self {
         Self::with(Settings { servers, ..Settings::default() })
     }
 
     /// Like `of`, but in hold mode.
     pub fn held(servers: usize) -> Self {
-        let mut table = Self::of(servers);
-        table.does(Command::Hold);
-        table
+        let mut sim = Self::of(servers);
+        sim.does(Command::Hold);
+        sim
     }
 
     pub fn with(settings: Settings) -> Self {
-        let cluster = Cluster::new(settings).expect("a test's settings are right");
+        let cluster = Cluster::new(settings).expect("the settings are valid");
         Self { cluster, events: Vec::new() }
     }
 
-    /// Servers that start from these sheets, in hold.
-    pub fn booted(sheets: &[Persistent]) -> Self {
-        let mut table = Self::held(sheets.len());
-        for (nth, sheet) in sheets.iter().enumerate() {
-            table.does(Command::Boot(s(nth + 1), sheet.clone()));
+    /// Creates a cluster in hold mode whose servers start from these persistent states.
+    pub fn booted(states: &[Persistent]) -> Self {
+        let mut sim = Self::held(states.len());
+        for (nth, state) in states.iter().enumerate() {
+            sim.does(Command::Boot(s(nth + 1), state.clone()));
         }
-        table
+        sim
     }
 
-    /// Carries out a command that must not be refused, and tells what happened.
+    /// Applies a command and returns its events. Panics if the command is rejected.
     #[track_caller]
     pub fn does(&mut self, command: Command) -> Vec<EventKind> {
         let before = self.events.len();
@@ -57,7 +57,7 @@ impl Table {
         self.events[before..].iter().map(|event| event.kind.clone()).collect()
     }
 
-    /// Carries out a command that must be refused; nothing may have changed.
+    /// Asserts that a command is rejected with this refusal and changes nothing.
     #[track_caller]
     pub fn refuses(&mut self, command: Command, refusal: Refusal) {
         let before = self.cluster.clone();
@@ -71,13 +71,13 @@ impl Table {
         );
     }
 
-    /// Lets the clock run for a while.
+    /// Advances the clock by this duration.
     #[track_caller]
     pub fn run(&mut self, span_us: Micros) -> Vec<EventKind> {
         self.does(Command::Run(self.cluster.now() + span_us))
     }
 
-    /// Steps until the condition holds; too many steps are a failure.
+    /// Steps until the condition holds. Panics after too many steps.
     #[track_caller]
     pub fn until(&mut self, what: &str, holds: impl Fn(&Self) -> bool) {
         for _ in 0..100_000 {
@@ -86,17 +86,17 @@ impl Table {
             }
             self.does(Command::Step);
         }
-        panic!("{what} did not come about; at {} us: {:?}", self.cluster.now(), self.cluster);
+        panic!("timed out waiting for {what} at {} us: {:?}", self.cluster.now(), self.cluster);
     }
 
-    /// Runs until somebody leads and everybody who is up follows.
+    /// Runs until there is a leader that all running servers follow.
     #[track_caller]
     pub fn elect(&mut self) -> ServerId {
         self.until("an agreed leader", Self::has_agreed_leader);
         self.leader()
     }
 
-    /// In hold: this server stands, and everybody's answers are handed over.
+    /// Elects this server in hold mode, by timing it out and delivering all messages.
     #[track_caller]
     pub fn elect_by_hand(&mut self, server: usize) {
         self.does(Command::Timeout(s(server)));
@@ -104,7 +104,7 @@ impl Table {
         assert_eq!(self.cluster.leader(), Some(s(server)));
     }
 
-    /// Hands over the oldest note until none is left that can be, or a property falls.
+    /// Delivers messages, oldest first, until none is deliverable or a property is violated.
     #[track_caller]
     pub fn settle(&mut self) {
         for _ in 0..100_000 {
@@ -118,10 +118,10 @@ impl Table {
             };
             self.does(Command::Deliver(envelope.id));
         }
-        panic!("the notes come to no end");
+        panic!("the cluster never stopped sending messages");
     }
 
-    /// Hands over the oldest note between these servers until none is left.
+    /// Delivers the messages between these servers, oldest first, until none is left.
     #[track_caller]
     pub fn settle_among(&mut self, numbers: &[usize]) {
         let group = super::servers(numbers);
@@ -132,7 +132,7 @@ impl Table {
         }
     }
 
-    /// Whether there is one leader whom all who are up follow in its term, with its log.
+    /// Returns whether all running servers follow one leader and have its term and log.
     pub fn has_agreed_leader(&self) -> bool {
         let Some(leader) = self.cluster.leaders().next() else {
             return false;
@@ -146,10 +146,10 @@ impl Table {
 
     #[track_caller]
     pub fn leader(&self) -> ServerId {
-        self.cluster.leader().expect("somebody leads")
+        self.cluster.leader().expect("there is a leader")
     }
 
-    /// The server with this number, unless it is crashed.
+    /// Returns the server with this number. Panics if it is crashed.
     #[track_caller]
     pub fn server(&self, number: usize) -> &Server {
         self.node(number).server().expect("the server is not crashed")
@@ -157,7 +157,7 @@ impl Table {
 
     #[track_caller]
     pub fn node(&self, number: usize) -> &cluster::Node {
-        self.cluster.node(s(number)).expect("there is such a server")
+        self.cluster.node(s(number)).expect("the server exists")
     }
 
     pub fn role(&self, number: usize) -> RoleKind {
@@ -181,38 +181,38 @@ impl Table {
         self.server(number).role().as_leader().expect("the server leads")
     }
 
-    /// The notes on the table, the oldest first.
+    /// Returns the messages in flight, oldest first.
     pub fn envelopes(&self) -> &[Rc<Envelope>] {
         self.cluster.network().envelopes()
     }
 
-    /// The notes from one server to another.
+    /// Returns the messages in flight from one server to another.
     pub fn notes_between(&self, from: usize, to: usize) -> Vec<EnvelopeId> {
         let between = |envelope: &&Rc<Envelope>| (envelope.from, envelope.to) == (s(from), s(to));
         self.envelopes().iter().filter(between).map(|envelope| envelope.id).collect()
     }
 
-    /// The oldest note from one server to another.
+    /// Returns the oldest message in flight from one server to another.
     #[track_caller]
     pub fn envelope(&self, from: usize, to: usize) -> EnvelopeId {
-        *self.notes_between(from, to).first().expect("such a note lies on the table")
+        *self.notes_between(from, to).first().expect("such a message is in flight")
     }
 
-    /// Hands over the oldest note from one server to another.
+    /// Delivers the oldest message from one server to another.
     #[track_caller]
     pub fn deliver(&mut self, from: usize, to: usize) -> Vec<EventKind> {
         self.does(Command::Deliver(self.envelope(from, to)))
     }
 
-    /// Hands over a note that nobody wrote.
+    /// Forges a message and delivers it.
     #[track_caller]
     pub fn forge(&mut self, from: usize, to: usize, message: Message) -> Vec<EventKind> {
         self.does(Command::Forge(s(from), s(to), message));
-        let forged = self.envelopes().last().expect("it lies on the table").id;
+        let forged = self.envelopes().last().expect("the forged message is in flight").id;
         self.does(Command::Deliver(forged))
     }
 
-    /// Drops every note on the table.
+    /// Drops every message in flight.
     pub fn clear(&mut self) {
         while let Some(envelope) = self.envelopes().first() {
             self.does(Command::Drop(envelope.id));
@@ -224,18 +224,18 @@ impl Table {
         numbers.iter().for_each(|&number| drop(self.does(Command::Crash(s(number)))));
     }
 
-    /// Puts a wall round these servers.
+    /// Partitions these servers from the rest.
     pub fn split_off(&mut self, numbers: &[usize]) {
         self.does(Command::Split(vec![super::servers(numbers)]));
     }
 
-    /// How many notes of this kind have been sent so far.
+    /// Returns the number of messages of this kind sent so far.
     pub fn sent(&self, kind: MessageKind) -> usize {
         let sent = |event: &&Event| matches!(&event.kind, EventKind::Network(NetworkEvent::Sent(envelope)) if envelope.message.kind() == kind);
         self.events.iter().filter(sent).count()
     }
 
-    /// Which election timers have run out so far, and when.
+    /// Returns the time and server of every election timeout so far.
     pub fn timeouts(&self) -> Vec<(Micros, ServerId)> {
         let timeouts = self.events.iter().filter_map(|event| match event.kind {
             EventKind::Server(ServerEvent::TimedOut(server, Timer::Election)) => {

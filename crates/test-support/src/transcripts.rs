@@ -1,31 +1,34 @@
-//! Fixed runs and the digests of all that happened in them. Native and in WebAssembly they are
-//! the same, in every build.
+//! Fixed runs and the digests of their events, which must be the same in every build, native or
+//! WebAssembly.
 
 use cluster::{Cluster, Command, Event, Settings};
 use raft::{Config, ServerSet};
 
 use super::{append_entries, at, request, s, servers, sheet};
 
-/// A run: its name, what is done, and the digest of its events.
+/// A run's name, the function that performs it, and the digest of its events.
 type FixedRun = (&'static str, fn() -> Vec<Event>, u64);
 
-/// The runs. A digest changes when the algorithm, the world around it, or an event changes, and
-/// at no other time.
+/// The runs. A digest changes only if the algorithm, the simulator or an event type changes.
 const RUNS: [FixedRun; 11] = [
     ("five servers under load", five_under_load, 0x4629_ed1a_364d_1a77),
     ("nine servers on a bad network", nine_on_a_bad_network, 0xec86_2294_0774_dd8b),
-    ("crashes, pauses and walls", crashes_pauses_and_walls, 0xea8c_0eab_ce5d_fa41),
+    ("crashes, pauses and partitions", crashes_pauses_and_partitions, 0xea8c_0eab_ce5d_fa41),
     ("split votes", split_votes, 0x3971_7446_a9d2_d266),
-    ("hold, and notes by hand", notes_by_hand, 0x6bff_4445_51ed_4033),
-    ("sheets and forged notes", sheets_and_forged_notes, 0x5725_1f2a_1fa7_29c5),
-    ("members that come and go", members_that_come_and_go, 0xa066_4875_3571_8b40),
+    ("manual delivery in hold mode", manual_delivery, 0x6bff_4445_51ed_4033),
+    (
+        "initial states and forged messages",
+        initial_states_and_forged_messages,
+        0x5725_1f2a_1fa7_29c5,
+    ),
+    ("membership changes", membership_changes, 0xa066_4875_3571_8b40),
     ("snapshots on a bad network", snapshots_on_a_bad_network, 0x0d03_0e25_882b_f889),
     ("pre-vote and check quorum", pre_vote_and_check_quorum, 0x4462_6ae2_0524_fb45),
-    ("a leadership that goes round", a_leadership_that_goes_round, 0x9430_9565_0d99_d3aa),
-    ("clients that try again", clients_that_try_again, 0x945b_c81c_ad83_e6fa),
+    ("leadership transfers", leadership_transfers, 0x9430_9565_0d99_d3aa),
+    ("client retries", client_retries, 0x945b_c81c_ad83_e6fa),
 ];
 
-/// Holds each run against its digest.
+/// Checks each run against its digest.
 pub fn check() {
     let found: Vec<(&str, String)> =
         RUNS.iter().map(|(name, run, _)| (*name, format!("{:#018x}", digest(&run())))).collect();
@@ -34,7 +37,8 @@ pub fn check() {
     assert_eq!(found, expected);
 }
 
-/// FNV-1a of the events as text. Fields that came later, and say nothing in these runs, are left out.
+/// Returns the FNV-1a hash of the events' `Debug` output. Omits fields that were added later and
+/// are empty in these runs.
 fn digest(events: &[Event]) -> u64 {
     let text = |event: &Event| {
         format!("{event:?}\n").replace(", hint: None", "").replace(", learners: {}", "")
@@ -45,20 +49,20 @@ fn digest(events: &[Event]) -> u64 {
     })
 }
 
-/// A cluster and what has happened to it. What is refused is left out, and is part of the run.
+/// A cluster and its event log. Rejected commands are skipped.
 struct RunRecorder(Cluster, Vec<Event>);
 
 impl RunRecorder {
     fn new(settings: Settings) -> Self {
-        Self(Cluster::new(settings).expect("the settings are right"), Vec::new())
+        Self(Cluster::new(settings).expect("the settings are valid"), Vec::new())
     }
 
-    fn does(&mut self, command: &Command) {
+    fn apply(&mut self, command: &Command) {
         let _ = self.0.apply(command, &mut self.1);
     }
 
     fn run(&mut self, span_us: u64) {
-        self.does(&Command::Run(self.0.now() + span_us));
+        self.apply(&Command::Run(self.0.now() + span_us));
     }
 }
 
@@ -66,7 +70,7 @@ fn five_under_load() -> Vec<Event> {
     let mut runner = RunRecorder::new(Settings::default());
     for nth in 0..100 {
         runner.run(50_000);
-        runner.does(&request(&format!("v{nth}")));
+        runner.apply(&request(&format!("v{nth}")));
     }
     assert!(runner.0.safety().is_some_and(|safety| safety.committed_len() > 80));
     runner.1
@@ -85,13 +89,13 @@ fn nine_on_a_bad_network() -> Vec<Event> {
     });
     for nth in 0..60 {
         runner.run(70_000 + nth * 1_001);
-        runner.does(&request(&format!("v{nth}")));
+        runner.apply(&request(&format!("v{nth}")));
     }
     assert!(runner.0.safety().is_some_and(|safety| safety.committed_len() > 10));
     runner.1
 }
 
-fn crashes_pauses_and_walls() -> Vec<Event> {
+fn crashes_pauses_and_partitions() -> Vec<Event> {
     let mut runner = RunRecorder::new(Settings { servers: 7, seed: 3, ..Settings::default() });
     for nth in 0..40_usize {
         let server = |offset: usize| s((nth * 5 + offset) % 7 + 1);
@@ -106,12 +110,12 @@ fn crashes_pauses_and_walls() -> Vec<Event> {
             6 => Command::Crash(runner.0.leader().unwrap_or(s(1))),
             _ => Command::SetTimer(server(4), 10_000),
         };
-        runner.does(&fault);
+        runner.apply(&fault);
         runner.run(120_000);
-        runner.does(&request(&format!("v{nth}")));
+        runner.apply(&request(&format!("v{nth}")));
         for server in ServerSet::first(7).iter().filter(|_| nth % 8 == 7) {
-            runner.does(&Command::Restart(server));
-            runner.does(&Command::Resume(server));
+            runner.apply(&Command::Restart(server));
+            runner.apply(&Command::Resume(server));
         }
     }
     runner.1
@@ -122,7 +126,7 @@ fn split_votes() -> Vec<Event> {
     for servers in 2..=9 {
         let mut runner = RunRecorder::new(Settings { servers, seed: 99, ..Settings::default() });
         for _ in 0..3 {
-            runner.does(&Command::SplitVote);
+            runner.apply(&Command::SplitVote);
             runner.run(900_000);
         }
         events.append(&mut runner.1);
@@ -130,43 +134,43 @@ fn split_votes() -> Vec<Event> {
     events
 }
 
-fn notes_by_hand() -> Vec<Event> {
+fn manual_delivery() -> Vec<Event> {
     let mut runner =
         RunRecorder::new(Settings { seed: 12, loss_percent: 3, ..Settings::default() });
-    runner.does(&Command::Hold);
-    runner.does(&Command::Timeout(s(2)));
-    runner.does(&Command::Timeout(s(4)));
+    runner.apply(&Command::Hold);
+    runner.apply(&Command::Timeout(s(2)));
+    runner.apply(&Command::Timeout(s(4)));
     for nth in 0..300_usize {
-        let notes = runner.0.network().envelopes();
-        let note = (!notes.is_empty()).then(|| notes[nth * 7 % notes.len()].id);
-        let command = match (nth % 9, note) {
-            (0, Some(note)) => Command::Drop(note),
-            (1, Some(note)) => Command::Duplicate(note),
+        let messages = runner.0.network().envelopes();
+        let message = (!messages.is_empty()).then(|| messages[nth * 7 % messages.len()].id);
+        let command = match (nth % 9, message) {
+            (0, Some(message)) => Command::Drop(message),
+            (1, Some(message)) => Command::Duplicate(message),
             (2 | 3, _) => Command::Step,
             (4, _) => request(&format!("v{nth}")),
-            (_, Some(note)) => Command::Deliver(note),
+            (_, Some(message)) => Command::Deliver(message),
             (_, None) => Command::Timeout(s(nth % 5 + 1)),
         };
-        runner.does(&command);
+        runner.apply(&command);
     }
     runner.1
 }
 
-fn sheets_and_forged_notes() -> Vec<Event> {
+fn initial_states_and_forged_messages() -> Vec<Event> {
     let mut runner = RunRecorder::new(Settings { servers: 3, seed: 5, ..Settings::default() });
-    runner.does(&Command::Boot(s(1), sheet(3, Some(2), &[1, 1, 3])));
-    runner.does(&Command::Boot(s(2), sheet(4, None, &[1, 2, 2, 2])));
+    runner.apply(&Command::Boot(s(1), sheet(3, Some(2), &[1, 1, 3])));
+    runner.apply(&Command::Boot(s(2), sheet(4, None, &[1, 2, 2, 2])));
     runner.run(700_000);
-    runner.does(&request("x"));
+    runner.apply(&request("x"));
     runner.run(300_000);
     let term = runner.0.leaders().next().map_or(9, |leader| leader.current_term() + 1);
-    runner.does(&Command::Forge(s(1), s(3), append_entries(term, at(0, 0), &[term, term], 2)));
+    runner.apply(&Command::Forge(s(1), s(3), append_entries(term, at(0, 0), &[term, term], 2)));
     runner.run(1_000_000);
-    assert!(runner.0.violation().is_some(), "a forged note can do harm");
+    assert!(runner.0.violation().is_some(), "the forged message violates safety");
     runner.1
 }
 
-fn members_that_come_and_go() -> Vec<Event> {
+fn membership_changes() -> Vec<Event> {
     let mut runner = RunRecorder::new(Settings {
         servers: 3,
         seed: 21,
@@ -185,13 +189,13 @@ fn members_that_come_and_go() -> Vec<Event> {
         &[1, 2, 3, 4, 5, 6, 7, 8, 9],
     ];
     for (nth, target) in targets.iter().cycle().take(40).enumerate() {
-        runner.does(&Command::ChangeMembers(servers(target)));
+        runner.apply(&Command::ChangeMembers(servers(target)));
         runner.run(200_000 + nth as u64 * 10_007);
-        runner.does(&request(&format!("v{nth}")));
+        runner.apply(&request(&format!("v{nth}")));
         if nth % 7 == 3 {
-            runner.does(&Command::Crash(runner.0.leader().unwrap_or(s(1))));
+            runner.apply(&Command::Crash(runner.0.leader().unwrap_or(s(1))));
             runner.run(50_000);
-            ServerSet::first(9).iter().for_each(|server| runner.does(&Command::Restart(server)));
+            ServerSet::first(9).iter().for_each(|server| runner.apply(&Command::Restart(server)));
         }
     }
     assert!(runner.0.servers().len() > 6);
@@ -208,9 +212,9 @@ fn snapshots_on_a_bad_network() -> Vec<Event> {
     });
     for nth in 0..80_usize {
         runner.run(40_000);
-        runner.does(&request(&format!("v{nth}")));
+        runner.apply(&request(&format!("v{nth}")));
         let server = s(nth % 5 + 1);
-        runner.does(&match nth % 6 {
+        runner.apply(&match nth % 6 {
             0 => Command::Crash(server),
             3 => Command::TakeSnapshot(server),
             _ => Command::Restart(server),
@@ -225,9 +229,9 @@ fn pre_vote_and_check_quorum() -> Vec<Event> {
     let mut runner = RunRecorder::new(Settings { seed: 41, raft, ..Settings::default() });
     for nth in 0..30_usize {
         runner.run(250_000);
-        runner.does(&request(&format!("v{nth}")));
+        runner.apply(&request(&format!("v{nth}")));
         let (one, other) = (s(nth % 5 + 1), s((nth * 3 + 1) % 5 + 1));
-        runner.does(&match nth % 5 {
+        runner.apply(&match nth % 5 {
             0 => Command::Split(vec![ServerSet::from_iter([one, other])]),
             1 => Command::Cut(one, other),
             2 => Command::Crash(one),
@@ -238,20 +242,20 @@ fn pre_vote_and_check_quorum() -> Vec<Event> {
     runner.1
 }
 
-fn a_leadership_that_goes_round() -> Vec<Event> {
+fn leadership_transfers() -> Vec<Event> {
     let mut runner =
         RunRecorder::new(Settings { seed: 51, loss_percent: 5, ..Settings::default() });
     for nth in 0..60_usize {
         runner.run(60_000);
-        runner.does(&request(&format!("v{nth}")));
+        runner.apply(&request(&format!("v{nth}")));
         if let Some(leader) = runner.0.leader() {
-            runner.does(&Command::Transfer(leader, s(leader.number() % 5 + 1)));
+            runner.apply(&Command::Transfer(leader, s(leader.number() % 5 + 1)));
         }
     }
     runner.1
 }
 
-fn clients_that_try_again() -> Vec<Event> {
+fn client_retries() -> Vec<Event> {
     let mut runner = RunRecorder::new(Settings {
         seed: 61,
         client_retry_us: Some(90_000),
@@ -260,12 +264,12 @@ fn clients_that_try_again() -> Vec<Event> {
     });
     for nth in 0..60_usize {
         runner.run(50_000);
-        runner.does(&request(&format!("v{nth}")));
-        runner.does(&Command::Read(Some(s(nth % 5 + 1))));
+        runner.apply(&request(&format!("v{nth}")));
+        runner.apply(&Command::Read(Some(s(nth % 5 + 1))));
         let leader = runner.0.leader().unwrap_or(s(1));
         match nth % 9 {
-            2 => runner.does(&Command::Crash(leader)),
-            6 => ServerSet::first(5).iter().for_each(|it| runner.does(&Command::Restart(it))),
+            2 => runner.apply(&Command::Crash(leader)),
+            6 => ServerSet::first(5).iter().for_each(|it| runner.apply(&Command::Restart(it))),
             _ => {}
         }
     }

@@ -1,4 +1,4 @@
-//! The files of a crate, and which of them uses which.
+//! The dependency graph of a crate's files.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -6,19 +6,19 @@ use std::{fs, io};
 
 use proc_macro2::TokenStream;
 
-use super::paths::{Named, Segments};
+use super::paths::{Mentions, Segments};
 
-/// How many times a name is followed through `pub use`s.
+/// The maximum number of `pub use` re-exports to follow for one name.
 const MAX_HOPS: usize = 16;
 
-/// The files of one crate by module path; `["log"]` is `src/log.rs` or `src/log/mod.rs`.
+/// The files of one crate, by module path. `["log"]` is `src/log.rs` or `src/log/mod.rs`.
 #[derive(Default, Debug)]
 pub struct Files(BTreeMap<Segments, File>);
 
 #[derive(Default, Debug)]
 struct File {
-    named: Named,
-    /// The number of files in the circle for which a comment in this one gives the reason.
+    mentions: Mentions,
+    /// The size of the cycle that a comment in this file justifies, if any.
     excused: Option<usize>,
 }
 
@@ -26,7 +26,7 @@ impl Files {
     /// Reads all source files under a crate's `src`.
     ///
     /// # Errors
-    /// If a file can't be read or is not Rust.
+    /// Fails if a file cannot be read or is not valid Rust.
     pub fn read(src: &Path) -> io::Result<Self> {
         let mut files = Self::default();
         for path in sources(src)? {
@@ -41,58 +41,64 @@ impl Files {
         Ok(files)
     }
 
-    /// Adds the file of a module.
+    /// Adds the source of a module.
     ///
     /// # Errors
-    /// If it is not Rust.
+    /// Fails if the code is not valid Rust.
     pub fn add(&mut self, module: Segments, code: &str) -> io::Result<()> {
         let tokens: TokenStream = code
             .parse()
             .map_err(|error: proc_macro2::LexError| io::Error::other(format!("{error}")))?;
-        // The library and the binary of a package share the module path of the root.
+        // A package's library and binary share the root module path.
         let file = self.0.entry(module).or_default();
-        let named = Named::in_tokens(tokens);
-        file.named.used.extend(named.used);
-        file.named.passed_on.extend(named.passed_on);
-        file.named.words.extend(named.words);
-        file.named.inner.extend(named.inner);
-        file.excused = file.excused.or(code.lines().find_map(size_of_circle));
+        let mentions = Mentions::in_tokens(tokens);
+        file.mentions.used.extend(mentions.used);
+        file.mentions.reexports.extend(mentions.reexports);
+        file.mentions.identifiers.extend(mentions.identifiers);
+        file.mentions.inner.extend(mentions.inner);
+        file.excused = file.excused.or(code.lines().find_map(justified_cycle_size));
         Ok(())
     }
 
-    /// The modules that are files.
+    /// Iterates over the modules that have their own file.
     pub(crate) fn modules(&self) -> impl Iterator<Item = &Segments> {
         self.0.keys()
     }
 
-    /// Whether a comment in the file of a module gives the reason for a circle of this many files.
+    /// Returns whether a comment in this module's file justifies a cycle of this size.
     pub(crate) fn excuses(&self, module: &Segments, size: usize) -> bool {
         self.0.get(module).is_some_and(|file| file.excused == Some(size))
     }
 
-    /// The files that the file of a module uses.
+    /// Returns the files that this module's file depends on.
     pub(crate) fn used_by(&self, module: &Segments) -> BTreeSet<&Segments> {
         let mut used = BTreeSet::new();
         if let Some(file) = self.0.get(module) {
-            self.collect(module, &file.named, &mut used);
+            self.collect(module, &file.mentions, &mut used);
         }
         used.remove(module);
         used
     }
 
-    fn collect<'a>(&'a self, here: &[String], named: &Named, used: &mut BTreeSet<&'a Segments>) {
-        let paths = named.used.iter().filter_map(|path| self.absolute(here, path));
+    fn collect<'a>(
+        &'a self,
+        here: &[String],
+        mentions: &Mentions,
+        used: &mut BTreeSet<&'a Segments>,
+    ) {
+        let paths = mentions.used.iter().filter_map(|path| self.absolute(here, path));
         used.extend(paths.filter_map(|path| self.file_of(&path, 0)));
-        // What a file passes on and uses itself, it uses.
-        let own = named.passed_on.iter().filter(|(name, _)| named.words.contains(*name));
+        // A re-export is a dependency only if the file also uses the name itself.
+        let own =
+            mentions.reexports.iter().filter(|(name, _)| mentions.identifiers.contains(*name));
         let own = own.filter_map(|(_, path)| self.absolute(here, path));
         used.extend(own.filter_map(|path| self.file_of(&path, 0)));
-        for (name, inner) in &named.inner {
+        for (name, inner) in &mentions.inner {
             self.collect(&[here, std::slice::from_ref(name)].concat(), inner, used);
         }
     }
 
-    /// A path from the root of the crate; `None` if it leads out of the crate.
+    /// Resolves a path relative to the crate root. Returns `None` if it refers to another crate.
     fn absolute(&self, here: &[String], path: &[String]) -> Option<Segments> {
         let first = path.first()?.as_str();
         let ups = path.iter().take_while(|segment| *segment == "super").count();
@@ -107,13 +113,13 @@ impl Files {
         }
     }
 
-    /// The file in which the thing at a path from the root stands.
+    /// Returns the file that defines the item at an absolute path, following re-exports.
     fn file_of(&self, path: &[String], hops: usize) -> Option<&Segments> {
         let (module, file) =
             (0..=path.len()).rev().find_map(|length| self.0.get_key_value(&path[..length]))?;
         let rest = &path[module.len()..];
-        let passed_on = rest.first().and_then(|name| file.named.passed_on.get(name));
-        let further = passed_on.and_then(|target| self.absolute(module, target));
+        let reexports = rest.first().and_then(|name| file.mentions.reexports.get(name));
+        let further = reexports.and_then(|target| self.absolute(module, target));
         match further {
             Some(target) if hops < MAX_HOPS => {
                 self.file_of(&[&target, &rest[1..]].concat(), hops + 1)
@@ -123,12 +129,12 @@ impl Files {
     }
 }
 
-/// The number in a line such as `// Cycle of 2 files: …`.
-fn size_of_circle(line: &str) -> Option<usize> {
+/// Parses the number in a line such as `// Cycle of 2 files: …`.
+fn justified_cycle_size(line: &str) -> Option<usize> {
     line.trim_start().strip_prefix("// Cycle of ")?.split_once(" files: ")?.0.parse().ok()
 }
 
-/// All Rust files in a folder and below.
+/// Returns all Rust files under a folder.
 pub(crate) fn sources(folder: &Path) -> io::Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder)? {

@@ -1,6 +1,6 @@
-//! The paths that a source file names, found in its tokens.
+//! Finds the paths that a source file mentions.
 //!
-//! Macros such as `html!` hide what is in them from a parser, but not from a look at the tokens.
+//! This scans tokens rather than a syntax tree, so that it also sees inside macros such as `html!`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter::Peekable;
@@ -11,27 +11,27 @@ use proc_macro2::{Delimiter, TokenStream, TokenTree};
 /// A path as segments: `super::log::Log` is `["super", "log", "Log"]`.
 pub type Segments = Vec<String>;
 
-/// The paths and words that one module mentions.
+/// The paths and identifiers that one module mentions.
 #[derive(Default, Debug)]
-pub struct Named {
-    /// The paths that it imports or writes out.
+pub struct Mentions {
+    /// The paths that it imports or spells out.
     pub used: BTreeSet<Segments>,
-    /// Its `pub use` re-exports: the path by the new name.
-    pub passed_on: BTreeMap<String, Segments>,
-    /// All single words in its code, without those of its `pub use`s.
-    pub words: BTreeSet<String>,
-    /// The modules that are written out inside it, by name.
-    pub inner: BTreeMap<String, Named>,
+    /// Its `pub use` re-exports, by exported name.
+    pub reexports: BTreeMap<String, Segments>,
+    /// All identifiers in its code, except those in `use` declarations.
+    pub identifiers: BTreeSet<String>,
+    /// Its inline modules, by name.
+    pub inner: BTreeMap<String, Mentions>,
 }
 
 type Tokens = Peekable<IntoIter<TokenTree>>;
 
-impl Named {
+impl Mentions {
     /// Collects the names in the tokens of a module.
     pub fn in_tokens(tokens: TokenStream) -> Self {
-        let mut named = Self::default();
-        named.read(tokens);
-        named
+        let mut mentions = Self::default();
+        mentions.read(tokens);
+        mentions
     }
 
     fn read(&mut self, tokens: TokenStream) {
@@ -41,14 +41,14 @@ impl Named {
             match token {
                 TokenTree::Ident(word) if word == "use" => self.read_use(&mut tokens, is_public),
                 TokenTree::Ident(word) if word == "mod" => self.read_module(&mut tokens),
-                // What stands in brackets behind `pub` belongs to it.
+                // Skip a restriction such as `(crate)`.
                 TokenTree::Ident(word) if word == "pub" => {
                     tokens.next_if(|next| is_group(next, Delimiter::Parenthesis));
                     is_public = true;
                     continue;
                 }
                 TokenTree::Ident(word) => {
-                    self.words.insert(word.to_string());
+                    self.identifiers.insert(word.to_string());
                     let path = path_from(word.to_string(), &mut tokens);
                     if path.len() > 1 {
                         self.used.insert(path);
@@ -61,8 +61,8 @@ impl Named {
         }
     }
 
-    /// `mod name { … }`; a module that is a file of its own is found by its file. Tests may use
-    /// whatever they test with.
+    /// Reads an inline module. File modules are read separately, and test modules may depend on
+    /// anything.
     fn read_module(&mut self, tokens: &mut Tokens) {
         let Some(TokenTree::Ident(name)) = tokens.next() else { return };
         if let Some(TokenTree::Group(body)) =
@@ -83,7 +83,7 @@ impl Named {
         }
         for (path, name) in leaves(&[], tree) {
             if is_public {
-                self.passed_on.insert(name, path);
+                self.reexports.insert(name, path);
             } else {
                 self.used.insert(path);
             }
@@ -91,7 +91,7 @@ impl Named {
     }
 }
 
-/// The paths of a `use` tree, each with the name under which it is known afterwards.
+/// Returns each path in a `use` tree, with the name that it is imported as.
 fn leaves(before: &[String], tree: Vec<TokenTree>) -> Vec<(Segments, String)> {
     let mut found = Vec::new();
     let mut path = before.to_vec();
@@ -122,13 +122,13 @@ fn leaves(before: &[String], tree: Vec<TokenTree>) -> Vec<(Segments, String)> {
     found
 }
 
-/// The path that begins with this word: as far as `::` leads on.
+/// Reads the path that starts with this identifier.
 fn path_from(first: String, tokens: &mut Tokens) -> Segments {
     let mut path = vec![first];
     let is_colon =
         |token: &TokenTree| matches!(token, TokenTree::Punct(sign) if sign.as_char() == ':');
     while tokens.next_if(is_colon).is_some() {
-        // One colon alone ends a path: a type, a field or a label.
+        // A single colon ends the path: it follows a variable, field or label.
         if tokens.next_if(is_colon).is_none() {
             break;
         }

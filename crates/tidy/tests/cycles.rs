@@ -1,10 +1,10 @@
-//! No file of the project stands in a circle but where a comment says why.
+//! Checks that no crate has an unjustified dependency cycle between its files or folders.
 
 use std::path::PathBuf;
 
 use tidy::{Files, file_cycles, folder_cycles};
 
-/// A crate with these files: module path and code.
+/// Builds a crate from pairs of module path and code.
 fn crate_of(files: &[(&str, &str)]) -> Files {
     let mut all = Files::default();
     for (module, code) in files {
@@ -15,7 +15,7 @@ fn crate_of(files: &[(&str, &str)]) -> Files {
 }
 
 #[test]
-fn two_files_that_use_each_other_are_a_circle() {
+fn two_files_that_use_each_other_form_a_cycle() {
     let files = crate_of(&[
         ("", "mod a; mod b;"),
         ("a", "use super::b::B; pub struct A(B);"),
@@ -25,7 +25,7 @@ fn two_files_that_use_each_other_are_a_circle() {
 }
 
 #[test]
-fn what_is_passed_on_counts_where_it_stands() {
+fn a_re_exported_item_belongs_to_the_file_that_defines_it() {
     let through_the_root = [
         ("", "mod a; mod b; pub use a::A; pub use b::B as Bee;"),
         ("a", "use crate::Bee; pub struct A(Bee);"),
@@ -37,7 +37,7 @@ fn what_is_passed_on_counts_where_it_stands() {
 }
 
 #[test]
-fn macros_and_modules_inside_a_file_are_looked_into() {
+fn macros_and_inline_modules_are_scanned() {
     let files = crate_of(&[
         ("", "mod a; mod b;"),
         ("a", "fn a() { html! { <p>{ crate::b::word() }</p> } }"),
@@ -52,7 +52,7 @@ fn macros_and_modules_inside_a_file_are_looked_into() {
 }
 
 #[test]
-fn a_comment_that_says_why_excuses_a_circle() {
+fn a_comment_can_justify_a_cycle() {
     let files = crate_of(&[
         ("", "mod a; mod b;"),
         ("a", "// Cycle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
@@ -62,7 +62,7 @@ fn a_comment_that_says_why_excuses_a_circle() {
 }
 
 #[test]
-fn a_circle_that_has_grown_is_not_excused() {
+fn a_justification_does_not_cover_a_larger_cycle() {
     let files = crate_of(&[
         ("", "mod a; mod b; mod c;"),
         ("a", "// Cycle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),

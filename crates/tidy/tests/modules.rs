@@ -1,9 +1,9 @@
-//! A module with files of its own stands in its folder, as `mod.rs`: one style everywhere.
+//! Checks that every module with submodules is a `mod.rs` in its folder.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The files in a folder and below that stand beside a folder of the same name.
+/// Returns the Rust files under `folder` that sit next to a folder of the same name.
 fn beside_their_folders(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).expect("the folder can be read");
     let paths = entries.map(|entry| entry.expect("an entry can be read").path());
@@ -15,10 +15,10 @@ fn beside_their_folders(folder: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-fn no_module_stands_beside_its_folder() {
+fn modules_with_submodules_use_mod_rs() {
     let sources = tidy::packages().into_iter().map(|package| package.join("src"));
     let sources: Vec<PathBuf> = sources.filter(|src| src.is_dir()).collect();
     assert!(sources.len() > 12, "the packages were found");
     let found: Vec<PathBuf> = sources.iter().flat_map(|src| beside_their_folders(src)).collect();
-    assert!(found.is_empty(), "these belong into their folders as `mod.rs`: {found:#?}");
+    assert!(found.is_empty(), "move these into their folders as `mod.rs`: {found:#?}");
 }

@@ -1,13 +1,13 @@
-//! Clients: sent on, answered, left without an answer.
+//! Client requests: responses, redirects and requests that go unanswered.
 
 use cluster::{ClientEvent, Command, EventKind, NetworkEvent, OperatorEvent, Refusal, ServerEvent};
 use raft::{Effect, ServerId};
 use test_support::table::Table;
 use test_support::{append_entries, at, request, s, value};
 
-fn ask(table: &mut Table, server: ServerId, text: &str) -> Vec<EventKind> {
-    let happened = table.does(Command::Request(Some(server), value(text)));
-    happened
+fn ask(sim: &mut Table, server: ServerId, text: &str) -> Vec<EventKind> {
+    let events = sim.does(Command::Request(Some(server), value(text)));
+    events
         .into_iter()
         .filter(|kind| {
             !matches!(
@@ -21,151 +21,143 @@ fn ask(table: &mut Table, server: ServerId, text: &str) -> Vec<EventKind> {
 
 #[test]
 fn the_leader_answers_when_the_entry_is_committed() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    assert_eq!(
-        ask(&mut table, s(1), "x"),
-        [EventKind::Client(ClientEvent::Asked(s(1), value("x")))]
-    );
-    assert_eq!(table.cluster.clients().waiting(), 1);
-    table.deliver(1, 2);
-    let happened = table.deliver(2, 1);
-    assert_eq!(happened.last(), Some(&EventKind::Client(ClientEvent::Answered(s(1), value("x")))));
-    assert_eq!(table.cluster.clients().waiting(), 0);
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    assert_eq!(ask(&mut sim, s(1), "x"), [EventKind::Client(ClientEvent::Asked(s(1), value("x")))]);
+    assert_eq!(sim.cluster.clients().waiting(), 1);
+    sim.deliver(1, 2);
+    let events = sim.deliver(2, 1);
+    assert_eq!(events.last(), Some(&EventKind::Client(ClientEvent::Answered(s(1), value("x")))));
+    assert_eq!(sim.cluster.clients().waiting(), 0);
 }
 
 #[test]
 fn a_request_without_a_server_goes_to_the_leader_of_the_newest_term() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.split_off(&[1]);
-    table.does(Command::Timeout(s(2)));
-    table.settle();
-    assert_eq!(table.cluster.leaders().map(|server| server.id()).collect::<Vec<_>>(), [s(2), s(1)]);
-    assert_eq!(
-        table.does(request("x"))[0],
-        EventKind::Client(ClientEvent::Asked(s(2), value("x")))
-    );
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.split_off(&[1]);
+    sim.does(Command::Timeout(s(2)));
+    sim.settle();
+    assert_eq!(sim.cluster.leaders().map(|server| server.id()).collect::<Vec<_>>(), [s(2), s(1)]);
+    assert_eq!(sim.does(request("x"))[0], EventKind::Client(ClientEvent::Asked(s(2), value("x"))));
 }
 
 #[test]
-fn a_follower_sends_the_client_on_to_the_leader() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    let happened = ask(&mut table, s(3), "x");
-    let sent_on = [
+fn a_follower_redirects_the_client_to_the_leader() {
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    let events = ask(&mut sim, s(3), "x");
+    let expected = [
         EventKind::Client(ClientEvent::Asked(s(3), value("x"))),
         EventKind::Client(ClientEvent::SentOn(s(3), s(1), value("x"))),
         EventKind::Client(ClientEvent::Asked(s(1), value("x"))),
     ];
-    assert_eq!(happened, sent_on);
-    table.settle();
+    assert_eq!(events, expected);
+    sim.settle();
     assert!(
-        table
-            .events
+        sim.events
             .iter()
             .any(|event| event.kind == EventKind::Client(ClientEvent::Answered(s(1), value("x"))))
     );
-    assert_eq!(table.log(1), [1]);
+    assert_eq!(sim.log(1), [1]);
 }
 
 #[test]
-fn who_knows_no_leader_says_so() {
-    let mut table = Table::held(3);
+fn a_server_reports_that_it_knows_no_leader() {
+    let mut sim = Table::held(3);
     assert_eq!(
-        ask(&mut table, s(3), "x"),
+        ask(&mut sim, s(3), "x"),
         [
             EventKind::Client(ClientEvent::Asked(s(3), value("x"))),
             EventKind::Client(ClientEvent::NoLeaderKnown(s(3), value("x")))
         ]
     );
-    table.does(Command::Timeout(s(2)));
+    sim.does(Command::Timeout(s(2)));
     assert_eq!(
-        ask(&mut table, s(2), "x"),
+        ask(&mut sim, s(2), "x"),
         [
             EventKind::Client(ClientEvent::Asked(s(2), value("x"))),
             EventKind::Client(ClientEvent::NoLeaderKnown(s(2), value("x")))
         ]
     );
-    table.refuses(request("x"), Refusal::NoLeader);
+    sim.refuses(request("x"), Refusal::NoLeader);
 }
 
 #[test]
-fn who_is_sent_to_a_dead_leader_gets_no_answer() {
+fn a_redirect_to_an_unavailable_leader_goes_unanswered() {
     for fault in [Command::Crash(s(1)), Command::Pause(s(1))] {
-        let mut table = Table::held(3);
-        table.elect_by_hand(1);
-        table.does(fault);
-        let happened = ask(&mut table, s(2), "x");
-        let sent_on = [
+        let mut sim = Table::held(3);
+        sim.elect_by_hand(1);
+        sim.does(fault);
+        let events = ask(&mut sim, s(2), "x");
+        let expected = [
             EventKind::Client(ClientEvent::Asked(s(2), value("x"))),
             EventKind::Client(ClientEvent::SentOn(s(2), s(1), value("x"))),
             EventKind::Client(ClientEvent::Unanswered(s(1), value("x"))),
         ];
-        assert_eq!(happened, sent_on);
-        assert_eq!(table.cluster.clients().waiting(), 0);
+        assert_eq!(events, expected);
+        assert_eq!(sim.cluster.clients().waiting(), 0);
     }
 }
 
 #[test]
-fn who_is_sent_in_a_circle_gives_up() {
-    let mut table = Table::held(3);
-    // Only notes that nobody wrote make two servers take each other for the leader.
-    table.forge(2, 1, append_entries(1, at(0, 0), &[], 0));
-    table.forge(1, 2, append_entries(1, at(0, 0), &[], 0));
-    let happened = ask(&mut table, s(1), "x");
-    let asked = happened
+fn a_client_gives_up_on_a_redirect_loop() {
+    let mut sim = Table::held(3);
+    // Only forged messages can make two servers each believe that the other is the leader.
+    sim.forge(2, 1, append_entries(1, at(0, 0), &[], 0));
+    sim.forge(1, 2, append_entries(1, at(0, 0), &[], 0));
+    let events = ask(&mut sim, s(1), "x");
+    let asked = events
         .iter()
         .filter(|kind| matches!(kind, EventKind::Client(ClientEvent::Asked(..))))
         .count();
-    assert_eq!(asked, 2, "{happened:?}");
+    assert_eq!(asked, 2, "{events:?}");
 }
 
 #[test]
 fn a_crash_leaves_the_clients_without_an_answer() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
-    table.does(request("y"));
-    let left = [
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.does(request("x"));
+    sim.does(request("y"));
+    let expected = [
         EventKind::Operator(OperatorEvent::Crashed(s(1))),
         EventKind::Client(ClientEvent::Unanswered(s(1), value("x"))),
         EventKind::Client(ClientEvent::Unanswered(s(1), value("y"))),
     ];
-    assert_eq!(table.does(Command::Crash(s(1))), left);
+    assert_eq!(sim.does(Command::Crash(s(1))), expected);
 }
 
 #[test]
 fn a_leader_that_steps_down_leaves_its_clients_without_an_answer() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
-    table.clear();
-    table.does(Command::Timeout(s(2)));
-    let happened = table.deliver(2, 1);
-    assert!(happened.contains(&EventKind::Client(ClientEvent::Unanswered(s(1), value("x")))));
-    table.settle();
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.does(request("x"));
+    sim.clear();
+    sim.does(Command::Timeout(s(2)));
+    let events = sim.deliver(2, 1);
+    assert!(events.contains(&EventKind::Client(ClientEvent::Unanswered(s(1), value("x")))));
+    sim.settle();
     assert!(
-        !table
-            .events
+        !sim.events
             .iter()
             .any(|event| matches!(event.kind, EventKind::Client(ClientEvent::Answered(..))))
     );
 }
 
 #[test]
-fn an_entry_without_an_answer_may_be_committed_all_the_same() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
-    table.deliver(1, 2);
-    table.crash(&[1]);
-    table.clear();
-    table.elect_by_hand(2);
-    table.does(request("y"));
-    table.settle();
-    assert_eq!(table.server(2).applied().map(ToString::to_string).collect::<Vec<_>>(), ["x", "y"]);
-    let answered: Vec<_> = table
+fn an_unanswered_command_may_still_be_committed() {
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.does(request("x"));
+    sim.deliver(1, 2);
+    sim.crash(&[1]);
+    sim.clear();
+    sim.elect_by_hand(2);
+    sim.does(request("y"));
+    sim.settle();
+    assert_eq!(sim.server(2).applied().map(ToString::to_string).collect::<Vec<_>>(), ["x", "y"]);
+    let answered: Vec<_> = sim
         .events
         .iter()
         .filter(|event| matches!(event.kind, EventKind::Client(ClientEvent::Answered(..))))
@@ -175,21 +167,21 @@ fn an_entry_without_an_answer_may_be_committed_all_the_same() {
 }
 
 #[test]
-fn every_request_is_answered_once_or_not_at_all() {
-    let mut table = Table::of(5);
+fn every_request_ends_exactly_once() {
+    let mut sim = Table::of(5);
     for round in 0..20 {
-        let leader = table.elect();
+        let leader = sim.elect();
         for nth in 0..3 {
-            table.does(request(&format!("{round}.{nth}")));
+            sim.does(request(&format!("{round}.{nth}")));
         }
-        table.run(15_000 + round * 1_000);
-        table.does(Command::Crash(leader));
-        table.does(Command::Restart(leader));
+        sim.run(15_000 + round * 1_000);
+        sim.does(Command::Crash(leader));
+        sim.does(Command::Restart(leader));
     }
-    table.run(3_000_000);
-    assert_eq!(table.cluster.clients().waiting(), 0);
+    sim.run(3_000_000);
+    assert_eq!(sim.cluster.clients().waiting(), 0);
     let ends = |text: &str| {
-        let ends = table.events.iter().filter(|event| match event.kind {
+        let ends = sim.events.iter().filter(|event| match event.kind {
             EventKind::Client(ClientEvent::Answered(_, kind))
             | EventKind::Client(ClientEvent::Unanswered(_, kind)) => kind == value(text),
             _ => false,
@@ -201,6 +193,6 @@ fn every_request_is_answered_once_or_not_at_all() {
             assert_eq!(ends(&format!("{round}.{nth}")), 1);
         }
     }
-    let turns_away = |kind: &EventKind| matches!(kind, EventKind::Server(ServerEvent::Acted(_, event)) if matches!(event.effect, Effect::Redirected { .. }));
-    assert!(!table.events.iter().any(|event| turns_away(&event.kind)), "all went to the leader");
+    let is_redirect = |kind: &EventKind| matches!(kind, EventKind::Server(ServerEvent::Acted(_, event)) if matches!(event.effect, Effect::Redirected { .. }));
+    assert!(!sim.events.iter().any(|event| is_redirect(&event.kind)), "all went to the leader");
 }

@@ -1,4 +1,4 @@
-//! Crash, restart, pause and resume; timers by hand.
+//! Crashes, restarts, pauses and manually triggered timers.
 
 use cluster::{Command, EventKind, Loss, NetworkEvent, Node, OperatorEvent, ServerEvent};
 use raft::RoleKind::{Candidate, Follower};
@@ -7,213 +7,210 @@ use test_support::table::Table;
 use test_support::{request, s, sheet};
 
 #[test]
-fn a_crash_leaves_what_is_written_down_and_nothing_else() {
-    let mut table = Table::booted(&[
+fn a_crash_preserves_only_the_persistent_state() {
+    let mut sim = Table::booted(&[
         sheet(3, None, &[1, 3]),
         sheet(3, Some(2), &[1, 3]),
         sheet(3, None, &[1, 3]),
     ]);
     for server in 1..=3 {
-        let written = table.node(server).persistent().clone();
+        let written = sim.node(server).persistent().clone();
         assert_eq!(
-            table.does(Command::Crash(s(server))),
+            sim.does(Command::Crash(s(server))),
             [EventKind::Operator(OperatorEvent::Crashed(s(server)))]
         );
-        let Node::Crashed { persistent, .. } = table.node(server) else { panic!("it is crashed") };
+        let Node::Crashed { persistent, .. } = sim.node(server) else { panic!("it is crashed") };
         assert_eq!(*persistent, written);
-        assert!(table.node(server).server().is_none());
+        assert!(sim.node(server).server().is_none());
         assert_eq!(
-            table.does(Command::Restart(s(server))),
+            sim.does(Command::Restart(s(server))),
             [EventKind::Operator(OperatorEvent::Restarted(s(server)))]
         );
-        assert_eq!(*table.server(server).persistent(), written);
-        assert_eq!(table.role(server), Follower);
+        assert_eq!(*sim.server(server).persistent(), written);
+        assert_eq!(sim.role(server), Follower);
     }
 }
 
 #[test]
-fn after_a_restart_the_commit_index_starts_over() {
-    let mut table = Table::of(3);
-    table.elect();
-    table.does(request("x"));
-    table.run(300_000);
+fn a_restart_resets_the_commit_index() {
+    let mut sim = Table::of(3);
+    sim.elect();
+    sim.does(request("x"));
+    sim.run(300_000);
     for server in 1..=3 {
-        assert_eq!(table.commit(server), 1);
-        table.does(Command::Crash(s(server)));
-        table.does(Command::Restart(s(server)));
-        assert_eq!((table.commit(server), table.log(server).len()), (0, 1));
+        assert_eq!(sim.commit(server), 1);
+        sim.does(Command::Crash(s(server)));
+        sim.does(Command::Restart(s(server)));
+        assert_eq!((sim.commit(server), sim.log(server).len()), (0, 1));
     }
 }
 
 #[test]
-fn notes_to_a_crashed_server_are_lost_and_its_own_still_arrive() {
-    let mut table = Table::held(3);
-    table.does(Command::Timeout(s(1)));
-    table.does(Command::Crash(s(2)));
+fn messages_to_a_crashed_server_are_lost_and_its_own_still_arrive() {
+    let mut sim = Table::held(3);
+    sim.does(Command::Timeout(s(1)));
+    sim.does(Command::Crash(s(2)));
     assert!(matches!(
-        table.deliver(1, 2)[..],
+        sim.deliver(1, 2)[..],
         [EventKind::Network(NetworkEvent::Lost(_, Loss::ReceiverCrashed))]
     ));
-    table.does(Command::Crash(s(1)));
-    assert!(matches!(table.deliver(1, 3)[0], EventKind::Network(NetworkEvent::Delivered(_))));
+    sim.does(Command::Crash(s(1)));
+    assert!(matches!(sim.deliver(1, 3)[0], EventKind::Network(NetworkEvent::Delivered(_))));
     assert!(matches!(
-        table.deliver(3, 1)[..],
+        sim.deliver(3, 1)[..],
         [EventKind::Network(NetworkEvent::Lost(_, Loss::ReceiverCrashed))]
     ));
 }
 
 #[test]
-fn a_note_that_was_under_way_reaches_a_server_that_is_back_in_time() {
-    let mut table = Table::held(3);
-    table.does(Command::Timeout(s(1)));
-    table.crash(&[2]);
-    table.does(Command::Restart(s(2)));
-    assert!(matches!(table.deliver(1, 2)[0], EventKind::Network(NetworkEvent::Delivered(_))));
+fn a_message_in_flight_reaches_a_restarted_server() {
+    let mut sim = Table::held(3);
+    sim.does(Command::Timeout(s(1)));
+    sim.crash(&[2]);
+    sim.does(Command::Restart(s(2)));
+    assert!(matches!(sim.deliver(1, 2)[0], EventKind::Network(NetworkEvent::Delivered(_))));
 }
 
 #[test]
 fn a_crashed_server_does_nothing() {
-    let mut table = Table::of(1);
-    table.crash(&[1]);
-    assert_eq!(table.cluster.next(), None);
-    assert_eq!(table.run(10_000_000), []);
+    let mut sim = Table::of(1);
+    sim.crash(&[1]);
+    assert_eq!(sim.cluster.next(), None);
+    assert_eq!(sim.run(10_000_000), []);
 }
 
 #[test]
 fn a_crashed_leader_is_replaced_in_a_later_term() {
-    let mut table = Table::of(5);
-    let old = table.elect();
-    let term = table.term(old.number());
-    table.does(Command::Crash(old));
-    let new = table.elect();
+    let mut sim = Table::of(5);
+    let old = sim.elect();
+    let term = sim.term(old.number());
+    sim.does(Command::Crash(old));
+    let new = sim.elect();
     assert_ne!(new, old);
-    assert!(table.term(new.number()) > term);
-    table.does(Command::Restart(old));
-    table.run(200_000);
-    assert_eq!((table.leader(), table.role(old.number())), (new, Follower));
+    assert!(sim.term(new.number()) > term);
+    sim.does(Command::Restart(old));
+    sim.run(200_000);
+    assert_eq!((sim.leader(), sim.role(old.number())), (new, Follower));
 }
 
 #[test]
-fn a_sleeper_hears_nothing_and_forgets_nothing() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(Command::Pause(s(1)));
-    let before = table.server(1).clone();
-    table.does(Command::Flow);
-    table.run(3_000_000);
-    assert_eq!(*table.server(1), before);
-    assert!(table.node(1).is_leader() && table.node(1).is_paused());
-    assert_ne!(table.leader(), s(1), "the others have a leader of their own");
+fn a_paused_server_keeps_its_state_and_receives_nothing() {
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.does(Command::Pause(s(1)));
+    let before = sim.server(1).clone();
+    sim.does(Command::Flow);
+    sim.run(3_000_000);
+    assert_eq!(*sim.server(1), before);
+    assert!(sim.node(1).is_leader() && sim.node(1).is_paused());
+    assert_ne!(sim.leader(), s(1), "the others have a leader of their own");
     assert!(
-        !table.notes_between(2, 1).is_empty() || !table.notes_between(3, 1).is_empty(),
-        "its notes wait"
+        !sim.notes_between(2, 1).is_empty() || !sim.notes_between(3, 1).is_empty(),
+        "its messages are waiting"
     );
 }
 
 #[test]
-fn a_sleeper_that_wakes_up_gets_its_notes_and_gives_in() {
-    let mut table = Table::of(3);
-    let old = table.elect();
-    table.does(Command::Pause(old));
-    table.run(2_000_000);
-    let now = table.cluster.now();
-    let waiting = table.envelopes().iter().filter(|envelope| envelope.arrives_at < now).count();
+fn a_resumed_leader_receives_its_messages_and_steps_down() {
+    let mut sim = Table::of(3);
+    let old = sim.elect();
+    sim.does(Command::Pause(old));
+    sim.run(2_000_000);
+    let now = sim.cluster.now();
+    let waiting = sim.envelopes().iter().filter(|envelope| envelope.arrives_at < now).count();
     assert!(waiting > 0);
     assert!(
-        table
-            .envelopes()
-            .iter()
-            .all(|envelope| table.cluster.waits(envelope) == (envelope.to == old))
+        sim.envelopes().iter().all(|envelope| sim.cluster.waits(envelope) == (envelope.to == old))
     );
-    table.does(Command::Resume(old));
-    assert_eq!(table.cluster.leaders().count(), 2, "it still believes that it leads");
-    let woke_at = table.cluster.now();
+    sim.does(Command::Resume(old));
+    assert_eq!(sim.cluster.leaders().count(), 2, "it still believes that it leads");
+    let resumed_at = sim.cluster.now();
     let mut arrived = 0;
     while arrived < waiting {
-        let happened = table.does(Command::Step);
+        let events = sim.does(Command::Step);
         arrived += usize::from(
-            matches!(&happened[0], EventKind::Network(NetworkEvent::Delivered(envelope)) if envelope.to == old),
+            matches!(&events[0], EventKind::Network(NetworkEvent::Delivered(envelope)) if envelope.to == old),
         );
-        assert_eq!(table.cluster.now(), woke_at, "what waited arrives at once");
+        assert_eq!(sim.cluster.now(), resumed_at, "the waiting messages arrive immediately");
     }
-    assert_eq!(table.role(old.number()), Follower);
-    table.elect();
+    assert_eq!(sim.role(old.number()), Follower);
+    sim.elect();
 }
 
 #[test]
-fn a_follower_that_wakes_up_late_stands_for_election_at_once() {
-    let mut table = Table::held(3);
-    table.does(Command::Pause(s(3)));
-    table.does(Command::Run(1_000_000));
-    table.clear();
-    table.does(Command::Resume(s(3)));
-    let happened = table.does(Command::Step);
-    assert_eq!(happened[0], EventKind::Server(ServerEvent::TimedOut(s(3), Timer::Election)));
-    assert_eq!(table.cluster.now(), 1_000_000);
+fn a_follower_resumed_after_its_timeout_starts_an_election() {
+    let mut sim = Table::held(3);
+    sim.does(Command::Pause(s(3)));
+    sim.does(Command::Run(1_000_000));
+    sim.clear();
+    sim.does(Command::Resume(s(3)));
+    let events = sim.does(Command::Step);
+    assert_eq!(events[0], EventKind::Server(ServerEvent::TimedOut(s(3), Timer::Election)));
+    assert_eq!(sim.cluster.now(), 1_000_000);
 }
 
 #[test]
-fn a_timeout_by_hand_is_an_election_timeout() {
-    let mut table = Table::held(3);
-    let happened = table.does(Command::Timeout(s(2)));
-    assert_eq!(happened[0], EventKind::Server(ServerEvent::TimedOut(s(2), Timer::Election)));
-    assert_eq!((table.role(2), table.term(2)), (Candidate, 1));
-    assert_eq!(table.cluster.now(), 0, "the clock stands");
-    table.does(Command::Timeout(s(2)));
-    assert_eq!(table.term(2), 2);
+fn a_manual_timeout_starts_an_election() {
+    let mut sim = Table::held(3);
+    let events = sim.does(Command::Timeout(s(2)));
+    assert_eq!(events[0], EventKind::Server(ServerEvent::TimedOut(s(2), Timer::Election)));
+    assert_eq!((sim.role(2), sim.term(2)), (Candidate, 1));
+    assert_eq!(sim.cluster.now(), 0, "the clock is paused");
+    sim.does(Command::Timeout(s(2)));
+    assert_eq!(sim.term(2), 2);
 }
 
 #[test]
-fn a_timer_that_is_set_runs_out_then_if_nothing_resets_it() {
-    let mut table = Table::of(3);
+fn a_manually_set_timer_fires_unless_it_is_reset() {
+    let mut sim = Table::of(3);
     for (server, in_us) in [(1, 40_000), (2, 500_000), (3, 500_000)] {
         assert_eq!(
-            table.does(Command::SetTimer(s(server), in_us)),
+            sim.does(Command::SetTimer(s(server), in_us)),
             [EventKind::Operator(OperatorEvent::TimerSet(s(server), in_us))]
         );
     }
-    table.run(1_000_000);
-    assert_eq!(table.timeouts(), [(40_000, s(1))], "the others heard from S1 in time");
-    assert_eq!(table.leader(), s(1));
+    sim.run(1_000_000);
+    assert_eq!(sim.timeouts(), [(40_000, s(1))], "the others heard from S1 in time");
+    assert_eq!(sim.leader(), s(1));
 }
 
 #[test]
-fn a_heartbeat_by_hand_goes_to_everybody() {
-    let mut table = Table::held(4);
-    table.elect_by_hand(1);
-    let before = table.sent(MessageKind::AppendEntries);
-    let happened = table.does(Command::Heartbeat(s(1)));
-    assert_eq!(happened[0], EventKind::Server(ServerEvent::TimedOut(s(1), Timer::Heartbeat)));
-    assert_eq!(table.sent(MessageKind::AppendEntries) - before, 3);
+fn a_manual_heartbeat_goes_to_all_followers() {
+    let mut sim = Table::held(4);
+    sim.elect_by_hand(1);
+    let before = sim.sent(MessageKind::AppendEntries);
+    let events = sim.does(Command::Heartbeat(s(1)));
+    assert_eq!(events[0], EventKind::Server(ServerEvent::TimedOut(s(1), Timer::Heartbeat)));
+    assert_eq!(sim.sent(MessageKind::AppendEntries) - before, 3);
 }
 
 #[test]
-fn settings_that_change_hold_from_now_on() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    let mut settings = *table.cluster.settings();
+fn new_settings_apply_to_all_servers() {
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    let mut settings = *sim.cluster.settings();
     settings.raft.no_op = true;
     settings.servers = 9;
     settings.seed = 77;
-    table.does(Command::Set(settings));
-    let now = *table.cluster.settings();
-    assert_eq!((now.servers, now.seed, now.raft.no_op), (3, 1, true), "servers and seed stay");
-    table.crash(&[1]);
-    table.elect_by_hand(2);
-    assert_eq!(table.log(2), [2], "the leader opens its term with an entry");
-    table.does(Command::Restart(s(1)));
-    table.does(Command::Heartbeat(s(2)));
-    table.settle();
-    table.elect_by_hand(1);
-    assert_eq!(table.log(1), [2, 3], "who was crashed has the settings as well");
+    sim.does(Command::Set(settings));
+    let now = *sim.cluster.settings();
+    assert_eq!((now.servers, now.seed, now.raft.no_op), (3, 1, true), "size and seed are fixed");
+    sim.crash(&[1]);
+    sim.elect_by_hand(2);
+    assert_eq!(sim.log(2), [2], "the leader appends a no-op");
+    sim.does(Command::Restart(s(1)));
+    sim.does(Command::Heartbeat(s(2)));
+    sim.settle();
+    sim.elect_by_hand(1);
+    assert_eq!(sim.log(1), [2, 3], "the restarted server has the new settings too");
 }
 
 #[test]
-fn what_a_server_did_comes_after_what_made_it_do_so() {
-    let mut table = Table::of(3);
-    table.run(1_000_000);
+fn every_step_begins_with_its_cause() {
+    let mut sim = Table::of(3);
+    sim.run(1_000_000);
     let mut before: Option<&cluster::Event> = None;
-    for event in &table.events {
+    for event in &sim.events {
         assert!(before.is_none_or(|before| (before.at, before.step) <= (event.at, event.step)));
         if before.is_none_or(|before| before.step != event.step) {
             let cause = matches!(
@@ -226,8 +223,8 @@ fn what_a_server_did_comes_after_what_made_it_do_so() {
         }
         before = Some(event);
     }
-    let sent_in_did = table.events.iter().any(|event| {
+    let has_sent_effect = sim.events.iter().any(|event| {
         matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, acted)) if matches!(acted.effect, Effect::Sent { .. }))
     });
-    assert!(!sent_in_did, "what is sent is a note");
+    assert!(!has_sent_effect, "sends are reported as network events");
 }

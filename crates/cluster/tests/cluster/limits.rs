@@ -1,4 +1,4 @@
-//! The limits, met one by one.
+//! The simulator's limits.
 
 use std::sync::Arc;
 
@@ -14,70 +14,70 @@ use test_support::{
 };
 
 #[test]
-fn the_table_holds_so_many_notes() {
-    let mut table = Table::held(3);
-    table.does(Command::Timeout(s(1)));
-    let envelope = table.envelope(1, 2);
-    while table.envelopes().len() < MAX_ENVELOPES {
-        table.does(Command::Duplicate(envelope));
+fn messages_in_flight_are_limited() {
+    let mut sim = Table::held(3);
+    sim.does(Command::Timeout(s(1)));
+    let envelope = sim.envelope(1, 2);
+    while sim.envelopes().len() < MAX_ENVELOPES {
+        sim.does(Command::Duplicate(envelope));
     }
-    table.refuses(Command::Duplicate(envelope), Refusal::TooManyEnvelopes);
-    table.refuses(Command::Forge(s(1), s(2), granted(1)), Refusal::TooManyEnvelopes);
-    // What the servers send finds no place, which is told; the algorithm bears it.
-    let happened = table.does(Command::Timeout(s(2)));
+    sim.refuses(Command::Duplicate(envelope), Refusal::TooManyEnvelopes);
+    sim.refuses(Command::Forge(s(1), s(2), granted(1)), Refusal::TooManyEnvelopes);
+    // Messages that do not fit are reported and discarded, which Raft tolerates.
+    let events = sim.does(Command::Timeout(s(2)));
     assert_eq!(
-        happened
+        events
             .iter()
             .filter(|kind| **kind == EventKind::Network(NetworkEvent::NoRoom(s(2))))
             .count(),
         2
     );
-    assert_eq!(table.envelopes().len(), MAX_ENVELOPES);
-    table.does(Command::Flow);
-    table.elect();
+    assert_eq!(sim.envelopes().len(), MAX_ENVELOPES);
+    sim.does(Command::Flow);
+    sim.elect();
 }
 
 #[test]
-fn a_log_holds_so_many_entries() {
-    let mut table = Table::held(1);
-    table.does(Command::Timeout(s(1)));
+fn the_log_length_is_limited() {
+    let mut sim = Table::held(1);
+    sim.does(Command::Timeout(s(1)));
     for _ in 0..MAX_LOG_ENTRIES {
-        table.does(request("x"));
-        table.events.clear();
+        sim.does(request("x"));
+        sim.events.clear();
     }
-    table.refuses(request("x"), Refusal::LogFull(s(1)));
-    assert_eq!(table.commit(1), MAX_LOG_ENTRIES as u64);
+    sim.refuses(request("x"), Refusal::LogFull(s(1)));
+    assert_eq!(sim.commit(1), MAX_LOG_ENTRIES as u64);
 }
 
 #[test]
-fn a_sheet_holds_so_many_entries() {
-    let mut table = Table::held(3);
+fn the_length_of_an_initial_log_is_limited() {
+    let mut sim = Table::held(3);
     let full = |entries: usize| {
-        let mut sheet = sheet(1, None, &[]);
-        sheet.log = log(&vec![1; entries]);
-        Command::Boot(s(1), sheet)
+        let mut state = sheet(1, None, &[]);
+        state.log = log(&vec![1; entries]);
+        Command::Boot(s(1), state)
     };
-    table.refuses(full(MAX_LOG_ENTRIES + 1), Refusal::ImpossibleState);
-    table.does(full(MAX_LOG_ENTRIES));
-    table.elect_by_hand(1);
-    table.refuses(request("x"), Refusal::LogFull(s(1)));
+    sim.refuses(full(MAX_LOG_ENTRIES + 1), Refusal::ImpossibleState);
+    sim.does(full(MAX_LOG_ENTRIES));
+    sim.elect_by_hand(1);
+    sim.refuses(request("x"), Refusal::LogFull(s(1)));
 }
 
 #[test]
-fn a_full_server_anywhere_closes_the_door_to_requests() {
-    let mut table = Table::held(3);
+fn a_full_log_on_any_server_blocks_requests() {
+    let mut sim = Table::held(3);
     let mut full = sheet(1, None, &[]);
     full.log = log(&vec![1; MAX_LOG_ENTRIES]);
-    table.does(Command::Boot(s(3), full));
-    table.crash(&[3]);
-    table.elect_by_hand(1);
-    table.refuses(request("x"), Refusal::LogFull(s(3)));
+    sim.does(Command::Boot(s(3), full));
+    sim.crash(&[3]);
+    sim.elect_by_hand(1);
+    sim.refuses(request("x"), Refusal::LogFull(s(3)));
 }
 
 #[test]
-fn a_term_goes_so_far() {
-    let mut table = Table::held(3);
-    table.refuses(Command::Boot(s(1), sheet(MAX_TERM + 1, None, &[])), Refusal::TermTooHigh);
+fn terms_are_limited() {
+    let mut sim = Table::held(3);
+    sim.refuses(Command::Boot(s(1), sheet(MAX_TERM + 1, None, &[])), Refusal::TermTooHigh);
     for message in [
         granted(MAX_TERM + 1),
         request_vote(1, at(1, u64::MAX)),
@@ -85,16 +85,16 @@ fn a_term_goes_so_far() {
         append_entries(u64::MAX, at(0, 0), &[], 0),
         append_entries(1, at(0, 0), &[MAX_TERM + 1], 0),
     ] {
-        table.refuses(Command::Forge(s(1), s(2), message), Refusal::TermTooHigh);
+        sim.refuses(Command::Forge(s(1), s(2), message), Refusal::TermTooHigh);
     }
-    table.does(Command::Boot(s(1), sheet(MAX_TERM, None, &[])));
-    table.elect_by_hand(1);
-    assert_eq!(table.term(3), MAX_TERM + 1);
+    sim.does(Command::Boot(s(1), sheet(MAX_TERM, None, &[])));
+    sim.elect_by_hand(1);
+    assert_eq!(sim.term(3), MAX_TERM + 1);
 }
 
 #[test]
-fn an_index_on_a_forged_note_goes_so_far() {
-    let mut table = Table::held(3);
+fn indexes_in_forged_messages_are_limited() {
+    let mut sim = Table::held(3);
     let members = simple(&[1, 2, 3]);
     let snapshot = |index| {
         Message::InstallSnapshot(InstallSnapshot {
@@ -107,37 +107,37 @@ fn an_index_on_a_forged_note_goes_so_far() {
         })
     };
     for message in [append_entries(1, at(MAX_INDEX + 1, 1), &[1], 0), snapshot(MAX_INDEX + 1)] {
-        table.refuses(Command::Forge(s(1), s(2), message), Refusal::IndexTooHigh);
+        sim.refuses(Command::Forge(s(1), s(2), message), Refusal::IndexTooHigh);
     }
-    table.forge(1, 2, snapshot(MAX_INDEX));
-    assert_eq!(table.node(2).persistent().log.last_index(), MAX_INDEX);
-    table.does(Command::Timeout(s(2)));
-    table.settle();
-    table.run(1_000_000);
+    sim.forge(1, 2, snapshot(MAX_INDEX));
+    assert_eq!(sim.node(2).persistent().log.last_index(), MAX_INDEX);
+    sim.does(Command::Timeout(s(2)));
+    sim.settle();
+    sim.run(1_000_000);
 }
 
-/// Members get notes: who isn't there can't be one, whoever says so.
+/// Members are sent messages, so a configuration may only name servers that exist.
 #[test]
-fn nobody_is_a_member_who_is_not_there() {
-    let mut table = Table::held(3);
-    let stranger = members_entry(1, joint(&[1, 2], &[1, 7]));
-    let mut sheet = sheet(1, None, &[]);
-    sheet.log.push(stranger);
+fn a_configuration_cannot_name_an_unknown_server() {
+    let mut sim = Table::held(3);
+    let invalid = members_entry(1, joint(&[1, 2], &[1, 7]));
+    let mut state = sheet(1, None, &[]);
+    state.log.push(invalid);
     let refusal = Refusal::NoSuchServer(s(7));
-    table.refuses(Command::Boot(s(1), sheet), refusal);
-    let message = append(1, at(0, 0), &[stranger], 0);
-    table.refuses(Command::Forge(s(1), s(2), message), refusal);
+    sim.refuses(Command::Boot(s(1), state), refusal);
+    let message = append(1, at(0, 0), &[invalid], 0);
+    sim.refuses(Command::Forge(s(1), s(2), message), refusal);
     let message = chunk(1, &[1], (0, 1), simple(&[2, 7]));
-    table.refuses(Command::Forge(s(1), s(2), message), refusal);
-    table.forge(1, 2, append(1, at(0, 0), &[members_entry(1, simple(&[2, 3]))], 0));
-    assert_eq!(table.server(2).configuration(), simple(&[2, 3]));
+    sim.refuses(Command::Forge(s(1), s(2), message), refusal);
+    sim.forge(1, 2, append(1, at(0, 0), &[members_entry(1, simple(&[2, 3]))], 0));
+    assert_eq!(sim.server(2).configuration(), simple(&[2, 3]));
 }
 
 #[test]
-fn a_forged_note_can_say_anything_else() {
-    let mut table =
+fn a_forged_message_may_claim_anything_else() {
+    let mut sim =
         Table::booted(&[sheet(2, None, &[1, 2]), sheet(2, None, &[1]), sheet(2, None, &[])]);
-    table.elect_by_hand(1);
+    sim.elect_by_hand(1);
     for (to, message) in [
         (
             1,
@@ -153,41 +153,41 @@ fn a_forged_note_can_say_anything_else() {
         (3, request_vote(3, at(u64::MAX, MAX_TERM))),
         (3, append_entries(3, at(0, MAX_TERM), &[3], u64::MAX)),
     ] {
-        table.forge(3, to, message);
+        sim.forge(3, to, message);
     }
-    // A note to oneself is a note as well.
-    table.forge(1, 1, granted(3));
-    table.forge(1, 1, append_entries(3, at(0, 0), &[], 0));
-    table.forge(1, 1, accepted(3, 1));
-    table.forge(1, 1, refused(3));
-    table.clear();
-    // Nor does it make the leader talk to itself for ever.
-    table.run(10_000_000);
-    assert_eq!(table.cluster.violation(), None);
+    // A server can also receive messages from itself.
+    sim.forge(1, 1, granted(3));
+    sim.forge(1, 1, append_entries(3, at(0, 0), &[], 0));
+    sim.forge(1, 1, accepted(3, 1));
+    sim.forge(1, 1, refused(3));
+    sim.clear();
+    // They do not make the leader send to itself forever.
+    sim.run(10_000_000);
+    assert_eq!(sim.cluster.violation(), None);
 }
 
 #[test]
-fn the_clock_goes_so_far() {
+fn virtual_time_is_limited() {
     let rarely = Config { heartbeat_us: 60_000_000, ..Config::default() };
-    let mut table = Table::with(Settings { servers: 1, raft: rarely, ..Settings::default() });
-    table.does(Command::Run(MAX_TIME_US));
-    table.refuses(Command::Run(MAX_TIME_US + 1), Refusal::TimeTooLong);
-    while table.cluster.next().is_some_and(|(at, _)| at <= MAX_TIME_US) {
-        table.does(Command::Step);
+    let mut sim = Table::with(Settings { servers: 1, raft: rarely, ..Settings::default() });
+    sim.does(Command::Run(MAX_TIME_US));
+    sim.refuses(Command::Run(MAX_TIME_US + 1), Refusal::TimeTooLong);
+    while sim.cluster.next().is_some_and(|(at, _)| at <= MAX_TIME_US) {
+        sim.does(Command::Step);
     }
-    table.refuses(Command::Step, Refusal::TimeTooLong);
+    sim.refuses(Command::Step, Refusal::TimeTooLong);
 }
 
 #[test]
-fn one_run_goes_so_far() {
+fn the_steps_of_one_run_command_are_limited() {
     let often = Config { heartbeat_us: 1_000, ..Config::default() };
-    let mut table = Table::with(Settings { servers: 1, raft: often, ..Settings::default() });
-    let refused = table.cluster.apply(&Command::Run(2_000_000_000), &mut table.events);
+    let mut sim = Table::with(Settings { servers: 1, raft: often, ..Settings::default() });
+    let refused = sim.cluster.apply(&Command::Run(2_000_000_000), &mut sim.events);
     assert_eq!(refused, Err(Refusal::TooManyEvents));
-    assert_eq!(table.cluster.steps(), 1_000_000);
-    let now = table.cluster.now();
-    assert!((1_000_000_000..1_001_000_000).contains(&now), "it has come as far as that: {now}");
-    table.does(Command::Step);
+    assert_eq!(sim.cluster.steps(), 1_000_000);
+    let now = sim.cluster.now();
+    assert!((1_000_000_000..1_001_000_000).contains(&now), "the clock stopped at the limit: {now}");
+    sim.does(Command::Step);
 }
 
 #[test]
@@ -210,14 +210,14 @@ fn a_value_is_short_and_visible() {
     }
 }
 
-/// A read writes nothing: a full log is no reason to be silent.
+/// A read appends nothing, so a full log does not block it.
 #[test]
 fn a_full_log_can_be_read() {
-    let mut table = Table::held(1);
+    let mut sim = Table::held(1);
     let mut full = sheet(1, None, &[]);
     full.log = log(&vec![1; MAX_LOG_ENTRIES]);
-    table.does(Command::Boot(s(1), full));
-    table.does(Command::Timeout(s(1)));
-    table.does(Command::Read(None));
-    assert_eq!(table.cluster.clients().waiting(), 1, "it waits for an entry of the term");
+    sim.does(Command::Boot(s(1), full));
+    sim.does(Command::Timeout(s(1)));
+    sim.does(Command::Read(None));
+    assert_eq!(sim.cluster.clients().waiting(), 1, "it waits for an entry of the term");
 }

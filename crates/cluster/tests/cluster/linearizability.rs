@@ -1,34 +1,34 @@
-//! The lamp for what clients read: it falls where two operations can't be brought into an order, and
-//! nowhere else.
+//! The linearizability check fails if and only if two operations cannot be ordered.
 
 use cluster::{ClientEvent, Command, EventKind, Property, ReadNews, Settings, Violation};
 use raft::{BreakableRule, Config};
 use test_support::table::Table;
 use test_support::{request, s, value};
 
-/// S1 leads, and "a" is committed.
-fn led() -> Table {
+/// Returns a cluster in which S1 is the leader and "a" is committed.
+fn with_leader() -> Table {
     let raft = Config { no_op: true, ..Config::default() };
-    let mut table = Table::with(Settings { servers: 3, raft, ..Settings::default() });
-    table.does(Command::Hold);
-    table.elect_by_hand(1);
-    table.does(request("a"));
-    table.settle();
-    table
+    let mut sim = Table::with(Settings { servers: 3, raft, ..Settings::default() });
+    sim.does(Command::Hold);
+    sim.elect_by_hand(1);
+    sim.does(request("a"));
+    sim.settle();
+    sim
 }
 
-/// S1 does not know that S2 leads; nobody asks anybody before it answers.
+/// Returns a cluster in which S1 does not know that S2 has replaced it, with read confirmation
+/// disabled.
 fn deposed() -> Table {
-    let mut table = led();
-    table.does(Command::Break(BreakableRule::ReadConfirmation));
-    table.split_off(&[1]);
-    table.does(Command::Timeout(s(2)));
-    table.settle();
-    table
+    let mut sim = with_leader();
+    sim.does(Command::Break(BreakableRule::ReadConfirmation));
+    sim.split_off(&[1]);
+    sim.does(Command::Timeout(s(2)));
+    sim.settle();
+    sim
 }
 
-fn reads(table: &mut Table, number: usize) -> Vec<EventKind> {
-    table.does(Command::Read(Some(s(number))))
+fn reads(sim: &mut Table, number: usize) -> Vec<EventKind> {
+    sim.does(Command::Read(Some(s(number))))
 }
 
 fn answered(kind: &EventKind) -> Option<&str> {
@@ -43,16 +43,16 @@ fn answered(kind: &EventKind) -> Option<&str> {
 }
 
 #[test]
-fn a_read_from_the_past_makes_it_fall_and_both_operations_are_named() {
-    let mut table = deposed();
-    table.does(Command::Request(Some(s(2)), value("b")));
-    table.settle();
-    let written_at = table.cluster.now();
-    table.run(5_000);
-    let news = reads(&mut table, 1);
-    assert_eq!(news.iter().find_map(answered), Some("a"));
-    let Some(&EventKind::Violated(violation)) = news.last() else {
-        panic!("{news:?}");
+fn a_stale_read_is_a_violation_that_names_both_operations() {
+    let mut sim = deposed();
+    sim.does(Command::Request(Some(s(2)), value("b")));
+    sim.settle();
+    let written_at = sim.cluster.now();
+    sim.run(5_000);
+    let new_events = reads(&mut sim, 1);
+    assert_eq!(new_events.iter().find_map(answered), Some("a"));
+    let Some(&EventKind::Violated(violation)) = new_events.last() else {
+        panic!("{new_events:?}");
     };
     assert_eq!(violation.property(), Property::Linearizability);
     let Violation::StaleRead { answer, known, lacking } = violation else {
@@ -61,83 +61,86 @@ fn a_read_from_the_past_makes_it_fall_and_both_operations_are_named() {
     assert_eq!((answer.server, answer.at, answer.to_read), (s(1), written_at + 5_000, true));
     assert_eq!((known.server, known.at, known.to_read), (s(2), written_at, false));
     assert_eq!(lacking, value("b"));
-    assert!(table.cluster.check(&Command::Step).is_err(), "the run stops there");
+    assert!(sim.cluster.check(&Command::Step).is_err(), "the run stops there");
 }
 
-/// A value that one client has read, the next must not miss, even if its writer was never answered.
+/// Once one client has read a value, later reads must include it, even if its writer was never
+/// answered.
 #[test]
-fn a_read_that_sees_less_than_one_before_it_makes_it_fall() {
-    let mut table = deposed();
-    assert_eq!(reads(&mut table, 1).iter().find_map(answered), Some("a"));
-    table.does(Command::Request(Some(s(2)), value("b")));
-    table.deliver(2, 3);
-    table.deliver(3, 2);
-    let events = reads(&mut table, 2);
+fn a_read_that_sees_less_than_an_earlier_read_is_a_violation() {
+    let mut sim = deposed();
+    assert_eq!(reads(&mut sim, 1).iter().find_map(answered), Some("a"));
+    sim.does(Command::Request(Some(s(2)), value("b")));
+    sim.deliver(2, 3);
+    sim.deliver(3, 2);
+    let events = reads(&mut sim, 2);
     assert_eq!(events.iter().find_map(answered), Some("ab"));
-    assert_eq!(table.cluster.violation(), None);
-    reads(&mut table, 1);
-    let violation = table.cluster.violation().expect("S1 says less than S2 did");
-    assert!(violation.to_string().contains("did not see \"b\""), "{violation}");
+    assert_eq!(sim.cluster.violation(), None);
+    reads(&mut sim, 1);
+    let Some(&Violation::StaleRead { lacking, .. }) = sim.cluster.violation() else {
+        panic!("expected a stale read: {:?}", sim.cluster.violation());
+    };
+    assert_eq!(lacking, value("b"));
 }
 
 #[test]
-fn a_write_that_nobody_was_told_of_may_be_missed() {
-    let mut table = deposed();
-    table.does(Command::Request(Some(s(2)), value("b")));
-    reads(&mut table, 1);
-    assert_eq!(table.cluster.violation(), None);
+fn a_read_may_miss_an_unacknowledged_write() {
+    let mut sim = deposed();
+    sim.does(Command::Request(Some(s(2)), value("b")));
+    reads(&mut sim, 1);
+    assert_eq!(sim.cluster.violation(), None);
 }
 
-/// S2's empty entry is committed, and changes nothing that a client could see.
+/// S2's no-op is committed, but changes nothing that a client can see.
 #[test]
-fn an_old_answer_that_is_still_right_is_none_from_the_past() {
-    let mut table = deposed();
-    assert_eq!(reads(&mut table, 2).iter().find_map(answered), Some("a"));
-    assert!(table.commit(2) > table.commit(1));
-    assert_eq!(reads(&mut table, 1).iter().find_map(answered), Some("a"));
-    assert_eq!(table.cluster.violation(), None);
+fn a_read_that_misses_only_a_no_op_is_not_stale() {
+    let mut sim = deposed();
+    assert_eq!(reads(&mut sim, 2).iter().find_map(answered), Some("a"));
+    assert!(sim.commit(2) > sim.commit(1));
+    assert_eq!(reads(&mut sim, 1).iter().find_map(answered), Some("a"));
+    assert_eq!(sim.cluster.violation(), None);
 }
 
-/// The read begins before the write ends: either may come first.
+/// The read starts before the write finishes, so either may come first.
 #[test]
-fn operations_that_overlap_may_stand_in_any_order() {
-    let mut table = led();
-    reads(&mut table, 1);
-    table.deliver(1, 2);
-    table.does(Command::Timeout(s(3)));
-    table.settle_among(&[2, 3]);
-    table.does(Command::Request(Some(s(3)), value("b")));
-    table.settle_among(&[2, 3]);
-    assert!(table.server(3).applied().any(|it| *it == value("b")));
-    assert_eq!(table.deliver(2, 1).iter().find_map(answered), Some("a"));
-    assert_eq!(table.cluster.violation(), None);
+fn overlapping_operations_may_take_effect_in_any_order() {
+    let mut sim = with_leader();
+    reads(&mut sim, 1);
+    sim.deliver(1, 2);
+    sim.does(Command::Timeout(s(3)));
+    sim.settle_among(&[2, 3]);
+    sim.does(Command::Request(Some(s(3)), value("b")));
+    sim.settle_among(&[2, 3]);
+    assert!(sim.server(3).applied().any(|it| *it == value("b")));
+    assert_eq!(sim.deliver(2, 1).iter().find_map(answered), Some("a"));
+    assert_eq!(sim.cluster.violation(), None);
 }
 
-/// A command that was repeated stands where it was applied first.
+/// A retried command is ordered where it was first applied.
 #[test]
 fn a_repeated_command_counts_once() {
     let raft = Config { no_op: true, ..Config::default() };
     let settings = Settings { client_retry_us: Some(40_000), raft, ..Settings::default() };
-    let mut table = Table::with(settings);
-    let leader = table.elect();
-    table.run(50_000);
-    table.does(Command::Request(Some(leader), value("a")));
-    table.run(1_000_000);
-    table.does(Command::Read(Some(leader)));
-    table.run(1_000_000);
-    assert_eq!(table.cluster.clients().last_read(), Some("a"));
-    assert_eq!(table.cluster.violation(), None);
+    let mut sim = Table::with(settings);
+    let leader = sim.elect();
+    sim.run(50_000);
+    sim.does(Command::Request(Some(leader), value("a")));
+    sim.run(1_000_000);
+    sim.does(Command::Read(Some(leader)));
+    sim.run(1_000_000);
+    assert_eq!(sim.cluster.clients().last_read(), Some("a"));
+    assert_eq!(sim.cluster.violation(), None);
 }
 
-/// A run that continues another one still knows the answers that clients got before.
+/// A run that continues another one still knows the responses that clients received.
 #[test]
-fn a_run_that_goes_on_from_another_one_knows_what_clients_were_told() {
-    let mut table = deposed();
-    table.does(Command::Request(Some(s(2)), value("b")));
-    table.settle();
-    let (settings, state) = table.cluster.starting_state().expect("nothing has fallen");
-    table.cluster = cluster::Cluster::starting_from(settings, &state).expect("it can go on");
-    reads(&mut table, 1);
-    let fallen = table.cluster.violation().map(Violation::property);
-    assert_eq!(fallen, Some(Property::Linearizability));
+fn a_continued_run_remembers_earlier_responses() {
+    let mut sim = deposed();
+    sim.does(Command::Request(Some(s(2)), value("b")));
+    sim.settle();
+    let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
+    sim.cluster = cluster::Cluster::starting_from(settings, &state).expect("the state is valid");
+    reads(&mut sim, 1);
+    let violated = sim.cluster.violation().map(Violation::property);
+    assert_eq!(violated, Some(Property::Linearizability));
 }

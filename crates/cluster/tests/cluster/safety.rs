@@ -1,5 +1,5 @@
-//! The checks have teeth: each of the five properties falls by notes that nobody wrote or sheets
-//! that don't fit together, and the violation names servers, indexes and terms.
+//! Violates each of the five properties of Figure 3 with forged messages or inconsistent initial
+//! states, and checks that the violation names the right servers, indexes and terms.
 
 use cluster::{Command, EventKind, Property, Refusal, Violation};
 use raft::RoleKind::Leader;
@@ -7,11 +7,11 @@ use raft::{AppendEntries, Entry, Message, Payload, Persistent};
 use test_support::table::Table;
 use test_support::{accepted, append_entries, at, entry, granted, request, s, sheet, value};
 
-/// The run has stopped with this violation, which names these things.
+/// Asserts that this violation stopped the run and that its message mentions all of `names`.
 #[track_caller]
-fn fell(table: &mut Table, violation: Violation, names: &[&str]) {
-    assert_eq!(table.cluster.violation(), Some(&violation));
-    assert_eq!(table.events.last().map(|event| &event.kind), Some(&EventKind::Violated(violation)));
+fn assert_violated(sim: &mut Table, violation: Violation, names: &[&str]) {
+    assert_eq!(sim.cluster.violation(), Some(&violation));
+    assert_eq!(sim.events.last().map(|event| &event.kind), Some(&EventKind::Violated(violation)));
     let text = violation.to_string();
     let property = violation.property();
     assert!(text.starts_with(property.name()), "{text}");
@@ -27,37 +27,37 @@ fn fell(table: &mut Table, violation: Violation, names: &[&str]) {
         Command::Boot(s(1), Persistent::default()),
         request("x"),
     ] {
-        table.refuses(command, stopped);
+        sim.refuses(command, stopped);
     }
-    if let Some(envelope) = table.envelopes().first().map(|envelope| envelope.id) {
-        table.refuses(Command::Deliver(envelope), stopped);
+    if let Some(envelope) = sim.envelopes().first().map(|envelope| envelope.id) {
+        sim.refuses(Command::Deliver(envelope), stopped);
     }
 }
 
 #[test]
-fn election_safety_falls_when_a_vote_is_forged() {
-    let mut table = Table::held(5);
-    table.does(Command::Timeout(s(1)));
-    table.does(Command::Timeout(s(2)));
+fn a_forged_vote_violates_election_safety() {
+    let mut sim = Table::held(5);
+    sim.does(Command::Timeout(s(1)));
+    sim.does(Command::Timeout(s(2)));
     for voter in [3, 4] {
-        table.deliver(1, voter);
-        table.deliver(voter, 1);
+        sim.deliver(1, voter);
+        sim.deliver(voter, 1);
     }
-    assert_eq!(table.role(1), Leader);
-    table.forge(3, 2, granted(1));
-    assert_eq!(table.cluster.violation(), None, "one vote is not enough");
-    table.forge(4, 2, granted(1));
+    assert_eq!(sim.role(1), Leader);
+    sim.forge(3, 2, granted(1));
+    assert_eq!(sim.cluster.violation(), None, "one vote is not enough");
+    sim.forge(4, 2, granted(1));
     let violation = Violation::TwoLeaders { term: 1, first: s(1), second: s(2) };
-    fell(&mut table, violation, &["S1", "S2", "term 1"]);
+    assert_violated(&mut sim, violation, &["S1", "S2", "term 1"]);
 }
 
 #[test]
-fn one_leader_elected_twice_is_no_violation() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.elect_by_hand(2);
-    table.elect_by_hand(1);
-    let safety = table.cluster.safety().expect("the checks are on");
+fn electing_one_server_in_two_terms_is_not_a_violation() {
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.elect_by_hand(2);
+    sim.elect_by_hand(1);
+    let safety = sim.cluster.safety().expect("the checks are on");
     assert_eq!(
         (1..=4).map(|term| safety.leader_of(term)).collect::<Vec<_>>(),
         [Some(s(1)), Some(s(2)), Some(s(1)), None]
@@ -65,27 +65,27 @@ fn one_leader_elected_twice_is_no_violation() {
 }
 
 #[test]
-fn leader_append_only_falls_when_a_leader_is_told_to_overwrite() {
-    let mut table =
+fn overwriting_a_leaders_log_violates_leader_append_only() {
+    let mut sim =
         Table::booted(&[sheet(1, None, &[1, 1]), sheet(1, None, &[1]), sheet(1, None, &[])]);
-    table.elect_by_hand(1);
-    table.does(request("x"));
-    table.crash(&[1]);
-    table.does(Command::Restart(s(1)));
-    table.forge(2, 1, append_entries(2, at(1, 1), &[2], 0));
+    sim.elect_by_hand(1);
+    sim.does(request("x"));
+    sim.crash(&[1]);
+    sim.does(Command::Restart(s(1)));
+    sim.forge(2, 1, append_entries(2, at(1, 1), &[2], 0));
     let violation = Violation::LeaderRewrote { leader: s(1), term: 2, index: 2 };
-    fell(&mut table, violation, &["S1", "term 2", "index 2"]);
+    assert_violated(&mut sim, violation, &["S1", "term 2", "index 2"]);
 }
 
 #[test]
-fn log_matching_falls_when_sheets_do_not_fit_together() {
-    let mut table = Table::held(3);
+fn different_entries_with_one_id_violate_log_matching() {
+    let mut sim = Table::held(3);
     let mut other = sheet(2, None, &[1, 1, 2]);
     other.log = [other_entry(1), entry(2, 1), entry(3, 2)].into_iter().collect();
-    table.does(Command::Boot(s(1), sheet(2, None, &[1, 1, 2])));
-    table.does(Command::Boot(s(3), other));
+    sim.does(Command::Boot(s(1), sheet(2, None, &[1, 1, 2])));
+    sim.does(Command::Boot(s(3), other));
     let violation = Violation::LogsDiffer { first: s(1), second: s(3), id: at(1, 1) };
-    fell(&mut table, violation, &["S1", "S3", "1@1"]);
+    assert_violated(&mut sim, violation, &["S1", "S3", "1@1"]);
 }
 
 fn other_entry(term: u64) -> Entry {
@@ -93,84 +93,84 @@ fn other_entry(term: u64) -> Entry {
 }
 
 #[test]
-fn log_matching_falls_when_equal_entries_have_different_ones_before_them() {
-    let mut table = Table::held(2);
-    table.does(Command::Boot(s(1), sheet(3, None, &[1, 3])));
-    table.does(Command::Boot(s(2), sheet(3, None, &[2, 3])));
+fn equal_entries_with_different_prefixes_violate_log_matching() {
+    let mut sim = Table::held(2);
+    sim.does(Command::Boot(s(1), sheet(3, None, &[1, 3])));
+    sim.does(Command::Boot(s(2), sheet(3, None, &[2, 3])));
     let violation = Violation::LogsDiffer { first: s(1), second: s(2), id: at(2, 3) };
-    fell(&mut table, violation, &["S1", "S2", "2@3"]);
+    assert_violated(&mut sim, violation, &["S1", "S2", "2@3"]);
 }
 
 #[test]
-fn log_matching_falls_when_an_entry_is_forged() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
-    table.settle();
+fn a_forged_entry_violates_log_matching() {
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.does(request("x"));
+    sim.settle();
     let entries = [other_entry(1)].into_iter().collect();
     let forged =
         Message::AppendEntries(AppendEntries { term: 1, prev: at(1, 1), entries, commit: 0 });
-    table.forge(1, 3, forged);
-    assert_eq!(table.cluster.violation(), None, "nobody else has an entry there");
-    table.does(request("y"));
+    sim.forge(1, 3, forged);
+    assert_eq!(sim.cluster.violation(), None, "no other log has that index");
+    sim.does(request("y"));
     let violation = Violation::LogsDiffer { first: s(1), second: s(3), id: at(2, 1) };
-    fell(&mut table, violation, &["S1", "S3", "2@1"]);
+    assert_violated(&mut sim, violation, &["S1", "S3", "2@1"]);
 }
 
 #[test]
-fn a_sheet_that_replaces_another_is_what_counts() {
-    let mut table = Table::held(2);
+fn a_second_boot_replaces_the_first_state() {
+    let mut sim = Table::held(2);
     let mut wrong = sheet(1, None, &[1, 1]);
     wrong.log = [entry(1, 1), other_entry(1)].into_iter().collect();
-    table.does(Command::Boot(s(1), wrong.clone()));
-    table.does(Command::Boot(s(1), sheet(1, None, &[1, 1])));
-    table.does(Command::Boot(s(2), sheet(1, None, &[1, 1])));
-    assert_eq!(table.cluster.violation(), None, "the first sheet is no more");
-    table.does(Command::Boot(s(2), wrong));
+    sim.does(Command::Boot(s(1), wrong.clone()));
+    sim.does(Command::Boot(s(1), sheet(1, None, &[1, 1])));
+    sim.does(Command::Boot(s(2), sheet(1, None, &[1, 1])));
+    assert_eq!(sim.cluster.violation(), None, "the first state was replaced");
+    sim.does(Command::Boot(s(2), wrong));
     let violation = Violation::LogsDiffer { first: s(1), second: s(2), id: at(2, 1) };
-    fell(&mut table, violation, &["2@1"]);
+    assert_violated(&mut sim, violation, &["2@1"]);
 }
 
 #[test]
-fn leader_completeness_falls_when_an_acknowledgment_is_forged() {
-    let mut table = Table::held(5);
-    table.elect_by_hand(1);
-    table.does(request("x"));
-    table.clear();
-    table.forge(2, 1, accepted(1, 1));
-    table.forge(3, 1, accepted(1, 1));
-    assert_eq!(table.commit(1), 1);
-    table.crash(&[1]);
-    table.does(Command::Timeout(s(4)));
-    table.settle();
+fn a_forged_acknowledgment_violates_leader_completeness() {
+    let mut sim = Table::held(5);
+    sim.elect_by_hand(1);
+    sim.does(request("x"));
+    sim.clear();
+    sim.forge(2, 1, accepted(1, 1));
+    sim.forge(3, 1, accepted(1, 1));
+    assert_eq!(sim.commit(1), 1);
+    sim.crash(&[1]);
+    sim.does(Command::Timeout(s(4)));
+    sim.settle();
     let violation = Violation::LeaderLacks { leader: s(4), term: 2, id: at(1, 1), committed_in: 1 };
-    fell(&mut table, violation, &["S4", "term 2", "1@1", "term 1"]);
+    assert_violated(&mut sim, violation, &["S4", "term 2", "1@1", "term 1"]);
 }
 
 #[test]
-fn leader_completeness_falls_when_an_old_leader_commits_later() {
-    let mut table = Table::held(5);
-    table.elect_by_hand(1);
-    table.does(request("x"));
-    table.clear();
-    table.does(Command::Timeout(s(5)));
-    table.settle_among(&[2, 3, 4, 5]);
-    assert_eq!((table.role(1), table.role(5)), (Leader, Leader));
-    table.forge(2, 1, accepted(1, 1));
-    table.forge(3, 1, accepted(1, 1));
+fn a_late_commit_by_an_old_leader_violates_leader_completeness() {
+    let mut sim = Table::held(5);
+    sim.elect_by_hand(1);
+    sim.does(request("x"));
+    sim.clear();
+    sim.does(Command::Timeout(s(5)));
+    sim.settle_among(&[2, 3, 4, 5]);
+    assert_eq!((sim.role(1), sim.role(5)), (Leader, Leader));
+    sim.forge(2, 1, accepted(1, 1));
+    sim.forge(3, 1, accepted(1, 1));
     let violation = Violation::LeaderLacks { leader: s(5), term: 2, id: at(1, 1), committed_in: 1 };
-    fell(&mut table, violation, &["S5", "term 2", "1@1", "term 1"]);
+    assert_violated(&mut sim, violation, &["S5", "term 2", "1@1", "term 1"]);
 }
 
 #[test]
-fn state_machine_safety_falls_when_an_entry_is_forged() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
-    table.deliver(1, 2);
-    table.deliver(2, 1);
-    assert_eq!(table.commit(1), 1);
-    table.forge(2, 3, append_entries(2, at(0, 0), &[2], 1));
+fn a_forged_commit_violates_state_machine_safety() {
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.does(request("x"));
+    sim.deliver(1, 2);
+    sim.deliver(2, 1);
+    assert_eq!(sim.commit(1), 1);
+    sim.forge(2, 3, append_entries(2, at(0, 0), &[2], 1));
     let violation = Violation::AppliedDifferently {
         first: s(1),
         second: s(3),
@@ -178,11 +178,11 @@ fn state_machine_safety_falls_when_an_entry_is_forged() {
         first_term: 1,
         second_term: 2,
     };
-    fell(&mut table, violation, &["S1", "S3", "index 1", "term 1", "term 2"]);
+    assert_violated(&mut sim, violation, &["S1", "S3", "index 1", "term 1", "term 2"]);
 }
 
 #[test]
-fn the_properties_bear_the_names_of_figure_3() {
+fn the_properties_are_named_as_in_figure_3() {
     let names = Property::FIGURE_3.map(Property::name);
     let figure_3 = [
         "election-safety",
@@ -195,11 +195,11 @@ fn the_properties_bear_the_names_of_figure_3() {
 }
 
 #[test]
-fn after_a_violation_the_faults_still_work_and_the_violation_stays() {
-    let mut table = Table::held(2);
-    table.does(Command::Boot(s(1), sheet(3, None, &[1, 3])));
-    table.does(Command::Boot(s(2), sheet(3, None, &[2, 3])));
-    let violation = table.cluster.violation().copied();
+fn fault_commands_still_work_after_a_violation() {
+    let mut sim = Table::held(2);
+    sim.does(Command::Boot(s(1), sheet(3, None, &[1, 3])));
+    sim.does(Command::Boot(s(2), sheet(3, None, &[2, 3])));
+    let violation = sim.cluster.violation().copied();
     assert!(violation.is_some());
     for command in [
         Command::Crash(s(1)),
@@ -211,21 +211,21 @@ fn after_a_violation_the_faults_still_work_and_the_violation_stays() {
         Command::Forge(s(1), s(2), granted(3)),
         Command::Flow,
     ] {
-        table.does(command);
-        assert_eq!(table.cluster.violation().copied(), violation);
+        sim.does(command);
+        assert_eq!(sim.cluster.violation().copied(), violation);
     }
 }
 
 #[test]
-fn without_checks_a_run_is_the_same_but_for_the_checks() {
+fn turning_off_the_checks_does_not_change_a_run() {
     let checked = Table::of(5);
     let mut unchecked = checked.clone();
     unchecked.cluster = unchecked.cluster.without_checks();
-    let [checked, unchecked] = [checked, unchecked].map(|mut table| {
-        table.elect();
-        table.does(request("x"));
-        table.run(1_000_000);
-        table
+    let [checked, unchecked] = [checked, unchecked].map(|mut sim| {
+        sim.elect();
+        sim.does(request("x"));
+        sim.run(1_000_000);
+        sim
     });
     assert_eq!(checked.events, unchecked.events);
     assert!(checked.cluster.safety().is_some_and(|safety| safety.committed_len() == 1));

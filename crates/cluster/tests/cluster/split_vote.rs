@@ -1,5 +1,5 @@
-//! A split vote on demand: for every size, from every state, and visibly by nothing but timers
-//! and notes that are late.
+//! Forced split votes work for every cluster size and from every state, using only timeouts and
+//! delayed messages.
 
 use cluster::{Command, EventKind, OperatorEvent, Refusal, ServerEvent, Settings};
 use raft::RoleKind::Leader;
@@ -7,114 +7,114 @@ use raft::{Config, Effect, Message, RequestVote, Term, Timer};
 use test_support::table::Table;
 use test_support::{granted, request, s, sheet};
 
-/// How a table is brought to where the vote is to be split.
+/// A named way to set up a cluster before the vote is split.
 type Preparation = (&'static str, fn(usize) -> Table);
 
 const PREPARATIONS: [Preparation; 12] = [
     ("fresh", Table::of),
     ("with a leader", |servers| {
-        let mut table = Table::of(servers);
-        table.elect();
-        table
+        let mut sim = Table::of(servers);
+        sim.elect();
+        sim
     }),
     ("with a leader and entries", |servers| {
-        let mut table = Table::of(servers);
-        table.elect();
+        let mut sim = Table::of(servers);
+        sim.elect();
         for text in ["a", "b", "c"] {
-            table.does(request(text));
-            table.run(7_000);
+            sim.does(request(text));
+            sim.run(7_000);
         }
-        table
+        sim
     }),
     ("leader crashed", |servers| {
-        let mut table = Table::of(servers);
-        let leader = table.elect();
-        table.does(request("a"));
-        table.run(20_000);
-        // Of two servers none may be missing.
+        let mut sim = Table::of(servers);
+        let leader = sim.elect();
+        sim.does(request("a"));
+        sim.run(20_000);
+        // A cluster of two needs both servers for a majority.
         if servers > 2 {
-            table.does(Command::Crash(leader));
+            sim.does(Command::Crash(leader));
         }
-        table
+        sim
     }),
     ("leader paused", |servers| {
-        let mut table = Table::of(servers);
-        let leader = table.elect();
+        let mut sim = Table::of(servers);
+        let leader = sim.elect();
         if servers > 2 {
-            table.does(Command::Pause(leader));
+            sim.does(Command::Pause(leader));
         }
-        table
+        sim
     }),
     ("a minority crashed", |servers| {
-        let mut table = Table::of(servers);
-        table.elect();
+        let mut sim = Table::of(servers);
+        sim.elect();
         let minority: Vec<usize> = (1..=(servers - 1) / 2).collect();
-        table.crash(&minority);
-        table
+        sim.crash(&minority);
+        sim
     }),
-    ("an election under way", |servers| {
-        let mut table = Table::of(servers);
-        table.does(Command::Timeout(s(1)));
-        table.run(12_000);
-        table
+    ("an election in progress", |servers| {
+        let mut sim = Table::of(servers);
+        sim.does(Command::Timeout(s(1)));
+        sim.run(12_000);
+        sim
     }),
     ("partitioned", |servers| {
-        let mut table = Table::of(servers);
-        table.elect();
+        let mut sim = Table::of(servers);
+        sim.elect();
         if servers > 2 {
-            table.split_off(&(1..=(servers - 1) / 2).collect::<Vec<_>>());
-            table.run(1_000_000);
+            sim.split_off(&(1..=(servers - 1) / 2).collect::<Vec<_>>());
+            sim.run(1_000_000);
         }
-        table
+        sim
     }),
     ("partitioned, a leader on each side", |servers| {
-        let mut table = Table::of(servers);
-        let leader = table.elect();
+        let mut sim = Table::of(servers);
+        let leader = sim.elect();
         if servers > 2 {
-            table.split_off(&[leader.number()]);
-            table.run(1_000_000);
+            sim.split_off(&[leader.number()]);
+            sim.run(1_000_000);
         }
-        table
+        sim
     }),
     ("one direction cut", |servers| {
-        let mut table = Table::of(servers);
-        table.elect();
+        let mut sim = Table::of(servers);
+        sim.elect();
         if servers > 2 {
-            table.does(Command::Cut(s(1), s(2)));
-            table.run(300_000);
+            sim.does(Command::Cut(s(1), s(2)));
+            sim.run(300_000);
         }
-        table
+        sim
     }),
     ("mixed terms and logs", |servers| {
-        let mut table = Table::of(servers);
+        let mut sim = Table::of(servers);
         let logs: [&[Term]; 5] = [&[1, 1, 4], &[1, 2, 2, 2], &[1], &[], &[1, 1, 3]];
         for server in 1..=servers {
             let log = logs[server % logs.len()];
-            let sheet = sheet(4 + (server % 4) as Term, None, log);
-            table.does(Command::Boot(s(server), sheet));
+            let state = sheet(4 + (server % 4) as Term, None, log);
+            sim.does(Command::Boot(s(server), state));
         }
-        table
+        sim
     }),
     ("healed after a split", |servers| {
-        let mut table = Table::of(servers);
-        let leader = table.elect();
-        table.split_off(&[leader.number()]);
-        table.run(500_000);
-        table.does(Command::Heal);
-        table
+        let mut sim = Table::of(servers);
+        let leader = sim.elect();
+        sim.split_off(&[leader.number()]);
+        sim.run(500_000);
+        sim.does(Command::Heal);
+        sim
     }),
 ];
 
-/// Asks for a split vote and waits until the term has ended; checks by the events alone that
-/// nobody was elected in it.
+/// Forces a split vote and waits for the term to end. Checks from the events alone that no leader
+/// was elected in it.
 #[track_caller]
-fn split_the_vote(table: &mut Table) -> Term {
-    let before = table.events.len();
-    let happened = table.does(Command::SplitVote);
-    let EventKind::Operator(OperatorEvent::SplittingVote(term, candidates)) = happened[0] else {
-        panic!("what is done is told first: {happened:?}")
+fn split_the_vote(sim: &mut Table) -> Term {
+    let before = sim.events.len();
+    let events = sim.does(Command::SplitVote);
+    let EventKind::Operator(OperatorEvent::SplittingVote(term, candidates)) = events[0] else {
+        panic!("expected SplittingVote first: {events:?}")
     };
-    let stand: Vec<_> = happened
+    let campaigning: Vec<_> = events
         .iter()
         .filter_map(|kind| match kind {
             EventKind::Server(ServerEvent::Acted(server, event)) => Some((*server, &event.effect)),
@@ -123,21 +123,20 @@ fn split_the_vote(table: &mut Table) -> Term {
         .filter(|(_, effect)| **effect == Effect::BecameCandidate { term })
         .map(|(server, _)| server)
         .collect();
-    assert_eq!(stand, candidates.iter().collect::<Vec<_>>(), "they stand at the same moment");
-    table.until("the end of the term", |table| {
-        table
-            .events
+    assert_eq!(campaigning, candidates.iter().collect::<Vec<_>>(), "they campaign simultaneously");
+    sim.until("the end of the term", |sim| {
+        sim.events
             .last()
             .is_some_and(|event| event.kind == EventKind::Operator(OperatorEvent::VoteSplit(term)))
     });
-    assert!(table.cluster.is_leaderless(term));
-    let elected = table.events[before..].iter().any(|event| {
+    assert!(sim.cluster.is_leaderless(term));
+    let elected = sim.events[before..].iter().any(|event| {
         matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, acted))
             if matches!(acted.effect, Effect::BecameLeader { term: in_term, .. } if in_term == term))
     });
-    assert!(!elected, "nobody was elected in term {term}");
-    assert_eq!(table.cluster.split_vote(), None);
-    assert_eq!(table.cluster.violation(), None);
+    assert!(!elected, "a leader was elected in term {term}");
+    assert_eq!(sim.cluster.split_vote(), None);
+    assert_eq!(sim.cluster.violation(), None);
     term
 }
 
@@ -146,31 +145,31 @@ fn a_term_ends_without_a_leader_for_every_size_and_from_every_state() {
     for servers in 2..=9 {
         for (name, prepare) in PREPARATIONS {
             for mode in [Command::Flow, Command::Hold] {
-                let mut table = prepare(servers);
-                table.does(mode.clone());
-                let term = split_the_vote(&mut table);
-                // What is left of the cluster goes on as ever.
-                table.does(Command::Flow);
-                table.until(&format!("a leader of {servers}, {name}, {mode:?}"), |table| {
-                    table.cluster.leaders().any(|server| server.current_term() > term)
+                let mut sim = prepare(servers);
+                sim.does(mode.clone());
+                let term = split_the_vote(&mut sim);
+                // The cluster then recovers and elects a leader.
+                sim.does(Command::Flow);
+                sim.until(&format!("a leader of {servers}, {name}, {mode:?}"), |sim| {
+                    sim.cluster.leaders().any(|server| server.current_term() > term)
                 });
-                assert!(table.cluster.is_leaderless(term), "{servers}, {name}, {mode:?}");
+                assert!(sim.cluster.is_leaderless(term), "{servers}, {name}, {mode:?}");
             }
         }
     }
 }
 
-/// An existing candidate is a term ahead of the others; alone it would only lack votes.
+/// An existing candidate is a term ahead of the others. It needs a rival for the vote to be split.
 #[test]
-fn who_stands_already_gets_somebody_to_split_the_vote_with() {
+fn an_existing_candidate_gets_a_rival() {
     for servers in 3..=9 {
-        let mut table = Table::of(servers);
-        table.does(Command::Timeout(s(1)));
-        let happened = table.does(Command::SplitVote);
-        let EventKind::Operator(OperatorEvent::SplittingVote(_, candidates)) = happened[0] else {
-            panic!("what is done is told first: {happened:?}")
+        let mut sim = Table::of(servers);
+        sim.does(Command::Timeout(s(1)));
+        let events = sim.does(Command::SplitVote);
+        let EventKind::Operator(OperatorEvent::SplittingVote(_, candidates)) = events[0] else {
+            panic!("expected SplittingVote first: {events:?}")
         };
-        assert!(candidates.len() >= 2, "of {servers} servers stand {candidates}");
+        assert!(candidates.len() >= 2, "candidates among {servers} servers: {candidates}");
     }
 }
 
@@ -178,14 +177,14 @@ fn who_stands_already_gets_somebody_to_split_the_vote_with() {
 fn a_vote_splits_at_any_moment_of_a_run() {
     for servers in [2, 3, 4, 5, 9] {
         for seed in 0..20 {
-            let mut table = Table::with(Settings { servers, seed, ..Settings::default() });
+            let mut sim = Table::with(Settings { servers, seed, ..Settings::default() });
             for nth in 0..3 {
-                table.run(37_000 + seed * 41_000 + nth * 13_000);
-                if table.cluster.leader().is_some() {
-                    table.does(request("x"));
-                    table.run(seed * 1_500);
+                sim.run(37_000 + seed * 41_000 + nth * 13_000);
+                if sim.cluster.leader().is_some() {
+                    sim.does(request("x"));
+                    sim.run(seed * 1_500);
                 }
-                split_the_vote(&mut table);
+                split_the_vote(&mut sim);
             }
         }
     }
@@ -195,7 +194,7 @@ fn a_vote_splits_at_any_moment_of_a_run() {
 fn a_vote_splits_on_a_bad_network() {
     for servers in [3, 4, 5, 7, 9] {
         for seed in 0..20 {
-            let mut table = Table::with(Settings {
+            let mut sim = Table::with(Settings {
                 servers,
                 seed,
                 latency_min_us: 0,
@@ -204,50 +203,50 @@ fn a_vote_splits_on_a_bad_network() {
                 duplication_percent: 25,
                 ..Settings::default()
             });
-            table.run(seed * 97_000);
-            split_the_vote(&mut table);
+            sim.run(seed * 97_000);
+            split_the_vote(&mut sim);
         }
     }
 }
 
 #[test]
-fn with_everybody_up_no_candidate_is_one_vote_short_by_luck() {
-    // How many candidates it takes, and that the votes are shared out as evenly as can be.
+fn votes_are_divided_evenly_when_all_servers_are_running() {
+    // Each cluster size, with the number of candidates that it needs.
     for (servers, candidates) in [(2, 2), (3, 3), (4, 2), (5, 3), (6, 2), (7, 3), (8, 2), (9, 3)] {
-        let mut table = Table::of(servers);
-        table.does(Command::SplitVote);
-        let split = table.cluster.split_vote().expect("it is under way").clone();
+        let mut sim = Table::of(servers);
+        sim.does(Command::SplitVote);
+        let split = sim.cluster.split_vote().expect("a split vote is in progress").clone();
         assert_eq!(split.candidates.len(), candidates, "of {servers}");
         let term = split.term;
-        table.until("all votes", |table| {
+        sim.until("all votes", |sim| {
             (1..=servers).all(|server| {
-                let sheet = table.node(server).persistent();
-                sheet.current_term >= term
-                    && (sheet.current_term > term || sheet.voted_for.is_some())
+                let state = sim.node(server).persistent();
+                state.current_term >= term
+                    && (state.current_term > term || state.voted_for.is_some())
             })
         });
         let votes = split.candidates.iter().map(|candidate| {
             let voted =
-                |server: &usize| table.node(*server).persistent().voted_for == Some(candidate);
+                |server: &usize| sim.node(*server).persistent().voted_for == Some(candidate);
             (1..=servers).filter(voted).count()
         });
         let votes: Vec<usize> = votes.collect();
         let (most, least) = (votes.iter().max(), votes.iter().min());
-        assert_eq!(votes.iter().sum::<usize>(), servers, "everybody voted");
+        assert_eq!(votes.iter().sum::<usize>(), servers, "every server voted");
         assert!(most.is_some_and(|&most| most < servers / 2 + 1));
         assert!(most.zip(least).is_some_and(|(most, least)| most - least <= 1), "{votes:?}");
     }
 }
 
 #[test]
-fn the_notes_that_are_held_back_are_to_be_seen() {
-    let mut table = Table::held(5);
-    table.does(Command::SplitVote);
-    let split = table.cluster.split_vote().expect("it is under way").clone();
-    let held: Vec<_> = table
+fn held_back_messages_are_visible_but_cannot_be_delivered() {
+    let mut sim = Table::held(5);
+    sim.does(Command::SplitVote);
+    let split = sim.cluster.split_vote().expect("a split vote is in progress").clone();
+    let held: Vec<_> = sim
         .envelopes()
         .iter()
-        .filter(|envelope| table.cluster.is_held_back(envelope))
+        .filter(|envelope| sim.cluster.is_held_back(envelope))
         .cloned()
         .collect();
     assert!(!held.is_empty());
@@ -255,58 +254,58 @@ fn the_notes_that_are_held_back_are_to_be_seen() {
         assert!(
             matches!(envelope.message, Message::RequestVote(RequestVote { term, .. }) if term == split.term)
         );
-        table.refuses(Command::Deliver(envelope.id), Refusal::HeldBack(envelope.id));
+        sim.refuses(Command::Deliver(envelope.id), Refusal::HeldBack(envelope.id));
     }
-    // Once a voter has given its vote, the note can do no harm and goes.
-    let free = table
+    // Once a voter has voted, the requests held back from it are harmless and are released.
+    let free = sim
         .envelopes()
         .iter()
-        .find(|envelope| !table.cluster.waits(envelope) && !split.candidates.contains(envelope.to));
-    let (id, voter) =
-        free.map(|envelope| (envelope.id, envelope.to)).expect("each voter hears somebody first");
-    table.does(Command::Deliver(id));
+        .find(|envelope| !sim.cluster.waits(envelope) && !split.candidates.contains(envelope.to));
+    let (id, voter) = free
+        .map(|envelope| (envelope.id, envelope.to))
+        .expect("one request to each voter is deliverable");
+    sim.does(Command::Deliver(id));
     assert!(
         held.iter()
             .filter(|envelope| envelope.to == voter)
-            .all(|envelope| !table.cluster.is_held_back(envelope))
+            .all(|envelope| !sim.cluster.is_held_back(envelope))
     );
 }
 
 #[test]
-fn a_held_back_note_can_be_dropped() {
-    let mut table = Table::held(5);
-    table.does(Command::SplitVote);
-    let held = table
+fn a_held_back_message_can_be_dropped() {
+    let mut sim = Table::held(5);
+    sim.does(Command::SplitVote);
+    let held = sim
         .envelopes()
         .iter()
-        .find(|envelope| table.cluster.is_held_back(envelope))
+        .find(|envelope| sim.cluster.is_held_back(envelope))
         .map(|envelope| envelope.id);
-    table.does(Command::Drop(held.expect("some are")));
+    sim.does(Command::Drop(held.expect("a message is held back")));
 }
 
 #[test]
-fn the_timers_run_out_at_the_same_moment() {
-    let mut table = Table::of(5);
-    table.elect();
-    let now = table.cluster.now();
-    let before = table.timeouts().len();
-    table.does(Command::SplitVote);
-    let timeouts = table.timeouts()[before..].to_vec();
+fn the_timers_expire_simultaneously() {
+    let mut sim = Table::of(5);
+    sim.elect();
+    let now = sim.cluster.now();
+    let before = sim.timeouts().len();
+    sim.does(Command::SplitVote);
+    let timeouts = sim.timeouts()[before..].to_vec();
     assert!(timeouts.len() >= 3 && timeouts.iter().all(|(at, _)| *at == now), "{timeouts:?}");
 }
 
 #[test]
-fn after_the_term_the_held_back_notes_go_their_way() {
-    let mut table = Table::of(5);
-    split_the_vote(&mut table);
-    table.elect();
-    table.run(100_000);
-    let now = table.cluster.now();
+fn held_back_messages_are_released_after_the_term() {
+    let mut sim = Table::of(5);
+    split_the_vote(&mut sim);
+    sim.elect();
+    sim.run(100_000);
+    let now = sim.cluster.now();
     assert!(
-        table
-            .envelopes()
+        sim.envelopes()
             .iter()
-            .all(|envelope| envelope.arrives_at >= now && !table.cluster.waits(envelope))
+            .all(|envelope| envelope.arrives_at >= now && !sim.cluster.waits(envelope))
     );
 }
 
@@ -319,135 +318,133 @@ fn one_server_cannot_split_a_vote() {
 fn without_a_majority_no_vote_is_split() {
     for servers in 2..=9 {
         let missing = servers - servers / 2;
-        let mut table = Table::of(servers);
-        table.crash(&(1..=missing).collect::<Vec<_>>());
-        table.refuses(Command::SplitVote, Refusal::SplitVoteNoMajority);
-        let mut table = Table::of(servers);
-        (1..=missing).for_each(|server| drop(table.does(Command::Pause(s(server)))));
-        table.refuses(Command::SplitVote, Refusal::SplitVoteNoMajority);
+        let mut sim = Table::of(servers);
+        sim.crash(&(1..=missing).collect::<Vec<_>>());
+        sim.refuses(Command::SplitVote, Refusal::SplitVoteNoMajority);
+        let mut sim = Table::of(servers);
+        (1..=missing).for_each(|server| drop(sim.does(Command::Pause(s(server)))));
+        sim.refuses(Command::SplitVote, Refusal::SplitVoteNoMajority);
     }
-    let mut table = Table::of(4);
-    table.split_off(&[1, 2]);
-    table.refuses(Command::SplitVote, Refusal::SplitVoteNoMajority);
+    let mut sim = Table::of(4);
+    sim.split_off(&[1, 2]);
+    sim.refuses(Command::SplitVote, Refusal::SplitVoteNoMajority);
 }
 
 #[test]
-fn one_at_a_time() {
-    let mut table = Table::of(5);
-    table.does(Command::SplitVote);
-    table.refuses(Command::SplitVote, Refusal::SplitVoteUnderWay);
-    table.until("the end of the term", |table| table.cluster.split_vote().is_none());
-    table.does(Command::SplitVote);
+fn only_one_split_vote_runs_at_a_time() {
+    let mut sim = Table::of(5);
+    sim.does(Command::SplitVote);
+    sim.refuses(Command::SplitVote, Refusal::SplitVoteUnderWay);
+    sim.until("the end of the term", |sim| sim.cluster.split_vote().is_none());
+    sim.does(Command::SplitVote);
 }
 
 #[test]
-fn who_is_too_far_behind_cannot_stand() {
-    let mut table =
-        Table::booted(&[sheet(30, None, &[]), sheet(30, None, &[]), sheet(0, None, &[])]);
-    table.does(Command::Timeout(s(1)));
-    table.settle_among(&[1, 2]);
-    assert_eq!(table.role(1), Leader);
-    table.crash(&[2]);
-    table.refuses(Command::SplitVote, Refusal::SplitVoteNoCandidate);
+fn a_server_too_many_terms_behind_is_not_a_candidate() {
+    let mut sim = Table::booted(&[sheet(30, None, &[]), sheet(30, None, &[]), sheet(0, None, &[])]);
+    sim.does(Command::Timeout(s(1)));
+    sim.settle_among(&[1, 2]);
+    assert_eq!(sim.role(1), Leader);
+    sim.crash(&[2]);
+    sim.refuses(Command::SplitVote, Refusal::SplitVoteNoCandidate);
 }
 
 #[test]
-fn who_is_a_little_behind_passes_through_the_terms_between() {
-    let mut table = Table::booted(&[sheet(5, None, &[]), sheet(5, None, &[]), sheet(2, None, &[])]);
-    table.does(Command::Timeout(s(1)));
-    table.settle_among(&[1, 2]);
-    table.crash(&[2]);
-    table.clear();
-    assert_eq!(split_the_vote(&mut table), 7);
-    let timeouts = table.timeouts().iter().filter(|(_, server)| *server == s(3)).count();
+fn a_lagging_server_times_out_until_it_reaches_the_term() {
+    let mut sim = Table::booted(&[sheet(5, None, &[]), sheet(5, None, &[]), sheet(2, None, &[])]);
+    sim.does(Command::Timeout(s(1)));
+    sim.settle_among(&[1, 2]);
+    sim.crash(&[2]);
+    sim.clear();
+    assert_eq!(split_the_vote(&mut sim), 7);
+    let timeouts = sim.timeouts().iter().filter(|(_, server)| *server == s(3)).count();
     assert!(timeouts >= 5);
 }
 
 #[test]
-fn forged_votes_end_what_they_make_impossible() {
-    let mut table = Table::held(5);
-    table.does(Command::SplitVote);
-    let split = table.cluster.split_vote().expect("it is under way").clone();
-    let candidate = split.candidates.iter().next().expect("somebody stands").number();
+fn a_leader_elected_by_forged_votes_ends_the_split_vote() {
+    let mut sim = Table::held(5);
+    sim.does(Command::SplitVote);
+    let split = sim.cluster.split_vote().expect("a split vote is in progress").clone();
+    let candidate = split.candidates.iter().next().expect("there is a candidate").number();
     for voter in [4, 5] {
-        table.forge(voter, candidate, granted(split.term));
+        sim.forge(voter, candidate, granted(split.term));
     }
-    assert_eq!(table.role(candidate), Leader);
-    assert_eq!(table.cluster.split_vote(), None, "the term has a leader now");
-    assert!(!table.cluster.is_leaderless(split.term));
+    assert_eq!(sim.role(candidate), Leader);
+    assert_eq!(sim.cluster.split_vote(), None, "the term has a leader now");
+    assert!(!sim.cluster.is_leaderless(split.term));
     assert!(
-        !table
-            .events
+        !sim.events
             .iter()
             .any(|event| matches!(event.kind, EventKind::Operator(OperatorEvent::VoteSplit(_))))
     );
-    assert!(table.envelopes().iter().all(|envelope| !table.cluster.waits(envelope)));
+    assert!(sim.envelopes().iter().all(|envelope| !sim.cluster.waits(envelope)));
 }
 
 #[test]
 fn a_term_is_not_leaderless_before_it_is_over() {
-    let mut table = Table::held(5);
-    assert!(!table.cluster.is_leaderless(1), "it has not come yet");
-    table.does(Command::Timeout(s(1)));
-    assert!(!table.cluster.is_leaderless(1), "S1 stands in it");
-    assert!(!table.cluster.is_leaderless(0), "most have not gone on yet");
-    table.settle();
-    assert!(!table.cluster.is_leaderless(1), "S1 leads it");
-    assert!(table.cluster.is_leaderless(0));
-    table.elect_by_hand(2);
-    assert!(!table.cluster.is_leaderless(1), "S1 led it");
+    let mut sim = Table::held(5);
+    assert!(!sim.cluster.is_leaderless(1), "it has not begun");
+    sim.does(Command::Timeout(s(1)));
+    assert!(!sim.cluster.is_leaderless(1), "S1 is a candidate in it");
+    assert!(!sim.cluster.is_leaderless(0), "a majority is still in it");
+    sim.settle();
+    assert!(!sim.cluster.is_leaderless(1), "S1 leads it");
+    assert!(sim.cluster.is_leaderless(0));
+    sim.elect_by_hand(2);
+    assert!(!sim.cluster.is_leaderless(1), "S1 led it");
     let timer = EventKind::Server(ServerEvent::TimedOut(s(2), Timer::Election));
-    assert!(table.events.iter().any(|event| event.kind == timer));
+    assert!(sim.events.iter().any(|event| event.kind == timer));
 }
 
-/// With pre-vote on nobody stands while a leader is heard; without one there is a split vote as
-/// ever.
+/// With pre-vote on, no election starts while there is a leader. Without a leader, the split vote
+/// works as usual.
 #[test]
 fn with_pre_vote_a_vote_splits_once_there_is_no_leader() {
     for servers in 2..=9 {
         let raft = Config { pre_vote: true, ..Config::default() };
         let mut fresh = Table::with(Settings { servers, raft, ..Settings::default() });
-        let mut bereft = fresh.clone();
-        let leader = bereft.elect();
-        bereft.run(200_000);
-        bereft.refuses(Command::SplitVote, Refusal::SplitVotePreVote);
-        bereft.does(Command::Crash(leader));
-        for table in [&mut fresh, &mut bereft] {
-            if table.cluster.nodes().iter().filter(|node| node.is_up()).count() <= servers / 2 {
+        let mut leader_lost = fresh.clone();
+        let leader = leader_lost.elect();
+        leader_lost.run(200_000);
+        leader_lost.refuses(Command::SplitVote, Refusal::SplitVotePreVote);
+        leader_lost.does(Command::Crash(leader));
+        for sim in [&mut fresh, &mut leader_lost] {
+            if sim.cluster.nodes().iter().filter(|node| node.is_up()).count() <= servers / 2 {
                 continue;
             }
-            table.does(Command::SplitVote);
-            let term = table.cluster.split_vote().expect("it is under way").term;
-            table.until("the end of the term", |table| {
-                table.events.last().is_some_and(|event| {
+            sim.does(Command::SplitVote);
+            let term = sim.cluster.split_vote().expect("a split vote is in progress").term;
+            sim.until("the end of the term", |sim| {
+                sim.events.last().is_some_and(|event| {
                     event.kind == EventKind::Operator(OperatorEvent::VoteSplit(term))
                 })
             });
-            assert!(table.cluster.is_leaderless(term), "{servers} servers");
+            assert!(sim.cluster.is_leaderless(term), "{servers} servers");
         }
     }
 }
 
-/// A member that does not know it yet would not stand: it is no candidate, or the split would
-/// never come to its end.
+/// A server that does not know it is a member cannot campaign. Choosing it as a candidate would
+/// keep the split vote from ever ending.
 #[test]
-fn who_does_not_know_that_it_is_a_member_is_no_candidate() {
-    let mut table = Table::held(1);
-    table.does(Command::Timeout(s(1)));
-    table.does(Command::ChangeMembers(test_support::servers(&[1, 2, 3])));
+fn a_server_unaware_of_its_membership_is_not_a_candidate() {
+    let mut sim = Table::held(1);
+    sim.does(Command::Timeout(s(1)));
+    sim.does(Command::ChangeMembers(test_support::servers(&[1, 2, 3])));
     for _ in 0..20 {
-        table.settle_among(&[1, 2]);
-        if let Some(&envelope) = table.notes_between(1, 3).first() {
-            // Of S3's answers only those that bring C-old,new are needed.
-            let joint = table.server(1).configuration().is_joint() || table.commit(1) > 0;
-            table.does(if joint { Command::Drop(envelope) } else { Command::Deliver(envelope) });
+        sim.settle_among(&[1, 2]);
+        if let Some(&envelope) = sim.notes_between(1, 3).first() {
+            // Let S3 catch up just far enough for the leader to append C-old,new.
+            let joint = sim.server(1).configuration().is_joint() || sim.commit(1) > 0;
+            sim.does(if joint { Command::Drop(envelope) } else { Command::Deliver(envelope) });
         }
-        if let Some(&envelope) = table.notes_between(3, 1).first() {
-            table.does(Command::Deliver(envelope));
+        if let Some(&envelope) = sim.notes_between(3, 1).first() {
+            sim.does(Command::Deliver(envelope));
         }
     }
-    assert_eq!(table.server(1).configuration(), test_support::simple(&[1, 2, 3]));
-    assert!(!table.server(3).may_campaign());
-    table.crash(&[2]);
-    table.refuses(Command::SplitVote, Refusal::SplitVoteNoCandidate);
+    assert_eq!(sim.server(1).configuration(), test_support::simple(&[1, 2, 3]));
+    assert!(!sim.server(3).may_campaign());
+    sim.crash(&[2]);
+    sim.refuses(Command::SplitVote, Refusal::SplitVoteNoCandidate);
 }

@@ -10,31 +10,31 @@ use raft::{
 use test_support::table::Table;
 use test_support::{at, entry, granted, request, s, servers};
 
-/// A cluster with a leader, an entry everywhere and one on its way.
+/// Returns the state of a cluster with a leader, one fully replicated entry and one in flight.
 fn state() -> (Settings, StartingState) {
-    let mut table = Table::of(3);
-    table.elect();
-    table.does(request("x"));
-    table.run(200_000);
-    table.does(request("y"));
-    table.cluster.starting_state().expect("nothing has fallen")
+    let mut sim = Table::of(3);
+    sim.elect();
+    sim.does(request("x"));
+    sim.run(200_000);
+    sim.does(request("y"));
+    sim.cluster.starting_state().expect("there is no violation")
 }
 
 fn leader(state: &StartingState) -> usize {
     let leads = |node: &cluster::StartingNode| {
-        node.head.volatile().is_some_and(|head| head.role.as_leader().is_some())
+        node.head.volatile().is_some_and(|volatile| volatile.role.as_leader().is_some())
     };
-    state.nodes.iter().position(leads).expect("somebody leads")
+    state.nodes.iter().position(leads).expect("there is a leader")
 }
 
-fn head(state: &mut StartingState, at: usize) -> &mut Volatile {
+fn volatile(state: &mut StartingState, at: usize) -> &mut Volatile {
     match &mut state.nodes[at].head {
         Head::Up(volatile) | Head::Paused(volatile) => volatile,
-        Head::Crashed => panic!("it is up"),
+        Head::Crashed => panic!("the server is crashed"),
     }
 }
 
-/// A state that is changed like this is refused.
+/// Asserts that the state is rejected with `error` after this change.
 #[track_caller]
 fn refuses(error: StartError, change: impl FnOnce(&mut StartingState)) {
     let (settings, mut state) = state();
@@ -44,101 +44,106 @@ fn refuses(error: StartError, change: impl FnOnce(&mut StartingState)) {
 }
 
 #[test]
-fn the_clock_is_set_back_to_what_is_remembered() {
-    let mut table = Table::of(3);
-    table.elect();
-    table.run(50_000_000);
-    let (settings, state) = table.cluster.starting_state().expect("nothing has fallen");
+fn the_clock_is_moved_back_and_deadlines_are_preserved() {
+    let mut sim = Table::of(3);
+    sim.elect();
+    sim.run(50_000_000);
+    let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
     assert!(state.now < 1_000_000, "{}", state.now);
-    let going_on = Cluster::starting_from(settings, &state).expect("it can be gone on from");
-    let left = |cluster: &Cluster| cluster.next().map(|(at, next)| (at - cluster.now(), next));
-    assert_eq!(left(&going_on), left(&table.cluster), "what comes next comes as soon");
-    assert!(settings.seed < 1_000_000 && settings.seed != table.cluster.settings().seed);
+    let continued = Cluster::starting_from(settings, &state).expect("the state is valid");
+    let next_event =
+        |cluster: &Cluster| cluster.next().map(|(at, next)| (at - cluster.now(), next));
+    assert_eq!(
+        next_event(&continued),
+        next_event(&sim.cluster),
+        "the next event has the same delay"
+    );
+    assert!(settings.seed < 1_000_000 && settings.seed != sim.cluster.settings().seed);
 }
 
 #[test]
-fn who_sleeps_for_long_wakes_up_all_the_same() {
-    let mut table = Table::of(3);
-    let leader = table.elect();
-    table.does(Command::Pause(leader));
-    table.run(10 * MAX_TIMER_US);
-    let (settings, state) = table.cluster.starting_state().expect("nothing has fallen");
+fn a_server_paused_for_a_long_time_can_be_resumed() {
+    let mut sim = Table::of(3);
+    let leader = sim.elect();
+    sim.does(Command::Pause(leader));
+    sim.run(10 * MAX_TIMER_US);
+    let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
     assert_eq!(state.now, MAX_START_US);
-    let cluster = Cluster::starting_from(settings, &state).expect("it can be gone on from");
-    let mut going_on = Table { cluster, events: Vec::new() };
-    going_on.does(Command::Resume(leader));
-    going_on.run(1_000_000);
-    assert_eq!(going_on.cluster.leaders().count(), 1);
+    let cluster = Cluster::starting_from(settings, &state).expect("the state is valid");
+    let mut continued = Table { cluster, events: Vec::new() };
+    continued.does(Command::Resume(leader));
+    continued.run(1_000_000);
+    assert_eq!(continued.cluster.leaders().count(), 1);
 }
 
 #[test]
-fn a_server_that_came_later_is_there_from_the_beginning() {
-    let mut table = Table::of(3);
-    table.elect();
-    table.does(Command::ChangeMembers(ServerSet::first(4)));
-    table.run(1_000_000);
-    let (settings, state) = table.cluster.starting_state().expect("nothing has fallen");
+fn a_server_that_joined_later_is_part_of_the_starting_state() {
+    let mut sim = Table::of(3);
+    sim.elect();
+    sim.does(Command::ChangeMembers(ServerSet::first(4)));
+    sim.run(1_000_000);
+    let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
     assert_eq!((settings.servers, state.nodes.len()), (4, 4));
-    let going_on = Cluster::starting_from(settings, &state).expect("it can be gone on from");
-    assert_eq!(going_on.members(), ServerSet::first(4));
+    let continued = Cluster::starting_from(settings, &state).expect("the state is valid");
+    assert_eq!(continued.members(), ServerSet::first(4));
 }
 
 #[test]
-fn a_sheet_comes_before_such_a_beginning() {
+fn boot_is_rejected_in_a_continued_run() {
     let (settings, state) = state();
-    let cluster = Cluster::starting_from(settings, &state).expect("it can be gone on from");
-    let mut table = Table { cluster, events: Vec::new() };
-    table.refuses(Command::Boot(s(1), Persistent::default()), Refusal::AlreadyRunning);
+    let cluster = Cluster::starting_from(settings, &state).expect("the state is valid");
+    let mut sim = Table { cluster, events: Vec::new() };
+    sim.refuses(Command::Boot(s(1), Persistent::default()), Refusal::AlreadyRunning);
 }
 
 #[test]
-fn who_was_elected_before_is_known() {
-    let mut table = Table::held(3);
-    table.does(Command::Timeout(s(1)));
-    table.does(Command::Forge(s(2), s(1), granted(1)));
-    let forged = table.envelope(2, 1);
-    table.does(Command::Deliver(forged));
-    assert!(table.cluster.nodes()[0].is_leader());
-    table.does(Command::Crash(s(1)));
-    table.does(Command::Timeout(s(2)));
-    let (settings, state) = table.cluster.starting_state().expect("nothing has fallen");
+fn earlier_leaders_are_remembered() {
+    let mut sim = Table::held(3);
+    sim.does(Command::Timeout(s(1)));
+    sim.does(Command::Forge(s(2), s(1), granted(1)));
+    let forged = sim.envelope(2, 1);
+    sim.does(Command::Deliver(forged));
+    assert!(sim.cluster.nodes()[0].is_leader());
+    sim.does(Command::Crash(s(1)));
+    sim.does(Command::Timeout(s(2)));
+    let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
     assert!(state.account.elected.contains(&(1, s(1))), "{:?}", state.account);
-    let cluster = Cluster::starting_from(settings, &state).expect("it can be gone on from");
-    let mut going_on = Table { cluster, events: Vec::new() };
-    going_on.does(Command::Forge(s(3), s(2), granted(1)));
-    let forged = going_on.envelope(3, 2);
-    going_on.does(Command::Deliver(forged));
-    let fallen = going_on.cluster.violation().map(|violation| violation.property());
-    assert_eq!(fallen, Some(Property::ElectionSafety));
+    let cluster = Cluster::starting_from(settings, &state).expect("the state is valid");
+    let mut continued = Table { cluster, events: Vec::new() };
+    continued.does(Command::Forge(s(3), s(2), granted(1)));
+    let forged = continued.envelope(3, 2);
+    continued.does(Command::Deliver(forged));
+    let violated = continued.cluster.violation().map(|violation| violation.property());
+    assert_eq!(violated, Some(Property::ElectionSafety));
 }
 
-/// It goes by that when the follower refuses what it once had.
+/// The leader needs this flag when the follower rejects entries that it once acknowledged.
 #[test]
-fn whom_a_leader_doubts_it_still_doubts() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("a"));
-    table.settle();
-    table.does(Command::Break(BreakableRule::PersistLog));
-    table.does(Command::Crash(s(2)));
-    let (settings, state) = table.cluster.starting_state().expect("nothing has fallen");
-    let cluster = Cluster::starting_from(settings, &state).expect("it can be gone on from");
+fn the_doubted_flag_carries_over() {
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.does(request("a"));
+    sim.settle();
+    sim.does(Command::Break(BreakableRule::PersistLog));
+    sim.does(Command::Crash(s(2)));
+    let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
+    let cluster = Cluster::starting_from(settings, &state).expect("the state is valid");
     let progress = |cluster: &Cluster| {
         let leader = cluster.nodes()[0].server().and_then(|server| server.role().as_leader());
         leader.expect("S1 leads").progress[1]
     };
-    assert!(progress(&table.cluster).doubted);
-    assert_eq!(progress(&cluster), progress(&table.cluster));
+    assert!(progress(&sim.cluster).doubted);
+    assert_eq!(progress(&cluster), progress(&sim.cluster));
 }
 
 #[test]
-fn times_walls_and_numbers_are_within_bounds() {
+fn times_partitions_and_counters_are_validated() {
     refuses(StartError::Servers, |state| drop(state.nodes.pop()));
     refuses(StartError::Time, |state| state.now = 0);
     refuses(StartError::Time, |state| state.now = MAX_START_US + 1);
     refuses(StartError::Time, |state| {
         let at = leader(state);
-        if let Role::Leader(leader) = &mut head(state, at).role {
+        if let Role::Leader(leader) = &mut volatile(state, at).role {
             leader.heartbeat_at = u64::MAX;
         }
     });
@@ -154,7 +159,7 @@ fn times_walls_and_numbers_are_within_bounds() {
 }
 
 #[test]
-fn notes_are_between_servers_that_are_there_and_in_order() {
+fn messages_in_flight_are_validated() {
     let first = state().1.envelopes[0].id;
     refuses(StartError::Envelope(first), |state| state.envelopes[0].to = s(4));
     refuses(StartError::Envelope(first), |state| state.envelopes[0].sent_at = state.now + 1);
@@ -169,10 +174,10 @@ fn notes_are_between_servers_that_are_there_and_in_order() {
 }
 
 #[test]
-fn servers_are_as_a_step_can_leave_them() {
+fn server_invariants_are_validated() {
     let id = |at: usize| ServerId::new(at + 1).expect("it is a server's number");
     refuses(StartError::Unsound(s(1), Unsound::Applied { applied: 9, commit: 1 }), |state| {
-        head(state, 0).last_applied = 9
+        volatile(state, 0).last_applied = 9
     });
     refuses(StartError::Unsound(s(2), Unsound::SnapshotEnd(at(3, 1))), |state| {
         state.nodes[1].head = Head::Crashed;
@@ -184,19 +189,19 @@ fn servers_are_as_a_step_can_leave_them() {
     let (_, unchanged) = state();
     let at = leader(&unchanged);
     refuses(StartError::Unsound(id(at), Unsound::OwnVote), |state| {
-        if let Role::Leader(leader) = &mut head(state, at).role {
+        if let Role::Leader(leader) = &mut volatile(state, at).role {
             leader.votes = ServerSet::default();
         }
     });
     refuses(StartError::Unsound(id(at), Unsound::Progress), |state| {
-        if let Role::Leader(leader) = &mut head(state, at).role {
+        if let Role::Leader(leader) = &mut volatile(state, at).role {
             leader.progress.truncate(2);
         }
     });
 }
 
 #[test]
-fn what_the_checks_know_is_in_the_logs() {
+fn the_checkers_summary_is_validated_against_the_logs() {
     refuses(StartError::Account, |state| state.account.applied.up_to = 9);
     refuses(StartError::Account, |state| state.account.committed.up_to = 9);
     refuses(StartError::Account, |state| state.account.committed_in.clear());
@@ -207,7 +212,7 @@ fn what_the_checks_know_is_in_the_logs() {
     });
     refuses(StartError::Violates(Property::LogMatching), |state| {
         let other = (leader(state) + 1) % 3;
-        let head = &mut state.nodes[other].persistent;
-        head.log = [entry(1, head.current_term)].into_iter().collect();
+        let persistent = &mut state.nodes[other].persistent;
+        persistent.log = [entry(1, persistent.current_term)].into_iter().collect();
     });
 }

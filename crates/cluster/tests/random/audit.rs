@@ -1,7 +1,9 @@
-//! An audit of a whole cluster from outside: at every call it looks at everything anew, and
-//! remembers only what has to hold over time. It reads what the servers hold, not what they say
-//! that they did, but for two things that leave no trace: an entry that is appended and becomes a
-//! part of a snapshot in one step, and what clients are told.
+//! An independent auditor for a whole cluster.
+//!
+//! Each call inspects the entire state, and the auditor remembers only what must hold over time. It
+//! reads the servers' state instead of trusting their events, except for facts that leave no trace
+//! there: entries that are appended and compacted in one step, the last commits of a leader that
+//! crashed, and responses to clients.
 
 use std::collections::BTreeMap;
 
@@ -14,13 +16,13 @@ use raft::{
 /// The audit's record of the run so far.
 #[derive(Default)]
 pub struct Audit {
-    /// The logs from the first entry on, whatever of them a snapshot holds.
+    /// Each server's full log, including compacted entries.
     logs: [Vec<Entry>; MAX_SERVERS],
-    /// By term: who has led it.
+    /// The leader of each term.
     leaders: BTreeMap<Term, ServerId>,
-    /// By leader: what it held when it was last seen to lead.
-    leading: BTreeMap<ServerId, Leading>,
-    /// By term and voter: whom it voted for.
+    /// Each leader's state when it was last seen as leader.
+    leading: BTreeMap<ServerId, LeaderState>,
+    /// The vote of each server in each term.
     votes: BTreeMap<(Term, ServerId), ServerId>,
     /// The current terms.
     terms: [Term; MAX_SERVERS],
@@ -30,16 +32,16 @@ pub struct Audit {
     machine: Machine,
     /// The highest commit index seen on any server.
     applied: usize,
-    /// By read: how many values were committed when it was asked for.
+    /// For each read, the number of values that were committed when it started.
     reads: BTreeMap<u64, usize>,
     /// Counts of the cases that the audit has checked.
     pub seen: Seen,
 }
 
-/// How much there was to look at.
+/// Coverage counters for an audit.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct Seen {
-    pub looks: usize,
+    pub audits: usize,
     pub elections: usize,
     pub committed: usize,
     pub changes: usize,
@@ -52,65 +54,65 @@ pub struct Seen {
     pub repeated: usize,
 }
 
-/// A leader at a glance.
-struct Leading {
+/// The audited part of a leader's state.
+struct LeaderState {
     term: Term,
     log: Vec<Entry>,
     match_indexes: Vec<Index>,
     configuration: Configuration,
 }
 
-/// A state machine of the audit's own.
+/// The auditor's own state machine.
 #[derive(Default)]
 struct Machine {
     values: Vec<Value>,
     sessions: BTreeMap<ClientId, u32>,
-    /// By index: how many values there are after that entry.
+    /// The number of values after each entry.
     counts: Vec<usize>,
 }
 
 impl Machine {
-    fn take(&mut self, payload: &Payload) {
-        let is_news = match payload {
+    fn apply(&mut self, payload: &Payload) {
+        let is_new = match payload {
             Payload::Command(session, _) => {
                 let latest = self.sessions.entry(session.client).or_default();
-                let is_news = session.serial > *latest;
+                let is_new = session.serial > *latest;
                 *latest = session.serial.max(*latest);
-                is_news
+                is_new
             }
             _ => true,
         };
-        if let Some(&value) = payload.value().filter(|_| is_news) {
-            assert!(!self.values.contains(&value), "{value} is done twice");
+        if let Some(&value) = payload.value().filter(|_| is_new) {
+            assert!(!self.values.contains(&value), "{value} is applied twice");
             self.values.push(value);
         }
         self.counts.push(self.values.len());
     }
 
-    /// The values after the entry at this index.
+    /// Returns the values after applying the entry at this index.
     fn at(&self, index: Index) -> &[Value] {
-        let count = index.checked_sub(1).map_or(0, |place| self.counts[place as usize]);
+        let count = index.checked_sub(1).map_or(0, |offset| self.counts[offset as usize]);
         &self.values[..count]
     }
 }
 
 impl Audit {
-    /// Looks at everything. The events are those since the last look.
+    /// Audits the cluster, given the events since the previous call.
     pub fn check(&mut self, cluster: &Cluster, events: &[Event]) {
-        self.seen.looks += 1;
-        assert_eq!(cluster.violation(), None, "the cluster's own checks");
-        self.note_appended(events);
-        self.note_last_commits(cluster, events);
+        self.seen.audits += 1;
+        assert_eq!(cluster.violation(), None, "the built-in checker reported a violation");
+        self.record_appended(events);
+        self.record_last_commits(cluster, events);
         for node in cluster.nodes() {
-            self.account(node);
-            self.check_sheet(cluster, node);
+            self.reconstruct_log(node);
+            self.check_persistent(cluster, node);
         }
         let servers = || cluster.nodes().iter().filter_map(Node::server);
         servers().for_each(|server| self.check_commit(cluster, server));
         servers().for_each(|server| self.check_server(cluster, server));
         self.check_snapshots(cluster);
         self.check_log_matching(cluster);
-        check_notes(cluster);
+        check_messages(cluster);
         self.check_clients(events);
         self.count(events);
         self.seen.elections = self.leaders.len();
@@ -121,7 +123,7 @@ impl Audit {
         &self.logs[server.slot()]
     }
 
-    fn note_appended(&mut self, events: &[Event]) {
+    fn record_appended(&mut self, events: &[Event]) {
         for event in events {
             if let EventKind::Server(ServerEvent::Acted(server, acted)) = &event.kind
                 && let Effect::Appended { id, payload } = acted.effect
@@ -133,8 +135,8 @@ impl Audit {
         }
     }
 
-    /// A leader whose write fails is gone before anybody can look at what it has committed.
-    fn note_last_commits(&mut self, cluster: &Cluster, events: &[Event]) {
+    /// Records the commits of a leader that crashed in the same step because a write failed.
+    fn record_last_commits(&mut self, cluster: &Cluster, events: &[Event]) {
         for event in events {
             if let EventKind::Server(ServerEvent::Acted(server, acted)) = &event.kind
                 && let Effect::CommitAdvanced { to, .. } = acted.effect
@@ -142,53 +144,61 @@ impl Audit {
                 && cluster.node(*server).is_some_and(Node::is_crashed)
             {
                 let log = &self.logs[server.slot()];
-                for place in self.committed.len()..to as usize {
-                    self.committed.push((log[place], log[to as usize - 1].term));
-                    self.machine.take(&log[place].payload);
+                for offset in self.committed.len()..to as usize {
+                    self.committed.push((log[offset], log[to as usize - 1].term));
+                    self.machine.apply(&log[offset].payload);
                 }
             }
         }
     }
 
     /// Reconstructs the node's log as it would be without compaction. If the server never held the
-    /// entries that its snapshot covers, the committed entries stand in for them.
-    fn account(&mut self, node: &Node) {
+    /// entries that its snapshot covers, uses the committed entries.
+    fn reconstruct_log(&mut self, node: &Node) {
         let log = &node.persistent().log;
         let start = log.start().index as usize;
-        let account = &mut self.logs[node.id().slot()];
-        let holds = |place: usize| account.get(place).is_some_and(|it| it.term == log.start().term);
+        let full_log = &mut self.logs[node.id().slot()];
+        let holds =
+            |offset: usize| full_log.get(offset).is_some_and(|it| it.term == log.start().term);
         if start > 0 && !holds(start - 1) {
             let committed = self.committed.iter().map(|(entry, _)| *entry);
-            *account = committed.take(start).collect();
-            assert_eq!(account.len(), start, "{}'s snapshot is of what is committed", node.id());
+            *full_log = committed.take(start).collect();
+            assert_eq!(full_log.len(), start, "{}'s snapshot is not committed", node.id());
         }
-        account.truncate(start);
-        account.extend(log.entries());
+        full_log.truncate(start);
+        full_log.extend(log.entries());
     }
 
     /// Checks the persistent state of a server that is up, paused or crashed. If its disk is
     /// behind, the state on the disk is the one that survives a crash.
-    fn check_sheet(&mut self, cluster: &Cluster, node: &Node) {
+    fn check_persistent(&mut self, cluster: &Cluster, node: &Node) {
         let id = node.id();
-        let sheet = cluster.disk(id).unwrap_or(node.persistent());
+        let persistent = cluster.disk(id).unwrap_or(node.persistent());
         let term = &mut self.terms[id.slot()];
-        assert!(*term <= sheet.current_term, "{id}'s term goes back");
-        *term = sheet.current_term;
-        let vote = self.votes.get(&(sheet.current_term, id)).copied();
-        assert!(vote.is_none() || vote == sheet.voted_for, "{id} changes its vote of a term");
-        if let Some(candidate) = sheet.voted_for {
-            self.votes.insert((sheet.current_term, id), candidate);
+        assert!(*term <= persistent.current_term, "{id}'s term decreased");
+        *term = persistent.current_term;
+        let vote = self.votes.get(&(persistent.current_term, id)).copied();
+        assert!(
+            vote.is_none() || vote == persistent.voted_for,
+            "{id} changed its vote within a term"
+        );
+        if let Some(candidate) = persistent.voted_for {
+            self.votes.insert((persistent.current_term, id), candidate);
         }
-        let sheet = node.persistent();
+        let persistent = node.persistent();
         let terms = || self.log(id).iter().map(|entry| entry.term);
         assert!(terms().is_sorted(), "the terms of {id}'s log decrease");
-        assert!(terms().all(|term| 1 <= term && term <= sheet.current_term));
-        assert_eq!(node.configuration(), self.members_of(cluster, node), "the members, to {id}");
+        assert!(terms().all(|term| 1 <= term && term <= persistent.current_term));
+        assert_eq!(
+            node.configuration(),
+            self.configuration_of(cluster, node),
+            "the configuration of {id}"
+        );
     }
 
-    /// §6: the latest members in the log hold, committed or not. A server that came later knows
-    /// nobody until it is told.
-    fn members_of(&self, cluster: &Cluster, node: &Node) -> Configuration {
+    /// Returns the latest configuration in the node's log, committed or not (§6). A server that
+    /// joined later has an empty one until it learns otherwise.
+    fn configuration_of(&self, cluster: &Cluster, node: &Node) -> Configuration {
         let named = self.log(node.id()).iter().rev().find_map(|entry| entry.payload.members());
         let first = ServerSet::first(cluster.settings().servers);
         let knows_first = first.contains(node.id()) || node.persistent().log.start().index > 0;
@@ -198,15 +208,21 @@ impl Audit {
 
     fn check_server(&mut self, cluster: &Cluster, server: &Server) {
         let id = server.id();
-        let (sheet, volatile) = (server.persistent(), server.volatile());
-        assert!(volatile.commit_index <= sheet.log.last_index(), "{id} commits what it lacks");
-        assert!(volatile.commit_index >= sheet.log.start().index, "{id} forgets its snapshot");
-        assert_eq!(volatile.last_applied, volatile.commit_index, "{id} applies what it commits");
+        let (persistent, volatile) = (server.persistent(), server.volatile());
+        assert!(
+            volatile.commit_index <= persistent.log.last_index(),
+            "{id} commits beyond its log"
+        );
+        assert!(
+            volatile.commit_index >= persistent.log.start().index,
+            "{id} has not committed its snapshot"
+        );
+        assert_eq!(volatile.last_applied, volatile.commit_index, "{id} has unapplied commits");
         match server.role() {
             Role::Follower { .. } => {}
-            // Promises are not votes.
+            // Pre-votes are not recorded as votes.
             Role::PreCandidate(candidate) => assert!(candidate.votes.contains(id)),
-            // Its own vote may not be written yet.
+            // Its own vote may not be durable yet.
             Role::Candidate(candidate) => self.check_votes(server, candidate.votes.without(id)),
             Role::Leader(leader) => {
                 self.check_votes(server, leader.votes);
@@ -216,8 +232,8 @@ impl Audit {
         self.check_committed(server);
     }
 
-    /// Votes that are counted have been given. Whoever went on to a later term before its vote was written
-    /// keeps its promise without it: it votes in that term no more.
+    /// Checks that every counted vote was granted. A voter that moved to a later term before its
+    /// vote was durable has no record of it, but can no longer vote in that term either.
     fn check_votes(&self, server: &Server, votes: ServerSet) {
         let term = server.current_term();
         assert_eq!(server.persistent().voted_for, Some(server.id()), "it votes for itself");
@@ -231,14 +247,15 @@ impl Audit {
     fn check_leader(&mut self, cluster: &Cluster, server: &Server) {
         let (id, term) = (server.id(), server.current_term());
         let leader = server.role().as_leader().expect("it leads");
-        // Election Safety; and at first sight the members are those that elected it.
+        // Election Safety. When a leader is first seen, its configuration is the one that elected
+        // it.
         let known = self.leaders.get(&term).copied();
         assert!(known.is_none_or(|known| known == id), "two leaders in term {term}");
         let won = server.configuration().has_quorum(leader.votes, BrokenRules::default());
         assert!(known.is_some() || won, "{id} has not won term {term}");
         self.leaders.insert(term, id);
-        // Leader Append-Only; and what is known to match only grows.
-        let now = Leading {
+        // Leader Append-Only, and `matchIndex` never decreases unless it is reset.
+        let now = LeaderState {
             term,
             log: self.log(id).to_vec(),
             match_indexes: match_indexes(server),
@@ -247,21 +264,21 @@ impl Audit {
         if let Some(before) = self.leading.get(&id).filter(|before| before.term == term) {
             assert!(now.log.starts_with(&before.log), "{id}, leader of {term}, changed its log");
             let mut pairs = before.match_indexes.iter().zip(&now.match_indexes);
-            let goes_on = |(before, now): (&Index, &Index)| before <= now || *now == 0;
-            assert!(pairs.all(goes_on), "a matchIndex of {id} goes back");
+            let is_monotonic = |(before, now): (&Index, &Index)| before <= now || *now == 0;
+            assert!(pairs.all(is_monotonic), "a matchIndex of {id} decreased");
         }
         // Leader Completeness.
-        for (place, (entry, committed_in)) in self.committed.iter().enumerate() {
-            let holds = now.log.get(place) == Some(entry);
+        for (offset, (entry, committed_in)) in self.committed.iter().enumerate() {
+            let holds = now.log.get(offset) == Some(entry);
             assert!(holds || *committed_in >= term, "{id}, leader of {term}, lacks {entry}");
         }
         self.leading.insert(id, now);
         self.check_progress(cluster, server);
     }
 
-    /// Checks that a leader's commit is on a majority, or on both in a joint configuration, and
-    /// ends with an entry of its own term. A leader that removed itself no longer leads when it is
-    /// seen.
+    /// Checks that a leader's commit is stored on a majority, or on both in a joint configuration,
+    /// and ends with an entry of its own term. A leader that removed itself has already stepped
+    /// down by now.
     fn check_commit(&mut self, cluster: &Cluster, server: &Server) {
         let (id, term) = (server.id(), server.current_term());
         let commit = server.volatile().commit_index as usize;
@@ -270,50 +287,53 @@ impl Audit {
         if commit <= self.committed.len() || !(server.is_leader() || has_left) {
             return;
         }
-        assert_eq!(self.log(id)[commit - 1].term, term, "{id} counts copies of an old entry");
-        // In one step what both majorities hold is committed, and C-new takes effect.
+        assert_eq!(self.log(id)[commit - 1].term, term, "{id} commits an old entry by counting");
+        // A single step can both commit under C-old,new and switch to C-new.
         let configurations =
             [Some(server.configuration()), before.map(|before| before.configuration)];
-        for place in self.committed.len()..commit {
-            let entry = self.log(id)[place];
+        for offset in self.committed.len()..commit {
+            let entry = self.log(id)[offset];
             let holds = |node: &&Node| {
-                let is_written = cluster.written_index(node.id()) > Some(place as Index);
-                is_written && self.log(node.id()).get(place) == Some(&entry)
+                let is_written = cluster.written_index(node.id()) > Some(offset as Index);
+                is_written && self.log(node.id()).get(offset) == Some(&entry)
             };
             let holders = cluster.nodes().iter().filter(holds).map(Node::id).collect();
-            let mut decisive = configurations.iter().flatten();
+            let mut candidates = configurations.iter().flatten();
             assert!(
-                decisive.any(|of| of.has_quorum(holders, BrokenRules::default())),
-                "{entry} is on too few"
+                candidates.any(|of| of.has_quorum(holders, BrokenRules::default())),
+                "{entry} is not stored on a quorum"
             );
             self.committed.push((entry, term));
-            self.machine.take(&entry.payload);
+            self.machine.apply(&entry.payload);
         }
     }
 
-    /// Nobody takes for committed what no leader has committed, and all make the same of it: State
-    /// Machine Safety.
+    /// Checks State Machine Safety: a server commits only entries that a leader has committed, and
+    /// reaches the same state from them.
     fn check_committed(&mut self, server: &Server) {
         let (id, volatile) = (server.id(), server.volatile());
         let commit = volatile.commit_index as usize;
         let committed = self.committed.iter().map(|(entry, _)| entry);
-        assert!(commit <= self.committed.len(), "{id} commits what no leader did");
-        assert!(self.log(id)[..commit].iter().eq(committed.take(commit)), "{id} commits else");
+        assert!(commit <= self.committed.len(), "{id} commits more than any leader");
+        assert!(
+            self.log(id)[..commit].iter().eq(committed.take(commit)),
+            "{id} commits other entries"
+        );
         let applied = self.machine.at(volatile.last_applied);
-        assert!(server.applied().eq(applied), "{id} applies something else");
+        assert!(server.applied().eq(applied), "{id} applies other values");
         self.applied = self.applied.max(commit);
     }
 
-    /// §7: a snapshot holds the state and the members after its last entry.
+    /// Checks that each snapshot holds the state and configuration as of its last entry (§7).
     fn check_snapshots(&self, cluster: &Cluster) {
         for node in cluster.nodes() {
-            let (id, sheet) = (node.id(), node.persistent());
-            let Some(snapshot) = &sheet.snapshot else {
-                assert_eq!(sheet.log.start().index, 0, "{id} has lost what came before");
+            let (id, persistent) = (node.id(), node.persistent());
+            let Some(snapshot) = &persistent.snapshot else {
+                assert_eq!(persistent.log.start().index, 0, "{id} is compacted without a snapshot");
                 continue;
             };
             let last = snapshot.last;
-            assert_eq!(last, sheet.log.start(), "{id}'s log begins behind its snapshot");
+            assert_eq!(last, persistent.log.start(), "{id}'s log must start at its snapshot");
             let values = self.machine.at(last.index);
             assert!(snapshot.state.values().eq(values), "{id}'s snapshot");
             let covered = &self.log(id)[..last.index as usize];
@@ -345,14 +365,15 @@ impl Audit {
         }
     }
 
-    /// Log Matching: any two logs are the same up to the last place where they have the same term.
+    /// Checks Log Matching: any two logs are identical up to the last index at which their terms
+    /// are equal.
     fn check_log_matching(&self, cluster: &Cluster) {
         for (nth, one) in cluster.nodes().iter().enumerate() {
             for other in &cluster.nodes()[nth + 1..] {
                 let (ours, theirs) = (self.log(one.id()), self.log(other.id()));
                 let last_common =
                     ours.iter().zip(theirs).rposition(|(our, their)| our.term == their.term);
-                let upto = last_common.map_or(0, |place| place + 1);
+                let upto = last_common.map_or(0, |offset| offset + 1);
                 assert_eq!(ours[..upto], theirs[..upto], "{} and {}", one.id(), other.id());
             }
         }
@@ -364,18 +385,21 @@ impl Audit {
         for event in events {
             match &event.kind {
                 EventKind::Client(ClientEvent::Answered(_, value)) => {
-                    assert!(self.machine.values.contains(value), "{value} was promised");
+                    assert!(
+                        self.machine.values.contains(value),
+                        "{value} is acknowledged but not committed"
+                    );
                 }
                 EventKind::Client(ClientEvent::Read(id, _, ReadNews::Asked)) => {
                     self.reads.entry(*id).or_insert(self.machine.values.len());
                 }
                 EventKind::Client(ClientEvent::Read(id, server, ReadNews::Answered(text))) => {
-                    let least = self.reads.remove(id).expect("it was asked for");
+                    let least = self.reads.remove(id).expect("the read was requested");
                     let all = self.machine.values.iter().map(Value::as_str).collect::<String>();
                     let known =
                         self.machine.values[..least].iter().map(Value::as_str).collect::<String>();
-                    assert!(all.starts_with(text.as_str()), "{server} reads something else");
-                    assert!(text.starts_with(&known), "{server} answers read {id} from the past");
+                    assert!(all.starts_with(text.as_str()), "{server} returns uncommitted values");
+                    assert!(text.starts_with(&known), "{server} returns stale data for read {id}");
                 }
                 _ => {}
             }
@@ -408,13 +432,10 @@ impl Audit {
     }
 }
 
-fn check_notes(cluster: &Cluster) {
+fn check_messages(cluster: &Cluster) {
     let envelopes = cluster.network().envelopes();
     assert!(envelopes.len() <= MAX_ENVELOPES);
-    assert!(
-        envelopes.is_sorted_by_key(|envelope| envelope.id),
-        "notes lie in the order of their numbers"
-    );
+    assert!(envelopes.is_sorted_by_key(|envelope| envelope.id), "messages must be sorted by ID");
     for envelope in envelopes {
         assert!(envelope.sent_at <= envelope.arrives_at && envelope.sent_at <= cluster.now());
     }
@@ -425,13 +446,13 @@ fn match_indexes(server: &Server) -> Vec<Index> {
     leader.iter().flat_map(|leader| leader.progress.iter().map(|of| of.match_index)).collect()
 }
 
-/// The members that are up.
+/// Returns the running voters.
 fn members(cluster: &Cluster) -> impl Iterator<Item = &Server> {
     let members = cluster.members();
     cluster.nodes().iter().filter_map(Node::up).filter(move |server| members.contains(server.id()))
 }
 
-/// Whether all members are up, one leads, and the others follow it in its term.
+/// Returns whether all voters are running and follow a single leader in its term.
 pub fn has_one_leader(cluster: &Cluster) -> bool {
     let leaders: Vec<&Server> = cluster.leaders().collect();
     let [leader] = leaders[..] else { return false };
@@ -441,7 +462,8 @@ pub fn has_one_leader(cluster: &Cluster) -> bool {
     members(cluster).count() == cluster.members().len() && members(cluster).all(follows)
 }
 
-/// Whether, besides, no change is under way and all logs are equal and applied to their ends.
+/// Like `has_one_leader`, but also requires that the configuration is not joint and that all logs
+/// are equal and fully applied.
 pub fn has_agreed(cluster: &Cluster) -> bool {
     let Some(first) = members(cluster).next().map(Server::persistent) else { return false };
     let last: Index = first.log.last_index();

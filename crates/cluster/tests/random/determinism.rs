@@ -1,4 +1,4 @@
-//! Equal seeds and equal commands make equal runs.
+//! The same seed and commands always produce the same run.
 
 use proptest::prelude::*;
 use test_support::schedule::schedules;
@@ -23,7 +23,7 @@ proptest! {
     }
 
     #[test]
-    fn a_clone_goes_on_like_the_original(schedule in schedules(50..200), at in 0.0..1.0_f64) {
+    fn a_clone_continues_like_the_original(schedule in schedules(50..200), at in 0.0..1.0_f64) {
         let (before, after) =
             schedule.acts.split_at((schedule.acts.len() as f64 * at) as usize);
         let mut original = schedule.cluster();
@@ -42,8 +42,8 @@ proptest! {
     }
 }
 
-/// The runs in WebAssembly are checked against the same list, see `wasm_determinism.rs`.
+/// `wasm_determinism.rs` checks the same digests in WebAssembly.
 #[test]
-fn fixed_runs_give_the_digests_they_always_gave() {
+fn fixed_runs_match_their_digests() {
     transcripts::check();
 }

@@ -1,4 +1,4 @@
-//! The history: whatever was done, every moment of it can be reached, and is what a fresh run gives.
+//! Every moment of a recorded history can be reached by seeking, and matches a fresh replay.
 
 use std::rc::Rc;
 
@@ -9,29 +9,29 @@ use test_support::schedule::{RandomAct, Schedule, schedules};
 
 use super::cases;
 
-/// A history that is being made: the cluster, how many moments have been, and what they were like.
+/// Records a history along with the expected state at each of its moments.
 struct Recorder {
     history: History,
     cluster: Rc<Cluster>,
-    /// By place: the cluster there, and what made it so.
+    /// For each position, the cluster and the events that led to it.
     states: Vec<(Rc<Cluster>, Vec<Event>)>,
 }
 
 impl Recorder {
     fn new(schedule: &Schedule) -> Self {
         let cluster = Rc::new(schedule.cluster());
-        let history = History::new(*cluster.settings()).expect("the settings are right");
+        let history = History::new(*cluster.settings()).expect("the settings are valid");
         let states = vec![(cluster.clone(), Vec::new())];
         Self { history, cluster, states }
     }
 
     fn act(&mut self, act: &RandomAct) {
         for command in act.commands(&self.cluster) {
-            self.carry_out(&command);
+            self.apply(&command);
         }
     }
 
-    fn carry_out(&mut self, command: &Command) {
+    fn apply(&mut self, command: &Command) {
         let mut after = Cluster::clone(&self.cluster);
         let mut events = Vec::new();
         if after.apply(command, &mut events).is_err() {
@@ -52,14 +52,14 @@ impl Recorder {
         self
     }
 
-    /// Goes back, to go on otherwise.
-    fn go_back(&mut self, place: usize) {
+    /// Rewinds to an earlier position.
+    fn rewind(&mut self, place: usize) {
         self.states.truncate(place + 1);
         self.cluster = self.states[place].0.clone();
     }
 }
 
-fn assert_all_is_reached(recorder: &Recorder) {
+fn assert_every_moment_is_reachable(recorder: &Recorder) {
     let branch = recorder.history.branch();
     assert_eq!(branch.len() as usize, recorder.states.len() - 1);
     for (place, (cluster, _)) in recorder.states.iter().enumerate() {
@@ -72,7 +72,7 @@ fn assert_all_is_reached(recorder: &Recorder) {
     }
 }
 
-fn assert_a_fresh_run_gives_the_same(run: &Run, recorder: &Recorder) {
+fn assert_replay_matches(run: &Run, recorder: &Recorder) {
     let mut states = recorder.states[1..].iter();
     let end = run.play(|cluster, events| {
         let known = states.next().expect("the run has no more moments");
@@ -86,41 +86,41 @@ proptest! {
     #![proptest_config(cases(150))]
 
     #[test]
-    fn every_moment_is_reached_and_is_what_a_fresh_run_gives(schedule in schedules(1..60)) {
+    fn every_moment_is_reachable_and_matches_a_replay(schedule in schedules(1..60)) {
         let recorder = Recorder::new(&schedule).all(&schedule);
-        assert_all_is_reached(&recorder);
-        assert_a_fresh_run_gives_the_same(&recorder.history.branch().run(), &recorder);
+        assert_every_moment_is_reachable(&recorder);
+        assert_replay_matches(&recorder.history.branch().run(), &recorder);
     }
 
     #[test]
-    fn who_acts_in_the_past_begins_a_branch_and_the_old_one_stays(
+    fn a_command_in_the_past_starts_a_branch_and_keeps_the_old_one(
         schedule in schedules(1..40),
         other in schedules(1..40),
-        share in 0.0..1.0,
+        fraction in 0.0..1.0,
     ) {
         let mut recorder = Recorder::new(&schedule).all(&schedule);
         let (old, len) = (recorder.history.branch().id(), recorder.states.len());
         let known = recorder.states.clone();
-        recorder.go_back((len as f64 * share) as usize);
+        recorder.rewind((len as f64 * fraction) as usize);
         let place = recorder.states.len() as u64 - 1;
         let mut recorder = recorder.all(&other);
         let new = recorder.history.branch().clone();
         if new.id() == old {
-            // Nothing else was done than what had been done before.
+            // The new commands repeated the old ones, so no branch was needed.
             prop_assert!(new.len() as usize >= len - 1);
         } else {
-            assert_all_is_reached(&recorder);
-            let fork = new.fork().expect("it left the other one");
+            assert_every_moment_is_reachable(&recorder);
+            let fork = new.fork().expect("the new branch has a fork");
             prop_assert_eq!(fork.branch, old);
             prop_assert!(fork.place >= place);
             prop_assert!(recorder.history.look_at(old));
             recorder.states = known;
-            assert_all_is_reached(&recorder);
+            assert_every_moment_is_reachable(&recorder);
         }
     }
 
     #[test]
-    fn time_leads_to_the_last_moment_that_was_not_later(schedule in schedules(1..40)) {
+    fn seeking_by_time_finds_the_last_moment_at_or_before_it(schedule in schedules(1..40)) {
         let recorder = Recorder::new(&schedule).all(&schedule);
         let branch = recorder.history.branch();
         let times: Vec<u64> = recorder.states.iter().map(|(cluster, _)| cluster.now()).collect();

@@ -9,36 +9,36 @@ use test_support::schedule::{Schedule, all_features, gaps, learnings, moves, rea
 use super::audit::{has_agreed, has_one_leader};
 use super::cases;
 
-/// Within this virtual time after the last fault somebody leads, and everybody knows it.
+/// The virtual time allowed after the last fault for electing a leader that all servers know.
 const RECOVERY_US: Micros = 20_000_000;
 
-/// After this virtual time no timer is left from before.
+/// The virtual time after which no timer from before the last fault remains.
 const SETTLING_US: Micros = 1_000_000;
 
-/// Within this virtual time a request is answered, and applied everywhere. Where two logs part is
-/// looked for one entry a round trip (§5.3), and there may be hundreds.
+/// The virtual time allowed for answering a request and applying it everywhere. The leader backs up
+/// one entry per round trip (§5.3), and logs may differ by hundreds of entries.
 const REPLICATION_US: Micros = 20_000_000;
 
-/// Takes all faults away; what is not a fault stays as it was set.
+/// Removes all faults and keeps the other settings.
 fn repair(cluster: &mut Cluster) {
     let ids: Vec<_> = cluster.nodes().iter().map(Node::id).collect();
     let Settings { raft, servers, seed, client_retry_us, disk_us, .. } = *cluster.settings();
-    let usual = Config::default();
-    // A server that was removed and doesn't know it stands for ever: without §6's rule only pre-vote
-    // keeps it from deposing everybody (dissertation §4.2.3).
+    let defaults = Config::default();
+    // A server that was removed without knowing it keeps starting elections. Without leader
+    // stickiness (§6), only pre-vote stops it from deposing every leader (dissertation §4.2.3).
     let all_vote = cluster.configuration() == Configuration::simple(cluster.servers());
-    let whole = Settings {
+    let fault_free = Settings {
         raft: Config {
-            heartbeat_us: usual.heartbeat_us,
-            retry_us: usual.retry_us,
-            max_entries: usual.max_entries,
+            heartbeat_us: defaults.heartbeat_us,
+            retry_us: defaults.retry_us,
+            max_entries: defaults.max_entries,
             leader_stickiness: raft.leader_stickiness || !all_vote,
             ..raft
         },
         servers,
         seed,
         disk_us,
-        // Clients that ask again faster than logs are replicated never come to an end.
+        // Clients that retry faster than the log is replicated never finish.
         client_retry_us: client_retry_us.map(|retry| retry.max(300_000)),
         ..Settings::default()
     };
@@ -46,29 +46,29 @@ fn repair(cluster: &mut Cluster) {
     // A restart clears a write failure that has not happened yet.
     let doomed = ids.iter().filter(|&&id| cluster.will_fail_to_write(id));
     let crashes: Vec<Command> = doomed.map(|&id| Command::Crash(id)).collect();
-    let commands = [Command::Heal, Command::Flow, Command::Set(whole)];
+    let commands = [Command::Heal, Command::Flow, Command::Set(fault_free)];
     let commands = commands.into_iter().chain(crashes).chain(restarts);
     for command in commands {
-        // Who is not crashed is not restarted, and so on.
+        // Some commands do not apply, such as restarting a server that is running.
         let _ = cluster.apply(&command, &mut Vec::new());
     }
     assert!(cluster.network().is_whole() && cluster.nodes().iter().all(Node::is_up));
 }
 
-/// How the servers are doing, for a message.
+/// Describes the servers' states for an assertion message.
 fn describe(cluster: &Cluster) -> String {
     let members = cluster.configuration();
     let nodes = cluster.nodes().iter().map(|node| {
-        let (sheet, role) =
+        let (persistent, role) =
             (node.persistent(), node.server().map(|server| server.role().kind().name()));
-        let (term, last) = (sheet.current_term, sheet.log.last());
+        let (term, last) = (persistent.current_term, persistent.log.last());
         let ours = node.configuration();
         format!("\n{} {role:?} term {term} up to {last}, members {ours}", node.id())
     });
     format!("members {members}, {}", nodes.collect::<String>())
 }
 
-/// Lets the clock run until the condition holds, or the time is over.
+/// Steps until the condition holds or the time limit is reached.
 fn run_until(
     cluster: &mut Cluster,
     within: Micros,
@@ -94,8 +94,8 @@ fn has_caught_up(cluster: &Cluster) -> bool {
         && leader.receivers().iter().all(has_applied_all)
 }
 
-/// After the last fault a leader is elected, all members agree, no change of members stays half
-/// done, and everybody who waits is answered.
+/// Checks that after the last fault a leader is elected, all members agree, any membership change
+/// completes and every waiting client is answered.
 fn check_recovery(schedule: &Schedule) {
     let mut cluster = schedule.cluster();
     for act in &schedule.acts {
@@ -103,29 +103,29 @@ fn check_recovery(schedule: &Schedule) {
     }
     repair(&mut cluster);
     run_until(&mut cluster, RECOVERY_US, has_one_leader);
-    // A timer that was nearly over when the faults ended may still depose this leader.
+    // A timer that had nearly expired when the faults ended may still depose this leader.
     let later = cluster.now() + SETTLING_US;
     cluster.apply(&Command::Run(later), &mut Vec::new()).expect("the clock can run");
     run_until(&mut cluster, RECOVERY_US, has_one_leader);
     assert!(has_one_leader(&cluster), "no leader: {}", describe(&cluster));
 
-    // What a follower has too much stays until an entry of the new leader takes its place. That may be one
-    // that is no member any more and goes when this is committed; reads then wait for an entry of the next
-    // one (§8).
-    let mut happened = Vec::new();
+    // A follower keeps its extra entries until one from the new leader replaces them, so submit a
+    // command. That leader may have been removed and step down once the command commits. Reads then
+    // need an entry from its successor (§8), so submit a second command.
+    let mut kinds = Vec::new();
     for value in ["next-to-last", "last"] {
         let mut events = Vec::new();
-        cluster.apply(&request(value), &mut events).expect("somebody leads");
-        happened.extend(events.into_iter().map(|event| event.kind));
-        happened.extend(run_until(&mut cluster, REPLICATION_US, |cluster| {
+        cluster.apply(&request(value), &mut events).expect("there is a leader");
+        kinds.extend(events.into_iter().map(|event| event.kind));
+        kinds.extend(run_until(&mut cluster, REPLICATION_US, |cluster| {
             has_agreed(cluster) && has_caught_up(cluster) && cluster.clients().waiting() == 0
         }));
     }
     assert!(has_agreed(&cluster), "no agreement: {}", describe(&cluster));
     assert!(has_caught_up(&cluster), "a server lags behind: {}", describe(&cluster));
-    assert_eq!(cluster.clients().waiting(), 0, "somebody waits: {}", describe(&cluster));
+    assert_eq!(cluster.clients().waiting(), 0, "a client is still waiting: {}", describe(&cluster));
     assert!(
-        happened.iter().any(|kind| matches!(kind, EventKind::Client(ClientEvent::Answered(_, value)) if value.as_str() == "last"))
+        kinds.iter().any(|kind| matches!(kind, EventKind::Client(ClientEvent::Answered(_, value)) if value.as_str() == "last"))
     );
 }
 
@@ -147,22 +147,22 @@ proptest! {
     }
 
     #[test]
-    fn after_the_last_fault_the_members_agree_whoever_they_are(schedule in moves(20..200)) {
+    fn the_cluster_recovers_after_membership_changes(schedule in moves(20..200)) {
         check_recovery(&schedule);
     }
 
     #[test]
-    fn after_the_last_fault_the_voters_agree_whoever_learns(schedule in learnings(20..200)) {
+    fn the_cluster_recovers_after_learner_changes(schedule in learnings(20..200)) {
         check_recovery(&schedule);
     }
 
     #[test]
-    fn after_the_last_fault_everybody_who_reads_is_answered(schedule in readings(20..200)) {
+    fn after_the_last_fault_every_read_is_answered(schedule in readings(20..200)) {
         check_recovery(&schedule);
     }
 
     #[test]
-    fn after_the_last_fault_all_have_what_they_missed(schedule in gaps(20..200)) {
+    fn after_the_last_fault_lagging_servers_catch_up(schedule in gaps(20..200)) {
         check_recovery(&schedule);
     }
 }

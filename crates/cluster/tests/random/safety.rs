@@ -1,4 +1,4 @@
-//! The properties, and what holds besides, after every single event.
+//! Audits the safety properties and other invariants after every event.
 
 use proptest::prelude::*;
 use test_support::schedule::{
@@ -9,14 +9,16 @@ use test_support::schedule::{
 use super::audit::{Audit, Seen};
 use super::cases;
 
-/// Carries a schedule out with the audit at its heels.
+/// Runs a schedule, auditing after each command.
 fn audited(schedule: &Schedule) -> Seen {
     let mut cluster = schedule.cluster();
     let mut audit = Audit::default();
     let mut events = Vec::new();
     audit.check(&cluster, &[]);
     for act in &schedule.acts {
-        act.carry_out(&mut cluster, &mut events, &mut |cluster, news| audit.check(cluster, news));
+        act.carry_out(&mut cluster, &mut events, &mut |cluster, new_events| {
+            audit.check(cluster, new_events)
+        });
         events.clear();
     }
     audit.seen
@@ -36,46 +38,46 @@ proptest! {
     }
 
     #[test]
-    fn every_property_holds_while_leaders_come_and_go(schedule in churns(100..300)) {
+    fn every_property_holds_during_leader_churn(schedule in churns(100..300)) {
         audited(&schedule);
     }
 
     #[test]
-    fn every_property_holds_while_several_stand_at_once(schedule in duels(50..200)) {
+    fn every_property_holds_during_contested_elections(schedule in duels(50..200)) {
         audited(&schedule);
     }
 
     #[test]
-    fn every_property_holds_while_members_come_and_go(schedule in moves(100..250)) {
+    fn every_property_holds_during_membership_changes(schedule in moves(100..250)) {
         audited(&schedule);
     }
 
     #[test]
-    fn every_property_holds_while_members_come_and_go_one_at_a_time(
+    fn every_property_holds_during_single_server_changes(
         schedule in single_moves(100..250),
     ) {
         audited(&schedule);
     }
 
     #[test]
-    fn every_property_holds_while_servers_get_and_lose_votes(schedule in learnings(100..250)) {
+    fn every_property_holds_during_learner_changes(schedule in learnings(100..250)) {
         audited(&schedule);
     }
 
     #[test]
-    fn every_property_holds_while_writes_take_time(schedule in slow_disks(100..300)) {
+    fn every_property_holds_with_slow_disks(schedule in slow_disks(100..300)) {
         audited(&schedule);
     }
 
     #[test]
-    fn every_property_holds_while_servers_fall_behind_snapshots(schedule in gaps(100..250)) {
+    fn every_property_holds_during_snapshot_transfers(schedule in gaps(100..250)) {
         audited(&schedule);
     }
 }
 
-/// The schedules are worth something: there is a lot of everything, and the audit has seen it.
+/// Checks that the schedules exercise every audited feature often.
 #[test]
-fn the_schedules_reach_far() {
+fn the_schedules_cover_every_feature() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
 
@@ -83,13 +85,13 @@ fn the_schedules_reach_far() {
     let mut all: Vec<Seen> = Vec::new();
     for kind in [schedules(100..250).boxed(), moves(100..250).boxed(), gaps(100..250).boxed()] {
         for _ in 0..20 {
-            let tree = kind.new_tree(&mut runner).expect("schedules can be drawn");
+            let tree = kind.new_tree(&mut runner).expect("a schedule is generated");
             all.push(audited(&tree.current()));
         }
     }
     let sum = |what: fn(&Seen) -> usize| all.iter().map(what).sum::<usize>();
     for (name, found, least) in [
-        ("looks", sum(|seen| seen.looks), 50_000),
+        ("audits", sum(|seen| seen.audits), 50_000),
         ("elections", sum(|seen| seen.elections), 150),
         ("committed", sum(|seen| seen.committed), 600),
         ("changes", sum(|seen| seen.changes), 100),
@@ -101,6 +103,6 @@ fn the_schedules_reach_far() {
         ("answers", sum(|seen| seen.answers), 300),
         ("repeated", sum(|seen| seen.repeated), 20),
     ] {
-        assert!(found >= least, "{found} {name}, not {least}");
+        assert!(found >= least, "{name}: {found}, expected at least {least}");
     }
 }

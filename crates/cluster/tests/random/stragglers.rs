@@ -23,7 +23,7 @@ const MAX_HELD: usize = 6;
 
 const SERVERS: usize = 3;
 
-/// A cluster with a stopped clock, whose every message is delivered, dropped or held by a seed.
+/// A cluster in hold mode whose messages are delivered, dropped or held back at random.
 struct Driver {
     cluster: Cluster,
     random: Pcg32,

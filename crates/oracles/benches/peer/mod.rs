@@ -1,10 +1,9 @@
-//! The crate `raft` (TiKV's) at the same work: what the core's figures are held against.
+//! Runs the same workloads on TiKV's raft-rs (the `raft` crate on crates.io) as a baseline.
 //!
-//! Its servers stand at a table like the core's: in memory, with no serialization, events in the
-//! order of their times. Each is a `RawNode` with the crate's own storage in memory, and whatever
-//! becomes ready is worked off at once. The crate counts ticks; a tick is 1 ms, which comes nearest
-//! to the figures that were published for it (a tick of 10 ms is a fifth faster where nothing
-//! happens). Its log messages are compiled out.
+//! Like ours, its servers exchange messages in memory, without serialization and in time order.
+//! Each is a `RawNode` with `MemStorage`, and every `Ready` is processed immediately. A tick is 1
+//! ms, which comes closest to its published figures (a 10 ms tick is a fifth faster when idle). Its
+//! logging is compiled out.
 
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
@@ -26,14 +25,14 @@ const LATENCY_MIN_US: u64 = 10_000;
 
 const LATENCY_MAX_US: u64 = 15_000;
 
-/// A leader and its heartbeats.
+/// Runs a leader that only sends heartbeats.
 pub fn idle() -> Done {
     let mut peer = Peer::new();
     peer.run(500_000_000);
     peer.done
 }
 
-/// 20 requests a second, one by one.
+/// Submits 20 requests per second.
 pub fn load() -> Done {
     let mut peer = Peer::new();
     for _ in 0..REQUESTS_PER_CLUSTER {
@@ -43,7 +42,7 @@ pub fn load() -> Done {
     peer.done
 }
 
-/// A request, then every note until none is left; and again.
+/// Submits requests one at a time, delivering all messages after each.
 pub fn commits() -> Done {
     let mut peer = Peer::new();
     peer.clear();
@@ -54,7 +53,7 @@ pub fn commits() -> Done {
     peer.done
 }
 
-/// A message under way, in the order of arrival.
+/// A message in flight, ordered by arrival time.
 struct Envelope {
     arrives_at: u64,
     number: u64,
@@ -87,13 +86,13 @@ impl Ord for Envelope {
     }
 }
 
-/// Servers of the crate `raft` at work.
+/// A raft-rs cluster being measured.
 struct Peer {
     servers: Vec<Server>,
-    notes: BinaryHeap<Reverse<Envelope>>,
+    in_flight: BinaryHeap<Reverse<Envelope>>,
     /// The messages that the current server has just sent.
     sent: Vec<Message>,
-    notes_sent: u64,
+    messages_sent: u64,
     now: u64,
     next_tick_at: u64,
     random: Pcg32,
@@ -101,13 +100,13 @@ struct Peer {
 }
 
 impl Peer {
-    /// A cluster with a leader.
+    /// Creates a cluster that has elected a leader.
     fn new() -> Self {
         let mut peer = Self {
             servers: (1..=SERVERS).map(Server::new).collect(),
-            notes: BinaryHeap::new(),
+            in_flight: BinaryHeap::new(),
             sent: Vec::new(),
-            notes_sent: 0,
+            messages_sent: 0,
             now: 0,
             next_tick_at: TICK_US,
             random: Pcg32::new(1, 0),
@@ -126,13 +125,14 @@ impl Peer {
     fn run(&mut self, span_us: u64) {
         let until = self.now + span_us;
         loop {
-            let note_at = self.notes.peek().map_or(u64::MAX, |note| note.0.arrives_at);
-            let at = note_at.min(self.next_tick_at);
+            let message_at =
+                self.in_flight.peek().map_or(u64::MAX, |envelope| envelope.0.arrives_at);
+            let at = message_at.min(self.next_tick_at);
             if at > until {
                 break;
             }
             self.now = at;
-            if note_at <= self.next_tick_at {
+            if message_at <= self.next_tick_at {
                 self.arrive();
             } else {
                 self.tick();
@@ -143,26 +143,26 @@ impl Peer {
     }
 
     fn arrive(&mut self) {
-        if let Some(Reverse(note)) = self.notes.pop() {
-            self.deliver(note.message);
-            self.post();
+        if let Some(Reverse(envelope)) = self.in_flight.pop() {
+            self.deliver(envelope.message);
+            self.send();
         }
     }
 
     fn deliver(&mut self, message: Message) {
         let server = &mut self.servers[message.to as usize - 1];
-        server.node.step(message).expect("messages between members are never refused");
+        server.node.step(message).expect("messages between members are never rejected");
         self.done.messages += 1.0;
-        self.done.commits += server.work_off(&mut self.sent);
+        self.done.commits += server.process_ready(&mut self.sent);
     }
 
     fn tick(&mut self) {
         self.next_tick_at += TICK_US;
-        for place in 0..self.servers.len() {
-            let server = &mut self.servers[place];
+        for slot in 0..self.servers.len() {
+            let server = &mut self.servers[slot];
             if server.node.tick() {
-                self.done.commits += server.work_off(&mut self.sent);
-                self.post();
+                self.done.commits += server.process_ready(&mut self.sent);
+                self.send();
             }
         }
     }
@@ -170,32 +170,36 @@ impl Peer {
     fn request(&mut self) {
         let leader = self.leader().expect("a leader without faults stays one");
         let server = &mut self.servers[leader];
-        server.node.propose(Vec::new(), b"x".to_vec()).expect("a leader takes a request");
-        self.done.commits += server.work_off(&mut self.sent);
-        self.post();
+        server.node.propose(Vec::new(), b"x".to_vec()).expect("a leader accepts requests");
+        self.done.commits += server.process_ready(&mut self.sent);
+        self.send();
     }
 
-    /// Puts what was sent on the table.
-    fn post(&mut self) {
+    /// Puts the sent messages in flight.
+    fn send(&mut self) {
         for message in self.sent.drain(..) {
-            self.notes_sent += 1;
+            self.messages_sent += 1;
             let span = LATENCY_MAX_US - LATENCY_MIN_US + 1;
             let arrives_at = self.now + LATENCY_MIN_US + self.random.next_u64() % span;
-            self.notes.push(Reverse(Envelope { arrives_at, number: self.notes_sent, message }));
+            self.in_flight.push(Reverse(Envelope {
+                arrives_at,
+                number: self.messages_sent,
+                message,
+            }));
         }
     }
 
-    /// Hands over what is on the table, the oldest first, until nothing is left; no time passes.
+    /// Delivers messages, oldest first, until none is left. No time passes.
     fn settle(&mut self) {
-        let notes = std::mem::take(&mut self.notes).into_sorted_vec().into_iter().rev();
-        let mut queue: VecDeque<Message> = notes.map(|note| note.0.message).collect();
+        let in_flight = std::mem::take(&mut self.in_flight).into_sorted_vec().into_iter().rev();
+        let mut queue: VecDeque<Message> = in_flight.map(|envelope| envelope.0.message).collect();
         while let Some(message) = queue.pop_front() {
             self.deliver(message);
             queue.extend(self.sent.drain(..));
         }
     }
 
-    /// Settles, and begins to count.
+    /// Delivers all messages and resets the counters.
     fn clear(&mut self) {
         self.settle();
         self.done = Done::default();
@@ -220,18 +224,19 @@ impl Server {
         let storage = MemStorage::new_with_conf_state((members, Vec::new()));
         let logger = Logger::root(Discard, o!());
         let node = RawNode::new(&config, storage.clone(), &logger);
-        Self { node: node.expect("the configuration is right"), storage }
+        Self { node: node.expect("the config is valid"), storage }
     }
 
-    /// Writes down, applies and sends what is due. Returns how many requests it can answer now.
-    fn work_off(&mut self, sent: &mut Vec<Message>) -> f64 {
+    /// Persists, applies and sends whatever is ready. Returns the number of requests that the
+    /// server can now answer.
+    fn process_ready(&mut self, sent: &mut Vec<Message>) -> f64 {
         let mut applied = 0;
         while self.node.has_ready() {
             let mut ready = self.node.ready();
             sent.append(&mut ready.take_messages());
             applied += requests(&ready.take_committed_entries());
             if !ready.entries().is_empty() {
-                self.storage.wl().append(ready.entries()).expect("entries follow each other");
+                self.storage.wl().append(ready.entries()).expect("the entries are consecutive");
             }
             if let Some(hard_state) = ready.hs() {
                 self.storage.wl().set_hardstate(hard_state.clone());

@@ -6,40 +6,40 @@ use std::fmt;
 use cluster::{ClientEvent, Event, EventKind, ReadNews};
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
-/// The state machine that clients believe they talk to: values in order.
+/// The sequential specification: a list of values that can be appended to and read.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sequence(String);
 
 /// A client's request.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Ask {
+pub enum Operation {
     Append(String),
     Read,
 }
 
 /// The reply to a client's request.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Answer {
+pub enum Response {
     Done,
-    Holds(String),
+    Contents(String),
 }
 
 impl SequentialSpec for Sequence {
-    type Op = Ask;
-    type Ret = Answer;
+    type Op = Operation;
+    type Ret = Response;
 
-    fn invoke(&mut self, ask: &Ask) -> Answer {
+    fn invoke(&mut self, ask: &Operation) -> Response {
         match ask {
-            Ask::Append(value) => {
+            Operation::Append(value) => {
                 self.0.push_str(value);
-                Answer::Done
+                Response::Done
             }
-            Ask::Read => Answer::Holds(self.0.clone()),
+            Operation::Read => Response::Contents(self.0.clone()),
         }
     }
 }
 
-/// Every request is a client of its own; a value is asked for by one client only.
+/// A client history. Each request has its own client, and each value is written only once.
 pub struct History {
     tester: LinearizabilityTester<usize, Sequence>,
     clients: BTreeMap<String, usize>,
@@ -57,33 +57,33 @@ impl History {
         }
     }
 
-    /// Takes down what the events say to clients.
-    pub fn follow(&mut self, events: &[Event]) {
+    /// Records the client requests and responses among these events.
+    pub fn record(&mut self, events: &[Event]) {
         for event in events {
             match &event.kind {
                 EventKind::Client(ClientEvent::Asked(_, value)) => {
-                    self.ask(value.to_string(), Ask::Append(value.to_string()));
+                    self.ask(value.to_string(), Operation::Append(value.to_string()));
                 }
                 EventKind::Client(ClientEvent::Answered(_, value)) => {
-                    self.answer(&value.to_string(), Answer::Done)
+                    self.answer(&value.to_string(), Response::Done)
                 }
                 EventKind::Client(ClientEvent::Read(id, _, ReadNews::Asked)) => {
-                    self.ask(format!("read {id}"), Ask::Read)
+                    self.ask(format!("read {id}"), Operation::Read)
                 }
                 EventKind::Client(ClientEvent::Read(
                     id,
                     _,
                     ReadNews::Answered(text) | ReadNews::Stale(text),
                 )) => {
-                    self.answer(&format!("read {id}"), Answer::Holds(text.clone()));
+                    self.answer(&format!("read {id}"), Response::Contents(text.clone()));
                 }
                 _ => {}
             }
         }
     }
 
-    /// A client that is sent on, or asks again, has asked already.
-    fn ask(&mut self, name: String, ask: Ask) {
+    /// Records an invocation. Redirects and retries belong to the original invocation.
+    fn ask(&mut self, name: String, ask: Operation) {
         if self.clients.contains_key(&name) {
             return;
         }
@@ -93,14 +93,14 @@ impl History {
         self.tester.on_invoke(client, ask).expect("each client asks once");
     }
 
-    fn answer(&mut self, name: &str, answer: Answer) {
-        let client = *self.clients.get(name).expect("only who asked is answered");
+    fn answer(&mut self, name: &str, answer: Response) {
+        let client = *self.clients.get(name).expect("every response has a request");
         self.lines.push(format!("{name} -> {answer:?}"));
         self.answered += 1;
         self.tester.on_return(client, answer).expect("each client is answered once");
     }
 
-    /// How many requests were answered.
+    /// Returns the number of answered requests.
     pub fn answered(&self) -> usize {
         self.answered
     }

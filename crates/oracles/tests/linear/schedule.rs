@@ -1,4 +1,4 @@
-//! Schedules: the things that happen to a cluster while clients send requests.
+//! Random schedules of client requests and faults.
 
 use cluster::{Cluster, Command, Property, Settings, Violation};
 use proptest::collection::vec;
@@ -7,11 +7,12 @@ use raft::{BreakableRule, BrokenRules, Config, Micros, ServerId, ServerSet, Valu
 
 use crate::history::History;
 
-/// The most requests of a schedule: the checker tries their orders.
+/// The maximum number of requests per schedule, kept small because the checker searches their
+/// orderings.
 const MAX_REQUESTS: usize = 11;
 
 #[derive(Clone, Debug)]
-enum Act {
+enum Action {
     Write,
     WriteTo(usize),
     Read,
@@ -30,49 +31,49 @@ enum Act {
     Members(u16),
 }
 
-/// A cluster and what happens to it.
+/// A cluster's settings and the actions to run on it.
 #[derive(Clone, Debug)]
 pub struct Plan {
     servers: usize,
     seed: u64,
     loss_percent: u8,
     duplication_percent: u8,
-    acts: Vec<Act>,
+    actions: Vec<Action>,
 }
 
 pub fn plans() -> impl Strategy<Value = Plan> {
-    let act = prop_oneof![
-        6 => Just(Act::Write),
-        2 => (0..9_usize).prop_map(Act::WriteTo),
-        4 => Just(Act::Read),
-        2 => (0..9_usize).prop_map(Act::ReadTo),
-        3 => (0..9_usize).prop_map(Act::ReadHere),
-        14 => (5_000..120_000_u64).prop_map(Act::Run),
-        4 => (300_000..600_000_u64).prop_map(Act::Run),
-        1 => (0..9_usize).prop_map(Act::Crash),
-        3 => Just(Act::CrashLeader),
-        4 => (0..9_usize).prop_map(Act::Restart),
-        3 => any::<u16>().prop_map(Act::Split),
-        3 => Just(Act::Heal),
-        2 => (0..9_usize).prop_map(Act::Pause),
-        2 => (0..9_usize).prop_map(Act::Resume),
-        1 => (0..9_usize).prop_map(Act::Snapshot),
-        1 => (0..9_usize).prop_map(Act::Transfer),
-        1 => any::<u16>().prop_map(Act::Members),
+    let action = prop_oneof![
+        6 => Just(Action::Write),
+        2 => (0..9_usize).prop_map(Action::WriteTo),
+        4 => Just(Action::Read),
+        2 => (0..9_usize).prop_map(Action::ReadTo),
+        3 => (0..9_usize).prop_map(Action::ReadHere),
+        14 => (5_000..120_000_u64).prop_map(Action::Run),
+        4 => (300_000..600_000_u64).prop_map(Action::Run),
+        1 => (0..9_usize).prop_map(Action::Crash),
+        3 => Just(Action::CrashLeader),
+        4 => (0..9_usize).prop_map(Action::Restart),
+        3 => any::<u16>().prop_map(Action::Split),
+        3 => Just(Action::Heal),
+        2 => (0..9_usize).prop_map(Action::Pause),
+        2 => (0..9_usize).prop_map(Action::Resume),
+        1 => (0..9_usize).prop_map(Action::Snapshot),
+        1 => (0..9_usize).prop_map(Action::Transfer),
+        1 => any::<u16>().prop_map(Action::Members),
     ];
-    (2..=5_usize, any::<u64>(), 0..=15_u8, 0..=15_u8, vec(act, 20..60)).prop_map(
-        |(servers, seed, loss_percent, duplication_percent, acts)| Plan {
+    (2..=5_usize, any::<u64>(), 0..=15_u8, 0..=15_u8, vec(action, 20..60)).prop_map(
+        |(servers, seed, loss_percent, duplication_percent, actions)| Plan {
             servers,
             seed,
             loss_percent,
             duplication_percent,
-            acts,
+            actions,
         },
     )
 }
 
 impl Plan {
-    /// Carries it out, and lets the cluster come to rest in the end; what is refused is left out.
+    /// Runs the plan, skipping rejected commands, and then lets the cluster recover.
     pub fn run(&self, client_retry_us: Option<Micros>, broken: BrokenRules) -> History {
         let raft = Config { no_op: true, broken, ..Config::default() };
         let settings = Settings {
@@ -84,27 +85,27 @@ impl Plan {
             client_retry_us,
             ..Settings::default()
         };
-        let cluster = Cluster::new(settings).expect("the settings are sound");
-        // Clients judge by what they see alone: a property that falls stops nobody.
+        let cluster = Cluster::new(settings).expect("the settings are valid");
+        // Turn off the built-in checker, so that a violation does not cut the history short.
         self.play(cluster.without_checks()).history
     }
 
-    /// Runs the plan without leadership confirmation for reads, and with our own checks. Returns
-    /// the history up to the end or the first violation, and the violated property.
+    /// Runs the plan with read confirmation disabled and our own checker on. Returns the history up
+    /// to the end or the first violation, and the violated property.
     pub fn run_checked(&self) -> (History, Option<Property>) {
         let broken = BrokenRules::default().with(BreakableRule::ReadConfirmation);
         let raft = Config { no_op: true, broken, ..Config::default() };
         let settings =
             Settings { servers: self.servers, seed: self.seed, raft, ..Settings::default() };
-        let run = self.play(Cluster::new(settings).expect("the settings are sound"));
+        let run = self.play(Cluster::new(settings).expect("the settings are valid"));
         (run.history, run.cluster.violation().map(Violation::property))
     }
 
     fn play(&self, cluster: Cluster) -> Run {
         let mut run = Run { cluster, history: History::new(), asked: 0 };
-        run.does(&Command::Run(600_000));
-        self.acts.iter().for_each(|act| run.act(act));
-        run.come_to_rest();
+        run.apply(&Command::Run(600_000));
+        self.actions.iter().for_each(|action| run.action(action));
+        run.recover();
         run
     }
 }
@@ -116,11 +117,11 @@ struct Run {
 }
 
 impl Run {
-    fn does(&mut self, command: &Command) {
+    fn apply(&mut self, command: &Command) {
         let mut events = Vec::new();
-        // What can't be done now is left out.
+        // Skip commands that do not apply in this state.
         let _ = self.cluster.apply(command, &mut events);
-        self.history.follow(&events);
+        self.history.record(&events);
     }
 
     fn server(&self, number: usize) -> Option<ServerId> {
@@ -131,38 +132,38 @@ impl Run {
         self.cluster.servers().iter().filter(|id| bits >> id.slot() & 1 == 1).collect()
     }
 
-    fn act(&mut self, act: &Act) {
-        let command = match *act {
-            Act::Write => self.write(None),
-            Act::WriteTo(number) => self.write(self.server(number)),
-            Act::Read => self.read(None),
-            Act::ReadTo(number) => self.read(self.server(number)),
-            Act::ReadHere(number) => {
+    fn action(&mut self, action: &Action) {
+        let command = match *action {
+            Action::Write => self.write(None),
+            Action::WriteTo(number) => self.write(self.server(number)),
+            Action::Read => self.read(None),
+            Action::ReadTo(number) => self.read(self.server(number)),
+            Action::ReadHere(number) => {
                 self.count_request().and(self.server(number)).map(Command::ReadHere)
             }
-            Act::Run(time) => Some(Command::Run(self.cluster.now() + time)),
-            Act::Crash(number) => self.server(number).map(Command::Crash),
-            Act::CrashLeader => self.cluster.leader().map(Command::Crash),
-            Act::Restart(number) => self.server(number).map(Command::Restart),
-            Act::Split(bits) => Some(Command::Split(vec![self.set(bits)])),
-            Act::Heal => Some(Command::Heal),
-            Act::Pause(number) => self.server(number).map(Command::Pause),
-            Act::Resume(number) => self.server(number).map(Command::Resume),
-            Act::Snapshot(number) => self.server(number).map(Command::TakeSnapshot),
-            Act::Transfer(number) => {
+            Action::Run(time) => Some(Command::Run(self.cluster.now() + time)),
+            Action::Crash(number) => self.server(number).map(Command::Crash),
+            Action::CrashLeader => self.cluster.leader().map(Command::Crash),
+            Action::Restart(number) => self.server(number).map(Command::Restart),
+            Action::Split(bits) => Some(Command::Split(vec![self.set(bits)])),
+            Action::Heal => Some(Command::Heal),
+            Action::Pause(number) => self.server(number).map(Command::Pause),
+            Action::Resume(number) => self.server(number).map(Command::Resume),
+            Action::Snapshot(number) => self.server(number).map(Command::TakeSnapshot),
+            Action::Transfer(number) => {
                 self.cluster.leader().zip(self.server(number)).map(|(a, b)| Command::Transfer(a, b))
             }
-            Act::Members(bits) => Some(Command::ChangeMembers(self.set(bits))),
+            Action::Members(bits) => Some(Command::ChangeMembers(self.set(bits))),
         };
         if let Some(command) = command {
-            self.does(&command);
+            self.apply(&command);
         }
     }
 
     fn write(&mut self, server: Option<ServerId>) -> Option<Command> {
-        let envelope = char::from(b'a' + u8::try_from(self.asked).ok()?);
+        let letter = char::from(b'a' + u8::try_from(self.asked).ok()?);
         self.count_request()?;
-        let value = Value::new(&envelope.to_string()).expect("a letter is a value");
+        let value = Value::new(&letter.to_string()).expect("a letter is a value");
         Some(Command::Request(server, value))
     }
 
@@ -176,15 +177,15 @@ impl Run {
         (self.asked <= MAX_REQUESTS).then_some(())
     }
 
-    /// All faults end; then somebody reads what is there.
-    fn come_to_rest(&mut self) {
-        self.does(&Command::Heal);
+    /// Ends all faults and performs a final read.
+    fn recover(&mut self) {
+        self.apply(&Command::Heal);
         for server in self.cluster.servers().iter() {
-            self.does(&Command::Restart(server));
-            self.does(&Command::Resume(server));
+            self.apply(&Command::Restart(server));
+            self.apply(&Command::Resume(server));
         }
-        self.does(&Command::Run(self.cluster.now() + 2_000_000));
-        self.does(&Command::Read(None));
-        self.does(&Command::Run(self.cluster.now() + 1_000_000));
+        self.apply(&Command::Run(self.cluster.now() + 2_000_000));
+        self.apply(&Command::Read(None));
+        self.apply(&Command::Run(self.cluster.now() + 1_000_000));
     }
 }

@@ -1,4 +1,4 @@
-//! The comparison itself, and that it is worth something.
+//! The differential test and a check of its coverage.
 
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
@@ -8,10 +8,10 @@ use test_support::cases::cases;
 use super::compare::{Pair, Seen};
 use super::schedule::{Schedule, schedules};
 
-/// Carries a schedule out at both tables.
+/// Runs a schedule on both implementations, comparing them after each action.
 fn compared(schedule: &Schedule) -> Seen {
     let mut pair = Pair::new(schedule.servers, schedule.one_by_one);
-    schedule.acts.iter().for_each(|act| pair.carry_out(act));
+    schedule.actions.iter().for_each(|action| pair.apply(action));
     pair.recover();
     pair.seen
 }
@@ -20,18 +20,18 @@ proptest! {
     #![proptest_config(cases(6_000))]
 
     #[test]
-    fn both_implementations_come_to_the_same(schedule in schedules(20..80)) {
+    fn both_implementations_reach_the_same_state(schedule in schedules(20..80)) {
         compared(&schedule);
     }
 }
 
-/// The schedules reach what the two could differ in.
+/// Checks that the schedules often reach states in which the implementations could differ.
 #[test]
-fn the_schedules_reach_far() {
+fn the_schedules_cover_the_interesting_cases() {
     let mut runner = TestRunner::new(cases(1));
     let mut sum = Seen::default();
     for _ in 0..50 {
-        let tree = schedules(20..80).new_tree(&mut runner).expect("schedules can be drawn");
+        let tree = schedules(20..80).new_tree(&mut runner).expect("a schedule is generated");
         let seen = compared(&tree.current());
         sum.elections += seen.elections;
         sum.late += seen.late;

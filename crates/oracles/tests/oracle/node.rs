@@ -1,45 +1,45 @@
-//! A server of either implementation, as the table of the oracle sees it.
+//! The interface that both implementations present to the test.
 
 /// A server of either implementation: its inputs and its observable state.
 pub trait Node: Sized {
     /// The message type of this implementation.
     type Message: Clone;
 
-    /// Server `id` of the servers 1 to `count`, with an empty log. It sends one entry at a time,
-    /// or all there are.
+    /// Starts server `id` of servers 1 to `count` with an empty log. With `one_by_one`, it sends at
+    /// most one entry per message.
     fn start(id: usize, count: usize, one_by_one: bool) -> Self;
 
-    /// The crash and the start after it.
+    /// Crashes and restarts the server.
     fn restart(&mut self);
 
-    /// The election timer runs out.
-    fn run_out(&mut self) -> Vec<Envelope<Self::Message>>;
+    /// Fires the election timer.
+    fn time_out(&mut self) -> Vec<Envelope<Self::Message>>;
 
-    /// A heartbeat is due, if it leads.
-    fn beat(&mut self) -> Vec<Envelope<Self::Message>>;
+    /// Sends heartbeats if this is a leader.
+    fn heartbeat(&mut self) -> Vec<Envelope<Self::Message>>;
 
-    /// A client asks; only a leader is ever asked.
-    fn ask(&mut self, value: &str) -> Vec<Envelope<Self::Message>>;
+    /// Submits a client command. Only called on a leader.
+    fn submit(&mut self, value: &str) -> Vec<Envelope<Self::Message>>;
 
-    /// A letter arrives.
+    /// Delivers a message.
     fn receive(&mut self, envelope: &Envelope<Self::Message>) -> Vec<Envelope<Self::Message>>;
 
-    /// The server's observable state.
+    /// Returns the server's observable state.
     fn view(&self) -> View;
 
-    /// Forgets that the election timer started anew.
-    fn look_away(&mut self);
+    /// Clears the record of election timer resets.
+    fn clear_timer_flag(&mut self);
 
-    /// Whether it knows who leads this current term of its own and still has its vote.
+    /// Returns whether the server is in this term, knows its leader and has not voted.
     fn follows_without_vote(&self, term: u64) -> bool;
 
     fn term(&self) -> u64;
 
-    /// Whether it leads.
+    /// Returns whether the server is a leader.
     fn leads(&self) -> bool;
 }
 
-/// A message with its sender and its receiver, by their numbers.
+/// A message with the numbers of its sender and receiver.
 #[derive(Clone, Debug)]
 pub struct Envelope<M> {
     pub from: usize,
@@ -48,30 +48,30 @@ pub struct Envelope<M> {
     pub message: M,
 }
 
-/// The kind of a message: only elections have the same messages in both implementations.
+/// The kind of a message. Only election messages correspond one to one between the implementations.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
-    Call { term: u64 },
+    RequestVote { term: u64 },
     Vote { term: u64, granted: bool },
     Replication { term: u64 },
 }
 
-/// A server at a glance.
+/// The observable state of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct View {
     pub leads: bool,
-    pub stands: bool,
+    pub is_candidate: bool,
     pub term: u64,
     pub vote: Option<usize>,
-    /// The leader of its term, as far as it knows.
+    /// The leader of its term, if known.
     pub leader: Option<usize>,
-    /// Terms and values; an empty value is the leader's own entry.
+    /// The term and value of each entry. An empty value is a no-op.
     pub log: Vec<(u64, String)>,
     pub commit: u64,
-    /// The values that its state machine has taken since it started.
+    /// The values applied since the server started.
     pub applied: Vec<String>,
-    /// By server: up to where a leader knows its log to be equal.
+    /// A leader's `matchIndex` for each server.
     pub matches: Vec<u64>,
-    /// Whether its election timer started anew since somebody looked away.
+    /// Whether the election timer was reset since the last `clear_timer_flag`.
     pub timer_started: bool,
 }

@@ -1,4 +1,4 @@
-//! This project's server. All that the oracle uses of the crate stands here.
+//! The adapter for this project's server.
 
 use raft::{
     Config, Effect, Input, Message, Payload, Persistent, Reason, RequestVote, RequestVoteReply,
@@ -8,7 +8,7 @@ use rand_pcg::Pcg32;
 
 use super::node::{Envelope, Kind, Node, View};
 
-/// A server, and what its state machine has taken since it started.
+/// A server and the values that it has applied since it started.
 pub struct Ours {
     server: Server,
     members: ServerSet,
@@ -22,12 +22,13 @@ impl Node for Ours {
 
     fn start(id: usize, count: usize, one_by_one: bool) -> Self {
         let max_entries = if one_by_one { 1 } else { usize::MAX };
-        // The crate `raft` has §6's rule only together with check quorum.
+        // raft-rs has leader stickiness (§6) only together with check quorum.
         let leader_stickiness = false;
         let config = Config { no_op: true, max_entries, leader_stickiness, ..Config::default() };
         let members = ServerSet::first(count);
         let random = Pcg32::new(id as u64, 1);
-        let server = Server::start(name(id), members, config, Persistent::default(), random, 0);
+        let server =
+            Server::start(server_id(id), members, config, Persistent::default(), random, 0);
         Self { server, members, config, applied: Vec::new(), timer_started: false }
     }
 
@@ -38,32 +39,32 @@ impl Node for Ours {
         self.applied.clear();
     }
 
-    fn run_out(&mut self) -> Vec<Envelope<Message>> {
+    fn time_out(&mut self) -> Vec<Envelope<Message>> {
         self.step(Input::Timer(Timer::Election))
     }
 
-    fn beat(&mut self) -> Vec<Envelope<Message>> {
+    fn heartbeat(&mut self) -> Vec<Envelope<Message>> {
         self.step(Input::Timer(Timer::Heartbeat))
     }
 
-    fn ask(&mut self, value: &str) -> Vec<Envelope<Message>> {
-        self.step(Input::Request(Value::new(value).expect("the schedule's values are fit")))
+    fn submit(&mut self, value: &str) -> Vec<Envelope<Message>> {
+        self.step(Input::Request(Value::new(value).expect("the value is valid")))
     }
 
     fn receive(&mut self, envelope: &Envelope<Message>) -> Vec<Envelope<Message>> {
-        self.step(Input::Receive { from: name(envelope.from), message: &envelope.message })
+        self.step(Input::Receive { from: server_id(envelope.from), message: &envelope.message })
     }
 
     fn view(&self) -> View {
-        let sheet = self.server.persistent();
+        let persistent = self.server.persistent();
         let value = |payload: Payload| payload.value().map_or("", Value::as_str).to_owned();
         View {
             leads: self.leads(),
-            stands: matches!(self.server.role(), Role::Candidate(_)),
-            term: sheet.current_term,
-            vote: sheet.voted_for.map(ServerId::number),
+            is_candidate: matches!(self.server.role(), Role::Candidate(_)),
+            term: persistent.current_term,
+            vote: persistent.voted_for.map(ServerId::number),
             leader: self.leader(),
-            log: sheet.log.entries().map(|e| (e.term, value(e.payload))).collect(),
+            log: persistent.log.entries().map(|e| (e.term, value(e.payload))).collect(),
             commit: self.server.volatile().commit_index,
             applied: self.applied.clone(),
             matches: self.matches(),
@@ -71,13 +72,13 @@ impl Node for Ours {
         }
     }
 
-    fn look_away(&mut self) {
+    fn clear_timer_flag(&mut self) {
         self.timer_started = false;
     }
 
     fn follows_without_vote(&self, term: u64) -> bool {
-        let sheet = self.server.persistent();
-        sheet.current_term == term && sheet.voted_for.is_none() && self.leader().is_some()
+        let persistent = self.server.persistent();
+        persistent.current_term == term && persistent.voted_for.is_none() && self.leader().is_some()
     }
 
     fn term(&self) -> u64 {
@@ -93,17 +94,17 @@ impl Ours {
     fn step(&mut self, input: Input<'_>) -> Vec<Envelope<Message>> {
         let mut events = Vec::new();
         self.server.step(0, input, &mut events);
-        events.into_iter().filter_map(|event| self.note(event)).collect()
+        events.into_iter().filter_map(|event| self.observe(event)).collect()
     }
 
-    /// Keeps in mind what the others can't see, and hands on what is to be sent.
-    fn note(&mut self, event: StepEvent) -> Option<Envelope<Message>> {
+    /// Records timer resets and applied values, and returns the message to send, if any.
+    fn observe(&mut self, event: StepEvent) -> Option<Envelope<Message>> {
         match event.effect {
             Effect::TimerStarted { .. } => self.timer_started = true,
             Effect::Applied { payload: Payload::Value(value), .. } => {
                 self.applied.push(value.as_str().to_owned());
             }
-            // The crate `raft` drops what is of an old term without a word.
+            // raft-rs silently drops requests from an earlier term.
             Effect::Sent { reason: Some(reason), .. }
                 if matches!(*reason, Reason::StaleTerm { .. }) => {}
             Effect::Sent { to, message, .. } => {
@@ -131,13 +132,13 @@ impl Ours {
     }
 }
 
-fn name(number: usize) -> ServerId {
+fn server_id(number: usize) -> ServerId {
     ServerId::new(number).expect("a schedule has servers with numbers from 1 to 9")
 }
 
 fn kind(message: &Message) -> Kind {
     match *message {
-        Message::RequestVote(RequestVote { term, .. }) => Kind::Call { term },
+        Message::RequestVote(RequestVote { term, .. }) => Kind::RequestVote { term },
         Message::RequestVoteReply(RequestVoteReply { term, granted }) => {
             Kind::Vote { term, granted }
         }

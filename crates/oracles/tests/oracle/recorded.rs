@@ -1,4 +1,5 @@
-//! The crate `raft` as somebody else's Raft: its servers tell a trace, which has to break no rule.
+//! Uses raft-rs as a third-party implementation for the trace checker, which must find no violation
+//! in its traces.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -11,13 +12,13 @@ use proptest::prelude::*;
 use test_support::cases::cases;
 use tikv_raft::eraftpb::{Message, MessageType};
 
+use super::driver::Driver;
 use super::node::{Envelope, Node, View};
 use super::schedule::schedules;
-use super::table::Table;
 use super::theirs::Theirs;
 
 thread_local! {
-    /// Follows the servers of one table.
+    /// The checker for the cluster under test.
     static CHECKER: RefCell<TraceChecker> = RefCell::default();
 }
 
@@ -25,16 +26,16 @@ proptest! {
     #![proptest_config(cases(1_000))]
 
     #[test]
-    fn the_traces_of_the_crate_raft_break_no_rule(schedule in schedules(20..80)) {
+    fn raft_rs_traces_violate_no_rule(schedule in schedules(20..80)) {
         CHECKER.take();
-        let options = TraceOptions::of("no-op, batches, etcd").expect("these are options");
+        let options = TraceOptions::of("no-op, batches, etcd").expect("the options are valid");
         CHECKER.with_borrow_mut(|checker| checker.allow(options));
-        let mut table = Table::<Recorded>::new(schedule.servers, schedule.one_by_one);
-        schedule.acts.iter().for_each(|act| table.carry_out(act));
+        let mut driver = Driver::<Recorded>::new(schedule.servers, schedule.one_by_one);
+        schedule.actions.iter().for_each(|action| driver.apply(action));
     }
 }
 
-/// A server that tells of each step.
+/// A raft-rs server that reports each step to the trace checker.
 struct Recorded {
     server: Theirs,
     id: usize,
@@ -42,9 +43,9 @@ struct Recorded {
 }
 
 impl Recorded {
-    fn tell(&self, event: ObservedEvent) {
-        let View { leads, stands, term, vote, log, commit, .. } = self.server.view();
-        let role = match (leads, stands) {
+    fn report(&self, event: ObservedEvent) {
+        let View { leads, is_candidate, term, vote, log, commit, .. } = self.server.view();
+        let role = match (leads, is_candidate) {
             (true, _) => ObservedRole::Leader,
             (_, true) => ObservedRole::Candidate,
             _ => ObservedRole::Follower,
@@ -60,8 +61,8 @@ impl Recorded {
             ..ObservedState::default()
         };
         let observation = Observation { server: self.id.to_string(), event, state };
-        let breaches = CHECKER.with_borrow_mut(|checker| checker.observe(&observation));
-        assert!(breaches.is_empty(), "{observation:?}\n{breaches:?}");
+        let violations = CHECKER.with_borrow_mut(|checker| checker.observe(&observation));
+        assert!(violations.is_empty(), "{observation:?}\n{violations:?}");
     }
 }
 
@@ -72,39 +73,39 @@ impl Node for Recorded {
         let server = Theirs::start(id, count, one_by_one);
         let members = (1..=count).map(|member| member.to_string()).collect();
         let recorded = Self { server, id, members };
-        recorded.tell(ObservedEvent::Restarted);
+        recorded.report(ObservedEvent::Restarted);
         recorded
     }
 
     fn restart(&mut self) {
         self.server.restart();
-        self.tell(ObservedEvent::Restarted);
+        self.report(ObservedEvent::Restarted);
     }
 
-    fn run_out(&mut self) -> Vec<Envelope<Message>> {
+    fn time_out(&mut self) -> Vec<Envelope<Message>> {
         let term = self.term();
-        let sent = self.server.run_out();
+        let sent = self.server.time_out();
         // A leader has no election timeout.
-        let stands = self.term() > term;
-        self.tell(if stands { ObservedEvent::TimedOut } else { ObservedEvent::Other });
+        let is_candidate = self.term() > term;
+        self.report(if is_candidate { ObservedEvent::TimedOut } else { ObservedEvent::Other });
         sent
     }
 
-    fn beat(&mut self) -> Vec<Envelope<Message>> {
-        let sent = self.server.beat();
-        self.tell(ObservedEvent::Other);
+    fn heartbeat(&mut self) -> Vec<Envelope<Message>> {
+        let sent = self.server.heartbeat();
+        self.report(ObservedEvent::Other);
         sent
     }
 
-    fn ask(&mut self, value: &str) -> Vec<Envelope<Message>> {
-        let sent = self.server.ask(value);
-        self.tell(ObservedEvent::Other);
+    fn submit(&mut self, value: &str) -> Vec<Envelope<Message>> {
+        let sent = self.server.submit(value);
+        self.report(ObservedEvent::Other);
         sent
     }
 
     fn receive(&mut self, envelope: &Envelope<Message>) -> Vec<Envelope<Message>> {
         let sent = self.server.receive(envelope);
-        self.tell(ObservedEvent::Received(observed_message(&envelope.message)));
+        self.report(ObservedEvent::Received(observed_message(&envelope.message)));
         sent
     }
 
@@ -112,8 +113,8 @@ impl Node for Recorded {
         self.server.view()
     }
 
-    fn look_away(&mut self) {
-        self.server.look_away();
+    fn clear_timer_flag(&mut self) {
+        self.server.clear_timer_flag();
     }
 
     fn follows_without_vote(&self, term: u64) -> bool {
@@ -130,14 +131,14 @@ impl Node for Recorded {
 }
 
 fn observed_message(message: &Message) -> ObservedMessage {
-    let place = Some(Place { term: message.log_term, index: message.index });
+    let entry = Some(Place { term: message.log_term, index: message.index });
     let rpc = match message.get_msg_type() {
-        MessageType::MsgRequestVote => ObservedRpc::RequestVote { last: place },
+        MessageType::MsgRequestVote => ObservedRpc::RequestVote { last: entry },
         MessageType::MsgRequestVoteResponse => {
             ObservedRpc::RequestVoteReply { granted: !message.reject }
         }
         MessageType::MsgAppend => ObservedRpc::AppendEntries {
-            prev: place,
+            prev: entry,
             entries: Some(message.entries.iter().map(|entry| entry.term).collect()),
             commit: Some(message.commit),
         },
@@ -145,7 +146,7 @@ fn observed_message(message: &Message) -> ObservedMessage {
             success: !message.reject,
             match_index: Some(message.index),
         },
-        // Heartbeats are messages of their own there.
+        // raft-rs has separate message types for heartbeats.
         _ => ObservedRpc::Other,
     };
     let [from, to] = [message.from, message.to].map(|server| server.to_string());

@@ -3,101 +3,101 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-/// The most servers in a schedule.
+/// The maximum number of servers in a schedule.
 pub const MAX_SERVERS: usize = 7;
 
-/// One act of a schedule. Numbers stand for whatever is there when it comes to it.
+/// One action in a schedule. An index selects a server or message, modulo the number that exist
+/// when the action runs.
 #[derive(Clone, Debug)]
-pub enum Act {
-    /// These servers' election timers run out.
+pub enum Action {
+    /// Fires these servers' election timers.
     Elect {
-        who: Vec<usize>,
-        post: Post,
+        candidates: Vec<usize>,
+        delivery: Delivery,
     },
-    /// A leader is asked, after its heartbeats have gone round.
+    /// Sends requests to a leader, after a round of heartbeats.
     Request {
-        whom: usize,
-        how_many: usize,
-        post: Post,
+        target: usize,
+        count: usize,
+        delivery: Delivery,
     },
-    /// A call for votes or a vote arrives late, or a copy of it.
+    /// Delivers a delayed vote request or vote, or a duplicate of one.
     Late {
         which: usize,
         copy: bool,
         order: Order,
     },
-    /// Copies of old notes arrive, and heartbeats go round.
+    /// Redelivers old messages and then sends heartbeats.
     Settle {
         order: Order,
     },
     Crash {
-        whom: usize,
+        target: usize,
     },
     CrashLeader {
-        whom: usize,
+        target: usize,
     },
     Restart {
-        whom: usize,
+        target: usize,
     },
-    /// On which side each server is.
+    /// Partitions the network, assigning each server to a side.
     Split {
         sides: [u8; MAX_SERVERS],
     },
     Heal,
 }
 
-/// How notes are handed over.
+/// The network's behavior during an exchange of messages.
 #[derive(Clone, Debug)]
-pub struct Post {
+pub struct Delivery {
     pub losses: Losses,
     pub rounds: Rounds,
     pub order: Order,
-    /// So many of the first entries, heartbeats and their answers arrive twice, if the dialogue
-    /// is not broken off.
+    /// The number of replication messages that are duplicated, unless the exchange is cut short.
     pub copies: usize,
-    /// Whether later notes overtake earlier ones between the same servers, if none is lost.
-    /// Heartbeats go round afterwards.
+    /// Whether messages between two servers are reordered, provided that none is lost. Heartbeats
+    /// follow afterward.
     pub overtaking: bool,
 }
 
-/// How many rounds of notes are handed over.
+/// The number of rounds of messages to deliver.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Rounds {
     All,
     First(usize),
 }
 
-/// In which directions notes are lost, a bit each.
+/// A bitmask of the one-way links that lose messages.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Losses(u64);
 
-/// In which order the notes of a round are handed over: by the ranks of sender and receiver.
+/// The delivery order within a round, as a rank for each sender and receiver.
 #[derive(Clone, Debug)]
 pub struct Order([u8; MAX_SERVERS]);
 
-/// How the clusters are set up, and what happens to them.
+/// The clusters' settings and the actions to run on them.
 #[derive(Clone, Debug)]
 pub struct Schedule {
     pub servers: usize,
-    /// Whether a note carries one entry at most.
+    /// Whether a message carries at most one entry.
     pub one_by_one: bool,
-    pub acts: Vec<Act>,
+    pub actions: Vec<Action>,
 }
 
-impl Post {
-    /// Everything arrives, once.
-    pub fn whole(order: Order) -> Self {
+impl Delivery {
+    /// Returns a delivery in which every message arrives exactly once.
+    pub fn reliable(order: Order) -> Self {
         Self { losses: Losses::none(), rounds: Rounds::All, order, copies: 0, overtaking: false }
     }
 
-    /// Whether the dialogue goes on to its end.
-    pub fn is_whole(&self) -> bool {
+    /// Returns whether the exchange runs to completion without losses.
+    pub fn is_complete(&self) -> bool {
         self.rounds == Rounds::All && self.losses == Losses::none()
     }
 
-    /// Whether later notes overtake earlier ones.
+    /// Returns whether messages are reordered.
     pub fn has_overtaking(&self) -> bool {
-        self.overtaking && self.is_whole()
+        self.overtaking && self.is_complete()
     }
 }
 
@@ -112,7 +112,7 @@ impl Losses {
 }
 
 impl Order {
-    /// By the servers' numbers.
+    /// Returns the order of the servers' numbers.
     pub fn by_number() -> Self {
         Self([0; MAX_SERVERS])
     }
@@ -122,81 +122,84 @@ impl Order {
     }
 }
 
-impl Act {
-    /// This server's election timer runs out, and nothing is lost.
+impl Action {
+    /// Returns an election by this server in which no message is lost.
     pub fn elect(number: usize) -> Self {
-        Self::Elect { who: vec![number], post: Post::whole(Order::by_number()) }
+        Self::Elect { candidates: vec![number], delivery: Delivery::reliable(Order::by_number()) }
     }
 
-    /// The order in which heartbeats go round at its end, if they do.
+    /// Returns the delivery order of the heartbeats that end this action, if it has any.
     pub fn settled_in(&self) -> Option<&Order> {
         match self {
             Self::Settle { order } => Some(order),
-            Self::Elect { post, .. } | Self::Request { post, .. } => {
-                post.has_overtaking().then_some(&post.order)
+            Self::Elect { delivery, .. } | Self::Request { delivery, .. } => {
+                delivery.has_overtaking().then_some(&delivery.order)
             }
             _ => None,
         }
     }
 
-    /// One entry at a time takes a round each; where a dialogue is broken off there is one entry.
+    /// Limits an incomplete exchange to one request, because each single-entry message takes a
+    /// round.
     fn fit_one_by_one(&mut self) {
-        if let Self::Request { how_many, post, .. } = self
-            && !post.is_whole()
+        if let Self::Request { count, delivery, .. } = self
+            && !delivery.is_complete()
         {
-            *how_many = 1;
+            *count = 1;
         }
     }
 }
 
-/// Schedules with so many acts.
-pub fn schedules(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
+/// Generates schedules whose number of actions is in the given range.
+pub fn schedules(actions: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let servers = prop_oneof![
         6 => Just(3), 6 => Just(5), 1 => Just(1), 1 => Just(2), 2 => Just(4), 2 => Just(7),
     ];
-    (servers, any::<bool>(), vec(act(), acts)).prop_map(|(servers, one_by_one, mut acts)| {
-        if one_by_one {
-            acts.iter_mut().for_each(Act::fit_one_by_one);
-        }
-        Schedule { servers, one_by_one, acts }
-    })
+    (servers, any::<bool>(), vec(action(), actions)).prop_map(
+        |(servers, one_by_one, mut actions)| {
+            if one_by_one {
+                actions.iter_mut().for_each(Action::fit_one_by_one);
+            }
+            Schedule { servers, one_by_one, actions }
+        },
+    )
 }
 
-fn act() -> impl Strategy<Value = Act> {
+fn action() -> impl Strategy<Value = Action> {
     let number = || 0..1_000_usize;
     let sides = prop::array::uniform7(0..2_u8);
     prop_oneof![
         10 => election(),
         10 => request(),
         3 => (number(), any::<bool>(), order())
-            .prop_map(|(which, copy, order)| Act::Late { which, copy, order }),
-        3 => order().prop_map(|order| Act::Settle { order }),
-        1 => number().prop_map(|whom| Act::Crash { whom }),
-        2 => number().prop_map(|whom| Act::CrashLeader { whom }),
-        5 => number().prop_map(|whom| Act::Restart { whom }),
-        3 => sides.prop_map(|sides| Act::Split { sides }),
-        2 => Just(Act::Heal),
+            .prop_map(|(which, copy, order)| Action::Late { which, copy, order }),
+        3 => order().prop_map(|order| Action::Settle { order }),
+        1 => number().prop_map(|target| Action::Crash { target }),
+        2 => number().prop_map(|target| Action::CrashLeader { target }),
+        5 => number().prop_map(|target| Action::Restart { target }),
+        3 => sides.prop_map(|sides| Action::Split { sides }),
+        2 => Just(Action::Heal),
     ]
 }
 
-/// Calls for votes, and what follows from them or its beginning.
-fn election() -> impl Strategy<Value = Act> {
+/// Generates an election, which may be cut short.
+fn election() -> impl Strategy<Value = Action> {
     let rounds = prop_oneof![1 => Just(Rounds::All), 2 => (1..=8_usize).prop_map(Rounds::First)];
-    let act = |(who, post)| Act::Elect { who, post };
-    (vec(0..1_000_usize, 1..=2), post(rounds)).prop_map(act)
+    let action = |(candidates, delivery)| Action::Elect { candidates, delivery };
+    (vec(0..1_000_usize, 1..=2), delivery(rounds)).prop_map(action)
 }
 
-/// Entries and their acknowledgements.
-fn request() -> impl Strategy<Value = Act> {
+/// Generates client requests, whose replication may be cut short.
+fn request() -> impl Strategy<Value = Action> {
     let rounds = prop_oneof![1 => Just(Rounds::All), 2 => (0..=2_usize).prop_map(Rounds::First)];
-    let act = |(whom, how_many, post)| Act::Request { whom, how_many, post };
-    (0..1_000_usize, 1..=3_usize, post(rounds)).prop_map(act)
+    let action = |(target, count, delivery)| Action::Request { target, count, delivery };
+    (0..1_000_usize, 1..=3_usize, delivery(rounds)).prop_map(action)
 }
 
-fn post(rounds: impl Strategy<Value = Rounds>) -> impl Strategy<Value = Post> {
+fn delivery(rounds: impl Strategy<Value = Rounds>) -> impl Strategy<Value = Delivery> {
     let copies = prop_oneof![2 => Just(0), 1 => 1..=8_usize];
     (losses(), rounds, order(), copies, any::<bool>()).prop_map(
-        |(losses, rounds, order, copies, overtaking)| Post {
+        |(losses, rounds, order, copies, overtaking)| Delivery {
             losses,
             rounds,
             order,
@@ -206,7 +209,7 @@ fn post(rounds: impl Strategy<Value = Rounds>) -> impl Strategy<Value = Post> {
     )
 }
 
-/// Mostly none; else every third direction.
+/// Generates no losses half of the time, and otherwise a quarter or half of the links.
 fn losses() -> impl Strategy<Value = Losses> {
     prop_oneof![
         3 => Just(Losses::none()),

@@ -1,4 +1,4 @@
-//! A server of the crate `raft`, with a storage in memory.
+//! The adapter for a raft-rs server with in-memory storage.
 
 use slog::{Discard, Logger, o};
 use tikv_raft::eraftpb::{Entry, Message, MessageType};
@@ -7,11 +7,10 @@ use tikv_raft::{Config, INVALID_ID, NO_LIMIT, RawNode, StateRole};
 
 use super::node::{Envelope, Kind, Node, View};
 
-/// Stands in for the ticks since the election timer started: it starts anew at 0, and no tick
-/// ever comes.
+/// A sentinel for `election_elapsed`. There are no ticks, so only a timer reset changes it, to 0.
 const NOT_STARTED: usize = 1;
 
-/// A server, and what its state machine has taken since it started.
+/// A server and the values that it has applied since it started.
 pub struct Theirs {
     node: RawNode<MemStorage>,
     storage: MemStorage,
@@ -33,28 +32,28 @@ impl Node for Theirs {
     }
 
     fn restart(&mut self) {
-        // Figure 2: the commit index is not written down.
+        // In Figure 2, `commitIndex` is not persistent.
         self.storage.wl().mut_hard_state().commit = 0;
         self.node = node(&self.config, &self.storage);
         self.applied.clear();
     }
 
-    fn run_out(&mut self) -> Vec<Envelope<Message>> {
-        self.step(|node| node.campaign().expect("standing for election is never refused"))
+    fn time_out(&mut self) -> Vec<Envelope<Message>> {
+        self.step(|node| node.campaign().expect("campaigning never fails"))
     }
 
-    fn beat(&mut self) -> Vec<Envelope<Message>> {
+    fn heartbeat(&mut self) -> Vec<Envelope<Message>> {
         self.step(RawNode::ping)
     }
 
-    fn ask(&mut self, value: &str) -> Vec<Envelope<Message>> {
+    fn submit(&mut self, value: &str) -> Vec<Envelope<Message>> {
         let data = value.as_bytes().to_vec();
-        self.step(|node| node.propose(Vec::new(), data).expect("a leader takes a request"))
+        self.step(|node| node.propose(Vec::new(), data).expect("a leader accepts requests"))
     }
 
     fn receive(&mut self, envelope: &Envelope<Message>) -> Vec<Envelope<Message>> {
         let message = envelope.message.clone();
-        self.step(|node| node.step(message).expect("messages between members are never refused"))
+        self.step(|node| node.step(message).expect("messages between members are never rejected"))
     }
 
     fn view(&self) -> View {
@@ -62,7 +61,7 @@ impl Node for Theirs {
         let entries = raft.raft_log.all_entries();
         View {
             leads: self.leads(),
-            stands: raft.state == StateRole::Candidate,
+            is_candidate: raft.state == StateRole::Candidate,
             term: raft.term,
             vote: server(raft.vote),
             leader: server(raft.leader_id),
@@ -74,7 +73,7 @@ impl Node for Theirs {
         }
     }
 
-    fn look_away(&mut self) {
+    fn clear_timer_flag(&mut self) {
         self.timer_started = false;
     }
 
@@ -93,23 +92,23 @@ impl Node for Theirs {
 }
 
 impl Theirs {
-    fn step(&mut self, act: impl FnOnce(&mut RawNode<MemStorage>)) -> Vec<Envelope<Message>> {
+    fn step(&mut self, action: impl FnOnce(&mut RawNode<MemStorage>)) -> Vec<Envelope<Message>> {
         self.node.raft.election_elapsed = NOT_STARTED;
-        act(&mut self.node);
+        action(&mut self.node);
         self.timer_started |= self.node.raft.election_elapsed != NOT_STARTED;
         let mut sent = Vec::new();
         while self.node.has_ready() {
-            sent.extend(self.work_off());
+            sent.extend(self.process_ready());
         }
         sent.into_iter().map(envelope).collect()
     }
 
-    /// Writes down and applies what is due, and returns what is to be sent.
-    fn work_off(&mut self) -> Vec<Message> {
+    /// Persists and applies whatever is ready, and returns the messages to send.
+    fn process_ready(&mut self) -> Vec<Message> {
         let mut ready = self.node.ready();
         let mut sent = ready.take_messages();
         self.apply(&ready.take_committed_entries());
-        self.storage.wl().append(ready.entries()).expect("entries follow each other");
+        self.storage.wl().append(ready.entries()).expect("the entries are consecutive");
         if let Some(hard_state) = ready.hs() {
             self.storage.wl().set_hardstate(hard_state.clone());
         }
@@ -138,7 +137,7 @@ impl Theirs {
 
 fn node(config: &Config, storage: &MemStorage) -> RawNode<MemStorage> {
     let logger = Logger::root(Discard, o!());
-    RawNode::new(config, storage.clone(), &logger).expect("the configuration is right")
+    RawNode::new(config, storage.clone(), &logger).expect("the config is valid")
 }
 
 fn server(id: u64) -> Option<usize> {
@@ -149,7 +148,7 @@ fn value(entry: &Entry) -> String {
     String::from_utf8(entry.data.to_vec()).expect("the schedule's values are text")
 }
 
-/// The message without what the paper's has not: the commit index in elections.
+/// Wraps a message, clearing the commit index that raft-rs adds to election messages.
 fn envelope(mut message: Message) -> Envelope<Message> {
     let kind = kind(&message);
     if !matches!(kind, Kind::Replication { .. }) {
@@ -162,7 +161,7 @@ fn envelope(mut message: Message) -> Envelope<Message> {
 fn kind(message: &Message) -> Kind {
     let term = message.term;
     match message.get_msg_type() {
-        MessageType::MsgRequestVote => Kind::Call { term },
+        MessageType::MsgRequestVote => Kind::RequestVote { term },
         MessageType::MsgRequestVoteResponse => Kind::Vote { term, granted: !message.reject },
         _ => Kind::Replication { term },
     }

@@ -5,7 +5,8 @@ use test_support::lone::Lone;
 use test_support::table::Table;
 use test_support::{append_entries, at, request, sheet};
 
-/// The hint that a follower with this log gives when it refuses entries after this index and term.
+/// Returns the hint that a follower with this log sends when it rejects this `prevLogIndex` and
+/// `prevLogTerm`.
 fn hint(log: &[u64], (index, term): (u64, u64)) -> Option<BackUpHint> {
     let mut follower = Lone::configured(3, by_terms(), sheet(8, None, log));
     let sent = follower.receive(2, append_entries(8, at(index, term), &[8], 0));
@@ -13,14 +14,14 @@ fn hint(log: &[u64], (index, term): (u64, u64)) -> Option<BackUpHint> {
         [(2, Message::AppendEntriesReply(AppendEntriesReply { accepted: false, hint, .. }))] => {
             hint
         }
-        _ => panic!("S1 refuses: {sent:?}"),
+        _ => panic!("expected a rejection: {sent:?}"),
     }
 }
 
-/// A refusal has the term of the conflicting entry and the first index of that term, or the end of
-/// the follower's log. §5.3
+/// A rejection carries the conflicting term and its first index, or the end of the follower's log.
+/// §5.3
 #[test]
-fn a_refusal_says_what_the_follower_has_instead() {
+fn a_rejection_carries_a_hint_about_the_followers_log() {
     assert_eq!(hint(&[1, 2, 2, 2], (4, 3)), Some(BackUpHint::Conflict(at(2, 2))));
     assert_eq!(hint(&[2, 2, 3], (2, 1)), Some(BackUpHint::Conflict(at(1, 2))));
     assert_eq!(hint(&[1, 2, 2], (7, 3)), Some(BackUpHint::End(3)));
@@ -31,16 +32,16 @@ fn by_terms() -> Config {
     Config { back_up_by_terms: true, ..Config::default() }
 }
 
-/// The leader goes on behind its own last entry of the conflicting term; if it has none, at the
-/// follower's first. §5.3
+/// The leader resumes after its own last entry of the conflicting term or, if it has none, at the
+/// follower's first entry of that term. §5.3
 #[test]
-fn the_leader_passes_over_the_whole_term() {
+fn the_leader_skips_the_conflicting_term() {
     let log = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
     for (hint, next) in [
         (BackUpHint::End(4), 5),
         (BackUpHint::Conflict(at(4, 4)), 6),
         (BackUpHint::Conflict(at(4, 2)), 4),
-        // Nobody wrote these.
+        // Forged hints.
         (BackUpHint::End(99), 10),
         (BackUpHint::Conflict(at(0, 0)), 1),
     ] {
@@ -52,26 +53,26 @@ fn the_leader_passes_over_the_whole_term() {
     }
 }
 
-/// One refusal a term instead of one an entry: Figure 7's (f) has eight entries that conflict, of two
-/// terms. §5.3
+/// Backing up takes one rejection per term instead of one per entry. Follower (f) in Figure 7 has
+/// eight conflicting entries from two terms. §5.3
 #[test]
-fn one_refusal_a_term_brings_the_logs_together() {
+fn backing_up_takes_one_rejection_per_term() {
     let logs = [&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6][..], &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]];
     let refusals = [true, false].map(|back_up_by_terms| {
-        let mut table = Table::booted(&logs.map(|log| sheet(6, None, log)));
-        let mut settings = *table.cluster.settings();
+        let mut sim = Table::booted(&logs.map(|log| sheet(6, None, log)));
+        let mut settings = *sim.cluster.settings();
         settings.raft.back_up_by_terms = back_up_by_terms;
-        table.does(cluster::Command::Set(settings));
-        let [leader, follower] = [1, 2].map(|n| table.node(n).persistent().log.clone());
-        table.elect_by_hand(1);
-        table.does(request("x"));
-        table.settle();
-        assert_eq!(table.log(1), table.log(2));
+        sim.does(cluster::Command::Set(settings));
+        let [leader, follower] = [1, 2].map(|n| sim.node(n).persistent().log.clone());
+        sim.elect_by_hand(1);
+        sim.does(request("x"));
+        sim.settle();
+        assert_eq!(sim.log(1), sim.log(2));
         let (by_terms, by_entries) = refusals_until_logs_meet(&leader, &follower, 11);
         let predicted = if back_up_by_terms { by_terms } else { by_entries };
-        (predicted, table.cluster.steps())
+        (predicted, sim.cluster.steps())
     });
     assert_eq!(refusals.map(|(refusals, _)| refusals), [2, 7]);
-    // A refusal is a note there and one back.
+    // Each rejection costs two deliveries: the request and the reply.
     assert_eq!(refusals[1].1 - refusals[0].1, 2 * (7 - 2));
 }

@@ -7,28 +7,28 @@ use test_support::lone::Lone;
 use test_support::table::Table;
 use test_support::{accepted, refused, refused_at, s};
 
-fn watching() -> Config {
+fn with_check_quorum() -> Config {
     Config { check_quorum: true, ..Config::default() }
 }
 
-/// A leader steps down if an election timeout passes without answers from a majority. diss. §6.2
+/// A leader steps down if an election timeout passes without replies from a majority. diss. §6.2
 #[test]
-fn a_leader_without_answers_from_a_majority_steps_down() {
-    let mut leader = Lone::configured_leader(5, watching(), 2, &[]);
+fn a_leader_without_replies_from_a_majority_steps_down() {
+    let mut leader = Lone::configured_leader(5, with_check_quorum(), 2, &[]);
     let elected_at = leader.now;
     leader.receive(2, accepted(2, 0));
     assert_eq!(leader.run_out(Timer::CheckQuorum), []);
     assert_eq!(leader.now, elected_at + 300_000);
     assert_eq!((leader.role(), leader.term(), leader.voted_for()), (Follower, 2, Some(s(1))));
     assert!(leader.fired(Rule::CheckQuorum));
-    assert!(leader.ends_at(Timer::Election).is_some(), "and waits like every follower");
+    assert!(leader.ends_at(Timer::Election).is_some(), "its election timer is running");
 }
 
-/// Any answer in its term counts, a refusal too. The leader goes one election timeout after the last
-/// answers of a majority, and not when it happens to look. diss. §6.2
+/// Any reply in the current term counts, even a rejection. The leader steps down exactly one
+/// election timeout after the last replies from a majority. diss. §6.2
 #[test]
-fn answers_of_a_majority_keep_a_leader_for_an_election_timeout() {
-    let mut leader = Lone::configured_leader(5, watching(), 2, &[1]);
+fn replies_from_a_majority_keep_a_leader_for_an_election_timeout() {
+    let mut leader = Lone::configured_leader(5, with_check_quorum(), 2, &[1]);
     let elected_at = leader.now;
     leader.now += 100_000;
     leader.receive(2, accepted(2, 0));
@@ -45,40 +45,41 @@ fn answers_of_a_majority_keep_a_leader_for_an_election_timeout() {
     assert_eq!(
         leader.now,
         elected_at + 420_000,
-        "S3 was heard 300 ms before, S4 and S5 answered an old term"
+        "S3 replied 300 ms earlier, and the replies from S4 and S5 were stale"
     );
 }
 
 /// A single server is a majority. diss. §6.2
 #[test]
-fn a_leader_alone_never_steps_down() {
-    let mut leader = Lone::configured_leader(1, watching(), 2, &[]);
+fn a_single_server_never_steps_down() {
+    let mut leader = Lone::configured_leader(1, with_check_quorum(), 2, &[]);
     for _ in 0..3 {
         leader.run_out(Timer::CheckQuorum);
         assert!(leader.server.is_leader());
     }
 }
 
-/// Without the rule a leader that is cut off leads on for itself. diss. §6.2
+/// Without check quorum, a partitioned leader keeps its role. diss. §6.2
 #[test]
-fn a_leader_in_the_minority_leads_on_unless_it_watches() {
+fn a_minority_leader_steps_down_only_with_check_quorum() {
     for check_quorum in [true, false] {
         let raft = Config { check_quorum, ..Config::default() };
-        let mut table = Table::with(Settings { raft, ..Settings::default() });
-        let leader = table.elect();
-        table.split_off(&[leader.number()]);
-        table.run(2_000_000);
-        assert_eq!(table.server(leader.number()).is_leader(), !check_quorum);
-        let leaders = table.cluster.leaders().count();
+        let mut sim = Table::with(Settings { raft, ..Settings::default() });
+        let leader = sim.elect();
+        sim.split_off(&[leader.number()]);
+        sim.run(2_000_000);
+        assert_eq!(sim.server(leader.number()).is_leader(), !check_quorum);
+        let leaders = sim.cluster.leaders().count();
         assert_eq!(leaders, if check_quorum { 1 } else { 2 });
     }
 }
 
-/// A watch that is switched on together with other timeouts goes by the new ones. diss. §6.2
+/// If check quorum and a new timeout are set together, the first check uses the new timeout. diss.
+/// §6.2
 #[test]
-fn a_watch_that_is_switched_on_goes_by_the_new_timeouts() {
+fn enabling_check_quorum_uses_the_new_timeout() {
     let mut leader = Lone::leader(3, 2, &[]);
-    let config = Config { election_timeout_max_us: 900_000, ..watching() };
+    let config = Config { election_timeout_max_us: 900_000, ..with_check_quorum() };
     leader.server.reconfigure(leader.now, config);
     assert_eq!(leader.ends_at(Timer::CheckQuorum), Some(leader.now + 900_000));
 }

@@ -14,7 +14,7 @@ fn in_chunks_of(snapshot_chunk: usize) -> Config {
     Config { snapshot_chunk, ..Config::default() }
 }
 
-/// `S1` of three, leading term 4 with the first four of five entries in its snapshot.
+/// Returns `S1` of three as leader of term 4, with the first four of its five entries compacted.
 fn leader(snapshot_chunk: usize) -> Lone {
     let sheet = compacted(3, &[1, 1, 2, 2, 3], 4, simple(&[1, 2, 3]));
     let mut leader = Lone::configured(3, in_chunks_of(snapshot_chunk), sheet);
@@ -24,7 +24,7 @@ fn leader(snapshot_chunk: usize) -> Lone {
     leader
 }
 
-/// A part of that leader's snapshot.
+/// Returns a chunk of that leader's snapshot.
 fn part(from: usize, to: usize) -> Message {
     chunk(4, &[1, 1, 2, 2], (from, to), simple(&[1, 2, 3]))
 }
@@ -37,46 +37,50 @@ fn applied(server: &Lone) -> Vec<raft::Value> {
     server.server.applied().copied().collect()
 }
 
-fn took_over(server: &Lone) -> Option<bool> {
+fn kept_log(server: &Lone) -> Option<bool> {
     server.step_events.iter().find_map(|event| match event.effect {
         Effect::SnapshotInstalled { kept_log, .. } => Some(kept_log),
         _ => None,
     })
 }
 
-/// A snapshot holds the state and the last included index and term; the log up to there goes.
-/// §7
+/// A snapshot holds the state and the last included index and term, and the log up to there is
+/// discarded. §7
 #[test]
-fn a_snapshot_takes_the_place_of_the_entries_that_were_applied() {
+fn a_snapshot_replaces_the_applied_entries() {
     let mut server = follower(2, &[1, 1, 2]);
     server.receive(2, append_entries(2, at(3, 2), &[], 2));
     server.step(raft::Input::TakeSnapshot);
     assert!(server.fired(Rule::TakeSnapshot));
-    assert_eq!((server.snapshot(), server.log()), (2, vec![2]), "what is not applied stays");
-    let snapshot = server.server.persistent().snapshot.clone().expect("there is one");
+    assert_eq!((server.snapshot(), server.log()), (2, vec![2]), "unapplied entries remain");
+    let snapshot = server.server.persistent().snapshot.clone().expect("a snapshot was taken");
     assert_eq!(snapshot.last, at(2, 1));
     assert!(snapshot.state.values().eq(&values(&[1, 1])));
     assert_eq!(snapshot.configuration, simple(&[1, 2, 3]));
 }
 
-/// It holds the latest configuration as of its last entry, not a later one. §7
+/// A snapshot holds the configuration as of its last entry, not a later one. §7
 #[test]
-fn a_snapshot_holds_the_members_as_of_its_last_entry() {
+fn a_snapshot_holds_the_configuration_as_of_its_last_entry() {
     let mut server = Lone::of(3);
     let old = members_entry(1, joint(&[1, 2, 3], &[1, 2]));
     let new = members_entry(1, simple(&[1, 2]));
     server.receive(2, append(1, at(0, 0), &[entry(1, 1), old, new], 2));
     server.step(raft::Input::TakeSnapshot);
-    let snapshot = server.server.persistent().snapshot.clone().expect("there is one");
+    let snapshot = server.server.persistent().snapshot.clone().expect("a snapshot was taken");
     assert_eq!(snapshot.configuration, joint(&[1, 2, 3], &[1, 2]));
     assert_eq!(server.server.configuration(), simple(&[1, 2]), "the log has a later one");
     server.receive(2, append(2, at(2, 1), &[entry(3, 2)], 2));
-    assert_eq!(server.server.configuration(), joint(&[1, 2, 3], &[1, 2]), "and loses it");
+    assert_eq!(
+        server.server.configuration(),
+        joint(&[1, 2, 3], &[1, 2]),
+        "the later one was truncated"
+    );
 }
 
-/// Servers take snapshots by themselves, when the log reaches a fixed size. §7
+/// Each server takes a snapshot independently when its log reaches a fixed size. §7
 #[test]
-fn each_server_takes_its_snapshots_by_itself() {
+fn servers_take_snapshots_independently() {
     let config = Config { snapshot_at: Some(2), ..Config::default() };
     let mut server = Lone::configured(3, config, sheet(1, None, &[1, 1, 1, 1, 1]));
     server.receive(2, append_entries(1, at(5, 1), &[], 1));
@@ -89,14 +93,14 @@ fn each_server_takes_its_snapshots_by_itself() {
     assert_eq!((server.snapshot(), server.log()), (5, vec![]));
 }
 
-/// The consistency check works for the first entry behind a snapshot, which keeps its last
-/// included index and term for that. §7
+/// The snapshot keeps its last included index and term for the consistency check of the next entry.
+/// §7
 #[test]
-fn the_consistency_check_works_behind_a_snapshot() {
+fn the_consistency_check_works_after_a_snapshot() {
     let mut server = Lone::with(3, compacted(2, &[1, 1, 2], 3, simple(&[1, 2, 3])));
     assert_eq!(server.receive(2, append_entries(2, at(3, 2), &[2], 3)), [(2, accepted(2, 4))]);
     assert_eq!(server.receive(2, append_entries(2, at(9, 2), &[2], 3)), [(2, refused_at(2, 9))]);
-    // An old note that begins before the snapshot: what the snapshot holds is skipped.
+    // An old request that starts before the snapshot: the compacted entries are skipped.
     assert_eq!(
         server.receive(2, append_entries(2, at(1, 1), &[1, 2, 2, 2], 3)),
         [(2, accepted(2, 5))]
@@ -104,7 +108,8 @@ fn the_consistency_check_works_behind_a_snapshot() {
     assert_eq!((server.snapshot(), server.log()), (3, vec![2, 2]));
 }
 
-/// A candidate whose log is a snapshot stands with its last included index and term. §7, §5.4.1
+/// A candidate whose log is fully compacted campaigns with the snapshot's last index and term. §7,
+/// §5.4.1
 #[test]
 fn a_snapshot_counts_as_the_end_of_the_log_in_elections() {
     let mut server = Lone::with(3, compacted(2, &[1, 1, 2], 3, simple(&[1, 2, 3])));
@@ -119,18 +124,18 @@ fn a_snapshot_counts_as_the_end_of_the_log_in_elections() {
 /// When the leader has discarded the next entry that it needs to send, it sends the snapshot.
 /// §7
 #[test]
-fn who_needs_what_was_discarded_gets_the_snapshot() {
+fn a_follower_that_needs_compacted_entries_gets_the_snapshot() {
     let mut leader = leader(8);
     assert_eq!(leader.hear_refusal(3, 4), [(3, append_entries(4, at(4, 2), &[3], 4))]);
     assert_eq!(leader.hear_refusal(3, 4), [(3, part(0, 4))]);
     let sent = leader.receive(3, installed(4, at(4, 2), 4, true));
-    assert_eq!(sent, [(3, append_entries(4, at(4, 2), &[3], 4))], "and what follows it");
+    assert_eq!(sent, [(3, append_entries(4, at(4, 2), &[3], 4))], "the later entries follow");
     assert_eq!(leader.progress(3), (5, 4));
 }
 
 /// The snapshot is split into chunks, sent in order. Figure 13
 #[test]
-fn a_snapshot_comes_in_chunks_in_order() {
+fn a_snapshot_is_sent_in_ordered_chunks() {
     let mut leader = leader(3);
     leader.hear_refusal(3, 4);
     assert_eq!(leader.hear_refusal(3, 4), [(3, part(0, 3))]);
@@ -138,16 +143,15 @@ fn a_snapshot_comes_in_chunks_in_order() {
 
     let mut follower = follower(4, &[1]);
     assert_eq!(follower.receive(1, part(0, 3)), [(1, installed(4, at(4, 2), 3, false))]);
-    assert_eq!((follower.snapshot(), applied(&follower)), (0, vec![]), "not before it is whole");
+    assert_eq!((follower.snapshot(), applied(&follower)), (0, vec![]), "it is still incomplete");
     assert_eq!(follower.receive(1, part(3, 4)), [(1, installed(4, at(4, 2), 4, true))]);
     assert_eq!((follower.snapshot(), follower.commit()), (4, 4));
     assert_eq!(applied(&follower), values(&[1, 1, 2, 2]));
 }
 
-/// Chunks may come twice, late or in another order: nothing is taken twice, nothing is skipped.
-/// Figure 13
+/// Duplicated, delayed or reordered chunks cause no value to be repeated or skipped. Figure 13
 #[test]
-fn chunks_may_be_doubled_late_and_out_of_order() {
+fn chunks_may_be_duplicated_delayed_and_reordered() {
     let mut follower = follower(4, &[]);
     assert_eq!(follower.receive(1, part(2, 4)), [(1, installed(4, at(4, 2), 0, false))]);
     assert!(follower.step_events.iter().any(|event| matches!(
@@ -160,12 +164,16 @@ fn chunks_may_be_doubled_late_and_out_of_order() {
     assert_eq!(follower.receive(1, part(0, 1)), [(1, installed(4, at(4, 2), 3, false))]);
     follower.receive(1, part(2, 4));
     assert_eq!(applied(&follower), values(&[1, 1, 2, 2]));
-    assert_eq!(follower.receive(1, part(2, 4)), [(1, installed(4, at(4, 2), 0, true))], "again");
+    assert_eq!(
+        follower.receive(1, part(2, 4)),
+        [(1, installed(4, at(4, 2), 0, true))],
+        "duplicate"
+    );
 }
 
-/// A late answer moves nothing back and sends nothing. Figure 13
+/// A delayed reply undoes no progress and triggers no request. Figure 13
 #[test]
-fn late_answers_about_chunks_are_ignored() {
+fn delayed_chunk_replies_are_ignored() {
     let mut leader = leader(1);
     leader.hear_refusal(3, 4);
     leader.hear_refusal(3, 4);
@@ -176,43 +184,43 @@ fn late_answers_about_chunks_are_ignored() {
         assert_eq!(leader.receive(3, late), []);
         assert!(leader.fired(Rule::LateReply));
     }
-    assert_eq!(leader.receive(3, installed(4, at(4, 2), 9, false)), [], "nobody has that many");
+    assert_eq!(leader.receive(3, installed(4, at(4, 2), 9, false)), [], "more than exist");
     leader.receive(3, installed(4, at(4, 2), 4, true));
     assert_eq!(leader.receive(3, installed(4, at(4, 2), 4, true)), []);
 }
 
-/// A follower that lost what it had of a snapshot gets it from the beginning, even if a part of
-/// it has come again in the meantime. Figure 13, §5.5
+/// A follower that lost a partial snapshot receives it from the start, even if a duplicate chunk
+/// arrived in the meantime. Figure 13, §5.5
 #[test]
-fn a_follower_that_crashed_in_mid_snapshot_gets_it_anew() {
+fn a_transfer_restarts_after_the_follower_crashes() {
     let mut leader = leader(1);
     leader.hear_refusal(3, 4);
     let first = leader.hear_refusal(3, 4);
     let mut follower = follower(4, &[]);
-    let mut notes = first.clone();
+    let mut messages = first.clone();
     for _ in 0..2 {
-        let answer = follower.receive(1, notes[0].1.clone());
-        notes = leader.receive(3, answer[0].1.clone());
+        let reply = follower.receive(1, messages[0].1.clone());
+        messages = leader.receive(3, reply[0].1.clone());
     }
-    assert_eq!(notes, [(3, part(2, 3))], "the third chunk is under way");
+    assert_eq!(messages, [(3, part(2, 3))], "the third chunk is in flight");
     follower.restart();
     // A copy of the first chunk arrives once more.
     follower.receive(1, first[0].1.clone());
     for _ in 0..20 {
-        let answer = follower.receive(1, notes[0].1.clone());
-        notes = leader.receive(3, answer[0].1.clone());
-        if notes.is_empty() {
-            notes = leader.run_out(Timer::Retry);
+        let reply = follower.receive(1, messages[0].1.clone());
+        messages = leader.receive(3, reply[0].1.clone());
+        if messages.is_empty() {
+            messages = leader.run_out(Timer::Retry);
         }
-        notes.retain(|(to, _)| *to == 3);
+        messages.retain(|(to, _)| *to == 3);
         if follower.snapshot() == 4 {
             return;
         }
     }
-    panic!("it never gets it: {notes:?}");
+    panic!("the transfer never finished: {messages:?}");
 }
 
-/// A snapshot that has been lost on its way is sent again. §5.5
+/// A lost chunk is sent again. §5.5
 #[test]
 fn a_lost_chunk_is_sent_again() {
     let mut leader = leader(3);
@@ -220,45 +228,45 @@ fn a_lost_chunk_is_sent_again() {
     let sent = leader.hear_refusal(3, 4);
     let again = leader.run_out(Timer::Retry);
     assert!(again.contains(&sent[0]), "{again:?}");
-    let beat = leader.run_out(Timer::Heartbeat);
-    assert!(beat.contains(&sent[0]), "a heartbeat carries it too: {beat:?}");
+    let heartbeat = leader.run_out(Timer::Heartbeat);
+    assert!(heartbeat.contains(&sent[0]), "a heartbeat carries it too: {heartbeat:?}");
 }
 
-/// If the snapshot describes a prefix of the log, what follows it is kept. §7
+/// If the snapshot describes a prefix of the log, the later entries are kept. §7
 #[test]
-fn entries_behind_the_snapshot_are_kept_if_it_describes_a_prefix() {
+fn entries_after_the_snapshot_are_kept_if_it_is_a_prefix() {
     let mut follower = follower(4, &[1, 1, 2, 2, 3, 3]);
     follower.receive(1, part(0, 4));
-    assert_eq!(took_over(&follower), Some(true));
+    assert_eq!(kept_log(&follower), Some(true));
     assert_eq!((follower.snapshot(), follower.log(), follower.commit()), (4, vec![3, 3], 4));
 }
 
-/// Otherwise the whole log goes, as it may conflict with the snapshot. §7
+/// Otherwise the entire log is discarded, because it may conflict with the snapshot. §7
 #[test]
-fn the_whole_log_goes_if_the_snapshot_is_no_prefix_of_it() {
+fn the_log_is_discarded_if_the_snapshot_is_not_a_prefix() {
     for log in [&[1, 1][..], &[1, 1, 1, 1, 1, 1], &[1, 1, 2], &[]] {
         let mut follower = follower(4, log);
         follower.receive(1, part(0, 4));
-        assert_eq!(took_over(&follower), Some(false));
+        assert_eq!(kept_log(&follower), Some(false));
         assert_eq!((follower.snapshot(), follower.log(), follower.commit()), (4, vec![], 4));
         assert_eq!(applied(&follower), values(&[1, 1, 2, 2]));
     }
 }
 
-/// A snapshot of what the follower has committed already changes nothing. §7
+/// A snapshot of entries that the follower has already committed changes nothing. §7
 #[test]
-fn an_old_snapshot_is_of_no_use() {
+fn an_obsolete_snapshot_changes_nothing() {
     let mut follower = follower(4, &[1, 1, 2, 2, 3]);
     follower.receive(1, append_entries(4, at(5, 3), &[], 5));
     let before = follower.server.persistent().clone();
     assert_eq!(follower.receive(1, part(0, 4)), [(1, installed(4, at(4, 2), 0, true))]);
     assert_eq!(*follower.server.persistent(), before);
-    assert_eq!((follower.commit(), took_over(&follower)), (5, None));
+    assert_eq!((follower.commit(), kept_log(&follower)), (5, None));
 }
 
-/// An InstallSnapshot of an old term is refused with the newer one. Figure 13
+/// An `InstallSnapshot` from an earlier term is rejected with the newer term. Figure 13
 #[test]
-fn a_snapshot_of_an_old_term_is_refused() {
+fn a_snapshot_from_a_stale_term_is_rejected() {
     let mut follower = follower(5, &[]);
     let ends_at = follower.ends_at(Timer::Election);
     assert_eq!(follower.receive(1, part(0, 4)), [(1, installed(5, at(0, 0), 0, false))]);
@@ -270,14 +278,14 @@ fn a_snapshot_of_an_old_term_is_refused() {
     assert_eq!((leader.role(), leader.term()), (Follower, 5), "§5.1");
 }
 
-/// A snapshot comes from the leader: it makes a candidate follow and resets the election timer.
-/// Figure 13, §5.2
+/// Like any message from the leader, a snapshot makes a candidate step down and resets the election
+/// timer. Figure 13, §5.2
 #[test]
 fn an_install_snapshot_resets_the_election_timer() {
     let mut server = follower(4, &[]);
     server.now = 100_000;
     server.receive(1, part(0, 2));
-    let ends_at = server.ends_at(Timer::Election).expect("a follower waits");
+    let ends_at = server.ends_at(Timer::Election).expect("a follower has an election timer");
     assert!((250_000..=400_000).contains(&ends_at));
     assert!(server.fired(Rule::Heartbeat));
 
@@ -286,19 +294,19 @@ fn an_install_snapshot_resets_the_election_timer() {
     assert_eq!((candidate.role(), candidate.server.known_leader()), (Follower, Some(s(2))));
 }
 
-/// The members are those of the snapshot, unless the log behind it names others. §7, §6
+/// A server adopts the snapshot's configuration, unless its log has a later one. §7, §6
 #[test]
-fn the_members_come_with_the_snapshot() {
-    let mut stranger = Lone::stranger();
+fn a_snapshot_carries_the_configuration() {
+    let mut joining = Lone::stranger();
     let members = simple(&[1, 2, 3, 4]);
-    stranger.receive(2, chunk(4, &[1, 1], (0, 2), members));
-    assert_eq!(stranger.server.configuration(), members);
-    assert!(stranger.server.may_campaign());
-    stranger.restart();
-    assert_eq!(stranger.server.configuration(), members, "it is written down");
+    joining.receive(2, chunk(4, &[1, 1], (0, 2), members));
+    assert_eq!(joining.server.configuration(), members);
+    assert!(joining.server.may_campaign());
+    joining.restart();
+    assert_eq!(joining.server.configuration(), members, "it is persisted");
 }
 
-/// The snapshot is on stable storage: a restart begins with it, and with its state. §7
+/// The snapshot is on stable storage, so a restarted server begins with its state. §7
 #[test]
 fn a_restart_begins_with_the_snapshot() {
     let mut server = Lone::with(3, compacted(3, &[1, 1, 2, 2, 3], 4, simple(&[1, 2, 3])));
@@ -307,27 +315,27 @@ fn a_restart_begins_with_the_snapshot() {
     server.restart();
     assert_eq!((server.commit(), applied(&server)), (4, values(&[1, 1, 2, 2])));
     server.receive(2, append_entries(3, at(5, 3), &[], 5));
-    assert_eq!(server.just_applied(), [5], "only what follows is applied again");
+    assert_eq!(server.just_applied(), [5], "only later entries are applied again");
 }
 
-/// The sessions of the clients come with the snapshot: what was applied is not applied again. §7, §8
+/// A snapshot includes the client sessions, so its commands are not applied again. §7, §8
 #[test]
 fn a_snapshot_keeps_the_sessions() {
-    let mut table = Table::with(Settings {
+    let mut sim = Table::with(Settings {
         servers: 3,
         client_retry_us: Some(5_000_000),
         ..Settings::default()
     });
-    table.does(Command::Hold);
-    table.elect_by_hand(1);
-    table.split_off(&[3]);
-    table.does(request("a"));
-    table.settle();
-    table.does(Command::TakeSnapshot(s(1)));
-    table.does(Command::Heal);
-    table.does(Command::Heartbeat(s(1)));
-    table.settle();
+    sim.does(Command::Hold);
+    sim.elect_by_hand(1);
+    sim.split_off(&[3]);
+    sim.does(request("a"));
+    sim.settle();
+    sim.does(Command::TakeSnapshot(s(1)));
+    sim.does(Command::Heal);
+    sim.does(Command::Heartbeat(s(1)));
+    sim.settle();
     let session = test_support::session(1, 1);
-    assert_eq!(table.node(3).persistent().log.start(), at(1, 1));
-    assert!(table.server(3).volatile().state_machine.has_applied(session));
+    assert_eq!(sim.node(3).persistent().log.start(), at(1, 1));
+    assert!(sim.server(3).volatile().state_machine.has_applied(session));
 }

@@ -19,10 +19,10 @@ fn a_server_starts_as_follower() {
     assert_eq!(Lone::with(3, sheet(7, Some(1), &[1, 7])).role(), Follower);
 }
 
-/// A server stays a follower as long as it hears from a leader, or gives a vote, before its
-/// election timeout has passed. §5.2
+/// A server remains a follower as long as it hears from a leader or grants a vote before its
+/// election timeout. §5.2
 #[test]
-fn a_follower_stays_one_while_it_hears_from_a_leader_or_votes() {
+fn heartbeats_and_granted_votes_reset_the_election_timer() {
     type InTerm = fn(Term) -> Message;
     let messages: [(InTerm, Rule); 3] = [
         (|_| append_entries(1, at(0, 0), &[], 0), Rule::Heartbeat),
@@ -32,32 +32,34 @@ fn a_follower_stays_one_while_it_hears_from_a_leader_or_votes() {
     for (message, rule) in messages {
         let mut server = Lone::of(3);
         for nth in 1..=20 {
-            server.now = server.ends_at(Timer::Election).expect("a follower waits") - 1;
+            server.now =
+                server.ends_at(Timer::Election).expect("a follower has an election timer") - 1;
             server.receive(2, message(nth));
-            let ends_at = server.ends_at(Timer::Election).expect("a follower waits");
+            let ends_at =
+                server.ends_at(Timer::Election).expect("a follower has an election timer");
             let wait = ends_at - server.now;
-            assert!((150_000..=300_000).contains(&wait), "the timer starts anew");
+            assert!((150_000..=300_000).contains(&wait), "the timer was reset");
             assert!(server.fired(rule));
             assert_eq!(server.role(), Follower);
         }
     }
 }
 
-/// A vote that is asked for again is given again, and nothing else happens: who asks and hears no
-/// answer must not keep the others from standing. §5.5
+/// A repeated request gets the same vote and has no other effect. Otherwise a candidate that cannot
+/// receive replies would keep others from starting an election. §5.5
 #[test]
-fn a_repeated_call_for_votes_does_not_hold_an_election_off() {
+fn a_repeated_vote_request_does_not_reset_the_election_timer() {
     let mut server = Lone::of(3);
     server.receive(3, request_vote(1, at(0, 0)));
     let voted = server.server.clone();
-    server.now = server.ends_at(Timer::Election).expect("a follower waits") - 1;
+    server.now = server.ends_at(Timer::Election).expect("a follower has an election timer") - 1;
     assert_eq!(server.receive(3, request_vote(1, at(0, 0))), [(3, granted(1))]);
     assert_eq!(server.server, voted);
 }
 
-/// A refused candidate and a leader of an old term do not keep a follower from standing. §5.2
+/// Neither a denied candidate nor a stale leader keeps a follower from starting an election. §5.2
 #[test]
-fn who_is_refused_does_not_hold_an_election_off() {
+fn a_rejected_request_does_not_reset_the_election_timer() {
     for message in [request_vote(2, at(0, 0)), append_entries(1, at(0, 0), &[], 0)] {
         let mut server = Lone::with(3, sheet(2, None, &[1]));
         let ends_at = server.ends_at(Timer::Election);
@@ -67,7 +69,8 @@ fn who_is_refused_does_not_hold_an_election_off() {
     }
 }
 
-/// A leader repeats an empty AppendEntries to every follower to keep its authority. §5.2
+/// A leader periodically sends an empty `AppendEntries` to every follower to maintain its
+/// authority. §5.2
 #[test]
 fn a_leader_sends_heartbeats_to_all_followers() {
     let mut server = Lone::leader(5, 1, &[]);
@@ -81,10 +84,10 @@ fn a_leader_sends_heartbeats_to_all_followers() {
     }
 }
 
-/// A follower that hears nothing for its election timeout begins an election: it goes on to the
-/// next term, is a candidate, votes for itself and asks every other server. §5.2
+/// A follower that hears nothing for its election timeout increments its term, becomes a candidate,
+/// votes for itself and requests votes from all other servers. §5.2
 #[test]
-fn a_follower_without_word_from_a_leader_begins_an_election() {
+fn a_follower_that_times_out_starts_an_election() {
     let mut server = Lone::with(5, sheet(3, Some(4), &[1, 3]));
     assert_eq!(server.server.next_timer().map(|(_, timer)| timer), Some(Timer::Election));
     let ask = request_vote(4, at(2, 3));
@@ -96,15 +99,14 @@ fn a_follower_without_word_from_a_leader_begins_an_election() {
     assert_eq!(votes, Some(servers(&[1])));
 }
 
-/// A candidate without a result within its timeout begins the next election, in the next term,
-/// with no votes but its own. §5.2
+/// A candidate that times out starts a new election in the next term, with only its own vote. §5.2
 #[test]
-fn a_candidate_without_a_result_begins_the_next_election() {
+fn a_candidate_that_times_out_starts_a_new_election() {
     let mut server = Lone::candidate(5, 1, &[]);
     server.receive(2, granted(1));
     server.receive(3, denied(1));
     for term in 2..=4 {
-        assert_eq!(server.run_out(Timer::Election).len(), 4, "everybody is asked");
+        assert_eq!(server.run_out(Timer::Election).len(), 4, "all peers are asked");
         assert_eq!((server.role(), server.term()), (Candidate, term));
         let candidate = server.server.role().as_candidate().expect("a candidate");
         assert_eq!((candidate.votes, candidate.refusals), (servers(&[1]), servers(&[])));
@@ -113,10 +115,9 @@ fn a_candidate_without_a_result_begins_the_next_election() {
     assert_eq!(server.role(), Candidate, "the vote of an earlier term does not count");
 }
 
-/// A candidate wins with the votes of a majority of the whole cluster, itself included, and with
-/// not one less. §5.2
+/// A candidate needs the votes of a majority of the full cluster, counting its own. §5.2
 #[test]
-fn a_candidate_with_the_votes_of_a_majority_leads() {
+fn a_candidate_with_a_majority_becomes_leader() {
     for (count, needed) in [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5), (9, 5)]
     {
         let mut server = Lone::of(count);
@@ -129,9 +130,9 @@ fn a_candidate_with_the_votes_of_a_majority_leads() {
     }
 }
 
-/// A candidate that a majority refuses goes on as it is. §5.2
+/// A candidate that a majority denies remains a candidate. §5.2
 #[test]
-fn a_candidate_whom_a_majority_refuses_does_not_lead() {
+fn a_candidate_denied_by_a_majority_does_not_become_leader() {
     let mut server = Lone::candidate(5, 1, &[]);
     for voter in 2..=5 {
         assert_eq!(server.receive(voter, denied(1)), []);
@@ -139,7 +140,7 @@ fn a_candidate_whom_a_majority_refuses_does_not_lead() {
     }
 }
 
-/// Each voter has one vote: the same vote that arrives twice counts once. §5.2
+/// A duplicated vote counts once. §5.2
 #[test]
 fn a_vote_counts_once() {
     let mut server = Lone::candidate(5, 1, &[]);
@@ -162,9 +163,9 @@ fn a_late_vote_changes_nothing() {
     }
 }
 
-/// A server votes for at most one candidate in a term, who asks first is served first. §5.2
+/// A server votes for at most one candidate per term, first come, first served. §5.2
 #[test]
-fn a_server_gives_one_vote_a_term_first_come_first_served() {
+fn a_server_grants_one_vote_per_term() {
     for (voted_for, candidate, vote) in [
         (None, 2, granted(1)),
         (None, 3, granted(1)),
@@ -181,7 +182,7 @@ fn a_server_gives_one_vote_a_term_first_come_first_served() {
     }
 }
 
-/// The next term brings a new vote. §5.2
+/// A server can vote again in a new term. §5.2
 #[test]
 fn a_server_votes_again_in_the_next_term() {
     let mut server = Lone::with(3, sheet(1, Some(2), &[]));
@@ -189,9 +190,9 @@ fn a_server_votes_again_in_the_next_term() {
     assert_eq!((server.term(), server.voted_for()), (2, Some(s(3))));
 }
 
-/// The winner tells all servers at once, so that no other election begins. §5.2
+/// The winner immediately sends heartbeats to all servers to prevent new elections. §5.2
 #[test]
-fn a_new_leader_announces_itself_to_everybody() {
+fn a_new_leader_announces_itself_to_all_servers() {
     let mut server = Lone::candidate(5, 1, &[]);
     server.receive(2, granted(1));
     let heartbeat = append_entries(1, at(0, 0), &[], 0);
@@ -200,8 +201,8 @@ fn a_new_leader_announces_itself_to_everybody() {
     assert!(server.fired(Rule::BecomeLeader));
 }
 
-/// A candidate that hears from a leader of its own term, or of a later one, follows it, whether
-/// or not it can take the entries. §5.2
+/// A candidate follows a leader of its own or a later term, whether or not the consistency check
+/// passes. §5.2
 #[test]
 fn a_candidate_follows_the_leader_of_its_term() {
     for (term, prev, answer) in [
@@ -217,9 +218,9 @@ fn a_candidate_follows_the_leader_of_its_term() {
     }
 }
 
-/// A candidate that hears from a leader of an earlier term refuses and goes on. §5.2
+/// A candidate rejects a leader from an earlier term and remains a candidate. §5.2
 #[test]
-fn a_candidate_refuses_the_leader_of_an_earlier_term() {
+fn a_candidate_rejects_the_leader_of_an_earlier_term() {
     let mut server = Lone::candidate(3, 2, &[1]);
     assert_eq!(server.receive(3, append_entries(1, at(1, 1), &[], 0)), [(3, refused(2))]);
     assert_eq!((server.role(), server.term()), (Candidate, 2));
@@ -231,26 +232,27 @@ fn a_deposed_leader_waits_for_an_election_timeout_again() {
     let mut server = Lone::leader(3, 1, &[]);
     assert_eq!(server.ends_at(Timer::Election), None, "a leader has no election timer");
     server.receive(2, refused(2));
-    let wait = server.ends_at(Timer::Election).expect("a follower waits") - server.now;
+    let wait =
+        server.ends_at(Timer::Election).expect("a follower has an election timer") - server.now;
     assert!((150_000..=300_000).contains(&wait));
 }
 
-/// Election timeouts are drawn at random from a fixed interval. §5.2
+/// Election timeouts are chosen at random from a fixed interval. §5.2
 #[test]
 fn election_timeouts_are_drawn_from_the_whole_interval() {
     let mut tenths = BTreeSet::new();
     for seed in 0..500 {
         let server = Lone::seeded(seed, 3, Config::default(), sheet(0, None, &[]));
-        let timeout = server.ends_at(Timer::Election).expect("a follower waits");
+        let timeout = server.ends_at(Timer::Election).expect("a follower has an election timer");
         assert!((150_000..=300_000).contains(&timeout));
         tenths.insert((timeout - 150_000) / 15_001);
     }
     assert_eq!(tenths.len(), 10, "all parts of the interval are drawn");
 }
 
-/// The timeout is drawn anew at the start of an election, and whenever a leader is heard. §5.2
+/// A new timeout is chosen at the start of each election and on each message from the leader. §5.2
 #[test]
-fn election_timeouts_are_drawn_anew_each_time() {
+fn each_timer_reset_draws_a_new_timeout() {
     let spans = |mut next: Box<dyn FnMut() -> Option<Micros>>| {
         let drawn: BTreeSet<_> = (0..50).map(|_| next()).collect();
         drawn.len()
@@ -268,56 +270,56 @@ fn election_timeouts_are_drawn_anew_each_time() {
     assert!(elections > 45 && heartbeats > 45, "{elections} and {heartbeats} of 50 differ");
 }
 
-/// Random timeouts spread the servers out, so that mostly one stands alone and wins before
-/// another runs out: split votes are rare. §5.2
+/// With randomized timeouts, one server usually wins before another times out, so split votes are
+/// rare. §5.2
 #[test]
 fn most_elections_are_won_in_the_first_round() {
     for count in [3, 5, 7] {
         let first_round = (0..100).filter(|&seed| {
-            let mut table = Table::with(Settings { servers: count, seed, ..Default::default() });
-            table.elect();
-            table.term(1) == 1
+            let mut sim = Table::with(Settings { servers: count, seed, ..Default::default() });
+            sim.elect();
+            sim.term(1) == 1
         });
         let won = first_round.count();
         assert!(won >= 60, "{won} of 100 with {count} servers");
     }
 }
 
-/// Split votes are resolved: whoever runs out first in the next round wins. §5.2
+/// A split vote is resolved by the first server to time out in a later round. §5.2
 #[test]
 fn a_split_vote_is_resolved_in_a_later_term() {
-    let mut table = Table::held(4);
-    table.does(Command::Timeout(s(1)));
-    table.does(Command::Timeout(s(2)));
-    table.deliver(1, 3);
-    table.deliver(2, 4);
-    table.settle();
-    assert_eq!(table.cluster.leader(), None, "two votes each");
-    table.does(Command::Flow);
-    table.elect();
-    assert!(table.term(1) > 1);
+    let mut sim = Table::held(4);
+    sim.does(Command::Timeout(s(1)));
+    sim.does(Command::Timeout(s(2)));
+    sim.deliver(1, 3);
+    sim.deliver(2, 4);
+    sim.settle();
+    assert_eq!(sim.cluster.leader(), None, "two votes each");
+    sim.does(Command::Flow);
+    sim.elect();
+    assert!(sim.term(1) > 1);
 }
 
 /// A cluster of one is its own majority. §5.2
 #[test]
-fn a_server_alone_elects_itself() {
+fn a_single_server_elects_itself() {
     let mut server = Lone::of(1);
     assert_eq!(server.run_out(Timer::Election), []);
     assert_eq!((server.role(), server.term()), (Leader, 1));
 }
 
-/// A leader neither votes for another in its term nor follows one. §5.2
+/// A leader neither votes for nor follows another server in its own term. §5.2
 #[test]
-fn a_leader_keeps_its_term_to_itself() {
+fn a_leader_accepts_no_rival_in_its_term() {
     let mut server = Lone::leader(3, 2, &[1]);
     assert_eq!(server.receive(2, request_vote(2, at(9, 2))), [(2, denied(2))]);
     assert_eq!(server.receive(2, append_entries(2, at(0, 0), &[], 0)), []);
     assert_eq!((server.role(), server.log()), (Leader, vec![1]));
 }
 
-/// An answer names the term in which it was given. §5.2
+/// A vote carries the term in which it was granted. §5.2
 #[test]
-fn a_vote_names_its_term() {
+fn a_vote_carries_its_term() {
     let mut server = Lone::of(3);
     let sent = server.receive(2, request_vote(6, at(0, 0)));
     assert!(matches!(

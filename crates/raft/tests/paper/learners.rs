@@ -1,4 +1,4 @@
-//! Members without a vote that stay (dissertation §4.2.1).
+//! Permanent learners (dissertation §4.2.1).
 
 use cluster::{Command, Refusal};
 use raft::{ChangeRefusal, Input, LearnerChange, TransferRefusal};
@@ -6,7 +6,7 @@ use test_support::lone::Lone;
 use test_support::table::Table;
 use test_support::{append, at, joint, members_entry, request, s, servers, simple};
 
-/// `S1` of three, leading term 2, with the learner `S4`; all of it is committed.
+/// Returns `S1` of three as leader of term 2, with `S4` committed as a learner.
 fn with_learner() -> Lone {
     let mut leader = Lone::leader(3, 2, &[]);
     change(&mut leader, LearnerChange::Add, 4);
@@ -19,9 +19,9 @@ fn change(leader: &mut Lone, change: LearnerChange, server: usize) {
     leader.step(Input::ChangeLearner(change, s(server)));
 }
 
-/// The voters are unchanged: there is one majority, and no C-old,new. diss. §4.2.1
+/// The voters do not change, so no joint configuration is needed. diss. §4.2.1
 #[test]
-fn a_learner_comes_with_one_entry() {
+fn adding_a_learner_takes_one_entry() {
     let leader = with_learner();
     assert_eq!(leader.entries(), ["members:S1,S2,S3+S4@2"]);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3]).with_learners(servers(&[4])));
@@ -30,7 +30,7 @@ fn a_learner_comes_with_one_entry() {
 
 /// Non-voting members are not counted toward majorities. diss. §4.2.1
 #[test]
-fn a_learner_counts_for_no_commit() {
+fn a_learner_does_not_count_toward_commits() {
     let mut leader = with_learner();
     let sent: Vec<usize> = leader.request("a").iter().map(|(to, _)| *to).collect();
     assert_eq!(sent, [2, 3, 4], "it gets the log");
@@ -40,7 +40,7 @@ fn a_learner_counts_for_no_commit() {
     assert_eq!(leader.commit(), 2);
 }
 
-/// A leader asks who votes whether it still leads, and nobody else. diss. §4.2.1, §6.4
+/// A leader confirms its leadership only with voters. diss. §4.2.1, §6.4
 #[test]
 fn a_learner_confirms_no_read() {
     let mut leader = with_learner();
@@ -50,7 +50,7 @@ fn a_learner_confirms_no_read() {
 
 /// A learner never campaigns, however long it hears nothing. diss. §4.2.1
 #[test]
-fn a_learner_does_not_stand() {
+fn a_learner_starts_no_election() {
     let mut learner = Lone::stranger();
     let members = simple(&[2, 3, 4]).with_learners(servers(&[1]));
     learner.receive(2, append(1, at(0, 0), &[members_entry(1, members)], 1));
@@ -58,10 +58,10 @@ fn a_learner_does_not_stand() {
     assert_eq!(learner.server.next_timer(), None);
 }
 
-/// A learner becomes a member as any new server does: once it has the log, and by way of both
-/// majorities. diss. §4.2.1
+/// A learner is promoted like any new server: after catching up, and through joint consensus. diss.
+/// §4.2.1
 #[test]
-fn a_learner_gets_a_vote_by_a_change_of_members() {
+fn promoting_a_learner_uses_joint_consensus() {
     let mut leader = with_learner();
     change(&mut leader, LearnerChange::Promote, 4);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3]).with_learners(servers(&[4])));
@@ -72,60 +72,60 @@ fn a_learner_gets_a_vote_by_a_change_of_members() {
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3, 4]));
 }
 
-/// A member that becomes a learner votes until both majorities have let it go. diss. §4.2.1
+/// A demoted voter keeps its vote until both majorities have committed the change. diss. §4.2.1
 #[test]
-fn a_voter_becomes_a_learner_by_a_change_of_members() {
+fn demoting_a_voter_uses_joint_consensus() {
     let mut leader = Lone::leader(3, 2, &[]);
     change(&mut leader, LearnerChange::Demote, 3);
     let learners = servers(&[3]);
     assert_eq!(leader.server.configuration(), joint(&[1, 2, 3], &[1, 2]).with_learners(learners));
     leader.match_all(2);
     assert_eq!(leader.server.configuration(), simple(&[1, 2]).with_learners(learners));
-    assert_eq!(leader.server.receivers(), servers(&[2, 3]), "it goes on getting the log");
+    assert_eq!(leader.server.receivers(), servers(&[2, 3]), "it still receives the log");
 }
 
-/// An impossible learner change is refused, with the reason. diss. §4.2.1
+/// An impossible learner change is rejected with a reason. diss. §4.2.1
 #[test]
-fn what_does_not_fit_a_learner_is_refused() {
-    let mut table = Table::held(3);
+fn invalid_learner_changes_are_rejected() {
+    let mut sim = Table::held(3);
     let refused = |refusal| Refusal::Change(refusal);
     let learner = |change, server| Command::ChangeLearner(change, s(server));
-    table.refuses(learner(LearnerChange::Add, 4), Refusal::NoLeader);
-    table.elect_by_hand(1);
-    table.refuses(learner(LearnerChange::Add, 5), Refusal::NextServer(s(4)));
-    table.refuses(learner(LearnerChange::Add, 2), refused(ChangeRefusal::Votes(s(2))));
-    table.refuses(learner(LearnerChange::Promote, 2), refused(ChangeRefusal::IsNoLearner(s(2))));
-    table.refuses(learner(LearnerChange::Demote, 4), refused(ChangeRefusal::HasNoVote(s(4))));
-    table.does(learner(LearnerChange::Add, 4));
-    let under_way = simple(&[1, 2, 3]).with_learners(servers(&[4]));
-    let waits = refused(ChangeRefusal::NotCommitted(under_way));
-    table.refuses(learner(LearnerChange::Promote, 4), waits);
-    table.settle();
-    table.refuses(learner(LearnerChange::Add, 4), refused(ChangeRefusal::NoChange));
+    sim.refuses(learner(LearnerChange::Add, 4), Refusal::NoLeader);
+    sim.elect_by_hand(1);
+    sim.refuses(learner(LearnerChange::Add, 5), Refusal::NextServer(s(4)));
+    sim.refuses(learner(LearnerChange::Add, 2), refused(ChangeRefusal::Votes(s(2))));
+    sim.refuses(learner(LearnerChange::Promote, 2), refused(ChangeRefusal::IsNoLearner(s(2))));
+    sim.refuses(learner(LearnerChange::Demote, 4), refused(ChangeRefusal::HasNoVote(s(4))));
+    sim.does(learner(LearnerChange::Add, 4));
+    let pending = simple(&[1, 2, 3]).with_learners(servers(&[4]));
+    let not_committed = refused(ChangeRefusal::NotCommitted(pending));
+    sim.refuses(learner(LearnerChange::Promote, 4), not_committed);
+    sim.settle();
+    sim.refuses(learner(LearnerChange::Add, 4), refused(ChangeRefusal::NoChange));
     let no_voter = Refusal::Transfer(s(1), TransferRefusal::NotAVoter(s(4)));
-    table.refuses(Command::Transfer(s(1), s(4)), no_voter);
+    sim.refuses(Command::Transfer(s(1), s(4)), no_voter);
 }
 
-/// The last vote can't be taken away. diss. §4.2.1
+/// The last voter cannot be demoted. diss. §4.2.1
 #[test]
-fn somebody_has_to_vote() {
-    let mut table = Table::held(1);
-    table.elect_by_hand(1);
+fn the_last_voter_cannot_be_demoted() {
+    let mut sim = Table::held(1);
+    sim.elect_by_hand(1);
     let demote = Command::ChangeLearner(LearnerChange::Demote, s(1));
-    table.refuses(demote, Refusal::Change(ChangeRefusal::NoMembers));
+    sim.refuses(demote, Refusal::Change(ChangeRefusal::NoMembers));
 }
 
-/// A leader that is to be a learner leads until that is committed, and gets the log from the next
-/// one. diss. §4.2.1, §4.2.2
+/// A demoted leader leads until the change is committed, then receives the log from its successor.
+/// diss. §4.2.1, §4.2.2
 #[test]
 fn a_leader_can_become_a_learner() {
-    let mut table = Table::of(3);
-    let leader = table.elect();
-    table.does(Command::ChangeLearner(LearnerChange::Demote, leader));
-    table.run(2_000_000);
-    assert_eq!(table.members(), servers(&[1, 2, 3]).without(leader));
-    assert_ne!(table.leader(), leader);
-    table.does(request("a"));
-    table.run(200_000);
-    assert_eq!(table.server(leader.number()).applied().count(), 1);
+    let mut sim = Table::of(3);
+    let leader = sim.elect();
+    sim.does(Command::ChangeLearner(LearnerChange::Demote, leader));
+    sim.run(2_000_000);
+    assert_eq!(sim.members(), servers(&[1, 2, 3]).without(leader));
+    assert_ne!(sim.leader(), leader);
+    sim.does(request("a"));
+    sim.run(200_000);
+    assert_eq!(sim.server(leader.number()).applied().count(), 1);
 }

@@ -1,4 +1,4 @@
-//! Dissertation §6.4.1: reads by the clock of a leader.
+//! Dissertation §6.4.1: lease reads.
 
 use cluster::{Command, Property, Settings, Violation};
 use raft::{Config, Effect, Input, Message, Micros, ReadIndex, ReadIndexReply, Reason, Timer};
@@ -10,7 +10,8 @@ fn with_lease() -> Config {
     Config { lease: true, no_op: true, ..Config::default() }
 }
 
-/// `S1` of three, leading term 2, its empty entry committed; a round that began at 400 ms is answered.
+/// Returns `S1` of three as leader of term 2, with its no-op committed and a round confirmed that
+/// started at 400 ms.
 fn confirmed() -> Lone {
     let mut leader = Lone::configured_leader(3, with_lease(), 2, &[1]);
     leader.match_all(2);
@@ -21,19 +22,20 @@ fn confirmed() -> Lone {
     leader
 }
 
-fn asks(leader: &mut Lone, id: u64) -> bool {
+fn starts_round(leader: &mut Lone, id: u64) -> bool {
     let is_round = |(_, message): &(usize, Message)| {
         matches!(message, Message::ReadIndex(ReadIndex { follower: false, .. }))
     };
     leader.step(Input::Read(id)).iter().any(is_round)
 }
 
-/// The lease lasts the shortest election timeout from when the round began, not from its answers.
+/// The lease lasts for the minimum election timeout from the start of the round, not from its
+/// replies.
 #[test]
-fn a_leader_that_was_confirmed_does_not_ask_until_its_lease_ends() {
+fn a_leader_reads_locally_until_its_lease_expires() {
     let mut leader = confirmed();
     leader.now = 549_999;
-    assert!(!asks(&mut leader, 2));
+    assert!(!starts_round(&mut leader, 2));
     let until: Vec<Micros> = leader
         .step_events
         .iter()
@@ -44,24 +46,24 @@ fn a_leader_that_was_confirmed_does_not_ask_until_its_lease_ends() {
         .collect();
     assert_eq!(until, [550_000]);
     leader.now = 550_000;
-    assert!(asks(&mut leader, 3));
+    assert!(starts_round(&mut leader, 3));
 }
 
-/// A leader that tells another server to campaign can't know when it will: it has no lease for the
-/// rest of the term.
+/// After sending `TimeoutNow`, a leader cannot know when the election will start, so it has no
+/// lease for the rest of its term.
 #[test]
-fn a_leader_that_hands_over_asks_again() {
+fn a_leadership_transfer_ends_the_lease() {
     let mut leader = confirmed();
     leader.step(Input::Transfer(s(2)));
-    assert!(asks(&mut leader, 2), "its lease is over");
+    assert!(starts_round(&mut leader, 2), "its lease is over");
     leader.receive(3, Message::ReadIndexReply(ReadIndexReply { term: 2, round: 2, commit: None }));
     leader.run_out(Timer::Transfer);
-    assert!(asks(&mut leader, 3), "the other may stand yet");
+    assert!(starts_round(&mut leader, 3), "the target may still start an election");
 }
 
-/// A server that has crashed may have confirmed a leader just before.
+/// A restarted server may have confirmed a lease just before it crashed.
 #[test]
-fn who_starts_again_votes_for_nobody_for_an_election_timeout() {
+fn a_restarted_server_grants_no_vote_for_an_election_timeout() {
     let mut restarted = Lone::configured(3, with_lease(), sheet(1, None, &[1]));
     restarted.now = 149_999;
     assert_eq!(restarted.receive(3, request_vote(2, at(1, 1))), []);
@@ -82,18 +84,18 @@ fn a_manual_election_breaks_a_lease_only_without_leader_stickiness() {
 }
 
 fn violation_after_manual_election(raft: Config) -> Option<Property> {
-    let mut table = Table::with(Settings { servers: 3, raft, ..Settings::default() });
-    table.does(Command::Hold);
-    table.elect_by_hand(1);
-    table.does(request("a"));
-    table.settle();
-    table.does(Command::Read(Some(s(1))));
-    table.settle();
-    table.split_off(&[1]);
-    table.does(Command::Timeout(s(2)));
-    table.settle();
-    table.does(Command::Request(Some(s(2)), value("b")));
-    table.settle();
-    table.does(Command::Read(Some(s(1))));
-    table.cluster.violation().map(Violation::property)
+    let mut sim = Table::with(Settings { servers: 3, raft, ..Settings::default() });
+    sim.does(Command::Hold);
+    sim.elect_by_hand(1);
+    sim.does(request("a"));
+    sim.settle();
+    sim.does(Command::Read(Some(s(1))));
+    sim.settle();
+    sim.split_off(&[1]);
+    sim.does(Command::Timeout(s(2)));
+    sim.settle();
+    sim.does(Command::Request(Some(s(2)), value("b")));
+    sim.settle();
+    sim.does(Command::Read(Some(s(1))));
+    sim.cluster.violation().map(Violation::property)
 }

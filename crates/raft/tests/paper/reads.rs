@@ -1,4 +1,4 @@
-//! §8 and dissertation §6.4: reads that write nothing into the log.
+//! §8 and dissertation §6.4: linearizable reads that bypass the log.
 
 use cluster::{ClientEvent, Command, EventKind, Refusal};
 use raft::RoleKind::Follower;
@@ -15,7 +15,7 @@ fn confirm(term: Term, round: u64) -> Message {
     Message::ReadIndexReply(ReadIndexReply { term, round, commit: None })
 }
 
-/// The reads that were answered in the last step, and as of which index.
+/// Returns the ID and read index of each read answered in the last step.
 fn answered(server: &Lone) -> Vec<(u64, u64)> {
     let ready = server.step_events.iter().filter_map(|event| match event.effect {
         Effect::ReadReady { id, index } => Some((id, index)),
@@ -24,7 +24,7 @@ fn answered(server: &Lone) -> Vec<(u64, u64)> {
     ready.collect()
 }
 
-/// `S1` of five, leading term 2 with one committed entry of its own.
+/// Returns `S1` of five as leader of term 2, with one committed entry of its own.
 fn leader() -> Lone {
     let mut leader = Lone::leader(5, 2, &[1]);
     leader.request("a");
@@ -34,8 +34,8 @@ fn leader() -> Lone {
     leader
 }
 
-/// A leader exchanges notes with a majority before it answers a read: it may have been deposed
-/// without knowing it. §8
+/// A leader checks with a majority before it answers a read, because it may have been deposed
+/// without knowing. §8
 #[test]
 fn a_read_is_answered_once_a_majority_has_confirmed_the_leader() {
     let mut leader = leader();
@@ -48,13 +48,13 @@ fn a_read_is_answered_once_a_majority_has_confirmed_the_leader() {
     assert_eq!(answered(&leader), [(7, 2)]);
 }
 
-/// A leader must know what is committed: in a new term, not before an entry of that term is.
-/// That is what the empty entry is for. §8
+/// A new leader does not know what is committed until it commits an entry of its own term. That is
+/// the purpose of the no-op. §8
 #[test]
 fn a_read_waits_until_an_entry_of_the_term_is_committed() {
     let mut leader = Lone::leader(3, 2, &[1]);
     leader.match_all(2);
-    assert_eq!(leader.step(Input::Read(1)), [], "entry 1 may be committed or not");
+    assert_eq!(leader.step(Input::Read(1)), [], "entry 1 may or may not be committed");
     leader.request("a");
     let sent = leader.match_all(2);
     assert_eq!(sent, [(2, ask(2, 1)), (3, ask(2, 1))]);
@@ -64,12 +64,12 @@ fn a_read_waits_until_an_entry_of_the_term_is_committed() {
     let config = Config { no_op: true, ..Config::default() };
     let mut leader = Lone::configured_leader(3, config, 2, &[1]);
     leader.step(Input::Read(1));
-    assert_eq!(leader.match_all(2), [(2, ask(2, 1)), (3, ask(2, 1))], "nobody has to write");
+    assert_eq!(leader.match_all(2), [(2, ask(2, 1)), (3, ask(2, 1))], "the no-op suffices");
 }
 
-/// Only answers to what was sent after the read came count. diss. §6.4
+/// Only replies to requests sent after the read arrived can confirm it. diss. §6.4
 #[test]
-fn an_earlier_round_confirms_nothing_later() {
+fn an_earlier_round_does_not_confirm_a_later_read() {
     let mut leader = leader();
     leader.step(Input::Read(1));
     leader.step(Input::Read(2));
@@ -82,12 +82,12 @@ fn an_earlier_round_confirms_nothing_later() {
     leader.receive(4, confirm(2, 2));
     assert_eq!(answered(&leader), [(2, 2)]);
     leader.receive(4, confirm(2, 2));
-    assert!(leader.fired(Rule::LateReply), "no read waits any more");
+    assert!(leader.fired(Rule::LateReply), "no read is pending");
 }
 
-/// A later round confirms what came earlier as well. diss. §6.4
+/// A later round also confirms earlier reads. diss. §6.4
 #[test]
-fn a_later_round_confirms_what_came_before() {
+fn a_later_round_confirms_earlier_reads() {
     let mut leader = leader();
     leader.step(Input::Read(1));
     leader.step(Input::Read(2));
@@ -97,10 +97,9 @@ fn a_later_round_confirms_what_came_before() {
     assert_eq!(answered(&leader), [(1, 2), (2, 2)]);
 }
 
-/// A client that asks again before it is answered asks for the same read: what was confirmed
-/// counts, and nothing piles up. §8
+/// A retry of a pending read keeps its confirmations and is not queued twice. §8
 #[test]
-fn a_read_that_is_asked_for_again_is_the_same_read() {
+fn a_retried_read_is_the_same_read() {
     let mut leader = leader();
     leader.step(Input::Read(1));
     leader.receive(2, confirm(2, 1));
@@ -112,20 +111,20 @@ fn a_read_that_is_asked_for_again_is_the_same_read() {
 
 /// A lost request to confirm the leadership is repeated with the next heartbeat. §8, §5.5
 #[test]
-fn a_lost_question_is_repeated_with_the_next_heartbeat() {
+fn a_lost_confirmation_request_is_resent_with_the_next_heartbeat() {
     let mut leader = leader();
     leader.step(Input::Read(1));
-    let beat = leader.run_out(Timer::Heartbeat);
-    assert!(beat.contains(&(5, ask(2, 1))));
+    let heartbeat = leader.run_out(Timer::Heartbeat);
+    assert!(heartbeat.contains(&(5, ask(2, 1))));
     leader.receive(2, confirm(2, 1));
     leader.receive(3, confirm(2, 1));
-    let beat = leader.run_out(Timer::Heartbeat);
-    assert!(!beat.contains(&(5, ask(2, 1))), "no read waits");
+    let heartbeat = leader.run_out(Timer::Heartbeat);
+    assert!(!heartbeat.contains(&(5, ask(2, 1))), "no read is pending");
 }
 
-/// A leader alone is a majority. §8
+/// A single server is a majority. §8
 #[test]
-fn a_leader_alone_answers_at_once() {
+fn a_single_server_answers_immediately() {
     let mut leader = Lone::leader(1, 2, &[]);
     leader.step(Input::Read(1));
     assert_eq!(answered(&leader), [], "nothing of its term is committed");
@@ -135,7 +134,7 @@ fn a_leader_alone_answers_at_once() {
     assert_eq!(answered(&leader), [(2, 1)]);
 }
 
-/// A deposed leader never answers: nobody in a later term confirms it. §8
+/// A deposed leader never answers, because servers in a later term do not confirm it. §8
 #[test]
 fn a_deposed_leader_does_not_answer() {
     let mut follower = Lone::with(3, sheet(3, None, &[1]));
@@ -149,29 +148,29 @@ fn a_deposed_leader_does_not_answer() {
     assert_eq!((leader.role(), answered(&leader)), (Follower, vec![]));
 }
 
-/// A leader in the minority answers no read, whatever the other side has written. §8
+/// A leader in a minority partition answers no reads. §8
 #[test]
 fn a_leader_in_the_minority_answers_no_read() {
-    let mut table = Table::of(5);
-    let old = table.elect();
-    table.does(request("a"));
-    table.run(200_000);
-    let other = table.members().without(old).iter().next().expect("four follow");
-    table.split_off(&[old.number(), other.number()]);
-    table.does(Command::Read(Some(old)));
-    let events = table.run(3_000_000);
-    assert!(table.server(old.number()).is_leader(), "it has not heard of its successor");
-    assert_eq!(table.cluster.leaders().count(), 2);
+    let mut sim = Table::of(5);
+    let old = sim.elect();
+    sim.does(request("a"));
+    sim.run(200_000);
+    let other = sim.members().without(old).iter().next().expect("there are followers");
+    sim.split_off(&[old.number(), other.number()]);
+    sim.does(Command::Read(Some(old)));
+    let events = sim.run(3_000_000);
+    assert!(sim.server(old.number()).is_leader(), "it has not heard of its successor");
+    assert_eq!(sim.cluster.leaders().count(), 2);
     assert!(!events.iter().any(|kind| matches!(
         kind,
         EventKind::Client(ClientEvent::Read(_, _, cluster::ReadNews::Answered(_)))
     )));
-    assert_eq!(table.cluster.clients().waiting(), 1);
+    assert_eq!(sim.cluster.clients().waiting(), 1);
 }
 
-/// A note about a read is a word from the leader: the follower waits anew. §8, §5.2
+/// A `ReadIndex` from the leader resets the follower's election timer. §8, §5.2
 #[test]
-fn a_read_index_note_is_a_word_from_the_leader() {
+fn a_read_index_request_resets_the_election_timer() {
     let mut follower = Lone::with(3, sheet(2, None, &[1]));
     follower.now = 100_000;
     assert_eq!(follower.receive(2, ask(2, 3)), [(2, confirm(2, 3))]);
@@ -181,7 +180,7 @@ fn a_read_index_note_is_a_word_from_the_leader() {
 
 /// A server that is not the leader redirects a read to the leader. §8
 #[test]
-fn who_does_not_lead_takes_no_read() {
+fn a_follower_redirects_reads() {
     let mut follower = Lone::with(3, sheet(2, None, &[1]));
     follower.step(Input::Read(1));
     assert!(follower.fired(Rule::RedirectClient));
@@ -191,14 +190,14 @@ fn who_does_not_lead_takes_no_read() {
         event.effect,
         Effect::ReadRedirected { id: 2, leader: Some(leader) } if leader == s(2)
     )));
-    let mut table = Table::of(3);
-    table.refuses(Command::Read(None), Refusal::NoLeader);
+    let mut sim = Table::of(3);
+    sim.refuses(Command::Read(None), Refusal::NoLeader);
 }
 
-/// A read that waits for the word of a server that is removed is answered by those who stay, even
-/// if that is the leader alone. §8, §6
+/// A read that is waiting for a removed server is confirmed by the remaining voters, even if only
+/// the leader remains. §8, §6
 #[test]
-fn a_read_does_not_wait_for_who_is_no_member_any_more() {
+fn a_read_does_not_wait_for_a_removed_server() {
     let mut leader = Lone::leader(2, 2, &[]);
     leader.request("a");
     leader.match_all(2);
@@ -210,7 +209,7 @@ fn a_read_does_not_wait_for_who_is_no_member_any_more() {
     assert_eq!(answered(&leader), [(1, 1)]);
 }
 
-/// Reads go by the members: in a joint configuration both majorities confirm. §8, §6
+/// In a joint configuration, both majorities must confirm a read. §8, §6
 #[test]
 fn in_a_joint_configuration_both_majorities_confirm_a_read() {
     let mut leader = Lone::leader(3, 2, &[]);

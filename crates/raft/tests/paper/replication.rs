@@ -10,7 +10,7 @@ use test_support::{
     sheet, terms, value,
 };
 
-/// A leader that has just been elected, all of whose followers hold what it holds.
+/// Returns a newly elected leader whose followers all have its entire log.
 fn leader_with_followers(count: usize, term: u64, log: &[u64]) -> Lone {
     let mut server = Lone::leader(count, term, log);
     for follower in 2..=count {
@@ -19,10 +19,10 @@ fn leader_with_followers(count: usize, term: u64, log: &[u64]) -> Lone {
     server
 }
 
-/// The terms of the entries in an AppendEntries, and the place before them.
+/// Returns the `prevLogIndex` of an `AppendEntries` and the terms of its entries.
 fn content(message: &Message) -> (u64, Vec<u64>) {
     let Message::AppendEntries(AppendEntries { prev, entries, .. }) = message else {
-        panic!("this is no AppendEntries: {message:?}");
+        panic!("expected AppendEntries: {message:?}");
     };
     (prev.index, entries.iter().map(|entry| entry.term).collect())
 }
@@ -38,10 +38,10 @@ fn a_leader_appends_a_command_and_sends_it_to_all() {
     assert_eq!(server.commit(), 0, "it is not committed yet");
 }
 
-/// A request goes out to all at once, whether or not an earlier one has been answered: then with
-/// everything from nextIndex on. §5.3
+/// A command is sent immediately, along with everything from `nextIndex` on, even if earlier
+/// requests are unacknowledged. §5.3
 #[test]
-fn a_command_goes_out_while_another_is_still_unanswered() {
+fn a_command_is_sent_while_another_is_unacknowledged() {
     let mut server = leader_with_followers(3, 1, &[]);
     server.request("x");
     for (_, message) in server.request("y") {
@@ -49,10 +49,10 @@ fn a_command_goes_out_while_another_is_still_unanswered() {
     }
 }
 
-/// An entry is committed when the leader that made it knows it on a majority; then the leader
-/// applies it and the client has its answer. §5.3
+/// An entry is committed once the leader that created it has replicated it on a majority. The
+/// leader then applies it. §5.3
 #[test]
-fn an_entry_is_committed_once_a_majority_holds_it() {
+fn an_entry_is_committed_once_a_majority_stores_it() {
     for (count, followers) in
         [(1, 0), (2, 1), (3, 1), (4, 2), (5, 2), (6, 3), (7, 3), (8, 4), (9, 4)]
     {
@@ -67,7 +67,7 @@ fn an_entry_is_committed_once_a_majority_holds_it() {
     }
 }
 
-/// Two acknowledgments of the same follower are one copy. §5.3
+/// Two acknowledgments from the same follower count as one replica. §5.3
 #[test]
 fn an_acknowledgment_counts_once() {
     let mut server = leader_with_followers(5, 1, &[]);
@@ -78,7 +78,7 @@ fn an_acknowledgment_counts_once() {
     assert_eq!(server.commit(), 0);
 }
 
-/// Committing an entry commits all entries before it, those of earlier leaders too. §5.3
+/// Committing an entry commits all preceding entries, including those of earlier leaders. §5.3
 #[test]
 fn a_committed_entry_commits_all_before_it() {
     for log in [&[][..], &[2], &[1, 2], &[1]] {
@@ -91,13 +91,13 @@ fn a_committed_entry_commits_all_before_it() {
     }
 }
 
-/// The leader tells in later AppendEntries, heartbeats too, how far it has committed; a follower
-/// that learns of it applies, in the order of the log. §5.3
+/// Later `AppendEntries`, including heartbeats, carry the leader's `commitIndex`. A follower then
+/// applies the entries in log order. §5.3
 #[test]
 fn the_commit_index_reaches_followers_with_the_next_append_entries() {
     let mut server = leader_with_followers(3, 1, &[]);
     server.request("x");
-    assert_eq!(server.receive(2, accepted(1, 1)), [], "not by a message of its own");
+    assert_eq!(server.receive(2, accepted(1, 1)), [], "a commit sends no message");
     assert_eq!(server.commit(), 1);
     for (_, message) in server.run_out(Timer::Heartbeat) {
         assert!(matches!(message, Message::AppendEntries(AppendEntries { commit: 1, .. })));
@@ -112,16 +112,16 @@ fn the_commit_index_reaches_followers_with_the_next_append_entries() {
     assert_eq!(follower.just_applied(), [3]);
 }
 
-/// A commit index that goes back, in a late message, takes nothing back. §5.3
+/// A lower `commitIndex` in a delayed message has no effect. §5.3
 #[test]
-fn a_late_commit_index_takes_nothing_back() {
+fn the_commit_index_never_decreases() {
     let mut follower = Lone::with(3, sheet(1, None, &[1, 1, 1]));
     follower.receive(2, append_entries(1, at(3, 1), &[], 3));
     follower.receive(2, append_entries(1, at(3, 1), &[], 1));
     assert_eq!((follower.commit(), follower.just_applied()), (3, vec![]));
 }
 
-/// A heartbeat carries what follows nextIndex, if there is anything. §5.3, Figure 2
+/// A heartbeat carries any entries from `nextIndex` on. §5.3, Figure 2
 #[test]
 fn a_heartbeat_carries_the_entries_from_next_index() {
     let mut server = leader_with_followers(3, 1, &[]);
@@ -132,25 +132,25 @@ fn a_heartbeat_carries_the_entries_from_next_index() {
     assert_eq!(contents, [(2, (1, vec![])), (3, (0, vec![1]))]);
 }
 
-/// One slow follower does not hold a command up. §5
+/// A minority of slow followers does not delay a command. §5
 #[test]
-fn a_slow_minority_does_not_hold_a_command_up() {
-    let mut table = Table::of(5);
-    let leader = table.elect();
-    let slow: Vec<_> = table.members().without(leader).iter().take(2).collect();
-    slow.iter().for_each(|&server| drop(table.does(Command::Pause(server))));
-    table.does(request("x"));
-    let happened = table.run(30_000);
+fn a_slow_minority_does_not_delay_a_command() {
+    let mut sim = Table::of(5);
+    let leader = sim.elect();
+    let slow: Vec<_> = sim.members().without(leader).iter().take(2).collect();
+    slow.iter().for_each(|&server| drop(sim.does(Command::Pause(server))));
+    sim.does(request("x"));
+    let events = sim.run(30_000);
     assert!(
-        happened.contains(&EventKind::Client(ClientEvent::Answered(leader, value("x")))),
+        events.contains(&EventKind::Client(ClientEvent::Answered(leader, value("x")))),
         "one round of messages"
     );
 }
 
-/// The leader goes on sending, even after it has answered the client, until every follower holds
+/// The leader keeps retrying, even after it has answered the client, until every follower stores
 /// every entry. §5.3
 #[test]
-fn a_leader_keeps_sending_until_all_hold_all_entries() {
+fn a_leader_retries_until_all_followers_store_all_entries() {
     let mut server = leader_with_followers(3, 1, &[]);
     server.request("x");
     server.receive(2, accepted(1, 1));
@@ -163,10 +163,10 @@ fn a_leader_keeps_sending_until_all_hold_all_entries() {
     assert_eq!(server.ends_at(Timer::Retry), None);
 }
 
-/// The leader sends index and term of the entry before the new ones; a follower that does not
-/// find that entry in its log refuses. §5.3
+/// A follower rejects new entries unless its log contains the index and term of the entry that
+/// precedes them. §5.3
 #[test]
-fn a_follower_refuses_entries_that_do_not_join_its_log() {
+fn a_follower_rejects_entries_that_fail_the_consistency_check() {
     let ours = [1, 1, 2];
     for (prev, reason) in [
         (at(0, 0), None),
@@ -184,24 +184,23 @@ fn a_follower_refuses_entries_that_do_not_join_its_log() {
             Effect::Refused { reason, .. } => Some(reason),
             _ => None,
         });
-        assert_eq!(given, reason, "entries behind {prev}");
+        assert_eq!(given, reason, "entries after {prev}");
         let expected =
             if reason.is_none() { accepted(3, prev.index) } else { refused_at(3, prev.index) };
         assert_eq!(answer, [(2, expected)]);
-        assert_eq!(server.log(), ours, "nothing is written or removed");
+        assert_eq!(server.log(), ours, "the log is unchanged");
     }
 }
 
-/// A refusal leaves even a conflicting log as it is: only entries replace entries. §5.3
+/// A rejected request leaves even a conflicting log unchanged. §5.3
 #[test]
-fn a_refused_request_removes_nothing() {
+fn a_rejected_request_truncates_nothing() {
     let mut server = Lone::with(3, sheet(3, None, &[1, 2, 2]));
     server.receive(2, append_entries(3, at(3, 3), &[3], 0));
     assert_eq!(server.log(), [1, 2, 2]);
 }
 
-/// Where an entry conflicts with the leader's, it and all behind it go, and the leader's take
-/// their place. §5.3
+/// A conflicting entry and all entries after it are replaced by the leader's. §5.3
 #[test]
 fn the_leaders_entries_replace_conflicting_ones() {
     for (ours, prev, new, after) in [
@@ -215,11 +214,12 @@ fn the_leaders_entries_replace_conflicting_ones() {
         let mut server = Lone::with(3, sheet(4, None, ours));
         let answer = server.receive(2, append_entries(4, prev, new, 0));
         assert_eq!(answer, [(2, accepted(4, prev.index + new.len() as u64))]);
-        assert_eq!(server.log(), after, "{ours:?} and {new:?} behind {prev}");
+        assert_eq!(server.log(), after, "{ours:?} and {new:?} after {prev}");
     }
 }
 
-/// A late AppendEntries whose entries match is no conflict: nothing behind them goes. Figure 2
+/// A delayed `AppendEntries` whose entries match is not a conflict, so later entries are kept.
+/// Figure 2
 #[test]
 fn a_late_append_entries_that_matches_does_not_truncate() {
     let mut server = Lone::with(3, sheet(1, None, &[]));
@@ -237,10 +237,10 @@ fn a_late_append_entries_that_matches_does_not_truncate() {
     }
 }
 
-/// When a leader comes to power, nextIndex of every follower is the index behind its last entry,
-/// and matchIndex is 0. §5.3, Figure 2
+/// A new leader initializes each `nextIndex` to its last index plus one, and each `matchIndex` to
+/// 0. §5.3, Figure 2
 #[test]
-fn next_index_starts_behind_the_leaders_last_entry() {
+fn next_index_starts_after_the_leaders_last_entry() {
     let server = Lone::leader(5, 3, &[1, 2, 2]);
     for follower in 2..=5 {
         assert_eq!(server.progress(follower), (4, 0));
@@ -248,26 +248,27 @@ fn next_index_starts_behind_the_leaders_last_entry() {
     assert!(server.sent().iter().all(|(_, message)| content(message) == (3, vec![])));
 }
 
-/// After a refusal the leader goes back by one entry and tries again, until the logs meet. §5.3
+/// After a rejection the leader decrements `nextIndex` and retries, until the logs match. §5.3
 #[test]
-fn after_a_refusal_the_leader_goes_back_one_entry_at_a_time() {
+fn the_leader_backs_up_one_entry_per_rejection() {
     let mut server = Lone::leader(3, 3, &[1, 1, 2, 2]);
     for prev in (0..=3).rev() {
         let sent = server.hear_refusal(2, 3);
-        let [(2, message)] = &sent[..] else { panic!("S2 is asked again at once: {sent:?}") };
+        let [(2, message)] = &sent[..] else { panic!("expected a retry to S2: {sent:?}") };
         assert_eq!(content(message), (prev, [1, 1, 2, 2][prev as usize..].to_vec()));
         assert_eq!(server.progress(2), (prev + 1, 0));
         assert!(server.fired(Rule::BackUp));
     }
-    assert_eq!(server.hear_refusal(2, 3), [], "before the first entry there is nothing");
+    assert_eq!(server.hear_refusal(2, 3), [], "it cannot back up further");
     assert_eq!(server.progress(2), (1, 0));
     server.receive(2, accepted(3, 4));
     assert_eq!(server.progress(2), (5, 4));
 }
 
-/// After a success nextIndex and matchIndex follow, and what is left is sent on. §5.3
+/// After a success the leader advances `nextIndex` and `matchIndex` and sends the remaining
+/// entries. §5.3
 #[test]
-fn after_a_success_the_leader_sends_what_is_left() {
+fn after_a_success_the_leader_sends_the_remaining_entries() {
     let config = Config { max_entries: 2, ..Config::default() };
     let mut server = Lone::configured_leader(3, config, 3, &[1, 1, 1, 2, 2]);
     server.receive(2, accepted(3, 0));
@@ -283,7 +284,7 @@ fn after_a_success_the_leader_sends_what_is_left() {
     }
 }
 
-/// At most `max-entries` entries go into one AppendEntries. Figure 2 leaves it open
+/// One `AppendEntries` carries at most `max_entries` entries. Figure 2 leaves the batch size open.
 #[test]
 fn an_append_entries_carries_no_more_than_max_entries() {
     for max_entries in 1..=3 {
@@ -313,24 +314,24 @@ fn a_late_success_does_not_move_match_index_back() {
     }
 }
 
-/// A refusal that arrives after the logs have met changes nothing. Figure 2
+/// A rejection that arrives after the logs are known to match changes nothing. Figure 2
 #[test]
-fn a_late_refusal_changes_nothing() {
+fn a_late_rejection_changes_nothing() {
     let mut server = leader_with_followers(3, 2, &[1, 1]);
     assert_eq!(server.hear_refusal(2, 2), []);
     assert_eq!(server.progress(2), (3, 2));
     assert!(server.fired(Rule::LateReply));
-    let says_why = server.step_events.iter().any(|event| {
+    let has_reason = server.step_events.iter().any(|event| {
         let reason = Reason::AlreadyMatched(2);
         event.effect
             == Effect::Ignored { from: s(2), kind: MessageKind::AppendEntriesReply, reason }
     });
-    assert!(says_why, "and says why: {:?}", server.step_events);
+    assert!(has_reason, "the reason is reported: {:?}", server.step_events);
 }
 
-/// A refusal that arrives twice, and several of one place, are one step back. Figure 2, §5.5
+/// Repeated rejections of the same index back up only once. Figure 2, §5.5
 #[test]
-fn several_refusals_of_one_place_are_one_step_back() {
+fn repeated_rejections_back_up_once() {
     let mut server = Lone::leader(3, 3, &[1, 2, 2]);
     assert_eq!(server.receive(2, refused_at(3, 3)).len(), 1);
     for _ in 0..3 {
@@ -342,9 +343,9 @@ fn several_refusals_of_one_place_are_one_step_back() {
     assert_eq!(server.progress(2), (2, 0));
 }
 
-/// A success that arrives twice makes the leader send once: doubled notes do not breed. Figure 2
+/// A duplicated success triggers only one request, so duplicates do not multiply. Figure 2
 #[test]
-fn a_doubled_success_sends_nothing_twice() {
+fn a_duplicated_success_triggers_no_request() {
     let config = Config { max_entries: 1, ..Config::default() };
     let mut server = Lone::configured_leader(3, config, 3, &[1, 1, 1]);
     for _ in 0..3 {
@@ -352,10 +353,10 @@ fn a_doubled_success_sends_nothing_twice() {
     }
     assert_eq!(server.receive(2, accepted(3, 1)).len(), 1);
     assert_eq!(server.receive(2, accepted(3, 1)), []);
-    assert!(server.ends_at(Timer::Retry).is_some(), "what is lost is sent again in time");
+    assert!(server.ends_at(Timer::Retry).is_some(), "a lost request will be retried");
 }
 
-/// A reply that arrives when its receiver leads no more changes nothing. §5.3
+/// A reply to a server that is no longer leader changes nothing. §5.3
 #[test]
 fn a_reply_to_a_former_leader_changes_nothing() {
     let mut server = Lone::with(3, sheet(2, None, &[1]));
@@ -385,10 +386,10 @@ fn a_leader_only_appends_to_its_own_log() {
     assert_eq!(server.log(), [1, 1, 2]);
 }
 
-/// Figure 7: the leader brings every follower's log into line with its own, whatever the
-/// follower lacks or has too much. §5.3
+/// Figure 7: the leader makes every follower's log match its own, whether the follower has missing
+/// entries, extra entries or both. §5.3
 #[test]
-fn figure_7_the_leader_brings_every_log_into_line() {
+fn figure_7_the_leader_repairs_every_log() {
     let leader = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
     let followers = [
         ("a", 6, &[1, 1, 1, 4, 4, 5, 5, 6, 6][..]),
@@ -398,31 +399,31 @@ fn figure_7_the_leader_brings_every_log_into_line() {
         ("e", 4, &[1, 1, 1, 4, 4, 4, 4]),
         ("f", 3, &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]),
     ];
-    let mut sheets = vec![sheet(7, None, &leader)];
-    sheets.extend(followers.iter().map(|(_, term, log)| sheet(*term, None, log)));
-    let mut table = Table::booted(&sheets);
-    table.elect_by_hand(1);
-    assert_eq!(table.term(1), 8);
+    let mut states = vec![sheet(7, None, &leader)];
+    states.extend(followers.iter().map(|(_, term, log)| sheet(*term, None, log)));
+    let mut sim = Table::booted(&states);
+    sim.elect_by_hand(1);
+    assert_eq!(sim.term(1), 8);
     let voters: Vec<usize> =
-        (1..=7).filter(|&n| table.node(n).persistent().voted_for == Some(s(1))).collect();
+        (1..=7).filter(|&n| sim.node(n).persistent().voted_for == Some(s(1))).collect();
     assert_eq!(voters, [1, 2, 3, 6, 7], "c and d are more up to date");
-    // Without an entry of its own to send, the leader has nothing that conflicts with the extra
-    // entries of c and d.
-    assert_eq!((table.log(4).len(), table.log(5).len()), (11, 12));
-    table.does(request("x"));
-    table.settle();
-    table.does(Command::Heartbeat(s(1)));
-    table.settle();
+    // Until the leader has an entry of its own, nothing conflicts with the extra entries of (c) and
+    // (d).
+    assert_eq!((sim.log(4).len(), sim.log(5).len()), (11, 12));
+    sim.does(request("x"));
+    sim.settle();
+    sim.does(Command::Heartbeat(s(1)));
+    sim.settle();
     for (nth, (name, ..)) in followers.iter().enumerate() {
         let follower = nth + 2;
         assert_eq!(
-            table.node(follower).persistent().log,
-            table.node(1).persistent().log,
+            sim.node(follower).persistent().log,
+            sim.node(1).persistent().log,
             "follower ({name})"
         );
-        assert_eq!(table.commit(follower), 11, "follower ({name})");
+        assert_eq!(sim.commit(follower), 11, "follower ({name})");
     }
-    assert_eq!(table.cluster.violation(), None);
+    assert_eq!(sim.cluster.violation(), None);
 }
 
 /// Figure 7 again, with each follower alone and one entry per message, over a network that
@@ -432,50 +433,50 @@ fn figure_7_holds_on_a_bad_network() {
     let [leader, followers @ ..] = FIGURE_7;
     for (seed, follower) in (1..).zip(followers) {
         // The third server only helps the leader win.
-        let mut table = Table::booted(&[
+        let mut sim = Table::booted(&[
             sheet(7, None, leader),
             sheet(7, None, follower),
             sheet(7, None, leader),
         ]);
-        table.elect_by_hand(1);
-        table.does(request("x"));
-        let mut settings = *table.cluster.settings();
+        sim.elect_by_hand(1);
+        sim.does(request("x"));
+        let mut settings = *sim.cluster.settings();
         settings.latency_min_us = 0;
         settings.latency_max_us = 60_000;
         settings.loss_percent = 20;
         settings.duplication_percent = 30;
         settings.raft.max_entries = 1;
-        // Nobody else is to stand: this is about replication.
+        // Prevent other elections, since this test is about replication.
         settings.raft.election_timeout_min_us = 50_000_000;
         settings.raft.election_timeout_max_us = 60_000_000;
         settings.seed = seed;
-        table.does(Command::Set(settings));
-        table.does(Command::Heartbeat(s(1)));
-        table.does(Command::Flow);
-        table.until("equal logs", |table| table.log(2) == table.log(1) && table.commit(2) == 11);
-        assert_eq!((table.term(1), table.role(1)), (8, Leader));
+        sim.does(Command::Set(settings));
+        sim.does(Command::Heartbeat(s(1)));
+        sim.does(Command::Flow);
+        sim.until("equal logs", |sim| sim.log(2) == sim.log(1) && sim.commit(2) == 11);
+        assert_eq!((sim.term(1), sim.role(1)), (8, Leader));
     }
 }
 
-/// A new leader needs to do nothing special to restore the logs: it sends and the checks do the
-/// rest; a follower's log agrees up to matchIndex. §5.3
+/// A new leader needs no special action to repair logs: the consistency check makes each follower's
+/// log match up to `matchIndex`. §5.3
 #[test]
 fn logs_agree_up_to_match_index() {
     let mut server = Lone::leader(3, 3, &[1, 2, 2]);
     server.hear_refusal(2, 3);
     let sent = server.hear_refusal(2, 3);
     let mut follower = Lone::with(3, sheet(3, None, &[1, 1, 1]));
-    let answers = follower.receive(1, sent[0].1.clone());
-    assert_eq!(answers, [(1, accepted(3, 3))]);
+    let replies = follower.receive(1, sent[0].1.clone());
+    assert_eq!(replies, [(1, accepted(3, 3))]);
     assert_eq!(follower.server.persistent().log, server.server.persistent().log);
     assert_eq!(terms(&follower.server.persistent().log), [1, 2, 2]);
     assert_eq!(follower.server.persistent().log.get(2), Some(&entry(2, 2)));
 }
 
-/// Entries flow from the leader only: nobody else takes a client's command, but names the leader
-/// if it knows one. §5, §8
+/// Only the leader accepts commands. Other servers redirect the client, naming the leader if they
+/// know it. §5, §8
 #[test]
-fn only_a_leader_takes_commands() {
+fn only_a_leader_accepts_commands() {
     let mut follower = Lone::of(3);
     let redirect = |server: &mut Lone| {
         assert_eq!(server.request("x"), []);

@@ -1,4 +1,4 @@
-//! Figure 2 and §5.5: what survives a crash, and what does not.
+//! Figure 2 and §5.5: crashes and restarts.
 
 use cluster::{Command, Node};
 use raft::RoleKind::Follower;
@@ -7,8 +7,7 @@ use test_support::lone::Lone;
 use test_support::table::Table;
 use test_support::{append_entries, at, denied, granted, request, request_vote, s, sheet};
 
-/// The current term, the vote and the log are on stable storage: a restart finds them as they
-/// were. Figure 2
+/// `currentTerm`, `votedFor` and the log are on stable storage and survive a restart. Figure 2
 #[test]
 fn a_restart_keeps_exactly_term_vote_and_log() {
     for mut server in [
@@ -23,10 +22,10 @@ fn a_restart_keeps_exactly_term_vote_and_log() {
     }
 }
 
-/// Commit index, what was applied, the role and the known leader are volatile: after a restart
-/// they start over. Figure 2
+/// `commitIndex`, `lastApplied`, the role and the known leader are volatile and reset on a restart.
+/// Figure 2
 #[test]
-fn a_restart_forgets_all_else() {
+fn a_restart_resets_the_volatile_state() {
     let mut server = Lone::with(3, sheet(2, None, &[1, 1]));
     server.receive(2, append_entries(2, at(2, 1), &[2], 3));
     assert_eq!((server.commit(), server.server.applied().count()), (3, 3));
@@ -40,7 +39,7 @@ fn a_restart_forgets_all_else() {
 /// Entries applied before the crash are applied again, in the same order, once the leader sends its
 /// commit index. §5.3
 #[test]
-fn what_is_committed_is_applied_again_after_a_restart() {
+fn committed_entries_are_reapplied_after_a_restart() {
     let mut server = Lone::with(3, sheet(2, None, &[1, 1, 2]));
     server.receive(2, append_entries(2, at(3, 2), &[], 3));
     let before = server.just_applied();
@@ -50,9 +49,9 @@ fn what_is_committed_is_applied_again_after_a_restart() {
     assert_eq!(before, [1, 2, 3]);
 }
 
-/// A voter that restarts within the term remembers whom it gave its vote. Figure 2, §5.2
+/// A voter that restarts remembers its vote. Figure 2, §5.2
 #[test]
-fn a_restart_does_not_bring_a_second_vote() {
+fn a_restart_does_not_allow_a_second_vote() {
     let mut server = Lone::of(3);
     assert_eq!(server.receive(2, request_vote(1, at(0, 0))), [(2, granted(1))]);
     server.restart();
@@ -60,51 +59,51 @@ fn a_restart_does_not_bring_a_second_vote() {
     assert_eq!(server.receive(2, request_vote(1, at(0, 0))), [(2, granted(1))]);
 }
 
-/// A candidate that restarts has voted for itself and waits like every follower. §5.2
+/// A candidate restarts as a follower that has already voted for itself. §5.2
 #[test]
 fn a_restarted_candidate_has_used_its_own_vote() {
     let mut server = Lone::candidate(3, 2, &[1]);
     server.restart();
     assert_eq!(server.receive(2, request_vote(2, at(1, 1))), [(2, denied(2))]);
     server.receive(3, granted(2));
-    assert_eq!(server.role(), Follower, "votes for the old candidacy are of no use");
+    assert_eq!(server.role(), Follower, "votes for the old candidacy are ignored");
     server.run_out(Timer::Election);
     assert_eq!(server.term(), 3);
 }
 
-/// Requests to a crashed server are made again until it is back and answers. §5.5
+/// Requests to a crashed server are retried until it restarts and replies. §5.5
 #[test]
-fn a_crashed_follower_catches_up_when_it_is_back() {
-    let mut table = Table::of(3);
-    let leader = table.elect();
-    let follower = table.members().without(leader).iter().next().expect("there are others");
-    table.does(Command::Crash(follower));
+fn a_crashed_follower_catches_up_after_restarting() {
+    let mut sim = Table::of(3);
+    let leader = sim.elect();
+    let follower = sim.members().without(leader).iter().next().expect("there are others");
+    sim.does(Command::Crash(follower));
     for text in ["a", "b", "c"] {
-        table.does(request(text));
-        table.run(30_000);
+        sim.does(request(text));
+        sim.run(30_000);
     }
-    assert_eq!(table.leader(), leader, "two of three are enough");
-    assert_eq!(table.commit(leader.number()), 3);
-    table.run(2_000_000);
-    assert!(matches!(table.node(follower.number()), Node::Crashed { .. }));
-    table.does(Command::Restart(follower));
-    table.run(500_000);
-    assert_eq!(table.log(follower.number()), table.log(leader.number()));
-    assert_eq!(table.commit(follower.number()), 3);
+    assert_eq!(sim.leader(), leader, "two of three are enough");
+    assert_eq!(sim.commit(leader.number()), 3);
+    sim.run(2_000_000);
+    assert!(matches!(sim.node(follower.number()), Node::Crashed { .. }));
+    sim.does(Command::Restart(follower));
+    sim.run(500_000);
+    assert_eq!(sim.log(follower.number()), sim.log(leader.number()));
+    assert_eq!(sim.commit(follower.number()), 3);
 }
 
-/// A server that crashed after it did what was asked, but before it answered, is asked again and
-/// does no harm by doing it again. §5.5
+/// If a server crashes after handling a request but before replying, handling the retry is
+/// harmless. §5.5
 #[test]
-fn a_request_that_was_done_before_the_crash_can_be_repeated() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("a"));
-    table.deliver(1, 2);
-    table.crash(&[2]);
-    table.clear();
-    table.does(Command::Restart(s(2)));
-    table.does(Command::Heartbeat(s(1)));
-    table.settle();
-    assert_eq!((table.log(2), table.commit(1)), (vec![1], 1));
+fn a_request_handled_before_a_crash_can_be_repeated() {
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.does(request("a"));
+    sim.deliver(1, 2);
+    sim.crash(&[2]);
+    sim.clear();
+    sim.does(Command::Restart(s(2)));
+    sim.does(Command::Heartbeat(s(1)));
+    sim.settle();
+    assert_eq!((sim.log(2), sim.commit(1)), (vec![1], 1));
 }

@@ -1,4 +1,4 @@
-//! §5.4: who may be elected, and what counts as committed.
+//! §5.4: the election restriction and the commit rule.
 
 use cluster::Command;
 use raft::RoleKind::{Candidate, Leader};
@@ -9,9 +9,9 @@ use test_support::{
     accepted, append_entries, at, denied, granted, request, request_vote, s, sheet,
 };
 
-/// The call for votes tells about the candidate's log. §5.4.1
+/// A `RequestVote` carries the index and term of the candidate's last entry. §5.4.1
 #[test]
-fn a_candidate_tells_the_end_of_its_log() {
+fn a_vote_request_carries_the_last_log_entry() {
     for (log, last) in [(&[][..], at(0, 0)), (&[1], at(1, 1)), (&[1, 1, 3], at(3, 3))] {
         let mut server = Lone::with(3, sheet(3, None, log));
         let ask = request_vote(4, last);
@@ -19,13 +19,12 @@ fn a_candidate_tells_the_end_of_its_log() {
     }
 }
 
-/// Of two logs that end in different terms, the one with the later term is more up to date; if
-/// they end in the same term, the longer one. A voter refuses a candidate whose log is less up
-/// to date than its own. §5.4.1
+/// The log whose last entry has the later term is more up-to-date. If the terms are equal, the
+/// longer log is. A voter denies a candidate whose log is less up-to-date than its own. §5.4.1
 #[test]
-fn a_voter_refuses_a_candidate_whose_log_is_behind() {
+fn a_voter_denies_a_candidate_with_a_less_up_to_date_log() {
     for (voter, candidate, vote) in [
-        // The same last term: the longer log.
+        // Equal last terms: the longer log wins.
         (&[1][..], at(1, 1), true),
         (&[1], at(2, 1), true),
         (&[1, 1], at(1, 1), false),
@@ -49,9 +48,9 @@ fn a_voter_refuses_a_candidate_whose_log_is_behind() {
     }
 }
 
-/// A voter that refused for the log's sake still has its vote. §5.4.1
+/// A voter that denied a candidate because of its log can still vote for another. §5.4.1
 #[test]
-fn a_vote_that_was_refused_can_go_to_a_better_candidate() {
+fn a_denied_vote_can_go_to_another_candidate() {
     let mut server = Lone::with(3, sheet(2, None, &[1, 2]));
     assert_eq!(server.receive(2, request_vote(3, at(1, 1))), [(2, denied(3))]);
     assert_eq!(server.receive(3, request_vote(3, at(2, 2))), [(3, granted(3))]);
@@ -63,19 +62,19 @@ fn a_vote_that_was_refused_can_go_to_a_better_candidate() {
 fn a_candidate_that_lacks_a_committed_entry_is_not_elected() {
     let with = sheet(2, None, &[1, 2]);
     let without = sheet(2, None, &[1]);
-    let sheets = [without.clone(), with.clone(), with.clone(), with, without];
-    let mut table = Table::booted(&sheets);
+    let states = [without.clone(), with.clone(), with.clone(), with, without];
+    let mut sim = Table::booted(&states);
     for _ in 0..3 {
-        table.does(Command::Timeout(s(1)));
-        table.settle();
-        assert_eq!(table.role(1), Candidate);
+        sim.does(Command::Timeout(s(1)));
+        sim.settle();
+        assert_eq!(sim.role(1), Candidate);
     }
-    table.does(Command::Timeout(s(2)));
-    table.settle();
-    assert_eq!(table.role(2), Leader);
+    sim.does(Command::Timeout(s(2)));
+    sim.settle();
+    assert_eq!(sim.role(2), Leader);
 }
 
-/// A leader commits by counting only entries of its own term. §5.4.2
+/// A leader commits only entries of its own term by counting replicas. §5.4.2
 #[test]
 fn only_entries_of_the_current_term_are_committed_by_counting() {
     for (acknowledged, committed) in [(1, 0), (2, 0), (3, 3)] {
@@ -87,11 +86,11 @@ fn only_entries_of_the_current_term_are_committed_by_counting() {
             matches!(event.effect, Effect::CommitHeldBack { term: 3, .. })
                 && event.rule == Rule::CurrentTermOnly
         });
-        assert_eq!(held_back, committed == 0, "and the reason is told");
+        assert_eq!(held_back, committed == 0, "the reason is reported");
     }
 }
 
-/// With an entry of the current term all entries before it are committed. §5.4.2
+/// Committing an entry of the current term commits all preceding entries. §5.4.2
 #[test]
 fn entries_of_earlier_terms_are_committed_along_with_one_of_the_current_term() {
     let mut server = Lone::leader(5, 4, &[1, 2, 2, 3]);
@@ -103,75 +102,75 @@ fn entries_of_earlier_terms_are_committed_along_with_one_of_the_current_term() {
     assert_eq!(server.just_applied(), [1, 2, 3, 4, 5]);
 }
 
-/// Figure 8 up to (c): S1 holds an entry of term 2, S5 one of term 3 at the same place; S1 leads
-/// term 4 and has brought its entry to a majority.
+/// Builds Figure 8 up to (c). At index 2, S1 has an entry of term 2 and S5 one of term 3. S1 leads
+/// term 4 and has replicated its entry on a majority.
 fn figure_8() -> Table {
-    let mut table = Table::booted(&vec![sheet(1, None, &[1]); 5]);
-    // (a) S1 leads term 2 and brings its entry to S2 only.
-    table.elect_by_hand(1);
-    table.does(request("two"));
-    table.deliver(1, 2);
-    table.clear();
-    assert_eq!((table.log(1), table.log(2), table.log(3)), (vec![1, 2], vec![1, 2], vec![1]));
-    // (b) S1 crashes, S5 leads term 3 by the votes of S3 and S4, and takes another entry.
-    table.crash(&[1]);
-    table.elect_by_hand(5);
-    table.does(request("three"));
-    table.clear();
-    assert_eq!((table.term(5), table.log(5)), (3, vec![1, 3]));
-    // (c) S5 crashes, S1 leads term 4 and goes on.
-    table.crash(&[5]);
-    table.does(Command::Restart(s(1)));
-    table.does(Command::Timeout(s(1)));
-    table.clear();
-    table.does(Command::Timeout(s(1)));
-    table.settle_among(&[1, 2, 3]);
-    table.clear();
-    assert_eq!((table.role(1), table.term(1)), (Leader, 4));
-    assert_eq!([table.log(1), table.log(2), table.log(3)], [[1, 2], [1, 2], [1, 2]]);
-    assert_eq!(table.log(4), [1]);
-    table
+    let mut sim = Table::booted(&vec![sheet(1, None, &[1]); 5]);
+    // (a) S1 leads term 2 and replicates its entry to S2 only.
+    sim.elect_by_hand(1);
+    sim.does(request("two"));
+    sim.deliver(1, 2);
+    sim.clear();
+    assert_eq!((sim.log(1), sim.log(2), sim.log(3)), (vec![1, 2], vec![1, 2], vec![1]));
+    // (b) S1 crashes. S5 wins term 3 with votes from S3 and S4, and accepts a different entry.
+    sim.crash(&[1]);
+    sim.elect_by_hand(5);
+    sim.does(request("three"));
+    sim.clear();
+    assert_eq!((sim.term(5), sim.log(5)), (3, vec![1, 3]));
+    // (c) S5 crashes. S1 wins term 4 and continues replicating.
+    sim.crash(&[5]);
+    sim.does(Command::Restart(s(1)));
+    sim.does(Command::Timeout(s(1)));
+    sim.clear();
+    sim.does(Command::Timeout(s(1)));
+    sim.settle_among(&[1, 2, 3]);
+    sim.clear();
+    assert_eq!((sim.role(1), sim.term(1)), (Leader, 4));
+    assert_eq!([sim.log(1), sim.log(2), sim.log(3)], [[1, 2], [1, 2], [1, 2]]);
+    assert_eq!(sim.log(4), [1]);
+    sim
 }
 
-/// Figure 8 (c) and (d): an entry of an old term on a majority of the servers is not committed,
-/// for a later leader may still overwrite it. §5.4.2
+/// Figure 8 (c) and (d): an entry from an earlier term is not committed just because a majority
+/// stores it, since a later leader can still overwrite it. §5.4.2
 #[test]
 fn figure_8_an_old_entry_on_a_majority_can_still_be_overwritten() {
-    let mut table = figure_8();
-    assert_eq!(table.commit(1), 0, "the entry is not committed by counting");
-    table.crash(&[1]);
-    table.does(Command::Restart(s(5)));
-    table.does(Command::Timeout(s(5)));
-    table.clear();
-    table.does(Command::Timeout(s(5)));
-    table.settle();
-    assert_eq!((table.role(5), table.term(5)), (Leader, 5));
-    assert_eq!([table.log(2), table.log(3), table.log(4)], [[1, 3], [1, 3], [1, 3]]);
-    assert_eq!(table.cluster.violation(), None);
+    let mut sim = figure_8();
+    assert_eq!(sim.commit(1), 0, "the entry is not committed by counting");
+    sim.crash(&[1]);
+    sim.does(Command::Restart(s(5)));
+    sim.does(Command::Timeout(s(5)));
+    sim.clear();
+    sim.does(Command::Timeout(s(5)));
+    sim.settle();
+    assert_eq!((sim.role(5), sim.term(5)), (Leader, 5));
+    assert_eq!([sim.log(2), sim.log(3), sim.log(4)], [[1, 3], [1, 3], [1, 3]]);
+    assert_eq!(sim.cluster.violation(), None);
 }
 
 /// Figure 8 (e): once an entry of its own term is on a majority, the old one is safe as well: S5
 /// can no longer win. §5.4.2
 #[test]
-fn figure_8_an_entry_of_the_current_term_on_top_makes_the_old_one_safe() {
-    let mut table = figure_8();
-    table.does(request("four"));
-    table.settle_among(&[1, 2, 3]);
-    assert_eq!(table.commit(1), 3);
-    table.crash(&[1]);
-    table.does(Command::Restart(s(5)));
+fn figure_8_an_entry_of_the_current_term_makes_the_old_one_safe() {
+    let mut sim = figure_8();
+    sim.does(request("four"));
+    sim.settle_among(&[1, 2, 3]);
+    assert_eq!(sim.commit(1), 3);
+    sim.crash(&[1]);
+    sim.does(Command::Restart(s(5)));
     for _ in 0..5 {
-        table.does(Command::Timeout(s(5)));
-        table.settle();
-        assert_ne!(table.role(5), Leader, "in term {}", table.term(5));
+        sim.does(Command::Timeout(s(5)));
+        sim.settle();
+        assert_ne!(sim.role(5), Leader, "in term {}", sim.term(5));
     }
-    assert_eq!(table.cluster.violation(), None);
+    assert_eq!(sim.cluster.violation(), None);
 }
 
-/// A leader may open its term with an entry of its own, which commits what came before it
-/// without waiting for a client. §8
+/// A leader may start its term with a no-op, which commits the preceding entries without waiting
+/// for a client. §8
 #[test]
-fn a_no_op_at_the_start_of_a_term_commits_what_is_there() {
+fn a_no_op_commits_the_entries_of_earlier_terms() {
     let config = Config { no_op: true, ..Default::default() };
     let mut server = Lone::configured_leader(3, config, 3, &[1, 2]);
     assert_eq!(server.log(), [1, 2, 3]);
@@ -181,7 +180,7 @@ fn a_no_op_at_the_start_of_a_term_commits_what_is_there() {
     );
     server.receive(2, accepted(3, 3));
     assert_eq!(server.commit(), 3);
-    assert_eq!(server.server.applied().count(), 2, "the state machine has no use for it");
+    assert_eq!(server.server.applied().count(), 2, "the no-op adds no value");
 
     let mut server = Lone::leader(3, 3, &[1, 2]);
     assert_eq!(server.log(), [1, 2], "off by default");
@@ -189,9 +188,9 @@ fn a_no_op_at_the_start_of_a_term_commits_what_is_there() {
     assert_eq!(server.commit(), 0);
 }
 
-/// With the no-op, the announcement of a new leader carries it. §8
+/// The new leader's first `AppendEntries` carries the no-op. §8
 #[test]
-fn the_no_op_goes_out_with_the_announcement() {
+fn the_first_append_entries_carries_the_no_op() {
     let config = Config { no_op: true, ..Default::default() };
     let server = Lone::configured_leader(3, config, 3, &[1, 2]);
     let sent = server.sent();
@@ -204,10 +203,10 @@ fn the_no_op_goes_out_with_the_announcement() {
     }
 }
 
-/// A follower's commit index never goes further than what its leader says, nor than what it
-/// knows to agree with the leader's log. §5.3, Figure 2
+/// A follower's `commitIndex` exceeds neither the leader's nor the last index known to match the
+/// leader's log. §5.3, Figure 2
 #[test]
-fn a_follower_commits_as_far_as_the_leader_and_its_own_agreeing_log() {
+fn a_follower_commits_only_entries_known_to_match() {
     for (prev, new, leader_commit, commit) in [
         (at(3, 1), &[][..], 2, 2),
         (at(3, 1), &[], 3, 3),

@@ -1,4 +1,4 @@
-//! §8: clients that try again, and are served once.
+//! §8: client retries and exactly-once semantics.
 
 use cluster::{ClientEvent, Command, EventKind, Property, Settings, Violation};
 use raft::{BreakableRule, Effect, Input, Rule};
@@ -6,8 +6,8 @@ use test_support::lone::Lone;
 use test_support::table::Table;
 use test_support::{append_entries, at, request, s, session, value};
 
-/// Clients that ask again after so many milliseconds; three servers.
-fn patient(retry_ms: u64) -> Table {
+/// Returns three servers whose clients retry after `retry_ms` milliseconds.
+fn with_retries(retry_ms: u64) -> Table {
     Table::with(Settings {
         servers: 3,
         client_retry_us: Some(retry_ms * 1_000),
@@ -15,19 +15,19 @@ fn patient(retry_ms: u64) -> Table {
     })
 }
 
-fn answers(table: &Table) -> usize {
+fn answers(sim: &Table) -> usize {
     let answered = |kind: &EventKind| matches!(kind, EventKind::Client(ClientEvent::Answered(..)));
-    table.events.iter().filter(|event| answered(&event.kind)).count()
+    sim.events.iter().filter(|event| answered(&event.kind)).count()
 }
 
-fn applied(table: &Table, number: usize) -> Vec<&str> {
-    table.server(number).applied().map(raft::Value::as_str).collect()
+fn applied(sim: &Table, number: usize) -> Vec<&str> {
+    sim.server(number).applied().map(raft::Value::as_str).collect()
 }
 
-/// The state machine remembers the latest serial number of each client, and does a command once,
-/// however often it is in the log. §8
+/// The state machine tracks each client's latest serial number and applies a command once, however
+/// often it appears in the log. §8
 #[test]
-fn a_command_is_applied_once_however_often_it_is_in_the_log() {
+fn a_duplicated_command_is_applied_once() {
     let mut leader = Lone::leader(1, 1, &[]);
     let twice = Lone::leader(3, 1, &[]);
     leader.step(Input::Command(session(1, 1), value("a")));
@@ -39,16 +39,16 @@ fn a_command_is_applied_once_however_often_it_is_in_the_log() {
     }
     leader.step(Input::Command(session(2, 1), value("a")));
     leader.match_all(2);
-    assert_eq!(leader.just_applied(), [1, 3], "another client's is another command");
+    assert_eq!(leader.just_applied(), [1, 3], "another client's command is distinct");
     assert!(leader.step_events.iter().any(|event| matches!(
         event.effect,
         Effect::SkippedDuplicate { id, .. } if id.index == 2
     )));
 }
 
-/// A command that has been applied is answered at once, without being executed again. §8
+/// A command that was already applied is answered immediately, without being executed again. §8
 #[test]
-fn a_command_that_was_applied_is_answered_at_once() {
+fn an_applied_command_is_answered_immediately() {
     let mut leader = Lone::leader(1, 1, &[]);
     leader.step(Input::Command(session(1, 1), value("a")));
     assert_eq!(leader.step(Input::Command(session(1, 1), value("a"))), []);
@@ -58,95 +58,93 @@ fn a_command_that_was_applied_is_answered_at_once() {
     assert_eq!(leader.just_applied(), [2], "the next command of the client is a new one");
 }
 
-/// The leader that committed a command crashes before it answers: the client asks another server,
-/// and the command is applied once all the same. §8
+/// If the leader crashes before it answers, the client retries on another server, and the command
+/// is still applied once. §8
 #[test]
-fn a_client_whose_leader_crashed_asks_another_and_is_served_once() {
-    let mut table = patient(400);
-    let leader = table.elect();
-    table.does(Command::Request(Some(leader), value("a")));
-    // Both followers have it; their answers never reach the leader.
-    table.until("the entry is on a follower", |table| {
-        (1..=3).filter(|&number| table.log(number).len() == 1).count() >= 2
+fn a_retry_after_a_leader_crash_is_applied_once() {
+    let mut sim = with_retries(400);
+    let leader = sim.elect();
+    sim.does(Command::Request(Some(leader), value("a")));
+    // Crash the leader once a follower has the entry, before the acknowledgment arrives.
+    sim.until("the entry is on a follower", |sim| {
+        (1..=3).filter(|&number| sim.log(number).len() == 1).count() >= 2
     });
-    table.crash(&[leader.number()]);
-    table.run(5_000_000);
-    assert_eq!((answers(&table), table.cluster.clients().waiting()), (1, 0));
-    let next = table.leader().number();
-    assert_eq!(applied(&table, next), ["a"]);
+    sim.crash(&[leader.number()]);
+    sim.run(5_000_000);
+    assert_eq!((answers(&sim), sim.cluster.clients().waiting()), (1, 0));
+    let next = sim.leader().number();
+    assert_eq!(applied(&sim, next), ["a"]);
     assert!(
-        table
-            .events
+        sim.events
             .iter()
             .any(|event| matches!(event.kind, EventKind::Client(ClientEvent::AskedAgain(..))))
     );
 }
 
-/// A client that asks a follower is sent on to the leader; one that asks a crashed server tries
-/// the next one. §8
+/// A follower redirects the client to the leader. If a server is crashed, the client tries the next
+/// one. §8
 #[test]
-fn a_client_finds_the_leader_by_itself() {
-    let mut table = patient(100);
-    let leader = table.elect();
-    let follower = table.members().without(leader).iter().next().expect("two follow");
-    table.does(Command::Request(Some(follower), value("a")));
-    table.crash(&[follower.number()]);
-    table.does(Command::Request(Some(follower), value("b")));
-    table.run(1_000_000);
-    assert_eq!((answers(&table), table.cluster.clients().waiting()), (2, 0));
-    assert_eq!(applied(&table, leader.number()), ["a", "b"]);
+fn a_client_finds_the_leader() {
+    let mut sim = with_retries(100);
+    let leader = sim.elect();
+    let follower = sim.members().without(leader).iter().next().expect("there are followers");
+    sim.does(Command::Request(Some(follower), value("a")));
+    sim.crash(&[follower.number()]);
+    sim.does(Command::Request(Some(follower), value("b")));
+    sim.run(1_000_000);
+    assert_eq!((answers(&sim), sim.cluster.clients().waiting()), (2, 0));
+    assert_eq!(applied(&sim, leader.number()), ["a", "b"]);
 }
 
-/// A client that tries again is answered by whoever leads, even if nobody did when it came. §8
+/// A client that retries is eventually answered, even if there was no leader at first. §8
 #[test]
-fn a_client_that_comes_before_there_is_a_leader_waits_for_one() {
-    let mut table = patient(100);
-    table.does(request("a"));
-    table.does(Command::Read(None));
-    table.run(3_000_000);
-    assert_eq!((answers(&table), table.cluster.clients().waiting()), (1, 0));
-    assert_eq!(table.cluster.clients().last_read(), Some("a"));
+fn a_client_retries_until_there_is_a_leader() {
+    let mut sim = with_retries(100);
+    sim.does(request("a"));
+    sim.does(Command::Read(None));
+    sim.run(3_000_000);
+    assert_eq!((answers(&sim), sim.cluster.clients().waiting()), (1, 0));
+    assert_eq!(sim.cluster.clients().last_read(), Some("a"));
 }
 
-/// Servers that name old leaders do not keep a client from the one that leads: it asks one after
-/// the other. §8
+/// A client tries each server in turn, so stale redirects cannot keep it from the leader. §8
 #[test]
-fn a_client_asks_one_server_after_the_other_whoever_they_name() {
-    let mut table =
+fn a_client_tries_each_server_despite_stale_redirects() {
+    let mut sim =
         Table::with(Settings { servers: 5, client_retry_us: Some(100_000), ..Settings::default() });
-    table.does(Command::Hold);
-    table.elect_by_hand(1);
-    // S2 and S5 believe in leaders of terms that are over, and each names the other.
-    table.split_off(&[1, 3, 4]);
-    table.forge(2, 5, append_entries(1, at(0, 0), &[], 0));
-    table.forge(5, 2, append_entries(1, at(0, 0), &[], 0));
-    table.does(Command::Pause(s(3)));
-    table.does(Command::Pause(s(4)));
-    table.does(Command::Request(Some(s(2)), value("a")));
-    let asked = |table: &Table| {
-        let by_itself = table.events.iter().filter_map(|event| match event.kind {
+    sim.does(Command::Hold);
+    sim.elect_by_hand(1);
+    // S2 and S5 each believe that the other is the leader.
+    sim.split_off(&[1, 3, 4]);
+    sim.forge(2, 5, append_entries(1, at(0, 0), &[], 0));
+    sim.forge(5, 2, append_entries(1, at(0, 0), &[], 0));
+    sim.does(Command::Pause(s(3)));
+    sim.does(Command::Pause(s(4)));
+    sim.does(Command::Request(Some(s(2)), value("a")));
+    let asked = |sim: &Table| {
+        let retries = sim.events.iter().filter_map(|event| match event.kind {
             EventKind::Client(ClientEvent::AskedAgain(server, ..)) => Some(server.number()),
             _ => None,
         });
-        by_itself.collect::<Vec<_>>()
+        retries.collect::<Vec<_>>()
     };
-    table.run(450_000);
-    assert_eq!(asked(&table), [3, 4, 5, 1]);
+    sim.run(450_000);
+    assert_eq!(asked(&sim), [3, 4, 5, 1]);
 }
 
-/// Without sessions a command that is repeated is executed twice. §8
+/// Without sessions, a retried command is executed twice. §8
 #[test]
 fn without_sessions_a_repeated_command_is_applied_twice() {
-    let mut table = patient(60);
-    table.does(Command::Break(BreakableRule::SessionDedup));
-    let leader = table.elect();
-    let others: Vec<_> = table.members().without(leader).iter().collect();
-    others.iter().for_each(|&other| drop(table.does(Command::Pause(other))));
-    table.does(Command::Request(Some(leader), value("a")));
-    table.run(250_000);
-    assert!(table.log(leader.number()).len() > 1, "it came more than once");
-    others.iter().for_each(|&other| drop(table.does(Command::Resume(other))));
-    table.run(1_000_000);
-    let fell = table.cluster.violation().map(Violation::property);
-    assert_eq!(fell, Some(Property::ExactlyOnce));
+    let mut sim = with_retries(60);
+    sim.does(Command::Break(BreakableRule::SessionDedup));
+    let leader = sim.elect();
+    let others: Vec<_> = sim.members().without(leader).iter().collect();
+    others.iter().for_each(|&other| drop(sim.does(Command::Pause(other))));
+    sim.does(Command::Request(Some(leader), value("a")));
+    sim.run(250_000);
+    assert!(sim.log(leader.number()).len() > 1, "the command was appended more than once");
+    others.iter().for_each(|&other| drop(sim.does(Command::Resume(other))));
+    sim.run(1_000_000);
+    let violated = sim.cluster.violation().map(Violation::property);
+    assert_eq!(violated, Some(Property::ExactlyOnce));
 }

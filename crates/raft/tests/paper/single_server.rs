@@ -1,4 +1,4 @@
-//! Members that change one server at a time (dissertation §4.1), with the repair of 2015.
+//! Single-server membership changes (dissertation §4.1), with the 2015 fix.
 
 use cluster::{Command, Settings};
 use raft::RoleKind::Follower;
@@ -7,27 +7,28 @@ use test_support::lone::Lone;
 use test_support::table::Table;
 use test_support::{joint, s, servers, simple};
 
-fn by_one() -> Config {
+fn single_server() -> Config {
     Config { single_server_changes: true, ..Config::default() }
 }
 
-/// `S1` of four, leading term 2, in which nothing is committed.
+/// Returns `S1` of four as leader of term 2, with nothing committed yet.
 fn just_elected(config: Config) -> Lone {
     let leader = Lone::configured_leader(4, config, 2, &[]);
     assert_eq!((leader.entries(), leader.commit()), (vec!["no-op@2".to_owned()], 0));
     leader
 }
 
-/// The leader of `just_elected`, once its first entry is committed.
+/// Returns the leader from `just_elected` with its first entry committed.
 fn settled() -> Lone {
-    let mut leader = just_elected(by_one());
+    let mut leader = just_elected(single_server());
     leader.match_all(2);
     leader.match_all(3);
     assert_eq!(leader.commit(), 1);
     leader
 }
 
-/// One server comes or goes with one entry, which holds from when it is appended. diss. §4.1
+/// Adding or removing one server takes one entry, which applies as soon as it is appended. diss.
+/// §4.1
 #[test]
 fn one_entry_is_enough_for_one_server() {
     let mut leader = settled();
@@ -39,21 +40,21 @@ fn one_entry_is_enough_for_one_server() {
     assert!(leader.server.is_configuration_committed());
 }
 
-/// Changes that add or remove several servers are made one by one. diss. §4.1
+/// Several servers must be added or removed one at a time. diss. §4.1
 #[test]
-fn several_servers_at_once_are_refused() {
+fn changing_several_servers_at_once_is_rejected() {
     let leader = settled();
     let refusal = |members: &[usize]| leader.server.reason_to_refuse_change(servers(members));
     let several = |changed: &[usize]| Some(ChangeRefusal::SeveralServers(servers(changed)));
     assert_eq!(refusal(&[1, 2]), several(&[3, 4]));
-    assert_eq!(refusal(&[1, 2, 3, 5]), several(&[4, 5]), "one comes, another goes");
+    assert_eq!(refusal(&[1, 2, 3, 5]), several(&[4, 5]), "one added and one removed");
     assert_eq!(refusal(&[1, 2, 3, 4, 5]), None);
 }
 
 /// A leader first commits an entry of its own term. Ongaro to raft-dev, 2015
 #[test]
-fn no_change_begins_before_a_commit_in_the_own_term() {
-    let mut leader = just_elected(by_one());
+fn no_change_begins_before_a_commit_in_the_leaders_term() {
+    let mut leader = just_elected(single_server());
     let refusal = leader.server.reason_to_refuse_change(servers(&[1, 2, 3]));
     assert_eq!(refusal, Some(ChangeRefusal::NothingCommitted(2)));
     leader.change(&[1, 2, 3]);
@@ -64,16 +65,16 @@ fn no_change_begins_before_a_commit_in_the_own_term() {
 }
 
 #[test]
-fn without_that_rule_it_begins_at_once() {
+fn without_that_rule_a_change_begins_immediately() {
     let broken = BrokenRules::default().with(BreakableRule::CommitBeforeChange);
-    let mut leader = just_elected(Config { broken, ..by_one() });
+    let mut leader = just_elected(Config { broken, ..single_server() });
     leader.change(&[1, 2, 3]);
     assert_eq!(leader.entries(), ["no-op@2", "members:S1,S2,S3@2"]);
 }
 
-/// A new server catches up before it votes, and a learner gets its vote by one entry. diss. §4.2.1
+/// A new server catches up before it votes, and demoting it takes one entry. diss. §4.2.1
 #[test]
-fn who_is_new_catches_up_first() {
+fn a_new_server_catches_up_first() {
     let mut leader = settled();
     leader.change(&[1, 2, 3, 4, 5]);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3, 4]));
@@ -86,41 +87,41 @@ fn who_is_new_catches_up_first() {
     assert_eq!(leader.server.configuration(), with_learner);
 }
 
-/// A leader that is removed leads until that is committed, and doesn't count itself. diss. §4.2.2
+/// A removed leader leads until its removal is committed, without counting itself. diss. §4.2.2
 #[test]
-fn a_leader_that_is_removed_steps_down_when_that_is_committed() {
+fn a_removed_leader_steps_down_once_its_removal_is_committed() {
     let mut leader = settled();
     leader.change(&[2, 3, 4]);
     leader.match_all(2);
-    assert!(leader.server.is_leader(), "one of three is no majority");
+    assert!(leader.server.is_leader(), "one of three is not a majority");
     leader.match_all(3);
     assert_eq!((leader.role(), leader.commit()), (Follower, 2));
 }
 
 /// A larger change requested before the switch to single-server changes uses joint consensus.
 #[test]
-fn a_larger_change_that_waits_is_made_by_joint_consensus() {
-    let mut table = Table::with(Settings { servers: 3, ..Settings::default() });
-    let leader = table.elect();
-    table.does(Command::Pause(if leader == s(3) { s(2) } else { s(3) }));
-    table.does(Command::ChangeMembers(servers(&[1, 2, 3, 4, 5])));
-    table.does(Command::Set(Settings { raft: by_one(), ..Settings::default() }));
-    table.until("both majorities decide", |table| {
-        table.server(leader.number()).configuration() == joint(&[1, 2, 3], &[1, 2, 3, 4, 5])
+fn a_pending_larger_change_uses_joint_consensus() {
+    let mut sim = Table::with(Settings { servers: 3, ..Settings::default() });
+    let leader = sim.elect();
+    sim.does(Command::Pause(if leader == s(3) { s(2) } else { s(3) }));
+    sim.does(Command::ChangeMembers(servers(&[1, 2, 3, 4, 5])));
+    sim.does(Command::Set(Settings { raft: single_server(), ..Settings::default() }));
+    sim.until("the joint configuration", |sim| {
+        sim.server(leader.number()).configuration() == joint(&[1, 2, 3], &[1, 2, 3, 4, 5])
     });
 }
 
-/// The whole way: out of four, one after the other, until S1 is alone.
+/// A cluster of four shrinks until only S1 remains.
 #[test]
 fn a_cluster_shrinks_one_by_one() {
-    let mut table = Table::held(4);
-    let raft = by_one();
-    table.does(Command::Set(Settings { servers: 4, raft, ..Settings::default() }));
-    table.elect_by_hand(1);
+    let mut sim = Table::held(4);
+    let raft = single_server();
+    sim.does(Command::Set(Settings { servers: 4, raft, ..Settings::default() }));
+    sim.elect_by_hand(1);
     for members in [&[1, 2, 3][..], &[1, 2], &[1]] {
-        table.settle();
-        table.does(Command::ChangeMembers(servers(members)));
+        sim.settle();
+        sim.does(Command::ChangeMembers(servers(members)));
     }
-    assert_eq!(table.members(), servers(&[1]));
-    assert!(table.server(1).is_configuration_committed());
+    assert_eq!(sim.members(), servers(&[1]));
+    assert!(sim.server(1).is_configuration_committed());
 }

@@ -1,4 +1,4 @@
-//! §5.1: terms, and how servers talk.
+//! §5.1: terms and RPCs.
 
 use raft::RoleKind::Follower;
 use raft::{
@@ -11,7 +11,7 @@ use test_support::{
     request_vote, sheet, terms,
 };
 
-/// A follower, a candidate and a leader, each in this term.
+/// Returns a follower, a candidate and a leader in this term.
 fn each_role(term: u64) -> [Lone; 3] {
     [
         Lone::with(3, sheet(term, None, &[1])),
@@ -20,7 +20,8 @@ fn each_role(term: u64) -> [Lone; 3] {
     ]
 }
 
-/// Every kind of message, in this term. The call for votes is one that who hears a leader hears as well.
+/// Returns each basic kind of message in this term. The `RequestVote` is forced, so that leader
+/// stickiness does not block it.
 fn each_kind(term: u64) -> [Message; 6] {
     [
         forced_request_vote(term, at(1, 1)),
@@ -32,14 +33,14 @@ fn each_kind(term: u64) -> [Message; 6] {
     ]
 }
 
-/// A server that learns of a term larger than its own takes it over. §5.1
+/// A server that sees a larger term adopts it. §5.1
 #[test]
-fn a_server_takes_the_larger_term_from_any_message() {
+fn a_server_adopts_a_larger_term_from_any_message() {
     for mut server in each_role(4) {
-        for (more, message) in (5..).zip(each_kind(0)) {
-            let message = in_term(message, more);
+        for (newer, message) in (5..).zip(each_kind(0)) {
+            let message = in_term(message, newer);
             server.receive(2, message.clone());
-            assert_eq!(server.term(), more, "after {message:?}");
+            assert_eq!(server.term(), newer, "after {message:?}");
             assert!(server.fired(Rule::NewerTerm));
         }
     }
@@ -51,13 +52,13 @@ fn in_term(mut message: Message, newer: u64) -> Message {
         | Message::RequestVoteReply(RequestVoteReply { term, .. })
         | Message::AppendEntries(AppendEntries { term, .. })
         | Message::AppendEntriesReply(AppendEntriesReply { term, .. }) => *term = newer,
-        other => unreachable!("{other:?} is not of the basic algorithm"),
+        other => unreachable!("{other:?} is not in Figure 2"),
     }
     message
 }
 
-/// A candidate or leader that finds its term out of date is a follower from then on, and has not
-/// voted in the new term unless it votes for who told it. §5.1
+/// A candidate or leader whose term is out of date becomes a follower. It has no vote recorded in
+/// the new term, unless it just granted one. §5.1
 #[test]
 fn a_candidate_or_leader_whose_term_is_out_of_date_becomes_a_follower() {
     for server in each_role(4) {
@@ -65,13 +66,13 @@ fn a_candidate_or_leader_whose_term_is_out_of_date_becomes_a_follower() {
             let mut server = server.clone();
             server.receive(2, message.clone());
             assert_eq!(server.role(), Follower, "after {message:?}");
-            let gave_its_vote = message.kind() == MessageKind::RequestVote;
-            assert_eq!(server.voted_for().is_some(), gave_its_vote, "after {message:?}");
+            let voted = message.kind() == MessageKind::RequestVote;
+            assert_eq!(server.voted_for().is_some(), voted, "after {message:?}");
         }
     }
 }
 
-/// A request with an old term is rejected; the answer carries the newer one. §5.1
+/// A request with a stale term is rejected, and the reply carries the newer term. §5.1
 #[test]
 fn a_request_with_a_stale_term_is_rejected_with_the_newer_term() {
     for server in each_role(4) {
@@ -82,7 +83,7 @@ fn a_request_with_a_stale_term_is_rejected_with_the_newer_term() {
             let mut after = server.clone();
             assert_eq!(after.receive(2, request), [(2, answer)]);
             assert!(after.fired(Rule::StaleTerm));
-            assert_eq!(after.server, server.server, "nothing else comes of it");
+            assert_eq!(after.server, server.server, "the state is unchanged");
         }
     }
 }
@@ -100,7 +101,7 @@ fn a_reply_with_a_stale_term_changes_nothing() {
     }
 }
 
-/// The current term only ever grows, whatever arrives, and over a crash as well. §5.1
+/// `currentTerm` never decreases, whatever arrives and even across a crash. §5.1
 #[test]
 fn the_current_term_increases_monotonically() {
     for mut server in each_role(4) {
@@ -117,10 +118,9 @@ fn the_current_term_increases_monotonically() {
     }
 }
 
-/// A server asks again if it gets no answer in time: a candidate those who have said neither
-/// yes nor no. §5.1
+/// A candidate retries its request to the voters that have not replied in time. §5.1
 #[test]
-fn a_candidate_asks_again_who_has_not_answered() {
+fn a_candidate_retries_unanswered_requests() {
     let mut server = Lone::candidate(5, 2, &[1]);
     server.receive(2, granted(2));
     server.receive(3, denied(2));
@@ -131,13 +131,12 @@ fn a_candidate_asks_again_who_has_not_answered() {
     assert_eq!(server.run_out(Timer::Retry), [(4, again.clone()), (5, again)], "and again");
     server.receive(4, denied(2));
     server.receive(5, denied(2));
-    assert_eq!(server.ends_at(Timer::Retry), None, "everybody has answered");
+    assert_eq!(server.ends_at(Timer::Retry), None, "all voters have replied");
 }
 
-/// A server asks again if it gets no answer in time: a leader those who have not acknowledged
-/// its entries. §5.1
+/// A leader resends entries that have not been acknowledged in time. §5.1
 #[test]
-fn a_leader_sends_again_what_is_not_acknowledged() {
+fn a_leader_resends_unacknowledged_entries() {
     let mut server = Lone::leader(3, 2, &[1]);
     server.receive(2, accepted(2, 1));
     server.receive(3, accepted(2, 1));
@@ -155,9 +154,9 @@ fn a_leader_sends_again_what_is_not_acknowledged() {
     assert_eq!(server.ends_at(Timer::Retry), None, "everything is answered");
 }
 
-/// Requests go out in parallel: nobody waits for another's answer. §5.1
+/// Requests are sent in parallel. §5.1
 #[test]
-fn requests_go_out_in_parallel() {
+fn requests_are_sent_in_parallel() {
     let to_all: Vec<usize> = (2..=9).collect();
     let receivers = |sent: Vec<(usize, Message)>| sent.into_iter().map(|(to, _)| to).collect();
     let mut server = Lone::of(9);
@@ -168,8 +167,8 @@ fn requests_go_out_in_parallel() {
     assert_eq!(addressed, to_all);
 }
 
-/// Requests can be repeated without harm: a follower ignores entries that it has already, and
-/// answers as it did. §5.5
+/// RPCs are idempotent: a follower ignores entries that it already has and sends the same reply.
+/// §5.5
 #[test]
 fn a_repeated_request_does_no_harm() {
     let mut server = Lone::with(3, sheet(2, None, &[1]));

@@ -15,44 +15,44 @@ fn timeout_now(term: Term) -> Message {
     Message::TimeoutNow(TimeoutNow { term })
 }
 
-fn hand_over(leader: &mut Lone, target: usize) -> Vec<(usize, Message)> {
+fn transfer(leader: &mut Lone, target: usize) -> Vec<(usize, Message)> {
     leader.step(Input::Transfer(s(target)))
 }
 
-/// The leader tells a target that has its whole log to stand at once. diss. §3.10
+/// The leader immediately sends `TimeoutNow` to a target that has its entire log. diss. §3.10
 #[test]
-fn an_up_to_date_target_is_told_to_stand_at_once() {
+fn an_up_to_date_target_gets_timeout_now_immediately() {
     let mut leader = Lone::leader(3, 2, &[1]);
     leader.match_all(2);
-    assert_eq!(hand_over(&mut leader, 2), [(2, timeout_now(2))]);
+    assert_eq!(transfer(&mut leader, 2), [(2, timeout_now(2))]);
     assert!(leader.server.is_leader(), "it leads until it hears of the new term");
     leader.receive(2, forced_request_vote(3, at(1, 1)));
     assert_eq!((leader.role(), leader.voted_for()), (Follower, Some(s(2))));
 }
 
-/// The leader first makes the target's log as its own. diss. §3.10
+/// The leader first brings the target's log up to date. diss. §3.10
 #[test]
 fn a_lagging_target_catches_up_first() {
     let mut leader = Lone::leader(3, 2, &[1]);
     leader.request("a");
-    assert_eq!(hand_over(&mut leader, 2).len(), 1);
+    assert_eq!(transfer(&mut leader, 2).len(), 1);
     assert_eq!(leader.receive(2, accepted(2, 1)).len(), 1, "still one entry to send");
     assert_eq!(leader.receive(2, accepted(2, 2)), [(2, timeout_now(2))]);
-    assert_eq!(leader.receive(2, accepted(2, 2)), [], "a copy of the answer says nothing new");
-    // A note that was lost is made up for with the next heartbeat.
+    assert_eq!(leader.receive(2, accepted(2, 2)), [], "a duplicate reply changes nothing");
+    // The next heartbeat repeats `TimeoutNow` in case it was lost.
     assert!(leader.run_out(Timer::Heartbeat).contains(&(2, timeout_now(2))));
-    assert_eq!(leader.match_all(3), [], "the other one is not told");
+    assert_eq!(leader.match_all(3), [], "S3 gets no TimeoutNow");
 }
 
-/// The end of the log stands still until the leadership has gone over, or is given up: a change of
-/// members is refused, one that was asked for before waits. diss. §3.10
+/// The leader appends nothing until the transfer completes or is aborted. A new membership change
+/// is rejected, and one that is in progress waits. diss. §3.10
 #[test]
-fn nothing_is_appended_while_the_leader_hands_over() {
+fn nothing_is_appended_during_a_transfer() {
     let mut leader = Lone::leader(3, 2, &[]);
     leader.request("a");
     leader.match_all(2);
     let mut asked_later = leader.clone();
-    hand_over(&mut asked_later, 2);
+    transfer(&mut asked_later, 2);
     let target = test_support::servers(&[1, 2]);
     let refusal = Some(ChangeRefusal::HandingOver(s(2)));
     assert_eq!(asked_later.server.reason_to_refuse_change(target), refusal);
@@ -61,7 +61,7 @@ fn nothing_is_appended_while_the_leader_hands_over() {
 
     let mut catches_up = leader.clone();
     catches_up.change(&[1, 2, 3, 4]);
-    hand_over(&mut catches_up, 2);
+    transfer(&mut catches_up, 2);
     catches_up.receive(4, refused(2));
     catches_up.receive(4, accepted(2, 1));
     assert_eq!(catches_up.log(), [2], "S4 has caught up, and C-old,new waits");
@@ -70,18 +70,18 @@ fn nothing_is_appended_while_the_leader_hands_over() {
 
     let mut is_joint = leader;
     is_joint.change(&[1, 2]);
-    hand_over(&mut is_joint, 2);
+    transfer(&mut is_joint, 2);
     is_joint.match_all(2);
     assert_eq!((is_joint.commit(), is_joint.log()), (2, vec![2, 2]), "C-new waits");
     is_joint.run_out(Timer::Transfer);
     assert_eq!(is_joint.log(), [2, 2, 2]);
 }
 
-/// Meanwhile it takes no requests from clients. diss. §3.10
+/// The leader accepts no client commands during a transfer. diss. §3.10
 #[test]
-fn the_leader_takes_no_requests_while_it_hands_over() {
+fn the_leader_rejects_commands_during_a_transfer() {
     let mut leader = Lone::leader(3, 2, &[1]);
-    hand_over(&mut leader, 2);
+    transfer(&mut leader, 2);
     assert_eq!(leader.request("a"), []);
     assert!(
         leader
@@ -92,26 +92,26 @@ fn the_leader_takes_no_requests_while_it_hands_over() {
     assert_eq!(leader.log(), [1]);
 }
 
-/// If it takes longer than an election timeout, the leader gives up and goes on. diss. §3.10
+/// The leader aborts a transfer after an election timeout and resumes normal operation. diss. §3.10
 #[test]
-fn a_transfer_that_takes_too_long_is_given_up() {
+fn a_transfer_that_times_out_is_aborted() {
     let mut leader = Lone::leader(3, 2, &[1]);
     let began_at = leader.now;
-    hand_over(&mut leader, 2);
+    transfer(&mut leader, 2);
     leader.run_out(Timer::Transfer);
     assert_eq!(leader.now, began_at + 300_000);
     assert!(
         leader.step_events.iter().any(|event| matches!(event.effect, Effect::TransferEnded { .. }))
     );
-    assert_eq!(leader.match_all(2), [], "it is not told any more");
+    assert_eq!(leader.match_all(2), [], "TimeoutNow is no longer sent");
     leader.request("a");
     assert_eq!(leader.log(), [1, 2]);
 }
 
-/// The target stands at once, without asking beforehand and although it hears a leader: it begins
-/// a new term. diss. §3.10, §9.6
+/// The target starts an election immediately, without a pre-vote and despite having a live leader.
+/// diss. §3.10, §9.6
 #[test]
-fn the_target_stands_without_waiting_and_without_pre_vote() {
+fn the_target_campaigns_immediately_and_skips_pre_vote() {
     let config = raft::Config { pre_vote: true, ..Default::default() };
     let mut target = Lone::configured(3, config, sheet(2, None, &[1]));
     target.receive(2, append_entries(2, at(1, 1), &[], 0));
@@ -124,7 +124,7 @@ fn the_target_stands_without_waiting_and_without_pre_vote() {
 
 /// `TimeoutNow` is ignored if it is from an old term or reaches a leader. diss. §3.10, §5.1
 #[test]
-fn an_old_note_to_stand_is_ignored() {
+fn a_stale_timeout_now_is_ignored() {
     let mut server = Lone::with(3, sheet(2, None, &[1]));
     assert_eq!(server.receive(2, timeout_now(1)), []);
     assert!(server.fired(Rule::StaleTerm));
@@ -137,39 +137,39 @@ fn an_old_note_to_stand_is_ignored() {
     assert!(leader.step_events.iter().any(ignored));
 }
 
-/// An impossible leadership transfer is refused, with the reason. diss. §3.10
+/// An impossible leadership transfer is rejected with a reason. diss. §3.10
 #[test]
-fn what_can_not_be_handed_over_is_refused() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
+fn invalid_transfers_are_rejected() {
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
     let refused = |server, refusal| Refusal::Transfer(s(server), refusal);
-    table.refuses(Command::Transfer(s(2), s(3)), refused(2, TransferRefusal::NotLeader));
-    table.refuses(Command::Transfer(s(1), s(1)), refused(1, TransferRefusal::ToItself));
-    table.refuses(Command::Transfer(s(1), s(4)), Refusal::NoSuchServer(s(4)));
-    table.does(Command::Transfer(s(1), s(2)));
-    table.refuses(Command::Transfer(s(1), s(3)), refused(1, TransferRefusal::UnderWay(s(2))));
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("a"));
-    table.settle();
-    table.does(Command::ChangeMembers(test_support::servers(&[1, 2])));
-    table.refuses(Command::Transfer(s(1), s(3)), refused(1, TransferRefusal::NotAVoter(s(3))));
+    sim.refuses(Command::Transfer(s(2), s(3)), refused(2, TransferRefusal::NotLeader));
+    sim.refuses(Command::Transfer(s(1), s(1)), refused(1, TransferRefusal::ToItself));
+    sim.refuses(Command::Transfer(s(1), s(4)), Refusal::NoSuchServer(s(4)));
+    sim.does(Command::Transfer(s(1), s(2)));
+    sim.refuses(Command::Transfer(s(1), s(3)), refused(1, TransferRefusal::UnderWay(s(2))));
+    let mut sim = Table::held(3);
+    sim.elect_by_hand(1);
+    sim.does(request("a"));
+    sim.settle();
+    sim.does(Command::ChangeMembers(test_support::servers(&[1, 2])));
+    sim.refuses(Command::Transfer(s(1), s(3)), refused(1, TransferRefusal::NotAVoter(s(3))));
 }
 
 /// A planned transfer takes about a round trip and loses nothing that was committed. diss. §3.10
 #[test]
 fn a_transfer_takes_less_time_than_an_election_timeout() {
-    let mut table = Table::of(5);
-    let leader = table.elect();
-    table.does(request("a"));
-    table.run(100_000);
-    let target = table.members().without(leader).iter().next().expect("four follow");
-    let began_at = table.cluster.now();
-    table.does(Command::Transfer(leader, target));
-    table.until("the target leads", |table| table.cluster.leader() == Some(target));
-    assert!(table.cluster.now() - began_at < 100_000);
-    table.does(Command::Request(None, value("b")));
-    let events = table.run(200_000);
+    let mut sim = Table::of(5);
+    let leader = sim.elect();
+    sim.does(request("a"));
+    sim.run(100_000);
+    let target = sim.members().without(leader).iter().next().expect("there are followers");
+    let began_at = sim.cluster.now();
+    sim.does(Command::Transfer(leader, target));
+    sim.until("the target leads", |sim| sim.cluster.leader() == Some(target));
+    assert!(sim.cluster.now() - began_at < 100_000);
+    sim.does(Command::Request(None, value("b")));
+    let events = sim.run(200_000);
     assert!(events.iter().any(|kind| matches!(kind, EventKind::Client(ClientEvent::Answered(..)))));
-    assert_eq!(table.log(target.number()).len(), 2);
+    assert_eq!(sim.log(target.number()).len(), 2);
 }

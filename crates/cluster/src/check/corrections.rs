@@ -1,0 +1,103 @@
+//! Detects when a run passes a point where the current rules differ from rules version 2.
+//!
+//! Runs saved under version 2 carry no checksum of their outcome, so this is the only way to warn
+//! that a replay may differ from the recording. The check errs on the side of warning. It only
+//! observes and never affects the run. `docs/compatibility.md` lists the corrections.
+
+use raft::{
+    Config, Effect, Input, MAX_SERVERS, Message, MessageKind, Micros, Reason, Rule, Server,
+    ServerId, ServerSet, StepEvent, Term,
+};
+
+/// The record of whether a corrected rule has mattered in a run.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Corrections {
+    met: bool,
+    /// Per server, the latest term of a manual election that version 2 would have forced through.
+    unforced_terms: [Term; MAX_SERVERS],
+}
+
+impl Corrections {
+    pub(crate) fn were_met(&self) -> bool {
+        self.met
+    }
+
+    /// Records that a server's election in `term` lost its `forced` flag because leases are on.
+    pub(crate) fn record_unforced(&mut self, candidate: ServerId, term: Term) {
+        let latest = &mut self.unforced_terms[candidate.slot()];
+        *latest = term.max(*latest);
+    }
+
+    /// Checks servers that are about to join: version 2 kept what the leader knew about them.
+    pub(crate) fn observe_join(&mut self, leader: &Server, servers: ServerSet) {
+        let Some(state) = leader.role().as_leader() else { return };
+        self.met |= servers.difference(leader.receivers()).without(leader.id()).iter().any(|id| {
+            let progress = state.progress[id.slot()];
+            progress.match_index > 0
+                || progress.snapshot.is_some()
+                || state.under_way.iter().any(|entries| entries.follower == id)
+        });
+    }
+
+    /// Checks a server that gets new settings: version 2 let pending reads grant a lease under them.
+    pub(crate) fn observe_settings(&mut self, server: &Server, config: &Config) {
+        self.met |= config.lease
+            && config.lease_duration() != server.config().lease_duration()
+            && server.role().as_leader().is_some_and(|leader| !leader.reads.is_empty());
+    }
+
+    /// Checks a server after one of its steps.
+    #[inline]
+    pub(crate) fn observe_step(
+        &mut self,
+        now: Micros,
+        server: &Server,
+        input: Input<'_>,
+        events: &[StepEvent],
+    ) {
+        self.met |= server.is_sending_superseded_snapshot();
+        if let Some(&StepEvent { rule, effect: Effect::Ignored { from, kind, reason } }) =
+            events.last()
+        {
+            self.met |= match (reason, input) {
+                (Reason::StaleRequest, _) => would_have_counted(server, from, kind),
+                (_, Input::Receive { message: Message::RequestVote(request), .. }) => {
+                    rule == Rule::StickToLeader && request.term <= self.unforced_terms[from.slot()]
+                }
+                _ => false,
+            };
+        }
+        self.met |= server.waits_for_lease(now) && would_have_won(server, events);
+    }
+}
+
+/// Returns whether version 2 could have acted on this rejection of a stale request.
+fn would_have_counted(leader: &Server, from: ServerId, kind: MessageKind) -> bool {
+    let Some(state) = leader.role().as_leader() else { return false };
+    let progress = state.progress[from.slot()];
+    state.quorum_watch.is_some()
+        || progress.doubted
+        || match kind {
+            MessageKind::ReadIndexReply => !state.reads.is_empty(),
+            MessageKind::InstallSnapshotReply => progress.snapshot.is_some(),
+            _ => false,
+        }
+}
+
+/// Returns whether a candidate that is waiting for a lease has just ignored a vote, or has a
+/// quorum.
+fn would_have_won(candidate: &Server, events: &[StepEvent]) -> bool {
+    let is_vote = |event: &StepEvent| {
+        matches!(
+            event.effect,
+            Effect::Ignored {
+                kind: MessageKind::RequestVoteReply,
+                reason: Reason::LeaseMayHold,
+                ..
+            }
+        )
+    };
+    let has_quorum = |votes| candidate.configuration().has_quorum(votes, candidate.config().broken);
+    events.iter().any(is_vote)
+        || candidate.role().as_candidate().is_some_and(|it| has_quorum(it.votes))
+}

@@ -1,0 +1,57 @@
+//! Checks that client operations are linearizable (§8): they fit one total order in which no
+//! operation precedes another that finished before it started.
+//!
+//! The log provides that order. A write is ordered at its entry, and a read right after the last
+//! entry that its server had applied. State Machine Safety already guarantees that all servers
+//! agree on the order of writes. It is therefore enough to check each read against the most
+//! advanced response that any client had received when the read started, and the cost does not grow
+//! with the length of the run. An unanswered operation may take effect at any point, or never.
+
+use raft::{Index, Micros, Payload, Value};
+
+use super::safety::{ClientAnswer, Safety, Violation};
+
+impl Safety {
+    /// Checks that a read reflects everything in `known`, the most advanced response that any
+    /// client had received when the read started.
+    ///
+    /// # Errors
+    /// Returns [`Violation::StaleRead`] if the read misses a command.
+    pub fn check_read(
+        &self,
+        answer: ClientAnswer,
+        known: Option<ClientAnswer>,
+    ) -> Result<(), Violation> {
+        let Some(known) = known.filter(|known| answer.index < known.index) else {
+            return Ok(());
+        };
+        match self.last_command(answer.index, known.index) {
+            Some(lacking) => Err(Violation::StaleRead { answer, known, lacking }),
+            None => Ok(()),
+        }
+    }
+
+    /// Returns the last command applied in the index range `after + 1..=up_to`. No-ops,
+    /// configuration entries and duplicates do not count, because they leave the state machine
+    /// unchanged.
+    fn last_command(&self, after: Index, up_to: Index) -> Option<Value> {
+        let command = |index: Index| match self.applied.get(index as usize - 1)?.1.payload {
+            Payload::Value(value) => Some(value),
+            Payload::Command(session, value) => {
+                (self.applied_index(session) == Some(index)).then_some(value)
+            }
+            _ => None,
+        };
+        (after + 1..=up_to).rev().find_map(command)
+    }
+
+    /// Infers from the logs the most advanced response that a client must have received. A leader
+    /// responds as soon as it commits an entry that it created itself.
+    #[must_use]
+    pub fn furthest_answer(&self, at: Micros) -> Option<ClientAnswer> {
+        let mut commits = self.committed.iter().enumerate().rev();
+        let (offset, own) = commits.find(|(_, it)| it.committed_in == it.link.term)?;
+        let server = self.leader_of(own.committed_in)?;
+        Some(ClientAnswer { server, at, to_read: false, index: offset as Index + 1 })
+    }
+}

@@ -1,0 +1,173 @@
+//! Checks whether any run of Raft could produce the servers' terms, votes and logs (Figure 3, §5.2,
+//! §5.4.1).
+//!
+//! The entries of a term were created by its elected leader, and the entries before the first of
+//! them are the log that it campaigned with. So for each term there must be a server that could
+//! have campaigned with that log, and a majority that could have voted for it.
+//!
+//! The check has no false alarms, because anything unknown is assumed possible. An omitted vote may
+//! have gone to any candidate. A server whose term is older than the newest entry is assumed to
+//! have seen that entry's term, since people who write a state by hand focus on the logs.
+
+use raft::{
+    BrokenRules, Configuration, EntryId, Log, Persistent, ServerId, ServerSet, Term, is_up_to_date,
+};
+
+use crate::node::Node;
+
+/// The reason no run of Raft can reach a state.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Unreachable {
+    /// This term's entries start after two different entries, so it had two leaders (Election
+    /// Safety, Figure 3).
+    TwoLeaders(Term),
+    /// This term has entries, but its recorded votes leave no candidate a majority (§5.2).
+    VotesElsewhere(Term),
+    /// Every possible leader of this term lacks entries that it created (Leader Append-Only, Figure 3).
+    LeaderLostEntries(Term),
+    /// A majority had more up-to-date logs than the supposed winner of this term (§5.4.1).
+    LogsAhead(Term),
+    /// This server voted for a candidate that voted for a different server in the same term (§5.2).
+    NoSuchCandidate(ServerId),
+}
+
+/// Returns why no run can reach the persistent states of these nodes, if a reason is found.
+pub(crate) fn reason_unreachable(nodes: &[Node], broken: BrokenRules) -> Option<Unreachable> {
+    let states: Vec<&Persistent> = nodes.iter().map(Node::persistent).collect();
+    let has_configuration =
+        |log: &Log| log.entries().any(|entry| entry.payload.members().is_some());
+    let is_unsupported = |persistent: &&Persistent| {
+        persistent.snapshot.is_some() || has_configuration(&persistent.log)
+    };
+    if states.iter().any(is_unsupported) || !broken.is_empty() {
+        return None;
+    }
+    let entries = states.iter().flat_map(|persistent| persistent.log.entries());
+    let newest = entries.map(|entry| entry.term).max().unwrap_or(0);
+    let states = PersistentStates { states, members: ServerSet::first(nodes.len()), newest };
+    let terms = states.terms_with_entries();
+    let by_term = terms.into_iter().find_map(|term| states.reason_against_term(term));
+    by_term.or_else(|| states.vote_for_non_candidate())
+}
+
+/// The persistent states of all servers, indexed by [`ServerId::slot`].
+struct PersistentStates<'a> {
+    states: Vec<&'a Persistent>,
+    members: ServerSet,
+    /// The term of the newest entry.
+    newest: Term,
+}
+
+impl PersistentStates<'_> {
+    fn of(&self, server: ServerId) -> &Persistent {
+        self.states[server.slot()]
+    }
+
+    fn terms_with_entries(&self) -> Vec<Term> {
+        let logs = self.states.iter().flat_map(|persistent| persistent.log.entries());
+        let mut terms: Vec<Term> = logs.map(|entry| entry.term).collect();
+        terms.sort_unstable();
+        terms.dedup();
+        terms
+    }
+
+    fn is_majority(&self, servers: impl Iterator<Item = ServerId>) -> bool {
+        Configuration::simple(self.members).has_quorum(servers.collect(), Default::default())
+    }
+
+    /// Returns why no server can have been the leader that created this term's entries.
+    fn reason_against_term(&self, term: Term) -> Option<Unreachable> {
+        let bases =
+            self.states.iter().filter_map(|persistent| entry_before_term(&persistent.log, term));
+        let mut bases: Vec<EntryId> = bases.collect();
+        bases.sort_unstable();
+        bases.dedup();
+        let &[base] = bases.as_slice() else {
+            return Some(Unreachable::TwoLeaders(term));
+        };
+        let elected = |candidate: &ServerId| {
+            let may_vote = |voter: &ServerId| self.may_have_voted(*voter, *candidate, term);
+            may_vote(candidate) && self.is_majority(self.members.iter().filter(may_vote))
+        };
+        let elected: Vec<ServerId> = self.members.iter().filter(elected).collect();
+        if elected.is_empty() {
+            return Some(Unreachable::VotesElsewhere(term));
+        }
+        let keeps_entries = |leader: &ServerId| self.may_have_made_entries(*leader, term);
+        let leaders: Vec<ServerId> = elected.into_iter().filter(keeps_entries).collect();
+        if leaders.is_empty() {
+            return Some(Unreachable::LeaderLostEntries(term));
+        }
+        let is_up_to_date = |leader: &ServerId| {
+            let may_vote = |voter: &ServerId| {
+                self.may_have_voted(*voter, *leader, term)
+                    && (voter == leader || self.may_have_been_behind(*voter, base, term))
+            };
+            self.is_majority(self.members.iter().filter(may_vote))
+        };
+        (!leaders.iter().any(is_up_to_date)).then_some(Unreachable::LogsAhead(term))
+    }
+
+    /// Returns whether `voter` may have voted for `candidate` in `term`. A server only remembers
+    /// the vote of its current term (§5.2).
+    fn may_have_voted(&self, voter: ServerId, candidate: ServerId, term: Term) -> bool {
+        let Persistent { current_term, voted_for, .. } = self.of(voter);
+        *current_term != term || voted_for.is_none_or(|voted_for| voted_for == candidate)
+    }
+
+    /// Returns whether `leader` may have created this term's entries. It must still have all of
+    /// them, unless a later leader overwrote its log (Figure 3).
+    fn may_have_made_entries(&self, leader: ServerId, term: Term) -> bool {
+        let last_of = |log: &Log| last_of_term(log, term);
+        let last = self.states.iter().filter_map(|persistent| last_of(&persistent.log)).max();
+        last_of(&self.of(leader).log) == last || self.may_have_followed_later(leader, term)
+    }
+
+    /// Returns whether the voter's log may have been no more up-to-date than `base` during this
+    /// term's election (§5.4.1). If it is more up-to-date now, its entries must have come from this
+    /// term's leader or a later one.
+    fn may_have_been_behind(&self, voter: ServerId, base: EntryId, term: Term) -> bool {
+        let last = self.of(voter).log.last();
+        last.term >= term || is_up_to_date(base, last) || self.may_have_followed_later(voter, term)
+    }
+
+    /// Returns whether the server may have received its log from a leader of a later term: either
+    /// one whose log contained these entries, or one that left no entries behind.
+    fn may_have_followed_later(&self, server: ServerId, term: Term) -> bool {
+        let latest_of = |server: ServerId| self.of(server).current_term.max(self.newest);
+        let moved_on = |server: &ServerId| latest_of(*server) > term;
+        if !moved_on(&server) || !self.is_majority(self.members.iter().filter(moved_on)) {
+            return false;
+        }
+        let later = term + 1..=latest_of(server);
+        let known = self.terms_with_entries().into_iter().filter(|term| later.contains(term));
+        let last = self.of(server).log.last();
+        let contains_log = |persistent: &&Persistent| {
+            let made_later = persistent.log.entries().any(|entry| later.contains(&entry.term));
+            made_later && persistent.log.term_at(last.index) == Some(last.term)
+        };
+        (known.count() as Term) < latest_of(server) - term
+            || (last.index > 0 && self.states.iter().any(contains_log))
+    }
+
+    /// Finds a vote for a server that cannot have been a candidate, since candidates vote for
+    /// themselves (§5.2).
+    fn vote_for_non_candidate(&self) -> Option<Unreachable> {
+        let is_invalid = |voter: &ServerId| {
+            let Persistent { current_term, voted_for, .. } = self.of(*voter);
+            voted_for.is_some_and(|it| !self.may_have_voted(it, it, *current_term))
+        };
+        self.members.iter().find(is_invalid).map(Unreachable::NoSuchCandidate)
+    }
+}
+
+/// Returns the entry that precedes the first entry of this term.
+fn entry_before_term(log: &Log, term: Term) -> Option<EntryId> {
+    let (first, _) = log.iter().find(|(id, _)| id.term == term)?;
+    Some(log.before(first.index))
+}
+
+/// Returns the index of the last entry of this term.
+fn last_of_term(log: &Log, term: Term) -> Option<u64> {
+    log.iter().rev().find(|(id, _)| id.term == term).map(|(id, _)| id.index)
+}

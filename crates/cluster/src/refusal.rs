@@ -1,0 +1,223 @@
+//! The reasons a command can be rejected.
+
+use std::fmt;
+
+use raft::{BreakableRule, ChangeRefusal, MAX_TIMER_US, ServerId, TransferRefusal};
+
+use crate::check::Property;
+use crate::client::MAX_CLIENTS;
+use crate::command::{MAX_EVENTS_PER_RUN, MAX_INDEX, MAX_LOG_ENTRIES, MAX_TERM, MAX_TIME_US};
+use crate::network::{EnvelopeId, MAX_ENVELOPES};
+use crate::settings::SettingsError;
+
+/// The reason a [`Command`] was rejected. A rejected command leaves the cluster unchanged, except
+/// for [`Refusal::TooManyEvents`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Refusal {
+    /// The settings are invalid.
+    Settings(SettingsError),
+    /// The server does not exist.
+    NoSuchServer(ServerId),
+    /// The message is not in flight.
+    NoSuchEnvelope(EnvelopeId),
+    /// The run has stopped because this property was violated.
+    Stopped(Property),
+    /// A server's initial state can only be given before the first event.
+    AlreadyRunning,
+    /// The server is crashed.
+    IsCrashed(ServerId),
+    /// The server is not crashed.
+    IsNotCrashed(ServerId),
+    /// The server is paused.
+    IsPaused(ServerId),
+    /// The server is not paused.
+    IsNotPaused(ServerId),
+    /// A leader has no election timer.
+    IsLeader(ServerId),
+    /// Only a leader sends heartbeats.
+    IsNotLeader(ServerId),
+    /// No running server is a leader.
+    NoLeader,
+    /// The message's receiver is paused.
+    ReceiverPaused(EnvelopeId, ServerId),
+    /// The message is being held back to force a split vote.
+    HeldBack(EnvelopeId),
+    /// [`MAX_ENVELOPES`] messages are already in flight.
+    TooManyEnvelopes,
+    /// The server's log already has [`MAX_LOG_ENTRIES`] entries.
+    LogFull(ServerId),
+    /// A term exceeds [`MAX_TERM`].
+    TermTooHigh,
+    /// An index exceeds [`MAX_INDEX`].
+    IndexTooHigh,
+    /// No server could have persisted this log or vote.
+    ImpossibleState,
+    /// The duration exceeds [`MAX_TIMER_US`].
+    TimerTooLong,
+    /// The time is in the past.
+    TimeGoesOnlyForward,
+    /// The time exceeds [`MAX_TIME_US`].
+    TimeTooLong,
+    /// A [`Command::Run`] reached [`MAX_EVENTS_PER_RUN`].
+    TooManyEvents,
+    /// No message is in flight and no timer is running.
+    NothingCanHappen,
+    /// The network has no partition and no cut link.
+    NothingToHeal,
+    /// A partition needs at least two non-empty groups.
+    OneSideOnly,
+    /// The server is listed in two groups of a partition.
+    OnTwoSides(ServerId),
+    /// The link is already cut, or leads from a server to itself.
+    AlreadyCut,
+    /// The link was not cut individually.
+    IsNotCut,
+    /// A single server always wins its own election.
+    SplitVoteAlone,
+    /// No majority is running and connected, so no election could succeed anyway.
+    SplitVoteNoMajority,
+    /// Every running server is a leader or is too many terms behind to become a candidate.
+    SplitVoteNoCandidate,
+    /// With pre-vote on, no election starts while there is a leader.
+    SplitVotePreVote,
+    /// A forced split vote is already in progress.
+    SplitVoteUnderWay,
+    /// The server is not a voter and cannot start an election.
+    NotAVoter(ServerId),
+    /// The leader rejected the membership change.
+    Change(ChangeRefusal),
+    /// A new server must have the next unused ID, which is this one.
+    NextServer(ServerId),
+    /// The server rejected the leadership transfer.
+    Transfer(ServerId, TransferRefusal),
+    /// The server has applied nothing since its last snapshot, or does not know the configuration
+    /// yet.
+    NothingToCompact(ServerId),
+    /// The rule is already disabled.
+    IsBroken(BreakableRule),
+    /// The rule is not disabled.
+    IsNotBroken(BreakableRule),
+    /// [`MAX_CLIENTS`] client requests are already pending.
+    TooManyClients,
+    /// The server has no disk write in progress.
+    NotWriting(ServerId),
+    /// The server's next write is already set to fail.
+    WillFailToWrite(ServerId),
+    /// The server's disk lies: it reports every write as successful.
+    DiskLies(ServerId),
+}
+
+impl fmt::Display for Refusal {
+    #[expect(clippy::too_many_lines, reason = "one match arm per variant")]
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Settings(error) => error.fmt(f),
+            Self::NoSuchServer(server) => write!(f, "server {server} does not exist"),
+            Self::NoSuchEnvelope(envelope) => write!(f, "message {envelope} is not in flight"),
+            Self::Stopped(property) => {
+                write!(f, "the run has stopped: {} is violated", property.name())
+            }
+            Self::AlreadyRunning => write!(f, "boot is only allowed before the first event"),
+            Self::IsCrashed(server) => write!(f, "{server} is crashed"),
+            Self::IsNotCrashed(server) => write!(f, "{server} is not crashed"),
+            Self::IsPaused(server) => write!(f, "{server} is paused"),
+            Self::IsNotPaused(server) => write!(f, "{server} is not paused"),
+            Self::IsLeader(server) => {
+                write!(f, "{server} is the leader and has no election timer")
+            }
+            Self::IsNotLeader(server) => write!(f, "{server} is not a leader"),
+            Self::NoLeader => write!(f, "no running server is a leader"),
+            Self::ReceiverPaused(envelope, server) => {
+                write!(f, "cannot deliver message {envelope}: {server} is paused")
+            }
+            Self::HeldBack(envelope) => {
+                write!(f, "message {envelope} is held back until the split vote is over")
+            }
+            Self::TooManyEnvelopes => {
+                write!(f, "at most {MAX_ENVELOPES} messages can be in flight")
+            }
+            Self::LogFull(server) => {
+                write!(f, "the log of {server} has reached the limit of {MAX_LOG_ENTRIES} entries")
+            }
+            Self::TermTooHigh => write!(f, "a term cannot exceed {MAX_TERM}"),
+            Self::IndexTooHigh => write!(f, "an index cannot exceed {MAX_INDEX}"),
+            Self::ImpossibleState => write!(
+                f,
+                "invalid persistent state: log terms must be at least 1, must not decrease and \
+                 must not exceed the server's current term"
+            ),
+            Self::TimerTooLong => {
+                write!(f, "a timer cannot exceed {} s", MAX_TIMER_US / 1_000_000)
+            }
+            Self::TimeGoesOnlyForward => write!(f, "the clock cannot run backward"),
+            Self::TimeTooLong => {
+                write!(f, "the clock cannot advance past {} h", MAX_TIME_US / 3_600_000_000)
+            }
+            Self::TooManyEvents => {
+                write!(f, "more than {MAX_EVENTS_PER_RUN} events in one run")
+            }
+            Self::NothingCanHappen => {
+                write!(f, "nothing can happen: no message is in flight and no timer is running")
+            }
+            Self::NothingToHeal => write!(f, "nothing to heal: the network is fully connected"),
+            Self::OneSideOnly => write!(f, "a partition needs at least two groups of servers"),
+            Self::OnTwoSides(server) => write!(f, "{server} cannot be on two sides of a partition"),
+            Self::AlreadyCut => {
+                write!(f, "the link is already cut or leads from a server to itself")
+            }
+            Self::IsNotCut => write!(f, "the link is not cut"),
+            Self::SplitVoteAlone => {
+                write!(f, "cannot split the vote: a single server is its own majority")
+            }
+            Self::SplitVoteNoMajority => {
+                write!(f, "cannot split the vote: no majority is running and connected")
+            }
+            Self::SplitVoteNoCandidate => write!(
+                f,
+                "cannot split the vote: every running server is a leader or too many terms behind"
+            ),
+            Self::SplitVotePreVote => write!(
+                f,
+                "cannot split the vote while pre-vote is on and there is a leader: crash it first"
+            ),
+            Self::SplitVoteUnderWay => write!(f, "a split vote is already in progress"),
+            Self::NotAVoter(server) => {
+                write!(f, "{server} is not a voter and cannot start an election")
+            }
+            Self::Change(refusal) => refusal.fmt(f),
+            Self::NextServer(server) => write!(f, "the next new server must be {server}"),
+            Self::Transfer(server, refusal) => {
+                write!(f, "{server} cannot transfer leadership: {refusal}")
+            }
+            Self::NothingToCompact(server) => {
+                write!(f, "{server} has no applied entries to compact")
+            }
+            Self::IsBroken(rule) => write!(f, "the rule {} is already disabled", rule.name()),
+            Self::IsNotBroken(rule) => write!(f, "the rule {} is not disabled", rule.name()),
+            Self::TooManyClients => {
+                write!(f, "at most {MAX_CLIENTS} client requests can be pending")
+            }
+            Self::NotWriting(server) => write!(f, "{server} has no disk write in progress"),
+            Self::WillFailToWrite(server) => {
+                write!(f, "the next write of {server} is already set to fail")
+            }
+            Self::DiskLies(server) => {
+                write!(f, "the disk of {server} lies: it reports every write as successful")
+            }
+        }
+    }
+}
+
+impl std::error::Error for Refusal {}
+
+impl From<ChangeRefusal> for Refusal {
+    fn from(refusal: ChangeRefusal) -> Self {
+        Self::Change(refusal)
+    }
+}
+
+impl From<SettingsError> for Refusal {
+    fn from(error: SettingsError) -> Self {
+        Self::Settings(error)
+    }
+}

@@ -1,0 +1,242 @@
+//! The event loop: advances virtual time, delivers messages, fires timers and steps servers.
+//!
+//! Functions on the message path are force-inlined, because copying a message between calls costs
+//! more than processing it. WebAssembly builds are exempt, since code size matters more there.
+
+use std::rc::Rc;
+
+use raft::{Effect, Input, Message, Micros, Reason, ServerId, Timer};
+
+use super::{Cluster, Next};
+use crate::check::Safety;
+use crate::client::CheckContext;
+use crate::command::{MAX_EVENTS_PER_RUN, MAX_TIME_US};
+use crate::event::{Event, EventKind, Loss, NetworkEvent, ServerEvent};
+use crate::network::{Envelope, EnvelopeId, Fate, Origin};
+use crate::refusal::Refusal;
+
+impl Cluster {
+    pub(crate) fn run(&mut self, until: Micros, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        self.refuse_if_stopped()?;
+        if until < self.now {
+            return Err(Refusal::TimeGoesOnlyForward);
+        }
+        if until > MAX_TIME_US {
+            return Err(Refusal::TimeTooLong);
+        }
+        let mut remaining = MAX_EVENTS_PER_RUN;
+        while let Some((at, next)) = self.next_in_time()
+            && at <= until
+        {
+            remaining = remaining.checked_sub(1).ok_or(Refusal::TooManyEvents)?;
+            self.process(at, next, events);
+            if self.violation.is_some() {
+                return Ok(());
+            }
+        }
+        self.now = until;
+        Ok(())
+    }
+
+    pub(crate) fn step(&mut self, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        self.refuse_if_stopped()?;
+        let (at, next) = self.next().ok_or(Refusal::NothingCanHappen)?;
+        if at > MAX_TIME_US {
+            return Err(Refusal::TimeTooLong);
+        }
+        self.process(at, next, events);
+        Ok(())
+    }
+
+    pub(crate) fn process(&mut self, at: Micros, next: Next, events: &mut Vec<Event>) {
+        self.now = at;
+        self.steps += 1;
+        match next {
+            Next::Envelope(envelope) => self.arrive(envelope, events),
+            Next::Timer(server, timer) => self.fire(server, timer, events),
+            Next::Client(request) => self.retry_request(request, events),
+            Next::Write(server) => self.finish_write(server, events),
+        }
+        if self.split_vote.is_some() {
+            self.end_split_vote(events);
+        }
+    }
+
+    /// Removes a message from the network and either delivers it or reports it lost.
+    fn arrive(&mut self, envelope: EnvelopeId, events: &mut Vec<Event>) {
+        let Some(envelope) = self.network.take(envelope) else {
+            return;
+        };
+        let loss = match envelope.fate {
+            Fate::LostAtWall => Some(Loss::AtWall),
+            Fate::LostByChance => Some(Loss::ByChance),
+            Fate::Arrives => {
+                self.nodes[envelope.to.slot()].is_crashed().then_some(Loss::ReceiverCrashed)
+            }
+        };
+        if let Some(loss) = loss {
+            return self.log(events, EventKind::Network(NetworkEvent::Lost(envelope, loss)));
+        }
+        self.deliveries += 1;
+        self.log_with(events, || EventKind::Network(NetworkEvent::Delivered(envelope.clone())));
+        if self.apply_deviation(&envelope, events) {
+            return;
+        }
+        let input = Input::Receive { from: envelope.from, message: &envelope.message };
+        self.step_server(envelope.to, input, events);
+    }
+
+    pub(crate) fn fire(&mut self, server: ServerId, timer: Timer, events: &mut Vec<Event>) {
+        self.fire_as(server, timer, Input::Timer(timer), events);
+    }
+
+    /// Like `fire`, but gives the server this input instead of the plain timeout.
+    pub(crate) fn fire_as(
+        &mut self,
+        server: ServerId,
+        timer: Timer,
+        input: Input<'_>,
+        events: &mut Vec<Event>,
+    ) {
+        self.log_with(events, || EventKind::Server(ServerEvent::TimedOut(server, timer)));
+        self.step_server(server, input, events);
+    }
+
+    /// Steps a server and processes the resulting events.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub(crate) fn step_server(
+        &mut self,
+        server: ServerId,
+        input: Input<'_>,
+        events: &mut Vec<Event>,
+    ) {
+        self.take_step(server, input);
+        // Fast path: a heartbeat reply usually produces no events.
+        if !self.step_events.is_empty() || self.disks.is_some() || self.violation.is_some() {
+            self.finish_step(server, events);
+        }
+    }
+
+    /// Steps a server and checks the safety properties. The events stay in `step_events` for
+    /// [`Self::finish_step`].
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub(crate) fn take_step(&mut self, server: ServerId, input: Input<'_>) {
+        let Some(actor) = self.nodes[server.slot()].up_mut() else {
+            return;
+        };
+        actor.step(self.now, input, &mut self.step_events);
+        self.corrections.observe_step(self.now, actor, input, &self.step_events);
+        if let Some(safety) = &mut self.safety
+            && Safety::is_moved_by(actor, &self.step_events)
+            && let Err(violation) = safety.observe(actor, &self.step_events)
+        {
+            self.violation.get_or_insert(violation);
+        }
+    }
+
+    /// Logs the events of a server's step, sends its messages and starts its disk write.
+    pub(crate) fn finish_step(&mut self, server: ServerId, events: &mut Vec<Event>) {
+        let mut step_events = std::mem::take(&mut self.step_events);
+        let has_clients = self.clients.waiting() > 0;
+        let answers =
+            if has_clients { self.answers_to_clients(server, &step_events) } else { Vec::new() };
+        let has_disks = self.disks.is_some();
+        if has_disks {
+            self.write_if_instant(server);
+        }
+        for event in step_events.drain(..) {
+            let Effect::Sent { to, message, reason } = event.effect else {
+                self.log_with(events, || EventKind::Server(ServerEvent::Acted(server, event)));
+                continue;
+            };
+            let content = (message, reason);
+            if has_disks {
+                self.send_if_written(server, (to, content, event.rule), events);
+            } else {
+                self.send((server, to), content, Origin::Sent(event.rule), events);
+            }
+        }
+        self.step_events = step_events;
+        for answer in answers {
+            self.log(events, answer);
+        }
+        if let Some(violation) = self.violation {
+            self.log(events, EventKind::Violated(violation));
+        }
+        if has_disks {
+            self.start_write(server, events);
+        }
+    }
+
+    /// Returns the client responses that a step produced, and checks them for linearizability.
+    fn answers_to_clients(
+        &mut self,
+        server: ServerId,
+        step_events: &[raft::StepEvent],
+    ) -> Vec<EventKind> {
+        let Some(server) = self.nodes[server.slot()].server() else {
+            return Vec::new();
+        };
+        let context = CheckContext { now: self.now, safety: self.safety.as_ref() };
+        let (answers, verdict) = self.clients.observe(server, step_events, context);
+        if let Err(violation) = verdict {
+            self.violation.get_or_insert(violation);
+        }
+        answers
+    }
+
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub(crate) fn send(
+        &mut self,
+        (from, to): (ServerId, ServerId),
+        content: (Message, Option<Box<Reason>>),
+        origin: Origin,
+        events: &mut Vec<Event>,
+    ) {
+        let copied = self.network.chance(self.settings.duplication_percent);
+        let envelope =
+            self.network.put(self.now, &self.settings, (from, to), content, origin).cloned();
+        let Some(envelope) = envelope else {
+            return self.log(events, EventKind::Network(NetworkEvent::NoRoom(from)));
+        };
+        let id = envelope.id;
+        self.log_with(events, || EventKind::Network(NetworkEvent::Sent(envelope)));
+        if copied {
+            self.copy(id, events);
+        }
+    }
+
+    pub(crate) fn copy(&mut self, id: EnvelopeId, events: &mut Vec<Event>) {
+        let Some(original) = self.network.envelope(id).cloned() else {
+            return;
+        };
+        let Envelope { from, to, message, reason, .. } = Rc::unwrap_or_clone(original);
+        let origin = Origin::CopyOf(id);
+        let copy =
+            self.network.put(self.now, &self.settings, (from, to), (message, reason), origin);
+        let kind = copy.map_or(EventKind::Network(NetworkEvent::NoRoom(from)), |copy| {
+            EventKind::Network(NetworkEvent::Duplicated(id, copy.id))
+        });
+        self.log(events, kind);
+    }
+
+    pub(crate) fn log(&self, events: &mut Vec<Event>, kind: EventKind) {
+        events.push(Event { at: self.now, step: self.steps, kind });
+    }
+
+    /// Like `log`, but builds the event in place to avoid a copy on the message path.
+    #[inline]
+    fn log_with(&self, events: &mut Vec<Event>, kind: impl FnOnce() -> EventKind) {
+        events.extend(std::iter::once_with(|| Event {
+            at: self.now,
+            step: self.steps,
+            kind: kind(),
+        }));
+    }
+
+    /// Starts a new step and logs its first event.
+    pub(crate) fn log_step(&mut self, events: &mut Vec<Event>, kind: EventKind) {
+        self.steps += 1;
+        self.log(events, kind);
+    }
+}

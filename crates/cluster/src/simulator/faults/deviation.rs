@@ -1,0 +1,107 @@
+//! Deviations: makes a server answer a request against the protocol, as a person who plays that
+//! server might.
+//!
+//! A forced yes is processed as if the request had passed every check. A forced no or silence
+//! leaves the server's persistent state unchanged.
+
+use std::rc::Rc;
+
+use raft::{
+    AppendEntriesReply, BreakableRule, Config, Input, Message, PreVoteReply, RequestVoteReply,
+    ServerId, ServerSet, Term,
+};
+
+use crate::command::Deviation;
+use crate::event::{Event, EventKind, OperatorEvent};
+use crate::network::{Envelope, Origin};
+use crate::refusal::Refusal;
+use crate::simulator::Cluster;
+
+impl Cluster {
+    /// Returns the servers that have deviated from the protocol. Raft's guarantees no longer cover
+    /// their state.
+    #[must_use]
+    pub fn deviators(&self) -> ServerSet {
+        self.deviations.past
+    }
+
+    /// Returns the servers that will deviate on their next request.
+    #[must_use]
+    pub fn about_to_deviate(&self) -> ServerSet {
+        self.deviations.next.iter().map(|(server, _)| *server).collect()
+    }
+
+    pub(crate) fn deviate(
+        &mut self,
+        id: ServerId,
+        deviation: Deviation,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        self.refuse_if_stopped()?;
+        self.running(id)?;
+        self.deviations.next.retain(|(server, _)| *server != id);
+        self.deviations.next.push((id, deviation));
+        self.log_step(events, EventKind::Operator(OperatorEvent::Deviates(id, deviation)));
+        Ok(())
+    }
+
+    /// Applies the receiver's pending deviation to this message. Returns `false` if there is none
+    /// and the message should be processed normally.
+    pub(crate) fn apply_deviation(
+        &mut self,
+        envelope: &Rc<Envelope>,
+        events: &mut Vec<Event>,
+    ) -> bool {
+        if self.deviations.next.is_empty() || envelope.message.kind().is_reply() {
+            return false;
+        }
+        match self.deviations.take(envelope.to) {
+            None => return false,
+            Some(Deviation::Yes) => self.force_accept(envelope, events),
+            Some(Deviation::No) => {
+                let term = self.nodes[envelope.to.slot()].persistent().current_term;
+                if let Some(reply) =
+                    rejection_of(&envelope.message, term.max(envelope.message.term()))
+                {
+                    self.send((envelope.to, envelope.from), (reply, None), Origin::Forged, events);
+                }
+            }
+            Some(Deviation::Silence) => {}
+        }
+        true
+    }
+
+    /// Steps the receiver with the rules that could reject the request temporarily disabled.
+    fn force_accept(&mut self, envelope: &Envelope, events: &mut Vec<Event>) {
+        let (now, config) = (self.now, self.settings.config_of(envelope.to));
+        let checks = [
+            BreakableRule::VoteOnce,
+            BreakableRule::UpToDateCheck,
+            BreakableRule::LogMatchingCheck,
+        ];
+        let broken = config.broken.iter().chain(checks).collect();
+        let lenient = Config { broken, leader_stickiness: false, ..config };
+        let reconfigure = |cluster: &mut Self, config| {
+            if let Some(server) = cluster.nodes[envelope.to.slot()].up_mut() {
+                server.reconfigure(now, config);
+            }
+        };
+        reconfigure(self, lenient);
+        let input = Input::Receive { from: envelope.from, message: &envelope.message };
+        self.step_server(envelope.to, input, events);
+        reconfigure(self, config);
+    }
+}
+
+/// Returns a reply that rejects the request, or `None` if this kind of request has no such reply.
+fn rejection_of(request: &Message, term: Term) -> Option<Message> {
+    Some(match request {
+        Message::RequestVote(_) => RequestVoteReply { term, granted: false }.into(),
+        Message::PreVote(_) => PreVoteReply { term, granted: false }.into(),
+        Message::AppendEntries(request) => {
+            let match_index = request.prev.index;
+            AppendEntriesReply { term, accepted: false, match_index, hint: None }.into()
+        }
+        _ => return None,
+    })
+}

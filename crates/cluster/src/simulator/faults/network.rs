@@ -1,0 +1,146 @@
+//! Commands that deliver, drop, duplicate or forge messages, and that partition the network.
+
+use raft::{MAX_SERVERS, Message, ServerId, ServerSet};
+
+use crate::event::{Event, EventKind, Loss, NetworkEvent, OperatorEvent};
+use crate::network::{EnvelopeId, MAX_ENVELOPES, Origin};
+use crate::refusal::Refusal;
+use crate::simulator::validate::check_forgery;
+use crate::simulator::{Cluster, Next};
+
+impl Cluster {
+    pub(crate) fn deliver(
+        &mut self,
+        id: EnvelopeId,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        self.refuse_if_stopped()?;
+        let envelope = self.network.envelope(id).ok_or(Refusal::NoSuchEnvelope(id))?;
+        if self.waits(envelope) {
+            let paused = self.nodes[envelope.to.slot()].is_paused();
+            let refusal = if paused {
+                Refusal::ReceiverPaused(id, envelope.to)
+            } else {
+                Refusal::HeldBack(id)
+            };
+            return Err(refusal);
+        }
+        if self.is_deliverable(envelope) {
+            self.network.exempt_from_loss(id);
+        }
+        self.process(self.now, Next::Envelope(id), events);
+        Ok(())
+    }
+
+    pub(crate) fn drop_envelope(
+        &mut self,
+        id: EnvelopeId,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        let envelope = self.network.take(id).ok_or(Refusal::NoSuchEnvelope(id))?;
+        self.log_step(events, EventKind::Network(NetworkEvent::Lost(envelope, Loss::Dropped)));
+        Ok(())
+    }
+
+    pub(crate) fn duplicate(
+        &mut self,
+        id: EnvelopeId,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        self.network.envelope(id).ok_or(Refusal::NoSuchEnvelope(id))?;
+        if self.network.envelopes().len() >= MAX_ENVELOPES {
+            return Err(Refusal::TooManyEnvelopes);
+        }
+        self.steps += 1;
+        self.copy(id, events);
+        Ok(())
+    }
+
+    pub(crate) fn forge(
+        &mut self,
+        from: ServerId,
+        to: ServerId,
+        message: &Message,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        self.existing(from)?;
+        self.existing(to)?;
+        check_forgery(message, self.servers())?;
+        if self.network.envelopes().len() >= MAX_ENVELOPES {
+            return Err(Refusal::TooManyEnvelopes);
+        }
+        self.steps += 1;
+        self.send((from, to), (message.clone(), None), Origin::Forged, events);
+        Ok(())
+    }
+
+    pub(crate) fn split(
+        &mut self,
+        sides: &[ServerSet],
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        let sides = complete_sides(sides, self.servers())?;
+        self.network.split(self.now, sides.clone());
+        self.log_step(events, EventKind::Operator(OperatorEvent::Split(sides)));
+        Ok(())
+    }
+
+    pub(crate) fn cut(
+        &mut self,
+        from: ServerId,
+        to: ServerId,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        self.existing(from)?;
+        self.existing(to)?;
+        if from == to || self.network.is_link_cut(from, to) {
+            return Err(Refusal::AlreadyCut);
+        }
+        self.network.cut(self.now, from, to);
+        self.log_step(events, EventKind::Operator(OperatorEvent::Cut(from, to)));
+        Ok(())
+    }
+
+    pub(crate) fn heal(&mut self, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        if self.network.is_whole() {
+            return Err(Refusal::NothingToHeal);
+        }
+        self.network.heal(self.now);
+        self.log_step(events, EventKind::Operator(OperatorEvent::Healed));
+        Ok(())
+    }
+
+    pub(crate) fn heal_link(
+        &mut self,
+        from: ServerId,
+        to: ServerId,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        self.existing(from)?;
+        self.existing(to)?;
+        if !self.network.is_link_cut(from, to) {
+            return Err(Refusal::IsNotCut);
+        }
+        self.network.heal_link(self.now, from, to);
+        self.log_step(events, EventKind::Operator(OperatorEvent::LinkHealed(from, to)));
+        Ok(())
+    }
+}
+
+/// Validates the groups of a partition and adds one for the servers that are not listed.
+fn complete_sides(sides: &[ServerSet], servers: ServerSet) -> Result<Vec<ServerSet>, Refusal> {
+    let mut unlisted = servers;
+    for server in sides.iter().flat_map(|side| side.iter()) {
+        if !servers.contains(server) {
+            return Err(Refusal::NoSuchServer(server));
+        }
+        if !unlisted.contains(server) {
+            return Err(Refusal::OnTwoSides(server));
+        }
+        unlisted.remove(server);
+    }
+    let sides: Vec<ServerSet> =
+        sides.iter().copied().chain([unlisted]).filter(|side| !side.is_empty()).collect();
+    debug_assert!(sides.len() <= MAX_SERVERS);
+    if sides.len() < 2 { Err(Refusal::OneSideOnly) } else { Ok(sides) }
+}

@@ -1,0 +1,72 @@
+//! Commands that crash, restart, pause and resume servers.
+
+use raft::ServerId;
+
+use crate::event::{Event, EventKind, OperatorEvent};
+use crate::node::Node;
+use crate::refusal::Refusal;
+use crate::simulator::Cluster;
+
+impl Cluster {
+    pub(crate) fn crash(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        if self.existing(id)?.is_crashed() {
+            return Err(Refusal::IsCrashed(id));
+        }
+        self.steps += 1;
+        self.stop(id, events);
+        self.end_split_vote(events);
+        Ok(())
+    }
+
+    /// Crashes a server, leaving only its durable state.
+    pub(crate) fn stop(&mut self, id: ServerId, events: &mut Vec<Event>) {
+        let before = self.nodes[id.slot()].persistent().clone();
+        self.change_node(id, Node::crashed);
+        self.log(events, EventKind::Operator(OperatorEvent::Crashed(id)));
+        self.lose_unwritten(id, &before, events);
+        for unanswered in self.clients.abandon_all(id) {
+            self.log(events, unanswered);
+        }
+    }
+
+    pub(crate) fn restart(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        if !self.existing(id)?.is_crashed() {
+            return Err(Refusal::IsNotCrashed(id));
+        }
+        self.steps += 1;
+        self.restart_node(id, events);
+        Ok(())
+    }
+
+    pub(crate) fn restart_node(&mut self, id: ServerId, events: &mut Vec<Event>) {
+        let (config, now) = (self.settings.config_of(id), self.now);
+        self.change_node(id, |node| node.restarted(config, now));
+        self.start_with_disk(id);
+        self.log(events, EventKind::Operator(OperatorEvent::Restarted(id)));
+    }
+
+    pub(crate) fn pause(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        match self.existing(id)? {
+            Node::Crashed { .. } => return Err(Refusal::IsCrashed(id)),
+            Node::Paused(_) => return Err(Refusal::IsPaused(id)),
+            Node::Up(_) => {}
+        }
+        self.change_node(id, Node::paused);
+        self.log_step(events, EventKind::Operator(OperatorEvent::Paused(id)));
+        Ok(())
+    }
+
+    pub(crate) fn resume(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        if !self.existing(id)?.is_paused() {
+            return Err(Refusal::IsNotPaused(id));
+        }
+        self.change_node(id, Node::resumed);
+        self.log_step(events, EventKind::Operator(OperatorEvent::Resumed(id)));
+        Ok(())
+    }
+
+    pub(crate) fn change_node(&mut self, id: ServerId, change: impl FnOnce(Node) -> Node) {
+        let node = &mut self.nodes[id.slot()];
+        *node = change(node.clone());
+    }
+}

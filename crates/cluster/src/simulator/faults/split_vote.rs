@@ -1,0 +1,145 @@
+//! Forces a split vote, using only simultaneous timeouts and delayed messages.
+//!
+//! Several election timers expire together, so those servers become candidates in the same term.
+//! The remaining voters are divided evenly among the candidates, and each receives its candidate's
+//! `RequestVote` first. Requests to voters that would complete a majority are held back until the
+//! term is over. The servers themselves follow the protocol as usual.
+
+use raft::{MAX_SERVERS, Message, RequestVote, Server, ServerId, ServerSet, Term, is_up_to_date};
+
+use crate::network::{Envelope, Network};
+use crate::node::Node;
+use crate::refusal::Refusal;
+
+/// The maximum number of timeouts used to bring a lagging server into the term of the split vote.
+const MAX_TIMEOUTS: Term = 10;
+
+/// A forced split vote in progress.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SplitVote {
+    /// The term that must end without a leader.
+    pub term: Term,
+    /// The candidates of the term.
+    pub candidates: ServerSet,
+    /// For each voter, the candidate whose request it receives first. A voter with `None` receives
+    /// no request until the term is over.
+    pub first_caller: [Option<ServerId>; MAX_SERVERS],
+}
+
+impl SplitVote {
+    /// Chooses the candidates and assigns the voters to them.
+    ///
+    /// # Errors
+    /// Returns the reason a split vote is impossible in this state.
+    pub(crate) fn plan(
+        nodes: &[Node],
+        network: &Network,
+        members: ServerSet,
+        pre_vote: bool,
+    ) -> Result<Self, Refusal> {
+        if members.len() == 1 {
+            return Err(Refusal::SplitVoteAlone);
+        }
+        // In a joint configuration it is enough that no candidate wins C-old.
+        let majority = members.majority();
+        let voters = largest_connected(nodes, network, members);
+        if voters.len() < majority {
+            return Err(Refusal::SplitVoteNoMajority);
+        }
+        // Servers that hear from a leader deny pre-votes, so no election would start.
+        if pre_vote && voters.iter().any(|voter| nodes[voter.slot()].is_leader()) {
+            return Err(Refusal::SplitVotePreVote);
+        }
+        let term_of = |server: ServerId| nodes[server.slot()].persistent().current_term;
+        let latest = voters.iter().map(term_of).max().unwrap_or(0);
+        let candidates = choose_candidates(nodes, voters, latest, majority)?;
+        let mut split = Self { term: latest + 1, candidates, first_caller: Default::default() };
+        split.assign_voters(nodes, voters, majority - 1);
+        Ok(split)
+    }
+
+    /// Returns how many timeouts it takes to bring a candidate from `current_term` into the term.
+    pub(crate) fn timeouts_needed(&self, current_term: Term) -> Term {
+        self.term.saturating_sub(current_term)
+    }
+
+    /// Assigns each voter to the candidate with the fewest votes, up to `max_votes` each. Prefers
+    /// candidates whose logs the voter would accept.
+    fn assign_voters(&mut self, nodes: &[Node], voters: ServerSet, max_votes: usize) {
+        let last_of = |server: ServerId| nodes[server.slot()].persistent().log.last();
+        let mut shares = [0; MAX_SERVERS];
+        for candidate in self.candidates.iter() {
+            shares[candidate.slot()] = 1;
+        }
+        for voter in voters.iter().filter(|&voter| !self.candidates.contains(voter)) {
+            let with_room =
+                self.candidates.iter().filter(|candidate| shares[candidate.slot()] < max_votes);
+            let best = with_room.min_by_key(|&candidate| {
+                let refused = !is_up_to_date(last_of(candidate), last_of(voter));
+                (refused, shares[candidate.slot()], candidate)
+            });
+            if let Some(candidate) = best {
+                shares[candidate.slot()] += 1;
+                self.first_caller[voter.slot()] = Some(candidate);
+            }
+        }
+    }
+
+    /// Returns whether this is a `RequestVote` for the split term that must wait, because its
+    /// receiver has not voted yet and is not assigned to the sender.
+    pub(crate) fn holds_back(&self, envelope: &Envelope, nodes: &[Node]) -> bool {
+        let Message::RequestVote(RequestVote { term, .. }) = envelope.message else {
+            return false;
+        };
+        let voter = nodes[envelope.to.slot()].persistent();
+        let may_vote = voter.current_term < self.term
+            || (voter.current_term == self.term && voter.voted_for.is_none());
+        term == self.term
+            && may_vote
+            && self.first_caller[envelope.to.slot()] != Some(envelope.from)
+    }
+}
+
+/// Returns a largest group of running voters that can all reach each other, found greedily.
+fn largest_connected(nodes: &[Node], network: &Network, members: ServerSet) -> ServerSet {
+    let up: ServerSet = nodes.iter().filter(|node| node.is_up()).map(Node::id).collect();
+    let up = up.intersection(members);
+    let connected = |a, b| !network.is_cut(a, b) && !network.is_cut(b, a);
+    let group_of = |first: ServerId| {
+        up.iter().fold(ServerSet::from_iter([first]), |mut group, server| {
+            if group.iter().all(|member| connected(member, server)) {
+                group.insert(server);
+            }
+            group
+        })
+    };
+    up.iter().map(group_of).rev().max_by_key(|group| group.len()).unwrap_or_default()
+}
+
+/// Chooses just enough candidates that none gets a majority, preferring the latest terms and the
+/// most up-to-date logs.
+fn choose_candidates(
+    nodes: &[Node],
+    voters: ServerSet,
+    latest: Term,
+    majority: usize,
+) -> Result<ServerSet, Refusal> {
+    let enough = (2..=voters.len()).find(|count| voters.len().div_ceil(*count) < majority);
+    let mut eligible: Vec<&Node> = voters
+        .iter()
+        .map(|voter| &nodes[voter.slot()])
+        .filter(|node| !node.is_leader() && node.up().is_some_and(Server::may_campaign))
+        .filter(|node| latest - node.persistent().current_term < MAX_TIMEOUTS)
+        .collect();
+    eligible.sort_unstable_by_key(|node| {
+        let last = node.persistent().log.last();
+        (std::cmp::Reverse((node.persistent().current_term, last.term, last.index)), node.id())
+    });
+    if eligible.is_empty() {
+        return Err(Refusal::SplitVoteNoCandidate);
+    }
+    // A single candidate would win. Lagging servers sort last, because they have to pass through
+    // earlier terms first.
+    let count = enough.unwrap_or(voters.len());
+    Ok(eligible.iter().take(count).map(|node| node.id()).collect())
+}

@@ -1,0 +1,522 @@
+//! The [`Cluster`] type, which connects the servers, network, disks, clients and safety checker.
+//!
+//! This file holds its state, the command dispatch and the queries. The submodules implement the
+//! event loop and the individual commands.
+
+mod admin;
+mod event_loop;
+mod faults;
+mod requests;
+mod starting_state;
+mod timers;
+mod validate;
+mod writes;
+
+use std::hash::{BuildHasher, Hash, Hasher};
+use std::rc::Rc;
+
+pub use faults::{SplitVote, USUAL_TROUBLE, next_trouble_at};
+use foldhash::quality::FixedState;
+use raft::{
+    BrokenRules, Configuration, Micros, Persistent, Server, ServerId, ServerSet, Term, Timer,
+};
+use rand_pcg::Pcg32;
+pub use starting_state::{
+    Head, MAX_COUNTED, MAX_START_US, StartError, StartingNode, StartingState,
+};
+
+use crate::check::{Corrections, Safety, Unreachable, Violation, reason_unreachable};
+use crate::client::{Clients, Operation, RequestId};
+use crate::command::{Command, Deviation};
+use crate::disk::Disks;
+use crate::event::Event;
+use crate::network::{Envelope, EnvelopeId, Fate, Network};
+use crate::node::Node;
+use crate::refusal::Refusal;
+use crate::settings::{Settings, SettingsError};
+
+/// The clock mode, which determines what a step does.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub enum Mode {
+    /// The clock runs, and messages arrive after their latency.
+    #[default]
+    Flow,
+    /// The clock is paused, and messages stay in flight until a command delivers them.
+    Hold,
+}
+
+/// The next event that the cluster will process.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Next {
+    /// A message arrives or is lost.
+    Envelope(EnvelopeId),
+    /// A server's timer expires.
+    Timer(ServerId, Timer),
+    /// A client retries a request.
+    Client(RequestId),
+    /// A server's disk completes a write.
+    Write(ServerId),
+}
+
+/// A simulated Raft cluster: its servers, network, disks, clients and safety checker.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Cluster {
+    settings: Settings,
+    mode: Mode,
+    pub(crate) now: Micros,
+    steps: u64,
+    deliveries: u64,
+    nodes: Vec<Node>,
+    network: Network,
+    clients: Clients,
+    split_vote: Option<SplitVote>,
+    /// The disks, or `None` while all of them are instant and reliable.
+    disks: Option<Box<Disks>>,
+    /// Per server, the range of write latencies that overrides [`Settings::disk_us`].
+    disk_latencies: Vec<(ServerId, (Micros, Micros))>,
+    deviations: Deviations,
+    corrections: Corrections,
+    safety: Option<Safety>,
+    violation: Option<Violation>,
+    /// The events of the server step in progress. Empty between steps, and kept to reuse its
+    /// allocation.
+    step_events: Vec<raft::StepEvent>,
+}
+
+/// The pending and past deviations of a cluster's servers.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+struct Deviations {
+    /// The deviation that each server will apply to its next request.
+    next: Vec<(ServerId, Deviation)>,
+    /// The servers that have ever deviated.
+    past: ServerSet,
+}
+
+impl Deviations {
+    fn take(&mut self, server: ServerId) -> Option<Deviation> {
+        let nth = self.next.iter().position(|(other, _)| *other == server)?;
+        self.past.insert(server);
+        Some(self.next.swap_remove(nth).1)
+    }
+}
+
+impl Cluster {
+    /// Creates a cluster at time 0. Every server is a follower in term 0 with an empty log.
+    ///
+    /// # Errors
+    /// Fails if the settings are invalid.
+    pub fn new(settings: Settings) -> Result<Self, SettingsError> {
+        settings.validate()?;
+        let members = ServerSet::first(settings.servers);
+        let start = |id: ServerId| {
+            let (persistent, random) = (Persistent::default(), random(&settings, id.number()));
+            Node::Up(Server::start(id, members, settings.config_of(id), persistent, random, 0))
+        };
+        let mut cluster = Self {
+            settings,
+            mode: Mode::Flow,
+            now: 0,
+            steps: 0,
+            deliveries: 0,
+            nodes: members.iter().map(start).collect(),
+            network: Network::new(random(&settings, 0)),
+            clients: Clients::default(),
+            split_vote: None,
+            disks: None,
+            disk_latencies: Vec::new(),
+            deviations: Deviations::default(),
+            corrections: Corrections::default(),
+            safety: Some(Safety::default()),
+            violation: None,
+            step_events: Vec::new(),
+        };
+        cluster.set_up_disks();
+        Ok(cluster)
+    }
+
+    /// Turns off the safety checks, so that benchmarks can measure their cost.
+    #[must_use]
+    pub fn without_checks(mut self) -> Self {
+        self.safety = None;
+        self
+    }
+
+    /// Builds a cluster for inspection from a model checker's state: its nodes and its safety
+    /// checker. The cluster has no messages in flight, and its clock is at 0.
+    #[must_use]
+    pub fn picture(
+        settings: Settings,
+        nodes: Vec<Node>,
+        safety: Safety,
+        violation: Option<Violation>,
+    ) -> Self {
+        Self {
+            settings,
+            mode: Mode::Hold,
+            now: 0,
+            steps: 0,
+            deliveries: 0,
+            nodes,
+            network: Network::new(random(&settings, 0)),
+            clients: Clients::default(),
+            split_vote: None,
+            disks: None,
+            disk_latencies: Vec::new(),
+            deviations: Deviations::default(),
+            corrections: Corrections::default(),
+            safety: Some(safety),
+            violation,
+            step_events: Vec::new(),
+        }
+    }
+
+    /// Executes a command and appends the resulting events to `events`.
+    ///
+    /// # Errors
+    /// Returns the reason the command was rejected. The cluster is then unchanged, except that the
+    /// steps before a [`Refusal::TooManyEvents`] remain in effect.
+    pub fn apply(&mut self, command: &Command, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        match command {
+            Command::Hold => self.mode = Mode::Hold,
+            Command::Flow => self.mode = Mode::Flow,
+            Command::Set(settings) => self.set(*settings, events)?,
+            Command::Run(until) => self.run(*until, events)?,
+            Command::Step => self.step(events)?,
+            Command::Boot(server, persistent) => self.boot(*server, persistent.clone(), events)?,
+            Command::Timeout(server) => self.time_out(*server, events)?,
+            Command::SetTimer(server, in_us) => self.set_timer(*server, *in_us, events)?,
+            Command::Heartbeat(server) => self.heartbeat(*server, events)?,
+            Command::Request(server, value) => self.request(*server, *value, events)?,
+            Command::Deliver(envelope) => self.deliver(*envelope, events)?,
+            Command::Drop(envelope) => self.drop_envelope(*envelope, events)?,
+            Command::Duplicate(envelope) => self.duplicate(*envelope, events)?,
+            Command::Forge(from, to, message) => self.forge(*from, *to, message, events)?,
+            Command::Crash(server) => self.crash(*server, events)?,
+            Command::Restart(server) => self.restart(*server, events)?,
+            Command::Pause(server) => self.pause(*server, events)?,
+            Command::Resume(server) => self.resume(*server, events)?,
+            Command::Split(sides) => self.split(sides, events)?,
+            Command::Cut(from, to) => self.cut(*from, *to, events)?,
+            Command::Heal => self.heal(events)?,
+            Command::HealLink(from, to) => self.heal_link(*from, *to, events)?,
+            Command::SplitVote => self.force_split_vote(events)?,
+            Command::Read(server) => self.read(*server, Operation::Read, events)?,
+            Command::ReadHere(server) => self.read(Some(*server), Operation::ReadHere, events)?,
+            Command::ChangeMembers(target) => self.change_members(*target, events)?,
+            Command::ChangeLearner(change, server) => {
+                self.change_learner(*change, *server, events)?;
+            }
+            Command::TakeSnapshot(server) => self.take_snapshot(*server, events)?,
+            Command::Transfer(from, to) => self.transfer(*from, *to, events)?,
+            Command::Break(rule) => self.break_rule(*rule, events)?,
+            Command::Mend(rule) => self.mend_rule(*rule, events)?,
+            Command::Wipe(server) => self.wipe(*server, events)?,
+            Command::Deviate(server, deviation) => self.deviate(*server, *deviation, events)?,
+            Command::FailWrite(server) => self.fail_write(*server, events)?,
+            Command::SetDisk(server, latency) => self.set_disk(*server, *latency, events)?,
+            Command::FinishWrite(server) => self.finish_write_now(*server, events)?,
+        }
+        Ok(())
+    }
+
+    /// Checks whether a command would be accepted, by applying it to a clone.
+    ///
+    /// # Errors
+    /// Returns the refusal that [`Cluster::apply`] would return.
+    pub fn check(&self, command: &Command) -> Result<(), Refusal> {
+        self.clone().apply(command, &mut Vec::new())
+    }
+}
+
+/// Returns the generator for one random stream of a run. The network uses stream 0, and each server
+/// uses the stream with its own number.
+fn random(settings: &Settings, stream: usize) -> Pcg32 {
+    Pcg32::new(settings.seed, stream as u64)
+}
+
+/// Returns the configuration of the leader of the newest term or, without a leader, that of the
+/// most up-to-date log (§6).
+fn configuration_of<'a>(nodes: impl Iterator<Item = &'a Node> + Clone) -> Configuration {
+    let leader = leaders_of(nodes.clone()).min_by_key(newest_first);
+    let by_log = || {
+        nodes.max_by_key(|node| {
+            let last = node.persistent().log.last();
+            (last.term, last.index, std::cmp::Reverse(node.id().number()))
+        })
+    };
+    let by_leader = leader.map(Server::configuration);
+    by_leader.or_else(|| by_log().map(Node::configuration)).unwrap_or_default()
+}
+
+/// Returns whether a manual election on this server overrides leader stickiness (§6). It does
+/// unless the server was removed from the cluster.
+///
+/// With joint consensus disabled, servers can disagree about the membership. It is then enough that
+/// a majority of the server's own configuration considers it a voter.
+#[must_use]
+pub fn is_forced_election_heeded<'a>(
+    mut nodes: impl Iterator<Item = &'a Node> + Clone,
+    id: ServerId,
+    broken: BrokenRules,
+) -> bool {
+    if configuration_of(nodes.clone()).contains(id) {
+        return true;
+    }
+    let includes_server = |node: &&Node| node.configuration().contains(id);
+    let voters = nodes.clone().filter(includes_server).map(Node::id).collect();
+    let own = nodes.find(|node| node.id() == id);
+    own.is_some_and(|own| own.configuration().has_quorum(voters, broken))
+}
+
+fn leaders_of<'a>(nodes: impl Iterator<Item = &'a Node>) -> impl Iterator<Item = &'a Server> {
+    nodes.filter_map(Node::up).filter(|server| server.is_leader())
+}
+
+fn newest_first(leader: &&Server) -> (std::cmp::Reverse<Term>, ServerId) {
+    (std::cmp::Reverse(leader.current_term()), leader.id())
+}
+
+/// Queries.
+impl Cluster {
+    /// Returns the current settings.
+    #[must_use]
+    pub fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// Returns the clock mode.
+    #[must_use]
+    pub fn mode(&self) -> Mode {
+        self.mode
+    }
+
+    /// Returns the virtual time.
+    #[must_use]
+    pub fn now(&self) -> Micros {
+        self.now
+    }
+
+    /// Returns the number of steps so far: deliveries, losses, timeouts and commands.
+    #[must_use]
+    pub fn steps(&self) -> u64 {
+        self.steps
+    }
+
+    /// Returns the number of messages delivered so far.
+    #[must_use]
+    pub fn deliveries(&self) -> u64 {
+        self.deliveries
+    }
+
+    /// Returns a hash of the servers' states and the IDs and endpoints of the messages in flight.
+    /// Replicas of a run have the same checksum at the same step.
+    #[must_use]
+    pub fn checksum(&self) -> u64 {
+        let mut hasher = FixedState::with_seed(0).build_hasher();
+        self.steps.hash(&mut hasher);
+        for node in self.nodes() {
+            node.persistent().hash(&mut hasher);
+            let volatile = node.up().map(|server| server.volatile());
+            let summary = volatile.map(|it| (it.role.kind(), it.commit_index, it.last_applied));
+            summary.hash(&mut hasher);
+        }
+        for envelope in self.network().envelopes() {
+            (envelope.id, envelope.from, envelope.to).hash(&mut hasher);
+        }
+        hasher.finish()
+    }
+
+    /// Returns all servers, whether or not they are members.
+    #[must_use]
+    pub fn servers(&self) -> ServerSet {
+        ServerSet::first(self.nodes.len())
+    }
+
+    /// Returns the configuration of the leader of the newest term or, without a leader, that of the
+    /// most up-to-date log (§6).
+    #[must_use]
+    pub fn configuration(&self) -> Configuration {
+        configuration_of(self.nodes.iter())
+    }
+
+    /// Returns the voters. During a membership change, these include both the old and the new ones.
+    #[must_use]
+    pub fn members(&self) -> ServerSet {
+        self.configuration().voters()
+    }
+
+    /// Returns the nodes in order, starting with `S1`.
+    #[must_use]
+    pub fn nodes(&self) -> &[Node] {
+        &self.nodes
+    }
+
+    /// Returns a server's node, or `None` if the server does not exist.
+    #[must_use]
+    pub fn node(&self, server: ServerId) -> Option<&Node> {
+        self.nodes.get(server.slot())
+    }
+
+    /// Returns the network.
+    #[must_use]
+    pub fn network(&self) -> &Network {
+        &self.network
+    }
+
+    /// Returns the state of the clients.
+    #[must_use]
+    pub fn clients(&self) -> &Clients {
+        &self.clients
+    }
+
+    /// Returns the safety checker, or `None` if the checks are off.
+    #[must_use]
+    pub fn safety(&self) -> Option<&Safety> {
+        self.safety.as_ref()
+    }
+
+    /// Returns the safety violation that stopped the run, if any.
+    #[must_use]
+    pub fn violation(&self) -> Option<&Violation> {
+        self.violation.as_ref()
+    }
+
+    /// Returns why no run can reach the servers' persistent states, or `None` if no reason is
+    /// found.
+    ///
+    /// Mismatched logs are left to the Log Matching check. States with snapshots, membership
+    /// changes or disabled rules are not analyzed.
+    #[must_use]
+    pub fn reason_unreachable(&self) -> Option<Unreachable> {
+        reason_unreachable(&self.nodes, self.settings.raft.broken)
+    }
+
+    /// Returns whether this run has passed a point where rules version 2 may have behaved
+    /// differently; see `docs/compatibility.md`.
+    #[must_use]
+    pub fn met_corrected_rule(&self) -> bool {
+        self.corrections.were_met()
+    }
+
+    /// Returns the forced split vote in progress, if any.
+    #[must_use]
+    pub fn split_vote(&self) -> Option<&SplitVote> {
+        self.split_vote.as_ref()
+    }
+
+    /// Iterates over the running leaders, newest term first. A leader of an older term has been
+    /// deposed but does not know it yet.
+    pub fn leaders(&self) -> impl Iterator<Item = &Server> {
+        let mut leaders: Vec<&Server> = leaders_of(self.nodes.iter()).collect();
+        leaders.sort_unstable_by_key(newest_first);
+        leaders.into_iter()
+    }
+
+    /// Returns the running leader with the newest term.
+    #[must_use]
+    pub fn leader(&self) -> Option<ServerId> {
+        self.leaders().next().map(Server::id)
+    }
+
+    /// Returns whether a term has ended without a leader: no server won it, a majority has moved on
+    /// to a later term, and no candidate remains in it.
+    #[must_use]
+    pub fn is_leaderless(&self, term: Term) -> bool {
+        let beyond = |node: &&Node| node.persistent().current_term > term;
+        let moved_on = self.nodes.iter().filter(beyond).map(Node::id).collect();
+        let is_campaigning =
+            |node: &Node| node.is_candidate() && node.persistent().current_term == term;
+        !self.was_elected_in(term)
+            && self.configuration().has_quorum(moved_on, self.settings.raft.broken)
+            && !self.nodes.iter().any(is_campaigning)
+    }
+
+    /// Returns whether a server is known to have won this term. With the checks off, only current
+    /// leaders are known.
+    fn was_elected_in(&self, term: Term) -> bool {
+        let leads = |node: &Node| node.is_leader() && node.persistent().current_term == term;
+        self.safety.as_ref().is_some_and(|safety| safety.leader_of(term).is_some())
+            || self.nodes.iter().any(leads)
+    }
+
+    /// Returns whether a message is blocked, because its receiver is paused or it is held back. A
+    /// message that will be lost is never blocked.
+    #[must_use]
+    pub fn waits(&self, envelope: &Envelope) -> bool {
+        envelope.fate == Fate::Arrives && !self.is_deliverable(envelope)
+    }
+
+    /// Returns whether the receiver can take delivery of the message now.
+    fn is_deliverable(&self, envelope: &Envelope) -> bool {
+        !self.nodes[envelope.to.slot()].is_paused() && !self.is_held_back(envelope)
+    }
+
+    /// Returns whether a message is held back for a split vote.
+    #[must_use]
+    pub fn is_held_back(&self, envelope: &Envelope) -> bool {
+        self.split_vote.as_ref().is_some_and(|split| split.holds_back(envelope, &self.nodes))
+    }
+
+    /// Returns the event that the next step would process and its time, or `None` if the cluster is
+    /// idle.
+    #[must_use]
+    pub fn next(&self) -> Option<(Micros, Next)> {
+        let while_held = match self.mode {
+            Mode::Flow => None,
+            Mode::Hold => {
+                let envelope = self.oldest_envelope().map(|envelope| Next::Envelope(envelope.id));
+                let next = envelope.or_else(|| self.next_write().map(|(_, id)| Next::Write(id)));
+                next.map(|next| (self.now, next))
+            }
+        };
+        while_held.or_else(|| self.next_in_time())
+    }
+
+    fn next_write(&self) -> Option<(Micros, ServerId)> {
+        self.disks.as_ref().and_then(|disks| disks.next_write(&self.nodes))
+    }
+
+    fn oldest_envelope(&self) -> Option<&Rc<Envelope>> {
+        self.network.envelopes().iter().find(|envelope| !self.waits(envelope))
+    }
+
+    /// Returns the earliest pending event. Ties go to messages, then disk writes, then timers, then
+    /// client retries. Within each kind, the oldest message or lowest server ID wins.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub(crate) fn next_in_time(&self) -> Option<(Micros, Next)> {
+        let (mut earliest, mut next) = (Micros::MAX, None);
+        let mut consider = |at, candidate| {
+            if at < earliest {
+                (earliest, next) = (at, Some(candidate));
+            }
+        };
+        if let Some((at, envelope)) = self.soonest_envelope() {
+            consider(at, Next::Envelope(envelope.id));
+        }
+        if let Some((at, server)) = self.next_write() {
+            consider(at, Next::Write(server));
+        }
+        for server in self.nodes.iter().filter_map(Node::up) {
+            if let Some((at, timer)) = server.next_timer() {
+                consider(at, Next::Timer(server.id(), timer));
+            }
+        }
+        if let Some((at, request)) = self.clients.next_retry() {
+            consider(at, Next::Client(request));
+        }
+        // Anything that came due while a server was paused happens as soon as it resumes.
+        next.map(|next| (earliest.max(self.now), next))
+    }
+
+    /// Returns the next message to arrive or be lost, and the time at which it does.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn soonest_envelope(&self) -> Option<(Micros, &Envelope)> {
+        let ends = self.network.envelopes().iter().map(|it| (it.ends_at(), &**it));
+        let (at, soonest) = ends.clone().min_by_key(|&(at, _)| at)?;
+        // Fast path: usually the receiver is not paused and no message is held back.
+        if self.split_vote.is_none() && !self.nodes[soonest.to.slot()].is_paused() {
+            return Some((at, soonest));
+        }
+        ends.filter(|(_, it)| !self.waits(it)).min_by_key(|&(at, _)| at)
+    }
+}

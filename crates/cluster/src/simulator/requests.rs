@@ -1,0 +1,183 @@
+//! Sends client requests to servers, follows redirects and retries (§8).
+
+use raft::{Effect, EntryId, Input, ServerId, ServerSet, Value};
+
+use super::Cluster;
+use crate::client::{CheckContext, MAX_CLIENTS, OpenRequest, Operation, RequestId};
+use crate::command::MAX_LOG_ENTRIES;
+use crate::event::{ClientEvent, Event, EventKind};
+use crate::node::Node;
+use crate::refusal::Refusal;
+
+/// A server's immediate response to a client request.
+enum Response {
+    /// The server accepted the request. For a write, holds the appended entry.
+    Accepted(Option<EntryId>),
+    /// The command had already been applied.
+    Done(Value),
+    /// The server redirected the client, naming the leader if it knows one.
+    Redirected(Option<ServerId>),
+    /// The server did not respond: it is crashed or paused, or a log is full.
+    Unavailable,
+}
+
+impl Cluster {
+    pub(crate) fn request(
+        &mut self,
+        id: Option<ServerId>,
+        value: Value,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        let first = self.first_server(id)?;
+        if let Some(server) = self.full_log() {
+            return Err(Refusal::LogFull(server));
+        }
+        let session = self.settings.client_retry_us.map(|_| self.clients.new_session());
+        self.begin_request(Operation::Write(session, value), first, events);
+        Ok(())
+    }
+
+    pub(crate) fn read(
+        &mut self,
+        id: Option<ServerId>,
+        ask: Operation,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        let first = self.first_server(id)?;
+        self.begin_request(ask, first, events);
+        Ok(())
+    }
+
+    /// Chooses the server to contact first. A client that retries may start with any server.
+    fn first_server(&self, id: Option<ServerId>) -> Result<ServerId, Refusal> {
+        self.refuse_if_stopped()?;
+        if self.clients.waiting() >= MAX_CLIENTS {
+            return Err(Refusal::TooManyClients);
+        }
+        let retries = self.settings.client_retry_us.is_some();
+        let any_server = || self.nodes.iter().find(|node| node.is_up()).map(Node::id);
+        let id = id.or_else(|| self.leader());
+        let id = id.or_else(|| any_server().filter(|_| retries)).ok_or(Refusal::NoLeader)?;
+        if retries {
+            self.existing(id)?;
+        } else {
+            self.running(id)?;
+        }
+        Ok(id)
+    }
+
+    fn full_log(&self) -> Option<ServerId> {
+        let is_full = |node: &&Node| node.persistent().log.entries().len() >= MAX_LOG_ENTRIES;
+        self.nodes.iter().find(is_full).map(Node::id)
+    }
+
+    fn begin_request(&mut self, ask: Operation, first: ServerId, events: &mut Vec<Event>) {
+        self.steps += 1;
+        let id = self.clients.open(ask, first);
+        self.ask(id, first, OpenRequest::request_event, events);
+    }
+
+    /// Retries a request that timed out, on the next server (§8).
+    pub(crate) fn retry_request(&mut self, id: RequestId, events: &mut Vec<Event>) {
+        let count = self.nodes.len();
+        let Some(open) = self.clients.request(id) else {
+            return;
+        };
+        let next = ServerId::new(open.asked.number() % count + 1).unwrap_or(open.asked);
+        self.ask(id, next, OpenRequest::retry_event, events);
+    }
+
+    /// Sends a request to `first` and follows redirects (§8). Each server is contacted at most
+    /// once, so a client caught in a redirect loop gives up or waits for its retry.
+    fn ask(
+        &mut self,
+        id: RequestId,
+        first: ServerId,
+        first_event: fn(&OpenRequest, ServerId) -> EventKind,
+        events: &mut Vec<Event>,
+    ) {
+        let retry_at = self.settings.client_retry_us.map(|retry| self.now + retry);
+        let mut asked = ServerSet::default();
+        let mut next = Some(first);
+        let mut next_event = first_event;
+        if let Some(open) = self.clients.request(id) {
+            open.asked = first;
+        }
+        while let Some(server) = next.take() {
+            asked.insert(server);
+            let Some(open) = self.clients.request(id) else {
+                return;
+            };
+            open.retry_at = retry_at;
+            let (open, input) = (open.clone(), open.input());
+            self.log(
+                events,
+                std::mem::replace(&mut next_event, OpenRequest::request_event)(&open, server),
+            );
+            match self.respond(id, server, input, events) {
+                Response::Accepted(_) => return,
+                Response::Done(value) => {
+                    self.clients.close(id);
+                    if let Operation::Write(session, _) = open.ask {
+                        let context = CheckContext { now: self.now, safety: self.safety.as_ref() };
+                        self.clients.record_write(server, session, None, context);
+                    }
+                    return self
+                        .log(events, EventKind::Client(ClientEvent::Answered(server, value)));
+                }
+                Response::Unavailable if retry_at.is_none() => {
+                    self.log(events, open.unanswered(server));
+                }
+                Response::Unavailable => {}
+                Response::Redirected(None) => self.log(events, open.no_leader_known(server)),
+                Response::Redirected(Some(leader)) => {
+                    self.log(events, open.redirect_event(server, leader));
+                    if self.nodes[leader.slot()].is_up() {
+                        next = (!asked.contains(leader)).then_some(leader);
+                    } else if retry_at.is_none() {
+                        self.log(events, open.unanswered(leader));
+                    }
+                }
+            }
+        }
+        if retry_at.is_none() {
+            self.clients.close(id);
+        }
+    }
+
+    /// Passes a request to a server and returns the server's immediate response.
+    fn respond(
+        &mut self,
+        id: RequestId,
+        server: ServerId,
+        input: Input<'_>,
+        events: &mut Vec<Event>,
+    ) -> Response {
+        // Reads do not append to the log, so a full log does not block them.
+        let is_full =
+            !matches!(input, Input::Read(_) | Input::ReadHere(_)) && self.full_log().is_some();
+        if !self.nodes[server.slot()].is_up() || is_full {
+            return Response::Unavailable;
+        }
+        self.take_step(server, input);
+        let response = self.step_events.iter().find_map(response).unwrap_or(Response::Unavailable);
+        if let (Response::Accepted(entry), Some(open)) = (&response, self.clients.request(id)) {
+            open.accepted_by.push((server, *entry));
+        }
+        self.finish_step(server, events);
+        response
+    }
+}
+
+/// Returns the response to the client that this event represents, if any.
+fn response(event: &raft::StepEvent) -> Option<Response> {
+    Some(match event.effect {
+        Effect::Appended { id, .. } => Response::Accepted(Some(id)),
+        Effect::ReadTaken { .. } | Effect::IndexAsked { .. } => Response::Accepted(None),
+        Effect::Redirected { leader, .. } | Effect::ReadRedirected { leader, .. } => {
+            Response::Redirected(leader)
+        }
+        Effect::KnowsAnswer { value, .. } => Response::Done(value),
+        _ => return None,
+    })
+}

@@ -1,0 +1,456 @@
+//! Starts a new run from a point in another run.
+//!
+//! The cluster's state carries over, with these exceptions:
+//!
+//! - Pending deviations are dropped. The set of servers that have deviated is kept.
+//! - Pending disk writes count as complete, and messages that were waiting for them are left to the
+//!   protocol's retries.
+//! - The new run has its own seed.
+//! - Waiting clients give up, and servers drop their pending reads.
+//! - The clock is moved back as far as possible while keeping all recorded times in the past.
+//! - The safety checker keeps only what it can still need: the leaders of terms in which a server
+//!   could still be a candidate, and the committed and applied entries that some log contains.
+//! - A transfer of a snapshot that the leader has since replaced starts over with the newest one.
+//! - Per-server disk latencies are left out. Repeat [`Cluster::disk_commands`] in the new run.
+
+use std::fmt;
+use std::rc::Rc;
+
+use raft::{
+    Index, Lease, MAX_SERVERS, MAX_TIMER_US, Message, Micros, Persistent, Role, Server, ServerId,
+    ServerSet, Unsound, Volatile,
+};
+use rand_pcg::rand_core::Rng;
+
+use super::faults::SplitVote;
+use super::validate::check_forgery;
+use super::{Cluster, Deviations, Mode, random};
+use crate::check::{AccountError, Corrections, Property, Safety, SafetyAccount};
+use crate::client::{Clients, MAX_CLIENTS};
+use crate::command::{MAX_INDEX, MAX_TERM};
+use crate::network::{Envelope, EnvelopeId, MAX_ENVELOPES, Network, Origin};
+use crate::node::Node;
+use crate::refusal::Refusal;
+use crate::settings::{Settings, SettingsError};
+
+/// The latest start time of a continued run. Timestamps older than the longest possible timer are
+/// clamped.
+pub const MAX_START_US: Micros = MAX_TIMER_US + 1;
+
+/// The latest timestamp allowed in a starting state.
+const MAX_SET_US: Micros = MAX_START_US + MAX_TIMER_US;
+
+/// The maximum message ID, request ID or serial number in a starting state.
+pub const MAX_COUNTED: u64 = 1 << 31;
+
+/// The exclusive upper bound of a new seed: six digits, like the seeds that the page generates.
+const SEEDS: u64 = 1_000_000;
+
+/// The random stream for new seeds, distinct from those of the servers and the network.
+const SEED_STREAM: usize = MAX_SERVERS + 1;
+
+/// The initial state of a node, without its random number generator.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct StartingNode {
+    /// The cluster's initial voters.
+    pub first_members: ServerSet,
+    /// The persistent state.
+    pub persistent: Persistent,
+    /// The process state, with the volatile state unless the server is crashed.
+    pub head: Head,
+}
+
+/// A server's process state, with its volatile state.
+#[derive(Clone, PartialEq, Eq, Debug)]
+// Crashed servers are rare, so boxing the other variants would save little.
+#[allow(clippy::large_enum_variant)]
+pub enum Head {
+    /// The server is running.
+    Up(Volatile),
+    /// The server is paused.
+    Paused(Volatile),
+    /// The server is crashed and has no volatile state.
+    Crashed,
+}
+
+impl Head {
+    /// Returns the volatile state unless the server is crashed.
+    #[must_use]
+    pub fn volatile(&self) -> Option<&Volatile> {
+        match self {
+            Self::Up(volatile) | Self::Paused(volatile) => Some(volatile),
+            Self::Crashed => None,
+        }
+    }
+
+    fn volatile_mut(&mut self) -> Option<&mut Volatile> {
+        match self {
+            Self::Up(volatile) | Self::Paused(volatile) => Some(volatile),
+            Self::Crashed => None,
+        }
+    }
+}
+
+/// The initial state of a run that continues from another. Together with [`Settings`], it defines a
+/// cluster.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct StartingState {
+    /// The virtual time, from 1 to [`MAX_START_US`].
+    pub now: Micros,
+    /// The clock mode.
+    pub mode: Mode,
+    /// The nodes, one for each of [`Settings::servers`].
+    pub nodes: Vec<StartingNode>,
+    /// The messages in flight, sorted by ID.
+    pub envelopes: Vec<Envelope>,
+    /// The ID of the next message.
+    pub next_envelope: u64,
+    /// The groups of the partition. Empty if there is none.
+    pub sides: Vec<ServerSet>,
+    /// For each sender, the receivers to which its link is cut, independently of the partition.
+    pub cuts: [ServerSet; MAX_SERVERS],
+    /// The number of client requests so far.
+    pub requests: u64,
+    /// Each client's latest serial number, starting with `C1`.
+    pub serials: Vec<u32>,
+    /// The forced split vote in progress.
+    pub split_vote: Option<SplitVote>,
+    /// The servers that have ever deviated from the protocol.
+    pub deviators: ServerSet,
+    /// The summary of the safety checker's record.
+    pub account: SafetyAccount,
+}
+
+/// The reason a [`StartingState`] is invalid.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StartError {
+    /// The settings are invalid.
+    Settings(SettingsError),
+    /// The servers do not match the settings.
+    Servers,
+    /// A timestamp is out of range.
+    Time,
+    /// The partition, a cut link or the split vote is invalid.
+    Walls,
+    /// This message cannot be in flight in this cluster.
+    Envelope(EnvelopeId),
+    /// There are too many messages or clients, or a counter is out of range.
+    TooMany,
+    /// This server violates an invariant.
+    Unsound(ServerId, Unsound),
+    /// A term exceeds [`MAX_TERM`], or an index exceeds [`MAX_INDEX`].
+    TooHigh,
+    /// The safety checker's summary is inconsistent with the logs.
+    Account,
+    /// The state violates this property.
+    Violates(Property),
+}
+
+impl fmt::Display for StartError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Settings(error) => error.fmt(f),
+            Self::Servers => write!(f, "the servers do not match the settings"),
+            Self::Time => write!(f, "a timestamp is out of range"),
+            Self::Walls => write!(f, "the network partition or a cut link is invalid"),
+            Self::Envelope(envelope) => {
+                write!(f, "message {envelope} cannot be in flight in this cluster")
+            }
+            Self::TooMany => write!(f, "there are too many messages or clients"),
+            Self::Unsound(server, why) => write!(f, "the state of {server} is invalid: {why}"),
+            Self::TooHigh => {
+                write!(f, "a term exceeds {MAX_TERM} or an index exceeds {MAX_INDEX}")
+            }
+            Self::Account => write!(f, "the committed or applied entries are not in any log"),
+            Self::Violates(property) => write!(f, "the state violates {}", property.name()),
+        }
+    }
+}
+
+impl std::error::Error for StartError {}
+
+impl Cluster {
+    /// Returns the settings and state for a new run that continues from this point.
+    ///
+    /// # Errors
+    /// Fails if a safety violation has stopped the run.
+    pub fn starting_state(&self) -> Result<(Settings, StartingState), Refusal> {
+        self.refuse_if_stopped()?;
+        // Destructure exhaustively, so that adding a field forces a decision here.
+        let Self {
+            settings,
+            mode,
+            now,
+            nodes,
+            network,
+            clients: Clients { requests, serials, open: _, last_read: _, furthest: _ },
+            split_vote,
+            deviations: Deviations { past: deviators, next: _ },
+            safety,
+            steps: _,
+            deliveries: _,
+            disks: _,
+            disk_latencies: _,
+            corrections: _,
+            violation: _,
+            step_events: _,
+        } = self;
+        let mut state = StartingState {
+            now: *now,
+            mode: *mode,
+            nodes: nodes.iter().map(|node| StartingNode::of(node, *now)).collect(),
+            envelopes: network.envelopes().iter().map(|it| Envelope::clone(it)).collect(),
+            next_envelope: network.next_id(),
+            sides: network.sides().to_vec(),
+            cuts: network.cuts(),
+            requests: *requests,
+            serials: serials.clone(),
+            split_vote: split_vote.clone(),
+            deviators: *deviators,
+            account: safety.as_ref().map(|it| it.account(nodes)).unwrap_or_default(),
+        };
+        state.rebase_times();
+        let seed = random(settings, SEED_STREAM).next_u64() % SEEDS;
+        Ok((Settings { seed, servers: nodes.len(), ..*settings }, state))
+    }
+
+    /// Creates the cluster for a run that continues from `state`, which may be untrusted.
+    ///
+    /// # Errors
+    /// Returns the first inconsistency found in the settings or the state.
+    pub fn starting_from(settings: Settings, state: &StartingState) -> Result<Self, StartError> {
+        settings.validate().map_err(StartError::Settings)?;
+        state.check(&settings)?;
+        let servers = ServerSet::first(settings.servers);
+        let nodes = servers.iter().zip(&state.nodes);
+        let nodes = nodes.map(|(id, node)| node.resumed(id, &settings));
+        let nodes = nodes.collect::<Result<Vec<Node>, StartError>>()?;
+        let safety = Safety::resumed(&nodes, &state.envelopes, &state.account).map_err(
+            |error| match error {
+                AccountError::Account => StartError::Account,
+                AccountError::Violation(violation) => StartError::Violates(violation.property()),
+            },
+        )?;
+        let StartingState { requests, ref serials, .. } = *state;
+        let envelopes = state.envelopes.iter().cloned().map(Rc::new).collect();
+        let in_flight = (envelopes, state.next_envelope);
+        let connectivity = (state.sides.clone(), state.cuts);
+        let furthest = safety.furthest_answer(state.now);
+        let mut cluster = Self {
+            settings,
+            mode: state.mode,
+            now: state.now,
+            steps: 0,
+            deliveries: 0,
+            nodes,
+            network: Network::resumed(random(&settings, 0), in_flight, connectivity),
+            clients: Clients { requests, serials: serials.clone(), furthest, ..Clients::default() },
+            split_vote: state.split_vote.clone(),
+            disks: None,
+            disk_latencies: Vec::new(),
+            corrections: Corrections::default(),
+            deviations: Deviations { past: state.deviators, ..Deviations::default() },
+            safety: Some(safety),
+            violation: None,
+            step_events: Vec::new(),
+        };
+        cluster.set_up_disks();
+        Ok(cluster)
+    }
+}
+
+impl StartingNode {
+    fn of(node: &Node, now: Micros) -> Self {
+        let is_leased = node.server().is_some_and(|server| server.lease_ends_at(now).is_some());
+        let mut head = match node {
+            Node::Up(server) => Head::Up(server.volatile().clone()),
+            Node::Paused(server) => Head::Paused(server.volatile().clone()),
+            Node::Crashed { .. } => Head::Crashed,
+        };
+        // Pending reads are dropped, because their clients give up.
+        if let Some(volatile) = head.volatile_mut() {
+            volatile.reads = Vec::new();
+            if let Role::Leader(leader) = &mut volatile.role {
+                leader.reads = Vec::new();
+                if leader.lease != Lease::GivenUp && !is_leased {
+                    leader.lease = Lease::None;
+                }
+            }
+        }
+        let persistent = node.persistent().clone();
+        Self { first_members: node.first_members(), persistent, head }
+    }
+
+    fn resumed(&self, id: ServerId, settings: &Settings) -> Result<Node, StartError> {
+        let (servers, random) = (ServerSet::first(settings.servers), random(settings, id.number()));
+        let unsound = |why| StartError::Unsound(id, why);
+        let (first_members, persistent) = (self.first_members, self.persistent.clone());
+        let Some(volatile) = self.head.volatile() else {
+            persistent.check(first_members, servers).map_err(unsound)?;
+            return Ok(Node::Crashed { id, first_members, persistent, random });
+        };
+        let state = (persistent, volatile.clone());
+        let server =
+            Server::resume((id, servers), first_members, settings.config_of(id), state, random);
+        let server = server.map_err(unsound)?;
+        let is_paused = matches!(self.head, Head::Paused(_));
+        Ok(if is_paused { Node::Paused(server) } else { Node::Up(server) })
+    }
+}
+
+/// Timestamps.
+impl StartingState {
+    /// Shifts all times so that the earliest timestamp becomes 1. Timestamps older than the longest
+    /// possible timer are clamped to 0.
+    fn rebase_times(&mut self) {
+        let mut earliest = self.now;
+        self.visit_times(|at| earliest = earliest.min(*at));
+        let zero = earliest.max(self.now.saturating_sub(MAX_TIMER_US));
+        let moved = |at: Micros| (at + 1).saturating_sub(zero);
+        self.visit_times(|at| *at = moved(*at));
+        self.now = moved(self.now);
+    }
+
+    /// Visits every timestamp except `now`.
+    fn visit_times(&mut self, mut visit: impl FnMut(&mut Micros)) {
+        for envelope in &mut self.envelopes {
+            visit(&mut envelope.sent_at);
+            visit(&mut envelope.arrives_at);
+        }
+        for volatile in self.nodes.iter_mut().filter_map(|node| node.head.volatile_mut()) {
+            volatile.leader_contact_at.iter_mut().for_each(&mut visit);
+            visit_role_times(&mut volatile.role, &mut visit);
+        }
+    }
+}
+
+fn visit_role_times(role: &mut Role, visit: &mut impl FnMut(&mut Micros)) {
+    match role {
+        Role::Follower { election_timer, .. } => {
+            visit(&mut election_timer.started_at);
+            visit(&mut election_timer.ends_at);
+        }
+        Role::PreCandidate(candidate) | Role::Candidate(candidate) => {
+            visit(&mut candidate.election_timer.started_at);
+            visit(&mut candidate.election_timer.ends_at);
+            candidate.retry_at.iter_mut().for_each(&mut *visit);
+        }
+        Role::Leader(leader) => {
+            leader.progress.iter_mut().flat_map(|it| &mut it.retry_at).for_each(&mut *visit);
+            visit(&mut leader.heartbeat_at);
+            if let Lease::Since(began_at) = &mut leader.lease {
+                visit(began_at);
+            }
+            leader.transfer.iter_mut().for_each(|transfer| visit(&mut transfer.ends_at));
+            if let Some(watch) = &mut leader.quorum_watch {
+                watch.answered_at.iter_mut().for_each(&mut *visit);
+                visit(&mut watch.looks_at);
+            }
+        }
+    }
+}
+
+/// Validation of untrusted input.
+impl StartingState {
+    fn check(&self, settings: &Settings) -> Result<(), StartError> {
+        let servers = ServerSet::first(settings.servers);
+        ensure(self.nodes.len() == settings.servers, StartError::Servers)?;
+        self.check_times()?;
+        self.check_partition(servers)?;
+        ensure(self.deviators.difference(servers).is_empty(), StartError::Servers)?;
+        ensure(self.serials.len() <= MAX_CLIENTS + 1, StartError::TooMany)?;
+        let serials = self.serials.iter().map(|&serial| u64::from(serial));
+        let mut counted = serials.chain([self.requests, self.next_envelope]);
+        ensure(counted.all(|count| count <= MAX_COUNTED), StartError::TooMany)?;
+        self.check_envelopes(servers)?;
+        self.nodes.iter().try_for_each(check_size)?;
+        self.split_vote.as_ref().map_or(Ok(()), |split| {
+            let callers = split.first_caller.iter().flatten().copied();
+            let named = split.candidates.union(callers.collect());
+            ensure(
+                named.difference(servers).is_empty() && split.term <= MAX_TERM,
+                StartError::Walls,
+            )
+        })
+    }
+
+    fn check_times(&self) -> Result<(), StartError> {
+        ensure((1..=MAX_START_US).contains(&self.now), StartError::Time)?;
+        let mut latest = 0;
+        self.clone().visit_times(|at| latest = latest.max(*at));
+        ensure(latest <= MAX_SET_US, StartError::Time)
+    }
+
+    fn check_partition(&self, servers: ServerSet) -> Result<(), StartError> {
+        let mut assigned = ServerSet::default();
+        for side in &self.sides {
+            let is_side = !side.is_empty()
+                && side.difference(servers).is_empty()
+                && side.intersection(assigned).is_empty();
+            ensure(is_side && self.sides.len() > 1, StartError::Walls)?;
+            assigned = assigned.union(*side);
+        }
+        for (slot, cut) in self.cuts.iter().enumerate() {
+            let from = ServerId::new(slot + 1).filter(|from| servers.contains(*from));
+            let others = from.map_or(ServerSet::default(), |from| servers.without(from));
+            ensure(cut.difference(others).is_empty(), StartError::Walls)?;
+        }
+        Ok(())
+    }
+
+    fn check_envelopes(&self, servers: ServerSet) -> Result<(), StartError> {
+        ensure(self.envelopes.len() <= MAX_ENVELOPES, StartError::TooMany)?;
+        ensure(self.next_envelope > 0, StartError::TooMany)?;
+        let mut before = EnvelopeId(0);
+        for envelope in &self.envelopes {
+            let is_in_order = before < envelope.id && envelope.id.0 < self.next_envelope;
+            let is_between = servers.contains(envelope.from) && servers.contains(envelope.to);
+            let copied = match envelope.origin {
+                Origin::CopyOf(original) => original < envelope.id,
+                Origin::Sent(_) | Origin::Forged => true,
+            };
+            let is_valid = is_in_order
+                && is_between
+                && copied
+                && envelope.sent_at <= envelope.arrives_at
+                && envelope.sent_at <= self.now
+                && check_forgery(&envelope.message, servers).is_ok();
+            ensure(is_valid, StartError::Envelope(envelope.id))?;
+            before = envelope.id;
+            let size = match &envelope.message {
+                Message::AppendEntries(request) => request.entries.len(),
+                Message::InstallSnapshot(request) => request.chunk.values().len(),
+                _ => 0,
+            };
+            ensure(size as Index <= MAX_INDEX, StartError::TooHigh)?;
+        }
+        Ok(())
+    }
+}
+
+/// Checks that a server's terms and indexes are within the safety checker's limits.
+fn check_size(node: &StartingNode) -> Result<(), StartError> {
+    let Persistent { current_term, log, snapshot, .. } = &node.persistent;
+    let snapshot = snapshot.as_ref();
+    let volatile = node.head.volatile();
+    let machines =
+        snapshot.map(|it| &it.state).into_iter().chain(volatile.map(|it| &it.state_machine));
+    let values = machines.map(|machine| machine.values().len() as Index).max();
+    let incoming = volatile.and_then(|it| it.incoming.as_ref());
+    let indexes = [
+        Some(log.last_index()),
+        values,
+        volatile.map(|it| it.commit_index),
+        incoming.map(|it| it.values.len() as Index),
+        incoming.map(|it| it.last.index),
+    ];
+    let in_log = log.entries().map(|entry| entry.term);
+    let terms = in_log.chain([*current_term, log.start().term]);
+    let terms = terms.chain(incoming.map(|it| it.last.term)).max().unwrap_or(0);
+    let index = indexes.into_iter().flatten().max().unwrap_or(0);
+    ensure(terms <= MAX_TERM && index <= MAX_INDEX, StartError::TooHigh)
+}
+
+fn ensure(holds: bool, error: StartError) -> Result<(), StartError> {
+    if holds { Ok(()) } else { Err(error) }
+}

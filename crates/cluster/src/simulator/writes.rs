@@ -1,0 +1,351 @@
+//! Schedules disk writes and delays each message until the state it depends on is durable.
+
+use raft::{Index, Input, Message, Micros, Persistent, Reason, Rule, ServerId, Written};
+use rand_pcg::rand_core::Rng;
+
+use super::{Cluster, Next, random};
+use crate::command::Command;
+use crate::disk::{
+    Disk, Disks, PendingMessage, Unwritten, common_index, covers_message, written_of,
+};
+use crate::event::{DiskNews, Event, EventKind, OperatorEvent, ServerEvent};
+use crate::network::Origin;
+use crate::node::Node;
+use crate::refusal::Refusal;
+use crate::settings::Settings;
+
+/// The random stream for write latencies, distinct from those of the servers, the network and new
+/// seeds.
+const STREAM: usize = raft::MAX_SERVERS + 2;
+
+/// Disk queries.
+impl Cluster {
+    /// Returns a server's durable state, or `None` if disks are not being simulated.
+    #[must_use]
+    pub fn disk(&self, server: ServerId) -> Option<&Persistent> {
+        let disks = self.disks.as_ref()?;
+        Some(&disks.disks.get(server.slot())?.written)
+    }
+
+    /// Returns the index up to which a server's log is durable.
+    #[must_use]
+    pub fn written_index(&self, server: ServerId) -> Option<Index> {
+        let log = &self.node(server)?.persistent().log;
+        Some(self.disk(server).map_or(log.last_index(), |disk| common_index(log, &disk.log)))
+    }
+
+    /// Returns the shortest and longest write latency of a server's disk, or `None` if its writes are
+    /// instant.
+    #[must_use]
+    pub fn disk_latency(&self, server: ServerId) -> Option<(Micros, Micros)> {
+        let own = self.disk_latencies.iter().find(|(id, _)| *id == server);
+        own.map(|(_, latency)| *latency).or(self.settings.disk_us)
+    }
+
+    /// Returns the commands that give another cluster the same per-server disk latencies.
+    pub fn disk_commands(&self) -> impl Iterator<Item = Command> {
+        self.disk_latencies.iter().map(|&(id, latency)| Command::SetDisk(id, Some(latency)))
+    }
+
+    /// Iterates over the servers that have a write in progress.
+    pub fn writing(&self) -> impl Iterator<Item = ServerId> {
+        let disks = self.disks.iter().flat_map(|disks| &disks.disks);
+        let writing = self.nodes.iter().zip(disks).filter(|(_, disk)| disk.write.is_some());
+        writing.map(|(node, _)| node.id())
+    }
+
+    /// Returns whether a server's next write is set to fail.
+    #[must_use]
+    pub fn will_fail_to_write(&self, server: ServerId) -> bool {
+        let disks = self.disks.as_ref();
+        disks.is_some_and(|it| it.disks.get(server.slot()).is_some_and(|disk| disk.will_fail))
+    }
+}
+
+/// The write path.
+impl Cluster {
+    /// Returns whether a server has to wait for its disk.
+    fn is_slow(&self, id: ServerId) -> bool {
+        let is_honest = !self.settings.disk_lies.contains(id);
+        is_honest && (self.disk_latency(id).is_some() || self.will_fail_to_write(id))
+    }
+
+    /// Returns whether any disk is configured to be slow or to lie.
+    fn needs_disks(&self) -> bool {
+        self.settings.disk_us.is_some()
+            || !self.disk_latencies.is_empty()
+            || !self.settings.disk_lies.is_empty()
+    }
+
+    /// Brings the disks in line with new settings. A write in progress completes right away if
+    /// writes are now instant, and a disk that has stopped lying flushes its cache.
+    pub(crate) fn set_up_disks(&mut self) {
+        let needed = self.needs_disks();
+        if needed && self.disks.is_none() {
+            self.disks = Some(Box::new(Disks::new(&self.nodes, random(&self.settings, STREAM))));
+        }
+        for id in self.servers().iter() {
+            let (is_slow, now) = (self.is_slow(id), self.now);
+            let Some(disks) = &mut self.disks else { return };
+            let disk = &mut disks.disks[id.slot()];
+            if let Some((_, done_at)) = &mut disk.write {
+                *done_at = if is_slow { *done_at } else { now.min(*done_at) };
+                continue;
+            }
+            if !self.settings.disk_lies.contains(id) {
+                disk.written = self.nodes[id.slot()].persistent().clone();
+            }
+            self.sync_durable_state(id);
+        }
+        self.drop_idle_disks();
+    }
+
+    /// Stops simulating disks once all of them are instant, reliable and idle.
+    fn drop_idle_disks(&mut self) {
+        let is_idle = |disk: &Disk| disk.write.is_none() && !disk.will_fail;
+        let needed = self.needs_disks();
+        if !needed && self.disks.as_ref().is_some_and(|disks| disks.disks.iter().all(is_idle)) {
+            self.disks = None;
+        }
+    }
+
+    /// Sets the durable term and index of a server whose disk is up to date. A server with an
+    /// instant disk treats all future state as durable too.
+    fn sync_durable_state(&mut self, id: ServerId) {
+        let is_slow = self.is_slow(id);
+        if let Some(server) = self.nodes[id.slot()].server_mut() {
+            let written = written_of(server.persistent());
+            server.set_written(if is_slow { written } else { Written::EVERYTHING });
+        }
+    }
+
+    /// Initializes the disk of a server that is starting.
+    pub(crate) fn start_with_disk(&mut self, id: ServerId) {
+        if let Some(disks) = &mut self.disks {
+            let disk = Disk::of(&self.nodes[id.slot()]);
+            match disks.disks.get_mut(id.slot()) {
+                Some(slot) => *slot = disk,
+                None => disks.disks.push(disk),
+            }
+            self.sync_durable_state(id);
+        }
+    }
+
+    /// Persists a server's state before its messages are sent, if its writes are instant.
+    #[cold]
+    pub(crate) fn write_if_instant(&mut self, id: ServerId) {
+        let is_instant = !self.is_slow(id) && !self.settings.disk_lies.contains(id);
+        if let Some(disks) = &mut self.disks {
+            let disk = &mut disks.disks[id.slot()];
+            if is_instant && disk.write.is_none() {
+                disk.written = self.nodes[id.slot()].persistent().clone();
+            }
+        }
+    }
+
+    /// Sends a message, or queues it until the state it depends on is durable (Figure 2).
+    #[cold]
+    pub(crate) fn send_if_written(
+        &mut self,
+        from: ServerId,
+        (to, content, rule): (ServerId, (Message, Option<Box<Reason>>), Rule),
+        events: &mut Vec<Event>,
+    ) {
+        let lies = self.settings.disk_lies.contains(from);
+        let own = self.nodes[from.slot()].persistent();
+        let disks = self.disks.as_mut().filter(|_| !lies);
+        let disk = disks
+            .map(|disks| &mut disks.disks[from.slot()])
+            .filter(|disk| disk.written != *own && !covers_message(&disk.written, own, &content.0));
+        let Some(disk) = disk else {
+            return self.send((from, to), content, Origin::Sent(rule), events);
+        };
+        let write = disk.write.as_ref();
+        let is_being_written =
+            write.is_some_and(|(persistent, _)| covers_message(persistent, own, &content.0));
+        // A request that is retried during the write needs only one reply.
+        if !disk.waiting.iter().any(|it| it.to == to && it.content.0 == content.0) {
+            disk.waiting.push(PendingMessage { to, content, rule, is_being_written });
+        }
+    }
+
+    /// Starts a write if the server has unpersisted changes and no write is in progress.
+    #[cold]
+    pub(crate) fn start_write(&mut self, id: ServerId, events: &mut Vec<Event>) {
+        if self.settings.disk_lies.contains(id) {
+            return;
+        }
+        let (min, max) = self.disk_latency(id).unwrap_or_default();
+        let own = self.nodes[id.slot()].persistent();
+        let Some(disks) = &mut self.disks else { return };
+        let disk = &mut disks.disks[id.slot()];
+        let Some(what) = Unwritten::between(own, &disk.written).filter(|_| disk.write.is_none())
+        else {
+            return;
+        };
+        if disk.will_fail {
+            return self.fail(id, events);
+        }
+        let done_at = self.now + min + disks.random.next_u64() % (max - min + 1);
+        disk.write = Some((own.clone(), done_at));
+        disk.waiting.iter_mut().for_each(|waiting| waiting.is_being_written = true);
+        let answers = !disk.waiting.is_empty();
+        self.log_disk(events, id, DiskNews::Writes { what, answers });
+    }
+
+    /// Completes a write: sends the messages that were waiting for it, notifies the server and
+    /// starts the next write.
+    pub(crate) fn finish_write(&mut self, id: ServerId, events: &mut Vec<Event>) {
+        let is_slow = self.is_slow(id);
+        let Some(disks) = &mut self.disks else { return };
+        let disk = &mut disks.disks[id.slot()];
+        let Some((persistent, _)) = disk.write.take() else { return };
+        let what = Unwritten::between(&persistent, &disk.written).unwrap_or(Unwritten::Removal);
+        disk.written = persistent;
+        let is_current = !is_slow || disk.written == *self.nodes[id.slot()].persistent();
+        let written = if is_slow { written_of(&disk.written) } else { Written::EVERYTHING };
+        let (ready, waiting) = std::mem::take(&mut disk.waiting)
+            .into_iter()
+            .partition(|waiting: &PendingMessage| waiting.is_being_written || is_current);
+        disk.waiting = waiting;
+        self.log_disk(events, id, DiskNews::Wrote(what));
+        for PendingMessage { to, content, rule, .. } in ready {
+            self.send((id, to), content, Origin::Sent(rule), events);
+        }
+        self.step_server(id, Input::Written(written), events);
+        self.drop_idle_disks();
+    }
+
+    /// Rolls a crashed server's persistent state back to what was durable.
+    pub(crate) fn lose_unwritten(
+        &mut self,
+        id: ServerId,
+        before: &Persistent,
+        events: &mut Vec<Event>,
+    ) {
+        let now = self.now;
+        let Node::Crashed { persistent, .. } = &mut self.nodes[id.slot()] else { return };
+        if let Some(disks) = &mut self.disks {
+            let disk = std::mem::take(&mut disks.disks[id.slot()]);
+            // A write may have completed while the server was paused.
+            let done =
+                disk.write.filter(|(_, done_at)| *done_at <= now).map(|(persistent, _)| persistent);
+            let written = done.unwrap_or(disk.written);
+            *persistent = written.after_crash(self.settings.raft.broken);
+            disks.disks[id.slot()].written = persistent.clone();
+        }
+        let has_lost_entries = persistent.log != before.log;
+        let lost = Unwritten::between(before, persistent);
+        if let Some(lost) = lost.filter(|_| has_lost_entries || self.disks.is_some()) {
+            self.log_disk(events, id, DiskNews::Lost(lost));
+        }
+        if has_lost_entries {
+            self.report_log_loss(id, events);
+        }
+    }
+
+    /// Reports that a server has lost log entries to the safety checker and to the leaders, whose
+    /// `matchIndex` for it may now be wrong.
+    fn report_log_loss(&mut self, id: ServerId, events: &mut Vec<Event>) {
+        self.nodes.iter_mut().filter_map(Node::server_mut).for_each(|server| server.doubt(id));
+        if let Some(safety) = &mut self.safety {
+            let log = &self.nodes[id.slot()].persistent().log;
+            if let Err(violation) = safety.follow_lost_log(id, log) {
+                self.violation.get_or_insert(violation);
+                self.log(events, EventKind::Violated(violation));
+            }
+        }
+    }
+
+    /// Stops a server whose write failed, because the contents of its disk are now unknown.
+    /// Retrying is unsafe: a later write may succeed even though this one was lost (Rebello et al.,
+    /// "Can Applications Recover from fsync Failures?", 2020).
+    fn fail(&mut self, id: ServerId, events: &mut Vec<Event>) {
+        self.log_disk(events, id, DiskNews::Failed);
+        self.stop(id, events);
+    }
+
+    fn log_disk(&self, events: &mut Vec<Event>, id: ServerId, event: DiskNews) {
+        self.log(events, EventKind::Server(ServerEvent::Disk(id, event)));
+    }
+}
+
+/// Disk commands.
+impl Cluster {
+    pub(crate) fn set_disk(
+        &mut self,
+        id: ServerId,
+        latency: Option<(Micros, Micros)>,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        self.existing(id)?;
+        Settings { disk_us: latency, ..self.settings }.validate()?;
+        self.disk_latencies.retain(|(server, _)| *server != id);
+        self.disk_latencies.extend(latency.map(|latency| (id, latency)));
+        self.set_up_disks();
+        self.log(events, EventKind::Operator(OperatorEvent::DiskSet(id, latency)));
+        Ok(())
+    }
+
+    /// Fails the write in progress, or the next one if there is none.
+    pub(crate) fn fail_write(
+        &mut self,
+        id: ServerId,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        if self.existing(id)?.is_crashed() {
+            return Err(Refusal::IsCrashed(id));
+        }
+        if self.settings.disk_lies.contains(id) {
+            return Err(Refusal::DiskLies(id));
+        }
+        if self.will_fail_to_write(id) {
+            return Err(Refusal::WillFailToWrite(id));
+        }
+        let disks = Disks::new(&self.nodes, random(&self.settings, STREAM));
+        let disks = self.disks.get_or_insert_with(|| Box::new(disks));
+        let disk = &mut disks.disks[id.slot()];
+        if disk.write.is_some() {
+            self.steps += 1;
+            self.fail(id, events);
+            self.end_split_vote(events);
+        } else {
+            disk.will_fail = true;
+            self.sync_durable_state(id);
+            self.log_step(events, EventKind::Operator(OperatorEvent::WriteWillFail(id)));
+        }
+        Ok(())
+    }
+
+    /// Completes the write in progress now.
+    pub(crate) fn finish_write_now(
+        &mut self,
+        id: ServerId,
+        events: &mut Vec<Event>,
+    ) -> Result<(), Refusal> {
+        self.running(id)?;
+        if !self.writing().any(|server| server == id) {
+            return Err(Refusal::NotWriting(id));
+        }
+        self.process(self.now, Next::Write(id), events);
+        Ok(())
+    }
+
+    /// Erases a server's disk and restarts the server, unless it was already crashed.
+    pub(crate) fn wipe(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
+        let was_crashed = self.existing(id)?.is_crashed();
+        self.steps += 1;
+        if !was_crashed {
+            self.stop(id, events);
+        }
+        self.change_node(id, Node::wiped);
+        self.start_with_disk(id);
+        self.report_log_loss(id, events);
+        self.log(events, EventKind::Operator(OperatorEvent::Wiped(id)));
+        if !was_crashed {
+            self.restart_node(id, events);
+        }
+        self.end_split_vote(events);
+        Ok(())
+    }
+}

@@ -1,0 +1,162 @@
+//! A run that continues from a point in another run behaves as the original would have.
+
+use std::rc::Rc;
+
+use cluster::{Cluster, Command, Envelope, Settings};
+use proptest::prelude::*;
+use raft::{BreakableRule, BrokenRules, Config};
+use test_support::schedule::{RandomAct, Schedule, churns, duels, gaps, moves, schedules};
+
+use super::cases;
+
+/// Returns the cluster after the first part of a schedule, and the remaining actions.
+fn halfway(schedule: &Schedule, at: f64) -> (Cluster, &[RandomAct]) {
+    let (before, after) = schedule.acts.split_at((schedule.acts.len() as f64 * at) as usize);
+    let mut cluster = schedule.cluster();
+    for act in before {
+        act.carry_out(&mut cluster, &mut Vec::new(), &mut |_, _| {});
+    }
+    (cluster, after)
+}
+
+/// Returns a cluster that continues from this one, or `None` after a safety violation.
+fn continue_from(cluster: &Cluster) -> Option<Cluster> {
+    let (settings, state) = cluster.starting_state().ok()?;
+    let continued = Cluster::starting_from(settings, &state);
+    let continued = continued.unwrap_or_else(|error| panic!("{error}: {state:?}"));
+    let (_, again) = continued.starting_state().expect("there is no violation");
+    assert_eq!(again, state);
+    Some(continued)
+}
+
+fn all_schedules() -> impl Strategy<Value = Schedule> {
+    let acts = || 40..160_usize;
+    prop_oneof![schedules(acts()), churns(acts()), duels(acts()), gaps(acts()), moves(acts())]
+}
+
+/// Returns a cluster's servers and messages, omitting anything that depends on randomness or on
+/// waiting clients.
+fn observable_state(cluster: &Cluster) -> impl PartialEq + std::fmt::Debug + use<> {
+    let server = |node: &cluster::Node| {
+        let summary = node.server().map(|server| {
+            let volatile = server.volatile();
+            (
+                volatile.commit_index,
+                volatile.last_applied,
+                server.role().kind().name(),
+                server.known_leader(),
+            )
+        });
+        (node.persistent().clone(), format!("{} {summary:?}", node.state().name()))
+    };
+    let message =
+        |it: &Rc<Envelope>| (it.id.0, it.from.number(), it.to.number(), it.message.clone());
+    let messages = cluster.network().envelopes().iter().map(message);
+    let servers = cluster.nodes().iter().map(server);
+    (servers.collect::<Vec<_>>(), messages.collect::<Vec<_>>())
+}
+
+/// Returns whether an action's outcome is independent of randomness and waiting clients.
+fn is_deterministic(act: &RandomAct) -> bool {
+    matches!(
+        act,
+        RandomAct::Timeout(_)
+            | RandomAct::Heartbeat(_)
+            | RandomAct::Request
+            | RandomAct::RequestTo(_)
+            | RandomAct::Deliver(_)
+            | RandomAct::Drop(_)
+            | RandomAct::Duplicate(_)
+            | RandomAct::Crash(_)
+            | RandomAct::CrashLeader
+            | RandomAct::Restart(_)
+            | RandomAct::Pause(_)
+            | RandomAct::Resume(_)
+            | RandomAct::Split(_)
+            | RandomAct::Cut(..)
+            | RandomAct::Heal
+            | RandomAct::Add(_)
+            | RandomAct::Remove(_)
+            | RandomAct::Members(_)
+            | RandomAct::Snapshot(_)
+            | RandomAct::Transfer(_)
+    )
+}
+
+/// Removes random loss, duplication, client retries and reads from a schedule.
+fn without_randomness(mut schedule: Schedule, broken: BrokenRules) -> Schedule {
+    let raft = Config { broken, ..schedule.settings.raft };
+    schedule.settings = Settings {
+        raft,
+        loss_percent: 0,
+        duplication_percent: 0,
+        client_retry_us: None,
+        ..schedule.settings
+    };
+    let is_kept = |act: &RandomAct| {
+        !matches!(
+            act,
+            RandomAct::Network(..)
+                | RandomAct::ClientRetry(_)
+                | RandomAct::Read
+                | RandomAct::ReadFrom(_)
+        )
+    };
+    schedule.acts.retain(is_kept);
+    schedule
+}
+
+fn any_broken() -> impl Strategy<Value = BrokenRules> {
+    let rule = prop::sample::select(&BreakableRule::ALL);
+    prop_oneof![
+        2 => Just(BrokenRules::default()),
+        1 => rule.prop_map(|rule| BrokenRules::default().with(rule)),
+    ]
+}
+
+proptest! {
+    #![proptest_config(cases(400))]
+
+    #[test]
+    fn a_continued_run_violates_no_property(schedule in all_schedules(), at in 0.0..1.0_f64) {
+        let (cluster, after) = halfway(&schedule, at);
+        let mut continued = continue_from(&cluster).expect("the run has no violation");
+        for act in after.iter().chain(&schedule.acts) {
+            act.carry_out(&mut continued, &mut Vec::new(), &mut |_, _| {});
+            prop_assert_eq!(continued.violation(), None);
+        }
+    }
+
+    #[test]
+    fn in_hold_mode_a_continued_run_matches_the_original(
+        (schedule, broken) in (all_schedules(), any_broken()),
+        at in 0.0..1.0_f64,
+    ) {
+        let schedule = without_randomness(schedule, broken);
+        let (mut cluster, after) = halfway(&schedule, at);
+        let Some(mut continued) = continue_from(&cluster) else {
+            return Ok(());
+        };
+        // The new run restarts such a transfer with the newest snapshot.
+        let has_transfer = |server: &raft::Server| {
+            let leader = server.role().as_leader();
+            leader.is_some_and(|it| it.progress.iter().any(|progress| progress.snapshot.is_some()))
+        };
+        if cluster.leaders().any(has_transfer) {
+            return Ok(());
+        }
+        prop_assert_eq!(observable_state(&cluster), observable_state(&continued));
+        for cluster in [&mut cluster, &mut continued] {
+            cluster.apply(&Command::Hold, &mut Vec::new()).expect("the mode can always change");
+        }
+        for act in after.iter().filter(|act| is_deterministic(act)) {
+            for command in act.commands(&cluster) {
+                let [one, other] = [&mut cluster, &mut continued]
+                    .map(|cluster| cluster.apply(&command, &mut Vec::new()));
+                prop_assert_eq!(one, other);
+                prop_assert_eq!(observable_state(&cluster), observable_state(&continued));
+                prop_assert_eq!(cluster.violation(), continued.violation());
+            }
+        }
+    }
+}

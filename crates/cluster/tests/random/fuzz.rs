@@ -1,0 +1,238 @@
+//! Fuzzes the cluster with arbitrary commands, including forged messages and impossible persistent
+//! states. Nothing may panic, and a rejected command must change nothing.
+
+use std::sync::Arc;
+
+use cluster::{ClockDrifts, Command, EnvelopeId, MAX_TERM, Refusal, Settings};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use raft::{
+    AppendEntries, AppendEntriesReply, BackUpHint, BreakableRule, Config, Configuration, Entry,
+    EntryId, InstallSnapshot, InstallSnapshotReply, LearnerChange, Message, Payload, Persistent,
+    PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply, ServerId,
+    ServerSet, StateMachine, Term, TimeoutNow,
+};
+use test_support::schedule::{RandomAct, schedules};
+use test_support::{s, value};
+
+use super::cases;
+
+/// Generates mostly small numbers, which expose the most bugs, and some extreme ones.
+fn number() -> impl Strategy<Value = u64> {
+    prop_oneof![6 => 0..8_u64, 1 => Just(MAX_TERM), 1 => Just(u64::MAX), 1 => any::<u64>()]
+}
+
+fn term() -> impl Strategy<Value = Term> {
+    prop_oneof![8 => 0..6_u64, 1 => number()]
+}
+
+fn server() -> impl Strategy<Value = ServerId> {
+    (1..=9_usize).prop_map(s)
+}
+
+fn group() -> impl Strategy<Value = ServerSet> {
+    vec(server(), 0..5).prop_map(|servers| servers.into_iter().collect())
+}
+
+fn configuration() -> impl Strategy<Value = Configuration> {
+    prop_oneof![
+        group().prop_map(Configuration::simple),
+        (group(), group()).prop_map(|(old, new)| Configuration::joint(old, new)),
+        (group(), group())
+            .prop_map(|(voters, learners)| Configuration::simple(voters).with_learners(learners)),
+    ]
+}
+
+fn entries() -> impl Strategy<Value = Vec<Entry>> {
+    let payload = prop_oneof![
+        2 => Just(Payload::NoOp),
+        2 => Just(Payload::Value(value("x"))),
+        1 => configuration().prop_map(Payload::Members),
+    ];
+    vec((term(), payload).prop_map(|(term, payload)| Entry { term, payload }), 0..5)
+}
+
+fn entry_id() -> impl Strategy<Value = EntryId> {
+    (number(), term()).prop_map(|(index, term)| EntryId { index, term })
+}
+
+fn hint() -> impl Strategy<Value = Option<BackUpHint>> {
+    prop_oneof![
+        Just(None),
+        entry_id().prop_map(|first| Some(BackUpHint::Conflict(first))),
+        (0..5_u64).prop_map(|last| Some(BackUpHint::End(last))),
+    ]
+}
+
+fn message() -> impl Strategy<Value = Message> {
+    prop_oneof![
+        (term(), entry_id(), any::<bool>()).prop_map(|(term, last, forced)| {
+            Message::RequestVote(RequestVote { term, last, forced })
+        }),
+        (term(), any::<bool>()).prop_map(|(term, granted)| Message::RequestVoteReply(
+            RequestVoteReply { term, granted }
+        )),
+        (term(), entry_id(), entries(), number()).prop_map(|(term, prev, entries, commit)| {
+            Message::AppendEntries(AppendEntries { term, prev, entries: entries.into(), commit })
+        }),
+        (term(), any::<bool>(), number(), hint()).prop_map(
+            |(term, accepted, match_index, hint)| {
+                Message::AppendEntriesReply(AppendEntriesReply {
+                    term,
+                    accepted,
+                    match_index,
+                    hint,
+                })
+            }
+        ),
+        (term(), entry_id()).prop_map(|(term, last)| Message::PreVote(PreVote { term, last })),
+        (term(), any::<bool>())
+            .prop_map(|(term, granted)| Message::PreVoteReply(PreVoteReply { term, granted })),
+        (term(), entry_id(), configuration(), number(), 0..4_usize, any::<bool>()).prop_map(
+            |(term, last, configuration, offset, count, done)| {
+                let chunk = Arc::new(StateMachine::of(vec![value("x"); count]));
+                Message::InstallSnapshot(InstallSnapshot {
+                    term,
+                    last,
+                    configuration,
+                    offset,
+                    chunk,
+                    done,
+                })
+            }
+        ),
+        (term(), entry_id(), number(), any::<bool>()).prop_map(|(term, last, received, done)| {
+            Message::InstallSnapshotReply(InstallSnapshotReply { term, last, received, done })
+        }),
+        term().prop_map(|term| Message::TimeoutNow(TimeoutNow { term })),
+        (term(), number(), any::<bool>()).prop_map(|(term, round, follower)| Message::ReadIndex(
+            ReadIndex { term, round, follower }
+        )),
+        (term(), number(), prop::option::of(number())).prop_map(|(term, round, commit)| {
+            Message::ReadIndexReply(ReadIndexReply { term, round, commit })
+        }),
+    ]
+}
+
+fn persistent() -> impl Strategy<Value = Persistent> {
+    (term(), prop::option::of(server()), entries()).prop_map(|(current_term, voted_for, log)| {
+        Persistent { current_term, voted_for, log: log.into_iter().collect(), snapshot: None }
+    })
+}
+
+fn settings() -> impl Strategy<Value = Settings> {
+    let times = || prop_oneof![4 => 0..400_000_u64, 1 => number()];
+    (times(), times(), times(), times(), times(), times(), any::<(u8, u8, u8)>()).prop_map(
+        |(min, max, heartbeat_us, retry_us, latency_min_us, latency_max_us, small)| Settings {
+            servers: 3,
+            seed: 0,
+            raft: Config {
+                election_timeout_min_us: min,
+                election_timeout_max_us: max,
+                heartbeat_us,
+                retry_us,
+                max_entries: usize::from(small.0),
+                no_op: small.0 % 2 == 0,
+                pre_vote: small.0 % 3 == 0,
+                check_quorum: small.0 % 5 == 0,
+                leader_stickiness: small.0 % 11 != 0,
+                back_up_by_terms: small.1 % 2 == 0,
+                pipeline: usize::from(small.1 % 20),
+                single_server_changes: small.2 % 2 == 1,
+                snapshot_at: small.0.is_multiple_of(7).then_some(usize::from(small.0)),
+                snapshot_chunk: usize::from(small.0),
+                ..Config::default()
+            },
+            latency_min_us,
+            latency_max_us,
+            loss_percent: small.1,
+            duplication_percent: small.2,
+            client_retry_us: small.1.is_multiple_of(2).then_some(retry_us),
+            disk_us: small.2.is_multiple_of(2).then_some((min / 4, max / 4)),
+            disk_lies: ServerSet::first(usize::from(small.2 % 4)),
+            clocks: ClockDrifts::default().with(s(2), small.2.cast_signed()),
+        },
+    )
+}
+
+fn command() -> impl Strategy<Value = Command> {
+    let envelope = || number().prop_map(EnvelopeId);
+    let rule = || proptest::sample::select(BreakableRule::ALL.to_vec());
+    prop_oneof![
+        20 => (server(), server(), message()).prop_map(|(from, to, message)| Command::Forge(from, to, message)),
+        6 => (server(), persistent()).prop_map(|(server, persistent)| Command::Boot(server, persistent)),
+        1 => settings().prop_map(Command::Set),
+        1 => number().prop_map(Command::Run),
+        1 => (server(), number()).prop_map(|(server, in_us)| Command::SetTimer(server, in_us)),
+        1 => envelope().prop_map(Command::Deliver),
+        1 => envelope().prop_map(Command::Drop),
+        1 => envelope().prop_map(Command::Duplicate),
+        1 => vec(group(), 0..4).prop_map(Command::Split),
+        1 => (server(), server()).prop_map(|(from, to)| Command::Cut(from, to)),
+        1 => (server(), server()).prop_map(|(from, to)| Command::HealLink(from, to)),
+        1 => server().prop_map(Command::Timeout),
+        1 => Just(Command::SplitVote),
+        1 => prop::option::of(server()).prop_map(Command::Read),
+        1 => server().prop_map(Command::ReadHere),
+        3 => group().prop_map(Command::ChangeMembers),
+        3 => (prop::sample::select(LearnerChange::ALL.to_vec()), server())
+            .prop_map(|(change, of)| Command::ChangeLearner(change, of)),
+        2 => server().prop_map(Command::TakeSnapshot),
+        1 => (server(), server()).prop_map(|(from, to)| Command::Transfer(from, to)),
+        1 => rule().prop_map(Command::Break),
+        1 => rule().prop_map(Command::Mend),
+        1 => server().prop_map(Command::Wipe),
+        1 => server().prop_map(Command::FailWrite),
+        1 => server().prop_map(Command::FinishWrite),
+    ]
+}
+
+#[derive(Clone, Debug)]
+enum FuzzInput {
+    Command(Command),
+    Act(usize),
+}
+
+fn fuzz_input() -> impl Strategy<Value = FuzzInput> {
+    prop_oneof![command().prop_map(FuzzInput::Command), (0..1_000_usize).prop_map(FuzzInput::Act)]
+}
+
+proptest! {
+    #![proptest_config(cases(800))]
+
+    #[test]
+    fn nothing_panics_and_rejected_commands_change_nothing(
+        schedule in schedules(10..40),
+        states in vec((server(), persistent()), 0..9),
+        inputs in vec(fuzz_input(), 20..150),
+    ) {
+        let mut cluster = schedule.cluster();
+        let mut events = Vec::new();
+        let boots = states.into_iter().map(|(server, persistent)| Command::Boot(server, persistent));
+        let inputs = boots.map(FuzzInput::Command).chain(inputs);
+        for input in inputs {
+            match input {
+                FuzzInput::Act(number) => {
+                    let act: &RandomAct = &schedule.acts[number % schedule.acts.len()];
+                    act.carry_out(&mut cluster, &mut events, &mut |_, _| {});
+                }
+                FuzzInput::Command(command) => {
+                    // Skip long runs: a day of 1 ms heartbeats would take too long.
+                    if matches!(command, Command::Run(until) if until > cluster.now() + 1_000_000) {
+                        continue;
+                    }
+                    let before = (cluster.clone(), events.len());
+                    if let Err(refusal) = cluster.apply(&command, &mut events) {
+                        prop_assert_ne!(refusal, Refusal::TooManyEvents);
+                        prop_assert!(before == (cluster.clone(), events.len()), "{:?}", command);
+                    }
+                }
+            }
+            // Every event can be formatted.
+            for event in events.drain(..) {
+                let text = format!("{event:?}");
+                prop_assert!(!text.is_empty());
+            }
+        }
+    }
+}

@@ -1,0 +1,186 @@
+//! Delivering a message twice in a row has the same effect as delivering it once, except for the
+//! second reply (§5.5).
+
+use std::rc::Rc;
+
+use cluster::{Cluster, Envelope};
+use proptest::prelude::*;
+use raft::{
+    Countdown, Effect, Input, InstallSnapshotReply, Message, Micros, Role, Rule, Server, ServerId,
+    StepEvent, Volatile,
+};
+use test_support::schedule::{Schedule, churns, duels, gaps, moves, readings, schedules};
+
+use super::cases;
+
+/// The number of messages tried after each event. Trying all of them would take too long.
+const TRIED: usize = 3;
+
+/// Coverage counters.
+#[derive(Default)]
+struct Tried {
+    messages: usize,
+    changed: usize,
+}
+
+/// Delivers some of the messages in flight twice, each to a clone of its receiver.
+fn try_messages(cluster: &Cluster, tried: &mut Tried) {
+    let messages = cluster.network().envelopes();
+    let first = cluster.steps() as usize % messages.len().max(1);
+    for envelope in messages.iter().cycle().skip(first).take(TRIED.min(messages.len())) {
+        if let Some(server) = cluster.node(envelope.to).and_then(|node| node.up()) {
+            try_message(server, envelope, cluster.now(), tried);
+        }
+    }
+}
+
+/// Checks one message. The duplicate arrives a microsecond later, so that a timer reset is
+/// detectable. If the original changed nothing, it arrives at the same time, because an ignored
+/// sender may be heard a moment later (§6).
+fn try_message(before: &Server, envelope: &Rc<Envelope>, now: Micros, tried: &mut Tried) {
+    // Skip the case in which that microsecond makes a follower read due for a retry.
+    let timeout = 2 * before.config().retry_us;
+    if before.volatile().reads.iter().any(|read| read.asked_at + timeout == now + 1) {
+        return;
+    }
+    let deliver = |server: &Server, now: Micros| {
+        let (mut server, mut step_events) = (server.clone(), Vec::new());
+        server.step(
+            now,
+            Input::Receive { from: envelope.from, message: &envelope.message },
+            &mut step_events,
+        );
+        (server, step_events)
+    };
+    let (once, first) = deliver(before, now);
+    let has_changed = once != *before;
+    let (twice, second) = deliver(&once, now + Micros::from(has_changed));
+    tried.messages += 1;
+    tried.changed += usize::from(has_changed);
+
+    // A duplicate of a heartbeat or its reply is indistinguishable from the next one, and shows
+    // that the sender is alive. A follower therefore resets its timer (§5.2), and a leader with
+    // check quorum updates the contact time.
+    let resets_timer = second.iter().any(|event| {
+        event.rule == Rule::Heartbeat && matches!(event.effect, Effect::TimerStarted { .. })
+    });
+    let checks_quorum =
+        once.volatile().role.as_leader().is_some_and(|it| it.quorum_watch.is_some());
+    if resets_timer || checks_quorum {
+        assert_eq!(once.persistent(), twice.persistent(), "{envelope:?} changed {before:?}");
+        assert_eq!(
+            without_contact_times(&once),
+            without_contact_times(&twice),
+            "{envelope:?} changed {before:?}"
+        );
+    } else {
+        assert_eq!(once, twice, "{envelope:?} changed {before:?}");
+    }
+    let (first, second) = (sent(&first), sent(&second));
+    let is_reply =
+        |(to, message): &(ServerId, Message)| *to == envelope.from && message.kind().is_reply();
+    assert!(second.iter().all(is_reply), "{before:?} sent more than a reply to {envelope:?}");
+    // A reply gets no reply. Anything that it unblocks, such as a read index, is sent only once.
+    let is_request = !envelope.message.kind().is_reply();
+    let replies: Vec<_> = first.into_iter().filter(|sent| is_request && is_reply(sent)).collect();
+    assert_eq!(replies, second, "{envelope:?} got different replies from {before:?}");
+}
+
+/// Returns the server's volatile state without its contact times.
+fn without_contact_times(server: &Server) -> Volatile {
+    let mut volatile = server.volatile().clone();
+    volatile.leader_contact_at = None;
+    match &mut volatile.role {
+        Role::Follower { election_timer, .. } => {
+            *election_timer = Countdown { started_at: 0, ends_at: 0 };
+        }
+        Role::Leader(leader) => leader.quorum_watch = None,
+        Role::PreCandidate(_) | Role::Candidate(_) => {}
+    }
+    volatile
+}
+
+/// Returns the messages sent, each with its receiver.
+fn sent(step_events: &[StepEvent]) -> Vec<(ServerId, Message)> {
+    let sent = step_events.iter().filter_map(|event| match &event.effect {
+        Effect::Sent { to, message, .. } => Some((*to, normalize(message))),
+        _ => None,
+    });
+    sent.collect()
+}
+
+/// Normalizes a reply. The count of snapshot values is irrelevant once the snapshot is complete.
+fn normalize(message: &Message) -> Message {
+    match message {
+        Message::InstallSnapshotReply(reply) if reply.done => {
+            InstallSnapshotReply { received: 0, ..*reply }.into()
+        }
+        other => other.clone(),
+    }
+}
+
+fn try_schedule(schedule: &Schedule) -> Tried {
+    let (mut cluster, mut events) = (schedule.cluster(), Vec::new());
+    let mut tried = Tried::default();
+    for act in &schedule.acts {
+        act.carry_out(&mut cluster, &mut events, &mut |cluster, _| {
+            try_messages(cluster, &mut tried)
+        });
+        events.clear();
+    }
+    tried
+}
+
+proptest! {
+    #![proptest_config(cases(150))]
+
+    #[test]
+    fn duplicate_delivery_is_idempotent(schedule in schedules(60..150)) {
+        try_schedule(&schedule);
+    }
+
+    #[test]
+    fn duplicate_delivery_is_idempotent_during_leader_churn(schedule in churns(60..150)) {
+        try_schedule(&schedule);
+    }
+
+    #[test]
+    fn duplicate_delivery_is_idempotent_during_contested_elections(schedule in duels(50..150)) {
+        try_schedule(&schedule);
+    }
+
+    #[test]
+    fn duplicate_delivery_is_idempotent_during_membership_changes(schedule in moves(60..150)) {
+        try_schedule(&schedule);
+    }
+
+    #[test]
+    fn duplicate_delivery_is_idempotent_during_snapshot_transfers(schedule in gaps(60..150)) {
+        try_schedule(&schedule);
+    }
+
+    #[test]
+    fn duplicate_delivery_is_idempotent_during_reads(schedule in readings(60..150)) {
+        try_schedule(&schedule);
+    }
+}
+
+/// Checks that many of the tried messages change their receivers.
+#[test]
+fn the_tried_messages_change_their_receivers() {
+    use proptest::strategy::ValueTree;
+    use proptest::test_runner::TestRunner;
+
+    let mut runner = TestRunner::new(cases(1));
+    let (mut messages, mut changed) = (0, 0);
+    for _ in 0..20 {
+        let tree = schedules(60..150).new_tree(&mut runner).expect("a schedule is generated");
+        let tried = try_schedule(&tree.current());
+        messages += tried.messages;
+        changed += tried.changed;
+    }
+    assert!(
+        messages > 10_000 && changed > messages / 4,
+        "{changed} of {messages} messages had an effect"
+    );
+}

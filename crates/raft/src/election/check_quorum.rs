@@ -1,0 +1,86 @@
+//! Check quorum and leader stickiness.
+//!
+//! A leader that stops hearing from a majority steps down (dissertation §6.2). Conversely, a server
+//! that has recently heard from a leader ignores candidates (§6).
+
+use crate::event::Rule;
+use crate::message::{Message, RequestVote};
+use crate::server::{Server, Step};
+use crate::state::{Persistent, QuorumWatch};
+use crate::types::{MAX_SERVERS, Micros, ServerId};
+
+impl Server {
+    /// Starts tracking replies. Every server initially counts as having just replied.
+    pub(crate) fn start_quorum_watch(&self, now: Micros) -> QuorumWatch {
+        let looks_at = now + self.config.election_timeout_max_us;
+        QuorumWatch { answered_at: [now; MAX_SERVERS], looks_at }
+    }
+
+    /// Steps down if no majority has replied within an election timeout (dissertation §6.2).
+    /// Another server may be leader by now, and clients should look for it. Otherwise, schedules
+    /// the next check for when the majority's latest replies expire.
+    pub(crate) fn check_quorum(&mut self, step: &mut Step<'_>) {
+        let (id, configuration, config) = (self.id, self.configuration, self.config);
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        let Some(watch) = &mut leader.quorum_watch else {
+            return;
+        };
+        watch.answered_at[id.slot()] = step.now;
+        let answered_at = |server: ServerId| watch.answered_at[server.slot()];
+        let majority_answered_at = configuration.reached_by_quorum(answered_at, config.broken);
+        watch.looks_at = majority_answered_at + config.election_timeout_max_us;
+        if watch.looks_at <= step.now {
+            self.become_follower(step, Rule::CheckQuorum, None);
+        }
+    }
+
+    /// Records that a follower replied in the leader's current term.
+    pub(crate) fn record_contact(&mut self, step: &Step<'_>, follower: ServerId) {
+        if let Some(leader) = self.volatile.role.as_leader_mut()
+            && let Some(watch) = &mut leader.quorum_watch
+        {
+            watch.answered_at[follower.slot()] = step.now;
+        }
+    }
+
+    /// Returns whether leader stickiness requires ignoring this message (§6).
+    ///
+    /// A server that was removed without knowing it, or that can send but not receive, keeps
+    /// starting elections. A server that has recently heard from a leader therefore ignores
+    /// `RequestVote`: it neither adopts the term nor grants its vote. Forced elections are exempt
+    /// (dissertation §4.2.3).
+    ///
+    /// A leader also ignores a newer term in a reply from a server that it no longer replicates to.
+    /// That server started an election before it learned of its removal.
+    pub(crate) fn is_disruptive(&self, now: Micros, from: ServerId, message: &Message) -> bool {
+        let Persistent { current_term, voted_for, .. } = self.persistent;
+        let disrupts = match *message {
+            Message::RequestVote(RequestVote { term, forced, .. }) => {
+                !forced && (term > current_term || (term == current_term && voted_for.is_none()))
+            }
+            _ => {
+                message.kind().is_reply()
+                    && message.term() > current_term
+                    && self.is_leader()
+                    && !self.configuration.contains(from)
+                    && !self.receivers().contains(from)
+            }
+        };
+        let honors_leader =
+            || self.recent_leader(now).is_some() || self.owes_lease_until(now).is_some();
+        disrupts && self.config.leader_stickiness && honors_leader()
+    }
+
+    /// Returns the current leader if this server heard from it within the minimum election timeout.
+    /// A leader returns itself.
+    pub(crate) fn recent_leader(&self, now: Micros) -> Option<ServerId> {
+        if self.is_leader() {
+            return Some(self.id);
+        }
+        let contact_at = self.volatile.leader_contact_at?;
+        let is_recent = now < contact_at + self.config.election_timeout_min_us;
+        self.volatile.role.known_leader().filter(|_| is_recent)
+    }
+}

@@ -1,0 +1,260 @@
+//! Leader election (§5.2) and the election restriction (§5.4.1).
+
+mod check_quorum;
+mod pre_vote;
+mod transfer;
+
+pub use transfer::TransferRefusal;
+
+use crate::breakable::BreakableRule;
+use crate::event::{Effect, Reason, Rule};
+use crate::log::Payload;
+use crate::message::{MessageKind, RequestVote, RequestVoteReply};
+use crate::server::{Server, Step};
+use crate::state::{Candidate, Leader, Lease, Persistent, Progress, Role};
+use crate::types::{EntryId, MAX_SERVERS, ServerId, ServerSet};
+
+impl Server {
+    /// Starts an election after a follower or candidate times out (§5.2).
+    ///
+    /// Leaders, learners and servers that do not know the configuration yet have no election timer.
+    /// The timer of a server that knows it was removed does not run.
+    ///
+    /// A forced election is flagged in its `RequestVote`s, so that leader stickiness does not block
+    /// it (§6).
+    pub(crate) fn handle_election_timeout(&mut self, step: &mut Step<'_>, forced: bool) {
+        if self.is_leader() || self.never_stands() {
+            return;
+        }
+        if self.owes_lease_until(step.now).is_none() {
+            self.volatile.leader_contact_at = None;
+        }
+        if self.config.pre_vote {
+            self.become_pre_candidate(step, forced);
+        } else {
+            self.campaign(step, Rule::ElectionTimeout, forced);
+        }
+    }
+
+    /// Becomes a candidate and requests votes from all other voters (§5.2).
+    pub(crate) fn campaign(&mut self, step: &mut Step<'_>, rule: Rule, forced: bool) {
+        self.become_candidate(step, rule, forced);
+        self.request_votes(step, rule, self.peers(), forced);
+        self.become_leader_if_elected(step);
+    }
+
+    /// Increments the term, votes for itself and resets the election timer (§5.2).
+    fn become_candidate(&mut self, step: &mut Step<'_>, rule: Rule, forced: bool) {
+        self.abort_follower_reads(step);
+        let from = self.persistent.current_term;
+        let term = from + 1;
+        self.persistent.current_term = term;
+        self.persistent.voted_for = Some(self.id);
+        let candidate = self.new_candidate(step, forced);
+        let election_timer = candidate.election_timer;
+        self.volatile.role = Role::Candidate(candidate);
+        step.emit(rule, Effect::TermAdvanced { from, to: term });
+        step.emit(rule, Effect::BecameCandidate { term });
+        step.emit(rule, Effect::Voted { candidate: self.id });
+        let timeout_us = election_timer.ends_at - election_timer.started_at;
+        step.emit(rule, Effect::TimerStarted { timeout_us });
+    }
+
+    /// Returns the initial state of a candidate or pre-candidate: its own vote and a new timeout.
+    pub(crate) fn new_candidate(&mut self, step: &Step<'_>, forced: bool) -> Candidate {
+        Candidate {
+            votes: ServerSet::from_iter([self.id]),
+            refusals: ServerSet::default(),
+            election_timer: self.draw_election_timer(step.now),
+            retry_at: Some(step.now + self.config.retry_us),
+            forced,
+        }
+    }
+
+    fn request_votes(&self, step: &mut Step<'_>, rule: Rule, voters: ServerSet, forced: bool) {
+        let term = self.persistent.current_term;
+        let last = self.persistent.log.last();
+        for voter in voters.iter() {
+            self.send(step, rule, voter, RequestVote { term, last, forced }, None);
+        }
+    }
+
+    /// Grants or denies a vote (§5.2, §5.4.1). The vote is recorded before the reply is emitted.
+    pub(crate) fn handle_request_vote(
+        &mut self,
+        step: &mut Step<'_>,
+        candidate: ServerId,
+        request: RequestVote,
+    ) {
+        let refusal = self.reason_to_refuse_vote(candidate, request);
+        let rule = match refusal {
+            None => Rule::GrantVote,
+            Some(Reason::StaleTerm { .. }) => Rule::StaleTerm,
+            Some(_) => Rule::RefuseVote,
+        };
+        match refusal {
+            None => self.vote_for(step, candidate),
+            Some(reason) => {
+                let kind = MessageKind::RequestVote;
+                step.emit(rule, Effect::Refused { from: candidate, kind, reason });
+            }
+        }
+        let reply =
+            RequestVoteReply { term: self.persistent.current_term, granted: refusal.is_none() };
+        self.send(step, rule, candidate, reply, refusal);
+    }
+
+    /// Returns the first of the paper's voting conditions that the request fails, if any.
+    fn reason_to_refuse_vote(&self, candidate: ServerId, request: RequestVote) -> Option<Reason> {
+        let RequestVote { term, last, .. } = request;
+        let Persistent { current_term, voted_for, log, .. } = &self.persistent;
+        if term < *current_term {
+            return Some(Reason::StaleTerm { theirs: term, ours: *current_term });
+        }
+        if let Some(other) = voted_for.filter(|&voted_for| voted_for != candidate)
+            && !self.is_broken(BreakableRule::VoteOnce)
+        {
+            return Some(Reason::AlreadyVoted(other));
+        }
+        self.reason_to_refuse_log(last, log.last())
+    }
+
+    /// Returns a reason to deny the vote unless the candidate's log is at least as up-to-date as
+    /// the voter's (§5.4.1).
+    pub(crate) fn reason_to_refuse_log(&self, theirs: EntryId, ours: EntryId) -> Option<Reason> {
+        let is_behind =
+            !is_up_to_date(theirs, ours) && !self.is_broken(BreakableRule::UpToDateCheck);
+        is_behind.then_some(Reason::LogBehind { theirs, ours })
+    }
+
+    /// Records the vote and resets the election timer. A repeated request has no effect (§5.5), or
+    /// a candidate that keeps retrying could stop others from starting an election.
+    fn vote_for(&mut self, step: &mut Step<'_>, candidate: ServerId) {
+        if self.persistent.voted_for != Some(candidate) {
+            self.persistent.voted_for = Some(candidate);
+            step.emit(Rule::GrantVote, Effect::Voted { candidate });
+            self.restart_election_timer(step, Rule::GrantVote);
+        }
+    }
+
+    /// Counts a vote if it is for the current term. Each voter counts once (§5.2).
+    pub(crate) fn handle_request_vote_reply(
+        &mut self,
+        step: &mut Step<'_>,
+        voter: ServerId,
+        RequestVoteReply { term, granted }: RequestVoteReply,
+    ) {
+        let kind = MessageKind::RequestVoteReply;
+        let ours = self.persistent.current_term;
+        if term < ours {
+            return self.ignore(step, voter, kind, Reason::StaleTerm { theirs: term, ours });
+        }
+        if !matches!(self.volatile.role, Role::Candidate(_)) {
+            return self.ignore(step, voter, kind, Reason::NotCandidate);
+        }
+        if granted && self.waits_for_lease(step.now) {
+            // The voter counts as silent, so it is asked again until the lease has expired.
+            let reason = Reason::LeaseMayHold;
+            return step.emit(Rule::StickToLeader, Effect::Ignored { from: voter, kind, reason });
+        }
+        self.count_vote(step, Rule::CountVotes, voter, granted);
+        self.become_leader_if_elected(step);
+    }
+
+    /// Records a granted or denied vote for a candidate or pre-candidate.
+    pub(crate) fn count_vote(
+        &mut self,
+        step: &mut Step<'_>,
+        rule: Rule,
+        voter: ServerId,
+        granted: bool,
+    ) {
+        let (peers, configuration) = (self.peers(), self.configuration);
+        let (Role::Candidate(candidate) | Role::PreCandidate(candidate)) = &mut self.volatile.role
+        else {
+            return;
+        };
+        let answers = if granted { &mut candidate.votes } else { &mut candidate.refusals };
+        answers.insert(voter);
+        if candidate.silent(peers).is_empty() {
+            candidate.retry_at = None;
+        }
+        if !granted {
+            return step.emit(rule, Effect::RefusalCounted { voter });
+        }
+        let votes = candidate.votes;
+        let tallies = configuration.tallies(votes, self.config.broken);
+        step.emit(rule, Effect::VoteCounted { voter, votes, tallies });
+    }
+
+    /// Becomes leader if a majority has voted for this candidate (§5.2). A joint configuration
+    /// requires both majorities (§6).
+    pub(crate) fn become_leader_if_elected(&mut self, step: &mut Step<'_>) {
+        if let Role::Candidate(Candidate { votes, .. }) = self.volatile.role
+            && self.persistent.current_term <= self.written.term
+            && self.configuration.has_quorum(votes, self.config.broken)
+            && !self.waits_for_lease(step.now)
+        {
+            self.become_leader(step, votes);
+        }
+    }
+
+    /// Initializes `nextIndex` to the end of the log and `matchIndex` to 0, and announces the new
+    /// leader to all followers (§5.2, §5.3).
+    fn become_leader(&mut self, step: &mut Step<'_>, votes: ServerSet) {
+        let term = self.persistent.current_term;
+        let progress = Progress {
+            next_index: self.persistent.log.last_index() + 1,
+            match_index: 0,
+            retry_at: None,
+            snapshot: None,
+            doubted: false,
+        };
+        self.volatile.role = Role::Leader(Leader {
+            votes,
+            progress: std::iter::repeat_n(progress, MAX_SERVERS).collect(),
+            under_way: Vec::new(),
+            heartbeat_at: step.now,
+            catch_up: None,
+            transfer: None,
+            quorum_watch: self.config.check_quorum.then(|| self.start_quorum_watch(step.now)),
+            reads: Vec::new(),
+            read_round: 0,
+            lease: Lease::None,
+        });
+        step.emit(Rule::CountVotes, Effect::BecameLeader { term, votes });
+        // An earlier leader's membership change can continue only after an entry of this term
+        // commits (§5.4.2). A single-server change cannot start before then either.
+        let is_changing = self.configuration.is_joint() || !self.is_configuration_committed();
+        if self.config.no_op || self.config.single_server_changes || is_changing {
+            self.append_as_leader(step, Rule::BecomeLeader, Payload::NoOp);
+        }
+        self.broadcast_append_entries(step, Rule::BecomeLeader);
+        self.advance_commit_index(step);
+    }
+
+    /// Resends the vote request to voters that have not replied (§5.5).
+    pub(crate) fn retry_request_votes(&mut self, step: &mut Step<'_>) {
+        let (peers, retry_at) = (self.peers(), step.now + self.config.retry_us);
+        match &mut self.volatile.role {
+            Role::Candidate(candidate) => {
+                candidate.retry_at = Some(retry_at);
+                let (silent, forced) = (candidate.silent(peers), candidate.forced);
+                self.request_votes(step, Rule::Retry, silent, forced);
+            }
+            Role::PreCandidate(candidate) => {
+                candidate.retry_at = Some(retry_at);
+                let silent = candidate.silent(peers);
+                self.request_pre_votes(step, Rule::Retry, silent);
+            }
+            Role::Follower { .. } | Role::Leader(_) => {}
+        }
+    }
+}
+
+/// Returns whether the candidate's log is at least as up-to-date as the voter's, given their last
+/// entries. The later term wins, and for equal terms the longer log (§5.4.1).
+#[must_use]
+pub fn is_up_to_date(candidate: EntryId, voter: EntryId) -> bool {
+    (candidate.term, candidate.index) >= (voter.term, voter.index)
+}

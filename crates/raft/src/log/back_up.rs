@@ -1,0 +1,65 @@
+//! Finds the point where a follower's log diverges from the leader's (§5.3).
+//!
+//! In Figure 2 the leader decrements `nextIndex` by one after each rejection. The end of §5.3
+//! describes an optimization: the follower reports the conflicting term and its first index, and
+//! the leader skips that whole term.
+
+use crate::log::Log;
+use crate::types::{EntryId, Index};
+
+/// A hint in a rejected `AppendEntries` that lets the leader back up by more than one entry.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum BackUpHint {
+    /// The follower has a conflicting entry at `prevLogIndex`. Holds its first entry of that term.
+    Conflict(EntryId),
+    /// The follower's log ends before `prevLogIndex`. Holds its last index.
+    End(Index),
+}
+
+impl BackUpHint {
+    /// Returns the hint for a follower whose consistency check failed at index `refused`.
+    #[must_use]
+    pub fn of(log: &Log, refused: Index) -> Self {
+        let Some(term) = log.term_at(refused) else {
+            return Self::End(log.last_index());
+        };
+        let is_of_term = |index: &Index| log.term_at(*index) == Some(term);
+        let first = (log.start().index..=refused).rev().take_while(is_of_term).last();
+        Self::Conflict(EntryId { index: first.unwrap_or(refused), term })
+    }
+
+    /// Returns the `nextIndex` that the leader should try next.
+    ///
+    /// If the follower's log is too short, this is the index after its end. On a conflict it is the
+    /// index after the leader's last entry of the conflicting term or, if the leader has no such
+    /// entry, the follower's first index of that term.
+    #[must_use]
+    pub fn pass_over(self, log: &Log, refused: Index) -> Index {
+        match self {
+            Self::End(last) => last.saturating_add(1),
+            Self::Conflict(first) => {
+                let is_shared = |index: &Index| log.term_at(*index) == Some(first.term);
+                let last = (first.index..refused).rev().find(is_shared);
+                last.map_or(first.index, |last| last + 1)
+            }
+        }
+    }
+}
+
+/// Counts the rejections that a leader starting at `next_index` needs to find where the logs match.
+/// Returns the count when backing up by terms, then the count when backing up by entries.
+#[must_use]
+pub fn refusals_until_logs_meet(leader: &Log, follower: &Log, next_index: Index) -> (u64, u64) {
+    let agrees = |next: Index| {
+        let prev_index = next.saturating_sub(1);
+        prev_index <= leader.start().index.max(follower.start().index)
+            || follower.term_at(prev_index) == leader.term_at(prev_index)
+    };
+    let (mut next, mut by_terms) = (next_index, 0);
+    while !agrees(next) {
+        let refused = next - 1;
+        next = BackUpHint::of(follower, refused).pass_over(leader, refused).clamp(1, refused);
+        by_terms += 1;
+    }
+    (by_terms, next_index - next)
+}

@@ -1,0 +1,361 @@
+//! Membership changes, by joint consensus (§6) or one server at a time (dissertation §4.1).
+//!
+//! New servers first catch up on the log without voting. The leader then appends C-old,new, after
+//! which every decision needs a majority of both the old and the new voters. Once that entry is
+//! committed, it appends C-new. Each server uses the latest configuration in its log, committed or
+//! not, and falls back to the previous one if that entry is truncated.
+//!
+//! When only one server is added or removed, every old majority overlaps every new one, so the
+//! single-server protocol appends the new configuration directly. It needs one extra rule, which
+//! the dissertation originally lacked: the leader must first commit an entry of its own term.
+//! Otherwise a former leader could return with a change that no other server has seen, and form a
+//! majority that lacks entries committed in the meantime.
+
+mod learners;
+
+use std::fmt;
+
+use crate::breakable::BreakableRule;
+use crate::event::{Effect, Rule};
+use crate::log::Payload;
+use crate::quorum::Configuration;
+use crate::server::{Server, Step};
+use crate::state::{CatchUp, Persistent};
+use crate::types::{Index, ServerId, ServerSet, Term};
+
+/// The reason a membership change cannot start.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ChangeRefusal {
+    /// The server is not the leader.
+    NotLeader,
+    /// The new configuration would have no voters.
+    NoMembers,
+    /// The new configuration equals the current one.
+    NoChange,
+    /// Another change is in progress, and these new servers are still catching up.
+    CatchingUp(ServerSet),
+    /// Another change is in progress, and this configuration is not committed yet.
+    NotCommitted(Configuration),
+    /// The leader is transferring leadership and cannot append entries (dissertation §3.10).
+    HandingOver(ServerId),
+    /// The change affects several servers, but single-server changes are on (dissertation §4.1).
+    SeveralServers(ServerSet),
+    /// The leader must commit an entry of this term before it makes a single-server change.
+    NothingCommitted(Term),
+    /// The server is a voter. It has to be demoted to become a learner.
+    Votes(ServerId),
+    /// The server cannot be demoted because it is not a voter.
+    HasNoVote(ServerId),
+    /// The server is not a learner.
+    IsNoLearner(ServerId),
+}
+
+impl fmt::Display for ChangeRefusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NotLeader => write!(f, "only the leader can change the membership"),
+            Self::NoMembers => write!(f, "a cluster needs at least one member"),
+            Self::NoChange => write!(f, "the cluster already has these members"),
+            Self::CatchingUp(servers) => write!(
+                f,
+                "another membership change is in progress: wait for {servers} to catch up, \
+                 or cancel it by requesting the current members"
+            ),
+            Self::NotCommitted(members) => {
+                write!(
+                    f,
+                    "another membership change is in progress: {members} is not committed yet"
+                )
+            }
+            Self::HandingOver(target) => {
+                write!(f, "a leadership transfer to {target} is in progress: try again afterward")
+            }
+            Self::SeveralServers(servers) => {
+                write!(f, "only one server can change at a time, but this changes {servers}")
+            }
+            Self::NothingCommitted(term) => {
+                write!(f, "the leader must first commit an entry of its own term {term}")
+            }
+            Self::Votes(server) => write!(f, "{server} is a voter: demote it instead"),
+            Self::HasNoVote(server) => write!(f, "{server} is not a voter"),
+            Self::IsNoLearner(server) => write!(f, "{server} is not a learner"),
+        }
+    }
+}
+
+impl Server {
+    /// Returns why the voters cannot be changed to `target`, or `None` if they can. Requesting the
+    /// current voters while new servers are catching up cancels that change.
+    #[must_use]
+    pub fn reason_to_refuse_change(&self, target: ServerSet) -> Option<ChangeRefusal> {
+        let is_current = self.configuration.old() == target;
+        match self.reason_to_refuse_any_change(target) {
+            Some(ChangeRefusal::CatchingUp(_)) if is_current => None,
+            Some(ChangeRefusal::HandingOver(_) | ChangeRefusal::NothingCommitted(_)) | None
+                if is_current =>
+            {
+                Some(ChangeRefusal::NoChange)
+            }
+            refusal => refusal,
+        }
+    }
+
+    /// Returns why no change that results in the voters `target` can start now.
+    pub(crate) fn reason_to_refuse_any_change(&self, target: ServerSet) -> Option<ChangeRefusal> {
+        let Some(leader) = self.volatile.role.as_leader() else {
+            return Some(ChangeRefusal::NotLeader);
+        };
+        if target.is_empty() {
+            return Some(ChangeRefusal::NoMembers);
+        }
+        if self.configuration.is_joint() || !self.is_configuration_committed() {
+            return Some(ChangeRefusal::NotCommitted(self.configuration));
+        }
+        match (leader.catch_up, leader.transfer) {
+            (Some(catch_up), _) => Some(ChangeRefusal::CatchingUp(catch_up.learners)),
+            (None, Some(transfer)) => Some(ChangeRefusal::HandingOver(transfer.target)),
+            (None, None) if self.config.single_server_changes => {
+                self.reason_to_refuse_single_server_change(target)
+            }
+            (None, None) => None,
+        }
+    }
+
+    /// Returns why `target` cannot be reached with a single-server change (dissertation §4.1, with
+    /// the 2015 fix).
+    fn reason_to_refuse_single_server_change(&self, target: ServerSet) -> Option<ChangeRefusal> {
+        let old = self.configuration.old();
+        let changed = old.difference(target).union(target.difference(old));
+        if changed.len() > 1 {
+            return Some(ChangeRefusal::SeveralServers(changed));
+        }
+        let term = self.persistent.current_term;
+        let may_begin = self.last_committed_term() == Some(term)
+            || self.is_broken(BreakableRule::CommitBeforeChange);
+        (!may_begin).then_some(ChangeRefusal::NothingCommitted(term))
+    }
+
+    /// Starts or cancels a membership change. New servers catch up first (§6).
+    pub(crate) fn handle_change_members(&mut self, step: &mut Step<'_>, target: ServerSet) {
+        if self.reason_to_refuse_change(target).is_some() {
+            return;
+        }
+        let learners = target.difference(self.configuration.voters());
+        self.admit(learners);
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        if let Some(CatchUp { learners, .. }) = leader.catch_up.take() {
+            return step.emit(Rule::CatchUp, Effect::CatchUpEnded { learners });
+        }
+        if learners.is_empty() {
+            return self.begin_change(step, target);
+        }
+        leader.catch_up = Some(CatchUp { target, learners });
+        step.emit(Rule::CatchUp, Effect::CatchUpStarted { learners });
+        for learner in learners.iter() {
+            self.send_append_entries(step, Rule::CatchUp, learner);
+        }
+        self.begin_change_if_caught_up(step);
+    }
+
+    /// Resets the leader's replication state for those of these servers that do not receive the log
+    /// yet. A server that was removed earlier may come back in any state, and messages to it were no
+    /// longer retried. Every server joins through here.
+    pub(crate) fn admit(&mut self, servers: ServerSet) {
+        for server in servers.difference(self.receivers()).without(self.id).iter() {
+            self.pinned.release(server);
+            if let Some(leader) = self.volatile.role.as_leader_mut() {
+                leader.reset_follower(server);
+            }
+        }
+    }
+
+    /// Reports that a change is abandoned if its new servers are still catching up. Such a change
+    /// is not in any log yet, so it ends when the leader steps down.
+    #[cold]
+    pub(crate) fn abort_catch_up(&self, step: &mut Step<'_>) {
+        if let Some(CatchUp { learners, .. }) = self.role().as_leader().and_then(|it| it.catch_up) {
+            step.emit(Rule::CatchUp, Effect::CatchUpEnded { learners });
+        }
+    }
+
+    /// Begins the change once every new server has all committed entries, because lagging voters
+    /// would stall commits (§6). Waits while a leadership transfer is in progress.
+    pub(crate) fn begin_change_if_caught_up(&mut self, step: &mut Step<'_>) {
+        if self.transfer_target().is_some() {
+            return;
+        }
+        let commit_index = self.volatile.commit_index;
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        let Some(CatchUp { target, learners }) = leader.catch_up else {
+            return;
+        };
+        let is_caught_up = |server: ServerId| {
+            let progress = leader.progress[server.slot()];
+            progress.match_index >= commit_index && leader.is_replicating_to(server)
+        };
+        if learners.iter().all(is_caught_up) {
+            leader.catch_up = None;
+            self.begin_change(step, target);
+        }
+    }
+
+    /// Begins a change to these voters. The learners stay, except those that become voters.
+    fn begin_change(&mut self, step: &mut Step<'_>, target: ServerSet) {
+        let learners = self.configuration.learners().difference(target);
+        self.begin_change_to(step, target, learners);
+    }
+
+    /// Appends C-old,new (§6), or the final configuration directly if one entry is safe. That is
+    /// the case when the voters do not change, or for a single-server change. A change requested
+    /// before single-server changes were enabled may still need joint consensus.
+    pub(crate) fn begin_change_to(
+        &mut self,
+        step: &mut Step<'_>,
+        target: ServerSet,
+        learners: ServerSet,
+    ) {
+        let old = self.configuration.old();
+        let (rule, next) = if self.config.single_server_changes
+            && self.reason_to_refuse_single_server_change(target).is_none()
+        {
+            (Rule::ChangeOneServer, Configuration::simple(target))
+        } else if old == target || self.is_broken(BreakableRule::JointConsensus) {
+            (Rule::ChangeMembers, Configuration::simple(target))
+        } else {
+            (Rule::ChangeMembers, Configuration::joint(old, target))
+        };
+        self.append_members(step, rule, next.with_learners(learners));
+    }
+
+    fn append_members(&mut self, step: &mut Step<'_>, rule: Rule, configuration: Configuration) {
+        if self.append_as_leader(step, rule, Payload::Members(configuration)) {
+            self.broadcast_append_entries(step, rule);
+            // A leader that is a majority by itself commits immediately.
+            self.advance_commit_index(step);
+        }
+    }
+
+    /// Takes the next step after a configuration entry commits (§6).
+    ///
+    /// C-old,new is followed by C-new, unless a leadership transfer delays it. After C-new, removed
+    /// servers are notified once so that they do not start elections, and a leader that was removed
+    /// steps down.
+    pub(crate) fn continue_change(&mut self, step: &mut Step<'_>, leaving: ServerSet) {
+        if !self.is_leader() || !self.is_configuration_committed() {
+            return;
+        }
+        for server in leaving.iter() {
+            self.send_append_entries(step, Rule::LeaveCluster, server);
+        }
+        match self.configuration.new_members() {
+            Some(new) => {
+                let next = Configuration::simple(new).with_learners(self.configuration.learners());
+                self.append_members(step, Rule::LeaveJoint, next);
+            }
+            None if !self.configuration.contains(self.id) => {
+                // Announce the new `commitIndex` before stepping down.
+                self.broadcast_append_entries(step, Rule::LeaveCluster);
+                self.become_follower(step, Rule::LeaveCluster, None);
+            }
+            None => {}
+        }
+    }
+
+    /// Returns the other servers that leave the cluster once the latest configuration commits.
+    pub(crate) fn leaving(&self) -> ServerSet {
+        if self.is_configuration_committed() {
+            return ServerSet::default();
+        }
+        let (before, _) = self.configuration_at(self.configuration_index - 1);
+        before.everyone().difference(self.configuration.everyone()).without(self.id)
+    }
+
+    /// Switches to a configuration as soon as its entry is in the log, committed or not (§6).
+    pub(crate) fn adopt_configuration(
+        &mut self,
+        step: &mut Step<'_>,
+        rule: Rule,
+        to: Configuration,
+        index: Index,
+    ) {
+        let from = self.configuration;
+        self.configuration = to;
+        self.configuration_index = index;
+        if from != to {
+            step.emit(rule, Effect::MembersChanged { from, to });
+        }
+    }
+
+    /// Reverts to the previous configuration if the current one's entry was truncated (§6).
+    pub(crate) fn roll_back_configuration(&mut self, step: &mut Step<'_>) {
+        if self.configuration_index > self.persistent.log.last_index() {
+            let from = self.configuration;
+            self.find_configuration();
+            let to = self.configuration;
+            step.emit(Rule::RollBackMembers, Effect::MembersChanged { from, to });
+        }
+    }
+
+    /// Recomputes the current configuration from the log, the snapshot or the initial members.
+    pub(crate) fn find_configuration(&mut self) {
+        let up_to = self.persistent.log.last_index();
+        (self.configuration, self.configuration_index) = self.configuration_at(up_to);
+    }
+
+    /// Returns the configuration in effect at index `up_to`, and the index of its entry.
+    pub(crate) fn configuration_at(&self, up_to: Index) -> (Configuration, Index) {
+        self.persistent.configuration_at(self.first_members(), up_to)
+    }
+
+    /// Returns whether this server may start an election (§6).
+    ///
+    /// Only voters may. A removed server also may until its removal is committed, because it could
+    /// be the only one with an up-to-date log. After a restart it does not know whether the removal
+    /// was committed, so it falls back on the previous configuration.
+    #[must_use]
+    pub fn may_campaign(&self) -> bool {
+        let before = || self.configuration_at(self.configuration_index - 1).0;
+        self.configuration.contains(self.id)
+            || (!self.is_configuration_committed() && before().contains(self.id))
+    }
+
+    /// Returns whether this server cannot even be forced to start an election, because it is a
+    /// learner (dissertation §4.2.1) or does not know the configuration yet.
+    #[must_use]
+    pub fn never_stands(&self) -> bool {
+        let is_learner = self.configuration.learners().contains(self.id);
+        (is_learner || self.configuration.voters().is_empty()) && !self.may_campaign()
+    }
+
+    /// Returns the servers that a leader replicates to: the other voters, the learners, and new
+    /// servers that are catching up.
+    #[must_use]
+    pub fn receivers(&self) -> ServerSet {
+        let catch_up = self.volatile.role.as_leader().and_then(|leader| leader.catch_up);
+        let learners = catch_up.map_or(ServerSet::default(), |catch_up| catch_up.learners);
+        self.configuration.everyone().union(learners).without(self.id)
+    }
+}
+
+impl Persistent {
+    /// Returns the configuration in effect at index `up_to`, and the index of its entry. If the log
+    /// has no configuration entry up to there, uses the snapshot, and failing that `first_members`.
+    #[must_use]
+    pub fn configuration_at(
+        &self,
+        first_members: ServerSet,
+        up_to: Index,
+    ) -> (Configuration, Index) {
+        let latest = self.log.iter().rev().find_map(|(id, entry)| {
+            entry.payload.members().filter(|_| id.index <= up_to).map(|it| (it, id.index))
+        });
+        latest.unwrap_or_else(|| match &self.snapshot {
+            Some(snapshot) => (snapshot.configuration, snapshot.last.index),
+            None => (Configuration::simple(first_members), 0),
+        })
+    }
+}

@@ -1,0 +1,212 @@
+//! Linearizable reads that bypass the log (§8; dissertation §6.4). The leader records its
+//! `commitIndex` as the read index, confirms with a quorum that it is still leader, and answers.
+
+mod follower;
+mod lease;
+
+use crate::breakable::BreakableRule;
+use crate::event::{Effect, Reason, Rule};
+use crate::message::{Message, MessageKind, ReadIndex, ReadIndexReply};
+use crate::server::{Server, Step};
+use crate::state::PendingRead;
+use crate::types::{Index, ServerId, ServerSet};
+
+impl Server {
+    /// Accepts a read on the leader. Other servers redirect the client (§8).
+    pub(crate) fn handle_read(&mut self, step: &mut Step<'_>, id: u64) {
+        if self.is_leader() {
+            return self.enqueue_read(step, id, None);
+        }
+        let leader = self.volatile.role.known_leader();
+        step.emit(Rule::RedirectClient, Effect::ReadRedirected { id, leader });
+    }
+
+    /// Queues a read with the current read index (§8).
+    fn enqueue_read(&mut self, step: &mut Step<'_>, id: u64, follower: Option<ServerId>) {
+        let index = self.read_index();
+        let own = ServerSet::from_iter([self.id]);
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        // A retry refers to the same read, so its confirmations so far still count.
+        let is_known = leader.reads.iter().any(|read| (read.id, read.follower) == (id, follower));
+        step.emit(Rule::ReadIndex, Effect::ReadTaken { id, index });
+        if !is_known {
+            let asked_at = step.now;
+            let (round, confirmed_by) = (0, own);
+            leader.reads.push(PendingRead { id, follower, index, round, asked_at, confirmed_by });
+        }
+        if index.is_some() && !is_known {
+            self.confirm_leadership(step);
+        }
+    }
+
+    /// Returns the `commitIndex` if it is safe to read at. A new leader does not know the latest
+    /// committed index until it commits an entry of its own term, which is why it appends a no-op
+    /// (§8).
+    fn read_index(&self) -> Option<Index> {
+        let has_committed_in_term = self.last_committed_term()? == self.persistent.current_term;
+        let is_known = has_committed_in_term || self.is_broken(BreakableRule::CommitBeforeRead);
+        is_known.then_some(self.volatile.commit_index)
+    }
+
+    /// Resumes pending reads after a commit. They may have been waiting for the first commit of the
+    /// term, or a configuration change may have completed their quorum.
+    pub(crate) fn release_reads(&mut self, step: &mut Step<'_>) {
+        let index = self.read_index();
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        if index.is_none() || leader.reads.iter().all(|read| read.index.is_some()) {
+            return self.answer_reads(step);
+        }
+        for read in leader.reads.iter_mut().filter(|read| read.index.is_none()) {
+            read.index = index;
+            step.emit(Rule::ReadIndex, Effect::ReadTaken { id: read.id, index });
+        }
+        self.confirm_leadership(step);
+    }
+
+    /// Starts one confirmation round for all reads that are not yet part of a round (§8).
+    fn confirm_leadership(&mut self, step: &mut Step<'_>) {
+        let may_answer = self.is_broken(BreakableRule::ReadConfirmation);
+        if may_answer || self.lease_ends_at(step.now).is_some() {
+            return self.answer_reads(step);
+        }
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        leader.read_round += 1;
+        let round = leader.read_round;
+        for read in leader.reads.iter_mut().filter(|read| read.index.is_some() && read.round == 0) {
+            read.round = round;
+            read.asked_at = step.now;
+        }
+        self.send_read_index(step, Rule::ReadIndex);
+        self.answer_reads(step);
+    }
+
+    /// Sends the current round to all other voters. Each heartbeat repeats it in case it was lost.
+    pub(crate) fn send_read_index(&self, step: &mut Step<'_>, rule: Rule) {
+        let Some(leader) = self.volatile.role.as_leader() else {
+            return;
+        };
+        if leader.reads.iter().all(|read| read.round == 0) {
+            return;
+        }
+        let message = Message::ReadIndex(ReadIndex {
+            term: self.persistent.current_term,
+            round: leader.read_round,
+            follower: false,
+        });
+        for follower in self.peers().iter() {
+            self.send(step, rule, follower, message.clone(), None);
+        }
+    }
+
+    /// Handles a `ReadIndex` request. A follower confirms the leader that sent it. A leader queues
+    /// a follower's request and replies after confirming its own leadership (dissertation §6.4).
+    pub(crate) fn handle_read_index(
+        &mut self,
+        step: &mut Step<'_>,
+        leader: ServerId,
+        ReadIndex { term, round, follower }: ReadIndex,
+    ) {
+        let kind = MessageKind::ReadIndex;
+        let ours = self.persistent.current_term;
+        let reply = |round| ReadIndexReply { term: ours, round, commit: None };
+        if term < ours {
+            let reason = Reason::StaleTerm { theirs: term, ours };
+            step.emit(Rule::StaleTerm, Effect::Refused { from: leader, kind, reason });
+            // Round numbers restart in every term, so echoing this one could confirm a later read.
+            self.send(step, Rule::StaleTerm, leader, reply(0), Some(reason));
+        } else if follower && self.is_leader() {
+            self.enqueue_read(step, round, Some(leader));
+        } else if follower {
+            self.ignore(step, leader, kind, Reason::NotLeader);
+        } else if self.is_leader() {
+            self.ignore(step, leader, kind, Reason::LeadsItself);
+        } else {
+            self.recognize_leader(step, leader);
+            self.send(step, Rule::ReadIndex, leader, reply(round), None);
+        }
+    }
+
+    /// Records a follower's confirmation that it has seen no newer term, or the read index that a
+    /// leader returned.
+    pub(crate) fn handle_read_index_reply(
+        &mut self,
+        step: &mut Step<'_>,
+        follower: ServerId,
+        reply @ ReadIndexReply { term, round, commit }: ReadIndexReply,
+    ) {
+        if let Some(index) = commit {
+            return self.record_read_index(step, follower, (term, round), index);
+        }
+        let kind = MessageKind::ReadIndexReply;
+        if let Some(reason) = self.reason_to_ignore_reply(follower, &reply.into()) {
+            return self.ignore(step, follower, kind, reason);
+        }
+        self.record_contact(step, follower);
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        let asked = |read: &&mut PendingRead| read.round > 0 && read.round <= round;
+        let mut confirmed = false;
+        for read in leader.reads.iter_mut().filter(asked) {
+            read.confirmed_by.insert(follower);
+            confirmed = true;
+        }
+        if !confirmed {
+            return self.ignore(step, follower, kind, Reason::NoSuchRead(round));
+        }
+        self.answer_reads(step);
+    }
+
+    /// Answers the reads that a quorum has confirmed (§8). The leader has already applied
+    /// everything it committed. For a follower read, it sends the read index to the follower.
+    fn answer_reads(&mut self, step: &mut Step<'_>) {
+        let (configuration, broken) = (self.configuration, self.config.broken);
+        let lease_ends_at = self.lease_ends_at(step.now);
+        let skips_quorum =
+            lease_ends_at.is_some() || broken.contains(BreakableRule::ReadConfirmation);
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        let is_confirmed = |read: &PendingRead| configuration.has_quorum(read.confirmed_by, broken);
+        let is_ready = |read: &PendingRead| {
+            read.index.is_some() && (skips_quorum || (read.round > 0 && is_confirmed(read)))
+        };
+        if !leader.reads.iter().any(is_ready) {
+            return;
+        }
+        let (ready, waiting) = leader.reads.drain(..).partition(is_ready);
+        leader.reads = waiting;
+        let ready: Vec<PendingRead> = ready;
+        // A confirmed round also extends the lease for future reads.
+        let confirmed =
+            ready.iter().filter(|read| read.round > self.outdated_round && is_confirmed(read));
+        if let Some(began_at) = confirmed.map(|read| read.asked_at).max() {
+            self.extend_lease(began_at);
+        }
+        for read in ready {
+            let PendingRead { id, follower, index, .. } = read;
+            match follower {
+                None => {
+                    let index = index.unwrap_or_default();
+                    let effect = match lease_ends_at {
+                        _ if is_confirmed(&read) => Effect::ReadReady { id, index },
+                        Some(until) => Effect::ReadByLease { id, index, until },
+                        None => Effect::ReadFromApplied { id, index },
+                    };
+                    step.emit(Rule::ReadIndex, effect);
+                }
+                Some(follower) => {
+                    let term = self.persistent.current_term;
+                    let reply = ReadIndexReply { term, round: id, commit: index };
+                    self.send(step, Rule::ReadIndex, follower, reply, None);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,450 @@
+//! Log replication (§5.3) and the commit rule (§5.4.2).
+
+mod pipeline;
+
+use crate::breakable::BreakableRule;
+use crate::event::{Effect, Reason, Rule};
+use crate::log::{BackUpHint, Entry, Payload};
+use crate::message::{AppendEntries, AppendEntriesReply, MessageKind};
+use crate::server::{Server, Step};
+use crate::state::{Leader, Progress, Role, Written};
+use crate::types::{EntryId, Index, MAX_SERVERS, ServerId, ServerSet, Value};
+
+impl Server {
+    /// Appends and replicates a client's command on the leader. Other servers redirect the client
+    /// (§5.3, §8).
+    pub(crate) fn handle_client_request(&mut self, step: &mut Step<'_>, payload: Payload) {
+        let Some(&value) = payload.value() else {
+            return;
+        };
+        match &self.volatile.role {
+            Role::Leader(_) if self.transfer_target().is_some() => {
+                let effect = Effect::Redirected { value, leader: None };
+                step.emit(Rule::TransferLeadership, effect);
+            }
+            Role::Leader(_) => self.accept_command(step, payload, value),
+            role => {
+                let leader = role.known_leader();
+                step.emit(Rule::RedirectClient, Effect::Redirected { value, leader });
+            }
+        }
+    }
+
+    /// Replicates a command, or answers immediately if it has already been applied (§8).
+    fn accept_command(&mut self, step: &mut Step<'_>, payload: Payload, value: Value) {
+        match payload {
+            Payload::Command(session, _)
+                if self.volatile.state_machine.has_applied(session)
+                    && !self.is_broken(BreakableRule::SessionDedup) =>
+            {
+                step.emit(Rule::Deduplicate, Effect::KnowsAnswer { session, value });
+            }
+            _ => self.replicate(step, payload),
+        }
+    }
+
+    fn replicate(&mut self, step: &mut Step<'_>, payload: Payload) {
+        if self.append_as_leader(step, Rule::ClientRequest, payload) {
+            self.broadcast_append_entries(step, Rule::ClientRequest);
+            // A leader that is the only voter commits immediately.
+            self.advance_commit_index(step);
+        }
+    }
+
+    /// Appends a new entry to the leader's log (§5.3). This is the only way a leader creates
+    /// entries. Returns `false` without appending during a leadership transfer (dissertation
+    /// §3.10).
+    pub(crate) fn append_as_leader(
+        &mut self,
+        step: &mut Step<'_>,
+        rule: Rule,
+        payload: Payload,
+    ) -> bool {
+        let may_append = self.transfer_target().is_none();
+        if may_append {
+            self.append(step, rule, Entry { term: self.persistent.current_term, payload });
+        }
+        may_append
+    }
+
+    /// Sends heartbeats so that the followers do not time out (§5.2).
+    pub(crate) fn handle_heartbeat_due(&mut self, step: &mut Step<'_>) {
+        if self.is_leader() {
+            self.broadcast_append_entries(step, Rule::Heartbeat);
+            self.send_read_index(step, Rule::Heartbeat);
+            self.transfer_if_caught_up(step);
+        }
+    }
+
+    /// Resends requests that have not been answered in time (§5.5).
+    pub(crate) fn handle_retry_due(&mut self, step: &mut Step<'_>) {
+        match &self.volatile.role {
+            Role::Follower { .. } => {}
+            Role::PreCandidate(_) | Role::Candidate(_) => {
+                self.retry_request_votes(step);
+                // A sole voter gets no reply that would end its wait for a lease to expire.
+                if self.config.lease {
+                    self.become_leader_if_elected(step);
+                }
+            }
+            Role::Leader(leader) => {
+                let overdue = |server: &ServerId| {
+                    leader.progress[server.slot()].retry_at.is_some_and(|at| at <= step.now)
+                };
+                let overdue: ServerSet =
+                    ServerSet::first(MAX_SERVERS).iter().filter(overdue).collect();
+                let receivers = self.receivers();
+                for follower in overdue.iter() {
+                    if receivers.contains(follower) {
+                        self.send_append_entries(step, Rule::Retry, follower);
+                    } else {
+                        self.stop_retrying(follower);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Stops resending to a server that has left the cluster (§6).
+    fn stop_retrying(&mut self, server: ServerId) {
+        if let Some(leader) = self.volatile.role.as_leader_mut() {
+            leader.progress[server.slot()].retry_at = None;
+        }
+        self.pinned.release(server);
+    }
+
+    pub(crate) fn broadcast_append_entries(&mut self, step: &mut Step<'_>, rule: Rule) {
+        for follower in self.receivers().iter() {
+            self.send_append_entries(step, rule, follower);
+        }
+        if let Some(leader) = self.volatile.role.as_leader_mut() {
+            leader.heartbeat_at = step.now + self.config.heartbeat_us;
+        }
+    }
+
+    /// Sends the entries from `nextIndex` on (§5.3), or a snapshot if they have been compacted
+    /// (§7).
+    pub(crate) fn send_append_entries(
+        &mut self,
+        step: &mut Step<'_>,
+        rule: Rule,
+        follower: ServerId,
+    ) {
+        if self.config.pipeline > 1 && self.send_pipelined(step, rule, follower) {
+            return;
+        }
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        let progress = &mut leader.progress[follower.slot()];
+        let mut log = &self.persistent.log;
+        if progress.next_index <= log.start().index {
+            match self.pinned.entries_for(follower, progress.next_index) {
+                Some(compacted) => log = compacted,
+                None => return self.send_snapshot_chunk(step, rule, follower),
+            }
+        }
+        let entries = log.entries_from(progress.next_index, self.config.max_entries);
+        progress.retry_at = (!entries.is_empty()).then_some(step.now + self.config.retry_us);
+        let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
+        let prev = log.before(progress.next_index);
+        step.emit_with(rule, || {
+            let message = AppendEntries { term, prev, entries, commit }.into();
+            Effect::Sent { to: follower, message, reason: None }
+        });
+    }
+
+    /// Handles an `AppendEntries` request on the follower (§5.3).
+    pub(crate) fn handle_append_entries(
+        &mut self,
+        step: &mut Step<'_>,
+        leader: ServerId,
+        &AppendEntries { term, prev, ref entries, commit }: &AppendEntries,
+    ) {
+        let ours = self.persistent.current_term;
+        if term < ours {
+            let reason = Reason::StaleTerm { theirs: term, ours };
+            return self.refuse_entries(step, Rule::StaleTerm, leader, (0, reason));
+        }
+        if self.is_leader() {
+            let kind = MessageKind::AppendEntries;
+            return self.ignore(step, leader, kind, Reason::LeadsItself);
+        }
+        self.recognize_leader(step, leader);
+        if let Some(reason) = self.reason_to_refuse_entries(prev) {
+            return self.refuse_entries(step, Rule::ConsistencyCheck, leader, (prev.index, reason));
+        }
+        self.store_entries(step, prev.index, entries);
+        let match_index = prev.index + entries.len() as Index;
+        self.follow_commit_index(step, commit.min(match_index));
+        let term = self.persistent.current_term;
+        let reply = AppendEntriesReply { term, accepted: true, match_index, hint: None };
+        let sent = || Effect::Sent { to: leader, message: reply.into(), reason: None };
+        step.emit_with(Rule::AppendEntries, sent);
+    }
+
+    /// Follows the leader of the current term and resets the election timer (§5.2).
+    pub(crate) fn recognize_leader(&mut self, step: &mut Step<'_>, leader: ServerId) {
+        let known = matches!(
+            self.volatile.role,
+            Role::Follower { leader: Some(known), .. } if known == leader
+        );
+        if !known {
+            self.become_follower(step, Rule::RecognizeLeader, Some(leader));
+            step.emit(Rule::RecognizeLeader, Effect::FoundLeader { leader });
+        }
+        self.volatile.leader_contact_at = Some(step.now);
+        self.restart_election_timer(step, Rule::Heartbeat);
+        if !self.volatile.reads.is_empty() {
+            self.retry_follower_reads(step, leader);
+        }
+    }
+
+    /// Performs the consistency check (§5.3). If the entry at `prevLogIndex` matches, Log Matching
+    /// guarantees that all earlier entries match too.
+    fn reason_to_refuse_entries(&self, prev: EntryId) -> Option<Reason> {
+        let log = &self.persistent.log;
+        // Compacted entries are committed, so they match on every server (§7).
+        if prev.index < log.start().index || self.is_broken(BreakableRule::LogMatchingCheck) {
+            return None;
+        }
+        match log.term_at(prev.index) {
+            None => Some(Reason::PrevEntryMissing { prev, ours: log.last() }),
+            Some(term) if term != prev.term => {
+                let ours = EntryId { index: prev.index, term };
+                Some(Reason::PrevEntryConflicts { prev, ours })
+            }
+            Some(_) => None,
+        }
+    }
+
+    /// Rejects an `AppendEntries`. The reply echoes `prevLogIndex` so that the leader knows which
+    /// request failed, and optionally includes a back-up hint (§5.3).
+    fn refuse_entries(
+        &self,
+        step: &mut Step<'_>,
+        rule: Rule,
+        leader: ServerId,
+        (prev_index, reason): (Index, Reason),
+    ) {
+        let kind = MessageKind::AppendEntries;
+        step.emit(rule, Effect::Refused { from: leader, kind, reason });
+        let disagrees = self.config.back_up_by_terms && rule == Rule::ConsistencyCheck;
+        let reply = AppendEntriesReply {
+            term: self.persistent.current_term,
+            accepted: false,
+            match_index: prev_index,
+            hint: disagrees.then(|| BackUpHint::of(&self.persistent.log, prev_index)),
+        };
+        self.send(step, rule, leader, reply, Some(reason));
+    }
+
+    /// Appends the entries that are not in the log yet (§5.3). Only a conflict truncates the log,
+    /// so a delayed copy of an old request is harmless.
+    fn store_entries(&mut self, step: &mut Step<'_>, prev_index: Index, entries: &[Entry]) {
+        let start = self.persistent.log.start().index;
+        if self.is_broken(BreakableRule::TruncateOnlyOnConflict) {
+            self.truncate_after(step, prev_index.max(start));
+        }
+        for (index, &entry) in (prev_index + 1..).zip(entries).filter(|(index, _)| *index > start) {
+            match self.persistent.log.term_at(index) {
+                Some(term) if term == entry.term => {}
+                Some(_) => {
+                    self.truncate_conflict(step, index);
+                    self.append(step, Rule::AppendEntries, entry);
+                }
+                None => self.append(step, Rule::AppendEntries, entry),
+            }
+        }
+    }
+
+    fn truncate_after(&mut self, step: &mut Step<'_>, index: Index) {
+        if index < self.persistent.log.last_index() {
+            self.truncate_conflict(step, index + 1);
+        }
+    }
+
+    /// Deletes a conflicting entry and all entries after it (§5.3).
+    fn truncate_conflict(&mut self, step: &mut Step<'_>, index: Index) {
+        let log = &mut self.persistent.log;
+        let first = log.before(index + 1);
+        let last = log.last();
+        log.truncate_from(index);
+        step.emit(Rule::TruncateConflict, Effect::Truncated { first, last });
+        self.roll_back_configuration(step);
+    }
+
+    /// Advances a follower's `commitIndex`, up to the last entry known to match the leader's
+    /// (§5.3).
+    fn follow_commit_index(&mut self, step: &mut Step<'_>, commit: Index) {
+        // The log can be shorter than `commit` only if the consistency check is disabled.
+        let commit = commit.min(self.persistent.log.last_index());
+        if commit > self.volatile.commit_index {
+            self.commit_up_to(step, Rule::FollowCommitIndex, commit);
+        }
+    }
+
+    /// Handles an `AppendEntries` reply on the leader (§5.3).
+    pub(crate) fn handle_append_entries_reply(
+        &mut self,
+        step: &mut Step<'_>,
+        follower: ServerId,
+        reply @ AppendEntriesReply { accepted, match_index, hint, .. }: AppendEntriesReply,
+    ) {
+        if let Some(reason) = self.reason_to_ignore_reply(follower, &reply.into()) {
+            return self.ignore(step, follower, MessageKind::AppendEntriesReply, reason);
+        }
+        self.record_contact(step, follower);
+        if accepted {
+            self.record_success(step, follower, match_index);
+        } else if !self.fall_back_if_pipelined(step, follower, match_index) {
+            self.back_up(step, follower, match_index, hint);
+        }
+    }
+
+    /// Records a follower's progress, then resumes a membership change or leadership transfer that
+    /// was waiting for it.
+    pub(crate) fn record_success(
+        &mut self,
+        step: &mut Step<'_>,
+        follower: ServerId,
+        match_index: Index,
+    ) {
+        let progressed = self.count_replica(step, follower, match_index);
+        self.begin_change_if_caught_up(step);
+        if progressed && self.transfer_target() == Some(follower) {
+            self.transfer_if_caught_up(step);
+        }
+    }
+
+    /// Advances `nextIndex` and `matchIndex` after a success and sends any remaining entries
+    /// (§5.3). Returns whether either index changed.
+    ///
+    /// A delayed reply never moves them back. It also triggers no request, or duplicates would
+    /// multiply.
+    fn count_replica(
+        &mut self,
+        step: &mut Step<'_>,
+        follower: ServerId,
+        match_index: Index,
+    ) -> bool {
+        let last_index = self.persistent.log.last_index();
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return false;
+        };
+        let retry_at = step.now + self.config.retry_us;
+        let is_waiting = leader.record_ack(follower, match_index, retry_at);
+        let progress = &mut leader.progress[follower.slot()];
+        let before = *progress;
+        // Only a forged reply can acknowledge an index beyond the leader's log.
+        progress.match_index = progress.match_index.max(match_index.min(last_index));
+        progress.next_index = progress.next_index.max(progress.match_index + 1);
+        let Progress { next_index, match_index, .. } = *progress;
+        let has_more = next_index <= last_index;
+        if !has_more && !is_waiting {
+            progress.retry_at = None;
+        }
+        if (before.next_index, before.match_index) == (next_index, match_index) {
+            return false;
+        }
+        if match_index >= self.persistent.log.start().index {
+            self.pinned.release(follower);
+        }
+        step.emit(Rule::CountReplica, Effect::Progressed { follower, next_index, match_index });
+        if match_index > self.volatile.commit_index {
+            self.advance_commit_index(step);
+        }
+        if has_more {
+            self.send_append_entries(step, Rule::CountReplica, follower);
+        }
+        true
+    }
+
+    /// Lowers `nextIndex` after a rejection and retries (§5.3): by one entry, or by a whole term if
+    /// the reply has a hint. It never backs up past `matchIndex`, and repeated rejections of the
+    /// same index count once.
+    fn back_up(
+        &mut self,
+        step: &mut Step<'_>,
+        follower: ServerId,
+        refused: Index,
+        hint: Option<BackUpHint>,
+    ) {
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        let progress = &mut leader.progress[follower.slot()];
+        progress.reset_if_log_lost(refused);
+        let Progress { next_index, match_index, .. } = *progress;
+        let obsolete = if next_index <= match_index + 1 {
+            Some(Reason::AlreadyMatched(match_index))
+        } else {
+            (refused != next_index - 1).then_some(Reason::AlreadyBackedUp(refused))
+        };
+        if let Some(reason) = obsolete {
+            return self.ignore(step, follower, MessageKind::AppendEntriesReply, reason);
+        }
+        let log = &self.persistent.log;
+        let earlier = hint.map_or(next_index - 1, |hint| hint.pass_over(log, next_index - 1));
+        // Only a forged hint can point outside this range.
+        progress.next_index = earlier.clamp(match_index + 1, next_index - 1);
+        let next_index = progress.next_index;
+        step.emit(Rule::BackUp, Effect::Progressed { follower, next_index, match_index });
+        self.send_append_entries(step, Rule::BackUp, follower);
+    }
+
+    /// Commits the highest index stored on a majority, provided that its entry is from the current
+    /// term. By Log Matching, this commits all earlier entries too (§5.3, §5.4.2).
+    pub(crate) fn advance_commit_index(&mut self, step: &mut Step<'_>) {
+        let Some(leader) = self.volatile.role.as_leader() else {
+            return;
+        };
+        let held = self.index_held_by_quorum(leader);
+        if held <= self.volatile.commit_index {
+            return;
+        }
+        let id = self.persistent.log.before(held + 1);
+        let term = self.persistent.current_term;
+        if id.term != term && !self.is_broken(BreakableRule::CurrentTermCommit) {
+            return step.emit(Rule::CurrentTermOnly, Effect::CommitHeldBack { id, term });
+        }
+        let leaving = self.leaving();
+        self.commit_up_to(step, Rule::AdvanceCommitIndex, held);
+        self.continue_change(step, leaving);
+        self.release_reads(step);
+    }
+
+    /// Handles a completed disk write (Figure 2; dissertation §10.2.1). A leader replicates entries
+    /// while it writes them, but counts its own copy only once that is durable. Likewise, a
+    /// candidate cannot win before its own vote is durable.
+    pub(crate) fn handle_written(&mut self, step: &mut Step<'_>, written: Written) {
+        let before = std::mem::replace(&mut self.written, written);
+        self.become_leader_if_elected(step);
+        if written.index > before.index {
+            self.advance_commit_index(step);
+        }
+    }
+
+    /// Returns the highest index stored on a quorum. The leader's durable entries count if it is a
+    /// voter (§6).
+    fn index_held_by_quorum(&self, leader: &Leader) -> Index {
+        let held_by = |server: ServerId| {
+            if server == self.id {
+                self.persistent.log.last_index().min(self.written.index)
+            } else {
+                leader.progress[server.slot()].match_index
+            }
+        };
+        self.configuration.reached_by_quorum(held_by, self.config.broken)
+    }
+}
+
+impl Progress {
+    /// Resets `matchIndex` if a follower that may have lost its log rejects that very index. From
+    /// any other follower, such a rejection is just a delayed reply.
+    fn reset_if_log_lost(&mut self, refused: Index) {
+        if self.doubted && refused == self.match_index && self.next_index == refused + 1 {
+            (self.match_index, self.snapshot) = (0, None);
+        }
+    }
+}

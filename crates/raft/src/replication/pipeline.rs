@@ -1,0 +1,179 @@
+//! Pipelined replication (dissertation §10.2.2).
+//!
+//! In Figure 2, `nextIndex` advances only on a reply. With pipelining it advances as entries are
+//! sent, once the leader has found where the follower's log matches. A lost or reordered request
+//! causes a rejection or a timeout, and `nextIndex` falls back to `matchIndex + 1`.
+
+use crate::event::{Effect, Reason, Rule};
+use crate::message::{AppendEntries, MessageKind};
+use crate::server::{Server, Step};
+use crate::state::{EntriesUnderWay, Leader, Progress};
+use crate::types::{Index, Micros, ServerId};
+
+impl Leader {
+    fn in_flight_to(&self, follower: ServerId) -> usize {
+        self.under_way.iter().filter(|it| it.follower == follower).count()
+    }
+
+    /// Returns whether the follower's log is known to match up to `nextIndex`, apart from entries
+    /// in flight. Until then the leader is still probing, and pipelining gains nothing.
+    pub(crate) fn is_replicating_to(&self, follower: ServerId) -> bool {
+        let progress = self.progress[follower.slot()];
+        progress.match_index + 1 == progress.next_index || self.in_flight_to(follower) > 0
+    }
+
+    /// Records that a follower acknowledged everything through `up_to`, and gives the remaining
+    /// requests until `retry_at`. Returns whether any are still in flight.
+    pub(crate) fn record_ack(
+        &mut self,
+        follower: ServerId,
+        up_to: Index,
+        retry_at: Micros,
+    ) -> bool {
+        let before = self.under_way.len();
+        self.under_way.retain(|it| it.follower != follower || it.last > up_to);
+        let is_waiting = self.in_flight_to(follower) > 0;
+        if self.under_way.len() < before {
+            self.progress[follower.slot()].retry_at = is_waiting.then_some(retry_at);
+        }
+        is_waiting
+    }
+
+    /// Forgets everything that was sent to a follower or acknowledged by it. `next_index` remains as
+    /// the first guess, and `doubted` because acknowledgments from before may still be in flight.
+    pub(crate) fn reset_follower(&mut self, follower: ServerId) {
+        if self.in_flight_to(follower) > 0 {
+            self.fall_back(follower);
+        }
+        let progress = &mut self.progress[follower.slot()];
+        let Progress { next_index, doubted, .. } = *progress;
+        *progress =
+            Progress { next_index, doubted, match_index: 0, retry_at: None, snapshot: None };
+    }
+
+    /// Forgets the requests in flight and resets `nextIndex` to `matchIndex + 1`.
+    fn fall_back(&mut self, follower: ServerId) {
+        self.under_way.retain(|it| it.follower != follower);
+        let progress = &mut self.progress[follower.slot()];
+        progress.next_index = progress.match_index + 1;
+        progress.retry_at = None;
+    }
+}
+
+impl Server {
+    /// Fills the follower's pipeline window, advancing `nextIndex`. Returns `false` if pipelining
+    /// does not apply and the caller should send a single request, as in Figure 2.
+    pub(crate) fn send_pipelined(
+        &mut self,
+        step: &mut Step<'_>,
+        rule: Rule,
+        follower: ServerId,
+    ) -> bool {
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return false;
+        };
+        if !leader.is_replicating_to(follower) {
+            return false;
+        }
+        // Probe with a single request when resending. If several were sent, each could be rejected.
+        let is_resend = matches!(rule, Rule::Retry | Rule::BackUp | Rule::LeaveCluster);
+        if is_resend {
+            leader.fall_back(follower);
+        }
+        if leader.progress[follower.slot()].next_index <= self.persistent.log.start().index {
+            return false;
+        }
+        let window = if is_resend { 1 } else { self.config.pipeline };
+        let free = window.saturating_sub(leader.in_flight_to(follower));
+        let sent = (0..free).take_while(|_| self.send_next(step, rule, follower)).count();
+        if sent == 0 && !matches!(rule, Rule::ClientRequest | Rule::CountReplica) {
+            self.send_pipeline_heartbeat(step, rule, follower);
+        }
+        true
+    }
+
+    /// Sends one batch of entries and advances `nextIndex` past it. Returns `false` if there was
+    /// nothing to send.
+    fn send_next(&mut self, step: &mut Step<'_>, rule: Rule, follower: ServerId) -> bool {
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return false;
+        };
+        let progress = &mut leader.progress[follower.slot()];
+        let entries =
+            self.persistent.log.entries_from(progress.next_index, self.config.max_entries);
+        if entries.is_empty() {
+            return false;
+        }
+        let prev = self.persistent.log.before(progress.next_index);
+        let last = prev.index + entries.len() as Index;
+        progress.next_index = last + 1;
+        progress.retry_at.get_or_insert(step.now + self.config.retry_us);
+        leader.under_way.push(EntriesUnderWay { follower, prev: prev.index, last });
+        let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
+        self.send(step, rule, follower, AppendEntries { term, prev, entries, commit }, None);
+        true
+    }
+
+    /// Sends a heartbeat anchored at `matchIndex`, so that it passes the consistency check even if
+    /// it overtakes the requests in flight.
+    fn send_pipeline_heartbeat(&mut self, step: &mut Step<'_>, rule: Rule, follower: ServerId) {
+        let Some(leader) = self.volatile.role.as_leader() else {
+            return;
+        };
+        let log = &self.persistent.log;
+        let matched = leader.progress[follower.slot()].match_index.max(log.start().index);
+        let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
+        let (prev, entries) = (log.before(matched + 1), Default::default());
+        self.send(step, rule, follower, AppendEntries { term, prev, entries, commit }, None);
+    }
+
+    /// Handles the rejection of a pipelined request, which means that an earlier request was lost
+    /// or overtaken. Returns `false` if the caller should back up as usual instead.
+    pub(crate) fn fall_back_if_pipelined(
+        &mut self,
+        step: &mut Step<'_>,
+        follower: ServerId,
+        refused: Index,
+    ) -> bool {
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return false;
+        };
+        if leader.in_flight_to(follower) == 0 {
+            return false;
+        }
+        let Progress { match_index, doubted, .. } = leader.progress[follower.slot()];
+        if doubted && refused == match_index {
+            // The follower has lost its log, so go back to probing.
+            leader.fall_back(follower);
+            return false;
+        }
+        let is_refused = |it: &EntriesUnderWay| it.follower == follower && it.prev == refused;
+        let obsolete = if refused <= match_index {
+            Some(Reason::AlreadyMatched(match_index))
+        } else {
+            let is_in_flight = leader.under_way.iter().any(is_refused);
+            (!is_in_flight).then_some(Reason::AlreadyBackedUp(refused))
+        };
+        if let Some(reason) = obsolete {
+            self.ignore(step, follower, MessageKind::AppendEntriesReply, reason);
+            return true;
+        }
+        leader.fall_back(follower);
+        let next_index = match_index + 1;
+        step.emit(Rule::BackUp, Effect::Progressed { follower, next_index, match_index });
+        self.send_append_entries(step, Rule::BackUp, follower);
+        true
+    }
+
+    /// Resets `nextIndex` for all pipelined requests when pipelining is turned off. Their retry
+    /// timers keep running.
+    pub(crate) fn end_pipeline(&mut self) {
+        if let Some(leader) = self.volatile.role.as_leader_mut() {
+            while let Some(it) = leader.under_way.first().copied() {
+                let retry_at = leader.progress[it.follower.slot()].retry_at;
+                leader.fall_back(it.follower);
+                leader.progress[it.follower.slot()].retry_at = retry_at;
+            }
+        }
+    }
+}

@@ -1,0 +1,164 @@
+//! Log compaction (§7): taking snapshots, and the follower's side of `InstallSnapshot`.
+
+mod send;
+
+use std::sync::Arc;
+
+use crate::event::{Effect, Reason, Rule};
+use crate::message::{InstallSnapshot, InstallSnapshotReply, MessageKind};
+use crate::server::{Server, Step};
+use crate::state::{Incoming, Snapshot};
+use crate::types::{EntryId, Index, ServerId};
+
+impl Server {
+    /// Takes a snapshot once the log holds enough applied entries. Each server decides this
+    /// independently (§7).
+    pub(crate) fn take_snapshot_if_due(&mut self, step: &mut Step<'_>) {
+        let applied = self.volatile.last_applied - self.persistent.log.start().index;
+        if self.config.snapshot_at.is_some_and(|length| applied >= length as Index) {
+            self.take_snapshot(step);
+        }
+    }
+
+    /// Replaces the applied prefix of the log with a snapshot (§7).
+    pub(crate) fn take_snapshot(&mut self, step: &mut Step<'_>) {
+        let Some(last) = self.last_to_compact() else {
+            return;
+        };
+        let (configuration, _) = self.configuration_at(last.index);
+        let state = self.volatile.state_machine.clone();
+        self.persistent.snapshot = Some(Arc::new(Snapshot { last, configuration, state }));
+        self.pinned.keep_entries(&self.persistent.log, last.index);
+        self.persistent.log.compact(last);
+        step.emit(Rule::TakeSnapshot, Effect::SnapshotTaken { last });
+    }
+
+    /// Returns the last entry that a snapshot taken now would cover.
+    ///
+    /// Returns `None` if nothing has been applied since the previous snapshot, or if this is a new
+    /// server that does not know the configuration yet, which a snapshot must include.
+    #[must_use]
+    pub fn last_to_compact(&self) -> Option<EntryId> {
+        let log = &self.persistent.log;
+        let index = self.volatile.last_applied;
+        let term = log.term_at(index)?;
+        let knows_members = || !self.configuration_at(index).0.old().is_empty();
+        (index > log.start().index && knows_members()).then_some(EntryId { index, term })
+    }
+
+    /// Handles an `InstallSnapshot` request on the follower (§7).
+    pub(crate) fn handle_install_snapshot(
+        &mut self,
+        step: &mut Step<'_>,
+        leader: ServerId,
+        request: &InstallSnapshot,
+    ) {
+        let kind = MessageKind::InstallSnapshot;
+        let ours = self.persistent.current_term;
+        if request.term < ours {
+            let reason = Reason::StaleTerm { theirs: request.term, ours };
+            return self.refuse_chunk(step, Rule::StaleTerm, leader, EntryId::default(), reason);
+        }
+        if self.is_leader() {
+            return self.ignore(step, leader, kind, Reason::LeadsItself);
+        }
+        self.recognize_leader(step, leader);
+        let mut reply =
+            InstallSnapshotReply { term: ours, last: request.last, received: 0, done: true };
+        // A snapshot at or below `commitIndex` is a duplicate or is obsolete. Just acknowledge it.
+        if request.last.index > self.volatile.commit_index {
+            match self.store_chunk(step, request) {
+                Ok(received) => reply.received = received,
+                Err(reason) => {
+                    return self.refuse_chunk(
+                        step,
+                        Rule::InstallSnapshot,
+                        leader,
+                        request.last,
+                        reason,
+                    );
+                }
+            }
+            reply.done = request.done;
+            if request.done {
+                self.install_snapshot(step, request);
+            }
+        }
+        self.send(step, Rule::InstallSnapshot, leader, reply, None);
+    }
+
+    /// Appends a chunk to the incoming snapshot and returns how many values have arrived (§7). The
+    /// first chunk of a different snapshot restarts the transfer.
+    fn store_chunk(
+        &mut self,
+        step: &mut Step<'_>,
+        &InstallSnapshot { last, offset, ref chunk, .. }: &InstallSnapshot,
+    ) -> Result<u64, Reason> {
+        let incoming = &mut self.volatile.incoming;
+        if offset == 0 && incoming.as_ref().is_none_or(|it| it.last != last) {
+            *incoming = Some(Incoming { last, values: Vec::new() });
+        }
+        let Some(incoming) = incoming.as_mut().filter(|it| it.last == last) else {
+            return Err(Reason::ChunkMissing { received: 0 });
+        };
+        let received = incoming.values.len() as u64;
+        if offset > received {
+            // The leader's offset predates a crash of this server. It would take a smaller offset
+            // for a delayed reply, so ask it to start over from zero.
+            self.volatile.incoming = None;
+            return Err(Reason::ChunkMissing { received });
+        }
+        // Chunks can overlap, because a different leader may use different chunk boundaries.
+        let new_values = chunk.values_from((received - offset) as usize);
+        if new_values.len() == 0 {
+            return Ok(received);
+        }
+        incoming.values.extend(new_values);
+        let received = incoming.values.len() as u64;
+        step.emit(Rule::InstallSnapshot, Effect::ChunkStored { last, received });
+        Ok(received)
+    }
+
+    /// Replaces the log up to the snapshot's last entry (§7). Later entries are kept if the log
+    /// contains that entry. Otherwise the entire log is discarded.
+    fn install_snapshot(
+        &mut self,
+        step: &mut Step<'_>,
+        &InstallSnapshot { last, configuration, ref chunk, .. }: &InstallSnapshot,
+    ) {
+        let Some(Incoming { values, .. }) = self.volatile.incoming.take() else {
+            return;
+        };
+        // The last chunk carries the sessions.
+        let state = chunk.with_values(values);
+        let kept_log = self.persistent.log.term_at(last.index) == Some(last.term);
+        self.persistent.log.compact(last);
+        let snapshot = Snapshot { last, configuration, state: state.clone() };
+        self.persistent.snapshot = Some(Arc::new(snapshot));
+        self.volatile.state_machine = state;
+        self.volatile.commit_index = last.index;
+        self.volatile.last_applied = last.index;
+        step.emit(Rule::InstallSnapshot, Effect::SnapshotInstalled { last, kept_log });
+        let from = self.configuration;
+        self.find_configuration();
+        let to = self.configuration;
+        if from != to {
+            step.emit(Rule::InstallSnapshot, Effect::MembersChanged { from, to });
+        }
+    }
+
+    fn refuse_chunk(
+        &self,
+        step: &mut Step<'_>,
+        rule: Rule,
+        leader: ServerId,
+        last: EntryId,
+        reason: Reason,
+    ) {
+        let kind = MessageKind::InstallSnapshot;
+        step.emit(rule, Effect::Refused { from: leader, kind, reason });
+        let term = self.persistent.current_term;
+        let reply = InstallSnapshotReply { term, last, received: 0, done: false };
+        self.send(step, rule, leader, reply, Some(reason));
+    }
+}

@@ -1,0 +1,131 @@
+//! The leader's side of `InstallSnapshot` (§7).
+//!
+//! A transfer takes one round trip per chunk, so a busy leader may take newer snapshots before it
+//! ends. Starting over each time would starve the follower. Once the follower has answered a chunk,
+//! the leader therefore pins the snapshot, along with every entry that it compacts afterwards, until
+//! the follower has reached the start of the log. A follower that never answers pins nothing, and is
+//! always offered the newest snapshot.
+
+use std::sync::Arc;
+
+use crate::event::{Reason, Rule};
+use crate::log::Log;
+use crate::message::{InstallSnapshot, InstallSnapshotReply, MessageKind};
+use crate::server::{Server, Step};
+use crate::state::{PinnedSnapshot, Snapshot};
+use crate::state_machine::StateMachine;
+use crate::types::{EntryId, ServerId, Value};
+
+impl Server {
+    /// Returns whether this leader is still serving a follower from a snapshot older than its
+    /// newest one.
+    #[must_use]
+    pub fn is_sending_superseded_snapshot(&self) -> bool {
+        self.pinned.0.iter().any(|pin| pin.snapshot.last != self.persistent.log.start())
+    }
+
+    fn snapshot_for(&self, follower: ServerId) -> Option<Arc<Snapshot>> {
+        let pinned = self.pinned.of(follower).map(|pin| &pin.snapshot);
+        pinned.or(self.persistent.snapshot.as_ref()).cloned()
+    }
+
+    /// Pins the newest snapshot for a follower, unless one is pinned already.
+    fn pin_snapshot(&mut self, follower: ServerId) {
+        if self.pinned.of(follower).is_none()
+            && let Some(snapshot) = self.persistent.snapshot.clone()
+        {
+            let entries = Log::behind(snapshot.last, []);
+            self.pinned.0.push(PinnedSnapshot { follower, snapshot, entries });
+        }
+    }
+
+    /// Sends the next chunk to a follower whose next entry has been compacted (§7).
+    pub(crate) fn send_snapshot_chunk(
+        &mut self,
+        step: &mut Step<'_>,
+        rule: Rule,
+        follower: ServerId,
+    ) {
+        let Some(snapshot) = self.snapshot_for(follower) else {
+            return;
+        };
+        let Some(leader) = self.volatile.role.as_leader_mut() else {
+            return;
+        };
+        let progress = &mut leader.progress[follower.slot()];
+        let offset = match progress.snapshot {
+            Some((last, arrived)) if last == snapshot.last => arrived,
+            _ => 0,
+        };
+        progress.snapshot = Some((snapshot.last, offset));
+        progress.retry_at = Some(step.now + self.config.retry_us);
+        let remaining = snapshot.state.values_from(offset as usize);
+        let chunk: Vec<Value> =
+            remaining.clone().take(self.config.snapshot_chunk).copied().collect();
+        let done = chunk.len() == remaining.len();
+        let carrier = if done { &snapshot.state } else { &StateMachine::default() };
+        let request = InstallSnapshot {
+            term: self.persistent.current_term,
+            last: snapshot.last,
+            configuration: snapshot.configuration,
+            offset,
+            chunk: Arc::new(carrier.with_values(chunk)),
+            done,
+        };
+        self.send(step, rule, follower, request, None);
+    }
+
+    /// Sends the next chunk, or the entries after the snapshot (§7). A late reply moves nothing back
+    /// and sends nothing.
+    pub(crate) fn handle_install_snapshot_reply(
+        &mut self,
+        step: &mut Step<'_>,
+        follower: ServerId,
+        reply @ InstallSnapshotReply { last, received, done, .. }: InstallSnapshotReply,
+    ) {
+        let kind = MessageKind::InstallSnapshotReply;
+        if let Some(reason) = self.reason_to_ignore_reply(follower, &reply.into()) {
+            return self.ignore(step, follower, kind, reason);
+        }
+        self.record_contact(step, follower);
+        if done {
+            return self.record_success(step, follower, last.index);
+        }
+        let progressed = self.record_chunk(follower, last, received);
+        if progressed && received == 0 {
+            // The follower has lost its chunks, so the transfer may as well use the newest snapshot.
+            self.pinned.release(follower);
+        }
+        if self.needs_snapshot(follower) {
+            self.pin_snapshot(follower);
+        }
+        if progressed {
+            self.send_append_entries(step, Rule::InstallSnapshot, follower);
+        } else {
+            self.ignore(step, follower, kind, Reason::OtherSnapshot(last));
+        }
+    }
+
+    fn needs_snapshot(&self, follower: ServerId) -> bool {
+        let is_compacted = |index| index <= self.persistent.log.start().index;
+        let leader = self.volatile.role.as_leader();
+        leader.is_some_and(|leader| is_compacted(leader.progress[follower.slot()].next_index))
+    }
+
+    /// Records how many values of a snapshot a follower has. Returns whether the count changed: it
+    /// grew, or dropped to zero because the follower crashed.
+    fn record_chunk(&mut self, follower: ServerId, last: EntryId, received: u64) -> bool {
+        let values = self.snapshot_for(follower).map_or(0, |it| it.state.values().len() as u64);
+        let leader = self.volatile.role.as_leader_mut();
+        let transfer = leader.and_then(|it| it.progress[follower.slot()].snapshot.as_mut());
+        let Some((_, arrived)) = transfer.filter(|(sent, _)| *sent == last) else {
+            return false;
+        };
+        let progressed =
+            received <= values && (received > *arrived || (received == 0 && *arrived > 0));
+        if progressed {
+            *arrived = received;
+        }
+        progressed
+    }
+}

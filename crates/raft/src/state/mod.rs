@@ -1,0 +1,429 @@
+//! A server's state (Figure 2): persistent, volatile, and specific to its role.
+
+use std::sync::Arc;
+
+use arrayvec::ArrayVec;
+
+use crate::breakable::{BreakableRule, BrokenRules};
+use crate::log::Log;
+use crate::quorum::Configuration;
+use crate::state_machine::StateMachine;
+use crate::types::{EntryId, Index, MAX_SERVERS, Micros, ServerId, ServerSet, Term, Value};
+
+/// The state that survives a crash. It must be persisted before the server responds to an RPC.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Persistent {
+    /// The latest term that the server has seen. It never decreases.
+    pub current_term: Term,
+    /// The candidate that received the server's vote in the current term.
+    pub voted_for: Option<ServerId>,
+    /// The entries after the snapshot.
+    pub log: Log,
+    /// The snapshot that covers the compacted entries (§7).
+    pub snapshot: Option<Arc<Snapshot>>,
+}
+
+impl Persistent {
+    /// Returns the state that survives a crash: all of it, unless a persistence rule is disabled.
+    #[must_use]
+    pub fn after_crash(mut self, broken: BrokenRules) -> Self {
+        if broken.contains(BreakableRule::PersistVote) {
+            (self.current_term, self.voted_for) = (0, None);
+        }
+        if broken.contains(BreakableRule::PersistLog) {
+            self.log = Log::behind(self.log.start(), []);
+        }
+        self
+    }
+}
+
+/// The durable part of a server's state. A server does not count its own vote or entries toward a
+/// quorum until they are durable.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Written {
+    /// The latest term that is durable, together with its vote.
+    pub term: Term,
+    /// The last durable log index. Only a leader uses it, and its entire log is durable when it is
+    /// elected.
+    pub index: Index,
+}
+
+impl Written {
+    /// Marks all state as durable, for callers that persist synchronously. This is the default.
+    pub const EVERYTHING: Self = Self { term: Term::MAX, index: Index::MAX };
+}
+
+/// A snapshot of the state machine, which replaces a prefix of the log (§7).
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Snapshot {
+    /// The last entry that the snapshot covers.
+    pub last: EntryId,
+    /// The configuration as of that entry.
+    pub configuration: Configuration,
+    /// The state machine after applying that entry.
+    pub state: StateMachine,
+}
+
+/// The state that is lost in a crash.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Volatile {
+    /// The highest index known to be committed. It exceeds the log's last index only if a forged
+    /// message or a disabled rule made the server truncate committed entries.
+    pub commit_index: Index,
+    /// The highest index applied to the state machine, at most `commit_index`.
+    pub last_applied: Index,
+    /// The state machine as of `last_applied`.
+    pub state_machine: StateMachine,
+    /// The time of the last message from a leader. An election timeout clears it, unless the server
+    /// still has to honor a lease (§6).
+    pub leader_contact_at: Option<Micros>,
+    /// The partially received snapshot (§7).
+    pub incoming: Option<Incoming>,
+    /// The pending follower reads (dissertation §6.4). Empty in other roles.
+    pub reads: Vec<FollowerRead>,
+    /// The role, with the state specific to it.
+    pub role: Role,
+}
+
+/// A server's role, with the state specific to it.
+///
+/// The leader variant is large, but boxing it would add an allocation to every clone of a cluster.
+// A leader is larger than a follower, but boxing it would make every snapshot allocate.
+#[allow(clippy::large_enum_variant)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Role {
+    /// Responds to candidates and leaders.
+    Follower {
+        /// The leader of the current term, if the server has heard from one.
+        leader: Option<ServerId>,
+        /// The timer that starts an election when it expires.
+        election_timer: Countdown,
+    },
+    /// Requests pre-votes for the next term (dissertation §9.6).
+    PreCandidate(Candidate),
+    /// Requests votes in the current term.
+    Candidate(Candidate),
+    /// Leads the current term.
+    Leader(Leader),
+}
+
+/// A partially received snapshot.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Incoming {
+    /// The last entry that the snapshot covers.
+    pub last: EntryId,
+    /// The values received so far.
+    pub values: Vec<Value>,
+}
+
+/// The state of a candidate or pre-candidate.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Candidate {
+    /// The servers that voted for it, itself included.
+    pub votes: ServerSet,
+    /// The servers that denied their vote.
+    pub refusals: ServerSet,
+    /// The timer that starts a new election when it expires.
+    pub election_timer: Countdown,
+    /// The time to resend unanswered requests, or `None` once every voter has replied.
+    pub retry_at: Option<Micros>,
+    /// Whether a leadership transfer or an operator triggered the election (§6).
+    pub forced: bool,
+}
+
+/// The state of a leader.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Leader {
+    /// The servers that voted for it.
+    pub votes: ServerSet,
+    /// Each server's replication progress, indexed by [`ServerId::slot`]. The leader's own is
+    /// unused.
+    pub progress: ArrayVec<Progress, MAX_SERVERS>,
+    /// The pipelined requests in flight (dissertation §10.2.2). Empty without pipelining.
+    pub under_way: Vec<EntriesUnderWay>,
+    /// The time of the next heartbeat.
+    pub heartbeat_at: Micros,
+    /// The membership change that is waiting for new servers to catch up (§6).
+    pub catch_up: Option<CatchUp>,
+    /// The leadership transfer in progress (dissertation §3.10).
+    pub transfer: Option<Transfer>,
+    /// The check quorum state, or `None` if that feature is off.
+    pub quorum_watch: Option<QuorumWatch>,
+    /// The unanswered reads, in order of arrival (§8).
+    pub reads: Vec<PendingRead>,
+    /// The number of the latest round of `ReadIndex` messages.
+    pub read_round: u64,
+    /// The read lease, used only if [`Config::lease`](crate::Config::lease) is set.
+    pub lease: Lease,
+}
+
+/// A leader's right to answer reads without contacting a quorum (dissertation §6.4.1).
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub enum Lease {
+    /// The leader has no lease.
+    #[default]
+    None,
+    /// A majority confirmed a round that started at this time. None of them will vote for another
+    /// server until the minimum election timeout has passed.
+    Since(Micros),
+    /// The leader can hold no lease for the rest of its term. It has sent `TimeoutNow` and cannot
+    /// know when the target will act on it.
+    GivenUp,
+}
+
+/// A membership change whose new servers are catching up before they become voters (§6).
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct CatchUp {
+    /// The voters after the change.
+    pub target: ServerSet,
+    /// The servers in `target` that are not voters yet.
+    pub learners: ServerSet,
+}
+
+/// A leadership transfer in progress.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Transfer {
+    /// The intended new leader.
+    pub target: ServerId,
+    /// The deadline, at which the leader aborts the transfer.
+    pub ends_at: Micros,
+}
+
+/// A leader's check quorum state.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct QuorumWatch {
+    /// The time of each server's last reply, indexed by [`ServerId::slot`]. Initially the time at
+    /// which tracking started.
+    pub answered_at: [Micros; MAX_SERVERS],
+    /// The time of the next check. The leader steps down if no majority has replied for an election
+    /// timeout by then.
+    pub looks_at: Micros,
+}
+
+/// A read that a follower is serving (dissertation §6.4).
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct FollowerRead {
+    /// The ID assigned by the caller.
+    pub id: u64,
+    /// The read index, which must be applied before answering. `None` until the leader has replied.
+    pub index: Option<Index>,
+    /// The time of the last request to the leader.
+    pub asked_at: Micros,
+}
+
+/// A read that is waiting for the leader to confirm its leadership (§8).
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct PendingRead {
+    /// The ID assigned by the caller.
+    pub id: u64,
+    /// The follower that is serving the read, or `None` if the leader is.
+    pub follower: Option<ServerId>,
+    /// The read index, which must be applied before answering. `None` until the leader has
+    /// committed an entry of its term.
+    pub index: Option<Index>,
+    /// The earliest `ReadIndex` round that can confirm this read, or 0 if none has started.
+    pub round: u64,
+    /// The time at which that round started.
+    pub asked_at: Micros,
+    /// The servers that have confirmed the leadership, the leader included.
+    pub confirmed_by: ServerSet,
+}
+
+/// A pipelined `AppendEntries` request that has not been acknowledged.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct EntriesUnderWay {
+    /// The receiver.
+    pub follower: ServerId,
+    /// The request's `prevLogIndex`.
+    pub prev: Index,
+    /// The index of the request's last entry.
+    pub last: Index,
+}
+
+/// A leader's view of one follower's log.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Progress {
+    /// The index of the next entry to send, between `match_index + 1` and the leader's last index
+    /// plus one.
+    pub next_index: Index,
+    /// The highest index known to be replicated on the follower. It decreases only if the follower
+    /// loses its log or rejoins the cluster.
+    pub match_index: Index,
+    /// The time to resend unacknowledged entries.
+    pub retry_at: Option<Micros>,
+    /// The last entry of the snapshot being sent, and the number of its values acknowledged (§7).
+    pub snapshot: Option<(EntryId, u64)>,
+    /// Whether the follower has lost acknowledged entries, so that a rejection at `match_index` may
+    /// be genuine.
+    pub doubted: bool,
+}
+
+/// A running timer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Countdown {
+    /// The start time.
+    pub started_at: Micros,
+    /// The expiry time.
+    pub ends_at: Micros,
+}
+
+impl QuorumWatch {
+    /// Returns the servers that have replied after `time`.
+    #[must_use]
+    pub fn answered_after(&self, time: Micros) -> ServerSet {
+        let answered = |server: &ServerId| self.answered_at[server.slot()] > time;
+        ServerSet::first(MAX_SERVERS).iter().filter(answered).collect()
+    }
+}
+
+impl Candidate {
+    /// Returns the peers that have not replied.
+    #[must_use]
+    pub fn silent(&self, peers: ServerSet) -> ServerSet {
+        let answered = |peer| self.votes.contains(peer) || self.refusals.contains(peer);
+        peers.iter().filter(|&peer| !answered(peer)).collect()
+    }
+}
+
+/// A [`Role`] without its state.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum RoleKind {
+    /// Responds to candidates and leaders.
+    Follower,
+    /// Requests pre-votes (dissertation §9.6).
+    PreCandidate,
+    /// Requests votes.
+    Candidate,
+    /// Appends and replicates entries.
+    Leader,
+}
+
+impl RoleKind {
+    /// All roles, in the order of a successful election.
+    pub const ALL: [Self; 4] = [Self::Follower, Self::PreCandidate, Self::Candidate, Self::Leader];
+
+    /// Returns the role's name in transcripts and in the page's `data-role` attribute.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Follower => "follower",
+            Self::PreCandidate => "pre-candidate",
+            Self::Candidate => "candidate",
+            Self::Leader => "leader",
+        }
+    }
+}
+
+impl Role {
+    /// Returns the role without its state.
+    #[must_use]
+    pub fn kind(&self) -> RoleKind {
+        match self {
+            Self::Follower { .. } => RoleKind::Follower,
+            Self::PreCandidate(_) => RoleKind::PreCandidate,
+            Self::Candidate(_) => RoleKind::Candidate,
+            Self::Leader(_) => RoleKind::Leader,
+        }
+    }
+
+    /// Returns the election timer, or `None` for a leader.
+    #[must_use]
+    pub fn election_timer(&self) -> Option<Countdown> {
+        match self {
+            Self::Follower { election_timer, .. }
+            | Self::PreCandidate(Candidate { election_timer, .. })
+            | Self::Candidate(Candidate { election_timer, .. }) => Some(*election_timer),
+            Self::Leader(_) => None,
+        }
+    }
+
+    pub(crate) fn election_timer_mut(&mut self) -> Option<&mut Countdown> {
+        match self {
+            Self::Follower { election_timer, .. }
+            | Self::PreCandidate(Candidate { election_timer, .. })
+            | Self::Candidate(Candidate { election_timer, .. }) => Some(election_timer),
+            Self::Leader(_) => None,
+        }
+    }
+
+    /// Returns the leader state if this is a leader.
+    #[must_use]
+    pub fn as_leader(&self) -> Option<&Leader> {
+        match self {
+            Self::Leader(leader) => Some(leader),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn as_leader_mut(&mut self) -> Option<&mut Leader> {
+        match self {
+            Self::Leader(leader) => Some(leader),
+            _ => None,
+        }
+    }
+
+    /// Returns the current leader if this is a follower that has heard from one.
+    #[must_use]
+    pub fn known_leader(&self) -> Option<ServerId> {
+        match self {
+            Self::Follower { leader, .. } => *leader,
+            _ => None,
+        }
+    }
+
+    /// Returns the election state if this is a candidate or pre-candidate.
+    #[must_use]
+    pub fn as_campaigning(&self) -> Option<&Candidate> {
+        match self {
+            Self::PreCandidate(candidate) | Self::Candidate(candidate) => Some(candidate),
+            _ => None,
+        }
+    }
+
+    /// Returns the election state if this is a candidate.
+    #[must_use]
+    pub fn as_candidate(&self) -> Option<&Candidate> {
+        match self {
+            Self::Candidate(candidate) => Some(candidate),
+            _ => None,
+        }
+    }
+}
+
+/// The compacted data that a leader keeps for one follower that is catching up.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct PinnedSnapshot {
+    pub(crate) follower: ServerId,
+    pub(crate) snapshot: Arc<Snapshot>,
+    /// The entries between `snapshot` and the start of the leader's log.
+    pub(crate) entries: Log,
+}
+
+/// The snapshots that a leader has pinned, at most one per follower.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct PinnedSnapshots(pub(crate) Vec<PinnedSnapshot>);
+
+impl PinnedSnapshots {
+    pub(crate) fn of(&self, follower: ServerId) -> Option<&PinnedSnapshot> {
+        self.0.iter().find(|pin| pin.follower == follower)
+    }
+
+    /// Returns the compacted entries kept for a follower, if they include `next_index`.
+    pub(crate) fn entries_for(&self, follower: ServerId, next_index: Index) -> Option<&Log> {
+        self.of(follower).map(|pin| &pin.entries).filter(|log| log.get(next_index).is_some())
+    }
+
+    /// Copies the entries up to `last`, which the leader is about to compact.
+    pub(crate) fn keep_entries(&mut self, log: &Log, last: Index) {
+        for pin in &mut self.0 {
+            for (_, entry) in log.iter().take_while(|(id, _)| id.index <= last) {
+                pin.entries.push(*entry);
+            }
+        }
+    }
+
+    /// Drops whatever is kept for a follower.
+    pub(crate) fn release(&mut self, follower: ServerId) {
+        self.0.retain(|pin| pin.follower != follower);
+    }
+}
