@@ -223,7 +223,7 @@ impl Network {
         let latency = self.draw(settings.latency_min_us, settings.latency_max_us);
         let fate = if self.is_cut(from, to) {
             Fate::LostAtWall
-        } else if self.chance(settings.loss_percent) {
+        } else if self.with_probability(settings.loss_percent) {
             Fate::LostByChance
         } else {
             Fate::Arrives
@@ -262,7 +262,7 @@ impl Network {
     }
 
     /// Returns `true` with a probability of `percent` percent.
-    pub(crate) fn chance(&mut self, percent: u8) -> bool {
+    pub(crate) fn with_probability(&mut self, percent: u8) -> bool {
         percent > 0 && self.draw(0, 99) < Micros::from(percent)
     }
 

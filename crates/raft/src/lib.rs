@@ -141,7 +141,7 @@
 //! | §5.3 | Conflicting entries are truncated | `store_entries`, `truncate_conflict` |
 //! | §5.3 | A success advances `nextIndex` and `matchIndex` | `handle_append_entries_reply`, `count_replica` |
 //! | §5.3 | A rejection decrements `nextIndex` | `back_up` |
-//! | §5.3 | Optionally, a rejection skips a whole term | `pass_over` |
+//! | §5.3 | Optionally, a rejection skips a whole term | `next_index_to_try` |
 //! | §5.3 | A follower that lost its log receives it again | `doubt`, `reset_if_log_lost` |
 //! | §5.3 | Followers adopt the leader's `commitIndex` | `follow_commit_index` |
 //! | §5.3 | Committed entries are applied in order | `apply_committed` |

@@ -188,7 +188,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(crate) fn break_rule(
+    pub(crate) fn disable_rule(
         &mut self,
         rule: BreakableRule,
         events: &mut Vec<Event>,
@@ -201,7 +201,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(crate) fn mend_rule(
+    pub(crate) fn restore_rule(
         &mut self,
         rule: BreakableRule,
         events: &mut Vec<Event>,

@@ -193,7 +193,7 @@ impl Cluster {
         origin: Origin,
         events: &mut Vec<Event>,
     ) {
-        let copied = self.network.chance(self.settings.duplication_percent);
+        let copied = self.network.with_probability(self.settings.duplication_percent);
         let envelope =
             self.network.put(self.now, &self.settings, (from, to), content, origin).cloned();
         let Some(envelope) = envelope else {

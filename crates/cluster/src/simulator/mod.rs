@@ -208,8 +208,8 @@ impl Cluster {
             }
             Command::TakeSnapshot(server) => self.take_snapshot(*server, events)?,
             Command::Transfer(from, to) => self.transfer(*from, *to, events)?,
-            Command::Break(rule) => self.break_rule(*rule, events)?,
-            Command::Mend(rule) => self.mend_rule(*rule, events)?,
+            Command::Break(rule) => self.disable_rule(*rule, events)?,
+            Command::Mend(rule) => self.restore_rule(*rule, events)?,
             Command::Wipe(server) => self.wipe(*server, events)?,
             Command::Deviate(server, deviation) => self.deviate(*server, *deviation, events)?,
             Command::FailWrite(server) => self.fail_write(*server, events)?,

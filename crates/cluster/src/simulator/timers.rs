@@ -13,7 +13,7 @@ impl Cluster {
         id: ServerId,
         events: &mut Vec<Event>,
     ) -> Result<(), Refusal> {
-        if self.follower_or_candidate(id)?.never_stands() {
+        if self.follower_or_candidate(id)?.never_campaigns() {
             return Err(Refusal::NotAVoter(id));
         }
         self.steps += 1;

@@ -274,5 +274,30 @@ fn refusals_have_readable_messages() {
         Refusal::TooManyClients,
     ];
     let texts: String = refusals.iter().map(|refusal| format!("{refusal}\n")).collect();
-    expect_test::expect![[""]].assert_eq(&texts);
+    expect_test::expect![[r#"
+        a cluster must have 1 to 9 servers
+        the retry interval must be 1 ms to 60 s
+        server S7 does not exist
+        message #12 is not in flight
+        boot is only allowed before the first event
+        S1 is crashed
+        at most 1000 messages can be in flight
+        the log of S2 has reached the limit of 10000 entries
+        a term cannot exceed 1000000
+        the clock cannot advance past 24 h
+        more than 1000000 events in one run
+        S3 cannot be on two sides of a partition
+        cannot split the vote: a single server is its own majority
+        cannot split the vote while pre-vote is on and there is a leader: crash it first
+        an index cannot exceed 100000
+        S4 is not a voter and cannot start an election
+        another membership change is in progress: wait for S6 to catch up, or cancel it by requesting the current members
+        another membership change is in progress: S1 S2 / S2 S5 is not committed yet
+        the next new server must be S8
+        S1 cannot transfer leadership: a transfer to S9 is already in progress
+        S1 has no applied entries to compact
+        the rule vote-once is already disabled
+        the rule vote-once is not disabled
+        at most 1000 client requests can be pending
+    "#]].assert_eq(&texts);
 }

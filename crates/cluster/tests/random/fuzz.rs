@@ -190,11 +190,14 @@ fn command() -> impl Strategy<Value = Command> {
 #[derive(Clone, Debug)]
 enum FuzzInput {
     Command(Command),
-    Act(usize),
+    Scheduled(usize),
 }
 
 fn fuzz_input() -> impl Strategy<Value = FuzzInput> {
-    prop_oneof![command().prop_map(FuzzInput::Command), (0..1_000_usize).prop_map(FuzzInput::Act)]
+    prop_oneof![
+        command().prop_map(FuzzInput::Command),
+        (0..1_000_usize).prop_map(FuzzInput::Scheduled)
+    ]
 }
 
 proptest! {
@@ -212,7 +215,7 @@ proptest! {
         let inputs = boots.map(FuzzInput::Command).chain(inputs);
         for input in inputs {
             match input {
-                FuzzInput::Act(number) => {
+                FuzzInput::Scheduled(number) => {
                     let act: &RandomAct = &schedule.acts[number % schedule.acts.len()];
                     act.carry_out(&mut cluster, &mut events, &mut |_, _| {});
                 }

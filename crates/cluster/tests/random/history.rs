@@ -25,7 +25,7 @@ impl Recorder {
         Self { history, cluster, states }
     }
 
-    fn act(&mut self, act: &RandomAct) {
+    fn run_action(&mut self, act: &RandomAct) {
         for command in act.commands(&self.cluster) {
             self.apply(&command);
         }
@@ -48,7 +48,7 @@ impl Recorder {
     }
 
     fn all(mut self, schedule: &Schedule) -> Self {
-        schedule.acts.iter().for_each(|act| self.act(act));
+        schedule.acts.iter().for_each(|act| self.run_action(act));
         self
     }
 

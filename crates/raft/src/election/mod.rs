@@ -23,7 +23,7 @@ impl Server {
     /// A forced election is flagged in its `RequestVote`s, so that leader stickiness does not block
     /// it (§6).
     pub(crate) fn handle_election_timeout(&mut self, step: &mut Step<'_>, forced: bool) {
-        if self.is_leader() || self.never_stands() {
+        if self.is_leader() || self.never_campaigns() {
             return;
         }
         if self.owes_lease_until(step.now).is_none() {

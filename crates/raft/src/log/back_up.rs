@@ -34,7 +34,7 @@ impl BackUpHint {
     /// index after the leader's last entry of the conflicting term or, if the leader has no such
     /// entry, the follower's first index of that term.
     #[must_use]
-    pub fn pass_over(self, log: &Log, refused: Index) -> Index {
+    pub fn next_index_to_try(self, log: &Log, refused: Index) -> Index {
         match self {
             Self::End(last) => last.saturating_add(1),
             Self::Conflict(first) => {
@@ -43,6 +43,13 @@ impl BackUpHint {
                 last.map_or(first.index, |last| last + 1)
             }
         }
+    }
+
+    /// The former name of [`BackUpHint::next_index_to_try`].
+    #[deprecated(note = "renamed to `next_index_to_try`")]
+    #[must_use]
+    pub fn pass_over(self, log: &Log, refused: Index) -> Index {
+        self.next_index_to_try(log, refused)
     }
 }
 
@@ -58,7 +65,8 @@ pub fn refusals_until_logs_meet(leader: &Log, follower: &Log, next_index: Index)
     let (mut next, mut by_terms) = (next_index, 0);
     while !agrees(next) {
         let refused = next - 1;
-        next = BackUpHint::of(follower, refused).pass_over(leader, refused).clamp(1, refused);
+        next =
+            BackUpHint::of(follower, refused).next_index_to_try(leader, refused).clamp(1, refused);
         by_terms += 1;
     }
     (by_terms, next_index - next)

@@ -326,9 +326,16 @@ impl Server {
     /// Returns whether this server cannot even be forced to start an election, because it is a
     /// learner (dissertation §4.2.1) or does not know the configuration yet.
     #[must_use]
-    pub fn never_stands(&self) -> bool {
+    pub fn never_campaigns(&self) -> bool {
         let is_learner = self.configuration.learners().contains(self.id);
         (is_learner || self.configuration.voters().is_empty()) && !self.may_campaign()
+    }
+
+    /// The former name of [`Server::never_campaigns`].
+    #[deprecated(note = "renamed to `never_campaigns`")]
+    #[must_use]
+    pub fn never_stands(&self) -> bool {
+        self.never_campaigns()
     }
 
     /// Returns the servers that a leader replicates to: the other voters, the learners, and new

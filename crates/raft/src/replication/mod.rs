@@ -385,7 +385,8 @@ impl Server {
             return self.ignore(step, follower, MessageKind::AppendEntriesReply, reason);
         }
         let log = &self.persistent.log;
-        let earlier = hint.map_or(next_index - 1, |hint| hint.pass_over(log, next_index - 1));
+        let earlier =
+            hint.map_or(next_index - 1, |hint| hint.next_index_to_try(log, next_index - 1));
         // Only a forged hint can point outside this range.
         progress.next_index = earlier.clamp(match_index + 1, next_index - 1);
         let next_index = progress.next_index;

@@ -16,8 +16,8 @@ fn in_chunks_of(snapshot_chunk: usize) -> Config {
 
 /// Returns `S1` of three as leader of term 4, with the first four of its five entries compacted.
 fn leader(snapshot_chunk: usize) -> Lone {
-    let sheet = compacted(3, &[1, 1, 2, 2, 3], 4, simple(&[1, 2, 3]));
-    let mut leader = Lone::configured(3, in_chunks_of(snapshot_chunk), sheet);
+    let state = compacted(3, &[1, 1, 2, 2, 3], 4, simple(&[1, 2, 3]));
+    let mut leader = Lone::configured(3, in_chunks_of(snapshot_chunk), state);
     leader.run_out(Timer::Election);
     leader.receive(2, granted(4));
     assert!(leader.server.is_leader());

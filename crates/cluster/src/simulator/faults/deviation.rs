@@ -1,4 +1,4 @@
-//! Deviations: makes a server answer a request against the protocol, as a person who plays that
+//! Makes a server answer a request against the protocol, as a person who plays that
 //! server might.
 //!
 //! A forced yes is processed as if the request had passed every check. A forced no or silence
