@@ -1,8 +1,8 @@
-//! `cargo xtask bench`: the figures, measured here and now.
+//! `cargo xtask bench`: runs the benchmarks and prints their results.
 //!
-//! A bench prints each figure as a line `name: value`; what it means stands at its head. Figures
-//! are compared with others of the same run only: they depend on the machine and on what else it
-//! does.
+//! A benchmark prints each result as a `name: value` line, and its module comment explains what it
+//! measures. Results depend on the machine and its load, so they are only compared with other
+//! results from the same run.
 
 use std::{path::PathBuf, process::Command};
 
@@ -10,24 +10,22 @@ use anyhow::{Context, Result, bail};
 use lexopt::Arg;
 
 use crate::{
-    dist,
-    driver::{self, Driver},
-    project,
-    server::StaticServer,
-    shell,
-    toolbox::Toolbox,
-    tools::{self, Need},
-    trunk,
+    browser::{
+        chromedriver::{self, Driver},
+        server::StaticServer,
+    },
+    dist, project, shell,
+    tools::{self, Need, toolbox::Toolbox, trunk},
 };
 
-/// One part: its name, what it needs, and the function that measures.
+/// A named benchmark and its prerequisites.
 struct Benchmark {
     name: &'static str,
     needs: &'static [&'static [Need]],
     run: fn(&Toolbox) -> Result<()>,
 }
 
-const PARTS: &[Benchmark] = &[
+const BENCHMARKS: &[Benchmark] = &[
     Benchmark {
         name: "core",
         needs: &[&[
@@ -63,10 +61,10 @@ const PARTS: &[Benchmark] = &[
     },
 ];
 
-/// Measures the parts that the arguments name, or all of them.
+/// Runs the benchmarks named in the arguments, or all of them.
 ///
 /// # Errors
-/// When an argument names no part, something needed cannot be had, or a bench fails.
+/// Fails if a name is unknown, a prerequisite cannot be installed, or a benchmark fails.
 pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     let mut names = Vec::new();
     while let Some(argument) = arguments.next()? {
@@ -75,42 +73,49 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
             other => return Err(other.unexpected().into()),
         }
     }
-    let parts = select(&names)?;
-    let needs: Vec<Need> =
-        parts.iter().flat_map(|part| part.needs).copied().flatten().copied().collect();
+    let benchmarks = select(&names)?;
+    let needs: Vec<Need> = benchmarks
+        .iter()
+        .flat_map(|benchmark| benchmark.needs)
+        .copied()
+        .flatten()
+        .copied()
+        .collect();
     let toolbox = Toolbox::with(&needs)?;
-    parts.iter().try_for_each(|part| {
-        say!("\n=== {}", part.name);
-        (part.run)(&toolbox)
+    benchmarks.iter().try_for_each(|benchmark| {
+        say!("\n=== {}", benchmark.name);
+        (benchmark.run)(&toolbox)
     })
 }
 
-/// The names of the benchmarks.
-pub fn part_names() -> Vec<&'static str> {
-    PARTS.iter().map(|part| part.name).collect()
+/// Returns the names of the benchmarks.
+pub fn names() -> Vec<&'static str> {
+    BENCHMARKS.iter().map(|benchmark| benchmark.name).collect()
 }
 
 fn select(names: &[String]) -> Result<Vec<&'static Benchmark>> {
-    let known = part_names();
+    let known = self::names();
     if let Some(name) = names.iter().find(|name| !known.contains(&name.as_str())) {
-        bail!("there is no part `{name}` to measure; the parts are {}", known.join(", "))
+        bail!("unknown benchmark `{name}`; expected one of: {}", known.join(", "))
     }
-    let chosen = |part: &&Benchmark| names.is_empty() || names.iter().any(|name| name == part.name);
-    Ok(PARTS.iter().filter(chosen).collect())
+    let chosen = |benchmark: &&Benchmark| {
+        names.is_empty() || names.iter().any(|name| name == benchmark.name)
+    };
+    Ok(BENCHMARKS.iter().filter(chosen).collect())
 }
 
-/// How the bench calls the implementation that it measures besides ours.
-const PEER: &str = "crate raft";
+/// The label that the core benchmark gives to TiKV's `raft` crate, our baseline.
+const BASELINE: &str = "crate raft";
 
-/// The workloads in which the two are compared, each with its unit.
-const KINDS: [(&str, &str); 3] =
+/// The workloads on which we compare against the baseline, each with its unit.
+const WORKLOADS: [(&str, &str); 3] =
     [("idle", "simulated s/s"), ("20 requests/s", "simulated s/s"), ("one by one", "commits/s")];
 
-/// A figure's name and value.
+/// The name and value of one result.
 type Figure = (String, f64);
 
-/// The core's speed: native beside the crate `raft`, in WebAssembly, and in WebAssembly built for
-/// size as the page is.
+/// Measures the simulator's throughput natively (against the baseline), in WebAssembly, and in
+/// WebAssembly optimized for size like the page.
 fn core(toolbox: &Toolbox) -> Result<()> {
     say!("native:");
     let native = figures(&mut native_bench(toolbox, ORACLES, "core"))?;
@@ -119,7 +124,7 @@ fn core(toolbox: &Toolbox) -> Result<()> {
     say!("\nWebAssembly under Node.js, with the page's profile:");
     let page = figures(&mut wasm_bench(toolbox, "page")?)?;
     say!("\nper second of CPU time          native  WebAssembly    ratio  page's profile    ratio");
-    for (name, native) in native.iter().filter(|(name, _)| !name.starts_with(PEER)) {
+    for (name, native) in native.iter().filter(|(name, _)| !name.starts_with(BASELINE)) {
         let (wasm, page) = (value(&wasm, name)?, value(&page, name)?);
         say!(
             "{name:<36} {native:>9.0} {wasm:>9.0} {:>8.2} {page:>9.0} {:>8.2}",
@@ -127,55 +132,55 @@ fn core(toolbox: &Toolbox) -> Result<()> {
             page / native
         );
     }
-    say!("\nnative, against the crate raft in the same run:");
+    say!("\nnative, relative to the raft crate in the same run:");
     ratios(&native)?.iter().for_each(|line| say!("{line}"));
     Ok(())
 }
 
-/// How often the native figures hold the crate's, without and with the checks of the properties.
+/// Formats our native throughput as multiples of the baseline's, with the safety checks off and on.
 fn ratios(native: &[Figure]) -> Result<Vec<String>> {
     let mut lines = Vec::new();
-    for (work, unit) in KINDS {
+    for (work, unit) in WORKLOADS {
         for (subject, checks) in [("unchecked", "off"), ("checked", "on")] {
             let ours = value(native, &format!("{subject} {work} {unit}"))?;
-            let ratio = ours / value(native, &format!("{PEER} {work} {unit}"))?;
-            lines.push(format!("{work}, checks {checks}: {ratio:.1} × {PEER}"));
+            let ratio = ours / value(native, &format!("{BASELINE} {work} {unit}"))?;
+            lines.push(format!("{work}, checks {checks}: {ratio:.1} × {BASELINE}"));
         }
     }
     Ok(lines)
 }
 
-/// Measures the time and memory that a clone of a cluster costs.
+/// Measures the time and memory it takes to clone a cluster.
 fn snapshot(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, CLUSTER, "snapshot"))
 }
 
-/// How soon a moment of a run is reached, and what the run holds.
+/// Measures the time to seek within a run, and the run's memory use.
 fn history(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, CLUSTER, "history"))
 }
 
-/// The search's speed, next to another engine's.
+/// Measures the model checker's speed against stateright.
 fn search(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, ORACLES, "search"))
 }
 
-/// How soon everybody in a room hears of an act, next to a server that only repeats what it hears.
+/// Measures how quickly an action reaches everyone in a room, compared with an echo server.
 fn room(toolbox: &Toolbox) -> Result<()> {
-    shell::run(&mut native_bench(toolbox, PROGRAM, "room"))
+    shell::run(&mut native_bench(toolbox, CLI, "room"))
 }
 
-/// The page's weight and pace.
+/// Measures the page's download size, load time and frame rate.
 fn page(toolbox: &Toolbox) -> Result<()> {
     in_browser(toolbox, "page")
 }
 
-/// How smoothly a long run's diagram scrolls.
+/// Measures how smoothly the diagram of a long run scrolls.
 fn diagram(toolbox: &Toolbox) -> Result<()> {
     in_browser(toolbox, "diagram")
 }
 
-/// How fast large traces are read, natively and on the page.
+/// Measures how quickly large traces load, natively and in the page.
 fn trace(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, "observed", "reading"))?;
     in_browser(toolbox, "trace")
@@ -186,27 +191,27 @@ fn soak(toolbox: &Toolbox) -> Result<()> {
     in_browser(toolbox, "soak")
 }
 
-/// A bench of the release, served here, in a browser.
+/// Builds and serves the release page, then runs a benchmark that drives it in a browser.
 fn in_browser(toolbox: &Toolbox, name: &str) -> Result<()> {
     dist::build(toolbox)?;
     let server = StaticServer::start(project::dist_dir())?;
     let driver = Driver::start()?;
     let mut command = shell::cargo();
     command.args(["bench", "--package", "raft-workshop"]);
-    // It is the page that is measured: what the tests were built with will do for the bench.
+    // Only the page is measured, so the benchmark itself can reuse the unoptimized test build.
     command.args(["--profile", "dev", "--bench", name]);
     toolbox.equip(&mut command);
-    driver::tell_where(&mut command, &server, &driver);
+    chromedriver::set_environment(&mut command, &server, &driver);
     shell::run(&mut command)
 }
 
-/// The package of the program that serves rooms.
-const PROGRAM: &str = "raft-workshop-cli";
+/// The package that contains the room host.
+const CLI: &str = "raft-workshop-cli";
 
-/// The package whose benches measure what a cluster costs.
+/// The package with the cluster's time and memory benchmarks.
 const CLUSTER: &str = "cluster";
 
-/// The package whose benches measure our core beside the work of others.
+/// The package whose benchmarks compare us with other implementations.
 const ORACLES: &str = "oracles";
 
 fn native_bench(toolbox: &Toolbox, package: &str, name: &str) -> Command {
@@ -216,19 +221,22 @@ fn native_bench(toolbox: &Toolbox, package: &str, name: &str) -> Command {
     command
 }
 
-/// Builds the bench with this profile, joins it with Node.js, and gives the call that runs it.
+/// Builds the core benchmark for WebAssembly and returns the Node.js command that runs it.
 fn wasm_bench(toolbox: &Toolbox, profile: &str) -> Result<Command> {
     let module = build(toolbox, profile)?;
     let folder = project::target_dir().join("wasm-bench").join(profile);
-    let mut join = toolbox.command("wasm-bindgen");
-    join.args(["--target", "nodejs", "--out-name", "core", "--out-dir"]).arg(&folder).arg(module);
-    shell::run(&mut join)?;
+    let mut bindgen = toolbox.command("wasm-bindgen");
+    bindgen
+        .args(["--target", "nodejs", "--out-name", "core", "--out-dir"])
+        .arg(&folder)
+        .arg(module);
+    shell::run(&mut bindgen)?;
     let mut node = toolbox.command("node");
     node.arg(folder.join("core.js"));
     Ok(node)
 }
 
-/// Builds the bench and tells which file it is in.
+/// Builds the core benchmark with the given profile and returns the path of the module.
 fn build(toolbox: &Toolbox, profile: &str) -> Result<PathBuf> {
     let mut command = shell::cargo();
     command.args(["build", "--package", ORACLES, "--bench", "core"]);
@@ -239,25 +247,25 @@ fn build(toolbox: &Toolbox, profile: &str) -> Result<PathBuf> {
     let lines = shell::lines_of(&mut child).map_while(Result::ok);
     let file = lines.filter_map(|line| executable(&line)).last();
     if !child.wait().context("cannot wait for cargo")?.success() {
-        bail!("the bench could not be built");
+        bail!("cannot build the benchmark");
     }
-    file.context("cargo did not tell where the bench is")
+    file.context("cargo did not report the benchmark's path")
 }
 
-/// The file that one of cargo's messages calls an executable.
+/// Extracts the `executable` field from one of Cargo's JSON messages.
 fn executable(message: &str) -> Option<PathBuf> {
     let (_, rest) = message.split_once("\"executable\":\"")?;
     let (path, _) = rest.split_once('"')?;
-    // A path in JSON doubles its backslashes.
+    // JSON escapes the backslashes in Windows paths.
     Some(PathBuf::from(path.replace(r"\\", r"\")))
 }
 
-/// Runs a bench, shows what it prints, and gathers its figures.
+/// Runs a benchmark, echoes its output and collects the results.
 fn figures(command: &mut Command) -> Result<Vec<Figure>> {
     let mut figures = Vec::new();
     shell::run_reading(command, |line| figures.extend(figure(line)))?;
     if figures.is_empty() {
-        bail!("the bench printed no figures");
+        bail!("the benchmark printed no results");
     }
     Ok(figures)
 }
@@ -269,7 +277,9 @@ fn figure(line: &str) -> Option<Figure> {
 
 fn value(figures: &[Figure], name: &str) -> Result<f64> {
     let found = figures.iter().find(|(of, _)| of == name);
-    found.map(|(_, value)| *value).with_context(|| format!("the bench did not measure {name}"))
+    found
+        .map(|(_, value)| *value)
+        .with_context(|| format!("the benchmark printed no result for `{name}`"))
 }
 
 #[cfg(test)]
@@ -277,7 +287,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_figure_is_a_name_and_a_number() {
+    fn parses_a_result_line() {
         let line = "checked idle simulated s/s: 46494";
         assert_eq!(figure(line), Some(("checked idle simulated s/s".to_owned(), 46_494.0)));
         for other in ["", "native:", "warning: unused", "Running benches/core.rs (target/x)"] {
@@ -286,30 +296,30 @@ mod tests {
     }
 
     #[test]
-    fn ratios_are_told_against_the_crate_raft() {
+    fn ratios_are_relative_to_the_baseline() {
         let subjects = [("checked", 4.0), ("unchecked", 5.0), (PEER, 2.0)];
         let all = KINDS.iter().flat_map(|(work, unit)| {
             subjects.map(|(name, value)| (format!("{name} {work} {unit}"), value))
         });
-        let lines = ratios(&all.collect::<Vec<_>>()).expect("all is measured");
+        let lines = ratios(&all.collect::<Vec<_>>()).expect("every workload has a result");
         assert_eq!(lines.len(), 6);
-        assert_eq!(
-            lines[..2],
-            ["idle, checks off: 2.5 × crate raft", "idle, checks on: 2.0 × crate raft"]
-        );
+        expect_test::expect![["
+            idle, checks off: 2.5 × crate raft
+            idle, checks on: 2.0 × crate raft"]]
+        .assert_eq(&lines[..2].join("\n"));
     }
 
     #[test]
-    fn cargo_tells_where_the_bench_is() {
+    fn finds_the_executable_in_cargo_output() {
         let message = r#"{"reason":"compiler-artifact","executable":"/t/deps/core-1f.wasm"}"#;
         assert_eq!(executable(message), Some(PathBuf::from("/t/deps/core-1f.wasm")));
         assert_eq!(executable(r#"{"reason":"compiler-artifact","executable":null}"#), None);
     }
 
     #[test]
-    fn an_unknown_part_is_named_with_the_known_ones() {
-        let error = select(&["moon".to_owned()]).err().expect("there is no such part").to_string();
+    fn an_unknown_benchmark_is_reported_with_the_valid_ones() {
+        let error = select(&["moon".to_owned()]).err().expect("the name is unknown").to_string();
         assert!(error.contains("`moon`") && error.contains("core"), "{error}");
-        assert_eq!(select(&[]).expect("nothing to be wrong").len(), PARTS.len());
+        assert_eq!(select(&[]).expect("an empty list is valid").len(), BENCHMARKS.len());
     }
 }

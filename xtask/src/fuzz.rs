@@ -1,4 +1,4 @@
-//! `cargo xtask fuzz`: bytes and schedules that nobody has tried yet, for as long as one likes.
+//! `cargo xtask fuzz`: runs the property tests with fresh seeds for a given time.
 
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
@@ -7,23 +7,22 @@ use lexopt::{Arg, ValueExt};
 
 use crate::shell;
 
-/// How long it goes on unless it is told otherwise, in minutes.
-const USUAL_MINUTES: u64 = 10;
+const DEFAULT_MINUTES: u64 = 10;
 
-/// The most minutes: a week.
+/// The longest allowed duration: one week.
 const MAX_MINUTES: u64 = 7 * 24 * 60;
 
-/// How many inputs each test tries with one seed: about a minute's worth, so that the end comes
-/// near the time asked for.
+/// The number of cases per test and seed. One seed takes about a minute, so the command does not
+/// overshoot its duration by much.
 const CASES: &str = "1000";
 
-/// The tests whose inputs come from a seed.
+/// The test targets that generate their inputs from a seed.
 const TESTS: [&str; 5] = ["fuzz", "host", "random", "share", "trace"];
 
-/// Runs the tests that draw their inputs with one new seed after the other.
+/// Runs the property tests with one new seed after another until the time is up.
 ///
 /// # Errors
-/// When an argument is off, or an input is found that a test fails for: its seed is named.
+/// Fails if an argument is invalid or a test fails. The error includes the failing seed.
 pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let minutes = minutes(arguments)?;
     let end = Instant::now() + Duration::from_secs(60 * minutes);
@@ -33,12 +32,12 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
         try_seed(first + tried)?;
         tried += 1;
     }
-    say!("{tried} seeds tried, from {first} on: nothing found");
+    say!("No failures in {tried} seeds, starting at {first}.");
     Ok(())
 }
 
 fn minutes(mut arguments: lexopt::Parser) -> Result<u64> {
-    let mut minutes = USUAL_MINUTES;
+    let mut minutes = DEFAULT_MINUTES;
     while let Some(argument) = arguments.next()? {
         match argument {
             Arg::Long("minutes") => {
@@ -48,7 +47,7 @@ fn minutes(mut arguments: lexopt::Parser) -> Result<u64> {
         }
     }
     if !(1..=MAX_MINUTES).contains(&minutes) {
-        bail!("--minutes is 1 to {MAX_MINUTES}");
+        bail!("--minutes must be between 1 and {MAX_MINUTES}");
     }
     Ok(minutes)
 }
@@ -62,12 +61,12 @@ fn try_seed(seed: u64) -> Result<()> {
     }
     say!("\n=== seed {seed}");
     command.env("PROPTEST_RNG_SEED", &seed).env("PROPTEST_CASES", CASES);
-    // What always gives the same is no use here.
+    // These tests do not depend on the seed.
     command.args(["--", "--skip", "determinism", "--skip", "golden", "--skip", "teeth"]);
     shell::run(&mut command).with_context(|| {
         format!(
-            "something was found; PROPTEST_RNG_SEED={seed} PROPTEST_CASES={CASES} and `cargo test \
-             --workspace --test {}` find it again",
+            "a test failed; reproduce it with `PROPTEST_RNG_SEED={seed} PROPTEST_CASES={CASES} \
+             cargo test --workspace --test {}`",
             TESTS.join(" --test ")
         )
     })
@@ -77,16 +76,16 @@ fn try_seed(seed: u64) -> Result<()> {
 mod tests {
     use super::*;
 
-    fn of(words: &[&str]) -> Result<u64> {
-        minutes(lexopt::Parser::from_args(words))
+    fn parse_minutes(arguments: &[&str]) -> Result<u64> {
+        minutes(lexopt::Parser::from_args(arguments))
     }
 
     #[test]
-    fn the_minutes_are_a_number_in_bounds() {
-        assert_eq!(of(&[]).ok(), Some(USUAL_MINUTES));
-        assert_eq!(of(&["--minutes", "3"]).ok(), Some(3));
+    fn minutes_must_be_a_number_in_range() {
+        assert_eq!(parse_minutes(&[]).ok(), Some(DEFAULT_MINUTES));
+        assert_eq!(parse_minutes(&["--minutes", "3"]).ok(), Some(3));
         for wrong in [&["--minutes", "0"][..], &["--minutes", "x"], &["--minutes"], &["3"]] {
-            assert!(of(wrong).is_err(), "{wrong:?}");
+            assert!(parse_minutes(wrong).is_err(), "{wrong:?}");
         }
     }
 }

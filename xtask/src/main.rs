@@ -1,39 +1,31 @@
-//! The project's commands, run as `cargo xtask COMMAND`.
+//! The project's build and test commands, run as `cargo xtask COMMAND`.
 //!
-//! A command is a module with a `run` function and a line in [`COMMANDS`]. What a command needs
-//! from outside (Trunk, a browser, …) is named in [`tools`], which installs what is missing.
+//! Each command has a `run` function and an entry in [`COMMANDS`]. External prerequisites such as
+//! Trunk and Chromium are declared in [`tools`], which installs the missing ones.
 
-/// Prints a line, as `println!` does, but goes on when nobody reads it any more.
+/// Like `println!`, but does not panic when stdout is closed.
 macro_rules! say {
-    ($($words:tt)*) => { $crate::shell::print_line(format_args!($($words)*)) };
+    ($($args:tt)*) => { $crate::shell::print_line(format_args!($($args)*)) };
 }
 
 mod bench;
-mod beside;
-mod budget;
+mod browser;
+mod cli;
 mod dist;
-mod driver;
 mod fuzz;
-mod lessons;
-mod program;
+mod hooks;
 mod project;
 mod serve;
-mod server;
 mod shell;
-mod split;
-mod tally;
 mod test;
-mod texts;
-mod toolbox;
 mod tools;
-mod trunk;
 
 use std::process::ExitCode;
 
 use anyhow::{Result, bail};
 use lexopt::Arg;
 
-/// One command: what is typed, what it is for, and the function that does it.
+/// A subcommand and its help text.
 struct XtaskCommand {
     name: &'static str,
     arguments: &'static str,
@@ -45,65 +37,63 @@ const COMMANDS: &[XtaskCommand] = &[
     XtaskCommand {
         name: "serve",
         arguments: "[--port N] [--no-open] [--release]",
-        about: "build the page, serve it on 127.0.0.1, rebuild on every change",
+        about: "Build the page, serve it on 127.0.0.1 and rebuild it on every change",
         run: serve::run,
     },
     XtaskCommand {
         name: "dist",
         arguments: "[--single]",
-        about: "build the release into dist/, ready for any static web server; with --single, one HTML \
-                file with all of it, which opens by a double-click",
+        about: "Build the release into dist/; --single builds one self-contained HTML file",
         run: dist::run,
     },
     XtaskCommand {
         name: "test",
-        arguments: "[STEP]... [-- ARGUMENTS]",
-        about: "run every check and test, or the steps named; ARGUMENTS go to the runners",
+        arguments: "[--update] [STEP]... [-- ARGUMENTS]",
+        about: "Run all checks and tests, or only the named steps; ARGUMENTS go to the test runners,\n      \
+                and --update rewrites snapshots and golden files",
         run: test::run,
     },
     XtaskCommand {
         name: "play",
         arguments: "FILE [--trace OUT] [--format json]",
-        about: "run a script, a lesson or a saved run without a browser and print what happened; - reads \
-                standard input; with --trace, write what can be checked against raft.tla of a \
-                script to OUT; --help tells more",
-        run: program::play,
+        about: "Run a script, lesson or saved run and print its transcript (`raft-workshop play`)",
+        run: cli::play,
     },
     XtaskCommand {
         name: "lessons",
         arguments: "",
-        about: "put the lessons of each language into one file beside the page in dist/",
-        run: lessons::run,
+        about: "Pack the lessons into one file per language (a Trunk build hook)",
+        run: hooks::lessons::run,
     },
     XtaskCommand {
         name: "texts",
         arguments: "",
-        about: "put the texts of each language as a table beside the page in dist/",
-        run: texts::run,
+        about: "Compile the text catalog into lookup tables (a Trunk build hook)",
+        run: hooks::texts::run,
     },
     XtaskCommand {
         name: "split",
         arguments: "",
-        about: "take what the first picture does without out of the program in dist/",
-        run: split::run,
+        about: "Move deferred code into a second WebAssembly file (a Trunk build hook)",
+        run: hooks::split::run,
     },
     XtaskCommand {
         name: "fuzz",
         arguments: "[--minutes N]",
-        about: "try bytes and schedules that nobody has tried yet, for N minutes (10)",
+        about: "Run the property tests with fresh seeds for N minutes (default: 10)",
         run: fuzz::run,
     },
     XtaskCommand {
         name: "search",
         arguments: "[--break RULE[,RULE]...] [--servers N] [OPTION]...",
-        about: "look for a schedule that breaks a property and print it as a script; ends with 0 if \
-                there is one, 1 if not; --help tells the options",
-        run: program::search,
+        about: "Search for a safety violation and print it as a script (`raft-workshop search`);\n      \
+                exits with 0 if one is found and 1 if not",
+        run: cli::search,
     },
     XtaskCommand {
         name: "bench",
-        arguments: "[PART]...",
-        about: "measure and print the figures of every part, or of those named, such as core or page",
+        arguments: "[NAME]...",
+        about: "Run all benchmarks, or only the named ones",
         run: bench::run,
     },
 ];
@@ -118,7 +108,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// Runs the command that the arguments name.
+/// Runs the command named by the first argument.
 fn dispatch(mut arguments: lexopt::Parser) -> Result<()> {
     let name = match arguments.next()? {
         None | Some(Arg::Short('h') | Arg::Long("help")) => "help".into(),
@@ -131,17 +121,19 @@ fn dispatch(mut arguments: lexopt::Parser) -> Result<()> {
     }
     match COMMANDS.iter().find(|command| command.name == name) {
         Some(command) => (command.run)(arguments),
-        None => bail!("there is no command `{name}`\n\n{}", usage()),
+        None => bail!("unknown command `{name}`\n\n{}", usage()),
     }
 }
 
-/// The list of commands, as `cargo xtask help` prints it.
+/// Returns the text that `cargo xtask help` prints.
 fn usage() -> String {
     let mut text = String::from("Usage: cargo xtask COMMAND\n");
     for XtaskCommand { name, arguments, about, .. } in COMMANDS {
         text += &format!("\n  {}\n      {about}\n", format!("{name} {arguments}").trim_end());
     }
-    text += &format!("\nThe steps of `test`, in order: {}.", test::step_names().join(", "));
+    text += &format!("\nTest steps, in order: {}", test::step_names().join(", "));
+    text += &format!("\nBenchmarks: {}", bench::names().join(", "));
+    text += "\n`play --help` and `search --help` list all options of those commands.";
     text
 }
 
@@ -149,50 +141,50 @@ fn usage() -> String {
 mod tests {
     use super::*;
 
-    fn dispatch_words(words: &[&str]) -> Result<()> {
-        dispatch(lexopt::Parser::from_args(words))
+    fn dispatch_args(args: &[&str]) -> Result<()> {
+        dispatch(lexopt::Parser::from_args(args))
     }
 
     #[test]
-    fn an_unknown_command_is_named_and_the_known_ones_are_listed() {
-        let error = dispatch_words(&["sevre"]).expect_err("there is no such command").to_string();
-        assert!(error.starts_with("there is no command `sevre`"), "{error}");
+    fn an_unknown_command_is_reported_with_the_usage() {
+        let error = dispatch_args(&["sevre"]).expect_err("the command is unknown").to_string();
+        assert!(error.contains("`sevre`"), "{error}");
         assert!(error.contains("serve [--port N]"), "{error}");
     }
 
     #[test]
-    fn an_unknown_option_is_named() {
-        let error = dispatch_words(&["--fast"]).expect_err("there is no such option").to_string();
+    fn an_unknown_option_is_reported() {
+        let error = dispatch_args(&["--fast"]).expect_err("the option is unknown").to_string();
         assert!(error.contains("--fast"), "{error}");
     }
 
-    /// `play` and `search` are read by the program, and tried by its tests.
+    /// The CLI parses the arguments of `play` and `search`, so its tests check those.
     #[test]
-    fn what_the_docs_call_is_there() {
+    fn commands_in_the_docs_exist() {
         let calls = test_support::docs::calls_of("cargo xtask");
-        assert!(calls.len() > 3, "the calls were found");
+        assert!(calls.len() > 3, "found too few commands in the docs");
         for test_support::docs::DocCall { place, arguments } in calls {
             let Some((name, arguments)) = arguments.split_first() else { continue };
             let command = COMMANDS.iter().find(|command| command.name == name);
-            let command = command.unwrap_or_else(|| panic!("{place}: there is no `{name}`"));
-            for argument in arguments.iter().filter(|_| !["play", "search"].contains(&command.name))
-            {
-                let named = match name.as_str() {
+            let command = command.unwrap_or_else(|| panic!("{place}: unknown command `{name}`"));
+            let own_arguments = arguments.iter().take_while(|argument| *argument != "--");
+            for argument in own_arguments.filter(|_| !["play", "search"].contains(&command.name)) {
+                let values = match name.as_str() {
                     "test" => test::step_names(),
-                    "bench" => bench::part_names(),
+                    "bench" => bench::names(),
                     _ => Vec::new(),
                 };
                 let is_known = command.arguments.contains(&format!("[{argument}"))
-                    || named.contains(&argument.as_str());
-                assert!(is_known, "{place}: `{name}` takes no `{argument}`");
+                    || values.contains(&argument.as_str());
+                assert!(is_known, "{place}: `{name}` does not accept `{argument}`");
             }
         }
     }
 
     #[test]
-    fn help_is_no_error() {
-        for words in [&[][..], &["help"], &["--help"], &["-h"]] {
-            dispatch_words(words).expect("help prints the usage");
+    fn help_succeeds() {
+        for args in [&[][..], &["help"], &["--help"], &["-h"]] {
+            dispatch_args(args).expect("help prints the usage");
         }
     }
 }

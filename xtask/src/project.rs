@@ -1,10 +1,11 @@
-//! Where things are in the project.
+//! Paths within the project.
 
 use std::{env, path::PathBuf};
 
-/// The top of the work tree.
+/// Returns the workspace root.
 pub fn root() -> PathBuf {
-    // Cargo tells where this package is now; the path it was built at is for a bare call.
+    // `cargo run` sets the package's current location. The compile-time path is the fallback for
+    // running the binary directly.
     let package = env::var_os("CARGO_MANIFEST_DIR")
         .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
     match package.parent() {
@@ -13,17 +14,17 @@ pub fn root() -> PathBuf {
     }
 }
 
-/// Cargo's target folder.
+/// Returns Cargo's target directory.
 pub fn target_dir() -> PathBuf {
     root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
 }
 
-/// Where Trunk builds the page, for what it calls while it does; else where the release is.
+/// Returns Trunk's staging directory when running as a build hook, and `dist/` otherwise.
 pub fn page_dir() -> PathBuf {
     env::var_os("TRUNK_STAGING_DIR").map_or_else(dist_dir, PathBuf::from)
 }
 
-/// Where the release of the page goes.
+/// Returns the output directory of the release build.
 pub fn dist_dir() -> PathBuf {
     root().join("dist")
 }

@@ -1,4 +1,4 @@
-//! `cargo xtask serve`: the page on this machine, rebuilt on every change.
+//! `cargo xtask serve`: a local development server that rebuilds the page on every change.
 
 use std::{
     env,
@@ -13,9 +13,12 @@ use std::{
 use anyhow::{Context, Result, bail};
 use lexopt::Arg;
 
-use crate::{program, project, toolbox::Toolbox, trunk};
+use crate::{
+    cli, project,
+    tools::{toolbox::Toolbox, trunk},
+};
 
-const PORT: u16 = 8080;
+const DEFAULT_PORT: u16 = 8080;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The parsed command-line options.
@@ -26,38 +29,40 @@ struct Options {
     release: bool,
 }
 
-/// Builds the page and serves it until it is stopped.
+/// Builds the page and serves it until interrupted.
 ///
 /// # Errors
-/// When an argument is wrong, a tool cannot be had, or the port is taken.
+/// Fails if an argument is invalid, a tool cannot be installed, or the port is in use.
 pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let options = parse(arguments)?;
     check_port(options.port)?;
     let needs = if options.release { trunk::NEEDS_RELEASE } else { trunk::NEEDS_DEBUG };
     let toolbox = Toolbox::with(needs)?;
 
-    say!("Building the page; the first time this takes a minute or two.");
+    say!("Building the page. The first build takes a few minutes.");
     let rooms_port = free_port()?;
     let mut server = start(&toolbox, &options, rooms_port)?;
     let mut rooms = None;
-    if answers(&mut server, options.port) {
-        // Whoever hears of the address finds all of it there.
-        rooms = program::rooms(rooms_port).inspect_err(|error| say!("No rooms: {error:#}")).ok();
+    if wait_until_listening(&mut server, options.port) {
+        // Start the room host first, so that everything works once the URL is printed.
+        rooms = cli::start_room_host(rooms_port)
+            .inspect_err(|error| say!("Rooms are unavailable: {error:#}"))
+            .ok();
         announce(&options);
     }
     let status = server.wait().context("cannot wait for Trunk")?;
     if let Some(mut rooms) = rooms {
-        // It may have ended with the same Ctrl-C.
+        // The same Ctrl-C may already have stopped it.
         let _ = rooms.kill();
     }
     if !status.success() {
-        bail!("Trunk stopped ({status}); what it printed above tells why");
+        bail!("Trunk failed ({status}); see its output above");
     }
     Ok(())
 }
 
 fn parse(mut arguments: lexopt::Parser) -> Result<Options> {
-    let mut options = Options { port: PORT, open: true, release: false };
+    let mut options = Options { port: DEFAULT_PORT, open: true, release: false };
     while let Some(argument) = arguments.next()? {
         match argument {
             Arg::Long("port") => options.port = parse_port(&arguments.value()?)?,
@@ -73,24 +78,24 @@ fn parse_port(text: &OsStr) -> Result<u16> {
     match text.to_string_lossy().parse() {
         Ok(port) if port > 0 => Ok(port),
         _ => bail!(
-            "`{}` is no port; choose one from 1 to 65535, such as `--port {PORT}`",
+            "invalid port `{}`: expected 1 to 65535, as in `--port {DEFAULT_PORT}`",
             text.display()
         ),
     }
 }
 
-/// Tells early, before a long build, that the port cannot be had.
+/// Checks that the port is available, so that a conflict is reported before the long build.
 fn check_port(port: u16) -> Result<()> {
     let Err(error) = TcpListener::bind((Ipv4Addr::LOCALHOST, port)) else { return Ok(()) };
-    let remedy = match free_port_above(port) {
-        Some(free) => format!("choose another one: `cargo xtask serve --port {free}`"),
+    let hint = match free_port_above(port) {
+        Some(free) => format!("try `cargo xtask serve --port {free}`"),
         None => "choose another one with `--port N`".to_owned(),
     };
     match error.kind() {
         std::io::ErrorKind::AddrInUse => {
-            bail!("port {port} of 127.0.0.1 is taken by another program; {remedy}")
+            bail!("port {port} is already in use; {hint}")
         }
-        _ => bail!("port {port} of 127.0.0.1 cannot be used ({error}); {remedy}"),
+        _ => bail!("cannot bind 127.0.0.1:{port} ({error}); {hint}"),
     }
 }
 
@@ -100,18 +105,18 @@ fn free_port_above(port: u16) -> Option<u16> {
     (first..=u16::MAX).take(TRIES).find(|&p| TcpListener::bind((Ipv4Addr::LOCALHOST, p)).is_ok())
 }
 
-/// A port for the host of rooms, to which Trunk hands on what comes for it.
+/// Picks a free port for the room host. Trunk proxies `/room` to it.
 fn free_port() -> Result<u16> {
     let free = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).and_then(|socket| socket.local_addr());
-    Ok(free.context("no port of 127.0.0.1 can be had for the rooms")?.port())
+    Ok(free.context("cannot find a free port for the room host")?.port())
 }
 
-/// Where the page is built to be served, so that `dist/` stays a release.
+/// Returns the build directory of the development server, which leaves `dist/` untouched.
 fn serve_dir() -> PathBuf {
     project::target_dir().join("serve")
 }
 
-/// Starts Trunk, which builds, serves and watches.
+/// Starts Trunk, which builds, serves and watches the page.
 fn start(toolbox: &Toolbox, options: &Options, rooms_port: u16) -> Result<Child> {
     let mut command = trunk::command(toolbox, "serve");
     command.args(["--address", "127.0.0.1", "--port", &options.port.to_string(), "--dist"]);
@@ -123,8 +128,8 @@ fn start(toolbox: &Toolbox, options: &Options, rooms_port: u16) -> Result<Child>
     command.spawn().context("cannot start Trunk")
 }
 
-/// Waits until the server answers; false when it stops before.
-fn answers(server: &mut Child, port: u16) -> bool {
+/// Waits until the server accepts connections. Returns false if it exits first.
+fn wait_until_listening(server: &mut Child, port: u16) -> bool {
     while matches!(server.try_wait(), Ok(None)) {
         if TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_ok() {
             return true;
@@ -137,20 +142,19 @@ fn answers(server: &mut Child, port: u16) -> bool {
 fn announce(options: &Options) {
     let address = format!("http://127.0.0.1:{}/", options.port);
     if !serve_dir().join("index.html").is_file() {
-        say!("\nThe page will be at {address} when the errors above are repaired.");
+        say!("\nThe page will be at {address} once the errors above are fixed.");
         return;
     }
-    say!("\nRaft Workshop is at {address} (Ctrl-C stops it).");
+    say!("\nServing Raft Workshop at {address} (press Ctrl-C to stop).");
     if options.open {
         open(&address);
     }
 }
 
-/// Opens the address in the person's browser, or says why not: a page that does not open by
-/// itself is no error.
+/// Opens the URL in the user's browser. A failure is reported but is not an error.
 fn open(address: &str) {
     if cfg!(target_os = "linux") && !has_display() {
-        say!("There is no display here, so no browser is opened.");
+        say!("Not opening a browser because there is no display.");
         return;
     }
     let started = opener()
@@ -160,7 +164,7 @@ fn open(address: &str) {
         .stderr(Stdio::null())
         .spawn();
     if started.is_err() {
-        say!("No browser could be opened; open the address yourself.");
+        say!("Could not start a browser; open the URL yourself.");
     }
 }
 
@@ -170,7 +174,7 @@ fn has_display() -> bool {
         .any(|name| env::var_os(name).is_some_and(|display| !display.is_empty()))
 }
 
-/// The system's own way to open an address.
+/// Returns the platform's command for opening a URL.
 fn opener() -> Command {
     if cfg!(target_os = "macos") {
         Command::new("open")
@@ -187,35 +191,36 @@ fn opener() -> Command {
 mod tests {
     use super::*;
 
-    fn parse_words(words: &[&str]) -> Result<Options> {
-        parse(lexopt::Parser::from_args(words))
+    fn parse_args(args: &[&str]) -> Result<Options> {
+        parse(lexopt::Parser::from_args(args))
     }
 
     #[test]
-    fn by_default_the_usual_port_is_opened_in_a_browser() {
-        let options = parse_words(&[]).expect("nothing is required");
-        assert_eq!(options, Options { port: PORT, open: true, release: false });
+    fn defaults() {
+        let options = parse_args(&[]).expect("all options are optional");
+        assert_eq!(options, Options { port: DEFAULT_PORT, open: true, release: false });
     }
 
     #[test]
-    fn all_options_together() {
-        let options = parse_words(&["--release", "--port=8099", "--no-open"]).expect("all known");
+    fn parses_all_options() {
+        let options =
+            parse_args(&["--release", "--port=8099", "--no-open"]).expect("the options are valid");
         assert_eq!(options, Options { port: 8099, open: false, release: true });
     }
 
     #[test]
-    fn a_port_must_be_a_port() {
-        for words in [&["--port"][..], &["--port", "x"], &["--port", "65536"], &["--port", "0"]] {
-            parse_words(words).expect_err("no port");
+    fn rejects_invalid_ports() {
+        for args in [&["--port"][..], &["--port", "x"], &["--port", "65536"], &["--port", "0"]] {
+            parse_args(args).expect_err("the port is invalid");
         }
     }
 
     #[test]
-    fn a_taken_port_is_named_with_a_free_one() {
+    fn a_port_in_use_is_reported_with_an_alternative() {
         let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("some port is free");
-        let port = taken.local_addr().expect("it is bound").port();
-        let error = check_port(port).expect_err("we hold it").to_string();
-        assert!(error.contains(&format!("port {port} of 127.0.0.1 is taken")), "{error}");
+        let port = taken.local_addr().expect("the socket is bound").port();
+        let error = check_port(port).expect_err("the port is in use").to_string();
+        assert!(error.contains(&port.to_string()), "{error}");
         assert!(error.contains("--port"), "{error}");
     }
 }

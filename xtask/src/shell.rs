@@ -1,4 +1,4 @@
-//! Running other programs, with plain sentences for what goes wrong.
+//! Helpers for running subprocesses, with readable errors.
 
 use std::{
     env, fmt,
@@ -11,23 +11,24 @@ use anyhow::{Context, Result, bail};
 
 use crate::project;
 
-/// Prints a line. When nobody reads it any more, the work goes on all the same.
+/// Prints a line, ignoring a closed stdout.
 pub fn print_line(line: fmt::Arguments) {
     let _ = writeln!(io::stdout(), "{line}");
 }
 
-/// Cargo itself, started at the top of the project.
+/// Returns a Cargo command that runs in the workspace root.
 pub fn cargo() -> Command {
     let mut command = cargo_here();
     command.current_dir(project::root());
     command
 }
 
-/// Cargo itself, started where we are called.
+/// Returns a Cargo command that runs in the current directory.
 pub fn cargo_here() -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    // `cargo run` tells us of our own package. Build scripts watch these variables: handed on, they would
-    // have everything above `ring` built anew whenever somebody calls cargo directly in between.
+    // `cargo run` sets these variables for the xtask package, and some build scripts watch them. If
+    // we passed them on, alternating between xtask and plain Cargo would rebuild `ring` and all its
+    // dependents each time.
     for (name, _) in env::vars_os() {
         if ["CARGO_PKG_", "CARGO_MANIFEST_"].iter().any(|it| name.to_string_lossy().starts_with(it))
         {
@@ -37,23 +38,24 @@ pub fn cargo_here() -> Command {
     command
 }
 
-/// Runs a command to its end, its output going where ours goes.
+/// Runs a command to completion with inherited stdout and stderr.
 ///
 /// # Errors
-/// When the program cannot be started or reports a failure.
+/// Fails if the command cannot be started or exits unsuccessfully.
 pub fn run(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| cannot_start(command))?;
     check(command, status)
 }
 
-/// Runs a command to its end; shows each line of its output and hands it to `each_line`.
+/// Runs a command to completion, echoing each line of its stdout and passing it to `each_line`.
 ///
 /// # Errors
-/// When the program cannot be started or reports a failure.
+/// Fails if the command cannot be started or exits unsuccessfully.
 pub fn run_reading(command: &mut Command, mut each_line: impl FnMut(&str)) -> Result<()> {
     let mut child = spawn_piped(command)?;
     for line in lines_of(&mut child) {
-        let line = line.with_context(|| format!("cannot read what `{}` prints", name(command)))?;
+        let line =
+            line.with_context(|| format!("cannot read the output of `{}`", name(command)))?;
         say!("{line}");
         each_line(&line);
     }
@@ -61,58 +63,58 @@ pub fn run_reading(command: &mut Command, mut each_line: impl FnMut(&str)) -> Re
     check(command, status)
 }
 
-/// Starts a command whose output we read.
+/// Starts a command with its stdout piped.
 ///
 /// # Errors
-/// When the program cannot be started.
+/// Fails if the command cannot be started.
 pub fn spawn_piped(command: &mut Command) -> Result<Child> {
     command.stdout(Stdio::piped()).spawn().with_context(|| cannot_start(command))
 }
 
-/// The lines that a child started by [`spawn_piped`] prints, as they come.
+/// Iterates over the stdout lines of a child started by [`spawn_piped`].
 pub fn lines_of(child: &mut Child) -> impl Iterator<Item = io::Result<String>> + use<> {
     child.stdout.take().into_iter().flat_map(|pipe| BufReader::new(pipe).lines())
 }
 
-/// A command's standard output if it succeeds; `None` if it cannot be started or fails.
+/// Returns a command's stdout, or `None` if it cannot be started or fails.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Whether a command can be started and succeeds.
+/// Returns whether a command can be started and succeeds.
 pub fn succeeds(command: &mut Command) -> bool {
     output(command).is_some()
 }
 
-/// Where a program is on the search path.
+/// Looks up a program in `PATH`.
 pub fn find(program: &str) -> Option<PathBuf> {
     let file = format!("{program}{}", env::consts::EXE_SUFFIX);
     env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(&file)).find(|p| p.is_file())
 }
 
-/// Puts folders in front of a command's search path.
+/// Prepends directories to a command's `PATH`.
 pub fn prepend_path(command: &mut Command, folders: &[PathBuf]) {
     let path = env::var_os("PATH").unwrap_or_default();
     let folders = folders.iter().cloned().chain(env::split_paths(&path));
-    // A folder whose name cannot stand in a search path is left to the error of not finding the
+    // This fails if a directory name contains the separator, which then surfaces as a missing
     // program.
     if let Ok(path) = env::join_paths(folders) {
         command.env("PATH", path);
     }
 }
 
-/// Whether we run as the administrator, who may install system packages and for whom Chromium
-/// has no sandbox.
+/// Returns whether we run as root. Root can install system packages but cannot use Chromium's
+/// sandbox.
 pub fn is_root() -> bool {
     output(Command::new("id").arg("-u")).is_some_and(|id| id.trim() == "0")
 }
 
-/// From now on neither we nor the programs that we start push a working thread off its core when we wake up:
-/// Linux's policy `SCHED_BATCH`. Where there is none, or it is refused, all stays as it is.
+/// Switches this process and its future children to Linux's `SCHED_BATCH` policy, under which a
+/// waking thread does not preempt a running one. Does nothing where that is unavailable.
 pub fn prefer_throughput() {
-    let us = process::id().to_string();
-    succeeds(Command::new("chrt").args(["--batch", "--all-tasks", "--pid", "0", &us]));
+    let pid = process::id().to_string();
+    succeeds(Command::new("chrt").args(["--batch", "--all-tasks", "--pid", "0", &pid]));
 }
 
 fn check(command: &Command, status: ExitStatus) -> Result<()> {
@@ -131,7 +133,7 @@ fn name(command: &Command) -> String {
     path.file_name().unwrap_or(command.get_program()).to_string_lossy().into_owned()
 }
 
-/// A command as a person would type it.
+/// Formats a command as it would be typed in a shell.
 fn line(command: &Command) -> String {
     let mut line = name(command);
     for argument in command.get_args() {
@@ -146,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cargo_is_told_nothing_of_our_own_package() {
+    fn cargo_does_not_inherit_package_variables() {
         let command = cargo();
         for name in ["CARGO_PKG_NAME", "CARGO_MANIFEST_DIR"] {
             assert!(command.get_envs().any(|it| it == (name.as_ref(), None)), "{name}");
@@ -154,8 +156,8 @@ mod tests {
     }
 
     #[test]
-    fn a_program_that_is_not_there_is_named() {
-        let error = run(&mut Command::new("no-such-program")).expect_err("nothing to start");
+    fn a_missing_program_is_named() {
+        let error = run(&mut Command::new("no-such-program")).expect_err("the program is missing");
         assert!(error.to_string().contains("`no-such-program`"), "{error}");
     }
 
@@ -167,15 +169,15 @@ mod tests {
     }
 
     #[test]
-    fn each_line_is_handed_on() {
+    fn every_output_line_reaches_the_callback() {
         let mut lines = Vec::new();
         run_reading(cargo().arg("--version"), |line| lines.push(line.to_owned()))
-            .expect("cargo is here");
+            .expect("cargo is installed");
         assert!(lines.iter().any(|line| line.starts_with("cargo ")), "{lines:?}");
     }
 
     #[test]
-    fn what_is_not_on_the_search_path_is_not_found() {
+    fn find_returns_none_for_a_missing_program() {
         assert_eq!(find("no-such-program"), None);
     }
 }

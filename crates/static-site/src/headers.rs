@@ -1,16 +1,19 @@
-//! The file `_headers`, which says what to send along with which files.
+//! Parses `_headers`, the file that assigns response headers to paths.
 
 use std::collections::BTreeMap;
 
-/// Headers by the names of files; those of all files at `*`.
+/// The name of the file. `cargo xtask dist` writes it.
+pub const HEADERS: &str = "_headers";
+
+/// Response headers by file name. The entry `*` applies to all files.
 #[derive(Debug, Default)]
 pub struct SiteHeaders(BTreeMap<String, Vec<(String, String)>>);
 
 /// The default caching: a file without its own `Cache-Control` is revalidated each time.
-const ANEW: (&str, &str) = ("Cache-Control", "no-cache");
+const REVALIDATE: (&str, &str) = ("Cache-Control", "no-cache");
 
 impl SiteHeaders {
-    /// Reads lines such as `/index.html`, each followed by indented ones such as `Name: value`.
+    /// Parses paths such as `/index.html`, each followed by indented `Name: value` lines.
     pub fn read(text: &str) -> Self {
         let mut headers: BTreeMap<String, Vec<(String, String)>> = BTreeMap::new();
         let mut file = String::new();
@@ -26,12 +29,12 @@ impl SiteHeaders {
         Self(headers)
     }
 
-    /// The response headers for a file.
+    /// Returns the response headers for a file.
     pub fn of(&self, name: &str) -> Vec<(&str, &str)> {
-        let said = ["*", name].into_iter().filter_map(|name| self.0.get(name)).flatten();
-        let mut headers: Vec<_> = said.map(|(name, value)| (&**name, &**value)).collect();
-        if !headers.iter().any(|(name, _)| *name == ANEW.0) {
-            headers.push(ANEW);
+        let configured = ["*", name].into_iter().filter_map(|name| self.0.get(name)).flatten();
+        let mut headers: Vec<_> = configured.map(|(name, value)| (&**name, &**value)).collect();
+        if !headers.iter().any(|(name, _)| *name == REVALIDATE.0) {
+            headers.push(REVALIDATE);
         }
         headers
     }

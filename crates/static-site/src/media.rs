@@ -1,8 +1,8 @@
-//! The media types of files.
+//! Media types by file extension.
 
 use std::path::Path;
 
-/// The media type (`Content-Type`) of a file, by its extension.
+/// Returns the `Content-Type` for a file, based on its extension.
 pub fn media_type(path: &Path) -> &'static str {
     match path.extension().and_then(|extension| extension.to_str()) {
         Some("html") => "text/html; charset=utf-8",
@@ -17,5 +17,16 @@ pub fn media_type(path: &Path) -> &'static str {
         Some("webmanifest") => "application/manifest+json",
         Some("md" | "txt" | "raft") => "text/plain; charset=utf-8",
         _ => "application/octet-stream",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn webassembly_has_its_own_type() {
+        assert_eq!(media_type(Path::new("app-1f_bg.wasm")), "application/wasm");
+        assert_eq!(media_type(Path::new("LICENSE")), "application/octet-stream");
     }
 }

@@ -1,26 +1,26 @@
-//! The files in `dist/`.
+//! File names and listing for `dist/`.
 
 use std::{fs, ops::RangeInclusive, path::Path};
 
 use anyhow::{Context, Result};
 
-/// The page in one file, beside the others.
+/// The single-file build of the page.
 pub const SINGLE: &str = "raft-workshop.html";
 
-/// Where people find how to serve the page.
+/// The doc page with the web server configurations.
 pub const RECIPES: &str = "docs/hosting.md";
 
-/// The file from which some hosts read the response headers.
+/// The file from which Netlify and Cloudflare Pages read response headers.
 pub const HEADERS: &str = "_headers";
 
-/// How many digits the hash in a file's name has: zeros at its beginning are left out.
+/// The length of the hash in a file name. It varies because Trunk omits leading zeros.
 const HASH_DIGITS: RangeInclusive<usize> = 12..=16;
 
-/// The files of the page below a folder, as `texts/ru.txt`, sorted; not what was made of them for
-/// servers, and not the page in one file.
+/// Lists the page's files under `folder` as sorted relative paths such as `texts/ru.txt`. Omits
+/// compressed copies, `_headers` and the single-file build.
 ///
 /// # Errors
-/// When a folder cannot be read.
+/// Fails if a directory cannot be read.
 pub fn files_in(folder: &Path) -> Result<Vec<String>> {
     let mut files = Vec::new();
     let mut folders = vec![(folder.to_path_buf(), String::new())];
@@ -29,7 +29,7 @@ pub fn files_in(folder: &Path) -> Result<Vec<String>> {
             let entry = entry?;
             let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
             if entry.file_name().to_string_lossy().starts_with('.') {
-                // Trunk's own, while it builds.
+                // Skip Trunk's staging directory.
             } else if entry.file_type()?.is_dir() {
                 folders.push((entry.path(), format!("{name}/")));
             } else if name != HEADERS
@@ -45,13 +45,13 @@ pub fn files_in(folder: &Path) -> Result<Vec<String>> {
     Ok(files)
 }
 
-/// The parts of a file's name before and after its hash.
+/// Returns the parts of a file name before and after its hash, if it has one.
 pub fn hash_in(file: &str) -> Option<(&str, &str)> {
-    file.match_indices('-').find_map(|(place, _)| {
-        let rest = &file[place + 1..];
+    file.match_indices('-').find_map(|(dash, _)| {
+        let rest = &file[dash + 1..];
         let end = rest.find(|letter: char| !letter.is_ascii_hexdigit())?;
         let is_hash = HASH_DIGITS.contains(&end) && rest[end..].starts_with(['.', '_']);
-        is_hash.then(|| (&file[..place], &rest[end..]))
+        is_hash.then(|| (&file[..dash], &rest[end..]))
     })
 }
 
@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hashed_names_are_told_from_others() {
+    fn recognizes_hashed_names() {
         for name in [
             "icon-84c810752949292a.svg",
             "page-56abb632ed7123a.js",

@@ -1,5 +1,5 @@
-//! The content security policy of the built page: nothing from elsewhere, and no script but the files
-//! beside it and the inline scripts that stand in it now, by their hashes.
+//! The page's Content Security Policy. It allows only same-origin resources and the page's own
+//! inline scripts, identified by their hashes.
 
 use std::{fs, path::Path};
 
@@ -7,13 +7,15 @@ use anyhow::{Context, Result};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use sha2::{Digest, Sha256};
 
-/// The policy for the pages (`*.html`) in a folder.
+/// Returns the policy for the HTML files in a directory.
 ///
 /// # Errors
-/// When the folder or a page in it cannot be read.
+/// Fails if the directory or one of the files cannot be read.
 pub fn for_pages_in(folder: &Path) -> Result<String> {
     let mut pages = Vec::new();
-    for entry in fs::read_dir(folder).with_context(|| format!("no {}", folder.display()))? {
+    for entry in
+        fs::read_dir(folder).with_context(|| format!("cannot list {}", folder.display()))?
+    {
         let path = entry?.path();
         let is_page = path.extension().is_some_and(|extension| extension == "html")
             && path.file_name().is_some_and(|name| name != super::files::SINGLE);
@@ -24,7 +26,7 @@ pub fn for_pages_in(folder: &Path) -> Result<String> {
     Ok(policy(&hashes(pages.iter().map(String::as_str))))
 }
 
-/// The policy, with these sources for inline scripts.
+/// Returns the policy, given the source expressions for the inline scripts.
 fn policy(hashes: &str) -> String {
     // Yew sets style attributes, which only 'unsafe-inline' allows.
     format!(
@@ -35,7 +37,7 @@ fn policy(hashes: &str) -> String {
     )
 }
 
-/// The policy of a page that carries all its files within itself: no address at all is reached.
+/// Returns the policy for the single-file build, which allows no network requests at all.
 pub fn for_single(html: &str) -> String {
     let hashes = hashes([html].into_iter());
     format!(
@@ -45,7 +47,7 @@ pub fn for_single(html: &str) -> String {
     )
 }
 
-/// The hashes of all inline scripts, each with a blank in front, sorted, none twice.
+/// Returns the hashes of all inline scripts, sorted and deduplicated, each preceded by a space.
 fn hashes<'a>(pages: impl Iterator<Item = &'a str>) -> String {
     let mut hashes: Vec<String> = pages
         .flat_map(inline_scripts)
@@ -56,7 +58,7 @@ fn hashes<'a>(pages: impl Iterator<Item = &'a str>) -> String {
     hashes.concat()
 }
 
-/// The contents of a page's inline scripts.
+/// Returns the contents of a page's inline scripts.
 fn inline_scripts(html: &str) -> impl Iterator<Item = &str> {
     html.split("<script").skip(1).filter_map(|after| {
         let (attributes, rest) = after.split_once('>')?;
@@ -71,27 +73,28 @@ mod tests {
     use crate::project;
 
     #[test]
-    fn inline_scripts_are_found_and_others_are_not() {
+    fn finds_only_inline_scripts() {
         let page = "<script>a</script><script src='x.js'></script><script type=\"module\">b</script>\
                     <script type='application/json'>{}</script>";
         assert_eq!(inline_scripts(page).collect::<Vec<_>>(), ["a", "b"]);
     }
 
-    /// They tell whoever has an old browser that it is too old, in their language: so it must be able to
-    /// read them.
+    /// These scripts show the "browser too old" message, so old browsers must be able to parse
+    /// them.
     #[test]
-    fn the_scripts_that_are_no_modules_are_in_the_words_of_old_browsers() {
-        let page = fs::read_to_string(project::root().join("index.html")).expect("it is there");
+    fn classic_scripts_avoid_modern_syntax() {
+        let page =
+            fs::read_to_string(project::root().join("index.html")).expect("index.html exists");
         let scripts = page.split("<script>").skip(1).filter_map(|it| it.split("</script>").next());
-        let newer =
+        let modern =
             ["=>", "`", "?.", "??", "...", "const ", "let ", "async ", "import(", "catch {"];
         let mut count = 0;
         for script in scripts {
             let code = script.lines().filter(|line| !line.trim_start().starts_with("//"));
-            // What stands between quotes are words for people.
+            // Skip string literals, which contain messages rather than code.
             let code: String = code.flat_map(|line| line.split('"').step_by(2)).collect();
-            for word in newer {
-                assert!(!code.contains(word), "`{word}` is newer than they are: {code}");
+            for syntax in modern {
+                assert!(!code.contains(syntax), "old browsers cannot parse `{syntax}`: {code}");
             }
             count += 1;
         }
@@ -99,28 +102,28 @@ mod tests {
     }
 
     #[test]
-    fn a_hash_is_what_browsers_compute() {
-        // The example of the specification (CSP 3, §8.3).
+    fn hashes_match_the_specification() {
+        // The example from the specification (CSP 3, §8.3).
         let page = "<script>alert('Hello, world.');</script>";
         let expected = "'sha256-qznLcsROx4GACP2dm0UCKCzCG+HiZ1guq6ZZDob/Tng='";
         assert!(policy(&hashes([page].into_iter())).contains(expected));
     }
 
     #[test]
-    fn the_recipes_in_the_docs_have_the_policy_of_this_page() {
+    fn the_documented_policy_is_current() {
         let policy = for_pages_in(&project::root()).expect("the page can be read");
         let recipes = fs::read_to_string(project::root().join(super::super::files::RECIPES));
-        let recipes = recipes.expect("the recipes are there");
+        let recipes = recipes.expect("the doc page exists");
         let found = recipes.matches(&policy).count();
         assert!(
             found >= 2,
-            "`cargo xtask dist` writes it into {}: {policy}",
+            "run `cargo xtask dist` to write the current policy into {}: {policy}",
             super::super::files::RECIPES
         );
         assert_eq!(
             recipes.matches("default-src").count(),
             found,
-            "another policy stands there, too"
+            "the docs also contain an outdated policy"
         );
     }
 }

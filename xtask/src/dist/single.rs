@@ -1,8 +1,8 @@
-//! The built page as one HTML file that opens by a double-click: no server, no network.
+//! Bundles the built page into one HTML file that works without a server or a network.
 //!
-//! It works on whatever lies in the folder: each file goes into the page, compressed, and a script
-//! ([`SHIM`]) gives it to whoever asks for it by its relative address. What the browser itself would
-//! fetch, before any script can step in, is written into the page as `data:` addresses or taken out.
+//! Every file in the directory is compressed and embedded in the page, and a script ([`SHIM`])
+//! serves it to code that requests its relative URL. Resources that the browser fetches before any
+//! script can intercept them are inlined as `data:` URLs or disabled.
 
 use std::{fs, path::Path};
 
@@ -10,53 +10,56 @@ use anyhow::{Context, Result, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use static_site::media_type;
 
-use super::{files::files_in, pack, policy};
+use super::{compress, files::files_in, policy};
 use crate::project;
 
-/// The script that gives out the files, see there.
+/// The script that serves the embedded files.
 const SHIM: &str = "static/single/files.js";
 
-/// Puts all that lies in the folder into its `index.html`, which is returned.
+/// Returns the directory's `index.html` with all other files embedded.
 ///
 /// # Errors
-/// When a file cannot be read, or the page has no head or body to put something into.
+/// Fails if a file cannot be read, or the page has no `<head>` or module script.
 pub fn bundle(dist: &Path) -> Result<String> {
-    let html = fs::read_to_string(dist.join("index.html")).context("there is no built page")?;
+    let html =
+        fs::read_to_string(dist.join("index.html")).context("cannot read dist/index.html")?;
     let shim = fs::read_to_string(project::root().join(SHIM)).context(SHIM)?;
     ensure!(
         html.contains("<head>") && html.contains("<script type=\"module\">"),
-        "no page as expected"
+        "dist/index.html has no <head> or no module script"
     );
     let mut page = html.replacen("<html ", "<html data-single ", 1);
-    // Kept as a note of where the program is; nothing is fetched for it.
+    // Keep the links so that the loader can find the file names, but stop the browser from fetching
+    // them.
     for kind in ["modulepreload", "preload"] {
         page = page.replace(&format!("rel=\"{kind}\""), &format!("rel=\"embedded-{kind}\""));
     }
-    // A browser imports nothing from beside a file; the script does it instead.
+    // Browsers do not import modules from `file:` URLs, so the shim handles imports.
     page = page.replace("import(", "embedded.module(");
     let mut files = Vec::new();
     for name in files_in(dist)?.into_iter().filter(|name| name != "index.html") {
         let bytes = fs::read(dist.join(&name)).with_context(|| name.clone())?;
         let is_inlined = inline(&mut page, &name, &bytes);
         if !is_inlined {
-            let packed = BASE64_STANDARD.encode(pack::gzip(&bytes)?);
+            let packed = BASE64_STANDARD.encode(compress::gzip(&bytes)?);
             let kind = media_type(Path::new(&name));
             files.push(format!("{name:?}:{{\"type\":{kind:?},\"packed\":{packed:?}}}"));
         }
     }
-    // The program is loaded by a module, which runs when the whole page is read: after these.
-    let carried = format!(
+    // The app starts from a module script, which runs after the whole document is parsed and so
+    // after these.
+    let embedded = format!(
         "<script type=\"application/json\" id=\"embedded-files\">{{{}}}</script>\n<script>{shim}</script>\n</body>",
         files.join(",\n")
     );
-    let page = page.replacen("</body>", &carried, 1);
-    let rule = policy::for_single(&page);
-    let meta = format!("<head>\n<meta http-equiv=\"Content-Security-Policy\" content=\"{rule}\">");
+    let page = page.replacen("</body>", &embedded, 1);
+    let csp = policy::for_single(&page);
+    let meta = format!("<head>\n<meta http-equiv=\"Content-Security-Policy\" content=\"{csp}\">");
     Ok(page.replacen("<head>", &meta, 1))
 }
 
-/// Writes a file into the page where the browser would ask for it by itself: pictures in links and
-/// fonts in styles. Whether there was such a place.
+/// Inlines a file wherever the browser would fetch it on its own: icons in links and fonts in
+/// styles. Returns whether the page had such a reference.
 fn inline(page: &mut String, name: &str, bytes: &[u8]) -> bool {
     let data =
         format!("data:{};base64,{}", media_type(Path::new(name)), BASE64_STANDARD.encode(bytes));
@@ -84,9 +87,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_is_left_that_the_browser_would_fetch() {
+    fn the_bundle_has_no_external_references() {
         let dist = env::temp_dir().join(format!("raft-workshop-single-{}", process::id()));
-        fs::create_dir_all(dist.join("texts")).expect("a temporary folder can be made");
+        fs::create_dir_all(dist.join("texts")).expect("the temporary directory is writable");
         let page = "<!doctype html><html lang=\"en\"><head><link rel=\"preload\" href=\"f.woff2\">\
             <style>@font-face { src: url(\"f.woff2\"); }</style>\
             <link rel=\"icon\" href=\"./i.svg\"/><link rel=\"modulepreload\" href=\"./p.js\"></head>\
@@ -98,10 +101,10 @@ mod tests {
             ("texts/ru.txt", "да"),
             ("p.js", "export {}"),
         ] {
-            fs::write(dist.join(name), text).expect("it can be written");
+            fs::write(dist.join(name), text).expect("the file is writable");
         }
-        let single = bundle(&dist).expect("all files are there");
-        fs::remove_dir_all(&dist).expect("what we made can be removed");
+        let single = bundle(&dist).expect("all files exist");
+        fs::remove_dir_all(&dist).expect("the directory is removable");
         assert!(single.contains("url(\"data:font/woff2;base64,Zm9udA==\")"), "{single}");
         assert!(single.contains("href=\"data:image/svg+xml;base64,"), "{single}");
         assert!(single.contains("rel=\"embedded-modulepreload\" href=\"./p.js\""), "{single}");

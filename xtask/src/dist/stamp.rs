@@ -1,5 +1,5 @@
-//! Whether `dist/` is what the project gives as it is now. Trunk does not ask: it optimizes all programs anew each
-//! time, which takes more than a minute.
+//! Hashes the sources to detect whether `dist/` is up to date. Trunk has no such check: it
+//! optimizes every module on each build, which takes over a minute.
 
 use std::{
     fs, io,
@@ -8,10 +8,11 @@ use std::{
 
 use sha2::{Digest, Sha256};
 
-/// Folders of which nothing goes into the page, besides hidden ones. All else is taken to.
-const APART: [&str; 6] = ["target", "dist", "tests", "benches", "docs", "cli"];
+/// The directories that do not affect the page. Hidden entries are skipped too, except for
+/// `.cargo`.
+const IGNORED: [&str; 6] = ["target", "dist", "tests", "benches", "docs", "cli"];
 
-/// A hash of the names and contents of the files in a folder and below.
+/// Hashes the names and contents of all files under `folder`.
 pub(super) fn of(folder: &Path) -> io::Result<Vec<u8>> {
     let entries = fs::read_dir(folder)?.map(|entry| Ok(entry?.path()));
     let mut paths: Vec<PathBuf> = entries.collect::<io::Result<_>>()?;
@@ -19,7 +20,7 @@ pub(super) fn of(folder: &Path) -> io::Result<Vec<u8>> {
     let mut hash = Sha256::new();
     for path in paths {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        if (name == ".cargo" || !name.starts_with('.')) && !APART.contains(&&*name) {
+        if (name == ".cargo" || !name.starts_with('.')) && !IGNORED.contains(&&*name) {
             hash.update(name.as_bytes());
             hash.update(if path.is_dir() { of(&path)? } else { fs::read(&path)? });
         }
@@ -32,7 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_changes_with_a_source_and_not_with_a_test() -> io::Result<()> {
+    fn changes_with_sources_but_not_with_tests() -> io::Result<()> {
         let root = std::env::temp_dir().join(format!("raft-workshop-stamp-{}", std::process::id()));
         let with = |folder: &str, text: &str| {
             fs::create_dir_all(root.join(folder))?;

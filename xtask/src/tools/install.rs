@@ -1,8 +1,8 @@
-//! Installing what is missing.
+//! Installs missing prerequisites.
 //!
-//! Every installation says what it does and how long it may take. A tool is built in a folder
-//! of its own and moved to its place when it works, so that an interrupted installation leaves
-//! nothing that is believed later.
+//! Every installation prints what it is doing and how long it may take. A tool is built in a
+//! scratch directory and only moved into place once it works, so an interrupted installation is
+//! never mistaken for a complete one.
 
 use std::{
     fs::{self, File},
@@ -16,34 +16,34 @@ use anyhow::{Context, Result, anyhow, bail};
 use super::{Component, Font, NODE, System, Tool, ToolSource, tool_folder};
 use crate::shell;
 
-/// The advice given when a download fails.
-const NETWORK_REMEDY: &str = "the lines above tell why; if the network was missing, \
-                              connect this machine and run the command again";
+/// The hint that is shown when a download fails.
+const NETWORK_HINT: &str = "see the output above; if you are offline, connect and try again";
 
-/// A quick build: these programs start other programs, they compute little themselves.
+/// Settings for a fast build. These tools mostly start other programs, so they gain little from
+/// optimization.
 const QUICK_BUILD: [(&str, &str); 3] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
     ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16"),
 ];
 
-/// Makes sure that the compiler can compile for a platform.
+/// Ensures that a compilation target is installed.
 ///
 /// # Errors
-/// When it cannot and rustup does not help.
+/// Fails if it is missing and rustup cannot add it.
 pub fn target(target: &str) -> Result<()> {
     let library =
         shell::output(Command::new("rustc").args(["--print", "target-libdir", "--target", target]));
     if library.is_some_and(|path| Path::new(path.trim()).is_dir()) {
         return Ok(());
     }
-    rustup(&format!("the compiler's target {target}"), &["target", "add", target])
+    rustup(&format!("the {target} target"), &["target", "add", target])
 }
 
-/// Makes sure that a companion of the compiler is there.
+/// Ensures that a toolchain component is installed.
 ///
 /// # Errors
-/// When it is not and rustup does not help.
+/// Fails if it is missing and rustup cannot add it.
 pub fn component(component: &Component) -> Result<()> {
     if shell::succeeds(shell::cargo().args([component.subcommand, "--version"])) {
         return Ok(());
@@ -54,21 +54,21 @@ pub fn component(component: &Component) -> Result<()> {
 fn rustup(what: &str, arguments: &[&str]) -> Result<()> {
     if shell::find("rustup").is_none() {
         bail!(
-            "{what} is missing, and rustup, which would add it, is not installed; \
-             install Rust with rustup, or add it the way your Rust was installed"
+            "{what} is missing and rustup is not installed; \
+             install Rust with rustup, or add it with the tool that installed your Rust"
         );
     }
-    say!("Adding {what} with rustup (some seconds, once).");
+    say!("Adding {what} with rustup (one time, a few seconds).");
     shell::run(Command::new("rustup").args(arguments))
-        .with_context(|| format!("{what} could not be added; {NETWORK_REMEDY}"))
+        .with_context(|| format!("cannot add {what}; {NETWORK_HINT}"))
 }
 
-/// Makes sure that programs of the operating system are there.
+/// Ensures that a system package is installed.
 ///
 /// # Errors
-/// When they are not, and this is not Debian or we may not install packages.
+/// Fails if it is missing, unless we run as root on Debian and can install it.
 pub fn system(system: &System) -> Result<()> {
-    // Debian has servers where only root looks for programs; the tests look there, too.
+    // Debian installs servers in /usr/sbin, which is only in root's PATH. The tests look there too.
     if shell::find(system.program).is_some()
         || Path::new("/usr/sbin").join(system.program).is_file()
     {
@@ -80,12 +80,12 @@ pub fn system(system: &System) -> Result<()> {
     debian_packages(system.what, system.packages)
 }
 
-/// Makes sure that programs of the operating system can be called, without installing them. Returns
-/// what goes in front of the search path to find them. On Debian they are unpacked even where some are
-/// installed: those may lack a module.
+/// Makes a system package available without installing it, and returns the directories to prepend
+/// to `PATH`. On Debian the package is unpacked even if it is already installed, because the
+/// installed copy may lack a module.
 ///
 /// # Errors
-/// When Debian's packages can't be fetched; on other systems, when the programs are missing.
+/// Fails on Debian if the download fails, and on other systems if the program is missing.
 pub fn unpacked(system: &System) -> Result<Vec<PathBuf>> {
     if !is_debian() {
         return shell::find(system.program).map(|_| Vec::new()).ok_or_else(|| missing(system));
@@ -94,11 +94,9 @@ pub fn unpacked(system: &System) -> Result<Vec<PathBuf>> {
     let scratch = Scratch::of(&home)?;
     let _lock = scratch.lock()?;
     if !home.is_dir() {
-        say!("Unpacking Debian's {system} (some seconds, once) into {}.", home.display());
+        say!("Unpacking Debian's {system} into {} (one time, a few seconds).", home.display());
         unpack(system.packages, &scratch).with_context(|| {
-            format!(
-                "{system} could not be fetched; that takes a network, and `sudo apt-get update`"
-            )
+            format!("cannot download {system}; check the network and run `sudo apt-get update`")
         })?;
         scratch.move_to(&home)?;
     }
@@ -106,7 +104,7 @@ pub fn unpacked(system: &System) -> Result<Vec<PathBuf>> {
 }
 
 fn unpack(packages: &[&str], scratch: &Scratch) -> Result<()> {
-    // Only the administrator may renew the lists, and a new machine has none.
+    // A fresh machine has no package lists, and only root can update them.
     if shell::is_root() {
         apt_get(&["update", "--quiet"])?;
     }
@@ -124,17 +122,16 @@ fn unpack(packages: &[&str], scratch: &Scratch) -> Result<()> {
 
 fn missing(system: &System) -> anyhow::Error {
     anyhow!(
-        "{system} is missing; install it with your system's package manager, \
-         so that `{}` is on the search path",
+        "{system} is missing; install it with your package manager so that `{}` is in PATH",
         system.program
     )
 }
 
-/// Makes sure that Debian has this font, or another one for its language. Other systems are left as they
-/// are: a test in the browser tells if they have none.
+/// Ensures that Debian has a font for the language. Other systems are left alone: a browser test
+/// reports a missing font.
 ///
 /// # Errors
-/// When it is missing and we may not install packages.
+/// Fails if the font is missing and cannot be installed.
 pub fn font(font: &Font) -> Result<()> {
     let found = shell::output(Command::new("fc-list").arg(format!(":lang={}", font.language)));
     if !is_debian() || found.is_some_and(|fonts| !fonts.is_empty()) {
@@ -151,11 +148,11 @@ fn debian_packages(what: &str, packages: &[&str]) -> Result<()> {
              `sudo apt-get update && sudo apt-get install {names}`"
         );
     }
-    say!("Installing {names} with apt-get (1 or 2 minutes, once).");
+    say!("Installing {names} with apt-get (one time, 1 to 2 minutes).");
     let install = ["install", "--quiet", "--yes", "--no-install-recommends"];
     apt_get(&["update", "--quiet"])
         .and_then(|()| apt_get(&[&install, packages].concat()))
-        .with_context(|| format!("{what} could not be installed; {NETWORK_REMEDY}"))
+        .with_context(|| format!("cannot install {what}; {NETWORK_HINT}"))
 }
 
 fn apt_get(arguments: &[&str]) -> Result<()> {
@@ -167,32 +164,32 @@ fn is_debian() -> bool {
     release.lines().any(|line| line == "ID=debian") && shell::find("apt-get").is_some()
 }
 
-/// Installs a tool into its folder.
+/// Installs a tool into `home`.
 ///
 /// # Errors
-/// When it cannot be fetched or built, or does not run afterwards.
+/// Fails if the tool cannot be downloaded or built, or does not run afterwards.
 pub fn tool(tool: &Tool, version: &str, home: &Path) -> Result<()> {
     if matches!(tool.source, ToolSource::Npm) {
         system(&NODE)?;
     }
     let scratch = Scratch::of(home)?;
     let _lock = scratch.lock()?;
-    // Another clone may have installed it while we waited for the lock.
+    // Another checkout may have installed it while we waited for the lock.
     if tool.is_in(home, version) {
         return Ok(());
     }
     say!(
-        "Installing {} {version}, which {} ({}, once), into {}.",
+        "Installing {} {version}, which {}, into {} (one time, {}).",
         tool.name,
         tool.purpose,
-        tool.takes,
-        home.display()
+        home.display(),
+        tool.install_time
     );
     let start = Instant::now();
     fetch(tool, version, &scratch)
-        .with_context(|| format!("{} {version} could not be installed", tool.name))?;
+        .with_context(|| format!("cannot install {} {version}", tool.name))?;
     if !tool.is_in(&scratch.part, version) {
-        bail!("{} was installed but does not run as version {version}", tool.name);
+        bail!("{} was installed but does not report version {version}", tool.name);
     }
     scratch.move_to(home)?;
     say!("Installed {} {version} in {} s.", tool.name, start.elapsed().as_secs());
@@ -202,7 +199,7 @@ pub fn tool(tool: &Tool, version: &str, home: &Path) -> Result<()> {
 fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
     remove(&scratch.part)?;
     fs::create_dir_all(&scratch.part)
-        .with_context(|| format!("cannot make {}", scratch.part.display()))?;
+        .with_context(|| format!("cannot create {}", scratch.part.display()))?;
     let mut command = match tool.source {
         ToolSource::Crate { is_on_conda_forge: true, .. }
             if conda_install(tool.name, version, &scratch.part) =>
@@ -214,11 +211,11 @@ fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
         }
         ToolSource::Npm => npm_install(tool.name, version, &scratch.part),
     };
-    shell::run(&mut command).context(NETWORK_REMEDY)
+    shell::run(&mut command).context(NETWORK_HINT)
 }
 
-/// Fetches a program that conda-forge has built. Returns whether it came: nobody needs to have
-/// micromamba, and without the program it is built here.
+/// Tries to install a prebuilt binary from conda-forge and returns whether that worked. micromamba
+/// is optional: without it, the caller builds the tool from source.
 fn conda_install(name: &str, version: &str, folder: &Path) -> bool {
     let mut command = Command::new("micromamba");
     command.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
@@ -226,8 +223,8 @@ fn conda_install(name: &str, version: &str, folder: &Path) -> bool {
     shell::succeeds(&mut command)
 }
 
-/// Leaves out the default features: they are for downloads of Trunk's own and for encrypted
-/// connections, neither of which we use, and they double the time.
+/// Returns the `cargo install` command. It disables the default features, which add Trunk's own
+/// downloader and TLS. We use neither, and they double the build time.
 fn cargo_install(
     name: &str,
     version: &str,
@@ -243,7 +240,7 @@ fn cargo_install(
     }
     command.arg("--root").arg(&scratch.part).arg("--target-dir").arg(&scratch.build);
     command.envs(QUICK_BUILD);
-    // Spares the advice to put the place on the search path, which is not for the user.
+    // Suppresses Cargo's advice to add the scratch directory to PATH.
     shell::prepend_path(&mut command, &[scratch.part.join("bin")]);
     command
 }
@@ -256,37 +253,38 @@ fn npm_install(name: &str, version: &str, folder: &Path) -> Command {
     command
 }
 
-/// The working places of one installation, beside the tool's final folder.
+/// The scratch paths of one installation, next to the tool's final directory.
 struct Scratch {
-    /// Where the tool is put together.
+    /// The directory in which the tool is assembled.
     part: PathBuf,
-    /// Where apt downloads, or cargo builds: an interrupted build goes on from there.
+    /// The directory in which apt downloads or Cargo builds. An interrupted build resumes from it.
     build: PathBuf,
     lock: PathBuf,
 }
 
 impl Scratch {
     fn of(home: &Path) -> Result<Scratch> {
-        let name = home.file_name().context("a tool's folder has a name")?;
+        let name = home.file_name().context("the tool directory has no name")?;
         let folder = home.with_file_name(".partial");
         fs::create_dir_all(&folder)
-            .with_context(|| format!("tools cannot be kept: cannot make {}", folder.display()))?;
-        let with = |ending| {
+            .with_context(|| format!("cannot create the tool directory {}", folder.display()))?;
+        let with = |suffix| {
             let mut name = name.to_os_string();
-            name.push(ending);
+            name.push(suffix);
             folder.join(name)
         };
         Ok(Scratch { part: with(""), build: with(".build"), lock: with(".lock") })
     }
 
-    /// Waits until no other clone installs the same tool. The lock ends with the file.
+    /// Waits until no other checkout is installing the same tool. Dropping the file releases the
+    /// lock.
     fn lock(&self) -> Result<File> {
         File::create(&self.lock)
             .and_then(|file| file.lock().map(|()| file))
             .with_context(|| format!("cannot lock {}", self.lock.display()))
     }
 
-    /// Moves the finished tool to its place and cleans up.
+    /// Moves the finished tool into place and cleans up.
     fn move_to(&self, home: &Path) -> Result<()> {
         remove(home)?;
         fs::rename(&self.part, home)
@@ -295,7 +293,7 @@ impl Scratch {
     }
 }
 
-/// Removes a folder, if it is there.
+/// Removes a directory if it exists.
 fn remove(folder: &Path) -> Result<()> {
     if !folder.exists() {
         return Ok(());

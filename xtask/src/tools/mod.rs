@@ -1,10 +1,12 @@
-//! The external tools that the commands need, and how they are installed.
+//! The external tools that the commands need.
 //!
-//! The tables below name every tool with its version. [`Toolbox::with`](crate::toolbox::Toolbox::with) makes sure that what a
-//! command needs is there: it uses what it finds on the search path in the very version, and
-//! installs the rest, once, into a tool folder in the user's cache that all clones share.
+//! Every tool is declared below with its version. [`Toolbox::with`](toolbox::Toolbox::with) uses a
+//! tool from `PATH` if the version matches exactly. Otherwise it installs the tool once into the
+//! user's cache directory, which all checkouts share.
 
-pub mod install;
+mod install;
+pub mod toolbox;
+pub mod trunk;
 mod version;
 
 use std::{
@@ -17,82 +19,82 @@ use anyhow::{Context, Result, bail};
 
 use crate::shell;
 
-/// One thing a command cannot do without.
+/// A prerequisite of a command.
 #[derive(Clone, Copy)]
 pub enum Need {
-    /// A platform to compile for, brought by rustup.
+    /// A compilation target, installed by rustup.
     Target(&'static str),
-    /// A companion of the compiler, brought by rustup.
+    /// A toolchain component, installed by rustup.
     Component(&'static Component),
-    /// A program or package in one version, kept in the tool folder.
+    /// A specific version of a program or package, installed in the tool directory.
     Tool(&'static Tool),
-    /// Programs of the operating system.
+    /// A system package.
     System(&'static System),
-    /// Programs of the operating system that Debian would start as a service, open to the network. They are
-    /// unpacked into the tool folder instead of being installed.
+    /// A system package that Debian would start as a network-facing service. It is unpacked into
+    /// the tool directory instead of being installed.
     Unpacked(&'static System),
-    /// A font that Debian has only when it is asked for.
+    /// A font that Debian does not install by default.
     Font(&'static Font),
 }
 
-/// A companion of the compiler.
+/// A toolchain component.
 pub struct Component {
-    /// Its name for rustup.
+    /// The name that rustup uses.
     pub name: &'static str,
-    /// The cargo subcommand that it brings.
+    /// The Cargo subcommand that it provides.
     pub subcommand: &'static str,
 }
 
-/// A program or package in one version.
+/// A specific version of a program or package.
 pub struct Tool {
-    /// Its name in the registry that it comes from.
+    /// The package name in its registry.
     pub name: &'static str,
     version: Version,
     source: ToolSource,
-    /// The programs it brings that tell their version; none for a package that is only read.
+    /// The binaries whose `--version` is checked. Empty if there are none to check.
     programs: &'static [&'static str],
-    /// Its purpose, as the end of a sentence.
+    /// A phrase that completes "Installing NAME, which …".
     purpose: &'static str,
-    /// How long the installation may take.
-    takes: &'static str,
+    /// A rough estimate to show to the user.
+    install_time: &'static str,
 }
 
-/// Which version of a tool is wanted.
+/// The required version of a tool.
 enum Version {
-    /// This one.
+    /// Exactly this version.
     Pinned(&'static str),
-    /// The one that this package has in Cargo.lock.
+    /// The version that the named package has in Cargo.lock.
     Locked(&'static str),
 }
 
-/// Where a tool comes from.
+/// The registry that a tool is installed from.
 enum ToolSource {
-    /// A Rust crate, built here with these features; with the versions of its own lock file or with
-    /// the newest. Where micromamba is at hand, conda-forge spares the build of those it has.
+    /// A Rust crate, built with the given features and optionally with its own lock file. If it is
+    /// on conda-forge and micromamba is installed, the prebuilt binary is used instead.
     Crate { locked: bool, features: &'static str, is_on_conda_forge: bool },
-    /// A package of npm.
+    /// An npm package.
     Npm,
 }
 
-/// Programs of the operating system.
+/// A system package.
 pub struct System {
-    /// Their name, for the message when they are missing.
+    /// The name to use in messages.
     what: &'static str,
     /// The program to look for.
     program: &'static str,
-    /// The Debian packages that bring it and what it needs.
+    /// The Debian packages to install.
     packages: &'static [&'static str],
 }
 
-/// A font of the operating system.
+/// A system font.
 pub struct Font {
-    /// The language that it has letters for, as fontconfig calls it.
+    /// The language it covers, as a fontconfig tag.
     language: &'static str,
-    /// The Debian package that brings it.
+    /// The Debian package to install.
     package: &'static str,
 }
 
-/// The platform the page is compiled for.
+/// The page's compilation target.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 pub static RUSTFMT: Component = Component { name: "rustfmt", subcommand: "fmt" };
@@ -105,7 +107,7 @@ pub static TRUNK: Tool = Tool {
     source: ToolSource::Crate { locked: true, features: "", is_on_conda_forge: true },
     programs: &["trunk"],
     purpose: "builds and serves the page",
-    takes: "some seconds with micromamba, else about 3 minutes on 2 cores",
+    install_time: "a few seconds with micromamba, otherwise about 3 minutes on 2 cores",
 };
 
 pub static WASM_BINDGEN: Tool = Tool {
@@ -113,8 +115,8 @@ pub static WASM_BINDGEN: Tool = Tool {
     version: Version::Locked("wasm-bindgen"),
     source: ToolSource::Crate { locked: false, features: "", is_on_conda_forge: false },
     programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
-    purpose: "joins WebAssembly and the page",
-    takes: "about 1 minute on 2 cores",
+    purpose: "generates the JavaScript bindings",
+    install_time: "about 1 minute on 2 cores",
 };
 
 pub static WASM_SPLIT: Tool = Tool {
@@ -122,8 +124,8 @@ pub static WASM_SPLIT: Tool = Tool {
     version: Version::Pinned("0.2.4"),
     source: ToolSource::Crate { locked: true, features: "build-binary", is_on_conda_forge: false },
     programs: &[],
-    purpose: "parts the program in two files",
-    takes: "about 1 minute on 2 cores",
+    purpose: "splits the WebAssembly module in two",
+    install_time: "about 1 minute on 2 cores",
 };
 
 pub static WASM_OPT: Tool = Tool {
@@ -131,8 +133,8 @@ pub static WASM_OPT: Tool = Tool {
     version: Version::Pinned("132.0.0"),
     source: ToolSource::Npm,
     programs: &["wasm-opt"],
-    purpose: "makes the release small",
-    takes: "some seconds",
+    purpose: "shrinks the release build",
+    install_time: "a few seconds",
 };
 
 pub static AXE: Tool = Tool {
@@ -140,8 +142,8 @@ pub static AXE: Tool = Tool {
     version: Version::Pinned("4.14.1"),
     source: ToolSource::Npm,
     programs: &[],
-    purpose: "checks that everybody can use the page",
-    takes: "some seconds",
+    purpose: "checks the page's accessibility",
+    install_time: "a few seconds",
 };
 
 pub static BROWSER: System = System {
@@ -150,7 +152,7 @@ pub static BROWSER: System = System {
     packages: &["chromium", "chromium-driver", "chromium-headless-shell", "fonts-dejavu"],
 };
 
-/// Without it Chinese is laid out as empty boxes, about a third as wide as its characters.
+/// Without this font, Chinese text renders as empty boxes about a third of the proper width.
 pub static CHINESE_FONT: Font = Font { language: "zh-cn", package: "fonts-wqy-microhei" };
 
 pub static NATS: System =
@@ -172,10 +174,11 @@ pub static NODE: System =
     System { what: "Node.js with npm", program: "npm", packages: &["nodejs", "npm"] };
 
 impl Tool {
-    /// The folder that an npm package lives in after [`Toolbox::with`](crate::toolbox::Toolbox::with).
+    /// Returns the directory into which [`Toolbox::with`](toolbox::Toolbox::with) installs this npm
+    /// package.
     ///
     /// # Errors
-    /// When there is no place for tools.
+    /// Fails if the tool directory cannot be determined.
     pub fn package_dir(&self) -> Result<PathBuf> {
         Ok(self.home_of(&self.version()?)?.join("node_modules").join(self.name))
     }
@@ -187,12 +190,12 @@ impl Tool {
         }
     }
 
-    /// The tool's own folder in the tool folder.
+    /// Returns the installation directory for the given version.
     pub fn home_of(&self, version: &str) -> Result<PathBuf> {
         Ok(tool_folder()?.join(format!("{}-{version}", self.name)))
     }
 
-    /// The folder of the programs in the tool's own folder.
+    /// Returns the directory that contains the tool's binaries.
     pub fn programs_in(&self, home: &Path) -> PathBuf {
         match self.source {
             ToolSource::Crate { .. } => home.join("bin"),
@@ -200,8 +203,8 @@ impl Tool {
         }
     }
 
-    /// Whether the tool is installed in a folder and works. An installation is moved to its
-    /// place when it is complete, so that for what cannot be run its presence is enough.
+    /// Returns whether a working copy of the tool is installed in `home`. Installations are moved
+    /// into place atomically, so a package without binaries only has to exist.
     pub fn is_in(&self, home: &Path, version: &str) -> bool {
         let folder = self.programs_in(home);
         let present = match self.source {
@@ -230,7 +233,7 @@ impl fmt::Display for System {
     }
 }
 
-/// The folder that holds the tools: `RAFT_WORKSHOP_TOOLS`, or one in the user's cache.
+/// Returns the tool directory: `RAFT_WORKSHOP_TOOLS` if set, or else one in the user's cache.
 fn tool_folder() -> Result<PathBuf> {
     let set = |name| env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
     let folder = set("RAFT_WORKSHOP_TOOLS").or_else(|| {
@@ -238,29 +241,29 @@ fn tool_folder() -> Result<PathBuf> {
         Some(cache.join("raft-workshop"))
     });
     let Some(folder) = folder else {
-        bail!("there is no home folder to keep tools in; set RAFT_WORKSHOP_TOOLS to a folder")
+        bail!("cannot find a home directory for the tools; set RAFT_WORKSHOP_TOOLS")
     };
     std::path::absolute(&folder)
-        .with_context(|| format!("{} cannot hold the tools", folder.display()))
+        .with_context(|| format!("invalid tool directory {}", folder.display()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// Trunk takes what we put on the search path only in the version that its file names.
+    /// Trunk only uses a tool from `PATH` if its version matches Trunk.toml.
     #[test]
-    fn trunk_asks_for_the_versions_that_we_install() {
-        let asked = |tool| version::in_trunk_toml(tool).expect("Trunk.toml names it");
-        let locked = version::locked("wasm-bindgen").expect("it is locked");
-        assert_eq!(asked("wasm_bindgen"), locked, "Trunk.toml has to follow Cargo.lock");
+    fn trunk_toml_matches_the_installed_versions() {
+        let required = |tool| version::in_trunk_toml(tool).expect("the tool is in Trunk.toml");
+        let locked = version::locked("wasm-bindgen").expect("the package is in Cargo.lock");
+        assert_eq!(required("wasm_bindgen"), locked, "update Trunk.toml to match Cargo.lock");
         let Version::Pinned(binaryen) = WASM_OPT.version else { panic!("wasm-opt is pinned") };
         let release = format!("version_{}", binaryen.trim_end_matches(".0.0"));
-        assert_eq!(asked("wasm_opt"), release, "Trunk.toml has to follow the table of tools");
+        assert_eq!(required("wasm_opt"), release, "update Trunk.toml to match WASM_OPT");
     }
 
     #[test]
-    fn a_tool_is_not_believed_before_it_runs() {
+    fn a_missing_tool_is_not_installed() {
         assert!(!TRUNK.is_in(Path::new("/no/such/folder"), "0.21.14"));
         assert!(!AXE.is_in(Path::new("/no/such/folder"), "4.14.1"));
     }

@@ -1,4 +1,4 @@
-//! Reading versions: of programs, of Cargo.lock and of Trunk.toml.
+//! Reads versions from program output, Cargo.lock and Trunk.toml.
 
 use std::fs;
 
@@ -6,14 +6,14 @@ use anyhow::{Context, Result};
 
 use crate::project;
 
-/// The version in what a program prints at `--version`: `trunk 0.21.14`, or `wasm-opt version
-/// 132 (version_132)`.
+/// Extracts the version from `--version` output such as `trunk 0.21.14` or `wasm-opt version 132
+/// (version_132)`.
 pub fn reported(output: &str) -> Option<&str> {
     output.split_whitespace().find(|word| word.starts_with(|first: char| first.is_ascii_digit()))
 }
 
-/// Whether a reported version is the wanted one. A program may leave out zeros at the end: what
-/// comes as `132.0.0` calls itself `132`.
+/// Returns whether a reported version is the wanted one. Trailing zeros may be omitted: package
+/// `132.0.0` reports itself as `132`.
 pub fn agree(reported: &str, wanted: &str) -> bool {
     let rest = wanted.strip_prefix(reported);
     rest.is_some_and(|rest| {
@@ -21,15 +21,14 @@ pub fn agree(reported: &str, wanted: &str) -> bool {
     })
 }
 
-/// The version that a package has in the project's Cargo.lock.
+/// Returns a package's version in the project's Cargo.lock.
 ///
 /// # Errors
-/// When the file cannot be read or does not name the package.
+/// Fails if the file cannot be read or does not list the package.
 pub fn locked(package: &str) -> Result<String> {
     let lock = read("Cargo.lock")?;
-    find_locked(&lock, package).with_context(|| {
-        format!("Cargo.lock does not name {package}; bring the file back with git")
-    })
+    find_locked(&lock, package)
+        .with_context(|| format!("{package} is not in Cargo.lock; restore the file with git"))
 }
 
 fn find_locked(lock: &str, package: &str) -> Option<String> {
@@ -38,19 +37,19 @@ fn find_locked(lock: &str, package: &str) -> Option<String> {
     value_of(lines.next()?, "version")
 }
 
-/// The version that Trunk.toml asks of a tool.
+/// Returns the version of a tool that Trunk.toml requires.
 #[cfg(test)]
 pub fn in_trunk_toml(tool: &str) -> Result<String> {
     let settings = read("Trunk.toml")?;
     let version = settings.lines().find_map(|line| value_of(line, tool));
-    version.with_context(|| format!("Trunk.toml does not name {tool}"))
+    version.with_context(|| format!("{tool} is not in Trunk.toml"))
 }
 
 fn read(file: &str) -> Result<String> {
     fs::read_to_string(project::root().join(file)).with_context(|| format!("cannot read {file}"))
 }
 
-/// The value in a line `key = "value"`.
+/// Parses the value from a `key = "value"` line.
 fn value_of(line: &str, key: &str) -> Option<String> {
     let (name, value) = line.split_once('=')?;
     (name.trim() == key).then(|| value.trim().trim_matches('"').to_owned())
@@ -61,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn programs_report_their_version_in_several_ways() {
+    fn parses_various_version_formats() {
         for (output, version) in [
             ("trunk 0.21.14\n", "0.21.14"),
             ("wasm-bindgen 0.2.130 (1f2e3d4c5)\n", "0.2.130"),
@@ -74,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn zeros_at_the_end_may_be_left_out_and_nothing_else() {
+    fn only_trailing_zeros_may_be_omitted() {
         assert!(agree("132", "132.0.0"));
         assert!(agree("0.21.14", "0.21.14"));
         for (reported, wanted) in
@@ -85,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn a_locked_version_is_found_by_its_whole_name() {
+    fn a_locked_package_must_match_by_full_name() {
         let lock = "[[package]]\nname = \"wasm-bindgen-macro\"\nversion = \"0.2.1\"\n\n\
                     [[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.2\"\n";
         assert_eq!(find_locked(lock, "wasm-bindgen").as_deref(), Some("0.2.2"));

@@ -1,5 +1,5 @@
-//! `cargo xtask lessons`: the lessons of each language read and packed into one file, which Trunk puts
-//! beside the page, and the traces of the debugging course in another.
+//! `cargo xtask lessons`: packs the lessons into one file per language, and the lab's example
+//! traces into another.
 
 use std::{collections::BTreeMap, fs};
 
@@ -9,28 +9,28 @@ use text::Language;
 
 use crate::project;
 
-/// Packs the lessons into the folder `lessons` where Trunk builds the page, or in `dist/`.
+/// Writes the packed files to Trunk's staging directory, or to `dist/` when run by hand.
 ///
 /// # Errors
-/// When an argument is given, or a lesson cannot be read: it is named with the line of its mistake.
+/// Fails if it is given an argument or a lesson is invalid. The error names the file and line.
 pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     if let Some(argument) = arguments.next()? {
         return Err(argument.unexpected().into());
     }
     let folder = project::page_dir().join("lessons");
-    fs::create_dir_all(&folder).with_context(|| format!("no {}", folder.display()))?;
+    fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
     let english = lessons_in("en")?;
     for lang in Language::ALL.map(Language::code) {
-        // English answers for what another language lacks.
+        // A lesson without a translation falls back to English.
         let mut lessons = english.clone();
         lessons.extend(lessons_in(lang)?);
         let packed = Catalog::new(lessons.into_values()).pack();
         fs::write(folder.join(lang).with_extension("txt"), packed)?;
     }
-    fs::write(project::page_dir().join("traces.txt"), traces()?).context("no traces.txt")
+    fs::write(project::page_dir().join("traces.txt"), traces()?).context("cannot write traces.txt")
 }
 
-/// The traces of the course, each with its name in a line before it and an empty one behind it.
+/// Concatenates the lab's traces. Each one is preceded by its name and followed by a blank line.
 fn traces() -> Result<String> {
     let folder = project::root().join("examples/lab/traces");
     let entries = fs::read_dir(&folder).with_context(|| folder.display().to_string())?;
@@ -44,7 +44,7 @@ fn traces() -> Result<String> {
     Ok(traces)
 }
 
-/// All lessons in a language by name, each of which has to be readable.
+/// Parses all lessons of a language and returns them by slug.
 fn lessons_in(lang: &str) -> Result<BTreeMap<String, Lesson>> {
     let mut lessons = BTreeMap::new();
     let folder = project::root().join("static/lessons").join(lang);

@@ -1,5 +1,5 @@
-//! `cargo xtask texts`: the texts of each language read and written as two tables, which Trunk puts
-//! beside the page.
+//! `cargo xtask texts`: compiles each language's catalog into two lookup tables, one for the first
+//! paint and one that is loaded later.
 
 use std::fs;
 
@@ -8,16 +8,16 @@ use text::{Language, TextError};
 
 use crate::project;
 
-/// Writes the tables into the folder `texts` where Trunk builds the page, or in `dist/`.
+/// Writes the tables to `texts/` in Trunk's staging directory, or in `dist/` when run by hand.
 ///
 /// # Errors
-/// When an argument is given, or a file of texts cannot be read: it is named with its mistake.
+/// Fails if it is given an argument or a catalog is invalid.
 pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     if let Some(argument) = arguments.next()? {
         return Err(argument.unexpected().into());
     }
     let folder = project::page_dir().join("texts");
-    fs::create_dir_all(&folder).with_context(|| format!("no {}", folder.display()))?;
+    fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
     for language in Language::ALL {
         let lang = language.code();
         let tables = text::tables(lang, &read_catalog(lang)?)

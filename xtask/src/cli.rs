@@ -1,6 +1,8 @@
-//! `cargo xtask play` and `cargo xtask search`, and the rooms of `cargo xtask serve`: the program
-//! `raft-workshop`, built and run from the project. It is a product, in `cli/`, and none of the commands
-//! here waits for it to build.
+//! Builds and runs the `raft-workshop` binary, for `cargo xtask play`, `cargo xtask search` and the
+//! rooms of `cargo xtask serve`.
+//!
+//! The binary runs as a subprocess so that the other commands do not have to wait for it to
+//! compile.
 
 use std::{
     env::consts::EXE_SUFFIX,
@@ -12,46 +14,45 @@ use lexopt::Parser;
 
 use crate::{project, shell};
 
-/// `raft-workshop play` with these arguments. The process ends as the program does.
+/// Runs `raft-workshop play` and exits with its exit code.
 ///
 /// # Errors
-/// When the program cannot be started.
+/// Fails if Cargo cannot be started.
 pub fn play(arguments: Parser) -> Result<()> {
     run("play", arguments)
 }
 
-/// `raft-workshop search` with these arguments. The process ends as the program does.
+/// Runs `raft-workshop search` and exits with its exit code.
 ///
 /// # Errors
-/// When the program cannot be started.
+/// Fails if Cargo cannot be started.
 pub fn search(arguments: Parser) -> Result<()> {
     run("search", arguments)
 }
 
-/// The host of rooms on this port, without a page.
+/// Starts a room host on the given port.
 ///
 /// # Errors
-/// When it cannot be built or started.
-pub fn rooms(port: u16) -> Result<Child> {
+/// Fails if the binary cannot be built or started.
+pub fn start_room_host(port: u16) -> Result<Child> {
     shell::run(shell::cargo().args(["build", "--quiet", "--package", PACKAGE]))?;
     let program = format!("debug/raft-workshop{EXE_SUFFIX}");
     let mut command = Command::new(project::target_dir().join(program));
     command.args(["serve", "--port", &port.to_string(), "--rooms"]);
-    // It tells where it is, which is of no use here.
+    // Hide the host's own URL: users reach it through Trunk's proxy.
     command.arg(project::target_dir().join("serve.rooms")).stdout(Stdio::null());
     command.spawn().context("cannot start `raft-workshop serve`")
 }
 
-/// The package that the program is in.
 const PACKAGE: &str = "raft-workshop-cli";
 
 fn run(name: &str, mut arguments: Parser) -> Result<()> {
     let status = command(name, arguments.raw_args()?).status().context("cannot start `cargo`")?;
-    // Without a code it was ended by a signal.
+    // There is no exit code if the process was killed by a signal.
     process::exit(status.code().unwrap_or(1))
 }
 
-/// Runs where we are called, as the arguments may name files from there.
+/// Builds the Cargo command. It keeps the working directory, since arguments may be relative paths.
 fn command(name: &str, arguments: impl Iterator<Item = std::ffi::OsString>) -> Command {
     let mut command = shell::cargo_here();
     command.args(["run", "--quiet", "--package", PACKAGE, "--manifest-path"]);
@@ -65,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn all_arguments_are_handed_on() {
+    fn forwards_all_arguments() {
         let command = command("play", ["--trace", "-"].map(Into::into).into_iter());
         let last: Vec<_> = command.get_args().skip_while(|argument| *argument != "--").collect();
         assert_eq!(last, ["--", "play", "--trace", "-"]);

@@ -1,10 +1,10 @@
-//! Trunk, which builds the page.
+//! Runs Trunk, the bundler that builds the page.
 
 use std::{env, process::Command};
 
+use super::toolbox::Toolbox;
 use crate::{
     project,
-    toolbox::Toolbox,
     tools::{self, Need},
 };
 
@@ -24,15 +24,15 @@ pub const NEEDS_RELEASE: &[Need] = &[
     Need::Tool(&tools::WASM_OPT),
 ];
 
-/// A call of Trunk at the top of the project.
+/// Returns a Trunk command that runs in the workspace root.
 pub fn command(toolbox: &Toolbox, subcommand: &str) -> Command {
     let mut command = toolbox.command("trunk");
     command.current_dir(project::root()).arg(subcommand);
-    // Otherwise Trunk asks the network for news of itself.
+    // Otherwise Trunk checks online for a newer version.
     command.env("TRUNK_SKIP_VERSION_CHECK", "true");
-    // Its errors are sentences; where in Trunk they were made helps nobody.
+    // Trunk's error messages are clear enough without a backtrace.
     command.env("RUST_LIB_BACKTRACE", "0");
-    // Trunk reads NO_COLOR as a boolean and stops at the customary `NO_COLOR=1`.
+    // Trunk parses NO_COLOR as a boolean and rejects the customary `NO_COLOR=1`.
     if env::var_os("NO_COLOR").is_some() {
         command.env_remove("NO_COLOR").env("TRUNK_COLOR", "never");
     }

@@ -1,4 +1,5 @@
-//! A call of ourselves that runs beside other work. What it prints is kept until its turn comes.
+//! A second `xtask` process that runs in the background, with its output buffered until we are
+//! ready to print it.
 
 use std::{
     env,
@@ -11,19 +12,20 @@ use std::{
 
 use anyhow::{Context, Result, bail};
 
-/// A program at work, and the lines that it has printed and will print.
-pub struct Beside {
+/// A background process and its combined stdout and stderr.
+pub struct Background {
     process: Child,
     lines: Receiver<String>,
 }
 
-impl Beside {
-    /// Starts `cargo xtask` with these arguments.
+impl Background {
+    /// Starts `cargo xtask` with the given arguments.
     ///
     /// # Errors
-    /// When it cannot be started.
+    /// Fails if the process cannot be started.
     pub fn start(arguments: &[OsString]) -> Result<Self> {
-        let mut command = Command::new(env::current_exe().context("where is this program?")?);
+        let mut command =
+            Command::new(env::current_exe().context("cannot locate the xtask binary")?);
         command.args(arguments);
         Self::spawn(command)
     }
@@ -31,9 +33,9 @@ impl Beside {
     fn spawn(mut command: Command) -> Result<Self> {
         let (reader, writer) = io::pipe()?;
         command.stdout(writer.try_clone()?).stderr(writer);
-        let process = command.spawn().context("cannot start this program once more")?;
+        let process = command.spawn().context("cannot start a second xtask process")?;
         let (sender, lines) = mpsc::channel();
-        // A pipe that nobody reads would stop the program when it is full.
+        // Drain the pipe right away, or the process would block once it is full.
         thread::spawn(move || {
             let mut lines = BufReader::new(reader).split(b'\n').map_while(Result::ok);
             lines.try_for_each(|line| sender.send(String::from_utf8_lossy(&line).into_owned()))
@@ -41,15 +43,16 @@ impl Beside {
         Ok(Self { process, lines })
     }
 
-    /// Hands over each line: those that were kept at once, the others as they come.
+    /// Passes every output line to `each_line`, buffered lines first, and waits for the process to
+    /// exit.
     ///
     /// # Errors
-    /// When the program reports a failure.
+    /// Fails if the process exits unsuccessfully.
     pub fn finish(mut self, mut each_line: impl FnMut(&str)) -> Result<()> {
         self.lines.iter().for_each(|line| each_line(&line));
         let status = self.process.wait()?;
         if !status.success() {
-            bail!("it ended with {status}");
+            bail!("the background process failed ({status})");
         }
         Ok(())
     }
@@ -63,22 +66,22 @@ mod tests {
         let mut command = Command::new("sh");
         command.args(["-c", script]);
         let mut lines = Vec::new();
-        let beside = Beside::spawn(command).expect("there is a shell");
-        let result = beside.finish(|line| lines.push(line.to_owned()));
+        let background = Background::spawn(command).expect("sh is installed");
+        let result = background.finish(|line| lines.push(line.to_owned()));
         (lines, result)
     }
 
     #[test]
-    fn all_that_it_prints_comes_in_order() {
+    fn stdout_and_stderr_arrive_in_order() {
         let (lines, result) = run("echo one; echo two >&2; printf three");
         assert_eq!(lines, ["one", "two", "three"]);
-        result.expect("it succeeds");
+        result.expect("the script succeeds");
     }
 
     #[test]
-    fn its_failure_is_ours() {
+    fn a_nonzero_exit_code_is_an_error() {
         let (lines, result) = run("echo why; exit 3");
         assert_eq!(lines, ["why"]);
-        result.expect_err("it fails");
+        result.expect_err("the script fails");
     }
 }

@@ -1,9 +1,9 @@
-//! `cargo xtask split`: takes what the first picture does without out of the program, into a file of its
-//! own. Trunk calls it when it has built the page.
+//! `cargo xtask split`: moves the code that the first paint does not need into a second WebAssembly
+//! file.
 //!
-//! Trunk has no step for this: it runs `wasm-bindgen` on the whole program, and the splitter needs what
-//! the linker wrote, before `wasm-bindgen`. So a release goes through both here, and what Trunk made of
-//! the program is replaced. `src/main.rs` says where the program is parted.
+//! Trunk cannot do this itself. It runs `wasm-bindgen` on the whole module, while the splitter
+//! needs the linker's output from before that step. For a release, this hook therefore runs both
+//! tools again and replaces Trunk's output. The split point is in `src/main.rs`.
 
 use std::{env, fs, path::Path};
 
@@ -11,17 +11,16 @@ use anyhow::{Context, Result};
 
 use crate::{
     project, shell,
-    toolbox::Toolbox,
-    tools::{self, Need},
+    tools::{self, Need, toolbox::Toolbox},
 };
 
-/// Stands in the script that starts the program, and fetches the rest of it.
+/// The script that fetches the deferred module. It is inlined into the `wasm-bindgen` glue code.
 const LOADER: &str = "static/deferred.js";
 
-/// The loader's name for the file with the deferred part, whose real name has a hash in it.
+/// The loader's placeholder for the deferred module's file name, which contains a hash.
 const DEFERRED_FILE: &str = "page_deferred.wasm";
 
-/// The module from which the program expects the loader.
+/// The import through which the glue code expects to get the loader.
 const LOADER_MODULE: &str = "from \"./__wasm_split.js\"";
 
 const NEEDS: &[Need] = &[
@@ -30,8 +29,8 @@ const NEEDS: &[Need] = &[
     Need::Tool(&tools::WASM_OPT),
 ];
 
-/// The WebAssembly features that the compiler uses. The splitter does not list them in the deferred
-/// part.
+/// The WebAssembly features that rustc uses. The splitter does not record them in the deferred
+/// module, so `wasm-opt` needs them as flags.
 const FEATURES: [&str; 6] = [
     "--enable-bulk-memory",
     "--enable-multivalue",
@@ -41,10 +40,11 @@ const FEATURES: [&str; 6] = [
     "--enable-sign-ext",
 ];
 
-/// Splits the program of the release that Trunk is building; a debug build stays whole.
+/// Splits the release module that Trunk is building. Does nothing for a debug build.
 ///
 /// # Errors
-/// When an argument is given, a tool cannot be had, or the program is not as expected.
+/// Fails if it is given an argument, a tool cannot be installed, or the build output is not as
+/// expected.
 pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     if let Some(argument) = arguments.next()? {
         return Err(argument.unexpected().into());
@@ -54,21 +54,21 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     }
     let toolbox = Toolbox::with(NEEDS)?;
     let page = project::page_dir();
-    let name = program_in(&page)?;
-    // Named after its profile, as `index.html` asks for it, and after the program.
-    let program = project::target_dir().join(tools::WASM_TARGET).join("page/page.wasm");
+    let name = module_name(&page)?;
+    // The directory is the Cargo profile that `index.html` selects, and the file is the binary.
+    let module = project::target_dir().join(tools::WASM_TARGET).join("page/page.wasm");
     let parts = project::target_dir().join("split");
 
     let mut split = toolbox.command("wasm-split-cli");
-    shell::run(split.arg(program).arg(&parts).args(["--out-name", "page"]))?;
+    shell::run(split.arg(module).arg(&parts).args(["--out-name", "page"]))?;
     let mut bindgen = toolbox.command("wasm-bindgen");
     bindgen.args(["--target", "web", "--no-typescript", "--out-name", "page"]);
-    // By these the parts share memory and functions.
+    // The two modules share memory and functions through these exports.
     bindgen.arg("--keep-lld-exports");
     shell::run(bindgen.arg("--out-dir").arg(&parts).arg(parts.join("page.wasm")))?;
 
     let script =
-        fs::read_to_string(parts.join("page.js")).context("wasm-bindgen left no script")?;
+        fs::read_to_string(parts.join("page.js")).context("cannot read wasm-bindgen's page.js")?;
     let loader = fs::read_to_string(project::root().join(LOADER)).context(LOADER)?;
     let loader = loader.replace(DEFERRED_FILE, &format!("{name}_deferred.wasm"));
     fs::write(page.join(format!("{name}.js")), with_loader(&script, &loader)?)?;
@@ -80,22 +80,21 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     Ok(())
 }
 
-/// Trunk's name for the program: `page-84c810752949292a`.
-fn program_in(page: &Path) -> Result<String> {
+/// Returns the hashed name that Trunk gave the module, such as `page-84c810752949292a`.
+fn module_name(page: &Path) -> Result<String> {
     let names = fs::read_dir(page)?.filter_map(|entry| entry.ok()?.file_name().into_string().ok());
-    let mut programs = names.filter_map(|name| {
+    let mut modules = names.filter_map(|name| {
         name.strip_suffix("_bg.wasm").filter(|name| name.starts_with("page-")).map(str::to_owned)
     });
-    programs.next().with_context(|| format!("there is no program in {}", page.display()))
+    modules.next().with_context(|| format!("no page-*_bg.wasm file in {}", page.display()))
 }
 
-/// The script that starts the program, with the loader in the place of the module that it would import:
-/// one file less to wait for.
+/// Replaces the import of the loader with the loader's source, which saves one request.
 fn with_loader(script: &str, loader: &str) -> Result<String> {
     let import = script.lines().find(|line| line.contains(LOADER_MODULE));
-    let import = import.context("the program asks for no deferred part")?;
+    let import = import.context("page.js does not import the deferred module")?;
     let name = import.strip_prefix("import * as ").and_then(|rest| rest.split(' ').next());
-    let name = name.with_context(|| format!("`{import}` is not as expected"))?;
+    let name = name.with_context(|| format!("unexpected import statement `{import}`"))?;
     Ok(script.replacen(import, &format!("const {name} = {};", loader.trim_end()), 1))
 }
 
@@ -104,10 +103,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_loader_stands_where_it_was_imported() {
+    fn the_loader_replaces_its_import() {
         let script = "import * as import1 from \"./__wasm_split.js\"\nlet wasm;\nuse(import1);\n";
-        let filled = with_loader(script, "{ load() {} }\n").expect("it is imported");
+        let filled = with_loader(script, "{ load() {} }\n").expect("the script has the import");
         assert_eq!(filled, "const import1 = { load() {} };\nlet wasm;\nuse(import1);\n");
-        with_loader("let wasm;", "{}").expect_err("nothing is imported");
+        with_loader("let wasm;", "{}").expect_err("the script has no import");
     }
 }

@@ -1,25 +1,23 @@
-//! The tools that a command asked for, installed if they were missing.
+//! Provides the tools that a command needs, installing the missing ones.
 
 use std::{path::PathBuf, process::Command};
 
 use anyhow::Result;
 
-use crate::{
-    shell,
-    tools::{Need, Tool, install},
-};
+use super::{Need, Tool, install};
+use crate::shell;
 
-/// The tools a command asked for, ready to be called.
+/// A set of installed tools.
 pub struct Toolbox {
-    /// Folders that go in front of the search path.
+    /// The directories to prepend to `PATH`.
     folders: Vec<PathBuf>,
 }
 
 impl Toolbox {
-    /// Makes sure that everything needed is there.
+    /// Ensures that all prerequisites are installed.
     ///
     /// # Errors
-    /// When something is missing and cannot be installed; the sentence names it and the remedy.
+    /// Fails if one is missing and cannot be installed. The error says how to install it by hand.
     pub fn with(needs: &[Need]) -> Result<Toolbox> {
         let mut toolbox = Toolbox { folders: Vec::new() };
         for need in needs {
@@ -35,21 +33,21 @@ impl Toolbox {
         Ok(toolbox)
     }
 
-    /// A call of a program from the box.
+    /// Returns a command that runs one of the tools.
     pub fn command(&self, program: &str) -> Command {
         let mut command = Command::new(program);
         self.equip(&mut command);
         command
     }
 
-    /// Lets a command find the programs of the box.
+    /// Adds the tools to a command's `PATH`.
     pub fn equip(&self, command: &mut Command) {
         shell::prepend_path(command, &self.folders);
     }
 }
 
-/// Makes sure that the tool is there, and tells what goes in front of the search path to
-/// find it; `None` when it is there already.
+/// Installs the tool if necessary. Returns the directory to prepend to `PATH`, or `None` if the
+/// right version is already in `PATH`.
 fn ensure(tool: &Tool) -> Result<Option<PathBuf>> {
     let version = tool.version()?;
     let home = tool.home_of(&version)?;
@@ -70,11 +68,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn programs_of_the_box_are_found_first() {
+    fn installed_tools_come_first_in_path() {
         let toolbox = Toolbox { folders: vec!["/tools/bin".into()] };
         let command = toolbox.command("trunk");
-        let (_, path) = command.get_envs().find(|(name, _)| *name == "PATH").expect("it is set");
-        let path = path.expect("to a value");
+        let (_, path) = command.get_envs().find(|(name, _)| *name == "PATH").expect("PATH is set");
+        let path = path.expect("PATH has a value");
         assert_eq!(env::split_paths(path).next(), Some("/tools/bin".into()));
     }
 }

@@ -1,4 +1,4 @@
-//! Chromium under remote control, through ChromeDriver.
+//! Starts and stops ChromeDriver, through which tests and benchmarks control Chromium.
 
 use std::{
     fs,
@@ -13,15 +13,16 @@ use std::{
 
 use anyhow::{Context, Result, bail};
 
-use crate::{project, server::StaticServer, shell};
+use super::server::StaticServer;
+use crate::{project, shell};
 
-/// The program, as found on the search path.
+/// The ChromeDriver binary, looked up in `PATH`.
 pub const PROGRAM: &str = "chromedriver";
 const START_DEADLINE: Duration = Duration::from_secs(30);
 const STOP_DEADLINE: Duration = Duration::from_secs(5);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Keeps Chromium to the page: no window, no calls home, no dialogs.
+/// Flags that run Chromium without a window, background requests or first-run dialogs.
 const FLAGS: &[&str] = &[
     "--headless",
     "--disable-gpu",
@@ -30,16 +31,16 @@ const FLAGS: &[&str] = &[
     "--disable-dev-shm-usage",
     "--disable-background-networking",
     "--disable-component-update",
-    // Several tabs are at work at once, and only one of them is in front.
+    // Several tabs run at once, and only one of them is in the foreground.
     "--disable-background-timer-throttling",
     "--disable-backgrounding-occluded-windows",
     "--disable-renderer-backgrounding",
     "--no-first-run",
-    // Letters are as wide in the headless shell as in the whole browser.
+    // Makes text equally wide in the headless shell and in the full browser.
     "--font-render-hinting=slight",
 ];
 
-/// The flags to start Chromium with.
+/// Returns the flags to start Chromium with.
 pub fn chromium_flags() -> Vec<&'static str> {
     let mut flags = FLAGS.to_vec();
     if shell::is_root() {
@@ -49,18 +50,19 @@ pub fn chromium_flags() -> Vec<&'static str> {
     flags
 }
 
-/// Tells a program where the page and the browser's driver are, and how to start the browser.
-pub fn tell_where(command: &mut Command, server: &StaticServer, driver: &Driver) {
+/// Sets the environment variables that give a test the page's URL, ChromeDriver's URL and
+/// Chromium's flags.
+pub fn set_environment(command: &mut Command, server: &StaticServer, driver: &Driver) {
     command
         .env("RAFT_WORKSHOP_URL", server.url())
         .env("RAFT_WORKSHOP_WEBDRIVER", driver.url())
         .env("RAFT_WORKSHOP_CHROMIUM_FLAGS", chromium_flags().join(" "));
 }
 
-/// Writes the flags where `wasm-bindgen-test-runner` reads them, and tells where that is.
+/// Writes the flags to a capabilities file for `wasm-bindgen-test-runner` and returns its path.
 ///
 /// # Errors
-/// When the file cannot be written.
+/// Fails if the file cannot be written.
 pub fn write_capabilities() -> Result<PathBuf> {
     let folder = project::target_dir();
     let path = folder.join("webdriver.json");
@@ -71,48 +73,48 @@ pub fn write_capabilities() -> Result<PathBuf> {
 }
 
 fn capabilities(flags: &[&str]) -> String {
-    // Flags are plain ASCII, for which Rust's quoting is JSON's.
+    // The flags are plain ASCII, so their `Debug` form is valid JSON.
     format!("{{ \"goog:chromeOptions\": {{ \"args\": {flags:?} }} }}\n")
 }
 
-/// A ChromeDriver at work; it stops, and the browsers it started with it, when dropped.
+/// A running ChromeDriver. Dropping it stops the driver and its browsers.
 pub struct Driver {
     process: Child,
     port: u16,
 }
 
 impl Driver {
-    /// Starts ChromeDriver on a free port and waits until it listens.
+    /// Starts ChromeDriver on a free port and waits until it is listening.
     ///
     /// # Errors
-    /// When it cannot be started or does not come up.
+    /// Fails if it cannot be started or does not report its port in time.
     pub fn start() -> Result<Driver> {
         let mut process = shell::spawn_piped(Command::new(PROGRAM).arg("--port=0"))?;
         let lines = shell::lines_of(&mut process);
         let mut driver = Driver { process, port: 0 };
         let (sender, receiver) = mpsc::channel();
-        // Reads on to the end, so that ChromeDriver never waits for a reader.
+        // Keep reading until EOF so that ChromeDriver never blocks on a full pipe.
         thread::spawn(move || {
             for line in lines.map_while(Result::ok) {
                 if let Some(port) = announced_port(&line) {
-                    // Nobody listens any more when the deadline has passed.
+                    // The receiver is gone if the deadline has passed.
                     let _ = sender.send(port);
                 }
             }
         });
         match receiver.recv_timeout(START_DEADLINE) {
             Ok(port) => driver.port = port,
-            Err(_) => bail!("ChromeDriver did not start; run `{PROGRAM}` alone to see why"),
+            Err(_) => bail!("ChromeDriver did not start; run `{PROGRAM}` by hand to see why"),
         }
         Ok(driver)
     }
 
-    /// The address that WebDriver clients talk to.
+    /// Returns the URL for WebDriver clients.
     pub fn url(&self) -> String {
         format!("http://127.0.0.1:{}", self.port)
     }
 
-    /// Asks ChromeDriver to close its browsers and stop.
+    /// Asks ChromeDriver to close its browsers and exit.
     fn shut_down(&mut self) -> std::io::Result<()> {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port))?;
         stream.set_read_timeout(Some(STOP_DEADLINE))?;
@@ -128,15 +130,14 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // Whatever the polite way did not achieve, the other one does; after that there is
-        // nothing more to be done about it.
+        // Try a graceful shutdown first, then kill the process. Errors cannot be handled here.
         let _ = self.shut_down();
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
 }
 
-/// The port in ChromeDriver's line `ChromeDriver was started successfully on port 40123.`
+/// Parses the port from `ChromeDriver was started successfully on port 40123.`
 fn announced_port(line: &str) -> Option<u16> {
     let (_, port) = line.split_once("started successfully on port ")?;
     port.trim_end().trim_end_matches('.').parse().ok()
@@ -147,14 +148,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_port_is_read_from_the_line_that_tells_it() {
+    fn parses_the_announced_port() {
         let line = "ChromeDriver was started successfully on port 40123.";
         assert_eq!(announced_port(line), Some(40123));
         assert_eq!(announced_port("Starting ChromeDriver 156.0 on port 0"), None);
     }
 
     #[test]
-    fn the_flags_become_json() {
+    fn capabilities_are_json() {
         assert_eq!(
             capabilities(&["--a", "--b"]),
             "{ \"goog:chromeOptions\": { \"args\": [\"--a\", \"--b\"] } }\n"

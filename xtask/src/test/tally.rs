@@ -1,8 +1,8 @@
-//! Counting tests from what the test runners print.
+//! Counts passed and failed tests from the output of test runners.
 
 use std::{fmt, ops::AddAssign};
 
-/// How many tests passed and failed.
+/// The number of passed and failed tests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TestTally {
     pub passed: u32,
@@ -10,14 +10,14 @@ pub struct TestTally {
 }
 
 impl TestTally {
-    /// Reads a runner's closing line, `test result: ok. 5 passed; 0 failed; …`; `None` for any
-    /// other line.
+    /// Parses a runner's summary line, `test result: ok. 5 passed; 0 failed; …`. Returns `None` for
+    /// any other line.
     pub fn from_line(line: &str) -> Option<TestTally> {
         let (_, counts) = line.split_once("test result: ")?;
         Some(TestTally { passed: count(counts, "passed")?, failed: count(counts, "failed")? })
     }
 
-    /// How many tests ran.
+    /// Returns the number of tests that ran.
     pub fn ran(self) -> u32 {
         self.passed + self.failed
     }
@@ -30,14 +30,14 @@ impl AddAssign for TestTally {
     }
 }
 
-/// The closing line that continuous integration reads.
+/// Formats the final summary line, which CI parses.
 impl fmt::Display for TestTally {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} passed, {} failed", self.passed, self.failed)
     }
 }
 
-/// The number in front of a word, as in `5 passed;`.
+/// Parses the number before `word`, as in `5 passed;`.
 fn count(counts: &str, word: &str) -> Option<u32> {
     let mut before = counts.split([' ', ';']).rev().skip_while(|part| *part != word).skip(1);
     before.next()?.parse().ok()
@@ -48,33 +48,33 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_closing_line_is_counted() {
+    fn parses_a_successful_run() {
         let line = "test result: ok. 5 passed; 0 failed; 1 ignored; 0 measured; 2 filtered out; \
                     finished in 0.03s";
         assert_eq!(TestTally::from_line(line), Some(TestTally { passed: 5, failed: 0 }));
     }
 
     #[test]
-    fn a_failed_run_is_counted() {
+    fn parses_a_failed_run() {
         let line = "test result: FAILED. 12 passed; 3 failed; 0 ignored; 0 filtered out";
         assert_eq!(TestTally::from_line(line), Some(TestTally { passed: 12, failed: 3 }));
     }
 
     #[test]
-    fn colors_do_not_matter() {
+    fn ignores_color_codes() {
         let line = "test result: \u{1b}[32mok\u{1b}[m. 7 passed; 0 failed; 0 ignored";
         assert_eq!(TestTally::from_line(line), Some(TestTally { passed: 7, failed: 0 }));
     }
 
     #[test]
-    fn other_lines_are_not_counted() {
+    fn ignores_other_lines() {
         for line in ["", "running 5 tests", "test a ... ok", "test result: pending", "5 passed"] {
             assert_eq!(TestTally::from_line(line), None, "{line}");
         }
     }
 
     #[test]
-    fn runs_add_up() {
+    fn tallies_add_up() {
         let mut sum = TestTally { passed: 1, failed: 0 };
         sum += TestTally { passed: 2, failed: 3 };
         assert_eq!(sum.ran(), 6);

@@ -1,5 +1,5 @@
-//! Makes the built page installable and usable offline: the manifest with its icons, and the
-//! service worker with the list of all files.
+//! Makes the built page installable and usable offline by adding a web app manifest, icons and a
+//! service worker.
 
 use std::{fs, path::Path};
 
@@ -9,16 +9,16 @@ use sha2::{Digest, Sha256};
 use super::files::files_in;
 use crate::project;
 
-/// The folder with the files needed for that, besides those that Trunk has built.
+/// The directory with the manifest, the icons and the service worker's template.
 const FOLDER: &str = "static/install";
 
-/// The file that the browser runs to keep the others.
+/// The service worker, which caches all other files.
 const WORKER: &str = "service-worker.js";
 
-/// Puts the manifest, the icons and the service worker into the built page.
+/// Adds the manifest, the icons and the service worker to the built page.
 ///
 /// # Errors
-/// When a file cannot be read or written.
+/// Fails if a file cannot be read or written.
 pub fn add(dist: &Path) -> Result<()> {
     let source = project::root().join(FOLDER);
     for name in files_in(&source)? {
@@ -39,22 +39,22 @@ pub fn add(dist: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The service worker with the list of files and a name for the version.
+/// Fills in the service worker's file list and a version derived from it.
 fn with_list(worker: &str, files: &[String], hashes: &[String]) -> Result<String> {
-    // Names of files and digits are plain, for which Rust's quoting is JavaScript's.
+    // File names and hashes are plain ASCII, so their `Debug` form is valid JavaScript.
     let list: Vec<String> =
         files.iter().zip(hashes).map(|(name, hash)| format!("{name:?}: {hash:?}")).collect();
     let list = list.join(", ");
     let version = hex(&Sha256::digest(&list));
     let mut text = worker.to_owned();
-    for (empty, filled) in [
+    for (placeholder, filled) in [
         ("const FILES = {};", format!("const FILES = {{ {list} }};")),
         ("const VERSION = \"\";", format!("const VERSION = {:?};", &version[..16])),
     ] {
-        if !text.contains(empty) {
-            anyhow::bail!("there is no line `{empty}` in {FOLDER}/{WORKER}");
+        if !text.contains(placeholder) {
+            anyhow::bail!("{FOLDER}/{WORKER} does not contain `{placeholder}`");
         }
-        text = text.replacen(empty, &filled, 1);
+        text = text.replacen(placeholder, &filled, 1);
     }
     Ok(text)
 }
@@ -68,12 +68,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn another_content_is_another_version() {
+    fn the_version_changes_with_file_contents() {
         let worker = fs::read_to_string(project::root().join(FOLDER).join(WORKER));
-        let worker = worker.expect("the service worker is there");
+        let worker = worker.expect("the template exists");
         let files = ["a.js".to_owned()];
-        let one = with_list(&worker, &files, &["12".to_owned()]).expect("it has both lines");
-        let two = with_list(&worker, &files, &["34".to_owned()]).expect("it has both lines");
+        let one = with_list(&worker, &files, &["12".to_owned()]).expect("the template is valid");
+        let two = with_list(&worker, &files, &["34".to_owned()]).expect("the template is valid");
         assert!(one.contains("const FILES = { \"a.js\": \"12\" };"), "{one}");
         let version =
             |text: &str| text.lines().find(|line| line.contains("VERSION =")).map(str::to_owned);
@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn a_worker_without_its_lines_is_refused() {
-        with_list("", &[], &[]).expect_err("there is nothing to fill in");
+    fn a_template_without_placeholders_is_rejected() {
+        with_list("", &[], &[]).expect_err("the placeholders are missing");
     }
 }

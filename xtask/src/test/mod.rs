@@ -1,4 +1,7 @@
-//! `cargo xtask test`: every check and every test, as continuous integration runs them.
+//! `cargo xtask test`: all checks and tests, exactly as CI runs them.
+
+mod background;
+mod tally;
 
 use std::{
     collections::BTreeMap,
@@ -12,63 +15,61 @@ use std::{
 
 use anyhow::{Context, Result, anyhow, bail};
 
+use self::{background::Background, tally::TestTally};
 use crate::{
-    beside::Beside,
-    budget, dist,
-    driver::{self, Driver},
-    project,
-    server::StaticServer,
-    shell,
-    tally::TestTally,
-    toolbox::Toolbox,
-    tools::{self, Need},
-    trunk,
+    browser::{
+        chromedriver::{self, Driver},
+        server::StaticServer,
+    },
+    dist::{self, budget},
+    project, shell,
+    tools::{self, Need, toolbox::Toolbox, trunk},
 };
 
-/// One step: its name, what it makes sure of, what it needs, and the function that runs it.
+/// A named step and its prerequisites.
 struct TestStep {
     name: &'static str,
     about: &'static str,
-    /// A step whose result this one uses, and which therefore goes along.
-    uses: Option<&'static str>,
+    /// A step that must run first because this one uses its output.
+    depends_on: Option<&'static str>,
     needs: &'static [&'static [Need]],
     run: fn(&mut Session) -> Result<()>,
 }
 
-/// The steps: what tells most in the shortest time comes first.
+/// All steps, ordered so that the quickest feedback comes first.
 const STEPS: &[TestStep] = &[
     TestStep {
         name: "fmt",
-        about: "the code is formatted",
-        uses: None,
+        about: "check formatting",
+        depends_on: None,
         needs: &[&[Need::Component(&tools::RUSTFMT)]],
         run: fmt,
     },
     TestStep {
         name: "clippy",
-        about: "no warning in all that runs on this machine",
-        uses: None,
+        about: "lint the native targets",
+        depends_on: None,
         needs: &[LINTER],
         run: clippy,
     },
     TestStep {
         name: "clippy-wasm",
-        about: "no warning in all that runs in the browser",
-        uses: None,
+        about: "lint the WebAssembly targets",
+        depends_on: None,
         needs: &[LINTER, WASM],
         run: clippy_wasm,
     },
     TestStep {
         name: "docs",
-        about: "the documentation builds without a warning",
-        uses: None,
+        about: "build the API docs, denying warnings",
+        depends_on: None,
         needs: &[],
         run: docs,
     },
     TestStep {
         name: NATIVE,
-        about: "the tests that run on this machine",
-        uses: None,
+        about: "run the unit, integration and doc tests",
+        depends_on: None,
         needs: &[&[
             Need::System(&tools::NATS),
             Need::System(&tools::CURL),
@@ -78,22 +79,22 @@ const STEPS: &[TestStep] = &[
     },
     TestStep {
         name: "wasm",
-        about: "the tests that run as WebAssembly in a browser",
-        uses: None,
+        about: "run the WebAssembly tests in a browser",
+        depends_on: None,
         needs: &[WASM, &[Need::Tool(&tools::WASM_BINDGEN)], BROWSER],
         run: wasm,
     },
     TestStep {
         name: DIST,
-        about: "the release of the page builds and weighs no more than it may",
-        uses: None,
+        about: "build the release page and check its download budget",
+        depends_on: None,
         needs: &[trunk::NEEDS_RELEASE],
         run: release,
     },
     TestStep {
         name: "browser",
-        about: "the tests that drive the released page in a browser",
-        uses: Some(DIST),
+        about: "test the release page in a browser",
+        depends_on: Some(DIST),
         needs: &[
             BROWSER,
             &[
@@ -114,67 +115,78 @@ const LINTER: &[Need] = &[Need::Component(&tools::CLIPPY)];
 const WASM: &[Need] = &[Need::Target(tools::WASM_TARGET)];
 const BROWSER: &[Need] = &[Need::System(&tools::BROWSER)];
 
-/// The first step beside which the page is built and tried.
+/// The first step that runs in parallel with the page's build and browser tests.
 const NATIVE: &str = "native";
 
 /// The step that builds the page.
 const DIST: &str = "dist";
 
-/// The package whose tests run as WebAssembly, too: the runs that must be the same there. Of the
-/// page's own tests those run that count what is drawn anew.
+/// The option that rewrites snapshots and golden files.
+const UPDATE: &str = "--update";
+
+/// The steps that [`UPDATE`] runs if none are named. No other step has snapshots.
+const SNAPSHOT_STEPS: [&str; 2] = [NATIVE, "browser"];
+
+/// The package whose determinism tests also run in WebAssembly. The page's own WebAssembly tests
+/// count re-renders.
 const WASM_TESTED: &str = "cluster";
 
-/// The package that is the page.
+/// The page's package.
 const PACKAGE: &str = "raft-workshop";
 
-/// The program that serves rooms.
+/// The binary that hosts rooms.
 const HOST: &str = "raft-workshop";
 
-/// Chromium without its windows, which most tests take where Debian has installed it.
+/// Debian's path of Chromium's headless shell, which most browser tests use if it is installed.
 const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
-/// The documentation is for those who work here and shows private items: links may lead to them.
+/// The API docs are for contributors and include private items, so links to those are allowed.
 const DOC_LINTS: &str = "--deny warnings --allow rustdoc::private-intra-doc-links";
 
-/// The integration tests that run as WebAssembly.
+/// The pattern that selects the integration tests to run in WebAssembly.
 const WASM_TESTS: &str = "wasm*";
 
-/// How long ChromeDriver may take to start, in seconds.
+/// The time limit for starting ChromeDriver, in seconds.
 const DRIVER_TIMEOUT_S: &str = "30";
 
-/// How long the WebAssembly tests of one file may take, in seconds.
+/// The time limit for one WebAssembly test binary, in seconds.
 const WASM_TIMEOUT_S: &str = "300";
 
-/// How many of the slowest tests in the browser are told.
-const MOST_SLOW: usize = 10;
+/// The number of slowest browser tests to list.
+const SLOWEST_COUNT: usize = 10;
 
-/// The names of the steps, in order.
+/// Returns the names of the steps, in order.
 pub fn step_names() -> Vec<&'static str> {
     STEPS.iter().map(|step| step.name).collect()
 }
 
-/// Runs the steps that the arguments name, or all of them, and stops at the first that fails; what
-/// has begun beside it comes to its end.
+/// Runs the steps named in the arguments, or all of them, and stops at the first failure. Steps
+/// that are already running in the background are allowed to finish.
 ///
 /// # Errors
-/// When an argument names no step, something needed cannot be had, or a step fails.
+/// Fails if a step name is unknown, a prerequisite cannot be installed, or a step fails.
 pub fn run(arguments: lexopt::Parser) -> Result<()> {
-    let Request { names, runner_arguments } = parse(arguments)?;
+    let Options { names, update, runner_arguments } = parse(arguments)?;
     let steps = select(&names)?;
     let needs: Vec<Need> = steps.iter().flat_map(|s| s.needs).copied().flatten().copied().collect();
     let toolbox = Toolbox::with(&needs)?;
-    let mut session =
-        Session { toolbox, runner_arguments, tally: TestTally::default(), times: Vec::new() };
+    let mut session = Session {
+        toolbox,
+        update,
+        runner_arguments,
+        tally: TestTally::default(),
+        times: Vec::new(),
+    };
     let result = session.run_all(&steps);
     summarize(&session.times, session.tally);
     result
 }
 
-/// The steps that come first, those that come then, and those that run beside the latter: builds and
-/// native tests leave a core idle a fourth of the time, which the page's steps can use.
+/// Splits the steps into three groups: those that run first, and two that then run in parallel. The
+/// native build and tests leave a core idle a quarter of the time, which the page's steps can use.
 fn lanes<'a>(steps: &'a [&'static TestStep]) -> [&'a [&'static TestStep]; 3] {
-    let place = |name| steps.iter().position(|step| step.name == name);
-    match (place(NATIVE), place(DIST)) {
+    let position = |name| steps.iter().position(|step| step.name == name);
+    match (position(NATIVE), position(DIST)) {
         (Some(native), Some(dist)) => [&steps[..native], &steps[native..dist], &steps[dist..]],
         _ => [steps, &[], &[]],
     }
@@ -182,41 +194,51 @@ fn lanes<'a>(steps: &'a [&'static TestStep]) -> [&'a [&'static TestStep]; 3] {
 
 /// The parsed command-line arguments.
 #[derive(Debug, Default, PartialEq, Eq)]
-struct Request {
-    /// The names of steps; none for all of them.
+struct Options {
+    /// The steps to run. Empty means all of them.
     names: Vec<String>,
-    /// The arguments for the test runners: all that follows `--`.
+    /// Whether to rewrite snapshots and golden files instead of comparing against them.
+    update: bool,
+    /// The arguments after `--`, which go to the test runners.
     runner_arguments: Vec<OsString>,
 }
 
-fn parse(mut arguments: lexopt::Parser) -> Result<Request> {
+fn parse(mut arguments: lexopt::Parser) -> Result<Options> {
     let mut words = arguments.raw_args()?;
-    let mut request = Request::default();
+    let mut options = Options::default();
     for word in words.by_ref().take_while(|word| word != "--") {
         let name = word.to_string_lossy();
-        if name.starts_with('-') {
-            bail!("`test` has no option `{name}`; arguments for the test runners follow `--`");
+        if name == UPDATE {
+            options.update = true;
+            continue;
         }
-        request.names.push(name.into_owned());
+        if name.starts_with('-') {
+            bail!("unknown option `{name}`; put arguments for the test runners after `--`");
+        }
+        options.names.push(name.into_owned());
     }
-    request.runner_arguments = words.collect();
-    Ok(request)
+    if options.update && options.names.is_empty() {
+        options.names = SNAPSHOT_STEPS.map(String::from).into();
+    }
+    options.runner_arguments = words.collect();
+    Ok(options)
 }
 
-/// The named steps and those that they use, in the order of the list; all steps for no names.
+/// Returns the named steps and their dependencies in execution order, or all steps if `names` is
+/// empty.
 fn select(names: &[String]) -> Result<Vec<&'static TestStep>> {
     let mut wanted = Vec::new();
     for name in names {
         let Some(step) = STEPS.iter().find(|step| step.name == name) else {
-            bail!("there is no step `{name}`; the steps are {}", step_names().join(", "))
+            bail!("unknown step `{name}`; expected one of: {}", step_names().join(", "))
         };
-        wanted.extend([Some(step.name), step.uses].into_iter().flatten());
+        wanted.extend([Some(step.name), step.depends_on].into_iter().flatten());
     }
     let chosen = |step: &&TestStep| names.is_empty() || wanted.contains(&step.name);
     Ok(STEPS.iter().filter(chosen).collect())
 }
 
-/// Prints how long each step took and, at the very end, how many tests ran.
+/// Prints the duration of each step, followed by the test counts.
 fn summarize(times: &[(&str, Duration)], tally: TestTally) {
     say!("");
     for (name, time) in times {
@@ -227,49 +249,51 @@ fn summarize(times: &[(&str, Duration)], tally: TestTally) {
     }
 }
 
-/// The state that the steps share: the tools, arguments for the test runners, and the count of
-/// tests so far.
+/// The state that the steps share.
 struct Session {
     toolbox: Toolbox,
+    update: bool,
     runner_arguments: Vec<OsString>,
     tally: TestTally,
-    /// How long each step took that has passed.
+    /// The duration of each step that has passed.
     times: Vec<(&'static str, Duration)>,
 }
 
 impl Session {
     fn run_all(&mut self, steps: &[&'static TestStep]) -> Result<()> {
-        let [first, then, beside] = lanes(steps);
+        let [first, foreground, background] = lanes(steps);
         first.iter().try_for_each(|step| self.run(step))?;
-        if beside.is_empty() {
+        if background.is_empty() {
             return Ok(());
         }
-        let names = beside.iter().map(|step| step.name);
-        let words = ["test"].into_iter().chain(names).chain(["--"]).map(OsString::from);
-        let others =
-            Beside::start(&words.chain(self.runner_arguments.clone()).collect::<Vec<_>>())?;
-        let result = then.iter().try_for_each(|step| self.run(step));
+        let names = background.iter().map(|step| step.name);
+        let update = self.update.then_some(UPDATE);
+        let words =
+            ["test"].into_iter().chain(update).chain(names).chain(["--"]).map(OsString::from);
+        let process =
+            Background::start(&words.chain(self.runner_arguments.clone()).collect::<Vec<_>>())?;
+        let result = foreground.iter().try_for_each(|step| self.run(step));
         if let Err(error) = &result {
-            say!("error: {error:#}\nThe steps that have begun beside it go on; Ctrl+C ends them.");
+            say!("error: {error:#}\nWaiting for the background steps; press Ctrl-C to stop them.");
         }
         let start = Instant::now();
-        let result_beside = others.finish(|line| {
+        let background_result = process.finish(|line| {
             say!("{line}");
             self.tally += TestTally::from_line(line).unwrap_or_default();
         });
-        if result_beside.is_ok() {
-            self.times.push(("the rest", start.elapsed()));
+        if background_result.is_ok() {
+            self.times.push(("background", start.elapsed()));
         }
-        result.and(result_beside.context("a step of the page failed, as told above"))
+        result.and(background_result.context("a background step failed; see its output above"))
     }
 
-    /// Runs one step and keeps how long it took.
+    /// Runs one step and records its duration.
     fn run(&mut self, step: &TestStep) -> Result<()> {
         say!("\n=== {}: {}", step.name, step.about);
         let start = Instant::now();
         (step.run)(self).map_err(|error| {
             let name = step.name;
-            anyhow!("the step `{name}` failed: {error:#}; `cargo xtask test {name}` runs it alone")
+            anyhow!("step `{name}` failed: {error:#}; rerun it with `cargo xtask test {name}`")
         })?;
         let time = start.elapsed();
         say!("=== {}: ok in {:.1} s", step.name, time.as_secs_f64());
@@ -277,16 +301,20 @@ impl Session {
         Ok(())
     }
 
-    /// A call of cargo that finds the tools.
+    /// Returns a Cargo command with the tools in its `PATH`.
     fn cargo(&self, arguments: &[&str]) -> Command {
         let mut command = shell::cargo();
         command.args(arguments);
         self.toolbox.equip(&mut command);
+        if self.update {
+            // Both `expect-test` and the golden files honor this variable.
+            command.env("UPDATE_EXPECT", "1");
+        }
         command
     }
 
-    /// Runs a test runner and counts its tests. That none ran is a failure: such a step would
-    /// make sure of nothing.
+    /// Runs a test runner and counts its tests. Fails if no test ran, since the step would then
+    /// prove nothing.
     fn count_tests(&mut self, command: &mut Command) -> Result<()> {
         if !self.runner_arguments.is_empty() {
             command.arg("--").args(&self.runner_arguments);
@@ -306,12 +334,12 @@ impl Session {
 
 fn fmt(session: &mut Session) -> Result<()> {
     shell::run(&mut session.cargo(&["fmt", "--all", "--check"]))
-        .context("some code is not formatted, which `cargo fmt --all` repairs")
+        .context("the code is not formatted; run `cargo fmt --all`")
 }
 
 fn clippy(session: &mut Session) -> Result<()> {
     lint(session, &["--workspace", "--all-targets"])?;
-    // "All" leaves out what runs by name only: the tests and benchmarks of the built page.
+    // `--all-targets` omits the browser tests and page benchmarks, which only run when named.
     lint(session, &["--workspace", "--test", "*", "--bench", "*"])
 }
 
@@ -332,13 +360,15 @@ fn docs(session: &mut Session) -> Result<()> {
 }
 
 fn native(session: &mut Session) -> Result<()> {
+    // Do not add a target filter such as `--all-targets`: Cargo would skip the doc tests.
     let mut command = session.cargo(&["test", "--workspace", "--no-fail-fast"]);
-    // The machine is shared by threads, and browsers have many: with fewer, these would end last.
-    tests_at_once_per_core(&mut command, 4);
+    // The OS divides CPU time among threads, and the browsers running in parallel have many. With
+    // fewer threads, the native tests would finish last.
+    set_threads_per_core(&mut command, 4);
     session.count_tests(&mut command)
 }
 
-fn tests_at_once_per_core(command: &mut Command, tests: usize) {
+fn set_threads_per_core(command: &mut Command, tests: usize) {
     let cores = thread::available_parallelism().map_or(1, usize::from);
     command.env("RUST_TEST_THREADS", (cores * tests).to_string());
 }
@@ -346,46 +376,47 @@ fn tests_at_once_per_core(command: &mut Command, tests: usize) {
 fn wasm(session: &mut Session) -> Result<()> {
     let target = ["--package", PACKAGE, "--package", WASM_TESTED, "--target", tools::WASM_TARGET];
     let tests = ["--no-fail-fast", "--lib", "--test", WASM_TESTS];
-    // These tests run for seconds; to optimize all crates once more for them takes a minute.
+    // These tests run for seconds, while optimizing all crates again for them would take a minute.
     let test = ["test", "--profile", "dev", "--config", "profile.dev.opt-level=0"];
     let mut command = session.cargo(&[&test[..], &target[..], &tests[..]].concat());
     command
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner")
-        .env("CHROMEDRIVER", driver::PROGRAM)
-        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", driver::write_capabilities()?)
+        .env("CHROMEDRIVER", chromedriver::PROGRAM)
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", chromedriver::write_capabilities()?)
         .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", DRIVER_TIMEOUT_S)
         .env("WASM_BINDGEN_TEST_TIMEOUT", WASM_TIMEOUT_S);
     session.count_tests(&mut command)
 }
 
-/// Builds the page and weighs it.
+/// Builds the release page and checks its download budget.
 fn release(session: &mut Session) -> Result<()> {
     dist::build(&session.toolbox)?;
     budget::check(&project::dist_dir(), &dist::parts(&project::dist_dir())?)
 }
 
-/// Serves the release, starts a browser's driver, and tells the tests where both are, and the program that
-/// serves rooms.
+/// Serves the release page, starts ChromeDriver and runs the browser tests against them.
 fn browser(session: &mut Session) -> Result<()> {
-    // The host as its own tests have it: `cargo build` would choose other features, and build all again.
+    // Build the room host through its own tests. `cargo build` would resolve different features and
+    // recompile everything.
     shell::run(&mut session.cargo(&["test", "--workspace", "--test", "program", "--no-run"]))?;
-    // A browser's threads wake each other for every message: that costs a twentieth of the time.
+    // Browser threads wake each other for every message. Batch scheduling saves about 5% of the
+    // time.
     shell::prefer_throughput();
     let server = StaticServer::start(project::dist_dir())?;
     let driver = Driver::start()?;
-    // The whole workspace, so that what the native tests were built with serves again.
+    // `--workspace` resolves the same features as the native tests, so their build is reused.
     let mut command = session.cargo(&["test", "--workspace", "--test", "browser"]);
-    driver::tell_where(&mut command, &server, &driver);
+    chromedriver::set_environment(&mut command, &server, &driver);
     command.env("RAFT_WORKSHOP_HOST", project::target_dir().join("debug").join(HOST));
     if Path::new(HEADLESS_SHELL).exists() {
         command.env("RAFT_WORKSHOP_HEADLESS_SHELL", HEADLESS_SHELL);
     }
     command.env("RAFT_WORKSHOP_DIST", project::dist_dir());
     command.env("RAFT_WORKSHOP_AXE", tools::AXE.package_dir()?.join("axe.min.js"));
-    // Half of its time a test waits for frames and for timers that run out.
-    tests_at_once_per_core(&mut command, 2);
+    // A test spends half its time waiting for frames and timers.
+    set_threads_per_core(&mut command, 2);
     let times = project::target_dir().join("browser-times");
-    // There is none the first time.
+    // The file does not exist on the first run.
     let _ = fs::remove_file(&times);
     command.env("RAFT_WORKSHOP_TIMES", &times);
     let result = session.count_tests(&mut command);
@@ -395,7 +426,8 @@ fn browser(session: &mut Session) -> Result<()> {
     result
 }
 
-/// The tests that took longest, from lines such as `2.5 tape::a_hand_goes_through_time`, one a tab.
+/// Returns the slowest tests. The input has one line per tab, such as `2.5 timeline::zooms`, and
+/// the tabs of a test are added up.
 fn slowest(times: &str) -> Vec<(&str, f64)> {
     let mut tests = BTreeMap::new();
     for (seconds, test) in times.lines().filter_map(|line| line.split_once(' ')) {
@@ -403,7 +435,7 @@ fn slowest(times: &str) -> Vec<(&str, f64)> {
     }
     let mut tests: Vec<(&str, f64)> = tests.into_iter().collect();
     tests.sort_by(|(_, one), (_, other)| other.total_cmp(one));
-    tests.truncate(MOST_SLOW);
+    tests.truncate(SLOWEST_COUNT);
     tests
 }
 
@@ -417,26 +449,30 @@ mod tests {
     }
 
     #[test]
-    fn without_names_every_step_runs() {
-        assert_eq!(selected(&[]).expect("nothing to be wrong"), step_names());
+    fn all_steps_run_by_default() {
+        assert_eq!(selected(&[]).expect("an empty list is valid"), step_names());
     }
 
     #[test]
-    fn named_steps_run_in_the_order_of_the_list() {
+    fn named_steps_run_in_the_standard_order() {
         assert_eq!(selected(&["native", "fmt"]).expect("both exist"), ["fmt", "native"]);
     }
 
     #[test]
-    fn a_step_brings_the_one_it_uses() {
-        assert_eq!(selected(&["browser"]).expect("it exists"), ["dist", "browser"]);
+    fn a_step_pulls_in_its_dependency() {
+        assert_eq!(selected(&["browser"]).expect("the step exists"), ["dist", "browser"]);
         for step in STEPS {
-            let used = step.uses.map(|name| selected(&[name]).expect("what is used exists"));
-            assert!(used.is_none_or(|names| names.len() == 1), "uses are one deep");
+            let dependency =
+                step.depends_on.map(|name| selected(&[name]).expect("the dependency exists"));
+            assert!(
+                dependency.is_none_or(|names| names.len() == 1),
+                "dependencies must not be nested"
+            );
         }
     }
 
     #[test]
-    fn the_page_is_built_and_tried_beside_the_native_tests() {
+    fn page_steps_run_in_parallel_with_native_tests() {
         let in_lanes = |names: &[&str]| {
             let names: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
             let steps = select(&names).expect("all exist");
@@ -447,27 +483,53 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_step_is_named_with_the_known_ones() {
-        let error = selected(&["lint"]).expect_err("there is no such step").to_string();
+    fn an_unknown_step_is_reported_with_the_valid_ones() {
+        let error = selected(&["lint"]).expect_err("the step is unknown").to_string();
         assert!(error.contains("`lint`") && error.contains("fmt, clippy"), "{error}");
     }
 
     #[test]
-    fn what_follows_the_dashes_is_for_the_test_runners() {
+    fn arguments_after_the_dashes_go_to_the_runners() {
         let words = ["native", "--", "elects", "--nocapture"];
-        let request = parse(lexopt::Parser::from_args(words)).expect("all of it is allowed");
-        assert_eq!(request.names, ["native"]);
-        assert_eq!(request.runner_arguments, ["elects", "--nocapture"]);
+        let options = parse(lexopt::Parser::from_args(words)).expect("the arguments are valid");
+        assert_eq!(options.names, ["native"]);
+        assert_eq!(options.runner_arguments, ["elects", "--nocapture"]);
     }
 
     #[test]
-    fn the_slowest_tests_are_told_with_all_their_tabs() {
+    fn slowest_adds_up_the_tabs_of_a_test() {
         let times = "1.0 tape::zooms\n2.5 seat::asks\n2.0 tape::zooms\nnonsense\n";
         assert_eq!(slowest(times), [("tape::zooms", 3.0), ("seat::asks", 2.5)]);
     }
 
     #[test]
-    fn options_are_refused() {
-        parse(lexopt::Parser::from_args(["--fast"])).expect_err("`test` has no options");
+    fn update_defaults_to_the_steps_with_snapshots() {
+        let names = |args: &[&str]| {
+            let options = parse(lexopt::Parser::from_args(args)).expect("the arguments are valid");
+            assert!(options.update);
+            options.names
+        };
+        assert_eq!(names(&["--update"]), ["native", "browser"]);
+        assert_eq!(names(&["native", "--update"]), ["native"]);
+    }
+
+    #[test]
+    fn only_update_sets_update_expect() {
+        for update in [false, true] {
+            let session = Session {
+                toolbox: Toolbox::with(&[]).expect("no tools are needed"),
+                update,
+                runner_arguments: Vec::new(),
+                tally: TestTally::default(),
+                times: Vec::new(),
+            };
+            let variable = ("UPDATE_EXPECT".as_ref(), Some("1".as_ref()));
+            assert_eq!(session.cargo(&["test"]).get_envs().any(|it| it == variable), update);
+        }
+    }
+
+    #[test]
+    fn rejects_unknown_options() {
+        parse(lexopt::Parser::from_args(["--fast"])).expect_err("the option is unknown");
     }
 }

@@ -1,0 +1,52 @@
+//! Content negotiation and response headers.
+
+use std::path::Path;
+
+use crate::headers::SiteHeaders;
+use crate::media::media_type;
+
+/// The file that is served for a directory.
+pub const INDEX: &str = "index.html";
+
+/// The content codings in order of preference, each with the suffix of its precompressed files.
+pub const CODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
+
+/// The response for one file.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SiteFile<'a, Body = &'static [u8]> {
+    /// The response headers.
+    pub headers: Vec<(&'a str, &'a str)>,
+    /// The content, compressed if there is a `Content-Encoding` header.
+    pub body: Body,
+}
+
+/// Builds the response for the file `name`, preferring a precompressed copy that the client
+/// accepts. `read` returns the content of a file if it exists.
+pub fn respond<'a, Body>(
+    name: &str,
+    accepted: &str,
+    site_headers: &'a SiteHeaders,
+    read: impl Fn(&str) -> Option<Body>,
+) -> Option<SiteFile<'a, Body>> {
+    let plain = read(name)?;
+    let mut headers = vec![("Content-Type", media_type(Path::new(name)))];
+    headers.extend(site_headers.of(name));
+    headers.push(("Vary", "Accept-Encoding"));
+    let compressed = CODINGS
+        .into_iter()
+        .filter(|(coding, _)| accepts(accepted, coding))
+        .find_map(|(coding, suffix)| Some((coding, read(&format!("{name}{suffix}"))?)));
+    let Some((coding, body)) = compressed else {
+        return Some(SiteFile { headers, body: plain });
+    };
+    headers.push(("Content-Encoding", coding));
+    Some(SiteFile { headers, body })
+}
+
+/// Returns whether the `Accept-Encoding` value `accepted` allows the given coding.
+pub fn accepts(accepted: &str, coding: &str) -> bool {
+    accepted.split(',').any(|one| {
+        let mut parts = one.split(';').map(str::trim);
+        parts.next() == Some(coding) && parts.all(|weight| weight.replace(' ', "") != "q=0")
+    })
+}

@@ -1,0 +1,107 @@
+//! A site that is held in memory.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::{fs, io};
+
+use crate::headers::{HEADERS, SiteHeaders};
+use crate::response::{INDEX, SiteFile, respond};
+
+/// The files of a built page. They stay in memory until the process exits.
+#[derive(Debug, Default)]
+pub struct Site {
+    files: BTreeMap<String, &'static [u8]>,
+    headers: SiteHeaders,
+}
+
+impl Site {
+    /// Creates a site from file contents and relative names such as `texts/ru.txt`.
+    pub fn new(files: impl IntoIterator<Item = (String, &'static [u8])>) -> Self {
+        let mut files: BTreeMap<_, _> = files.into_iter().collect();
+        let headers = files.remove(HEADERS).map(String::from_utf8_lossy).unwrap_or_default();
+        Self { headers: SiteHeaders::read(&headers), files }
+    }
+
+    /// Loads all files under a directory.
+    ///
+    /// # Errors
+    /// Fails if a file or directory cannot be read.
+    pub fn read(folder: &Path) -> io::Result<Self> {
+        let mut files = Vec::new();
+        let mut folders = vec![(folder.to_path_buf(), String::new())];
+        while let Some((folder, prefix)) = folders.pop() {
+            for entry in fs::read_dir(&folder)? {
+                let entry = entry?;
+                let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
+                if entry.file_type()?.is_dir() {
+                    folders.push((entry.path(), format!("{name}/")));
+                } else {
+                    files.push((name, &*fs::read(entry.path())?.leak()));
+                }
+            }
+        }
+        Ok(Self::new(files))
+    }
+
+    /// Returns the names of all files, including the precompressed copies.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.files.keys().map(String::as_str)
+    }
+
+    /// Returns whether the site has an `index.html`.
+    pub fn has_page(&self) -> bool {
+        self.files.contains_key(INDEX)
+    }
+
+    /// Returns the response for a URL path, given the request's `Accept-Encoding` value. The path
+    /// `/` refers to `index.html`.
+    pub fn get(&self, path: &str, accepted: &str) -> Option<SiteFile<'_>> {
+        let name = path.strip_prefix('/')?;
+        let name = if name.is_empty() { INDEX } else { name };
+        respond(name, accepted, &self.headers, |name| self.files.get(name).copied())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn site() -> Site {
+        let files: [(&str, &[u8]); 5] = [
+            ("index.html", b"page"),
+            ("p-1234567890abcdef.wasm", b"program"),
+            ("p-1234567890abcdef.wasm.br", b"br"),
+            ("p-1234567890abcdef.wasm.gz", b"gz"),
+            ("_headers", b"/*\n  X-Content-Type-Options: nosniff\n/p-1234567890abcdef.wasm\n  Cache-Control: immutable\n"),
+        ];
+        Site::new(files.map(|(name, body)| (name.to_owned(), body)))
+    }
+
+    #[test]
+    fn sends_the_best_copy_that_the_client_accepts() {
+        let site = site();
+        let body = |accepted| site.get("/p-1234567890abcdef.wasm", accepted).map(|file| file.body);
+        assert_eq!(body("gzip, deflate, br"), Some(&b"br"[..]));
+        assert_eq!(body("gzip, deflate"), Some(&b"gz"[..]));
+        assert_eq!(body("br;q=0, identity"), Some(&b"program"[..]));
+    }
+
+    #[test]
+    fn sends_the_configured_headers() {
+        let site = site();
+        let page = site.get("/", "").expect("the page exists");
+        assert!(page.headers.contains(&("Content-Type", "text/html; charset=utf-8")));
+        assert!(page.headers.contains(&("X-Content-Type-Options", "nosniff")));
+        assert!(page.headers.contains(&("Cache-Control", "no-cache")));
+        let program = site.get("/p-1234567890abcdef.wasm", "br").expect("the file exists");
+        assert!(program.headers.contains(&("Cache-Control", "immutable")));
+        assert!(program.headers.contains(&("Content-Encoding", "br")));
+    }
+
+    #[test]
+    fn other_paths_are_not_found() {
+        for path in ["", "index.html", "/../Cargo.toml", "/_headers", "//", "/texts/"] {
+            assert_eq!(site().get(path, ""), None, "{path}");
+        }
+    }
+}

@@ -1,0 +1,4 @@
+//! The web server and ChromeDriver that browser tests and page benchmarks run against.
+
+pub mod chromedriver;
+pub mod server;

@@ -1,0 +1,173 @@
+//! Download budgets: a size limit for each file of the built page, and one for the first load.
+//!
+//! The limits are in `xtask/budget.txt`. File sizes are exact and machine-independent, so unlike
+//! timings they can be enforced by a test.
+
+use std::{collections::BTreeMap, fs, path::Path};
+
+use anyhow::{Context, Result, bail};
+
+use super::files::hash_in;
+use crate::project;
+
+/// The file that lists the limits, one per line.
+const LIMITS: &str = "xtask/budget.txt";
+
+/// The name of the limit on the total size of the first load.
+const FIRST_LOAD: &str = "first-load";
+
+/// The marker for a file that is part of the first load.
+const FETCHED_FIRST: &str = "first";
+
+/// The size limit of one file.
+#[derive(Debug, PartialEq, Eq)]
+struct SizeLimit {
+    part: String,
+    bytes: u64,
+    /// Whether the file is part of the first load.
+    is_first: bool,
+}
+
+/// Prints the transfer size of each file and checks it against its limit.
+///
+/// # Errors
+/// Fails with a list of all files that are over their limit, have no limit, or are missing.
+pub fn check(dist: &Path, files: &[String]) -> Result<()> {
+    let limits = fs::read_to_string(project::root().join(LIMITS)).context(LIMITS)?;
+    let limits = parse(&limits).context(LIMITS)?;
+    let mut sizes = BTreeMap::new();
+    for file in files {
+        // A file that Brotli cannot shrink has no `.br` copy and is sent uncompressed.
+        let compressed = dist.join(format!("{file}.br"));
+        let sent = if compressed.exists() { compressed } else { dist.join(file) };
+        let bytes = sent.metadata().with_context(|| sent.display().to_string())?.len();
+        sizes.insert(strip_hash(file), bytes);
+    }
+    for (part, bytes) in &sizes {
+        say!("{bytes:>9}  {part}");
+    }
+    say!("{:>9}  {FIRST_LOAD}", first_load(&sizes, &limits));
+    let violations = violations(&sizes, &limits);
+    if !violations.is_empty() {
+        bail!("the page does not meet the budget in {LIMITS}:\n  {}", violations.join("\n  "));
+    }
+    Ok(())
+}
+
+/// Strips the content hash from a file name: `page-84c810752949292a_bg.wasm` becomes
+/// `page_bg.wasm`.
+fn strip_hash(file: &str) -> String {
+    let Some((before, rest)) = hash_in(file) else {
+        return file.to_owned();
+    };
+    format!("{before}{rest}")
+}
+
+/// Parses lines of the form `BYTES FILE` or `BYTES FILE first`. A `#` starts a comment.
+fn parse(text: &str) -> Result<Vec<SizeLimit>> {
+    let lines = text.lines().map(|line| line.split('#').next().unwrap_or_default().trim());
+    lines
+        .filter(|line| !line.is_empty())
+        .map(|line| {
+            let words: Vec<&str> = line.split_whitespace().collect();
+            let (bytes, part, is_first) = match words[..] {
+                [bytes, part] => (bytes, part, false),
+                [bytes, part, FETCHED_FIRST] => (bytes, part, true),
+                _ => bail!(
+                    "invalid limit `{line}`: expected `BYTES FILE` or `BYTES FILE {FETCHED_FIRST}`"
+                ),
+            };
+            let bytes = bytes.parse().with_context(|| format!("invalid byte count `{bytes}`"))?;
+            Ok(SizeLimit { part: part.to_owned(), bytes, is_first })
+        })
+        .collect()
+}
+
+fn first_load(sizes: &BTreeMap<String, u64>, limits: &[SizeLimit]) -> u64 {
+    let first = limits.iter().filter(|limit| limit.is_first);
+    first.filter_map(|limit| sizes.get(&limit.part)).sum()
+}
+
+/// Describes every violation of the limits.
+fn violations(sizes: &BTreeMap<String, u64>, limits: &[SizeLimit]) -> Vec<String> {
+    let mut violations = Vec::new();
+    let limit_of = |part: &str| limits.iter().find(|limit| limit.part == part);
+    for (part, bytes) in sizes {
+        match limit_of(part) {
+            None => violations.push(format!("{part} ({bytes} bytes) has no limit")),
+            Some(limit) => violations.extend(excess(part, *bytes, limit.bytes)),
+        }
+    }
+    for limit in limits {
+        if limit.part == FIRST_LOAD {
+            violations.extend(excess(FIRST_LOAD, first_load(sizes, limits), limit.bytes));
+        } else if !sizes.contains_key(&limit.part) {
+            violations.push(format!("{} has a limit but was not built", limit.part));
+        }
+    }
+    violations
+}
+
+fn excess(part: &str, bytes: u64, limit: u64) -> Option<String> {
+    let over = bytes.checked_sub(limit).filter(|&over| over > 0)?;
+    Some(format!("{part} is {bytes} bytes, {over} over its limit of {limit}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use expect_test::expect;
+
+    use super::*;
+
+    const TEXT: &str = "# bytes as brotli\n100 page_bg.wasm first\n20 index.html first\n\
+                        50 props_bg.wasm # when it is opened\n110 first-load\n";
+
+    fn violations_for(sizes: &[(&str, u64)]) -> Vec<String> {
+        let sizes = sizes.iter().map(|&(part, bytes)| (part.to_owned(), bytes)).collect();
+        violations(&sizes, &parse(TEXT).expect("the limits are valid"))
+    }
+
+    #[test]
+    fn files_within_their_limits_pass() {
+        let sizes = [("page_bg.wasm", 90), ("index.html", 20), ("props_bg.wasm", 50)];
+        assert_eq!(violations_for(&sizes), Vec::<String>::new());
+    }
+
+    #[test]
+    fn reports_how_far_a_file_is_over_its_limit() {
+        let sizes = [("page_bg.wasm", 100), ("index.html", 20), ("props_bg.wasm", 57)];
+        expect![["
+            props_bg.wasm is 57 bytes, 7 over its limit of 50
+            first-load is 120 bytes, 10 over its limit of 110"]]
+        .assert_eq(&violations_for(&sizes).join("\n"));
+    }
+
+    #[test]
+    fn reports_unlisted_and_missing_files() {
+        let sizes = [("page_bg.wasm", 1), ("index.html", 1), ("extra.js", 3)];
+        expect![["
+            extra.js (3 bytes) has no limit
+            props_bg.wasm has a limit but was not built"]]
+        .assert_eq(&violations_for(&sizes).join("\n"));
+    }
+
+    #[test]
+    fn strips_content_hashes() {
+        for (file, name) in [
+            ("page-84c810752949292a_bg.wasm", "page_bg.wasm"),
+            ("icon-84c810752949292a.svg", "icon.svg"),
+            ("page-56abb632ed7123a.js", "page.js"),
+            ("source-sans-3-latin.woff2", "source-sans-3-latin.woff2"),
+            ("texts/ru.txt", "texts/ru.txt"),
+        ] {
+            assert_eq!(strip_hash(file), name);
+        }
+    }
+
+    #[test]
+    fn rejects_malformed_lines() {
+        for line in ["100", "many page.js", "1 page.js sometimes"] {
+            parse(line).expect_err(line);
+        }
+    }
+}
