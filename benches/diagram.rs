@@ -1,11 +1,11 @@
-//! How smoothly the space-time diagram of a run of 100,000 events scrolls.
+//! Measures how smoothly the space-time diagram scrolls for a run of 100,000 events.
 //!
-//! `cargo xtask bench diagram` builds and serves the page and runs this in Chromium. Every figure is
-//! a line of its own, `name: value`. How long a frame takes depends on the machine, so the same is
-//! measured of a plain list of as many rows, in the same browser, and the ratio printed.
+//! `cargo xtask bench diagram` builds and serves the page and runs this benchmark in Chromium. Each
+//! result is printed as a `name: value` line. Frame times depend on the machine, so a plain list
+//! with as many rows is measured as a baseline.
 
 #[path = "../tests/browser/driver.rs"]
-#[allow(dead_code, reason = "the tests need more of it")]
+#[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
 mod driver;
 
 use std::thread::sleep;
@@ -18,13 +18,13 @@ use share::{Saved, Shown, View, link};
 
 use driver::{Browser, setting};
 
-/// How many rows are scrolled through.
+/// The number of rows in the diagram.
 const ROWS: u64 = 100_000;
 
-/// How long the page may take to carry the run out.
+/// The time limit for replaying the run, and for each scroll.
 const DEADLINE: Duration = Duration::from_secs(60);
 
-/// As many rows as plain text, for comparison.
+/// Builds the baseline: the same number of rows as plain text.
 const LIST: &str = "
     document.body.innerHTML = '<div class=\"diagram-scroll\" style=\"height:800px;overflow:auto\"></div>';
     const rows = Array.from({ length: arguments[0] }, (_, nth) =>
@@ -33,8 +33,8 @@ const LIST: &str = "
     return null;
 ";
 
-/// Scrolls for so many frames, each time by so many pixels, or else to anywhere; gives how long it
-/// took from frame to frame.
+/// Scrolls by `pixels` per frame, or to a random position if it is 0, and stores the frame times in
+/// `window.frameMs`.
 const SCROLL: &str = "
     const [frames, pixels] = arguments;
     const view = document.querySelector('.diagram-scroll');
@@ -62,40 +62,43 @@ fn main() {
 
     open(&browser, "about:blank");
     browser.script::<Value>(LIST, &[json!(ROWS)]);
-    let list = KINDS.map(|(_, frames, pixels)| scroll(&browser, frames, pixels));
+    let list = PATTERNS.map(|(_, frames, pixels)| scroll(&browser, frames, pixels));
 
-    let fragment = link::to_fragment(&long_run()).expect("a run without acts makes a short link");
+    let fragment = link::to_fragment(&long_run()).expect("a run without actions fits in a link");
     let start = Instant::now();
     open(&browser, &format!("{}{fragment}", setting("RAFT_WORKSHOP_URL")));
     wait_for_the_run(&browser);
     print("open the run, s", start.elapsed().as_secs_f64());
     let height = "return document.querySelector('.diagram-scroll').scrollHeight";
     let height: u64 = browser.script(height, &[]);
-    assert!(height > ROWS * 20, "all rows can be scrolled to: {height} px");
-    for ((name, frames, pixels), list) in KINDS.into_iter().zip(list) {
+    assert!(height > ROWS * 20, "the diagram is too short for all rows: {height} px");
+    for ((name, frames, pixels), list) in PATTERNS.into_iter().zip(list) {
         let diagram = scroll(&browser, frames, pixels);
         print(&format!("{name}: frame, median ms"), diagram.median_ms);
         print(&format!("{name}: frame, 99th percentile ms"), diagram.p99_ms);
-        print(&format!("{name}: main thread a frame, ms"), diagram.work_ms);
-        print(&format!("{name}: a plain list's frame, median ms"), list.median_ms);
-        print(&format!("{name}: a plain list's frame, 99th percentile ms"), list.p99_ms);
-        print(&format!("{name}: a plain list's main thread a frame, ms"), list.work_ms);
-        print(&format!("{name}: main thread, times the list's"), diagram.work_ms / list.work_ms);
+        print(&format!("{name}: main thread per frame, ms"), diagram.busy_ms);
+        print(&format!("{name}: plain list, frame, median ms"), list.median_ms);
+        print(&format!("{name}: plain list, frame, 99th percentile ms"), list.p99_ms);
+        print(&format!("{name}: plain list, main thread per frame, ms"), list.busy_ms);
+        print(
+            &format!("{name}: main thread, relative to the plain list"),
+            diagram.busy_ms / list.busy_ms,
+        );
     }
     let nodes: f64 = browser.script("return document.querySelectorAll('.diagram *').length", &[]);
     print("elements in the document, of 100,000 rows", nodes);
 }
 
-/// A run in which nobody does anything, looked at as a diagram, from its end.
+/// Returns a run without user actions, positioned at its end in the diagram view.
 fn long_run() -> Saved {
     let run = Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: ROWS };
-    let end = run.play(|_, _| ()).expect("nothing in it can be refused");
+    let end = run.play(|_, _| ()).expect("a run without actions is valid");
     let shown = Shown { place: ROWS, at: end.now(), mode: Mode::Flow, view: View::Diagram };
     Saved { run, shown, bookmarks: Vec::new(), name: None }
 }
 
-/// A way of scrolling: its name, how many frames, and how many pixels each; 0 for anywhere.
-const KINDS: [(&str, u32, u32); 3] =
+/// The scrolling patterns: name, number of frames, and pixels per frame (0 for random jumps).
+const PATTERNS: [(&str, u32, u32); 3] =
     [("slow scrolling", 300, 12), ("fast scrolling", 300, 120), ("jumping anywhere", 100, 0)];
 
 fn print(name: &str, value: f64) {
@@ -105,7 +108,7 @@ fn print(name: &str, value: f64) {
 fn open(browser: &Browser, url: &str) {
     browser
         .post("url", &json!({ "url": url }))
-        .unwrap_or_else(|failure| panic!("{url} does not open: {failure}"));
+        .unwrap_or_else(|failure| panic!("cannot open {url}: {failure}"));
 }
 
 fn wait_for_the_run(browser: &Browser) {
@@ -117,34 +120,34 @@ fn wait_for_the_run(browser: &Browser) {
     }
 }
 
-/// How long frames took.
+/// Frame time statistics.
 struct Frames {
     median_ms: f64,
     p99_ms: f64,
-    work_ms: f64,
+    busy_ms: f64,
 }
 
 fn scroll(browser: &Browser, frames: u32, pixels: u32) -> Frames {
-    let before = work(browser);
+    let before = busy_seconds(browser);
     browser.script::<Value>(SCROLL, &[json!(frames), json!(pixels)]);
     let start = Instant::now();
     let mut gaps: Vec<f64> = loop {
         if let Some(gaps) = browser.script("return window.frameMs", &[]) {
             break gaps;
         }
-        assert!(start.elapsed() < DEADLINE, "it does not scroll");
+        assert!(start.elapsed() < DEADLINE, "scrolling did not finish");
         sleep(Duration::from_millis(200));
     };
-    let work_ms = (work(browser) - before) * 1000.0 / f64::from(frames);
+    let busy_ms = (busy_seconds(browser) - before) * 1000.0 / f64::from(frames);
     gaps.sort_by(f64::total_cmp);
-    let share = |share: f64| gaps[(gaps.len() as f64 * share) as usize];
-    Frames { median_ms: share(0.5), p99_ms: share(0.99), work_ms }
+    let quantile = |fraction: f64| gaps[(gaps.len() as f64 * fraction) as usize];
+    Frames { median_ms: quantile(0.5), p99_ms: quantile(0.99), busy_ms }
 }
 
-/// How long the main thread has been at work, in seconds.
-fn work(browser: &Browser) -> f64 {
+/// Returns the main thread's total busy time, in seconds.
+fn busy_seconds(browser: &Browser) -> f64 {
     let answer = browser.devtools("Performance.getMetrics", json!({}));
     let mut metrics = answer["metrics"].as_array().into_iter().flatten();
     let metric = metrics.find(|metric| metric["name"] == "TaskDuration");
-    metric.and_then(|metric| metric["value"].as_f64()).expect("Chromium counts this")
+    metric.and_then(|metric| metric["value"].as_f64()).expect("Chromium reports this metric")
 }

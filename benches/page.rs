@@ -1,21 +1,19 @@
-//! How heavy the built page is: what a first visit fetches, how soon the first election is drawn,
-//! how soon something is seen on a phone's network, how busy the browser is while the page runs, and
-//! how soon the page answers a hand.
+//! Measures the built page: download size, time to the first election, load time on a mobile
+//! network, CPU use during playback, and input latency.
 //!
-//! `cargo xtask bench page` builds and serves the page and runs this in Chromium. Every figure is a
-//! line of its own, `name: value`; where there is an aim, it stands behind the figure. What takes time
-//! depends on the machine, so the same is measured of an empty page in the same browser, and the ratio
-//! printed.
+//! `cargo xtask bench page` builds and serves the page and runs this benchmark in Chromium. Each
+//! result is printed as a `name: value` line, followed by its target if it has one. Timings depend
+//! on the machine, so an empty page is measured in the same browser as a baseline.
 
 #[path = "../tests/browser/driver.rs"]
-#[allow(dead_code, reason = "the tests need more of it")]
+#[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
 mod driver;
-#[path = "page/hand.rs"]
-mod hand;
-#[path = "page/pace.rs"]
-mod pace;
+#[path = "page/interaction.rs"]
+mod interaction;
 #[path = "page/phone.rs"]
 mod phone;
+#[path = "page/playback.rs"]
+mod playback;
 
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -25,10 +23,10 @@ use serde_json::json;
 
 use driver::{Browser, setting};
 
-/// How long anything may take at most.
+/// The time limit for any wait.
 const DEADLINE: Duration = Duration::from_secs(60);
 
-/// Runs before anything of the page: notes when roles first show.
+/// Runs before the page's scripts and records when the first server, candidate and leader appear.
 const WATCH: &str = "
     window.firstSeen = {};
     const see = () => {
@@ -53,31 +51,31 @@ fn main() {
     browser.devtools("Performance.enable", json!({}));
     browser.devtools("Page.enable", json!({}));
     browser.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH }));
-    // The browser must not keep the page: it would be the disk that is measured, not the network.
+    // Disable the service worker, or we would measure the disk rather than the network.
     browser.devtools("Network.enable", json!({}));
     browser.devtools("Network.setBypassServiceWorker", json!({ "bypass": true }));
-    browser.devtools("Network.setBlockedURLs", json!({ "urls": [format!("*/{KEEPER}")] }));
+    browser.devtools("Network.setBlockedURLs", json!({ "urls": [format!("*/{OFFLINE_SCRIPT}")] }));
 
     open(&browser, &page("seed=7"));
     first_election(&browser);
     let files = first_visit(&browser);
     phone::measure(&browser, &files);
-    pace::measure(&browser);
-    hand::measure(&browser);
+    playback::measure(&browser);
+    interaction::measure(&browser);
 }
 
 fn print(name: &str, value: f64) {
     println!("{name}: {value:.2}");
 }
 
-/// Prints a figure that should be no larger than that.
+/// Prints a result with an upper bound as its target.
 fn print_at_most(name: &str, value: f64, most: f64) {
-    println!("{name}: {value:.2} (aim: at most {most}, {})", verdict(value <= most));
+    println!("{name}: {value:.2} (target: at most {most}, {})", verdict(value <= most));
 }
 
-/// Prints a figure that should be no smaller than that, but for what a clock is off.
+/// Prints a result with a lower bound as its target. Rounds it first to allow for clock error.
 fn print_at_least(name: &str, value: f64, least: f64) {
-    println!("{name}: {value:.2} (aim: at least {least}, {})", verdict(value.round() >= least));
+    println!("{name}: {value:.2} (target: at least {least}, {})", verdict(value.round() >= least));
 }
 
 fn verdict(is_met: bool) -> &'static str {
@@ -91,34 +89,34 @@ fn page(query: &str) -> String {
 fn open(browser: &Browser, url: &str) {
     browser
         .post("url", &json!({ "url": url }))
-        .unwrap_or_else(|failure| panic!("{url} does not open: {failure}"));
+        .unwrap_or_else(|failure| panic!("cannot open {url}: {failure}"));
 }
 
-/// Asks the page until there is an answer.
+/// Polls a script until it returns a value other than null.
 fn wait_for<T: DeserializeOwned>(browser: &Browser, what: &str, script: &str) -> T {
     let start = Instant::now();
     loop {
         if let Some(found) = browser.script::<Option<T>>(script, &[]) {
             return found;
         }
-        assert!(start.elapsed() < DEADLINE, "waited in vain for {what}");
+        assert!(start.elapsed() < DEADLINE, "timed out waiting for {what}");
         sleep(Duration::from_millis(100));
     }
 }
 
-/// The value below which this share of all lies.
+/// Returns the given quantile of the values.
 fn quantile(values: &mut [f64], share: f64) -> f64 {
     values.sort_by(f64::total_cmp);
     let nth = (values.len() as f64 * share) as usize;
     values.get(nth.min(values.len().saturating_sub(1))).copied().unwrap_or(f64::NAN)
 }
 
-/// Makes the processor so many times slower.
+/// Slows the CPU down by the given factor.
 fn slow_down(browser: &Browser, slowness: u32) {
     browser.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": slowness }));
 }
 
-/// How soon a candidate and a leader are drawn, from the start of the navigation.
+/// Prints the time from navigation until the first candidate and the first leader are drawn.
 fn first_election(browser: &Browser) {
     let both = "return firstSeen.leader ? [firstSeen.candidate, firstSeen.leader] : null";
     let (candidate, leader): (f64, f64) = wait_for(browser, "an election", both);
@@ -126,30 +124,30 @@ fn first_election(browser: &Browser) {
     print("first leader drawn, s", leader / 1000.0);
 }
 
-/// The script that has the browser keep the page, some seconds after all is there.
-const KEEPER: &str = "offline.js";
+/// The script that registers the service worker a few seconds after the page loads.
+const OFFLINE_SCRIPT: &str = "offline.js";
 
-/// Prints the sizes of the files that a first visit fetches, before and after the first picture, as
-/// a server would send them with brotli at its best. Returns their URLs.
+/// Prints the Brotli size of every file that a first visit fetches, including the deferred ones,
+/// and returns their URLs.
 fn first_visit(browser: &Browser) -> Vec<String> {
     let mut files: Vec<String> = browser.script(
         "return [location.href, ...performance.getEntriesByType('resource').map(it => it.name)]",
         &[],
     );
-    files.retain(|file| !file.ends_with(KEEPER));
+    files.retain(|file| !file.ends_with(OFFLINE_SCRIPT));
     let mut total = 0;
     for file in &files {
-        let mut response = ureq::get(file).call().expect("the server that served it still does");
-        let bytes = response.body_mut().read_to_vec().expect("a file ends");
-        let mut packed = Vec::new();
+        let mut response = ureq::get(file).call().expect("the file is still served");
+        let bytes = response.body_mut().read_to_vec().expect("the body is readable");
+        let mut compressed = Vec::new();
         let params =
             brotli::enc::BrotliEncoderParams { quality: 11, lgwin: 24, ..Default::default() };
-        brotli::BrotliCompress(&mut bytes.as_slice(), &mut packed, &params)
-            .expect("memory takes what is written to it");
+        brotli::BrotliCompress(&mut bytes.as_slice(), &mut compressed, &params)
+            .expect("writing to memory succeeds");
         let name = file.rsplit('/').next().unwrap_or(file);
-        println!("{name}, brotli bytes: {} (of {})", packed.len(), bytes.len());
-        total += packed.len();
+        println!("{name}, brotli bytes: {} (of {})", compressed.len(), bytes.len());
+        total += compressed.len();
     }
-    println!("first visit, with what comes after the first picture, brotli bytes: {total}");
+    println!("first visit, including deferred files, brotli bytes: {total}");
     files
 }

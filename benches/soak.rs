@@ -1,13 +1,13 @@
-//! The page left alone, at full speed: what it holds in memory, and how many frames it drops.
+//! Measures memory use and dropped frames while the page runs unattended at full speed.
 //!
-//! `cargo xtask bench soak` builds and serves the page and runs this in Chromium, for a minute;
-//! `RAFT_WORKSHOP_SOAK_MINUTES=60` makes it an hour. Every figure is a line of its own,
-//! `name: value`. A frame counts as dropped where a sixtieth of a second went by without one. The
-//! heap is measured after the garbage has been collected, at the start and at the end; WebAssembly's
-//! memory is no part of it, and never shrinks.
+//! `cargo xtask bench soak` builds and serves the page and runs this benchmark in Chromium for one
+//! minute. Set `RAFT_WORKSHOP_SOAK_MINUTES=60` for an hour. Each result is printed as a `name:
+//! value` line. A frame counts as dropped if 1/60 s passes without one. The JavaScript heap is
+//! measured after garbage collection, at the start and at the end. WebAssembly memory is separate
+//! from that heap and never shrinks.
 
 #[path = "../tests/browser/driver.rs"]
-#[allow(dead_code, reason = "the tests need more of it")]
+#[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
 mod driver;
 
 use std::env;
@@ -18,10 +18,10 @@ use serde_json::json;
 
 use driver::{Browser, setting};
 
-/// How long the page runs before it is measured.
+/// The time that the page runs before measuring starts.
 const WARM_UP: Duration = Duration::from_secs(20);
 
-/// Runs before anything of the page: gets hold of WebAssembly's memory.
+/// Runs before the page's scripts and captures the WebAssembly memory.
 const WATCH: &str = "
     const instantiate = WebAssembly.instantiateStreaming;
     WebAssembly.instantiateStreaming = async (...all) => {
@@ -33,7 +33,7 @@ const WATCH: &str = "
 
 const MINUTE: Duration = Duration::from_secs(60);
 
-/// Counts frames, and the longest time without one.
+/// Counts frames and records the longest gap between two of them.
 const COUNT: &str = "
     window.frames = 0; window.longest = 0;
     let last = performance.now();
@@ -55,23 +55,23 @@ fn main() {
     browser.post("url", &json!({ "url": url })).expect("the page opens");
     sleep(WARM_UP);
     let start = measure(&browser);
-    tell("start", &start);
+    print_memory("start", &start);
     let from: f64 = browser.script(COUNT, &[]);
     for minute in 1..=minutes {
         sleep(MINUTE);
         if minute % 10 == 0 && minute < minutes {
-            tell(&format!("after {minute} min"), &measure(&browser));
+            print_memory(&format!("after {minute} min"), &measure(&browser));
         }
     }
     let (to, frames, longest): (f64, f64, f64) =
         browser.script("return [performance.now(), frames, longest]", &[]);
     let end = measure(&browser);
-    tell("end", &end);
-    let due = (to - from) / 1e3 * 60.0;
+    print_memory("end", &end);
+    let expected = (to - from) / 1e3 * 60.0;
     println!("minutes: {:.1}", (to - from) / 60e3);
     println!("heap at the end / at the start: {:.2}", end.heap_mb / start.heap_mb);
     println!("frames: {frames:.0}");
-    println!("frames dropped, %: {:.2}", (due - frames).max(0.0) / due * 100.0);
+    println!("frames dropped, %: {:.2}", (expected - frames).max(0.0) / expected * 100.0);
     println!("longest time without a frame, ms: {longest:.0}");
 }
 
@@ -81,10 +81,10 @@ struct Memory {
     wasm_mb: f64,
 }
 
-fn tell(when: &str, memory: &Memory) {
+fn print_memory(when: &str, memory: &Memory) {
     println!("{when}, events: {:.0}", memory.events);
     println!("{when}, heap after collection, MB: {:.1}", memory.heap_mb);
-    println!("{when}, memory of WebAssembly, MB: {:.1}", memory.wasm_mb);
+    println!("{when}, WebAssembly memory, MB: {:.1}", memory.wasm_mb);
 }
 
 fn measure(browser: &Browser) -> Memory {

@@ -1,7 +1,8 @@
-//! Buttons that would change nothing are disabled, and say why.
+//! A button that would have no effect is disabled and explains why.
 
 use serde::Deserialize;
 
+use crate::catalog::t;
 use crate::page::Page;
 
 #[derive(Debug, Deserialize)]
@@ -20,7 +21,7 @@ fn disabled(page: &Page) -> Vec<Disabled> {
     )
 }
 
-/// Every disabled button gives a sentence for a reason.
+/// Checks that every disabled button has a full sentence as its description.
 fn check_reasons(page: &Page, when: &str) {
     page.state();
     let buttons = disabled(page);
@@ -31,7 +32,7 @@ fn check_reasons(page: &Page, when: &str) {
 }
 
 #[test]
-fn a_disabled_button_says_why_whatever_happens() {
+fn every_disabled_button_gives_a_reason() {
     let page = Page::open("seed=42&speed=1000");
     check_reasons(&page, "before the first event");
     page.click("Force split vote");
@@ -39,19 +40,19 @@ fn a_disabled_button_says_why_whatever_happens() {
 
     let page = Page::open("seed=42&speed=5");
     let leader = page.wait_for_leader();
-    check_reasons(&page, "under a leader");
-    page.click("Hold notes");
+    check_reasons(&page, "with a leader");
+    page.click(t!("button-hold"));
     page.click("Client request");
-    check_reasons(&page, "in hold");
+    check_reasons(&page, "in hold mode");
     page.click("Crash leader");
     check_reasons(&page, "after a crash");
     page.click("Split network");
-    check_reasons(&page, "before a split");
-    page.click("Halves");
-    let sleeper = page.state().servers.into_iter().rfind(|server| server.alive == "up");
-    page.server(&sleeper.expect("four are up").name).button("Pause server").click();
-    check_reasons(&page, "while one is crashed and one asleep");
-    page.server(&leader.name).button("Restart").click();
+    check_reasons(&page, "before a partition");
+    page.click(t!("split-halves"));
+    let paused = page.state().servers.into_iter().rfind(|server| server.alive == "up");
+    page.server(&paused.expect("four servers are running").name).button(t!("server-pause")).click();
+    check_reasons(&page, "with one server crashed and one paused");
+    page.server(&leader.name).button(t!("server-restart")).click();
     check_reasons(&page, "after the restart");
 }
 
@@ -63,42 +64,42 @@ fn check(page: &Page, server: Option<&str>, button: &str, why: &str) {
 }
 
 #[test]
-fn the_reasons_are_the_right_ones() {
+fn disabled_buttons_give_the_right_reasons() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
-    let no_leader = "There is no leader at the moment.";
+    let no_leader = t!("refusal-no-leader");
     check(&page, None, "Crash leader", no_leader);
     check(&page, None, "Client request", no_leader);
-    check(&page, None, "Heal network", "The network is whole: there is nothing to heal.");
-    check(&page, None, "Slower", "This is the slowest.");
+    check(&page, None, "Heal network", t!("refusal-nothing-to-heal"));
+    check(&page, None, t!("button-slower"), t!("speed-slowest"));
     page.click("Force split vote");
-    check(&page, None, "Force split vote", "A split vote is under way already.");
+    check(&page, None, "Force split vote", t!("refusal-split-vote-under-way"));
 
     let page = Page::open("seed=42&speed=5");
     let leader = page.wait_for_leader().name;
-    let is_leader = format!("{leader} is the leader: a leader has no election timer.");
-    check(&page, Some(&leader), "Time out", &is_leader);
+    let is_leader = t!("refusal-is-leader", server = leader);
+    check(&page, Some(&leader), t!("server-timeout"), is_leader);
     page.click("Pause");
     page.click("Crash leader");
-    let is_crashed = format!("{leader} is crashed.");
-    for button in ["Pause server", "Time out", "Request"] {
-        check(&page, Some(&leader), button, &is_crashed);
+    let is_crashed = t!("refusal-is-crashed", server = leader);
+    for button in [t!("server-pause"), t!("server-timeout"), t!("server-request")] {
+        check(&page, Some(&leader), button, is_crashed);
     }
-    let sleeper = if leader == "S1" { "S2" } else { "S1" };
-    page.server(sleeper).button("Pause server").click();
-    for button in ["Time out", "Request"] {
-        check(&page, Some(sleeper), button, &format!("{sleeper} is paused."));
+    let paused = if leader == "S1" { "S2" } else { "S1" };
+    page.server(paused).button(t!("server-pause")).click();
+    for button in [t!("server-timeout"), t!("server-request")] {
+        check(&page, Some(paused), button, t!("refusal-is-paused", server = paused));
     }
 }
 
 #[test]
-fn a_key_says_why_it_does_nothing() {
+fn a_shortcut_without_effect_gives_a_reason() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
     page.press(&["c"]);
-    assert_eq!(page.status(), "There is no leader at the moment.");
+    assert_eq!(page.status(), t!("refusal-no-leader"));
     page.press(&["m"]);
-    assert_eq!(page.status(), "The network is whole: there is nothing to heal.");
+    assert_eq!(page.status(), t!("refusal-nothing-to-heal"));
     page.press(&["h"]);
-    assert_eq!(page.status(), "", "what could be done has nothing to say");
+    assert_eq!(page.status(), "", "a successful command shows no message");
 }

@@ -1,53 +1,52 @@
-//! What the first picture does without, and comes after it.
+//! The deferred WebAssembly module, which loads after the first paint.
 
 use crate::access;
+use crate::catalog::{loader_text, pattern, t};
 use crate::page::{LAPTOP, Page};
 
-/// The page without the file that comes after the first picture.
+/// Opens the page with the deferred module blocked.
 fn without_deferred_part(rest: &str) -> Page {
-    Page::open_prepared(LAPTOP, |page| page.hold_back(&["*_deferred.wasm"]), rest)
+    Page::open_prepared(LAPTOP, |page| page.block_urls(&["*_deferred.wasm"]), rest)
 }
 
 #[test]
-fn without_it_the_table_lives_and_says_what_to_do() {
-    for (language, sentence) in [
-        ("en", "Check the connection, allow this page in the content blocker, and try again."),
-        ("ru", "Проверьте соединение, разрешите страницу в блокировщике и попробуйте ещё раз."),
-        ("zh", "请检查网络，在拦截器中允许此页面，然后再试一次。"),
-    ] {
+fn the_cluster_runs_without_it_and_an_error_is_shown() {
+    for language in ["en", "ru", "zh"] {
+        let error = pattern!(language => "deferred-missing");
         let page = without_deferred_part(&format!("?seed=42&speed=10&lang={language}"));
-        page.until("it says what to do", |page| page.body().contains(sentence));
-        page.wait_until("the cluster goes on", |state| state.events > 3);
-        access::check_now(&page, "without the deferred part");
+        page.until("an error is shown", |page| error.is_in(&page.body()));
+        page.wait_until("the simulation continues", |state| state.events > 3);
+        access::check_now(&page, "without the deferred module");
         page.complaints();
     }
 }
 
 #[test]
-fn it_comes_when_somebody_tries_again() {
+fn retrying_loads_it() {
     let page = without_deferred_part("?seed=42&speed=1000");
-    page.until("it does not come", |page| page.body().contains("Try again"));
-    page.click("Menu");
-    page.click("Rules");
+    page.until("the retry button appears", |page| page.body().contains(t!("deferred-again")));
+    page.click(t!("button-menu"));
+    page.click(t!("button-rules"));
     page.complaints();
-    page.hold_back(&[]);
-    page.click("Try again");
-    page.until("it is here", |page| {
+    page.block_urls(&[]);
+    page.click(t!("deferred-again"));
+    page.until("the deferred module is loaded", |page| {
         page.script(
             "return document.querySelector('[data-deferred]').dataset.deferred === 'here';",
             &[],
         )
     });
-    page.find("region", "Rules that can be broken");
-    assert!(!page.body().contains("Try again"));
+    page.find("region", t!("rules-title"));
+    assert!(!page.body().contains(t!("deferred-again")));
 }
 
 #[test]
-fn a_run_that_can_not_be_opened_without_it_is_not_replaced_by_another() {
+fn a_link_that_needs_it_is_not_replaced_by_a_fresh_cluster() {
     let page = without_deferred_part("#run");
-    page.until("it says what is wrong", |page| {
+    page.until("an error is shown", |page| {
         page.script("return !!document.querySelector('#opening [role=alert]');", &[])
     });
-    assert!(page.body().contains("page_deferred.wasm does not come"), "{}", page.body());
+    let help = loader_text("en", "blocked_help").replace("{1}", "page_deferred.wasm");
+    assert!(page.body().contains(&help), "{}", page.body());
     page.complaints();
 }

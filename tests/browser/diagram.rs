@@ -1,23 +1,23 @@
-//! The space-time diagram in the browser: seen, heard, gone through, saved and compared.
+//! The space-time diagram: rendering, screen reader labels, navigation, export and comparison.
 
-use crate::page::{PROJECTOR, Page};
+use crate::catalog::{pattern, t};
+use crate::page::{PROJECTOR, Page, REDUCED_MOTION};
 
-const STILL: &[(&str, &str)] = &[("prefers-reduced-motion", "reduce")];
-
-/// A cluster with a leader and something committed, at rest, seen as a diagram.
+/// Opens the diagram of a paused cluster that has a leader and a committed entry.
 fn open() -> Page {
-    let page = Page::open_with(PROJECTOR, STILL, "seed=7&speed=5");
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=7&speed=5");
     page.wait_for_leader();
     page.click("Client request");
-    // Followers learn it later than the leader: the commit then lies behind the cursor, not under it.
-    page.wait_until("it is committed", |state| state.servers.iter().all(|it| it.commit > 0));
+    // Followers learn of the commit after the leader, so it then lies before the cursor rather than
+    // at it.
+    page.wait_until("the entry is committed", |state| state.servers.iter().all(|it| it.commit > 0));
     page.click("Pause");
-    page.show("Diagram");
+    page.select_view(t!("view-diagram"));
     page
 }
 
-/// Keeps what is offered to be saved, instead of saving it.
-const CATCH: &str = "
+/// Captures downloads in `window.saved` instead of saving them.
+const CAPTURE_DOWNLOADS: &str = "
     window.saved = [];
     const make = URL.createObjectURL;
     URL.createObjectURL = blob => {
@@ -30,33 +30,34 @@ const CATCH: &str = "
     return null;
 ";
 
-/// How many events have happened.
+/// Returns the number of events so far.
 fn events(page: &Page) -> u64 {
     page.script("return +document.querySelector('[data-events]').dataset.events", &[])
 }
 
-/// Waits for something that only the browser can tell.
+/// Waits until a JavaScript expression is truthy.
 fn wait(page: &Page, what: &str) {
     page.until(what, |page| page.script(&format!("return Boolean({what})"), &[]));
 }
 
 #[test]
-fn it_shows_the_run_and_tells_each_event() {
+fn shows_the_run_and_describes_each_event() {
     let page = open();
-    // It may have run on for long.
-    page.click("Jump and zoom");
-    page.find("combobox", "What to jump to").choose("commit");
-    page.click("Previous commit");
-    page.find("region", "Space-time diagram");
-    page.find("listbox", "Events, one below the other");
+    // The run may have continued well past the commit.
+    page.click(t!("tape-more"));
+    page.find("combobox", t!("jump-what")).choose(t!("jump-commit"));
+    page.click(t!("jump-previous", what = t!("jump-commit")));
+    page.find("region", t!("diagram-title"));
+    page.find("listbox", t!("diagram-rows"));
     wait(&page, "document.querySelector('.strip [data-arrow] polygon')");
     let labels: Vec<String> = page.script(
         "return [...document.querySelectorAll('[role=option]')].map(it => it.ariaLabel)",
         &[],
     );
-    assert!(labels.iter().any(|row| row.contains("commits it")), "{labels:#?}");
+    let commit = pattern!("tell-commits", count = 1);
+    assert!(labels.iter().any(|row| commit.is_in(row)), "{labels:#?}");
 
-    // By keyboard: what has the focus is told beside it, and named for those who hear it.
+    // The focused row is described in a card beside it and in its accessible name.
     page.script::<()>("document.querySelector('[role=listbox]').focus()", &[]);
     page.press(&["\u{E013}"]);
     wait(&page, "document.querySelector('.diagram-card p').textContent.length > 10");
@@ -67,13 +68,13 @@ fn it_shows_the_run_and_tells_each_event() {
     );
     let card: String =
         page.script("return document.querySelector('.diagram-card p').textContent", &[]);
-    let said = card.split(" §").next().unwrap_or_default();
-    assert!(active.contains(said.trim()), "{active} / {card}");
+    let description = card.split(" §").next().unwrap_or_default();
+    assert!(active.contains(description.trim()), "{active} / {card}");
     assert_eq!(page.complaints(), Vec::<String>::new());
 }
 
 #[test]
-fn enter_and_a_click_go_to_the_event() {
+fn enter_and_click_seek_to_the_event() {
     let page = open();
     let end = events(&page);
     page.script::<()>("document.querySelector('[role=listbox]').focus()", &[]);
@@ -81,7 +82,7 @@ fn enter_and_a_click_go_to_the_event() {
     wait(&page, &format!("document.querySelector('[data-events]').dataset.events == {}", end - 3));
     page.press(&["\u{E010}", "\u{E007}"]);
     wait(&page, &format!("document.querySelector('[data-events]').dataset.events == {end}"));
-    // A click, too: on the first row.
+    // Clicking the first row works too.
     page.press(&["\u{E011}"]);
     wait(&page, "document.getElementById('moment-0')");
     page.script::<()>(
@@ -96,11 +97,11 @@ fn enter_and_a_click_go_to_the_event() {
 }
 
 #[test]
-fn it_follows_the_run_until_somebody_scrolls_away() {
-    let page = Page::open_with(PROJECTOR, STILL, "seed=7&speed=2");
-    page.show("Diagram");
-    page.wait_until("it is longer than the screen", |state| state.events > 60);
-    let pressed = |page: &Page| page.button("Follow").property("ariaPressed") == "true";
+fn follows_the_run_until_the_user_scrolls_away() {
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=7&speed=2");
+    page.select_view(t!("view-diagram"));
+    page.wait_until("the diagram is taller than the screen", |state| state.events > 60);
+    let pressed = |page: &Page| page.button(t!("diagram-follow")).property("ariaPressed") == "true";
     assert!(pressed(&page));
     let is_seen = "(() => {
         const now = document.querySelector('.diagram-now').getBoundingClientRect();
@@ -111,23 +112,23 @@ fn it_follows_the_run_until_somebody_scrolls_away() {
     page.script::<()>("document.querySelector('.diagram-scroll').scrollTop = 0", &[]);
     wait(&page, "document.querySelector('.diagram-tools [aria-pressed=false]')");
     let events = page.state().events;
-    page.wait_until("it goes on", |state| state.events > events + 20);
+    page.wait_until("the simulation continues", |state| state.events > events + 20);
     assert_eq!(
         page.script::<f64>("return document.querySelector('.diagram-scroll').scrollTop", &[]),
         0.0
     );
-    page.click("Follow");
+    page.click(t!("diagram-follow"));
     wait(&page, is_seen);
 }
 
 #[test]
-fn whoever_scrolls_as_something_happens_is_not_taken_back() {
-    let page = Page::open_with(PROJECTOR, STILL, "seed=7&speed=2");
-    page.show("Diagram");
-    page.wait_until("it is longer than the screen", |state| state.events > 60);
+fn scrolling_during_an_event_is_not_undone() {
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=7&speed=2");
+    page.select_view(t!("view-diagram"));
+    page.wait_until("the diagram is taller than the screen", |state| state.events > 60);
     page.click("Pause");
     wait(&page, "document.querySelector('.diagram-scroll').scrollTop > 0");
-    // The browser tells of it with the next frame only.
+    // The browser only fires the scroll event in the next frame.
     page.script::<()>(
         "const set = Element.prototype.setAttribute;
          Element.prototype.setAttribute = function (name, value) {
@@ -145,25 +146,28 @@ fn whoever_scrolls_as_something_happens_is_not_taken_back() {
 }
 
 #[test]
-fn it_can_be_saved_as_a_picture() {
+fn exports_svg_and_png() {
     let page = open();
-    page.script::<()>(CATCH, &[]);
-    page.click("Save picture");
-    page.click("Dark");
-    page.click("The whole run");
-    page.click("Save as SVG");
+    page.script::<()>(CAPTURE_DOWNLOADS, &[]);
+    page.click(t!("diagram-save"));
+    page.click(t!("diagram-dark"));
+    page.click(t!("diagram-whole"));
+    page.click(t!("diagram-save-svg"));
     wait(&page, "saved[0]?.text");
     let svg: String = page.script("return saved[0].text", &[]);
     let name: String = page.script("return saved[0].name", &[]);
     assert!(name.starts_with("raft-0-") && name.ends_with(".svg"), "{name}");
     assert!(svg.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\""), "{svg}");
-    assert!(svg.contains("#1d1b18") && !svg.contains("var("), "it has the dark look, and no other");
+    assert!(
+        svg.contains("#1d1b18") && !svg.contains("var("),
+        "the SVG must use only the dark theme's colors"
+    );
     let parsed: bool = page.script(
         "return !new DOMParser().parseFromString(saved[0].text, 'image/svg+xml').querySelector('parsererror')",
         &[],
     );
     assert!(parsed);
-    page.click("Save as PNG");
+    page.click(t!("diagram-save-png"));
     wait(&page, "saved[1]?.name");
     assert_eq!(page.script::<String>("return saved[1].type", &[]), "image/png");
     assert!(page.script::<u64>("return saved[1].size", &[]) > 10_000);
@@ -171,15 +175,15 @@ fn it_can_be_saved_as_a_picture() {
 }
 
 #[test]
-fn two_runs_lie_side_by_side() {
+fn compares_two_runs_side_by_side() {
     let page = open();
-    // Back, and on otherwise.
+    // Go back a few events and branch off.
     page.script::<()>("document.querySelector('[role=listbox]').focus()", &[]);
     page.press(&["\u{E013}", "\u{E013}", "\u{E013}", "\u{E013}", "\u{E007}"]);
-    let place = events(&page);
+    let branch_point = events(&page);
     page.click("Crash leader");
-    let crashed = "[...document.querySelectorAll('.lane-name small')].some(it => it.textContent == 'crashed')";
-    wait(&page, crashed);
+    let lanes = "[...document.querySelectorAll('.lane-name small')]";
+    wait(&page, &format!("{lanes}.some(it => it.textContent == {:?})", t!("state-crashed")));
     page.script::<()>(
         "const choice = document.querySelector('.diagram-compare select');
          choice.value = choice.options[1].value;
@@ -187,13 +191,14 @@ fn two_runs_lie_side_by_side() {
         &[],
     );
     wait(&page, "document.querySelectorAll('.diagram-run').length == 2");
-    page.click("Go to the first difference");
+    page.click(t!("diagram-go-to-difference"));
     let row: f64 = page.script(
         "const row = document.querySelector('.diagram-row').getBoundingClientRect().height;
          return parseFloat(document.querySelector('.diagram-difference').style.top) / row",
         &[],
     );
-    assert_eq!(row, place as f64, "they part where the leader crashed");
-    wait(&page, "document.querySelector('.diagram-difference').textContent == 'first difference'");
+    assert_eq!(row, branch_point as f64, "the runs diverge at the crash");
+    let label = t!("diagram-first-difference");
+    wait(&page, &format!("document.querySelector('.diagram-difference').textContent == {label:?}"));
     assert_eq!(page.complaints(), Vec::<String>::new());
 }

@@ -1,4 +1,4 @@
-//! The WebDriver protocol: a browser under remote control.
+//! A minimal synchronous WebDriver client.
 
 use std::env;
 use std::fmt;
@@ -7,35 +7,35 @@ use std::time::Duration;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-/// How long the driver may take for one command: starting a browser takes longest.
+/// The time limit for one command. Starting a browser is the slowest.
 const COMMAND_DEADLINE: Duration = Duration::from_secs(180);
 
-/// How long a script may run, in milliseconds. A page that hangs is told from a slow one by this, also
-/// where several pages share a core with others' work.
+/// The time limit for a script, in milliseconds. It separates a hung page from one that is slow
+/// because the machine is busy.
 const SCRIPT_DEADLINE_MS: u64 = 90_000;
 
-/// Has every element know its role and its name, as a screen reader gets them. To ask the driver for them
-/// takes two questions an element.
-const TELLS_ROLES: &str = "--enable-blink-features=ComputedAccessibilityInfo";
+/// Exposes `computedRole` and `computedName` on every element. Asking the driver for them would
+/// take two round trips per element.
+const EXPOSE_ROLES: &str = "--enable-blink-features=ComputedAccessibilityInfo";
 
-/// The name under which WebDriver passes elements, fixed by the standard.
+/// The key under which the WebDriver standard serializes an element reference.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
-/// What `cargo xtask test browser` tells the tests.
+/// Returns an environment variable that `cargo xtask test browser` sets.
 ///
 /// # Panics
-/// If it is not set.
+/// Panics if it is not set.
 pub fn setting(name: &str) -> String {
     env::var(name)
         .unwrap_or_else(|_| panic!("{name} is not set: run `cargo xtask test browser` instead"))
 }
 
-/// What went wrong, by WebDriver's name for it and in words.
+/// A WebDriver error.
 #[derive(Debug)]
 pub struct Failure {
-    /// Such as `element click intercepted`.
+    /// The error code, such as `element click intercepted`.
     pub name: String,
-    /// What the driver says.
+    /// The driver's description.
     pub message: String,
 }
 
@@ -46,7 +46,7 @@ impl fmt::Display for Failure {
     }
 }
 
-/// An element on the page.
+/// A WebDriver element reference.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ElementId(String);
 
@@ -57,32 +57,33 @@ impl fmt::Display for ElementId {
 }
 
 impl ElementId {
-    /// The element in a script's answer.
+    /// Extracts the reference from a script's result.
     pub fn from_json(value: &Value) -> Option<Self> {
         Some(Self(value.get(ELEMENT)?.as_str()?.to_owned()))
     }
 }
 
-/// A browser; it closes when dropped.
+/// A browser session. Dropping it closes the browser.
 pub struct Browser {
     agent: ureq::Agent,
-    /// The address of the session.
+    /// The session's base URL.
     session: String,
 }
 
 impl Browser {
-    /// Starts a browser that keeps a record of its console and its requests.
+    /// Starts a browser that logs its console output and requests.
     ///
     /// # Panics
-    /// If it does not start.
+    /// Panics if it does not start.
     pub fn start() -> Self {
         Self::start_program("", &[])
     }
 
-    /// The same with this program and more flags; if it is empty, the driver looks for Chromium.
+    /// Like [`start`](Self::start), with a specific binary and extra flags. If `program` is empty,
+    /// the driver looks for Chromium.
     ///
     /// # Panics
-    /// If it does not start.
+    /// Panics if it does not start.
     pub fn start_program(program: &str, more_flags: &[&str]) -> Self {
         let config = ureq::Agent::config_builder()
             .http_status_as_error(false)
@@ -91,7 +92,7 @@ impl Browser {
         let driver = setting("RAFT_WORKSHOP_WEBDRIVER");
         let mut browser = Self { agent: config.into(), session: driver.clone() };
         let flags = setting("RAFT_WORKSHOP_CHROMIUM_FLAGS");
-        let mut flags: Vec<&str> = flags.split_whitespace().chain([TELLS_ROLES]).collect();
+        let mut flags: Vec<&str> = flags.split_whitespace().chain([EXPOSE_ROLES]).collect();
         flags.extend(more_flags);
         let answer = browser.post(
             "session",
@@ -106,67 +107,67 @@ impl Browser {
                 "timeouts": { "script": SCRIPT_DEADLINE_MS },
             } } }),
         );
-        let answer = answer.unwrap_or_else(|failure| panic!("no browser starts: {failure}"));
+        let answer = answer.unwrap_or_else(|failure| panic!("cannot start a browser: {failure}"));
         let id = answer["sessionId"].as_str().expect("a new session has an id");
         browser.session = format!("{driver}/session/{id}");
         browser
     }
 
-    /// Sends a command that takes arguments.
+    /// Sends a POST command.
     ///
     /// # Errors
-    /// What the driver says went wrong.
+    /// Returns the driver's error.
     pub fn post(&self, command: &str, arguments: &Value) -> Result<Value, Failure> {
         let url = format!("{}/{command}", self.session);
         let request = self.agent.post(url).content_type("application/json");
         let response = request.send(arguments.to_string());
-        read(command, response)
+        parse_response(command, response)
     }
 
-    /// Sends a command that only asks.
+    /// Sends a GET command.
     ///
     /// # Errors
-    /// What the driver says went wrong.
+    /// Returns the driver's error.
     pub fn get(&self, command: &str) -> Result<Value, Failure> {
-        read(command, self.agent.get(format!("{}/{command}", self.session)).call())
+        parse_response(command, self.agent.get(format!("{}/{command}", self.session)).call())
     }
 
-    /// Closes the window that is looked at.
+    /// Closes the current window.
     ///
     /// # Panics
-    /// If it does not close.
+    /// Panics if the command fails.
     pub fn close_window(&self) {
         let closed = self.agent.delete(format!("{}/window", self.session)).call();
-        read("window", closed).unwrap_or_else(|failure| panic!("{failure}"));
+        parse_response("window", closed).unwrap_or_else(|failure| panic!("{failure}"));
     }
 
-    /// Asks something of the browser that WebDriver has no command for, in Chromium's own
-    /// protocol.
+    /// Sends a Chrome DevTools Protocol command, for features that WebDriver lacks.
     ///
     /// # Panics
-    /// If it refuses.
+    /// Panics if the command fails.
     pub fn devtools(&self, command: &str, arguments: Value) -> Value {
         let call = json!({ "cmd": command, "params": arguments });
         self.post("goog/cdp/execute", &call)
             .unwrap_or_else(|failure| panic!("{command}: {failure}"))
     }
 
-    /// Runs the body of a function on the page; a promise is waited for.
+    /// Runs a JavaScript function body in the page and awaits its result.
     ///
     /// # Panics
-    /// If it throws, does not answer in time, or answers something else.
+    /// Panics if the script throws, times out or returns the wrong type.
     pub fn script<T: DeserializeOwned>(&self, script: &str, arguments: &[Value]) -> T {
         let call = json!({ "script": script, "args": arguments });
         let answer = self.post("execute/sync", &call);
         let answer = answer.unwrap_or_else(|failure| panic!("{failure}\nin the script {script}"));
-        understand(&answer, script)
+        deserialize_result(&answer, script)
     }
 
-    /// The same for a script that takes and gives no elements, in the window's own page. It takes three questions
-    /// to the browser, where WebDriver's takes five and brings a library along each time.
+    /// Like [`script`](Self::script), but only for the top-level document and without element
+    /// references. It takes three round trips to the browser, whereas WebDriver takes five and
+    /// injects a library each time.
     ///
     /// # Panics
-    /// If it throws, does not answer in time, or answers something else.
+    /// Panics if the script throws, times out or returns the wrong type.
     pub fn evaluate<T: DeserializeOwned>(&self, script: &str, arguments: &[Value]) -> T {
         let run = format!("(async function () {{ {script}\n }})(...{})", json!(arguments));
         let run = format!(
@@ -179,13 +180,13 @@ impl Browser {
         let answer = self.devtools("Runtime.evaluate", call);
         let thrown = &answer["exceptionDetails"]["exception"];
         assert!(thrown.is_null(), "{thrown}\nin the script {script}");
-        understand(&answer["result"]["value"], script)
+        deserialize_result(&answer["result"]["value"], script)
     }
 
-    /// What the browser has recorded since it was last asked.
+    /// Drains one of the browser's logs.
     ///
     /// # Panics
-    /// If it keeps no such record.
+    /// Panics if there is no such log.
     pub fn log(&self, kind: &str) -> Vec<Value> {
         let answer = self.post("se/log", &json!({ "type": kind }));
         let answer = answer.unwrap_or_else(|failure| panic!("no {kind} log: {failure}"));
@@ -195,28 +196,28 @@ impl Browser {
 
 impl Drop for Browser {
     fn drop(&mut self) {
-        // Whatever is left, the end of the driver closes.
+        // If this fails, the browser is closed when the driver exits.
         let _ = self.agent.delete(&self.session).call();
     }
 }
 
-fn understand<T: DeserializeOwned>(answer: &Value, script: &str) -> T {
+fn deserialize_result<T: DeserializeOwned>(answer: &Value, script: &str) -> T {
     T::deserialize(answer)
         .unwrap_or_else(|error| panic!("{error}: {answer}\nfrom the script {script}"))
 }
 
-/// Unpacks an answer of the driver.
-fn read(
+/// Parses a response from the driver.
+fn parse_response(
     command: &str,
     response: Result<ureq::http::Response<ureq::Body>, ureq::Error>,
 ) -> Result<Value, Failure> {
-    let broken = |error: ureq::Error| Failure {
-        name: format!("`{command}` got no answer"),
+    let transport_error = |error: ureq::Error| Failure {
+        name: format!("`{command}` got no response"),
         message: error.to_string(),
     };
     let text = response.and_then(|mut response| response.body_mut().read_to_string());
-    let mut answer: Value = serde_json::from_str(&text.map_err(broken)?)
-        .unwrap_or_else(|error| panic!("`{command}` is answered with something else: {error}"));
+    let mut answer: Value = serde_json::from_str(&text.map_err(transport_error)?)
+        .unwrap_or_else(|error| panic!("the response to `{command}` is not JSON: {error}"));
     let value = answer["value"].take();
     match value.get("error").and_then(Value::as_str) {
         Some(name) => Err(Failure {

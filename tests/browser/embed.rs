@@ -1,14 +1,15 @@
-//! The page as a part of another one, such as slides.
+//! The page embedded in another one, such as a slide deck.
 
 use std::fs;
 
 use test_support::docs::{CodeBlock, blocks};
 use test_support::programs::Folder;
 
+use crate::catalog::{pattern, t};
 use crate::page::{Element, Page};
 use crate::share::share;
 
-/// The buttons that belong to no server and no note.
+/// Returns the labels of the buttons outside server cards and messages.
 fn buttons(page: &Page) -> Vec<String> {
     page.script(
         "return [...document.querySelectorAll('button')]
@@ -22,69 +23,69 @@ fn theme(page: &Page) -> Option<String> {
     page.script("return document.documentElement.dataset.theme ?? null;", &[])
 }
 
-/// Nothing but the stage, and what moves its clock.
-fn shows_the_stage_only(page: &Page) {
+/// Asserts that the page shows only the stage and the playback buttons.
+fn assert_stage_only(page: &Page) {
     let state = page.state();
     assert!(!state.servers.is_empty());
-    assert!(state.properties.is_empty(), "no side column");
+    assert!(state.properties.is_empty(), "the side column should be hidden");
     let play = if state.playing { "Pause" } else { "Play" };
     assert_eq!(buttons(page), ["Back", play, "Step"]);
-    for (role, name) in [("log", "Why"), ("slider", "Time"), ("heading", "")] {
-        assert!(page.whole().find_all(role, name).is_empty(), "there is a {role} {name}");
+    for (role, name) in [("log", t!("why-title")), ("slider", t!("tape-time")), ("heading", "")] {
+        assert!(!page.has(role, name), "unexpected {role} {name}");
     }
 }
 
 #[test]
-fn it_shows_servers_and_nothing_round_them() {
+fn shows_only_the_stage() {
     let page = Page::open("embed&seed=42&speed=5");
-    shows_the_stage_only(&page);
+    assert_stage_only(&page);
     page.wait_for_leader();
-    shows_the_stage_only(&page);
+    assert_stage_only(&page);
     let filled: bool = page.script(
         "const stage = document.querySelector('main').getBoundingClientRect();
          return stage.width === innerWidth && stage.height > 0.95 * innerHeight;",
         &[],
     );
-    assert!(filled, "the stage has the room but for the row of buttons");
+    assert!(filled, "the stage should fill everything but the button row");
 }
 
 #[test]
-fn its_buttons_move_the_clock() {
+fn the_buttons_control_playback() {
     let page = Page::open("embed&seed=42&speed=5");
     page.wait_for_leader();
     page.click("Pause");
-    let still = page.wait_until("the clock stands", |state| !state.playing);
+    let paused = page.wait_until("playback is paused", |state| !state.playing);
     page.click("Step");
-    page.wait_until("a step is taken", |state| state.events == still.events + 1);
+    page.wait_until("a step is taken", |state| state.events == paused.events + 1);
     page.click("Back");
-    page.wait_until("it is taken back", |state| state.events == still.events);
+    page.wait_until("the step is reverted", |state| state.events == paused.events);
     page.click("Play");
-    page.wait_until("the clock runs", |state| state.playing && state.events > still.events);
+    page.wait_until("playback is running", |state| state.playing && state.events > paused.events);
 }
 
 #[test]
-fn keys_move_the_clock_and_open_nothing() {
+fn keys_control_playback_but_open_no_panels() {
     let page = Page::open("embed&seed=42&speed=5");
     page.wait_for_leader();
     page.press(&["Space"]);
-    let still = page.wait_until("the clock stands", |state| !state.playing);
+    let paused = page.wait_until("playback is paused", |state| !state.playing);
     page.press(&["ArrowRight"]);
-    page.wait_until("a step is taken", |state| state.events == still.events + 1);
+    page.wait_until("a step is taken", |state| state.events == paused.events + 1);
     page.press(&["ArrowLeft"]);
-    page.wait_until("it is taken back", |state| state.events == still.events);
+    page.wait_until("the step is reverted", |state| state.events == paused.events);
     page.press(&["Space"]);
-    page.wait_until("the clock runs", |state| state.playing);
+    page.wait_until("playback is running", |state| state.playing);
     let regions = || page.whole().find_all("region", "").iter().map(Element::label).collect();
     let before: Vec<String> = regions();
     for key in ["n", "w", "g", "x", "s", "f", "u", "b", "?"] {
         page.press(&[key]);
-        assert!(page.state().playing, "{key} stops the clock");
-        assert_eq!(regions(), before, "{key} opens something");
+        assert!(page.state().playing, "{key} paused playback");
+        assert_eq!(regions(), before, "{key} opened a panel");
     }
 }
 
 #[test]
-fn the_address_chooses_the_theme() {
+fn the_url_selects_the_theme() {
     let page = Page::open("embed&theme=dark&seed=42");
     assert_eq!(theme(&page).as_deref(), Some("dark"));
     page.go_to("?embed&theme=light&seed=42");
@@ -94,20 +95,20 @@ fn the_address_chooses_the_theme() {
 }
 
 #[test]
-fn the_address_chooses_the_speed() {
+fn the_url_selects_the_speed() {
     let page = Page::open("embed&seed=42&speed=50");
     page.state();
     let pace: f64 = page.script(include_str!("scripts/pace.js"), &[]);
-    // Where what is due takes longer than a frame, time waits for it.
+    // Playback slows down when the events of one frame take longer than the frame.
     assert!((0.5..=1.1).contains(&(pace * 50.0)), "{pace}");
 }
 
 #[test]
-fn it_is_always_as_the_address_says_and_is_nobodys_last_session() {
+fn neither_restores_nor_overwrites_the_last_session() {
     let page = Page::open("seed=42&servers=4&speed=5");
     page.wait_for_leader();
     page.press(&["Space"]);
-    let own = page.wait_until("the clock stands", |state| !state.playing);
+    let own = page.wait_until("playback is paused", |state| !state.playing);
     page.go_to("?embed&seed=42&servers=3&speed=5");
     page.wait_for_leader();
     page.press(&["c", "Space"]);
@@ -118,26 +119,30 @@ fn it_is_always_as_the_address_says_and_is_nobodys_last_session() {
 
     page.go_to("?seed=7&speed=5");
     page.press(&["f"]);
-    page.click("Bring the last session back");
-    page.wait_until("it is the one outside the frame", |state| *state == own);
+    page.click(t!("futures-last"));
+    page.wait_until("the non-embedded session is restored", |state| *state == own);
 }
 
 #[test]
-fn a_link_that_can_not_be_opened_is_told_in_a_frame() {
+fn an_invalid_link_is_reported() {
     let page = Page::open("embed&seed=42&speed=5#r1.no");
-    let said = page.find("status", "");
-    assert!(said.text().starts_with("This link can't be used: "), "{}", said.text());
+    let status = page.find("status", "");
+    assert!(pattern!("notice-link").matches(&status.text()), "{}", status.text());
     page.wait_for_leader();
     page.press(&["m"]);
     page.state();
-    assert_eq!(said.text(), "The network is whole: there is nothing to heal.");
+    assert_eq!(status.text(), t!("refusal-nothing-to-heal"));
 }
 
-/// The block as it stands, but for the address and the run that it leaves out.
+/// Uses the documented block as it is, filling in only the URL and the run.
 #[test]
-fn the_frame_of_the_docs_shows_a_run_in_slides() {
+fn the_documented_iframe_shows_a_run() {
     let frames: Vec<CodeBlock> = blocks().into_iter().filter(CodeBlock::is_frame).collect();
-    let [frame] = &frames[..] else { panic!("the docs show {} frames", frames.len()) };
+    assert!(!frames.is_empty(), "the docs have no iframe");
+    frames.iter().for_each(check_iframe);
+}
+
+fn check_iframe(frame: &CodeBlock) {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
     let (state, fragment) = share(&page);
@@ -145,7 +150,7 @@ fn the_frame_of_the_docs_shows_a_run_in_slides() {
     let html = frame.text.replace("https://…/", &address).replace("#r1.…", &fragment);
     let folder = Folder::new("slides");
     let slides = folder.0.join("slides.html");
-    fs::write(&slides, format!("<!doctype html>{html}")).expect("the folder can be written to");
+    fs::write(&slides, format!("<!doctype html>{html}")).expect("the directory is writable");
     page.open_frame_in(&slides);
     let shown = page.state();
     assert_eq!((&shown.servers, shown.events), (&state.servers, state.events));
@@ -153,7 +158,7 @@ fn the_frame_of_the_docs_shows_a_run_in_slides() {
 }
 
 #[test]
-fn a_link_is_shown_in_a_frame() {
+fn opens_a_share_link() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
     page.click("Crash leader");
@@ -162,7 +167,7 @@ fn a_link_is_shown_in_a_frame() {
     let shown = page.state();
     assert_eq!((&shown.servers, &shown.notes), (&state.servers, &state.notes));
     assert_eq!((shown.events, shown.time_us), (state.events, state.time_us));
-    shows_the_stage_only(&page);
+    assert_stage_only(&page);
     page.press(&["Space"]);
-    page.wait_until("it goes on", |now| now.playing && now.events > state.events);
+    page.wait_until("the simulation continues", |now| now.playing && now.events > state.events);
 }

@@ -1,5 +1,6 @@
-//! Questions about logs: they are answered, counted, and played on the table.
+//! The exam: answering, scoring and replaying questions about logs.
 
+use crate::catalog::{pattern, t};
 use crate::page::Page;
 
 fn score(page: &Page) -> String {
@@ -11,24 +12,32 @@ fn verdict(page: &Page) -> String {
 }
 
 #[test]
-fn a_question_is_answered_explained_and_played_and_the_score_outlives_a_reload() {
+fn answers_are_scored_and_replayed_and_the_score_survives_a_reload() {
     let page = Page::open("seed=42&servers=5&speed=100&exam=1");
-    page.wait("the question", |_| (score(&page) == "Question 1 · 0 of 0 right").then_some(()));
+    page.wait("the question", |_| {
+        (score(&page) == t!("exam-score", number = 1, right = 0, answered = 0)).then_some(())
+    });
     page.click("S1");
     page.click("S2");
-    page.click("That’s my answer");
-    page.wait("the verdict", |_| (verdict(&page) == "Right: S1, S2.").then_some(()));
-    assert_eq!(score(&page), "Question 1 · 1 of 1 right");
-    page.click("Play how it came about");
-    page.wait_until("three servers, notes held", |state| {
+    page.click(t!("exam-answer"));
+    page.wait("the verdict", |_| {
+        (verdict(&page) == t!("exam-right", answer = "S1, S2")).then_some(())
+    });
+    assert_eq!(score(&page), t!("exam-score", number = 1, right = 1, answered = 1));
+    page.click(t!("exam-play"));
+    page.wait_until("a cluster of three in hold mode", |state| {
         state.servers.len() == 3 && state.mode == "hold"
     });
     page.press(&["o"]);
-    page.wait("the verdict is still there", |_| (!verdict(&page).is_empty()).then_some(()));
-    page.click("Next question");
-    page.click("Yes");
-    page.wait("the second verdict", |_| verdict(&page).starts_with("Not so").then_some(()));
+    page.wait("the verdict after reopening", |_| (!verdict(&page).is_empty()).then_some(()));
+    page.click(t!("exam-next"));
+    page.click(t!("exam-yes"));
+    page.wait("the second verdict", |_| {
+        pattern!("exam-wrong").matches(&verdict(&page)).then_some(())
+    });
     page.reload();
-    page.wait("the score", |_| (score(&page) == "Question 2 · 1 of 2 right").then_some(()));
+    page.wait("the score", |_| {
+        (score(&page) == t!("exam-score", number = 2, right = 1, answered = 2)).then_some(())
+    });
     assert_eq!(page.complaints(), Vec::<String>::new());
 }

@@ -1,24 +1,16 @@
-//! The first visit: a cluster to be played with at once, and the offer to be told of Raft in a minute.
+//! The first visit: a live cluster, and the offer of a one-minute introduction.
 
 use crate::access;
-use crate::page::{LAPTOP, PHONE, PROJECTOR, Page};
+use crate::catalog::{lesson, lesson_catalog, t};
+use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, REDUCED_MOTION};
 
-/// Steps are taken at once, and nothing goes on by itself.
-const STILL: &[(&str, &str)] = &[("prefers-reduced-motion", "reduce")];
-
-const OFFER: &str = "New here? Raft in one minute";
-
-fn has(page: &Page, role: &str, name: &str) -> bool {
-    !page.whole().find_all(role, name).is_empty()
-}
-
-/// The page of the lesson that is read, from 1; 0 if none is.
-fn place(page: &Page) -> u32 {
+/// Returns the current lesson page, counting from 1, or 0 outside a lesson.
+fn page_number(page: &Page) -> u32 {
     page.script("return Number(document.querySelector('[data-lesson]')?.dataset.page ?? 0);", &[])
 }
 
-/// Whether somebody who looks for a button finds it.
-fn shows(page: &Page, button: &str) -> bool {
+/// Returns whether a button is visible.
+fn is_visible(page: &Page, button: &str) -> bool {
     let shown = "return [...document.querySelectorAll('button')].some((it) =>
         it.innerText.startsWith(arguments[0])
             && it.checkVisibility({ visibilityProperty: true }));";
@@ -26,109 +18,119 @@ fn shows(page: &Page, button: &str) -> bool {
 }
 
 #[test]
-fn the_cluster_can_be_played_with_at_once_and_the_offer_goes_with_the_first_act() {
+fn the_cluster_is_usable_at_once_and_the_first_action_dismisses_the_offer() {
     let page = Page::open("");
-    page.find("region", OFFER);
+    page.find("region", t!("story-offer"));
     access::check_now(&page, "with the offer");
     assert!(page.state().playing);
     let leader = page.wait_for_leader();
     page.click("Crash leader");
-    page.wait_until("it is down", |state| state.server(&leader.name).alive == "crashed");
-    assert!(!has(&page, "region", OFFER));
+    page.wait_until("the leader has crashed", |state| {
+        state.server(&leader.name).alive == "crashed"
+    });
+    assert!(!page.has("region", t!("story-offer")));
     page.go_to("");
     page.wait_for_leader();
-    assert!(!has(&page, "region", OFFER), "it comes once");
+    assert!(!page.has("region", t!("story-offer")), "the offer appears only once");
 }
 
 #[test]
-fn who_comes_for_something_is_offered_nothing() {
+fn a_url_with_parameters_shows_no_offer() {
     for query in ["lang=en", "seed=7", "embed"] {
         let page = Page::open(query);
         page.wait_for_leader();
-        assert!(!has(&page, "region", OFFER), "{query}");
+        assert!(!page.has("region", t!("story-offer")), "{query}");
     }
 }
 
 #[test]
-fn the_story_goes_on_by_itself_and_shows_what_it_speaks_of() {
+fn the_intro_advances_by_itself_and_reveals_controls_as_it_goes() {
     let page = Page::open("");
-    page.click("Show me");
-    page.until("it has begun", |page| place(page) == 1);
-    assert!(!shows(&page, "Crash leader") && !shows(&page, "Client request"));
-    page.until("it goes on by itself", |page| place(page) == 2);
+    page.click(t!("story-show"));
+    page.until("the intro has started", |page| page_number(page) == 1);
+    assert!(!is_visible(&page, "Crash leader") && !is_visible(&page, "Client request"));
+    page.until("the intro advances by itself", |page| page_number(page) == 2);
     page.click("Pause");
     page.find("button", "Play");
-    page.until("it speaks of requests", |page| {
+    page.until("the intro reaches client requests", |page| {
         page.press(&["PageDown"]);
-        place(page) == 3
+        page_number(page) == 3
     });
-    assert!(shows(&page, "Client request") && !shows(&page, "Crash leader"));
-    access::check_now(&page, "in the story");
-    page.click("Skip");
-    page.wait_until("the cluster runs", |state| state.playing && state.servers.len() == 5);
-    assert_eq!(place(&page), 0);
-    assert!(shows(&page, "Crash leader"));
+    assert!(is_visible(&page, "Client request") && !is_visible(&page, "Crash leader"));
+    access::check_now(&page, "in the intro");
+    page.click(t!("story-skip"));
+    page.wait_until("playback is running", |state| state.playing && state.servers.len() == 5);
+    assert_eq!(page_number(&page), 0);
+    assert!(is_visible(&page, "Crash leader"));
 }
 
 #[test]
-fn at_its_end_the_reader_brings_the_leader_down_and_plays_on() {
-    let page = Page::open_with(LAPTOP, STILL, "");
-    page.click("Show me");
-    page.until("it has begun", |page| place(page) == 1);
-    page.until("it is the reader's turn", |page| {
-        page.click("Next");
-        page.body().contains("Your turn:")
+fn the_intro_ends_with_crashing_the_leader_and_free_play() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "");
+    page.click(t!("story-show"));
+    page.until("the intro has started", |page| page_number(page) == 1);
+    page.until("the task is shown", |page| {
+        page.click(t!("story-next"));
+        page.body().contains(t!("lesson-your-turn"))
     });
     page.click("Crash leader");
-    page.wait_until("S4 is down", |state| state.server("S4").alive == "crashed");
-    page.until("it is over", |page| {
+    page.wait_until("S4 has crashed", |state| state.server("S4").alive == "crashed");
+    page.until("the last step is done", |page| {
         page.press(&["PageDown"]);
-        has(page, "button", "Next lesson")
+        page.has("button", t!("lesson-open-next"))
     });
-    let table = page.state();
-    assert!(table.agrees() && table.servers.iter().all(|server| server.log == "a@1"));
-    page.click("Play freely");
-    page.wait_until("the cluster goes on", |state| state.playing && state.events > table.events);
+    let end = page.state();
+    assert!(end.agrees() && end.servers.iter().all(|server| server.log == "a@1"));
+    page.click(t!("story-free"));
+    page.wait_until("the simulation continues", |state| state.playing && state.events > end.events);
 
-    page.click("Lessons");
-    page.find("button", "Go on: Several servers, one answer");
-    page.until("it is marked", |page| page.body().contains("✓ done"));
+    page.click(t!("button-lessons"));
+    let lessons = lesson_catalog("en");
+    let next = lessons.after("first-minute").expect("another lesson follows");
+    let resume = t!("lessons-go-on", title = next.title);
+    page.find("button", resume);
+    page.until("the lesson is marked as done", |page| {
+        page.body().contains(&format!("✓ {}", t!("plan-done")))
+    });
     page.go_to("");
-    page.click("Lessons");
-    page.find("button", "Go on: Several servers, one answer").click();
-    page.until("the course begins", |page| place(page) == 1);
+    page.click(t!("button-lessons"));
+    page.find("button", resume).click();
+    page.until("the next lesson starts", |page| page_number(page) == 1);
 }
 
 #[test]
-fn the_list_says_where_to_begin() {
-    let page = Page::open_with(PROJECTOR, STILL, "seed=7");
-    page.click("Lessons");
-    page.find("button", "Begin here: Raft in one minute").click();
-    page.until("it begins", |page| place(page) == 1);
-    page.click("Next");
-    page.until("it goes on", |page| {
-        page.click("Next");
-        place(page) == 2
+fn the_lesson_list_suggests_where_to_start() {
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=7");
+    page.click(t!("button-lessons"));
+    page.find("button", t!("lessons-begin", title = lesson("first-minute").title)).click();
+    page.until("the intro has started", |page| page_number(page) == 1);
+    page.click(t!("story-next"));
+    page.until("the second page is open", |page| {
+        page.click(t!("story-next"));
+        page_number(page) == 2
     });
     page.go_to("?lesson=terms&page=3");
-    page.until("another lesson is read", |page| place(page) == 3);
+    page.until("the other lesson is open", |page| page_number(page) == 3);
     page.press(&["e"]);
-    page.find("button", "Go on: Terms, page 3");
+    let title = format!("{}, {}", lesson("terms").title, t!("lessons-page", page = 3));
+    page.find("button", t!("lessons-go-on", title = title));
 }
 
 #[test]
-fn what_the_field_calls_things_is_found_and_enter_opens_it() {
-    for (lang, word, lesson) in [
+fn searching_for_a_term_and_pressing_enter_opens_its_lesson() {
+    for (lang, word, slug) in [
         ("en", "linearizable", "reads"),
         ("ru", "пульс", "two-notes"),
         ("zh", "拜占庭", "byzantine"),
     ] {
-        let page = Page::open_with(PHONE, STILL, &format!("lang={lang}"));
+        let page = Page::open_with(PHONE, REDUCED_MOTION, &format!("lang={lang}"));
         page.press(&["e"]);
         page.find("searchbox", "").type_in(word);
         page.press(&["Enter"]);
         let opened = "return document.querySelector('[data-lesson]')?.dataset.lesson ?? '';";
-        page.until("it is open", |page| page.script::<String>(opened, &[]) == lesson);
-        assert!(!has(&page, "searchbox", ""));
+        page.until("the matching lesson is open", |page| {
+            page.script::<String>(opened, &[]) == slug
+        });
+        assert!(!page.has("searchbox", ""));
     }
 }

@@ -1,30 +1,31 @@
-//! The five games of the role-play, played to their end by a room in which everything fails once.
+//! The five role-play games, played to the end in a room where every component fails once.
 
 use std::sync::{Mutex, PoisonError};
 
 use serde::Deserialize;
 use test_support::programs::Nats;
 
+use crate::catalog::t;
 use crate::host::RoomsHost;
-use crate::page::{LAPTOP, PHONE, Page};
+use crate::page::{LAPTOP, PHONE, Page, REDUCED_MOTION};
 use crate::room::{
     agree, come_in, forgive_the_cut, is_asked, open_room, shown, wait_for_people, wait_for_seats,
 };
 
 const GAMES: [&str; 5] = ["game-1", "game-2", "game-3", "game-4", "game-5"];
 
-/// More than the games need: where they are stuck, the test ends.
+/// An upper bound on the turns, so that a stuck game ends the test.
 const MAX_TURNS: usize = 1_000;
 
-/// One room plays at a time: the next one finds its eight browsers started, and the program compiled.
+/// Runs one room at a time, so that the next one reuses the eight browsers and the compiled module.
 static PLAYING: Mutex<()> = Mutex::new(());
 
-/// Where the presenter's page is.
+/// The state of the presenter's page.
 #[derive(PartialEq, Deserialize)]
 struct GameTurn {
     lesson: String,
     events: u64,
-    /// The number of the server whose seat is asked.
+    /// The number of the server whose player must answer.
     asked: Option<usize>,
     is_over: bool,
 }
@@ -39,49 +40,50 @@ fn turn(presenter: &Page) -> GameTurn {
     )
 }
 
-/// A phone that has scanned the code. Motion on seven of them would take most of the machine.
+/// Opens the invitation link on a phone. Animations on seven phones would use most of the CPU.
 fn invited(host: &RoomsHost, code: &str) -> Page {
-    Page::visit_still(&host.url, PHONE, &format!("lang=en&room={code}"))
+    Page::visit_with_reduced_motion(&host.url, PHONE, &format!("lang=en&room={code}"))
 }
 
-/// Five phones at their seats, S1 first.
+/// Seats five phones and returns them in server order.
 fn seat_five(host: &RoomsHost, presenter: &Page, code: &str) -> [Page; 5] {
     let mut phones =
         ["Ann", "Bob", "Cem", "Dan", "Eve"].map(|name| come_in(invited(host, code), name));
     wait_for_people(presenter, 5);
-    presenter.click("Draw lots");
+    presenter.click(t!("room-lots"));
     phones.sort_by_cached_key(|phone| {
-        phone.until("it has a server", |page| shown(page).0 == "seat");
+        phone.until("the phone has a seat", |page| shown(page).0 == "seat");
         phone.script::<String>("return document.querySelector('.room-place b').innerText;", &[])
     });
     phones
 }
 
-/// Takes the first choice of each question, which is right now and then, once the phone is as far as the presenter.
+/// Picks the first choice of each question, which is sometimes right, once the phone has caught up
+/// with the presenter.
 fn guess(phone: &Page, events: u64) {
-    phone.until("it is asked", |page| {
+    phone.until("the phone shows a question", |page| {
         page.script(include_str!("scripts/guess.js"), &[events.into()])
     });
 }
 
-/// `prepare` gets the page of each participant once all are in the room.
+/// Plays all games. `prepare` is called with each participant's page once everyone has joined.
 fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost), prepare: fn(&Page)) {
     let _turn = PLAYING.lock().unwrap_or_else(PoisonError::into_inner);
     let (presenter, code) = open_room(host, "seed=7");
     let phones = seat_five(host, &presenter, &code);
     let followers = [invited(host, &code), invited(host, &code)];
-    followers[0].throttle_the_network();
+    followers[0].throttle_network();
     let followers = followers.map(|page| come_in(page, ""));
     let all: Vec<&Page> = [&presenter].into_iter().chain(&phones).chain(&followers).collect();
     phones.iter().chain(&followers).for_each(prepare);
-    presenter.wish(&[("prefers-reduced-motion", "reduce")]);
+    presenter.emulate_media(REDUCED_MOTION);
     presenter.resize(LAPTOP);
     presenter.go_to(&format!("?lang=en&plan={}", GAMES.join(",")));
-    presenter.until("it has its room", |page| {
-        page.body().contains("Start the plan") && shown(page).0 == "presenter"
+    presenter.until("the presenter has rejoined the room", |page| {
+        page.body().contains(t!("plan-start")) && shown(page).0 == "presenter"
     });
     wait_for_seats(&presenter);
-    presenter.click("Start the plan");
+    presenter.click(t!("plan-start"));
 
     let (mut games, mut answers) = (Vec::new(), 0);
     for now in (0..MAX_TURNS).map(|_| turn(&presenter)).take_while(|now| !now.is_over) {
@@ -91,7 +93,7 @@ fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost), prepare: fn(&P
         };
         if games.last() != Some(&now.lesson) {
             agree(&all);
-            phone.until("it is asked", is_asked);
+            phone.until("the phone shows a question", is_asked);
             match now.lesson.as_str() {
                 "game-2" => {
                     phone.reload();
@@ -105,41 +107,44 @@ fn play_all_games(host: &mut RoomsHost, kill: fn(&mut RoomsHost), prepare: fn(&P
             games.push(now.lesson);
         }
         guess(phone, now.events);
-        presenter.until("the answer has happened", |page| turn(page).events != now.events);
+        presenter.until("the answer is applied", |page| turn(page).events != now.events);
         answers += 1;
     }
     assert_eq!(games, GAMES);
-    assert!(presenter.body().contains("This was the last lesson."));
+    assert!(presenter.body().contains(t!("lesson-end")));
     agree(&all);
     let end = presenter.state();
-    assert!(end.properties.contains(&("election-safety".to_owned(), false)), "so game 5 ends");
+    assert!(
+        end.properties.contains(&("election-safety".to_owned(), false)),
+        "game 5 ends with two leaders in one term"
+    );
     all.iter().for_each(|page| assert_eq!(page.state().servers, end.servers));
     each_answer_counts_once(&presenter, answers);
     forgive_the_cut(&all);
 }
 
 fn each_answer_counts_once(presenter: &Page, answers: u32) {
-    presenter.click("Room");
+    presenter.click(t!("button-room"));
     wait_for_people(presenter, 7);
-    assert!(!presenter.body().contains("differed"));
+    assert!(!presenter.body().contains(t!("room-has-differed")));
     let scores: Vec<(u32, u32)> = presenter.script(
         "return [...document.querySelectorAll('.room-people small')].map((it) => it.innerText.split('/').map(Number));",
         &[],
     );
     let right: u32 = scores.iter().map(|(right, _)| right).sum();
     assert_eq!(scores.iter().map(|(_, all)| all).sum::<u32>(), answers);
-    assert!(0 < right && right < answers, "some guesses are wrong: {scores:?}");
+    assert!(0 < right && right < answers, "expected both right and wrong guesses: {scores:?}");
 }
 
 #[test]
-fn at_a_host_that_is_killed_and_returns() {
+fn with_a_host_that_is_killed_and_restarted() {
     play_all_games(&mut RoomsHost::start(), RoomsHost::die_and_return, |_| ());
 }
 
 #[test]
-fn at_two_hosts_of_which_one_is_killed() {
+fn with_two_hosts_of_which_one_is_killed() {
     let nats = Nats::start("games");
     let [mut host, _other] = RoomsHost::pair(&nats);
-    // What a phone lays out is the same as at one host.
-    play_all_games(&mut host, RoomsHost::die, Page::look_away);
+    // The single-host test already covers the phones' layout.
+    play_all_games(&mut host, RoomsHost::die, Page::skip_layout);
 }

@@ -1,8 +1,9 @@
-//! All of it by keyboard alone.
+//! Operating the page with the keyboard alone.
 
+use crate::catalog::t;
 use crate::page::{Page, State};
 
-/// Goes on with Tab until what has the focus bears this name.
+/// Presses Tab, at most `most` times, until the element with the given name has the focus.
 fn tab_to(page: &Page, name: &str, most: usize) {
     let mut passed = Vec::new();
     for _ in 0..most {
@@ -13,26 +14,22 @@ fn tab_to(page: &Page, name: &str, most: usize) {
         }
         passed.push(now);
     }
-    panic!("{most} times Tab don't lead to {name}, but to {passed:?}");
-}
-
-fn has_button(page: &Page, name: &str) -> bool {
-    !page.whole().find_all("button", name).is_empty()
+    panic!("pressing Tab {most} times did not reach {name}; it visited {passed:?}");
 }
 
 #[test]
-fn who_closes_a_panel_is_back_where_it_was_opened() {
+fn closing_a_panel_restores_the_focus() {
     let page = Page::open("seed=42&speed=1000");
     page.press(&["1"]);
-    page.wait_for_focus("Crash");
+    page.wait_for_focus(t!("server-crash"));
     page.press(&["s", "x"]);
-    page.wait_for_focus("Rules that can be broken");
+    page.wait_for_focus(t!("rules-title"));
     page.press(&["Escape"]);
-    page.wait_for_focus("Crash");
+    page.wait_for_focus(t!("server-crash"));
 }
 
 #[test]
-fn the_clock_has_its_keys() {
+fn playback_shortcuts() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
     page.press(&["Space"]);
@@ -52,32 +49,32 @@ fn the_clock_has_its_keys() {
     page.press(&["h"]);
     assert_eq!(page.state().mode, "flow");
     page.press(&["Space"]);
-    page.wait_until("time goes on", |state| state.playing && state.events > start + 1);
+    page.wait_until("playback is running", |state| state.playing && state.events > start + 1);
     page.press(&["-"]);
-    assert_eq!(page.find("status", "Speed: wall time to virtual time").text(), "1 : 10");
+    assert_eq!(page.find("status", t!("speed-label")).text(), "1 : 10");
     page.press(&["+", "+"]);
-    assert_eq!(page.find("status", "Speed: wall time to virtual time").text(), "1 : 2");
+    assert_eq!(page.find("status", t!("speed-label")).text(), "1 : 2");
 }
 
 #[test]
-fn a_workshop_can_be_led_by_keyboard() {
+fn a_workshop_can_be_run_by_keyboard() {
     let page = Page::open("seed=42&speed=5");
     let first = page.wait_for_leader();
     page.press(&["r"]);
-    page.wait_until("a is committed", |state| state.servers.iter().all(|s| s.commit == 1));
+    page.wait_until("the entry is committed", |state| state.servers.iter().all(|s| s.commit == 1));
 
     page.press(&["c"]);
     assert_eq!(page.state().server(&first.name).alive, "crashed");
     let second = page.wait_for_leader();
     page.press(&[&first.name[1..]]);
-    page.wait_for_focus("Restart");
+    page.wait_for_focus(t!("server-restart"));
     page.press(&["Enter"]);
-    page.wait_until("it is back", |state| {
+    page.wait_until("the server has restarted", |state| {
         state.agrees() && state.server(&first.name).alive == "up"
     });
 
     page.press(&["n"]);
-    tab_to(&page, "Leader in the minority", 5);
+    tab_to(&page, t!("split-leader-minority"), 5);
     page.press(&["Enter"]);
     page.wait_until("two leaders", |state| state.leaders().len() == 2);
     page.press(&["m"]);
@@ -91,31 +88,31 @@ fn a_workshop_can_be_led_by_keyboard() {
     assert!(page.wait_for_leader().term > third.term + 1);
 
     page.press(&["w"]);
-    tab_to(&page, "Servers (3 to 9)", 5);
+    tab_to(&page, t!("new-servers"), 5);
     page.press(&["7", "Enter"]);
     page.wait_until("a new cluster", |state| state.servers.len() == 7);
 }
 
 #[test]
-fn notes_are_handed_over_by_keyboard() {
+fn messages_can_be_delivered_by_keyboard() {
     let page = Page::open("seed=42&speed=1000");
     page.press(&["h", "ArrowRight"]);
-    let before = page.wait_until("calls for votes", |state| state.notes.len() == 4);
+    let before = page.wait_until("the RequestVote messages", |state| state.notes.len() == 4);
     tab_to(&page, "Deliver", 20);
     page.press(&["Enter"]);
-    page.wait_until("a note arrives", |state| state.events == before.events + 1);
+    page.wait_until("the message is delivered", |state| state.events == before.events + 1);
     tab_to(&page, "Drop", 20);
     page.press(&["Space"]);
-    page.wait_until("a note is gone", |state| state.events == before.events + 2);
+    page.wait_until("the message is dropped", |state| state.events == before.events + 2);
     tab_to(&page, "Duplicate", 20);
     page.press(&["Enter"]);
-    page.wait_until("a note is copied", |state| state.events == before.events + 3);
+    page.wait_until("the message is duplicated", |state| state.events == before.events + 3);
 }
 
 #[test]
-fn a_crowded_note_is_opened_by_keyboard() {
+fn a_collapsed_message_opens_by_keyboard() {
     let page = Page::open("seed=42&servers=9&speed=1000");
-    crate::notes::crowd(&page);
+    crate::messages::crowd(&page);
     let before = page.state();
     let note: u64 = page.script(
         "const note = document.querySelector('[data-note][data-size=short]');
@@ -127,43 +124,43 @@ fn a_crowded_note_is_opened_by_keyboard() {
     page.state();
     tab_to(&page, "Drop", 3);
     page.press(&["Enter"]);
-    let after = page.wait_until("it is dropped", |state| state.events > before.events);
+    let after = page.wait_until("the message is dropped", |state| state.events > before.events);
     assert!(!after.note_ids().contains(&note));
 }
 
 #[test]
-fn the_keys_are_listed_and_what_is_open_closes() {
+fn shortcuts_are_listed_and_escape_closes_panels() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
     page.press(&["?"]);
-    let keys = page.whole().find("region", "Keys").text();
+    let keys = page.whole().find("region", t!("keys-title")).text();
     let words = "Space PageDown PageUp [ ] B H C N M V R Q G X S W T ? Esc".split(' ');
     for key in words {
-        assert!(keys.split_whitespace().any(|word| word == key), "{key} is not among {keys}");
+        assert!(keys.split_whitespace().any(|word| word == key), "{key} is missing from {keys}");
     }
     for (open, title) in [
-        ("?", "Keys"),
-        ("n", "Split the network"),
-        ("w", "New cluster"),
-        ("g", "Members"),
-        ("x", "Rules that can be broken"),
-        ("s", "Settings"),
-        ("b", "Bookmarks"),
+        ("?", t!("keys-title")),
+        ("n", t!("split-title")),
+        ("w", t!("new-title")),
+        ("g", t!("members-title")),
+        ("x", t!("rules-title")),
+        ("s", t!("settings-title")),
+        ("b", t!("bookmarks-title")),
     ] {
-        if page.whole().find_all("region", title).is_empty() {
+        if !page.has("region", title) {
             page.press(&[open]);
         }
         page.whole().find("region", title);
         page.press(&["Escape"]);
-        assert!(page.whole().find_all("region", title).is_empty(), "{title} stays open");
+        assert!(!page.has("region", title), "{title} did not close");
     }
     page.press(&["?"]);
-    page.click("Close");
-    assert!(page.whole().find_all("region", "Keys").is_empty());
+    page.click(t!("button-close"));
+    assert!(!page.has("region", t!("keys-title")));
 }
 
 #[test]
-fn every_button_names_its_key() {
+fn every_button_shows_its_shortcut() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
     page.open_menu();
@@ -171,40 +168,40 @@ fn every_button_names_its_key() {
         ("Step", "→"),
         ("Back", "←"),
         ("Pause", "Space"),
-        ("Hold notes", "H"),
+        (t!("button-hold"), "H"),
         ("Crash leader", "C"),
         ("Split network", "N"),
         ("Heal network", "M"),
         ("Force split vote", "V"),
         ("Client request", "R"),
-        ("Read", "Q"),
-        ("Members", "G"),
-        ("Rules", "X"),
-        ("Settings", "S"),
-        ("New cluster", "W"),
-        ("Keys", "?"),
-        ("Light or dark", "T"),
+        (t!("button-read"), "Q"),
+        (t!("button-members"), "G"),
+        (t!("button-rules"), "X"),
+        (t!("button-settings"), "S"),
+        (t!("button-new"), "W"),
+        (t!("button-keys"), "?"),
+        (t!("button-theme"), "T"),
     ] {
         let text = page.button(name).text();
-        assert!(text.contains(key), "{key} is not written on {name}: {text:?}");
+        assert!(text.contains(key), "{name} does not show the shortcut {key}: {text:?}");
     }
 }
 
 #[test]
-fn what_is_typed_into_a_field_is_text() {
+fn shortcuts_are_ignored_in_text_fields() {
     let page = Page::open("seed=42&speed=1000");
     let before = page.state();
-    let field = page.find("textbox", "Value of the next client request");
+    let field = page.find("textbox", t!("request-value"));
     field.click();
     page.press(&["h", "c", "n", "w", "v", "t", "?", "1", ".", "-", "ArrowLeft", "+"]);
     assert_eq!(field.property("value"), "hcnwvt?1.+-");
     let after = page.state();
     assert_eq!((after.mode, after.playing, after.events), (before.mode, true, 0));
-    assert!(!has_button(&page, "Start") && !has_button(&page, "Halves"));
+    assert!(!page.has("button", t!("new-start")) && !page.has("button", t!("split-halves")));
 }
 
 #[test]
-fn the_theme_has_a_key() {
+fn t_toggles_the_theme() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
     let theme = || -> Option<String> {
@@ -217,13 +214,16 @@ fn the_theme_has_a_key() {
 }
 
 #[test]
-fn digits_lead_to_the_servers() {
+fn digits_focus_the_servers() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
     for server in ["S3", "S5", "S1"] {
         page.press(&[&server[1..]]);
-        assert!(page.server(server).button("Crash").has_focus(), "{server}");
+        assert!(page.server(server).button(t!("server-crash")).has_focus(), "{server}");
     }
     page.press(&["9"]);
-    assert!(page.server("S1").button("Crash").has_focus(), "there is no S9");
+    assert!(
+        page.server("S1").button(t!("server-crash")).has_focus(),
+        "9 does nothing without an S9"
+    );
 }

@@ -1,89 +1,59 @@
-//! Lessons in the page: found, read, played, left, and all of them clicked through.
+//! Finding, reading and leaving lessons, and a walk through every page of every lesson.
 
-use std::fs;
-use std::path::Path;
-
-use lesson::{Catalog, Lesson, read};
+use lesson::Lesson;
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, Screen};
-
-/// Steps are taken at once.
-const STILL: &[(&str, &str)] = &[("prefers-reduced-motion", "reduce")];
-
-/// Where a page of a lesson is.
-#[derive(Deserialize, PartialEq, Eq, Debug)]
-struct Place {
-    lesson: String,
-    page: usize,
-}
-
-fn place(page: &Page) -> Option<Place> {
-    let script = "const it = document.querySelector('[data-lesson]');
-        return it && { lesson: it.dataset.lesson, page: Number(it.dataset.page) };";
-    page.script(script, &[])
-}
+use crate::catalog::{lesson, lesson_catalog, pattern, t};
+use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, REDUCED_MOTION, Screen};
 
 fn wait_for(page: &Page, lesson: &str, number: usize) {
-    let wanted = Some(Place { lesson: lesson.into(), page: number });
-    page.wait_until("the page of the lesson is there", |_| place(page) == wanted);
-}
-
-/// The lessons as the page has them in this language.
-fn catalog(lang: &str) -> Catalog {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("static/lessons").join(lang);
-    let files = fs::read_dir(folder).expect("the lessons can be listed");
-    let lesson = |path: &Path| -> Lesson {
-        let slug = path.file_stem().expect("a file has a name").to_string_lossy().into_owned();
-        read(&slug, &fs::read_to_string(path).expect("a lesson is text")).expect("it can be read")
-    };
-    Catalog::new(files.map(|file| lesson(&file.expect("the folder can be read").path())))
+    let wanted = Some((lesson.to_owned(), number));
+    page.wait_until("the lesson page is open", |_| page.lesson_position() == wanted);
 }
 
 #[test]
-fn a_lesson_is_found_in_the_list_and_read_to_its_end() {
-    let page = Page::open_with(LAPTOP, STILL, "seed=42");
-    page.click("Lessons");
-    page.find("searchbox", "Look for a lesson or a question").type_in("leader fails");
-    let english = catalog("en");
-    let lesson = english.get("leader-fails").expect("there is such a lesson");
-    let listed = page.find("region", "Lessons").buttons();
+fn a_lesson_can_be_found_and_read_to_the_end() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "seed=42");
+    page.click(t!("button-lessons"));
+    let lesson = lesson("leader-fails");
+    page.find("searchbox", t!("lessons-search")).type_in(&lesson.title);
+    let listed = page.find("region", t!("lessons-title")).buttons();
     let entry = listed.into_iter().find(|it| it.label().starts_with(&lesson.title));
-    entry.expect("it is in the list").click();
+    entry.expect("the lesson is listed").click();
     wait_for(&page, "leader-fails", 1);
     for number in 1..=lesson.pages.len() {
         wait_for(&page, "leader-fails", number);
-        let has = |name: &str| !page.whole().find_all("button", name).is_empty();
-        while has("Next step") {
-            page.click("Next step");
+        let has = |name: &str| page.has("button", name);
+        while has(t!("lesson-step")) {
+            page.click(t!("lesson-step"));
         }
         if number < lesson.pages.len() {
-            page.click("Next page");
+            page.click(t!("lesson-turn"));
         }
     }
     assert_eq!(page.complaints(), [""; 0]);
 }
 
 #[test]
-fn a_russian_word_is_found_in_every_case() {
-    let page = Page::open_with(LAPTOP, STILL, "seed=42&lang=ru");
-    page.click("Уроки");
-    page.find("searchbox", "Найти урок или вопрос").type_in("снимок");
-    let russian = catalog("ru");
-    let lesson = russian.get("snapshots").expect("there is such a lesson");
-    let listed = page.find("region", "Уроки").buttons();
+fn search_matches_inflected_russian_words() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "seed=42&lang=ru");
+    page.click(t!("ru" => "button-lessons"));
+    page.find("searchbox", t!("ru" => "lessons-search")).type_in("снимок");
+    let russian = lesson_catalog("ru");
+    let lesson = russian.get("snapshots").expect("the lesson exists");
+    let listed = page.find("region", t!("ru" => "lessons-title")).buttons();
     assert!(listed.into_iter().any(|it| it.label().starts_with(&lesson.title)));
 }
 
 #[test]
-fn a_clicker_leads_forward_and_exactly_back() {
-    let page = Page::open_with(LAPTOP, STILL, "lesson=leader-fails");
+fn a_clicker_goes_forward_and_exactly_back() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=leader-fails");
     wait_for(&page, "leader-fails", 1);
     let seen = || {
         let state = page.state();
         (
-            place(&page),
+            page.lesson_position(),
             state.events,
             state.note_ids(),
             state.servers.iter().map(|it| it.log.clone()).collect::<Vec<_>>(),
@@ -101,34 +71,35 @@ fn a_clicker_leads_forward_and_exactly_back() {
 }
 
 #[test]
-fn whoever_plays_freely_finds_the_way_back() {
-    let page = Page::open_with(LAPTOP, STILL, "lesson=leader-fails");
+fn free_play_can_return_to_the_lesson() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=leader-fails");
     wait_for(&page, "leader-fails", 1);
     page.press(&["PageDown"]);
     let before = page.state();
-    for way_back in [&["Take it back"][..], &["Play freely", "Back to the lesson"]] {
-        page.server("S1").button("Crash").click();
-        page.wait_until("S1 is down", |state| state.server("S1").alive == "crashed");
+    for way_back in [&[t!("lesson-take-back")][..], &[t!("story-free"), t!("lesson-return")]] {
+        page.server("S1").button(t!("server-crash")).click();
+        page.wait_until("S1 has crashed", |state| state.server("S1").alive == "crashed");
         for button in way_back {
             page.click(button);
         }
-        let after = page.wait_until("all is as it was", |state| state.server("S1").alive == "up");
+        let after =
+            page.wait_until("the crash is undone", |state| state.server("S1").alive == "up");
         assert_eq!(after.events, before.events);
     }
-    page.click("Leave the lesson");
-    page.wait_until("the lesson is laid aside", |_| place(&page).is_none());
+    page.click(t!("lesson-leave"));
+    page.wait_until("the lesson is closed", |_| page.lesson_position().is_none());
 }
 
 #[test]
-fn a_lesson_goes_on_after_a_reload_and_in_another_language() {
-    let page = Page::open_with(LAPTOP, STILL, "lesson=game-1");
+fn a_lesson_resumes_after_a_reload() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=game-1");
     wait_for(&page, "game-1", 1);
     for _ in 0..6 {
         page.press(&["PageDown"]);
     }
-    let (before, there) = (page.state(), place(&page));
+    let (before, position) = (page.state(), page.lesson_position());
     page.reload();
-    page.wait_until("the lesson is back", |_| place(&page) == there);
+    page.wait_until("the lesson is restored", |_| page.lesson_position() == position);
     assert_eq!(page.state().events, before.events);
     page.press(&["PageDown"]);
     assert_eq!(page.status(), "");
@@ -136,34 +107,35 @@ fn a_lesson_goes_on_after_a_reload_and_in_another_language() {
 }
 
 #[test]
-fn the_place_in_a_lesson_survives_a_crash_and_comes_back_with_the_last_session() {
-    let page = Page::open_with(LAPTOP, STILL, "lesson=game-1");
+fn the_lesson_position_survives_a_crash_and_a_session_restore() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=game-1");
     wait_for(&page, "game-1", 1);
     page.press(&["PageDown"; 6]);
-    let (before, there) = (page.state(), place(&page));
-    // A tab that crashes says no farewell.
-    let deaf = "addEventListener('pagehide', (event) => event.stopImmediatePropagation(), true);";
-    page.script::<()>(deaf, &[]);
+    let (before, position) = (page.state(), page.lesson_position());
+    // A tab that crashes does not fire `pagehide`.
+    let suppress_pagehide =
+        "addEventListener('pagehide', (event) => event.stopImmediatePropagation(), true);";
+    page.script::<()>(suppress_pagehide, &[]);
     page.reload();
-    page.wait_until("the lesson is back", |_| place(&page) == there);
+    page.wait_until("the lesson is restored", |_| page.lesson_position() == position);
     assert_eq!(page.state(), before);
 
     page.go_to("?seed=7");
-    assert_eq!(place(&page), None);
+    assert_eq!(page.lesson_position(), None);
     page.press(&["f"]);
-    page.click("Bring the last session back");
-    page.wait_until("the lesson is back", |_| place(&page) == there);
+    page.click(t!("futures-last"));
+    page.wait_until("the lesson is restored", |_| page.lesson_position() == position);
     assert_eq!(page.state(), before);
 }
 
 #[test]
-fn a_stranger_s_lesson_is_opened_or_its_mistake_is_told_with_its_line() {
+fn a_dropped_lesson_opens_or_reports_its_error_line() {
     let drop = "const [name, text] = arguments;
         const files = new DataTransfer();
         files.items.add(new File([text], name));
         const event = new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true });
         document.querySelector('.app').dispatchEvent(event); return true;";
-    let page = Page::open_with(LAPTOP, STILL, "seed=42");
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "seed=42");
     let text = "---\ntitle: Mine <b>\nsummary: S\nminutes: 2\norder: 1\n---\n\n<img src=x onerror=alert(1)> Crash S1.\n\n```raft\ncluster 3\nyou crash S1\n```\n";
     let dropped: bool = page.script(drop, &[json!("mine.md"), json!(text)]);
     assert!(dropped);
@@ -174,15 +146,17 @@ fn a_stranger_s_lesson_is_opened_or_its_mistake_is_told_with_its_line() {
     assert!(shown.contains("<img src=x onerror=alert(1)>"), "{shown}");
     let broken = text.replace("you crash S1", "you crsh S1");
     let _: bool = page.script(drop, &[json!("mine.md"), json!(broken)]);
-    page.wait_until("the mistake is told", |_| page.status().contains("line 12"));
+    let error = pattern!("notice-lesson", line = 12);
+    page.wait_until("the syntax error is reported", |_| error.matches(&page.status()));
     let failing = text.replace("you crash S1", "expect leader");
     let _: bool = page.script(drop, &[json!("mine.md"), json!(failing)]);
-    page.wait_until("what fails is told", |_| page.status().contains("leader"));
-    assert!(page.status().contains("line 12"), "{}", page.status());
+    let failure = pattern!("error-not-so", condition = "leader");
+    page.wait_until("the failed expectation is reported", |_| failure.is_in(&page.status()));
+    assert!(error.matches(&page.status()), "{}", page.status());
 }
 
-/// Goes on through all lessons with PageDown, for a while; what was seen on the way. On a busy machine a
-/// press is drawn late: the next one waits until something came of it.
+/// Presses PageDown up to 100 times and returns the lesson pages it visited. Each press waits for
+/// its effect, because rendering can lag on a busy machine.
 const CLICK_THROUGH: &str = r#"
 const place = () => {
   const it = document.querySelector("[data-lesson]");
@@ -200,46 +174,46 @@ for (let presses = 0; presses < 100; presses++) {
     here = place();
   }
   const notice = document.querySelector(".notice").textContent.trim();
-  if (notice) return { seen, trouble: `${here.page} ${here.steps}: ${notice}`, over: true };
-  if (here.isLast) return { seen, trouble: "", over: true };
+  if (notice) return { seen, error: `${here.page} ${here.steps}: ${notice}`, over: true };
+  if (here.isLast) return { seen, error: "", over: true };
   const key = { key: "PageDown", bubbles: true, cancelable: true };
   document.body.dispatchEvent(new KeyboardEvent("keydown", key));
-  // Yew mostly draws at once, and then the browser need not lay out each step.
+  // Yew usually renders synchronously, which spares the browser a layout per step.
   await null;
   const deadline = performance.now() + 30_000;
   const before = JSON.stringify(here);
   while (JSON.stringify((here = place())) === before) {
-    if (performance.now() > deadline) return { seen, trouble: `nothing comes of PageDown: ${before}`, over: true };
+    if (performance.now() > deadline) return { seen, error: `PageDown has no effect: ${before}`, over: true };
     await new Promise((go) => setTimeout(go));
   }
 }
-return { seen, trouble: "", over: false };
+return { seen, error: "", over: false };
 "#;
 
 #[derive(Deserialize)]
 struct Clicked {
     seen: Vec<String>,
-    trouble: String,
+    error: String,
     over: bool,
 }
 
 fn click_through(lang: &str) {
-    let catalog = catalog(lang);
+    let catalog = lesson_catalog(lang);
     let first = &catalog.lessons()[0].slug;
-    let page = Page::open_with(LAPTOP, STILL, &format!("lang={lang}&lesson={first}"));
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lang={lang}&lesson={first}"));
     wait_for(&page, first, 1);
-    // Nothing here looks at the layout: that it raises no alarm is seen in one language.
+    // Nothing here inspects the layout. One language is enough to show that it logs no warnings.
     if lang != "en" {
-        page.look_away();
+        page.skip_layout();
     }
     let mut seen: Vec<String> = Vec::new();
     let mut is_over = false;
     while !is_over {
         let clicked: Clicked = page.script(CLICK_THROUGH, &[]);
-        assert_eq!(clicked.trouble, "");
+        assert_eq!(clicked.error, "");
         seen.extend(clicked.seen);
         seen.dedup();
-        assert!(seen.len() < 1_000, "it never ends: {seen:?}");
+        assert!(seen.len() < 1_000, "the lessons never end: {seen:?}");
         is_over = clicked.over;
     }
     let pages = |lesson: &std::rc::Rc<Lesson>| {
@@ -267,7 +241,7 @@ fn every_page_of_every_lesson_in_chinese() {
 }
 
 #[test]
-fn the_head_of_the_list_fits_on_every_screen() {
+fn the_list_header_fits_on_every_screen() {
     let cut_off = "return [...document.querySelectorAll('.lessons .panel-top > *')]
         .filter((it) => it.getBoundingClientRect().right > innerWidth || it.scrollWidth > it.clientWidth)
         .map((it) => it.outerHTML);";
@@ -285,38 +259,42 @@ fn the_head_of_the_list_fits_on_every_screen() {
 }
 
 #[test]
-fn on_a_phone_too_what_is_asked_for_can_be_done_on_a_sheet() {
-    for (lesson, lang, button) in
-        [("terms", "en", "Time out"), ("game-2", "ru", "Таймаут"), ("game-2", "zh", "超时")]
-    {
-        let page = Page::open_with(PHONE, STILL, &format!("lang={lang}&lesson={lesson}"));
+fn lesson_tasks_can_be_done_on_a_phone() {
+    for (lesson, lang) in [("terms", "en"), ("game-2", "ru"), ("game-2", "zh")] {
+        let button = t!(lang => "server-timeout");
+        let page = Page::open_with(PHONE, REDUCED_MOTION, &format!("lang={lang}&lesson={lesson}"));
         wait_for(&page, lesson, 1);
         page.server("S1").button(button).click();
-        page.wait_until("S1 stands", |state| state.server("S1").role == "candidate");
+        page.wait_until("S1 is a candidate", |state| state.server("S1").role == "candidate");
     }
 }
 
 #[test]
-fn a_challenge_leaves_room_for_a_sheet_on_a_small_phone() {
+fn a_challenge_leaves_room_for_a_card_on_a_small_phone() {
     let small = Screen { width: 360, height: 740, touch: true };
-    for (lang, button) in [("en", "Time out"), ("ru", "Таймаут"), ("zh", "超时")] {
-        let page = Page::open_with(small, STILL, &format!("lang={lang}&lesson=challenges"));
+    for lang in ["en", "ru", "zh"] {
+        let button = t!(lang => "server-timeout");
+        let page =
+            Page::open_with(small, REDUCED_MOTION, &format!("lang={lang}&lesson=challenges"));
         wait_for(&page, "challenges", 1);
         page.server("S3").button(button).click();
-        page.wait_until("S3 stands", |state| state.server("S3").role == "candidate");
-        assert!(page.server("S3").button(button).is_enabled(), "also on the way");
+        page.wait_until("S3 is a candidate", |state| state.server("S3").role == "candidate");
+        assert!(
+            page.server("S3").button(button).is_enabled(),
+            "the button stays enabled during the challenge"
+        );
     }
 }
 
-/// The font may come late on a busy machine, or not at all: what stands in for it needs no more room.
+/// The web font may load late or not at all, so the fallback font must fit too.
 #[test]
-fn without_its_font_there_is_room_for_a_sheet_on_a_phone_too() {
-    let page = Page::open_with(PHONE, STILL, "seed=42");
-    page.hold_back(&["*cyrillic*"]);
+fn a_card_fits_on_a_phone_with_the_fallback_font() {
+    let page = Page::open_with(PHONE, REDUCED_MOTION, "seed=42");
+    page.block_urls(&["*cyrillic*"]);
     page.go_to("?lang=ru&lesson=game-2");
     wait_for(&page, "game-2", 1);
-    page.server("S1").button("Таймаут").click();
-    page.wait_until("S1 stands", |state| state.server("S1").role == "candidate");
+    page.server("S1").button(t!("ru" => "server-timeout")).click();
+    page.wait_until("S1 is a candidate", |state| state.server("S1").role == "candidate");
     page.complaints();
 }
 
@@ -328,7 +306,7 @@ fn a_lesson_fits_on_every_screen() {
             && lesson.right <= innerWidth + 1 && lesson.bottom <= innerHeight + 1
             && document.documentElement.scrollWidth <= innerWidth;";
     for lang in ["en", "ru", "zh"] {
-        let page = Page::open_with(PHONE, STILL, &format!("lang={lang}&lesson=game-2"));
+        let page = Page::open_with(PHONE, REDUCED_MOTION, &format!("lang={lang}&lesson=game-2"));
         wait_for(&page, "game-2", 1);
         for screen in [PHONE, LAPTOP, PROJECTOR] {
             page.resize(screen);

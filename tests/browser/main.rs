@@ -1,15 +1,15 @@
-//! The built page in a real browser, used as people use it.
+//! End-to-end tests of the release page in Chromium.
 //!
-//! `cargo xtask test browser` builds the page, serves it, starts ChromeDriver, and tells the tests
-//! where both are. Each test opens the page in a tab of its own. It finds what it uses by role and
-//! accessible name, and reads the hooks that the page offers to such tools.
+//! `cargo xtask test browser` builds and serves the page, starts ChromeDriver, and passes their
+//! URLs in environment variables. Each test opens the page in its own tab, finds controls by role
+//! and accessible name, and reads the cluster state from `data-*` attributes. Names and messages
+//! are looked up by key (see [`catalog`]), so rewording the page does not break a test.
 
 mod access;
-mod acts;
-mod address;
+mod branches;
 mod buttons;
-mod changes;
-mod copy;
+mod catalog;
+mod cluster_features;
 mod deferred;
 mod diagram;
 mod driver;
@@ -17,20 +17,20 @@ mod elections;
 mod embed;
 mod exam;
 mod first_minute;
-mod futures;
 mod games;
 mod host;
 mod hosting;
+mod input_counts;
 mod keyboard;
 mod languages;
 mod layout;
 mod lessons;
 mod limits;
 mod logs;
+mod messages;
+mod narration;
 mod new_cluster;
-mod notes;
 mod offline;
-mod opening;
 mod page;
 mod plan;
 mod presenter;
@@ -42,13 +42,15 @@ mod screens;
 mod search;
 mod seat;
 mod share;
-mod single;
+mod single_file;
+mod site_copy;
 mod speed;
 mod split_vote;
+mod startup;
 mod steps;
 mod tab;
-mod tape;
 mod theme;
+mod timeline;
 mod trace;
+mod url;
 mod web_server;
-mod why;

@@ -1,33 +1,34 @@
-//! The page that the browser keeps: it opens without a network, and a new version asks first.
+//! Offline use through the service worker, and updates to a new version.
 
 use serde_json::{Value, json};
 
-use crate::copy::Copy;
+use crate::catalog::{pattern, t, update_text};
 use crate::page::{LAPTOP, Page};
+use crate::site_copy::SiteCopy;
 
-/// Whether the browser keeps the page.
-const KEPT: &str = "const kept = await navigator.serviceWorker.getRegistration();
+/// Returns whether a service worker is active.
+const HAS_SERVICE_WORKER: &str = "const kept = await navigator.serviceWorker.getRegistration();
     return !!kept?.active;";
 
-fn is_kept(page: &Page) -> bool {
-    page.script(KEPT, &[])
+fn is_cached(page: &Page) -> bool {
+    page.script(HAS_SERVICE_WORKER, &[])
 }
 
-/// Waits until the browser keeps the page, as it does some seconds after it was opened.
-fn wait_until_kept(page: &Page) {
-    page.until("the browser keeps the page", is_kept);
+/// Waits for the service worker, which is installed a few seconds after the page loads.
+fn wait_until_cached(page: &Page) {
+    page.until("the service worker is active", is_cached);
 }
 
 #[test]
-fn it_opens_without_a_network_in_every_language_with_its_lessons() {
-    let page = Page::open_to_keep("?seed=42&speed=1000");
-    wait_until_kept(&page);
-    page.cut_the_network();
+fn opens_offline_in_every_language_with_lessons() {
+    let page = Page::open_with_service_worker("?seed=42&speed=1000");
+    wait_until_cached(&page);
+    page.go_offline();
     page.reload();
     page.wait_until("a cluster", |state| state.servers.len() == 5);
-    for (language, lessons) in [("en", "Lessons"), ("ru", "Уроки"), ("zh", "课程")] {
+    for language in ["en", "ru", "zh"] {
         page.go_to(&format!("?lang={language}&seed=42"));
-        page.button(lessons);
+        page.button(t!(language => "button-lessons"));
         page.go_to(&format!("?lang={language}&lesson=terms"));
         page.until("the lesson is open", |page| {
             page.script("return !!document.querySelector('[data-lesson=terms]');", &[])
@@ -36,87 +37,91 @@ fn it_opens_without_a_network_in_every_language_with_its_lessons() {
     page.complaints();
 }
 
-fn look_for_a_new_version(page: &Page) {
+fn check_for_update(page: &Page) {
     page.script::<()>(
         "await (await navigator.serviceWorker.getRegistration()).update(); return null;",
         &[],
     );
-    page.until("the page tells", |page| page.body().contains("A new version of the page is here."));
+    page.until("the update prompt appears", |page| page.body().contains(update_text("en", "here")));
 }
 
 #[test]
-fn a_new_version_comes_when_the_reader_wants_it() {
-    let copy = Copy::new("update");
-    let page = Page::open_to_keep(&format!("{}/?seed=42&speed=1000", copy.name));
-    wait_until_kept(&page);
-    // Now the page is one that came from what is kept.
+fn an_update_waits_for_the_user() {
+    let copy = SiteCopy::new("update");
+    let page = Page::open_with_service_worker(&format!("{}/?seed=42&speed=1000", copy.name));
+    wait_until_cached(&page);
+    // After this reload, the page comes from the service worker's cache.
     page.reload();
     page.script::<()>("window.isTheSame = true; return null;", &[]);
     copy.renew(&[]);
-    look_for_a_new_version(&page);
+    check_for_update(&page);
     let is_the_same = |page: &Page| page.script::<bool>("return window.isTheSame === true;", &[]);
     let before = page.state();
-    assert!(is_the_same(&page), "nobody has asked for it yet");
+    assert!(is_the_same(&page), "the page must not reload by itself");
 
-    page.click("Load it");
-    page.until("the page is loaded again", |page| !is_the_same(page));
+    page.click(update_text("en", "load"));
+    page.until("the page has reloaded", |page| !is_the_same(page));
     let after = page.state();
-    assert!(after.events >= before.events, "the run goes on: {before:#?}, {after:#?}");
+    assert!(after.events >= before.events, "the run should continue: {before:#?}, {after:#?}");
     let waiting: bool = page.script(
         "return !!(await navigator.serviceWorker.getRegistration()).waiting;",
         &[json!(null)],
     );
-    assert!(!waiting, "the new version is at work");
+    assert!(!waiting, "the new version should be active");
 }
 
-/// What it asks for later, in a worker too, fits the version that it was opened with.
+/// Files that a tab requests later, even from a worker, must match the version it was opened with.
 #[test]
-fn a_tab_goes_on_with_its_version_when_another_one_takes_a_new_one() {
-    let copy = Copy::new("tabs");
-    let page = Page::open_to_keep(&format!("{}/?seed=42&speed=1000", copy.name));
-    wait_until_kept(&page);
+fn a_tab_keeps_its_version_when_another_tab_updates() {
+    let copy = SiteCopy::new("tabs");
+    let page = Page::open_with_service_worker(&format!("{}/?seed=42&speed=1000", copy.name));
+    wait_until_cached(&page);
     page.reload();
     let here = page.window();
     page.script::<()>("window.open(location.href); return null;", &[]);
     page.until("there are two tabs", |page| page.windows().len() == 2);
     let other = page.windows().into_iter().find(|window| *window != here);
-    page.turn_to(&other.expect("one of two is another one"));
+    page.switch_to_window(&other.expect("there is a second window"));
     page.state();
     let later = ["texts/ru.txt", "search-worker_bg.wasm"];
     copy.renew(&later);
-    look_for_a_new_version(&page);
+    check_for_update(&page);
     page.script::<()>("window.isTheSame = true; return null;", &[]);
-    page.click("Load it");
-    page.until("it is loaded again", |page| !page.script::<bool>("return !!window.isTheSame", &[]));
+    page.click(update_text("en", "load"));
+    page.until("the page has reloaded", |page| {
+        !page.script::<bool>("return !!window.isTheSame", &[])
+    });
     page.state();
     let is_new = |page: &Page, file: &str| -> bool {
         let script = "return (await (await fetch(arguments[0])).text()) === arguments[1];";
-        page.script(script, &[json!(file), json!(Copy::ANOTHER_VERSION)])
+        page.script(script, &[json!(file), json!(SiteCopy::ANOTHER_VERSION)])
     };
     assert!(later.iter().all(|file| is_new(&page, file)), "the other tab has the new version");
 
     page.close_window();
-    page.turn_to(&here);
-    assert!(!later.iter().any(|file| is_new(&page, file)), "this one has its own");
+    page.switch_to_window(&here);
+    assert!(!later.iter().any(|file| is_new(&page, file)), "this tab keeps its version");
     page.press(&["x"]);
-    page.click("Search");
-    page.until("the search has ended", |page| page.body().contains("No property falls."));
+    page.click(t!("search-start"));
+    page.until("the search has ended", |page| pattern!("search-nothing").is_in(&page.body()));
     let choose = "const languages = document.querySelector('header select');
         languages.value = 'ru';
         languages.dispatchEvent(new Event('change', { bubbles: true }));
         return null;";
     page.script::<Value>(choose, &[]);
-    page.until("it speaks Russian", |page| page.body().contains("Почему"));
+    page.until("the page is in Russian", |page| page.body().contains(t!("ru" => "why-title")));
 
-    // Its reader may want the new version, too.
+    // This tab can update too. Its prompt appeared before the switch to Russian.
     page.script::<()>("window.isTheSame = true; return null;", &[]);
-    page.click("Load it");
-    page.until("it is loaded again", |page| !page.script::<bool>("return !!window.isTheSame", &[]));
+    page.click(update_text("en", "load"));
+    page.until("the page has reloaded", |page| {
+        !page.script::<bool>("return !!window.isTheSame", &[])
+    });
     assert!(is_new(&page, later[0]));
 }
 
 #[test]
-fn a_part_of_another_page_is_not_kept() {
+fn an_embedded_page_installs_no_service_worker() {
     let page = Page::open("");
     page.run_first(
         "const later = setTimeout;
@@ -125,16 +130,16 @@ fn a_part_of_another_page_is_not_kept() {
              return later(act, ...rest);
          };",
     );
-    let asks_to_be_kept = |query: &str| {
+    let registers_worker = |query: &str| {
         page.go_to(&format!("?{query}&seed=42"));
         page.script::<bool>("return !!window.asksToBeKept;", &[])
     };
-    assert!(!asks_to_be_kept("embed"));
-    assert!(asks_to_be_kept("servers=3"));
+    assert!(!registers_worker("embed"));
+    assert!(registers_worker("servers=3"));
 }
 
 #[test]
-fn the_browser_finds_what_it_needs_to_install_the_page() {
+fn the_page_is_installable() {
     let page = Page::open_on(LAPTOP, "seed=42");
     let errors = page.install_errors();
     assert!(errors.is_empty(), "{errors:?}");

@@ -1,167 +1,162 @@
-//! The presenter's window beside the stage.
+//! The presenter window and the audience view that it controls.
 
-use lesson::{Lesson, read};
-
-use crate::page::{PROJECTOR, Page, Screen};
+use crate::catalog::{lesson, pattern, t};
+use crate::page::{PROJECTOR, Page, REDUCED_MOTION, Screen};
 
 const TERMS: &str = include_str!("../../static/lessons/en/terms.md");
 
-fn lesson(slug: &str, text: &str) -> Lesson {
-    read(slug, text).expect("the lessons are in order")
+/// Returns the first sentence of the lesson's first speaker notes.
+fn first_note() -> &'static str {
+    let notes = TERMS.split("???").nth(1).expect("the lesson has speaker notes");
+    notes.split('.').next().expect("the notes have a sentence").trim()
 }
 
-/// Where the lesson is: its name, and the page from 1.
-fn place(page: &Page) -> Option<(String, String)> {
-    page.script(
-        "const it = document.querySelector('[data-lesson]')?.dataset;
-         return it ? [it.lesson, it.page] : null;",
-        &[],
-    )
+/// Returns whether the window shows this many steps of the lesson page as done.
+fn has_done_steps(page: &Page, done: usize) -> bool {
+    pattern!("lesson-steps", done = done).is_in(&page.body())
 }
 
-fn has(page: &Page, role: &str, name: &str) -> bool {
-    !page.whole().find_all(role, name).is_empty()
-}
-
-/// The stage, with a lesson open at its first page; and its window.
+/// Opens a lesson in the main window, and returns the page and its window handle.
 fn stage(query: &str) -> (Page, String) {
     let page = Page::open(query);
-    page.until("the lesson is open", |page| place(page).is_some());
+    page.until("the lesson is open", |page| page.lesson_position().is_some());
     let window = page.window();
     (page, window)
 }
 
-/// Opens the presenter's window and turns to it.
+/// Opens the presenter window and switches to it.
 fn open_presenter(page: &Page, title: &str) -> String {
-    page.find("region", title).inside().button("Presenter").click();
+    page.find("region", title).inside().button(t!("presenter-open")).click();
     let stage = page.window();
     page.until("there are two windows", |page| page.windows().len() == 2);
     let presenter = page.windows().into_iter().find(|window| *window != stage);
-    let presenter = presenter.expect("one of two is another one");
-    page.turn_to(&presenter);
-    page.until("the presenter has heard of the stage", |page| has(page, "region", "Speaker notes"));
+    let presenter = presenter.expect("there is a second window");
+    page.switch_to_window(&presenter);
+    page.until("the presenter window is connected", |page| {
+        page.has("region", t!("presenter-notes"))
+    });
     page.until("the lesson is shown", |page| page.find("heading", title).text() == title);
     presenter
 }
 
 #[test]
-fn the_notes_are_there_for_who_reads_alone_and_not_for_a_room() {
-    let (more, said) = ("Answers and background", TERMS.split("???").nth(1).expect("it has notes"));
-    let said = said.split('.').next().expect("notes have a sentence").trim();
-    let terms = lesson("terms", TERMS);
+fn speaker_notes_are_hidden_from_the_audience() {
+    let (more, note) = (t!("lesson-notes"), first_note());
+    let terms = lesson("terms");
     let (page, stage) = stage("lesson=terms");
-    assert!(!page.body().contains(said), "nobody reads the answer before the question");
+    assert!(!page.body().contains(note), "the notes start collapsed");
     page.find("summary", more).click();
-    page.until("the notes are open", |page| page.body().contains(said));
+    page.until("the notes are open", |page| page.body().contains(note));
 
     open_presenter(&page, &terms.title);
-    page.turn_to(&stage);
-    page.until("the room sees none", |page| !has(page, "summary", more));
-    assert!(!page.body().contains(said));
+    page.switch_to_window(&stage);
+    page.until("the audience sees no notes", |page| !page.has("summary", more));
+    assert!(!page.body().contains(note));
 }
 
 #[test]
-fn the_presenter_leads_and_no_window_is_needed_to_keep_the_place() {
-    let terms = lesson("terms", TERMS);
+fn either_window_can_close_without_losing_the_position() {
+    let terms = lesson("terms");
     let (page, stage) = stage("lesson=terms");
     open_presenter(&page, &terms.title);
-    let notes = page.find("region", "Speaker notes").text();
-    let last = notes.lines().last().expect("there are notes").replace('’', "'");
+    let notes = page.find("region", t!("presenter-notes")).text();
+    let last = notes.lines().last().expect("the notes are not empty").replace('’', "'");
     assert!(TERMS.contains(&last), "{notes}");
 
-    page.until("a step can be taken", |page| has(page, "button", "Next step"));
-    page.click("Next step");
-    page.turn_to(&stage);
-    let moved = page.wait_until("the stage has moved", |state| state.events > 0);
-    page.until("the room sees the stage and the text", |page| !has(page, "button", "Crash leader"));
-    assert!(has(&page, "region", &terms.title));
+    page.until("a step can be taken", |page| page.has("button", t!("lesson-step")));
+    page.click(t!("lesson-step"));
+    page.switch_to_window(&stage);
+    let moved = page.wait_until("the main window has stepped", |state| state.events > 0);
+    page.until("the audience view hides the controls", |page| !page.has("button", "Crash leader"));
+    assert!(page.has("region", &terms.title));
     let share: f64 = page.script(
         "return document.querySelector('main').getBoundingClientRect().height / innerHeight;",
         &[],
     );
-    assert!(share > 0.75, "the stage has most of the height: {share}");
-    assert!(has(&page, "slider", ""), "the tape is there");
+    assert!(share > 0.75, "the stage should have most of the height: {share}");
+    assert!(page.has("slider", ""), "the timeline should be visible");
 
     let presenter = page.windows().into_iter().find(|window| *window != stage);
-    page.turn_to(&presenter.expect("it is open"));
-    // A browser that has much to do lets it say no good-bye.
+    page.switch_to_window(&presenter.expect("the presenter window is open"));
+    // A busy browser may close the window before it can send its goodbye message.
     page.script::<()>("BroadcastChannel.prototype.postMessage = () => {}", &[]);
     page.close_window();
-    page.turn_to(&stage);
-    page.until("the controls are back", |page| has(page, "button", "Crash leader"));
+    page.switch_to_window(&stage);
+    page.until("the controls are back", |page| page.has("button", "Crash leader"));
 
     let presenter = open_presenter(&page, &terms.title);
-    page.until("the first step is taken", |page| page.body().contains("1 of "));
+    page.until("the first step is taken", |page| has_done_steps(page, 1));
     page.press(&["PageUp"]);
-    page.until("it is taken back", |page| page.body().contains("0 of "));
+    page.until("the step is reverted", |page| has_done_steps(page, 0));
     page.press(&["PageDown"]);
-    page.until("it is taken again", |page| page.body().contains("1 of "));
+    page.until("the step is taken again", |page| has_done_steps(page, 1));
 
-    page.turn_to(&stage);
+    page.switch_to_window(&stage);
     page.reload();
-    page.until("the lesson is there again", |page| place(page).is_some());
-    page.until("the presenter as well", |page| !has(page, "button", "Crash leader"));
+    page.until("the lesson is restored", |page| page.lesson_position().is_some());
+    page.until("the audience view is restored", |page| !page.has("button", "Crash leader"));
     assert_eq!(page.state().servers, moved.servers);
-    page.turn_to(&presenter);
-    page.until("it hears the stage", |page| page.body().contains("1 of "));
-    page.click("Leave the lesson");
-    page.turn_to(&stage);
-    page.until("the lesson is laid aside", |page| place(page).is_none());
+    page.switch_to_window(&presenter);
+    page.until("the presenter window is connected", |page| has_done_steps(page, 1));
+    page.click(t!("lesson-leave"));
+    page.switch_to_window(&stage);
+    page.until("the lesson is closed", |page| page.lesson_position().is_none());
     page.press(&["Escape"]);
-    page.until("the controls are shown", |page| has(page, "button", "Crash leader"));
+    page.until("the controls are shown", |page| page.has("button", "Crash leader"));
 }
 
 #[test]
-fn the_presenter_rules_the_room_s_screen_and_acts_on_the_table() {
-    let terms = lesson("terms", TERMS);
+fn the_presenter_controls_the_audience_view_and_the_cluster() {
+    let terms = lesson("terms");
     let (page, stage) = stage("lesson=terms");
     let presenter = open_presenter(&page, &terms.title);
-    page.click("Logs");
-    page.turn_to(&stage);
-    page.until("the room sees the logs", |page| {
+    page.click(t!("view-logs"));
+    page.switch_to_window(&stage);
+    page.until("the audience sees the logs", |page| {
         page.script("return !!document.querySelector('main.logs')", &[])
     });
-    page.turn_to(&presenter);
-    page.click("Table");
-    page.click("Reveal answer");
-    page.click("Blank screen");
-    page.turn_to(&stage);
-    page.until("the room sees nothing", |page| {
+    page.switch_to_window(&presenter);
+    page.click(t!("view-table"));
+    page.click(t!("presenter-reveal"));
+    page.click(t!("presenter-blank"));
+    page.switch_to_window(&stage);
+    page.until("the screen is blank", |page| {
         page.script("return !!document.querySelector('.room-blank')", &[])
     });
-    page.turn_to(&presenter);
-    page.click("Blank screen");
-    page.find("textbox", "Any command of the script language; Enter does it").type_in("crash S1");
+    page.switch_to_window(&presenter);
+    page.click(t!("presenter-blank"));
+    page.find("textbox", t!("presenter-command")).type_in("crash S1");
     page.press(&["Enter"]);
-    page.until("S1 is seen to be down", |page| has(page, "button", "Restart"));
-    page.find("image", "What the room sees");
+    page.until("the presenter window shows the crash", |page| {
+        page.has("button", t!("server-restart"))
+    });
+    page.find("image", t!("presenter-picture"));
     let is_down =
         "return !!frames[0].document.querySelector('[data-server=S1][data-alive=crashed]');";
-    page.until("the picture shows it", |page| page.script(is_down, &[]));
-    page.turn_to(&stage);
-    page.wait_until("S1 is down", |state| state.server("S1").alive == "crashed");
-    let said = TERMS.split("???").nth(1).expect("it has notes");
-    let said = said.split('.').next().expect("notes have a sentence").trim();
-    page.until("the room sees the answer", |page| page.body().contains(said));
+    page.until("the preview shows the crash", |page| page.script(is_down, &[]));
+    page.switch_to_window(&stage);
+    page.wait_until("S1 has crashed", |state| state.server("S1").alive == "crashed");
+    let note = first_note();
+    page.until("the audience sees the answer", |page| page.body().contains(note));
     assert_eq!(page.complaints(), [""; 0]);
 }
 
 #[test]
-fn without_a_stage_the_presenter_says_so() {
+fn the_presenter_window_reports_a_missing_main_window() {
     let page = Page::open("");
-    page.open_beside("?presenter");
-    page.until("it says so", |page| {
-        page.find("alert", "").text().starts_with("The stage is not there.")
+    page.navigate("?presenter");
+    page.until("the message appears", |page| {
+        pattern!("presenter-alone").is_in(&page.find("alert", "").text())
     });
 }
 
 #[test]
-fn the_room_sees_the_broken_rule_the_alarm_the_lamps_and_the_reason() {
+fn the_audience_sees_the_disabled_rule_and_the_violation() {
     let (page, _) = stage("lesson=election-safety");
-    page.wish(&[("prefers-reduced-motion", "reduce")]);
-    page.click("Presenter");
-    page.button("Show controls");
-    page.until("a property has fallen", |page| {
+    page.emulate_media(REDUCED_MOTION);
+    page.click(t!("presenter-open"));
+    page.button(t!("presenter-controls"));
+    page.until("a property is violated", |page| {
         page.press(&["PageDown"]);
         page.state().properties.iter().any(|(_, holds)| !holds)
     });
@@ -173,6 +168,7 @@ fn the_room_sees_the_broken_rule_the_alarm_the_lamps_and_the_reason() {
             &[],
         );
         assert!(seen.iter().all(|text| !text.is_empty()), "{seen:?} at {screen:?}");
-        assert!(seen[0].contains("S2 and S3 were both elected in term 2"), "{seen:?}");
+        let violation = t!("violation-two-leaders", first = "S2", second = "S3", term = 2);
+        assert!(seen[0].contains(violation), "{seen:?}");
     }
 }

@@ -1,19 +1,22 @@
-//! The props of the paper game, on the screen and on paper.
+//! The printable props for the role-play, on screen and on paper.
 
+use crate::catalog::t;
 use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, Screen};
 
-/// The papers: as the page calls them, and width and height in tenths of a millimeter.
-const PAPERS: [(&str, f64, f64); 2] = [("A4", 2100.0, 2970.0), ("Letter", 2159.0, 2794.0)];
+/// Returns each paper's label, and its width and height in tenths of a millimeter.
+fn papers() -> [(&'static str, f64, f64); 2] {
+    [(t!("props-paper-a4"), 2100.0, 2970.0), (t!("props-paper-letter"), 2159.0, 2794.0)]
+}
 
-/// A point of a PDF file in tenths of a millimeter.
+/// One PDF point in tenths of a millimeter.
 const POINT: f64 = 254.0 / 72.0;
 
-/// Chooses in a list.
+/// Selects an option in a drop-down list.
 fn choose(page: &Page, field: &str, option: &str) {
     page.find("combobox", field).choose(option);
 }
 
-/// The page with the props open: their program comes when they are wanted.
+/// Opens the page and waits for the props, whose code is loaded on demand.
 fn open(screen: Screen, query: &str) -> Page {
     let page = Page::open_on(screen, query);
     wait_for_props(&page);
@@ -26,7 +29,7 @@ fn wait_for_props(page: &Page) {
     });
 }
 
-/// How many pages the screen shows, once something is drawn on each.
+/// Counts the pages in the preview once none of them is blank.
 fn pages(page: &Page) -> usize {
     page.state();
     let blank = "return document.querySelectorAll('article:not(:has(.props-piece))').length";
@@ -34,7 +37,7 @@ fn pages(page: &Page) -> usize {
     page.whole().find_all("article", "").len()
 }
 
-/// What is cut off because it is larger than its place.
+/// Lists the elements whose content overflows.
 fn cut_off(page: &Page) -> Vec<String> {
     page.script(
         "const places = '.props-piece, .props-card, .props-rules, .props-lot, .props-sign, .props-face';
@@ -46,37 +49,40 @@ fn cut_off(page: &Page) -> Vec<String> {
 }
 
 #[test]
-fn as_many_pages_are_printed_as_are_shown_and_each_is_of_its_paper() {
+fn the_printout_matches_the_preview_and_the_paper_size() {
     let page = open(PROJECTOR, "props&seed=42");
-    for (paper, width, height) in PAPERS {
-        choose(&page, "Paper", paper);
+    for (paper, width, height) in papers() {
+        choose(&page, t!("props-paper"), paper);
         for (players, expected) in [("3", 19), ("5", 29), ("9", 48)] {
-            choose(&page, "Players", players);
+            choose(&page, t!("props-players"), players);
             assert_eq!(pages(&page), expected, "{players} players, {paper}");
             assert_eq!(cut_off(&page), Vec::<String>::new(), "{players} players, {paper}");
             let printed = page.print();
             assert_eq!(printed.len(), expected, "{players} players, {paper}");
-            for (is_wide, is_high) in printed {
-                let near = |is: f64, wanted: f64| (is * POINT - wanted).abs() < 5.0;
-                assert!(near(is_wide, width) && near(is_high, height), "{paper}: {is_wide}");
+            for (actual_width, actual_height) in printed {
+                let near = |actual: f64, expected: f64| (actual * POINT - expected).abs() < 5.0;
+                assert!(
+                    near(actual_width, width) && near(actual_height, height),
+                    "{paper}: {actual_width}"
+                );
             }
         }
     }
 }
 
 #[test]
-fn only_what_is_ticked_is_printed() {
+fn only_selected_props_are_printed() {
     let page = open(PROJECTOR, "props&seed=42&servers=3");
     assert_eq!(pages(&page), 19);
-    page.find("checkbox", "Rules, a page a game").click();
+    page.find("checkbox", t!("props-rules")).click();
     assert_eq!(pages(&page), 13);
-    page.click("A page more of “RequestVote replies”");
+    page.click(t!("props-more", what = t!("props-request-vote-reply")));
     assert_eq!(pages(&page), 14);
     assert_eq!(page.print().len(), 14);
 }
 
 #[test]
-fn they_fit_on_every_screen() {
+fn the_preview_fits_on_every_screen() {
     for screen in [PROJECTOR, LAPTOP, PHONE] {
         let page = open(screen, "props&seed=42");
         let wide: bool = page.script(
@@ -84,31 +90,33 @@ fn they_fit_on_every_screen() {
                  .every((it) => it.scrollWidth <= it.clientWidth);",
             &[],
         );
-        assert!(wide, "one has to scroll to the right on {screen:?}");
-        assert!(page.button("Print").is_enabled());
+        assert!(wide, "the preview scrolls horizontally on {screen:?}");
+        assert!(page.button(t!("props-print")).is_enabled());
     }
 }
 
 #[test]
-fn the_run_beneath_stands_and_is_as_it_was() {
+fn the_run_is_paused_and_unchanged_while_props_are_open() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
     page.press(&["p"]);
     wait_for_props(&page);
-    page.find("heading", "Props to print");
-    let before = page.wait_until("the clock stands", |state| !state.playing);
+    page.find("heading", t!("props-title"));
+    let before = page.wait_until("playback is paused", |state| !state.playing);
     page.press(&["c", "ArrowRight", "Space", "n"]);
-    assert_eq!(page.state(), before, "a key touches what can't be seen");
+    assert_eq!(page.state(), before, "a key affected the hidden cluster");
     page.print();
     page.press(&["Escape"]);
-    assert!(page.whole().find_all("heading", "Props to print").is_empty());
+    assert!(!page.has("heading", t!("props-title")));
     assert_eq!(page.state(), before);
     page.press(&["Space"]);
-    page.wait_until("it goes on", |state| state.playing && state.events > before.events);
+    page.wait_until("the simulation continues", |state| {
+        state.playing && state.events > before.events
+    });
 }
 
 #[test]
-fn a_frame_has_none() {
+fn an_embedded_page_shows_no_props() {
     let page = Page::open("embed&props&seed=42");
-    assert!(page.whole().find_all("heading", "Props to print").is_empty());
+    assert!(!page.has("heading", t!("props-title")));
 }

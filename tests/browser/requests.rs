@@ -1,76 +1,74 @@
-//! A client asks the cluster.
+//! Client requests.
 
+use crate::catalog::{pattern, t};
 use crate::page::{Page, State};
 
-/// Whether every server's log is this, and all of it is committed everywhere.
-fn all_hold(state: &State, log: &str) -> bool {
+/// Returns whether every server has exactly this log and has committed all of it.
+fn all_committed(state: &State, log: &str) -> bool {
     let entries = log.split_whitespace().count() as u64;
     state.servers.iter().all(|server| server.log == log && server.commit == entries)
 }
 
 #[test]
-fn the_next_letter_is_written_everywhere_and_committed() {
+fn a_request_is_replicated_and_committed() {
     let page = Page::open("seed=42&speed=5");
     let term = page.wait_for_leader().term;
     page.click("Client request");
-    page.wait_until("“a” is committed", |state| all_hold(state, &format!("a@{term}")));
+    page.wait_until("“a” is committed", |state| all_committed(state, &format!("a@{term}")));
     page.click("Client request");
     let both = format!("a@{term} b@{term}");
-    page.wait_until("“b” is committed", |state| all_hold(state, &both));
-    assert!(page.feed().contains("answers its client"), "{}", page.feed());
+    page.wait_until("“b” is committed", |state| all_committed(state, &both));
+    let reply = pattern!("tell-answers", count = 1);
+    assert!(reply.is_in(&page.narration()), "{}", page.narration());
 }
 
 #[test]
-fn a_typed_value_is_asked_for() {
+fn a_typed_value_is_sent() {
     let page = Page::open("seed=42&speed=5");
     let term = page.wait_for_leader().term;
-    let field = page.find("textbox", "Value of the next client request");
+    let field = page.find("textbox", t!("request-value"));
     field.type_in("x = 1");
     page.click("Client request");
-    assert_eq!(field.property("value"), "", "the field is empty again");
+    assert_eq!(field.property("value"), "", "the field is cleared");
     field.click();
     page.press(&["ж", "Enter"]);
     assert!(!field.has_focus(), "Enter leaves the field");
     field.click();
     page.press(&["Escape"]);
-    assert!(!field.has_focus(), "so does Escape");
+    assert!(!field.has_focus(), "Escape leaves the field");
     let log = format!("x=1@{term} ж@{term}");
-    page.wait_until("both are committed", |state| all_hold(state, &log));
+    page.wait_until("both are committed", |state| all_committed(state, &log));
     page.click("Client request");
     let log = format!("{log} a@{term}");
-    page.wait_until("then comes the first letter", |state| all_hold(state, &log));
+    page.wait_until("the default value is committed", |state| all_committed(state, &log));
 }
 
 #[test]
-fn what_can_not_be_a_value_is_refused_in_words() {
+fn an_invalid_value_is_rejected_with_a_message() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
     page.click("Pause");
     let before = page.state();
-    let forbidden = |character: &str| {
-        format!(
-            "A value can’t contain “{character}”: only characters that can be seen, other than \", @ and #."
-        )
-    };
-    let long = "A value has at most 16 bytes.".to_owned();
+    let forbidden = |character: &str| t!("value-forbidden", character = character);
+    let long = t!("value-too-long", most = 16);
     let forty = "abcdefghij".repeat(4);
     let wide = "日本".repeat(4);
-    let cases: [(&str, String); 7] = [
+    let cases: [(&str, &str); 7] = [
         ("a b\"#@", forbidden(" ")),
         ("#", forbidden("#")),
         ("x@1", forbidden("@")),
         ("\"", forbidden("\"")),
-        (&forty, long.clone()),
+        (&forty, long),
         (&wide, long),
-        ("no-op", "This value stands for a leader’s own empty entry.".to_owned()),
+        ("no-op", t!("value-reserved")),
     ];
-    let field = page.find("textbox", "Value of the next client request");
-    for (rubbish, sentence) in cases {
+    let field = page.find("textbox", t!("request-value"));
+    for (value, sentence) in cases {
         field.clear();
-        field.type_in(rubbish);
+        field.type_in(value);
         page.click("Client request");
-        assert_eq!(page.status(), sentence, "for {rubbish:?}");
-        assert_eq!(field.property("value"), rubbish, "it can be corrected");
+        assert_eq!(page.status(), sentence, "for {value:?}");
+        assert_eq!(field.property("value"), value, "the field keeps the invalid value");
     }
     assert_eq!(page.state(), before);
 
@@ -81,14 +79,14 @@ fn what_can_not_be_a_value_is_refused_in_words() {
 }
 
 #[test]
-fn a_follower_sends_its_client_to_the_leader() {
+fn a_follower_redirects_the_client_to_the_leader() {
     let page = Page::open("seed=42&speed=5");
     let leader = page.wait_for_leader();
     let follower = page.state().servers.into_iter().find(|server| !server.leads());
-    let follower = follower.expect("there are five").name;
-    page.server(&follower).button("Request").click();
+    let follower = follower.expect("there is a follower").name;
+    page.server(&follower).button(t!("server-request")).click();
     let term = leader.term;
-    page.wait_until("“a” is committed", |state| all_hold(state, &format!("a@{term}")));
-    let sentence = format!("{follower} does not lead: it sends the client on to {}.", leader.name);
-    assert!(page.feed().contains(&sentence), "{}", page.feed());
+    page.wait_until("“a” is committed", |state| all_committed(state, &format!("a@{term}")));
+    let sentence = t!("tell-client-sent-on", server = follower, leader = leader.name);
+    assert!(page.narration().contains(sentence), "{}", page.narration());
 }

@@ -1,14 +1,17 @@
-//! The page on every screen: nothing to scroll sideways, nothing out of reach, and a stage that is large enough.
+//! The page on every screen size: no horizontal scrolling, no unreachable controls, and a large
+//! enough stage.
 
 use serde_json::json;
 
+use crate::catalog::t;
 use crate::page::{Page, Screen};
 
 const fn screen(width: u32, height: u32, touch: bool) -> Screen {
     Screen { width, height, touch }
 }
 
-/// Phones and tablets held both ways, a zoomed page, an old projector, laptops, and the largest.
+/// Phones and tablets in both orientations, a zoomed page, an old projector, laptops and 4K
+/// displays.
 const SCREENS: [Screen; 15] = [
     screen(360, 640, true),
     screen(640, 360, true),
@@ -27,21 +30,21 @@ const SCREENS: [Screen; 15] = [
     screen(3840, 2160, false),
 ];
 
-/// Takes a page through all screens, as somebody who turns a phone or zooms.
+/// Resizes one page through all screens, as when a user rotates a phone or zooms.
 fn check(page: &Page, when: &str) {
     for screen in SCREENS {
         page.resize(screen);
         page.state();
         let Screen { width, height, touch } = screen;
-        let least_share = if height > width { 0.4 } else { 0.45 };
-        let arguments = [json!(width), json!(least_share), json!(touch)];
+        let min_share = if height > width { 0.4 } else { 0.45 };
+        let arguments = [json!(width), json!(min_share), json!(touch)];
         let script = include_str!("scripts/screen.js");
-        let complaints: Vec<String> = page.script(script, &arguments);
-        assert!(complaints.is_empty(), "{when} at {width} × {height}: {complaints:#?}");
+        let problems: Vec<String> = page.script(script, &arguments);
+        assert!(problems.is_empty(), "{when} at {width} × {height}: {problems:#?}");
     }
 }
 
-/// A lesson's page that asks for something, in this language.
+/// Opens a lesson page that has a task, in the given language.
 fn task(language: &str) -> Page {
     Page::open(&format!("lesson=game-1&page=3&lang={language}"))
 }
@@ -56,11 +59,11 @@ fn in_free_play() {
     }
 }
 
-/// The rest is one act away. A sentence of what happened leads to its moment, but is there to be read.
+/// Everything else is one click away. Narration lines are clickable too, but they count as text.
 #[test]
 fn a_newcomer_sees_few_controls() {
     let page = Page::open("");
-    page.find("button", "Show me");
+    page.find("button", t!("story-show"));
     let controls: Vec<String> = page.script(
         "const shown = { visibilityProperty: true, opacityProperty: true };
          return [...document.querySelectorAll('button, input, select, summary, [role=slider]')]
@@ -72,10 +75,10 @@ fn a_newcomer_sees_few_controls() {
 }
 
 #[test]
-fn with_the_story_offered_and_told() {
+fn with_the_intro() {
     let page = Page::open("");
-    page.find("button", "Show me");
-    check(&page, "with the story offered");
+    page.find("button", t!("story-show"));
+    check(&page, "with the intro offered");
     for language in ["en", "ru", "zh"] {
         let page = Page::open(&format!("lesson=first-minute&page=3&lang={language}"));
         check(&page, language);
@@ -101,12 +104,12 @@ fn at_a_seat() {
     let page = task("en");
     let note = page.state().notes[0].id;
     page.note(note).button("Deliver").click();
-    page.until("the question is there", |page| page.body().contains("What do you answer?"));
+    page.until("the question is shown", |page| page.body().contains(t!("seat-ask-response")));
     check(&page, "at a seat");
 }
 
 #[test]
-fn in_another_page() {
+fn when_embedded() {
     let page = Page::open("embed&seed=7&speed=20");
     page.wait_for_leader();
     page.click("Pause");
@@ -114,9 +117,9 @@ fn in_another_page() {
 }
 
 #[test]
-fn beside_a_presenter() {
+fn with_a_presenter_window() {
     let page = task("en");
-    page.click("Presenter");
-    page.find("button", "Show controls");
-    check(&page, "beside a presenter");
+    page.click(t!("presenter-open"));
+    page.find("button", t!("presenter-controls"));
+    check(&page, "with a presenter window");
 }

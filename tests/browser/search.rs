@@ -1,37 +1,37 @@
-//! The search: it runs in a worker, and what it finds is played.
+//! The counterexample search, which runs in a worker, and replaying its results.
 
+use crate::catalog::{Pattern, pattern, t};
 use crate::page::Page;
 
-/// A page with the panel of rules open, and this rule broken.
-fn with_broken(rule: &str) -> Page {
+/// Opens the rules panel and disables one rule.
+fn open_with_rule_disabled(rule: &str) -> Page {
     let page = Page::open("seed=42&servers=5&speed=100");
     page.press(&["x"]);
     page.find("switch", rule).click();
     page
 }
 
-/// What the search says.
+/// Returns the search's status text.
 fn report(page: &Page) -> String {
     page.script("return document.querySelector('.search-report')?.textContent ?? '';", &[])
 }
 
-fn wait_for_report(page: &Page, start: &str) -> String {
-    page.wait(start, |_| Some(report(page)).filter(|report| report.starts_with(start)))
+fn wait_for_report(page: &Page, expected: &Pattern) {
+    page.wait_until(&format!("the report `{expected}`"), |_| expected.is_in(&report(page)));
 }
 
-/// The line that the next step plays.
+/// Returns the script line that the next step executes.
 fn next_line(page: &Page) -> String {
     page.script("return document.querySelector('.script-line')?.textContent ?? '';", &[])
 }
 
 #[test]
-fn what_is_found_is_played_line_by_line_until_the_property_falls() {
-    let page = with_broken("Only the own term is counted");
-    page.click("Search");
-    let found = wait_for_report(&page, "Found");
-    assert!(found.contains("“leader complete” falls after"), "{found}");
-    page.click("Play it, step by step");
-    let start = page.wait_until("the stage is set", |state| state.servers.len() == 3);
+fn a_counterexample_replays_line_by_line_to_the_violation() {
+    let page = open_with_rule_disabled(t!("rule-current-term"));
+    page.click(t!("search-start"));
+    wait_for_report(&page, &pattern!("search-found", property = t!("lamp-leader-completeness")));
+    page.click(t!("search-play"));
+    let start = page.wait_until("the script is loaded", |state| state.servers.len() == 3);
     assert_eq!(
         (start.mode.as_str(), start.playing, next_line(&page).is_empty()),
         ("hold", false, false)
@@ -40,7 +40,7 @@ fn what_is_found_is_played_line_by_line_until_the_property_falls() {
     page.press(&["ArrowRight"]);
     page.wait_until("the first line is played", |_| next_line(&page) != first);
     page.press(&["ArrowLeft"]);
-    page.wait_until("and taken back", |_| next_line(&page) == first);
+    page.wait_until("the step is reverted", |_| next_line(&page) == first);
     while !next_line(&page).is_empty() {
         let line = next_line(&page);
         let events = page.state().events;
@@ -49,36 +49,33 @@ fn what_is_found_is_played_line_by_line_until_the_property_falls() {
             next_line(&page) != line || state.events > events
         });
     }
-    page.wait_until("the lamp tells", |state| {
+    page.wait_until("the property is violated", |state| {
         state.properties.iter().any(|(name, holds)| name == "leader-completeness" && !holds)
     });
-    page.click("Leave the script");
+    page.click(t!("script-leave"));
     assert_eq!(page.complaints(), Vec::<String>::new());
 }
 
 #[test]
-fn where_nothing_is_to_be_found_it_says_how_far_it_looked() {
+fn an_unsuccessful_search_reports_its_bounds() {
     let page = Page::open("seed=42&servers=5&speed=100");
     page.press(&["x"]);
-    page.click("Search");
-    let nothing = wait_for_report(&page, "No property falls.");
-    assert!(nothing.contains("states were looked at, in schedules of up to"), "{nothing}");
-    page.find("switch", "Random election timeouts").click();
-    page.click("Search");
-    let liveness = wait_for_report(&page, "No property falls, and none can");
-    assert!(liveness.contains("nobody leads"), "{liveness}");
+    page.click(t!("search-start"));
+    wait_for_report(&page, &pattern!("search-nothing"));
+    page.find("switch", t!("rule-random-timeouts")).click();
+    page.click(t!("search-start"));
+    wait_for_report(&page, &pattern!("search-liveness"));
 }
 
 #[test]
-fn any_condition_can_be_asked_for_and_what_is_found_is_played() {
+fn a_custom_goal_is_found_and_replayed() {
     let page = Page::open("seed=42&servers=5&speed=100");
     page.press(&["x"]);
-    page.click("Overwritten entry");
-    page.click("Search");
-    let found = wait_for_report(&page, "Yes, after");
-    assert!(found.contains("No schedule with fewer than 5 acts"), "{found}");
-    page.click("Play it, step by step");
-    page.wait_until("the stage is set", |state| state.servers.len() == 3);
+    page.click(t!("search-overwritten-entry"));
+    page.click(t!("search-start"));
+    wait_for_report(&page, &pattern!("search-reached", depth = 5));
+    page.click(t!("search-play"));
+    page.wait_until("the script is loaded", |state| state.servers.len() == 3);
     while !next_line(&page).is_empty() {
         let line = next_line(&page);
         let events = page.state().events;
@@ -87,21 +84,21 @@ fn any_condition_can_be_asked_for_and_what_is_found_is_played() {
             next_line(&page) != line || state.events > events
         });
     }
-    page.wait_until("the entry is another one", |state| state.servers[0].log == "b@2");
+    page.wait_until("the entry is overwritten", |state| state.servers[0].log == "b@2");
     assert_eq!(page.complaints(), Vec::<String>::new());
 }
 
 #[test]
-fn a_search_can_be_canceled_and_the_page_goes_on_meanwhile() {
+fn a_search_runs_in_the_background_and_can_be_canceled() {
     let page = Page::open("seed=42&servers=5&speed=20");
     page.press(&["x"]);
-    page.click("5 servers");
-    page.click("Search");
-    wait_for_report(&page, "Searching: ");
+    page.click(t!("search-servers", count = 5));
+    page.click(t!("search-start"));
+    wait_for_report(&page, &pattern!("search-goes-on"));
     let before = page.state().events;
-    page.wait_until("the cluster lives on", |state| state.events > before + 3);
-    page.click("Cancel the search");
-    page.wait_until("it is over", |_| report(&page).is_empty());
-    assert!(page.button("Search").is_enabled());
+    page.wait_until("the simulation continues", |state| state.events > before + 3);
+    page.click(t!("search-cancel"));
+    page.wait_until("the report is cleared", |_| report(&page).is_empty());
+    assert!(page.button(t!("search-start")).is_enabled());
     assert_eq!(page.complaints(), Vec::<String>::new());
 }

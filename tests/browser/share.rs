@@ -1,4 +1,4 @@
-//! A run that goes to others: by link, QR code, script and file.
+//! Sharing a run as a link, QR code, script or file.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,54 +7,52 @@ use app_state::AppState;
 use layout::qr::Code;
 use share::file::from_json;
 
+use crate::catalog::{pattern, t};
 use crate::page::{Page, State};
 
-/// What the page says of a link that it can't open.
-const NO_LINK: &str = "This link can't be used: ";
-
-/// A cluster in which something is under way.
-fn eventful(page: &Page) {
+/// Runs the cluster until messages are in flight.
+fn run_until_busy(page: &Page) {
     page.wait_for_leader();
     page.press(&["r"]);
-    page.wait_until("notes are under way", |state| state.notes.len() > 2);
+    page.wait_until("messages are in flight", |state| state.notes.len() > 2);
 }
 
-/// Opens the panel, which stops the clock: the moment, and the fragment of its link.
+/// Opens the share panel, which pauses playback. Returns the state and the link's fragment.
 pub fn share(page: &Page) -> (State, String) {
     page.press(&["u"]);
-    let state = page.wait_until("the clock stands", |state| !state.playing);
+    let state = page.wait_until("playback is paused", |state| !state.playing);
     let link = link(page);
     let fragment = link.find('#').map(|at| link[at..].to_owned());
     (state, fragment.unwrap_or_else(|| panic!("{link} has no fragment")))
 }
 
-/// The link in the panel.
+/// Returns the link shown in the panel.
 fn link(page: &Page) -> String {
-    let field = page.find("textbox", "Link to this moment");
+    let field = page.find("textbox", t!("share-link"));
     field.property("value").as_str().unwrap_or_default().to_owned()
 }
 
-/// A folder of this test's own, with nothing in it.
+/// Creates an empty directory for one test.
 fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    // It is only there if the test has run before.
+    // It only exists if the test has run before.
     let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder).expect("a folder can be made");
+    fs::create_dir_all(&folder).expect("the directory is writable");
     folder
 }
 
 fn write(name: &str, text: &[u8]) -> PathBuf {
     let path = folder(name).join(format!("{name}.json"));
-    fs::write(&path, text).expect("a file can be written");
+    fs::write(&path, text).expect("the file is writable");
     path
 }
 
-/// Saves the run with the panel's button: the moment, and the file.
+/// Saves the run through the panel. Returns the state and the file's path.
 fn save(page: &Page, name: &str) -> (State, PathBuf) {
     let folder = folder(name);
-    page.save_into(&folder);
+    page.set_download_dir(&folder);
     let (state, _) = share(page);
-    page.click("Save file");
+    page.click(t!("share-save"));
     let path = page.wait("the file is saved", |_| {
         let files = fs::read_dir(&folder).ok()?.filter_map(Result::ok);
         files.map(|file| file.path()).find(|path| path.extension().is_some_and(|it| it == "json"))
@@ -62,7 +60,7 @@ fn save(page: &Page, name: &str) -> (State, PathBuf) {
     (state, path)
 }
 
-/// Drops a file on the page.
+/// Drags and drops a file onto the page.
 pub(crate) fn drop_file(page: &Page, text: &str) {
     page.script::<()>(
         "const data = new DataTransfer();
@@ -72,241 +70,246 @@ pub(crate) fn drop_file(page: &Page, text: &str) {
          dropped('dragover');",
         &[text.into()],
     );
-    page.wait_until("the page says that it takes files", |_| {
+    page.wait_until("the drop target appears", |_| {
         page.script("return !!document.querySelector('.drop-here');", &[])
     });
     page.script::<()>("dropped('drop');", &[]);
 }
 
 #[test]
-fn the_panel_stops_the_clock() {
+fn opening_the_panel_pauses_playback() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
+    run_until_busy(&page);
     let (state, fragment) = share(&page);
     assert!(fragment.starts_with("#r1."), "{fragment}");
     assert_eq!(page.state(), state);
     page.press(&["Space"]);
-    page.wait_until("the clock runs", |state| state.playing);
-    let panel = page.find("region", "Share this run");
-    assert!(panel.text().contains("Pause the clock to share this moment."), "{}", panel.text());
+    page.wait_until("playback is running", |state| state.playing);
+    let panel = page.find("region", t!("share-title"));
+    assert!(panel.text().contains(t!("share-playing")), "{}", panel.text());
 }
 
 #[test]
-fn the_run_goes_on_when_the_panel_is_closed() {
+fn closing_the_panel_resumes_playback() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
+    run_until_busy(&page);
     let (state, _) = share(&page);
     page.press(&["Escape"]);
-    page.wait_until("it goes on", |now| now.playing && now.events > state.events);
+    page.wait_until("the simulation continues", |now| now.playing && now.events > state.events);
 }
 
 #[test]
-fn a_link_leads_to_the_same_moment() {
+fn a_link_restores_the_same_moment() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
+    run_until_busy(&page);
     let (state, fragment) = share(&page);
     page.go_to(&fragment);
     assert_eq!(page.state(), state);
-    assert!(page.shows("Table"));
+    assert!(page.is_view_selected(t!("view-table")));
     page.press(&["Space"]);
-    page.wait_until("it goes on", |now| now.playing && now.events > state.events);
+    page.wait_until("the simulation continues", |now| now.playing && now.events > state.events);
 }
 
 #[test]
-fn a_link_leads_to_the_same_view_and_mode() {
+fn a_link_restores_the_view_and_mode() {
     let page = Page::open("seed=42&speed=20");
     page.wait_for_leader();
     page.press(&["h", "r"]);
-    let table = page.state();
-    assert_eq!((table.mode.as_str(), table.playing), ("hold", false));
-    assert!(!table.notes.is_empty());
-    for view in ["Logs", "Diagram", "Table"] {
-        page.show(view);
+    let held = page.state();
+    assert_eq!((held.mode.as_str(), held.playing), ("hold", false));
+    assert!(!held.notes.is_empty());
+    for view in [t!("view-logs"), t!("view-diagram"), t!("view-table")] {
+        page.select_view(view);
         let (state, fragment) = share(&page);
         page.go_to(&fragment);
-        assert!(page.shows(view), "{view}");
+        assert!(page.is_view_selected(view), "{view}");
         assert_eq!(page.state(), state, "{view}");
-        page.show("Table");
-        assert_eq!(page.state(), table, "{view}");
+        page.select_view(t!("view-table"));
+        assert_eq!(page.state(), held, "{view}");
     }
 }
 
 #[test]
-fn a_link_that_can_not_be_opened_is_told_and_a_fresh_cluster_plays() {
+fn an_invalid_link_is_reported_and_a_fresh_cluster_starts() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
+    run_until_busy(&page);
     let (_, fragment) = share(&page);
     let cut = fragment[..fragment.len() - 7].to_owned();
     let middle = fragment.len() / 2;
     let letter = if &fragment[middle..=middle] == "A" { "B" } else { "A" };
     let altered = format!("{}{letter}{}", &fragment[..middle], &fragment[middle + 1..]);
-    let future = fragment.replacen("r1", "r9", 1);
+    let newer = fragment.replacen("r1", "r9", 1);
     let too_long = format!("#r1.{}", "A".repeat(40_000));
     for (fragment, sentence) in [
-        (cut, "the end of this link is missing"),
-        (altered, "this link is not as it was made"),
-        (future, "this link has form 9"),
-        (too_long, "a link has at most"),
-        ("#%00<b>".to_owned(), "this is no link to a run"),
+        (cut, pattern!("link-cut")),
+        (altered, pattern!("link-altered")),
+        (newer, pattern!("link-from-the-future", version = 9)),
+        (too_long, pattern!("link-too-long")),
+        ("#%00<b>".to_owned(), pattern!("link-not-a-link")),
     ] {
         page.go_to(&format!("?speed=5{fragment}"));
         let status = page.status();
-        assert!(status.starts_with(&format!("{NO_LINK}{sentence}")), "{status}");
+        assert!(pattern!("notice-link", sentence = sentence).matches(&status), "{status}");
         assert!(page.state().playing);
         page.wait_until("a fresh cluster plays", |state| state.events > 0);
     }
 }
 
 #[test]
-fn a_link_is_put_into_the_address_of_the_open_page() {
+fn changing_the_fragment_opens_the_link() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
+    run_until_busy(&page);
     let (state, fragment) = share(&page);
-    let put = |fragment: &str| {
+    let set_fragment = |fragment: &str| {
         page.script::<()>("location.hash = arguments[0];", &[fragment.into()]);
     };
     page.go_to("?seed=7&servers=3&speed=5");
-    put(&fragment);
-    page.wait_until("it is opened", |now| *now == state);
-    put("#r1.nonsense");
-    page.wait_until("that is no link", |_| page.status().starts_with(NO_LINK));
-    assert_eq!(page.state(), state, "it stays as it is");
+    set_fragment(&fragment);
+    page.wait_until("the run is open", |now| *now == state);
+    set_fragment("#r1.nonsense");
+    page.wait_until("the invalid link is reported", |_| {
+        pattern!("notice-link").matches(&page.status())
+    });
+    assert_eq!(page.state(), state, "the run must not change");
     page.press_together(&["Control", "z"]);
-    page.wait_until("the run before is back", |now| now.servers.len() == 3);
+    page.wait_until("the previous run is back", |now| now.servers.len() == 3);
 }
 
 #[test]
-fn a_link_is_shown_as_a_code() {
+fn a_link_is_shown_as_a_qr_code() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
+    run_until_busy(&page);
     share(&page);
-    page.click("QR code");
-    let code = page.find("dialog", "QR code");
-    code.inside().find("image", "QR code of the link");
+    page.click(t!("share-qr"));
+    let code = page.find("dialog", t!("share-qr"));
+    code.inside().find("image", t!("share-qr-label"));
     let drawn: String = page
         .script("return document.querySelector('[role=dialog] svg path').getAttribute('d');", &[]);
-    // That others can read it, `tests/components` makes sure of.
-    assert_eq!(drawn, Code::new(&link(&page)).expect("it is short").path);
-    page.click("Close QR code");
+    // `tests/components` checks that an independent decoder can read the code.
+    assert_eq!(drawn, Code::new(&link(&page)).expect("the link fits in a QR code").path);
+    page.click(t!("share-qr-close"));
     page.state();
-    assert!(page.whole().find_all("dialog", "").is_empty());
+    assert!(!page.has("dialog", ""));
 }
 
 #[test]
-fn texts_are_copied() {
+fn copy_buttons_write_to_the_clipboard() {
     let page = Page::open("seed=42&speed=5");
-    page.allow_the_clipboard();
-    eventful(&page);
+    page.grant_clipboard();
+    run_until_busy(&page);
     share(&page);
-    let panel = page.find("region", "Share this run").inside();
+    let panel = page.find("region", t!("share-title")).inside();
     let copied = |button: &str| -> String {
         page.script::<()>("await navigator.clipboard.writeText('nothing');", &[]);
         page.click(button);
-        page.wait_until("it says so", |_| panel.find("status", "").text() == "Copied.");
+        page.wait_until("the message appears", |_| {
+            panel.find("status", "").text() == t!("share-copied")
+        });
         page.script("return navigator.clipboard.readText();", &[])
     };
-    assert_eq!(copied("Copy link"), link(&page));
-    let frame = copied("Copy frame for slides");
+    assert_eq!(copied(t!("share-copy")), link(&page));
+    let frame = copied(t!("share-copy-frame"));
     assert!(frame.starts_with("<iframe src=\"") && frame.contains("?embed#r1."), "{frame}");
-    let text = copied("Copy as script");
+    let text = copied(t!("share-copy-script"));
     script::parse(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
 }
 
 #[test]
-fn a_text_that_is_not_copied_is_told() {
+fn a_clipboard_error_is_reported() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
+    run_until_busy(&page);
     share(&page);
     page.script::<()>(
         "navigator.clipboard.writeText = () => Promise.reject(new Error('forbidden'));",
         &[],
     );
-    page.click("Copy link");
-    let said = page.find("region", "Share this run").inside().find("status", "");
-    page.wait_until("it says so", |_| {
-        said.text().starts_with("The browser does not let this page copy:")
-    });
+    page.click(t!("share-copy"));
+    let status = page.find("region", t!("share-title")).inside().find("status", "");
+    page.wait_until("the message appears", |_| pattern!("share-not-copied").is_in(&status.text()));
 }
 
 #[test]
-fn a_script_is_pasted_and_played() {
+fn a_pasted_script_is_played() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
+    run_until_busy(&page);
     share(&page);
-    page.find("summary", "Paste a script").click();
-    let field = page.find("textbox", "Script");
+    page.find("summary", t!("share-paste")).click();
+    let field = page.find("textbox", t!("share-script"));
     let before = page.state();
     field.type_in("cluster 3\nuntill leader");
-    page.click("Play script");
-    let panel = page.find("region", "Share this run").inside();
+    page.click(t!("share-play"));
+    let panel = page.find("region", t!("share-title")).inside();
     let alert = panel.find("alert", "").text();
-    assert!(alert.starts_with("Line 2 of the script: "), "{alert}");
+    assert!(pattern!("notice-script", line = 2).matches(&alert), "{alert}");
     assert_eq!(page.state(), before);
 
     field.clear();
     field.type_in("cluster 3\nuntil leader\nrequest \"x\"");
-    page.click("Play script");
-    let bar = page.find("region", "Script");
+    page.click(t!("share-play"));
+    let bar = page.find("region", t!("script-title"));
     assert!(bar.text().contains("until leader"), "{}", bar.text());
     let fresh = page.state();
     assert_eq!((fresh.servers.len(), fresh.events, fresh.playing), (3, 0, false));
     page.click("Step");
     page.wait_until("there is a leader", |state| state.leader().is_some());
-    assert!(page.find("region", "Script").text().contains("request \"x\""));
+    assert!(page.find("region", t!("script-title")).text().contains("request \"x\""));
 }
 
 #[test]
-fn a_run_is_saved_and_opened() {
+fn a_saved_run_can_be_opened() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
+    run_until_busy(&page);
     let (state, path) = save(&page, "saved-and-opened");
-    let json = fs::read(&path).expect("it is there");
+    let json = fs::read(&path).expect("the file is readable");
     let saved = from_json(&json).unwrap_or_else(|error| panic!("{error}"));
-    let session = AppState::opened(&saved).expect("it can be carried out");
+    let session = AppState::opened(&saved).expect("the run can be replayed");
     assert_eq!((session.cluster().steps(), session.cluster().now()), (state.events, state.time_us));
 
     page.go_to("?seed=7&servers=3&speed=5");
     page.press(&["u"]);
-    page.file_field().type_in(&path.to_string_lossy());
-    page.wait_until("it is opened", |now| *now == state);
+    page.file_input().type_in(&path.to_string_lossy());
+    page.wait_until("the run is open", |now| *now == state);
 }
 
 #[test]
-fn a_run_is_dropped_on_the_page() {
+fn a_saved_run_can_be_dropped_on_the_page() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
+    run_until_busy(&page);
     let (state, path) = save(&page, "saved-and-dropped");
-    let json = fs::read_to_string(&path).expect("it is there");
+    let json = fs::read_to_string(&path).expect("the file is readable");
     page.go_to("?seed=7&servers=3&speed=5");
     drop_file(&page, &json);
-    page.wait_until("it is opened", |now| *now == state);
+    page.wait_until("the run is open", |now| *now == state);
     drop_file(&page, "cluster 4\nuntil leader");
-    page.wait_until("a script is one, too", |now| now.servers.len() == 4);
-    page.find("region", "Script");
+    page.wait_until("the dropped script is open", |now| now.servers.len() == 4);
+    page.find("region", t!("script-title"));
 }
 
 #[test]
-fn a_file_that_is_no_run_is_told() {
+fn an_invalid_file_is_reported() {
     let page = Page::open("seed=42&speed=5");
-    eventful(&page);
-    // A run that stands is the same when the panel has been closed.
+    run_until_busy(&page);
+    // Pause first, so that closing the panel does not resume the run.
     page.press(&["Space"]);
     let (state, _) = share(&page);
-    let no_file = "This file can't be used: ";
+    let file_error = || Some(page.status()).filter(|it| pattern!("notice-file").matches(it));
     for (name, text, reason) in [
         ("no-run", &b"{\"x\": 1}"[..], ""),
         ("cut", b"{", ""),
         ("later", b"{\"format\": \"raft-workshop-run\", \"version\": 9}", ""),
-        ("picture", b"\x89PNG\r\n\x1a\n\0\0", "this is no text"),
-        ("empty", b"", "the file is empty"),
+        ("picture", b"\x89PNG\r\n\x1a\n\0\0", t!("file-no-text")),
+        ("empty", b"", t!("file-empty")),
     ] {
         let path = write(name, text);
-        page.file_field().type_in(&path.to_string_lossy());
-        let says_why = || page.status().starts_with(no_file) && page.status().contains(reason);
-        page.wait_until("it is told", |_| says_why());
+        page.file_input().type_in(&path.to_string_lossy());
+        page.wait_until("the error is reported", |_| {
+            file_error().is_some_and(|it| it.contains(reason))
+        });
         assert_eq!(page.state(), state);
         drop_file(&page, "{\"y\": 1}");
-        page.wait_until("it is told", |_| page.status().starts_with(&format!("{no_file}run.json")));
+        page.wait_until("the error names the file", |_| {
+            file_error().is_some_and(|it| it.contains("run.json"))
+        });
         page.press(&["Escape", "u"]);
         assert_eq!(page.status(), "");
     }

@@ -1,28 +1,29 @@
-//! How fast time goes by.
+//! Playback speed.
 
+use crate::catalog::t;
 use crate::page::Page;
 
-/// How many virtual seconds go by in a second on the wall.
+/// Measures simulated seconds per wall-clock second.
 fn pace(page: &Page) -> f64 {
     page.script(include_str!("scripts/pace.js"), &[])
 }
 
 fn shown(page: &Page) -> String {
-    page.find("status", "Speed: wall time to virtual time").text()
+    page.find("status", t!("speed-label")).text()
 }
 
 #[test]
-fn the_buttons_change_the_pace() {
+fn the_buttons_change_the_speed() {
     let page = Page::open("seed=42");
     page.state();
     assert_eq!(shown(&page), "1 : 100");
     for slowness in [50, 20, 10] {
-        page.click("Faster");
+        page.click(t!("button-faster"));
         assert_eq!(shown(&page), format!("1 : {slowness}"));
     }
     check_pace(&page, 10.0);
     for slowness in [20, 50, 100, 200] {
-        page.click("Slower");
+        page.click(t!("button-slower"));
         assert_eq!(shown(&page), format!("1 : {slowness}"));
     }
     check_pace(&page, 200.0);
@@ -33,22 +34,22 @@ fn the_buttons_change_the_pace() {
 
 fn check_pace(page: &Page, slowness: f64) {
     let pace = pace(page) * slowness;
-    // Where what is due takes longer than a frame, time waits for it.
-    assert!((0.5..=1.1).contains(&pace), "{pace} of what 1 : {slowness} should be");
+    // Playback slows down when the events of one frame take longer than the frame.
+    assert!((0.5..=1.1).contains(&pace), "the speed is {pace} times the expected 1 : {slowness}");
 }
 
 #[test]
-fn there_are_bounds() {
+fn the_speed_has_limits() {
     let page = Page::open("seed=42&speed=1");
     page.state();
-    let faster = page.button("Faster");
+    let faster = page.button(t!("button-faster"));
     assert!(!faster.is_enabled());
-    assert_eq!(faster.description(), "This is the fastest: real time.");
+    assert_eq!(faster.description(), t!("speed-fastest"));
     for _ in 0..9 {
-        page.click("Slower");
+        page.click(t!("button-slower"));
     }
     assert_eq!(shown(&page), "1 : 1000");
-    assert!(!page.button("Slower").is_enabled());
+    assert!(!page.button(t!("button-slower")).is_enabled());
     page.press(&["-", "-"]);
     assert_eq!(shown(&page), "1 : 1000");
 }
@@ -59,26 +60,26 @@ fn real_time_keeps_up() {
     page.wait_for_leader();
     for _ in 0..3 {
         page.click("Client request");
-        page.wait_until("it is committed", |state| {
+        page.wait_until("the entry is committed", |state| {
             state.agrees() && state.servers.iter().all(|server| server.commit > 0)
         });
     }
 }
 
 #[test]
-fn while_the_clock_stands_no_frame_is_asked_for() {
+fn no_frames_are_requested_while_paused() {
     let wants_frame = |page: &Page| page.script::<bool>("return wantsFrame();", &[]);
     let page = Page::open("seed=42");
     assert!(wants_frame(&page));
     page.click("Pause");
-    page.until("the page rests", |page| !wants_frame(page));
+    page.until("no frame is requested", |page| !wants_frame(page));
     let paused = page.state();
     page.click("Play");
-    page.wait_until("the clock goes on", |state| state.time_us > paused.time_us);
+    page.wait_until("playback is running", |state| state.time_us > paused.time_us);
 }
 
 #[test]
-fn after_a_leap_back_nothing_is_painted_at_the_time_that_was_left() {
+fn seeking_back_never_paints_the_old_time() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
     page.click("Pause");
@@ -91,7 +92,7 @@ fn after_a_leap_back_nothing_is_painted_at_the_time_that_was_left() {
         &[],
     );
     page.press(&["Home"]);
-    page.wait_until("it is at the start", |state| state.time_us == 0);
+    page.wait_until("the run is at its start", |state| state.time_us == 0);
     let times: Vec<u64> = page.script("return times;", &[]);
     assert_eq!(times.iter().max(), Some(&0));
 }

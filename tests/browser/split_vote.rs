@@ -1,6 +1,6 @@
-//! A split vote on demand: for every size of the cluster, from every state, a term ends without a
-//! leader.
+//! Forcing a split vote ends a term without a leader, for every cluster size and starting state.
 
+use crate::catalog::t;
 use crate::page::Page;
 
 #[test]
@@ -33,7 +33,7 @@ fn three_of_five_servers_split_their_vote() {
     page.wait_for_leader();
     page.click("Crash leader");
     let other = page.state().servers.into_iter().rfind(|server| server.alive == "up");
-    page.server(&other.expect("four are up").name).button("Crash").click();
+    page.server(&other.expect("four servers are running").name).button(t!("server-crash")).click();
     split(&page, 0);
 }
 
@@ -43,17 +43,14 @@ fn without_a_majority_there_is_nothing_to_split() {
     page.wait_for_leader();
     page.click("Crash leader");
     let other = page.state().servers.into_iter().find(|server| server.alive == "up");
-    page.server(&other.expect("two are up").name).button("Crash").click();
+    page.server(&other.expect("two servers are running").name).button(t!("server-crash")).click();
     let button = page.button("Force split vote");
     assert!(!button.is_enabled());
-    assert_eq!(
-        button.description(),
-        "No majority is up and connected: no election can have a winner anyway."
-    );
+    assert_eq!(button.description(), t!("refusal-split-vote-no-majority"));
 }
 
 fn from_the_start(servers: u32) {
-    // So slow that nobody's timer runs out before the button is found.
+    // Run slowly enough that no election timeout fires before the button is found.
     let page = Page::open(&format!("seed=42&servers={servers}&speed=1000"));
     assert_eq!(page.state().events, 0);
     split(&page, 7);
@@ -66,27 +63,27 @@ fn under_a_leader(servers: u32) {
     assert!(page.wait_for_leader().term > leader.term);
 }
 
-/// Forces a split vote, makes time faster by so many clicks, and looks on until somebody leads.
+/// Forces a split vote, clicks the speed up `faster` times, and waits for a new leader.
 fn split(page: &Page, faster: usize) {
-    // Nobody may stand of their own accord between the look and the click.
+    // Pause, so that no election starts between reading the term and clicking.
     page.click("Pause");
     let before = page.state().servers.iter().map(|server| server.term).max().unwrap_or(0);
     page.click("Force split vote");
     page.click("Play");
     for _ in 0..faster {
-        page.click("Faster");
+        page.click(t!("button-faster"));
     }
     let leader = page.wait("a leader after the split", |state| {
         let leader = state.leader()?;
         (leader.term > before + 1 && state.agrees()).then(|| leader.clone())
     });
     let term = before + 1;
-    let seen = page.seen();
+    let seen = page.role_history();
     let candidates = seen.iter().filter(|s| s.term == term && s.role == "candidate").count();
-    assert!(candidates >= 2, "{candidates} stood in term {term}: {seen:#?}");
+    assert!(candidates >= 2, "term {term} had {candidates} candidates: {seen:#?}");
     let elected = seen.iter().find(|s| s.term == term && s.role == "leader");
-    assert_eq!(elected, None, "somebody led term {term}");
+    assert_eq!(elected, None, "term {term} had a leader");
     assert!(leader.term > term);
-    let sentence = format!("Term {term} ends without a leader");
-    assert!(page.feed().contains(&sentence), "{}", page.feed());
+    let sentence = t!("tell-vote-split", term = term);
+    assert!(page.narration().contains(sentence), "{}", page.narration());
 }

@@ -1,12 +1,10 @@
-//! One event on, one event back.
+//! Stepping forward and back by one event.
 
-use crate::page::{PROJECTOR, Page};
+use crate::catalog::t;
+use crate::page::{PROJECTOR, Page, REDUCED_MOTION};
 
-/// Somebody who wants no motion, for whom a step is taken at once.
-const STILL: &[(&str, &str)] = &[("prefers-reduced-motion", "reduce")];
-
-/// All that the page shows of its cluster.
-fn picture(page: &Page) -> Vec<String> {
+/// Captures everything the page shows of the cluster.
+fn snapshot(page: &Page) -> Vec<String> {
     page.script(include_str!("scripts/picture.js"), &[])
 }
 
@@ -16,30 +14,30 @@ fn assert_same(before: &[String], after: &[String], when: &str) {
     assert!(before == after, "{when}: gone are {missing:#?}\nand instead there are {added:#?}");
 }
 
-/// Ten steps on and ten back, and on again, with a look at each.
+/// Takes ten steps forward, back and forward again, comparing the page at each one.
 fn there_and_back(page: &Page) {
     let start = page.state().events;
-    let mut pictures = vec![picture(page)];
+    let mut snapshots = vec![snapshot(page)];
     for step in 1..=10 {
         page.click("Step");
         page.wait_until("the step is taken", |state| state.events == start + step);
-        pictures.push(picture(page));
+        snapshots.push(snapshot(page));
     }
     for step in (0..10).rev() {
         page.click("Back");
         assert_eq!(page.state().events, start + step as u64);
-        assert_same(&pictures[step], &picture(page), &format!("back at step {step}"));
+        assert_same(&snapshots[step], &snapshot(page), &format!("back at step {step}"));
     }
-    for (step, before) in pictures.iter().enumerate().skip(1) {
+    for (step, before) in snapshots.iter().enumerate().skip(1) {
         page.click("Step");
         page.wait_until("the step is taken again", |state| state.events == start + step as u64);
-        assert_same(before, &picture(page), &format!("again at step {step}"));
+        assert_same(before, &snapshot(page), &format!("again at step {step}"));
     }
 }
 
 #[test]
-fn ten_steps_and_ten_back_give_the_same_page_in_flow() {
-    let page = Page::open_with(PROJECTOR, STILL, "seed=42&speed=5");
+fn stepping_back_restores_the_page_in_flow_mode() {
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=42&speed=5");
     page.wait_for_leader();
     page.click("Client request");
     page.click("Pause");
@@ -47,17 +45,17 @@ fn ten_steps_and_ten_back_give_the_same_page_in_flow() {
 }
 
 #[test]
-fn ten_steps_and_ten_back_give_the_same_page_in_hold() {
-    let page = Page::open_with(PROJECTOR, STILL, "seed=42&speed=5");
+fn stepping_back_restores_the_page_in_hold_mode() {
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=42&speed=5");
     page.wait_for_leader();
-    page.click("Hold notes");
+    page.click(t!("button-hold"));
     page.click("Client request");
     there_and_back(&page);
     assert_eq!(page.state().mode, "hold");
 }
 
 #[test]
-fn ten_steps_and_ten_back_give_the_same_page_when_they_are_shown_as_motion() {
+fn stepping_back_restores_the_page_with_animations() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
     page.click("Client request");
@@ -66,36 +64,36 @@ fn ten_steps_and_ten_back_give_the_same_page_when_they_are_shown_as_motion() {
 }
 
 #[test]
-fn interventions_are_taken_back_like_anything_else() {
-    let page = Page::open_with(PROJECTOR, STILL, "seed=42&speed=5");
+fn back_also_reverts_user_actions() {
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=42&speed=5");
     let leader = page.wait_for_leader();
     page.click("Pause");
-    let before = picture(&page);
+    let before = snapshot(&page);
     page.click("Crash leader");
-    page.server(&leader.name).button("Restart").click();
+    page.server(&leader.name).button(t!("server-restart")).click();
     page.click("Split network");
-    page.click("Halves");
+    page.click(t!("split-halves"));
     page.click("Heal network");
     page.click("Force split vote");
     for _ in 0..5 {
         page.click("Back");
     }
-    assert_same(&before, &picture(&page), "after five steps back");
+    assert_same(&before, &snapshot(&page), "after five steps back");
 }
 
 #[test]
-fn a_step_under_way_can_be_called_back() {
+fn back_cancels_a_step_in_progress() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
     page.click("Pause");
-    let before = picture(&page);
+    let before = snapshot(&page);
     page.click("Step");
     page.click("Back");
-    assert_same(&before, &picture(&page), "after the step was called back");
+    assert_same(&before, &snapshot(&page), "after canceling the step");
 }
 
 #[test]
-fn steps_in_a_hurry_are_all_taken() {
+fn rapid_steps_are_all_taken() {
     let page = Page::open("seed=42&speed=100");
     page.state();
     page.click("Pause");
@@ -107,12 +105,12 @@ fn steps_in_a_hurry_are_all_taken() {
 }
 
 #[test]
-fn before_the_first_event_there_is_no_way_back() {
+fn back_is_disabled_before_the_first_event() {
     let page = Page::open("seed=42&speed=1000");
     assert_eq!(page.state().events, 0);
     let back = page.button("Back");
     assert!(!back.is_enabled());
-    let why = "This is where the run began: there is nothing to go back to.";
+    let why = t!("notice-nothing-before");
     assert_eq!(back.description(), why);
     page.press(&["ArrowLeft"]);
     assert_eq!(page.status(), why);
@@ -125,7 +123,7 @@ fn before_the_first_event_there_is_no_way_back() {
 }
 
 #[test]
-fn the_whole_way_back_leads_to_the_beginning() {
+fn stepping_all_the_way_back_reaches_the_initial_state() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
     page.click("Pause");
@@ -141,10 +139,10 @@ fn the_whole_way_back_leads_to_the_beginning() {
 }
 
 #[test]
-fn who_wants_no_motion_gets_a_step_at_once() {
-    let page = Page::open_with(PROJECTOR, STILL, "seed=42&speed=5");
+fn reduced_motion_steps_are_instant() {
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=42&speed=5");
     page.wait_for_leader();
-    page.click("Hold notes");
+    page.click(t!("button-hold"));
     page.click("Client request");
     let events = page.state().events;
     page.click("Step");
@@ -155,9 +153,9 @@ fn who_wants_no_motion_gets_a_step_at_once() {
 }
 
 #[test]
-fn for_who_wants_no_motion_notes_jump_from_event_to_event() {
-    let page = Page::open_with(PROJECTOR, STILL, "seed=42&speed=20");
-    page.wait_until("notes are under way", |state| state.notes.len() >= 4);
+fn reduced_motion_messages_only_move_at_events() {
+    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=42&speed=20");
+    page.wait_until("messages are in flight", |state| state.notes.len() >= 4);
     let moved: Vec<String> = page.script(include_str!("scripts/moved.js"), &[]);
-    assert!(moved.is_empty(), "notes move between two events: {moved:#?}");
+    assert!(moved.is_empty(), "messages moved between two events: {moved:#?}");
 }

@@ -1,4 +1,5 @@
-//! Tabs to test in. Starting a browser takes longer than most tests, so the tests share some.
+//! A pool of browsers from which each test borrows a tab. Starting a browser takes longer than most
+//! tests.
 
 use std::env;
 use std::fs::{self, File};
@@ -13,106 +14,107 @@ use serde_json::{Value, json};
 
 use crate::driver::{Browser, setting};
 
-/// Browsers that no test uses at the moment, each with the window that keeps it open.
+/// The browsers that no test is using, each with the window that keeps it open.
 static IDLE: Mutex<Vec<(Browser, String)>> = Mutex::new(Vec::new());
 
-/// How many tabs there have been.
+/// The number of tabs opened so far.
 static OPENED: AtomicU64 = AtomicU64::new(0);
 
-/// The host that `cargo xtask test browser` names in the page's address.
+/// The host in the URL that `cargo xtask test browser` provides.
 const HOST: &str = "127.0.0.1";
 
-/// Has the browser lay out nothing of a page.
-pub const LOOK_AWAY: &str = "document.body?.style.setProperty('content-visibility', 'hidden');";
+/// A script that turns off layout for the whole page.
+pub const SKIP_LAYOUT: &str = "document.body?.style.setProperty('content-visibility', 'hidden');";
 
-/// A tab in a browser that tests use one after the other, as good as a browser of its own: it
-/// finds the page at an address where nobody has been before, and with the address go storage, caches,
-/// workers, and who hears whom; with the tab goes what was set on it.
+/// A tab in a pooled browser, isolated as if it had its own browser. Each tab loads the page from a
+/// new origin, so it shares no storage, caches, workers or broadcast channels with earlier tests.
+/// Emulation settings end with the tab.
 pub struct Tab {
-    /// The browser, and the empty window that keeps it open; `None` once it is given back.
+    /// The browser and the window that keeps it open, or `None` after it is returned to the pool.
     borrowed: Option<(Browser, String)>,
-    /// Whether others use the browser afterwards.
+    /// Whether the browser goes back to the pool afterwards.
     is_shared: bool,
-    /// The page's address.
+    /// The page's URL.
     url: String,
     opened: Instant,
 }
 
 impl Tab {
-    /// Opens an empty tab, in a browser that waits for one or in a new one.
+    /// Opens an empty tab in an idle browser, or in a new one.
     ///
     /// # Panics
-    /// If there is none to be had.
+    /// Panics if no tab can be opened.
     pub fn open() -> Self {
         Self::open_at(&setting("RAFT_WORKSHOP_URL"))
     }
 
-    /// Opens an empty tab for the page at this address of the machine.
+    /// Opens an empty tab for the page at the given local URL.
     ///
     /// # Panics
-    /// If there is none to be had.
+    /// Panics if no tab can be opened.
     pub fn open_at(address: &str) -> Self {
         let idle = IDLE.lock().unwrap_or_else(PoisonError::into_inner).pop();
-        Self::open_in(idle.unwrap_or_else(|| with_keeper(start_lightest())), true, address)
+        Self::open_in(idle.unwrap_or_else(|| with_anchor(start_lightest())), true, address)
     }
 
-    /// Opens an empty tab in a whole Chromium that nobody else uses: all files have the same address, and the
-    /// headless shell installs no apps.
+    /// Opens an empty tab in a dedicated, full Chromium. Tests need this for `file:` URLs, which
+    /// all share one origin, and for app installation, which the headless shell lacks.
     ///
     /// # Panics
-    /// If there is none to be had.
-    pub fn alone() -> Self {
-        Self::open_in(with_keeper(Browser::start()), false, &setting("RAFT_WORKSHOP_URL"))
+    /// Panics if no tab can be opened.
+    pub fn dedicated() -> Self {
+        Self::open_in(with_anchor(Browser::start()), false, &setting("RAFT_WORKSHOP_URL"))
     }
 
-    fn open_in((browser, keeper): (Browser, String), is_shared: bool, address: &str) -> Self {
+    fn open_in((browser, anchor): (Browser, String), is_shared: bool, address: &str) -> Self {
         let opened = browser.post("window/new", &json!({ "type": "tab" }));
-        let opened = opened.unwrap_or_else(|failure| panic!("no tab opens: {failure}"));
-        look_at(&browser, &handle(&opened["handle"]));
-        // Since the last tab closed.
+        let opened = opened.unwrap_or_else(|failure| panic!("cannot open a tab: {failure}"));
+        switch_to(&browser, &handle(&opened["handle"]));
+        // Discard anything logged since the previous tab closed.
         browser.log("browser");
         browser.log("performance");
         let nth = OPENED.fetch_add(1, Ordering::Relaxed);
         let url = address.replacen(HOST, &format!("tab-{nth}.localhost"), 1);
-        Self { borrowed: Some((browser, keeper)), is_shared, url, opened: Instant::now() }
+        Self { borrowed: Some((browser, anchor)), is_shared, url, opened: Instant::now() }
     }
 
-    /// Where the page is for this tab.
+    /// Returns the page's URL for this tab.
     pub fn url(&self) -> &str {
         &self.url
     }
 
-    /// The tab and the windows that were opened from it.
+    /// Returns the handles of this tab and of the windows opened from it.
     ///
     /// # Panics
-    /// If the browser does not tell.
+    /// Panics if the command fails.
     pub fn windows(&self) -> Vec<String> {
         let windows = self.get("window/handles").ok();
         let windows = windows.and_then(|it| serde_json::from_value::<Vec<String>>(it).ok());
-        let mut windows = windows.expect("a browser tells its windows");
-        let keeper = self.borrowed.as_ref().map(|(_, keeper)| keeper);
-        windows.retain(|window| Some(window) != keeper);
+        let mut windows = windows.expect("the browser lists its windows");
+        let anchor = self.borrowed.as_ref().map(|(_, anchor)| anchor);
+        windows.retain(|window| Some(window) != anchor);
         windows
     }
 
-    /// Looks at another window.
+    /// Switches to another window.
     ///
     /// # Panics
-    /// If there is no such window.
-    pub fn look_at(&self, window: &str) {
-        look_at(self, window);
+    /// Panics if there is no such window.
+    pub fn switch_to(&self, window: &str) {
+        switch_to(self, window);
     }
 }
 
 impl Tab {
-    /// Tells `cargo xtask test browser` how long a test had the tab, where it asks.
-    fn tell_time(&self) {
+    /// Appends this tab's lifetime to the file from which `cargo xtask test browser` lists the
+    /// slowest tests.
+    fn record_time(&self) {
         let times = env::var("RAFT_WORKSHOP_TIMES").ok();
         let times =
             times.and_then(|path| File::options().create(true).append(true).open(path).ok());
         let (thread, seconds) = (thread::current(), self.opened.elapsed().as_secs_f64());
         if let Some((mut times, test)) = times.zip(thread.name()) {
-            // A time that is not written is missing from a list, no more.
+            // The timings are only informational, so ignore errors.
             let _ = times.write_all(format!("{seconds:.1} {test}\n").as_bytes());
         }
     }
@@ -122,64 +124,66 @@ impl Deref for Tab {
     type Target = Browser;
 
     fn deref(&self) -> &Browser {
-        let (browser, _) = self.borrowed.as_ref().expect("it is given back when dropped only");
+        let (browser, _) = self.borrowed.as_ref().expect("the browser is only returned on drop");
         browser
     }
 }
 
 impl Drop for Tab {
     fn drop(&mut self) {
-        self.tell_time();
-        // After a test that failed nobody knows what state its browser is in: it is closed.
+        self.record_time();
+        // A failed test leaves its browser in an unknown state, so close it instead of reusing it.
         if thread::panicking() || !self.is_shared {
             return;
         }
         for window in self.windows() {
-            self.look_at(&window);
-            // As it closes it gets its own size back, and would be laid out for that.
-            self.evaluate::<()>(LOOK_AWAY, &[]);
+            self.switch_to(&window);
+            // Closing restores the window's real size, which would trigger a layout.
+            self.evaluate::<()>(SKIP_LAYOUT, &[]);
             self.close_window();
         }
-        let Some((browser, keeper)) = self.borrowed.take() else { return };
-        look_at(&browser, &keeper);
-        IDLE.lock().unwrap_or_else(PoisonError::into_inner).push((browser, keeper));
+        let Some((browser, anchor)) = self.borrowed.take() else { return };
+        switch_to(&browser, &anchor);
+        IDLE.lock().unwrap_or_else(PoisonError::into_inner).push((browser, anchor));
     }
 }
 
-/// Chromium's headless shell where there is one: the same engine, but no windows and toolbars that take a third of the
-/// time. In one process, a tab starts no other one and finds fonts loaded and programs compiled.
+/// Starts Chromium's headless shell if it is installed. It has the same engine but no window
+/// chrome, which takes a third of the time. In single-process mode, a new tab needs no new process
+/// and finds fonts loaded and WebAssembly compiled.
 fn start_lightest() -> Browser {
     let Ok(shell) = env::var("RAFT_WORKSHOP_HEADLESS_SHELL") else { return Browser::start() };
     let browser = Browser::start_program(&shell, &["--single-process", "--remote-debugging-pipe"]);
-    keep_programs_compiled(&browser);
+    keep_modules_compiled(&browser);
     browser
 }
 
-/// Tabs share the machine code of equal WebAssembly for as long as one of them holds it.
-fn keep_programs_compiled(browser: &Browser) {
+/// Keeps the WebAssembly modules compiled. Tabs share the machine code of identical modules for as
+/// long as one tab holds a reference.
+fn keep_modules_compiled(browser: &Browser) {
     let files = fs::read_dir(setting("RAFT_WORKSHOP_DIST")).expect("the page is built");
     let names = files.filter_map(|file| file.ok()?.file_name().into_string().ok());
-    let programs: Vec<String> = names.filter(|name| name.ends_with(".wasm")).collect();
-    // Any file of the site that is only shown.
+    let modules: Vec<String> = names.filter(|name| name.ends_with(".wasm")).collect();
+    // Any same-origin file that the browser displays as text will do.
     let address = format!("{}offline.js", setting("RAFT_WORKSHOP_URL"));
     let opened = browser.post("url", &json!({ "url": address }));
-    opened.unwrap_or_else(|failure| panic!("{address} does not open: {failure}"));
+    opened.unwrap_or_else(|failure| panic!("cannot open {address}: {failure}"));
     browser.script::<()>(
         "const compile = (name) => WebAssembly.compileStreaming(fetch(name));
          window.programs = await Promise.all(arguments[0].map(compile));",
-        &[json!(programs)],
+        &[json!(modules)],
     );
 }
 
-/// A browser, and the window that keeps it open.
-fn with_keeper(browser: Browser) -> (Browser, String) {
-    let keeper = browser.get("window").unwrap_or_else(|failure| panic!("no window: {failure}"));
-    (browser, handle(&keeper))
+/// Pairs a browser with its initial window, which keeps it open.
+fn with_anchor(browser: Browser) -> (Browser, String) {
+    let anchor = browser.get("window").unwrap_or_else(|failure| panic!("no window: {failure}"));
+    (browser, handle(&anchor))
 }
 
-fn look_at(browser: &Browser, window: &str) {
-    let turned = browser.post("window", &json!({ "handle": window }));
-    turned.unwrap_or_else(|failure| panic!("cannot turn to another window: {failure}"));
+fn switch_to(browser: &Browser, window: &str) {
+    let switched = browser.post("window", &json!({ "handle": window }));
+    switched.unwrap_or_else(|failure| panic!("cannot switch windows: {failure}"));
 }
 
 fn handle(window: &Value) -> String {

@@ -1,8 +1,9 @@
-//! Light and dark.
+//! The light and dark themes.
 
+use crate::catalog::t;
 use crate::page::{PROJECTOR, Page};
 
-/// How bright the table is, from 0 to 255.
+/// Returns the background's brightness, from 0 to 255.
 fn brightness(page: &Page) -> f64 {
     page.script(
         "const color = getComputedStyle(document.body).backgroundColor;
@@ -18,19 +19,19 @@ fn is_dark(page: &Page) -> bool {
 }
 
 #[test]
-fn it_is_light_unless_the_system_is_dark() {
+fn follows_the_system_theme() {
     let page = Page::open("seed=42");
     assert!(!is_dark(&page));
-    page.wish(&[("prefers-color-scheme", "dark")]);
-    assert!(is_dark(&page), "it does not follow the system");
+    page.emulate_media(&[("prefers-color-scheme", "dark")]);
+    assert!(is_dark(&page), "the page should follow the system theme");
 }
 
 #[test]
-fn it_opens_dark_where_the_system_is() {
+fn the_toggle_overrides_a_dark_system_theme() {
     let page = Page::open_with(PROJECTOR, &[("prefers-color-scheme", "dark")], "seed=42");
     assert!(is_dark(&page));
-    page.click("Menu");
-    page.click("Light or dark");
+    page.click(t!("button-menu"));
+    page.click(t!("button-theme"));
     assert!(!is_dark(&page));
 }
 
@@ -38,10 +39,10 @@ fn it_opens_dark_where_the_system_is() {
 fn the_choice_survives_a_reload() {
     let page = Page::open("seed=42");
     for dark in [true, false] {
-        page.click("Menu");
-        page.click("Light or dark");
+        page.click(t!("button-menu"));
+        page.click(t!("button-theme"));
         assert_eq!(is_dark(&page), dark);
         page.reload();
-        assert_eq!(is_dark(&page), dark, "after the page was loaded again");
+        assert_eq!(is_dark(&page), dark, "after a reload");
     }
 }

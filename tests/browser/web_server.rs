@@ -1,4 +1,4 @@
-//! nginx and Caddy, started with a recipe from the docs, and curl as their visitor.
+//! Runs nginx and Caddy with a configuration from the docs, and sends them requests with curl.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -10,71 +10,72 @@ use test_support::docs::blocks;
 use test_support::programs::{Folder, Running, start_until};
 use tokio::net::TcpSocket;
 
-/// What a machine's own configuration has round a recipe, with all files in the test's folder. Started by
-/// root, nginx would give that folder to another user; for all others `user` counts for nothing.
-const ROUND_NGINX: &str = "
+/// The main configuration around a documented server block, with all files in the test's directory.
+/// Without `user root`, an nginx started by root would chown that directory. Other users ignore the
+/// directive.
+const NGINX_MAIN: &str = "
     user root; daemon off; master_process off; pid nginx.pid; error_log stderr notice; events {}
     http {
         access_log off; client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .;
         scgi_temp_path .; uwsgi_temp_path .; include recipe;
     }";
 
-/// Caddy opens no port but the recipe's, and asks nobody for a certificate.
-const BEFORE_CADDY: &str = "{\nadmin off\nauto_https off\nservers {\nprotocols h1 h2\n}\n}\n";
+/// Global options that keep Caddy from opening other ports or requesting a certificate.
+const CADDY_GLOBALS: &str = "{\nadmin off\nauto_https off\nservers {\nprotocols h1 h2\n}\n}\n";
 
 const BROTLI_MODULE: &str = "usr/lib/nginx/modules/ngx_http_brotli_static_module.so";
 
-/// A text of a recipe, and what stands in its place in a test.
+/// A string in a documented configuration, and its replacement in the test.
 pub type Replacement<'a> = (&'a str, &'a str);
 
-/// A server for `raft.example.org` on the loopback; it ends with the test.
+/// A server for `raft.example.org` on the loopback interface. Dropping it stops the server.
 pub struct WebServer {
     _program: Running,
     folder: Folder,
     port: Port,
-    /// Whether it can send the `.br` copies of files.
+    /// Whether it can serve the precompressed `.br` files.
     pub has_brotli: bool,
 }
 
 impl WebServer {
-    /// Starts nginx with its recipe on this page of the docs.
+    /// Starts nginx with the configuration on the given doc page.
     pub fn nginx(page: &str, replacement: Replacement) -> Self {
         let (folder, port) = (Folder::new("nginx"), Port::reserve());
         let listen = format!("listen 127.0.0.1:{}", port.number);
         let keys = ("/etc/letsencrypt/live/raft.example.org/", "");
         let mut recipe = recipe(page, "nginx", &[replacement, ("listen 443", &listen), keys]);
-        let module = beside_nginx(BROTLI_MODULE);
+        let module = nginx_file(BROTLI_MODULE);
         let mut load = String::new();
         match &module {
             Some(module) => load = format!("load_module {module:?};"),
-            // As the docs say.
+            // The docs say to remove this line if the module is missing.
             None => recipe = recipe.replace("brotli_static on;", ""),
         }
-        let types = beside_nginx("etc/nginx/mime.types").expect("nginx has its media types");
-        fs::copy(types, folder.0.join("mime.types")).expect("they can be copied");
-        write(&folder, "nginx.conf", &(load + ROUND_NGINX));
+        let types = nginx_file("etc/nginx/mime.types").expect("nginx has a mime.types file");
+        fs::copy(types, folder.0.join("mime.types")).expect("mime.types can be copied");
+        write(&folder, "nginx.conf", &(load + NGINX_MAIN));
         write(&folder, "recipe", &recipe);
         let program = start(&folder, "nginx -p . -c nginx.conf -e stderr", "event method");
         Self { _program: program, folder, port, has_brotli: module.is_some() }
     }
 
-    /// Starts Caddy with its recipe on this page of the docs.
+    /// Starts Caddy with the configuration on the given doc page.
     pub fn caddy(page: &str, replacement: Replacement) -> Self {
         let (folder, port) = (Folder::new("caddy"), Port::reserve());
         let local = "bind 127.0.0.1\ntls fullchain.pem privkey.pem";
         let site = format!("raft.example.org:{} {{\n{local}", port.number);
         let recipe = recipe(page, "caddy", &[replacement, ("raft.example.org {", &site)]);
-        write(&folder, "Caddyfile", &format!("{BEFORE_CADDY}{recipe}"));
+        write(&folder, "Caddyfile", &format!("{CADDY_GLOBALS}{recipe}"));
         let program = start(&folder, "caddy run", "serving initial configuration");
         Self { _program: program, folder, port, has_brotli: true }
     }
 
-    /// Its address, without a slash at the end.
+    /// Returns the origin, without a trailing slash.
     pub fn origin(&self) -> String {
         format!("https://raft.example.org:{}", self.port.number)
     }
 
-    /// Its responses for these files, each asked for with this header, such as `Accept-Encoding: br`.
+    /// Requests each file with the given header, such as `Accept-Encoding: br`.
     pub fn get(&self, names: &[&str], header: &str) -> Vec<Response> {
         let mut curl = self.curl(&[header]);
         curl.args(["--write-out", "[%{response_code},%{header_json}]"]);
@@ -86,13 +87,13 @@ impl WebServer {
         let mut heads = serde_json::Deserializer::from_slice(&output.stdout).into_iter();
         let response = |nth: usize| {
             let (status, headers) = heads.next().and_then(Result::ok).expect("curl writes JSON");
-            let body = fs::read(self.folder.0.join(nth.to_string())).expect("and the body");
+            let body = fs::read(self.folder.0.join(nth.to_string())).expect("curl writes the body");
             Response { status, headers, body }
         };
         (0..names.len()).map(response).collect()
     }
 
-    /// The status with which it answers a page of this origin that opens the WebSocket of rooms.
+    /// Opens the room WebSocket with the given `Origin` and returns the response status.
     pub fn status_of_socket(&self, origin: &str) -> String {
         let mut curl = self.curl(&[
             &format!("Origin: {origin}"),
@@ -115,27 +116,27 @@ impl WebServer {
     }
 }
 
-/// What a server has sent.
+/// An HTTP response.
 pub struct Response {
     pub status: u16,
-    /// By their names in small letters.
+    /// The headers, by lowercase name.
     headers: BTreeMap<String, Vec<String>>,
-    /// As it came: not unpacked.
+    /// The raw body, not decompressed.
     pub body: Vec<u8>,
 }
 
 impl Response {
-    /// The value of a header; empty if there is none.
+    /// Returns a header's value, or an empty string if it is absent.
     pub fn header(&self, name: &str) -> String {
         self.headers.get(&name.to_lowercase()).map(|values| values.join(", ")).unwrap_or_default()
     }
 }
 
-/// The one block in this language on a page of the docs.
+/// Returns the only code block in `language` on a doc page, with the replacements applied.
 fn recipe(page: &str, language: &str, replacements: &[Replacement]) -> String {
     let mut found = blocks().into_iter().filter(|it| it.page() == page && it.language == language);
     let (Some(block), None) = (found.next(), found.next()) else {
-        panic!("of {page} one recipe for {language} is tried, no more and no less")
+        panic!("expected exactly one {language} block in {page}")
     };
     replacements.iter().fold(block.text, |text, (old, new)| {
         assert!(text.contains(old), "{}: no {old}", block.place);
@@ -143,41 +144,45 @@ fn recipe(page: &str, language: &str, replacements: &[Replacement]) -> String {
     })
 }
 
-/// A port for a server that can't choose a free one itself.
+/// A reserved port for a server that cannot pick a free one itself.
 struct Port {
     number: u16,
-    /// Bound, but not listening: the system gives the port to nobody who asks for any, while a server that
-    /// names it gets it. A port that is let go before is sometimes taken by another test.
+    /// A socket that is bound but not listening. The OS does not assign the port to anyone else,
+    /// but a server can still bind it explicitly. If we released it early, another test could take
+    /// it.
     _reservation: TcpSocket,
 }
 
 impl Port {
     fn reserve() -> Self {
-        let socket = TcpSocket::new_v4().expect("there are sockets");
-        socket.set_reuseaddr(true).expect("addresses can be shared");
+        let socket = TcpSocket::new_v4().expect("a socket can be created");
+        socket.set_reuseaddr(true).expect("SO_REUSEADDR is supported");
         socket.bind((Ipv4Addr::UNSPECIFIED, 0).into()).expect("a port is free");
-        Self { number: socket.local_addr().expect("it is bound").port(), _reservation: socket }
+        Self {
+            number: socket.local_addr().expect("the socket is bound").port(),
+            _reservation: socket,
+        }
     }
 }
 
-/// A file of the installation to which the `nginx` on the search path belongs.
-fn beside_nginx(file: &str) -> Option<PathBuf> {
+/// Finds a file in the installation that the `nginx` in `PATH` belongs to.
+fn nginx_file(file: &str) -> Option<PathBuf> {
     let path = env::var_os("PATH")?;
     let folder = env::split_paths(&path).find(|folder| folder.join("nginx").is_file())?;
     folder.ancestors().map(|top| top.join(file)).find(|file| file.is_file())
 }
 
 fn write(folder: &Folder, name: &str, text: &str) {
-    fs::write(folder.0.join(name), text).expect("the folder can be written to");
+    fs::write(folder.0.join(name), text).expect("the directory is writable");
 }
 
-/// Starts a server in the folder, and waits for the words that it says once it listens.
-fn start(folder: &Folder, call: &str, words: &str) -> Running {
+/// Starts a server in `folder` and waits for the log message that shows it is listening.
+fn start(folder: &Folder, command_line: &str, ready_message: &str) -> Running {
     folder.add_certificate();
-    let (program, arguments) = call.split_once(' ').expect("a call has arguments");
+    let (program, arguments) = command_line.split_once(' ').expect("the command has arguments");
     let mut command = Command::new(program);
     command.args(arguments.split(' ')).current_dir(&folder.0);
-    // Caddy keeps its state there.
+    // Caddy stores its state in these directories.
     command.env("XDG_CONFIG_HOME", &folder.0).env("XDG_DATA_HOME", &folder.0);
-    start_until(&mut command, words).0
+    start_until(&mut command, ready_message).0
 }

@@ -297,8 +297,8 @@ mod tests {
 
     #[test]
     fn ratios_are_relative_to_the_baseline() {
-        let subjects = [("checked", 4.0), ("unchecked", 5.0), (PEER, 2.0)];
-        let all = KINDS.iter().flat_map(|(work, unit)| {
+        let subjects = [("checked", 4.0), ("unchecked", 5.0), (BASELINE, 2.0)];
+        let all = WORKLOADS.iter().flat_map(|(work, unit)| {
             subjects.map(|(name, value)| (format!("{name} {work} {unit}"), value))
         });
         let lines = ratios(&all.collect::<Vec<_>>()).expect("every workload has a result");

@@ -498,8 +498,8 @@ mod tests {
 
     #[test]
     fn slowest_adds_up_the_tabs_of_a_test() {
-        let times = "1.0 tape::zooms\n2.5 seat::asks\n2.0 tape::zooms\nnonsense\n";
-        assert_eq!(slowest(times), [("tape::zooms", 3.0), ("seat::asks", 2.5)]);
+        let times = "1.0 timeline::zooms\n2.5 seat::asks\n2.0 timeline::zooms\nnonsense\n";
+        assert_eq!(slowest(times), [("timeline::zooms", 3.0), ("seat::asks", 2.5)]);
     }
 
     #[test]

@@ -1,5 +1,5 @@
-//! How soon the page answers a hand, on a processor that is four times slower: going through a run on
-//! the tape, and opening what is printed.
+//! Measures input latency with the CPU throttled 4×: scrubbing the timeline and opening the
+//! printable props.
 
 use cluster::history::Run;
 use cluster::{Mode, Settings};
@@ -9,18 +9,18 @@ use share::{Saved, Shown, View, link};
 use crate::driver::{Browser, setting};
 use crate::{open, page, print, print_at_most, quantile, slow_down, wait_for};
 
-/// How many times slower than this machine.
+/// The CPU throttling factor.
 const SLOWNESS: u32 = 4;
 
-/// How many moments the run has, and in how many frames the hand goes through it.
+/// The length of the run, and the number of frames that scrubbing through it takes.
 const MOMENTS: u64 = 10_000;
 const FRAMES: u32 = 300;
 
-/// No frame should take longer, in milliseconds.
-const MOST_FRAME_MS: f64 = 50.0;
+/// The target for the slowest frame, in milliseconds.
+const MAX_FRAME_MS: f64 = 50.0;
 
-/// Goes through the whole run and back to its start with a finger on the tape; leaves how long it took
-/// from frame to frame.
+/// Drags the timeline from the end of the run to its start and back, and stores the frame times in
+/// `window.gaps`.
 const SCRUB: &str = "
     const [frames] = arguments;
     window.gaps = null;
@@ -43,7 +43,8 @@ const SCRUB: &str = "
     return null;
 ";
 
-/// Opens the props; leaves how soon the first page was drawn, and how soon all were, in milliseconds.
+/// Opens the props and stores the milliseconds until the first page and all pages are drawn in
+/// `window.drawn`.
 const PRINT: &str = "
     window.drawn = null;
     const pages = () => document.querySelectorAll('.props-page:has(.props-piece)').length;
@@ -61,26 +62,30 @@ const PRINT: &str = "
     return null;
 ";
 
-/// Measures both.
+/// Runs both measurements.
 pub fn measure(browser: &Browser) {
-    let fragment = link::to_fragment(&run()).expect("a run without acts makes a short link");
+    let fragment = link::to_fragment(&run()).expect("a run without actions fits in a link");
     open(browser, &format!("{}{fragment}", setting("RAFT_WORKSHOP_URL")));
-    let is_there = "return document.querySelector('[data-role=leader]') && true";
-    wait_for::<bool>(browser, "the run", is_there);
-    // The tape comes with the second part of the program; drawing that is loading, not scrubbing.
-    wait_for::<bool>(browser, "the tape", "return document.querySelector('.tape-strip') && true");
+    let has_leader = "return document.querySelector('[data-role=leader]') && true";
+    wait_for::<bool>(browser, "the run", has_leader);
+    // The timeline is in the deferred module. Its first render counts as loading, not scrubbing.
+    wait_for::<bool>(
+        browser,
+        "the timeline",
+        "return document.querySelector('.tape-strip') && true",
+    );
     browser.script::<()>("await new Promise((go) => requestIdleCallback(go));", &[]);
     slow_down(browser, SLOWNESS);
     browser.script::<Value>(SCRUB, &[json!(FRAMES)]);
-    let mut gaps: Vec<f64> = wait_for(browser, "the hand", "return window.gaps");
+    let mut gaps: Vec<f64> = wait_for(browser, "the end of scrubbing", "return window.gaps");
     print("scrubbing, frame, median ms", quantile(&mut gaps, 0.5));
     print("scrubbing, frame, 95th percentile ms", quantile(&mut gaps, 0.95));
-    // The browser's clock is off by a tenth of a millisecond on purpose.
-    print_at_most("scrubbing, frame, worst ms", quantile(&mut gaps, 1.0).round(), MOST_FRAME_MS);
+    // Browsers deliberately add about 0.1 ms of jitter to their clocks.
+    print_at_most("scrubbing, frame, worst ms", quantile(&mut gaps, 1.0).round(), MAX_FRAME_MS);
 
     slow_down(browser, 1);
     open(browser, &page("seed=7"));
-    wait_for::<bool>(browser, "a leader", is_there);
+    wait_for::<bool>(browser, "a leader", has_leader);
     slow_down(browser, SLOWNESS);
     browser.script::<Value>(PRINT, &[]);
     let (first, all): (f64, f64) = wait_for(browser, "the props", "return window.drawn");
@@ -89,11 +94,11 @@ pub fn measure(browser: &Browser) {
     slow_down(browser, 1);
 }
 
-/// A run in which nobody does anything, looked at from its end.
+/// Returns a run without user actions, positioned at its end.
 fn run() -> Saved {
     let run =
         Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: MOMENTS };
-    let end = run.play(|_, _| ()).expect("nothing in it can be refused");
+    let end = run.play(|_, _| ()).expect("a run without actions is valid");
     let shown = Shown { place: MOMENTS, at: end.now(), mode: Mode::Flow, view: View::Table };
     Saved { run, shown, bookmarks: Vec::new(), name: None }
 }

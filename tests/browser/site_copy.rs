@@ -1,4 +1,4 @@
-//! The built page once more, to be changed.
+//! A modifiable copy of the built page.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,54 +6,54 @@ use std::process;
 
 use sha2::{Digest, Sha256};
 
-/// The built page in a sub-folder of the same site, where it can be changed; it is removed when
-/// dropped.
-pub struct Copy {
+/// A copy of the built page in a subdirectory of the same site. Dropping it removes the directory.
+pub struct SiteCopy {
     folder: PathBuf,
-    /// Where it is, from the page.
+    /// The directory's name, relative to the page.
     pub name: String,
 }
 
-impl Copy {
-    /// What files say that are of another version.
+impl SiteCopy {
+    /// The content of a file that has changed in the new version.
     pub const ANOTHER_VERSION: &str = "another version";
 
-    /// Copies the page for a test of this name.
+    /// Copies the page for the named test.
     pub fn new(test: &str) -> Self {
         let dist = Path::new(env!("CARGO_MANIFEST_DIR")).join("dist");
         let name = format!("copy-{test}-{}", process::id());
         let copy = Self { folder: dist.join(&name), name };
         for folder in ["", "texts", "lessons"] {
-            fs::create_dir_all(copy.folder.join(folder)).expect("a folder can be made");
+            fs::create_dir_all(copy.folder.join(folder)).expect("the directory is writable");
             for entry in fs::read_dir(dist.join(folder)).expect("the page is built") {
-                let entry = entry.expect("the folder can be read");
+                let entry = entry.expect("the directory is readable");
                 if entry.file_type().is_ok_and(|kind| kind.is_file()) {
                     let to = copy.folder.join(folder).join(entry.file_name());
-                    fs::copy(entry.path(), to).expect("a file can be copied");
+                    fs::copy(entry.path(), to).expect("the file can be copied");
                 }
             }
         }
         copy
     }
 
-    /// Writes a file of it anew.
+    /// Modifies a file.
     pub fn rewrite(&self, file: &str, change: impl FnOnce(String) -> String) {
         let path = self.folder.join(file);
-        let before = fs::read(&path).expect("it is there");
+        let before = fs::read(&path).expect("the file is readable");
         let before = String::from_utf8_lossy(&before).into_owned();
         let after = change(before.clone());
-        assert_ne!(after, before, "{file} is as it was");
-        // The compressed copies would differ.
+        assert_ne!(after, before, "{file} did not change");
+        // The precompressed copies are now stale.
         for coding in ["br", "gz"] {
             let _ = fs::remove_file(self.folder.join(format!("{file}.{coding}")));
         }
-        // A browser that asks meanwhile gets one or the other, and no half of a file.
-        let whole = path.with_extension("new");
-        fs::write(&whole, after).expect("it can be written");
-        fs::rename(whole, path).expect("it can be changed");
+        // Rename into place, so that a concurrent request never sees a partial file.
+        let temporary = path.with_extension("new");
+        fs::write(&temporary, after).expect("the file is writable");
+        fs::rename(temporary, path).expect("the file is writable");
     }
 
-    /// Makes it another version, in which these files say [`ANOTHER_VERSION`](Self::ANOTHER_VERSION).
+    /// Deploys a new version in which the given files contain
+    /// [`ANOTHER_VERSION`](Self::ANOTHER_VERSION).
     pub fn renew(&self, files: &[&str]) {
         let hash = format!("{:x}", Sha256::digest(Self::ANOTHER_VERSION));
         for file in files {
@@ -62,25 +62,26 @@ impl Copy {
         self.rewrite("service-worker.js", |mut worker| {
             for file in files {
                 let entry = format!("{file:?}: \"");
-                let start = worker.find(&entry).expect("it is in the list") + entry.len();
+                let start =
+                    worker.find(&entry).expect("the service worker lists the file") + entry.len();
                 worker.replace_range(start..start + hash.len(), &hash);
             }
             worker.replace("const VERSION = \"", "const VERSION = \"f")
         });
     }
 
-    /// The name of the file whose name starts and ends like this.
+    /// Returns the name of the file with the given prefix and suffix.
     pub fn find(&self, start: &str, end: &str) -> String {
-        let files = fs::read_dir(&self.folder).expect("it can be read").flatten();
+        let files = fs::read_dir(&self.folder).expect("the directory is readable").flatten();
         let names = files.map(|file| file.file_name().to_string_lossy().into_owned());
         let mut found = names.filter(|name| name.starts_with(start) && name.ends_with(end));
-        found.next().unwrap_or_else(|| panic!("there is no {start}…{end}"))
+        found.next().unwrap_or_else(|| panic!("no file matches {start}…{end}"))
     }
 }
 
-impl Drop for Copy {
+impl Drop for SiteCopy {
     fn drop(&mut self) {
-        // What stays behind the next build of the page removes.
+        // The next build of the page removes anything left over.
         let _ = fs::remove_dir_all(&self.folder);
     }
 }

@@ -1,11 +1,12 @@
-//! Notes that lie on the table: read, handed over, lost, copied.
+//! Reading, delivering, dropping and duplicating messages.
 
+use crate::catalog::{pattern, t};
 use crate::page::{LAPTOP, Note, PROJECTOR, Page, State};
 
-/// A page that holds its notes, with calls for votes on the table.
+/// Opens a cluster with four RequestVote messages held in flight.
 fn held() -> (Page, State) {
     let page = Page::open("seed=42&speed=300");
-    page.wait_until("calls for votes", |state| state.notes.len() == 4);
+    page.wait_until("the RequestVote messages", |state| state.notes.len() == 4);
     page.press(&["h"]);
     let state = page.state();
     assert_eq!((state.mode.as_str(), state.playing), ("hold", false));
@@ -17,32 +18,34 @@ fn without(state: &State, id: u64) -> Vec<Note> {
 }
 
 #[test]
-fn held_notes_lie_still() {
+fn held_messages_do_not_move() {
     let (page, before) = held();
-    let place = || -> String {
+    let positions = || -> String {
         page.script("return [...document.querySelectorAll('[data-note]')].map(n => JSON.stringify(n.getBoundingClientRect())).join()", &[])
     };
-    let first = place();
+    let first = positions();
     for _ in 0..30 {
         assert_eq!(page.state(), before);
-        assert_eq!(place(), first);
+        assert_eq!(positions(), first);
     }
-    page.click("Hold notes");
-    page.wait_until("they go on", |state| state.mode == "flow" && state.events > before.events);
+    page.click(t!("button-hold"));
+    page.wait_until("the simulation continues", |state| {
+        state.mode == "flow" && state.events > before.events
+    });
 }
 
 #[test]
-fn a_note_is_handed_over() {
+fn a_message_can_be_delivered() {
     let (page, before) = held();
-    let note = before.notes.last().expect("there are four").clone();
+    let note = before.notes.last().expect("messages are in flight").clone();
     page.note(note.id).button("Deliver").click();
-    let after = page.wait_until("it arrives", |state| state.events > before.events);
+    let after = page.wait_until("the message is delivered", |state| state.events > before.events);
     assert_eq!(after.events, before.events + 1);
     assert_eq!(after.time_us, before.time_us);
     assert!(!after.note_ids().contains(&note.id));
     let receiver = after.server(&note.to);
     assert_eq!((receiver.term, &receiver.voted_for), (note.term, &note.from));
-    let vote = after.notes.last().expect("there is an answer");
+    let vote = after.notes.last().expect("there is a reply");
     assert_eq!(
         (vote.kind.as_str(), &vote.from, &vote.to),
         ("RequestVoteReply", &note.to, &note.from)
@@ -51,7 +54,7 @@ fn a_note_is_handed_over() {
 }
 
 #[test]
-fn a_note_is_dropped() {
+fn a_message_can_be_dropped() {
     let (page, before) = held();
     let note = &before.notes[1];
     page.note(note.id).button("Drop").click();
@@ -62,25 +65,26 @@ fn a_note_is_dropped() {
 }
 
 #[test]
-fn a_note_is_copied() {
+fn a_message_can_be_duplicated() {
     let (page, before) = held();
     let note = before.notes[1].clone();
     page.note(note.id).button("Duplicate").click();
     let after = page.state();
     assert_eq!(after.events, before.events + 1);
-    let copy = after.notes.iter().max_by_key(|note| note.id).expect("there are notes").clone();
+    let copy =
+        after.notes.iter().max_by_key(|note| note.id).expect("messages are in flight").clone();
     assert_eq!(without(&after, copy.id), before.notes);
     assert_eq!(copy, Note { id: copy.id, ..note });
     let label = page.note(copy.id).label();
-    assert!(label.ends_with(&format!("a copy of note #{}", note.id)), "{label}");
+    assert!(pattern!("label-copy", note = format!("#{}", note.id)).matches(&label), "{label}");
 }
 
 #[test]
-fn a_step_hands_the_oldest_note_over() {
+fn step_delivers_the_oldest_message() {
     let (page, before) = held();
-    let oldest = before.note_ids().into_iter().min().expect("there are notes");
+    let oldest = before.note_ids().into_iter().min().expect("messages are in flight");
     page.click("Step");
-    let after = page.wait_until("it arrives", |state| state.events > before.events);
+    let after = page.wait_until("the message is delivered", |state| state.events > before.events);
     assert_eq!(after.events, before.events + 1);
     assert_eq!(after.mode, "hold");
     assert!(!after.note_ids().contains(&oldest));
@@ -88,61 +92,71 @@ fn a_step_hands_the_oldest_note_over() {
 }
 
 #[test]
-fn an_election_can_be_held_by_hand() {
+fn an_election_can_be_run_by_hand() {
     let (page, before) = held();
     let candidate = before.notes[0].from.clone();
     for kind in ["RequestVote", "RequestVoteReply"] {
         for _ in 0..2 {
             let state = page.state();
-            let note = state.notes.iter().find(|note| note.kind == kind).expect("there are two");
+            let note = state
+                .notes
+                .iter()
+                .find(|note| note.kind == kind)
+                .expect("such a message is in flight");
             page.choose(note.id);
             page.note(note.id).button("Deliver").click();
-            page.wait_until("it arrives", |now| now.events > state.events);
+            page.wait_until("the message is delivered", |now| now.events > state.events);
         }
     }
     assert_eq!(page.state().leader().map(|leader| &leader.name), Some(&candidate));
 }
 
 #[test]
-fn a_note_for_a_sleeper_waits_and_says_so() {
+fn a_message_to_a_paused_server_cannot_be_delivered() {
     let (page, before) = held();
     let note = &before.notes[0];
-    page.server(&note.to).button("Pause server").click();
+    page.server(&note.to).button(t!("server-pause")).click();
     let deliver = page.note(note.id).button("Deliver");
     assert!(!deliver.is_enabled());
-    let why = format!("{} is paused: note #{} waits until it wakes up.", note.to, note.id);
+    let why = t!("refusal-receiver-paused", server = note.to, note = format!("#{}", note.id));
     assert_eq!(deliver.description(), why);
 }
 
 #[test]
-fn a_note_can_be_read_without_a_click() {
+fn a_message_is_readable_without_a_click() {
     let page = Page::open("seed=42&servers=3&speed=1000");
     page.press(&["h", "ArrowRight"]);
-    let state = page.wait_until("calls for votes", |state| state.notes.len() == 2);
+    let state = page.wait_until("the RequestVote messages", |state| state.notes.len() == 2);
     for Note { id, from, to, .. } in &state.notes {
         let text = page.note(*id).text();
         assert!(text.contains(&format!("{from}→{to}")), "{text}");
-        // In full, or where there is less room in short.
-        assert!(text.contains("RequestVote") || text.contains("vote?"), "{text}");
+        // The label is abbreviated when space is tight.
+        assert!(
+            text.contains(t!("note-request-vote")) || text.contains(t!("note-short-vote")),
+            "{text}"
+        );
     }
 }
 
 #[test]
-fn a_note_tells_a_screen_reader_all_it_says() {
+fn a_message_has_a_complete_accessible_name() {
     let (page, state) = held();
     for Note { id, from, to, term, .. } in &state.notes {
-        let label = format!("RequestVote from {from} to {to}, term {term}, empty log");
+        let label = t!("label-request-vote", last = "none", from = from, to = to, term = term);
         assert_eq!(page.note(*id).label(), label);
     }
 }
 
 #[test]
-fn a_crowded_note_opens_when_it_is_chosen() {
+fn a_collapsed_message_expands_when_selected() {
     for screen in [PROJECTOR, LAPTOP] {
         let page = Page::open_on(screen, "seed=42&servers=9&speed=1000");
         crowd(&page);
         let state = page.state();
-        let note = small_notes(&page).into_iter().next().expect("forty notes can't all be large");
+        let note = collapsed_messages(&page)
+            .into_iter()
+            .next()
+            .expect("some of the messages are collapsed");
         page.choose(note);
         page.note(note).button("Drop").click();
         let after = page.state();
@@ -150,21 +164,21 @@ fn a_crowded_note_opens_when_it_is_chosen() {
     }
 }
 
-/// Forty-eight notes on a held table of nine.
+/// Puts 48 held messages in flight in a cluster of nine.
 pub fn crowd(page: &Page) {
-    page.click("Hold notes");
+    page.click(t!("button-hold"));
     page.click("Force split vote");
     let candidates =
         |state: &State| state.servers.iter().filter(|server| server.role == "candidate").count();
     assert_eq!(candidates(&page.state()), 3);
     for server in page.state().servers.iter().filter(|server| server.role != "candidate").take(3) {
-        page.server(&server.name).button("Time out").click();
+        page.server(&server.name).button(t!("server-timeout")).click();
     }
     assert!(page.state().notes.len() >= 40);
 }
 
-/// The notes that have no room for their words.
-fn small_notes(page: &Page) -> Vec<u64> {
+/// Returns the IDs of the messages that are collapsed for lack of space.
+fn collapsed_messages(page: &Page) -> Vec<u64> {
     page.script(
         "return [...document.querySelectorAll('[data-note][data-size=short]')].map(n => Number(n.dataset.note))",
         &[],
@@ -172,7 +186,7 @@ fn small_notes(page: &Page) -> Vec<u64> {
 }
 
 #[test]
-fn a_note_on_its_way_does_not_flicker() {
+fn a_message_in_flight_does_not_flicker() {
     let page = Page::open("seed=7&speed=20");
     page.script::<()>(
         "window.sizes = new Map();
@@ -183,19 +197,20 @@ fn a_note_on_its_way_does_not_flicker() {
          })).observe(document.querySelector('.notes'), { subtree: true, attributeFilter: ['data-size'], attributeOldValue: true });",
         &[],
     );
-    // In every frame: whoever only waits gets few of them.
-    let look_on = "while (document.querySelector('.app').dataset.events <= 100) await nextFrame();";
-    page.script::<()>(look_on, &[]);
+    // Run frame by frame: an ordinary wait skips most frames.
+    let run_frames =
+        "while (document.querySelector('.app').dataset.events <= 100) await nextFrame();";
+    page.script::<()>(run_frames, &[]);
     let most: (usize, u32) = page.script("return [sizes.size, Math.max(...sizes.values())];", &[]);
-    assert!(most.0 > 0 && most.1 <= 2, "of {} notes one changed its size {} times", most.0, most.1);
+    assert!(most.0 > 0 && most.1 <= 2, "of {} messages, one changed size {} times", most.0, most.1);
 }
 
 #[test]
-fn the_notes_of_an_election_that_a_hand_has_forced_say_so() {
+fn messages_of_a_forced_election_are_marked() {
     let page = Page::open("seed=7&servers=3&speed=1000");
-    page.click("Hold notes");
-    page.server("S1").button("Time out").click();
+    page.click(t!("button-hold"));
+    page.server("S1").button(t!("server-timeout")).click();
     let forced =
         "return document.querySelectorAll('[data-run=own] [data-from=S1][data-forced]').length;";
-    page.until("both say so", |page| page.script::<usize>(forced, &[]) == 2);
+    page.until("both messages are marked", |page| page.script::<usize>(forced, &[]) == 2);
 }

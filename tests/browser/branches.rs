@@ -1,0 +1,217 @@
+//! Undo, redo and timeline branches.
+
+use crate::catalog::{pattern, t};
+use crate::page::{Element, Page, State};
+
+/// Opens a paused cluster with a leader.
+fn open_paused() -> (Page, State) {
+    let page = Page::open("seed=42&speed=5");
+    page.wait_for_leader();
+    page.press(&["Space"]);
+    let state = page.wait_until("playback is paused", |state| !state.playing);
+    (page, state)
+}
+
+fn undo(page: &Page) -> State {
+    page.press_together(&["Control", "z"]);
+    page.state()
+}
+
+fn redo(page: &Page) -> State {
+    page.press_together(&["Control", "Shift", "z"]);
+    page.state()
+}
+
+fn labels(list: &Element) -> Vec<String> {
+    list.buttons().iter().map(Element::label).collect()
+}
+
+/// Creates one branch with a crash and one with a request, and opens the branch panel.
+fn two_branches() -> (Page, State, State) {
+    let (page, _) = open_paused();
+    page.click("Crash leader");
+    let crashed = page.state();
+    undo(&page);
+    page.click("Client request");
+    let requested = page.state();
+    page.press(&["f"]);
+    (page, crashed, requested)
+}
+
+#[test]
+fn a_crash_can_be_undone_and_redone() {
+    let (page, before) = open_paused();
+    let leader = before.leader().expect("there is a leader").name.clone();
+    page.click("Crash leader");
+    let crashed = page.state();
+    assert_eq!(crashed.server(&leader).alive, "crashed");
+    assert_eq!(crashed.events, before.events + 1);
+    assert_eq!(undo(&page), before);
+    assert_eq!(redo(&page), crashed);
+    assert_eq!(undo(&page), before);
+}
+
+#[test]
+fn undo_pauses_playback() {
+    let page = Page::open("seed=42&speed=5");
+    let leader = page.wait_for_leader().name;
+    page.click("Crash leader");
+    let crashed = page.wait_until("playback continues after the crash", |state| {
+        state.playing && state.server(&leader).alive == "crashed"
+    });
+    let before = undo(&page);
+    assert!(!before.playing);
+    assert!(before.events < crashed.events);
+    assert_eq!(before.server(&leader).alive, "up");
+    let again = redo(&page);
+    assert!(!again.playing && again.events >= crashed.events);
+    assert_eq!(again.server(&leader).alive, "crashed");
+}
+
+#[test]
+fn undo_and_redo_report_an_empty_history() {
+    let page = Page::open("seed=42&speed=1000");
+    page.state();
+    undo(&page);
+    assert_eq!(page.status(), t!("notice-nothing-to-undo"));
+    redo(&page);
+    assert_eq!(page.status(), t!("notice-nothing-to-redo"));
+}
+
+#[test]
+fn acting_after_an_undo_creates_a_branch() {
+    let (page, crashed, requested) = two_branches();
+    let tree = page.find("list", t!("futures-title"));
+    let [one, two] = [t!("run-name", number = 1), t!("branch-name", number = 2)]
+        .map(|name| [name, t!("futures-rename", name = name), t!("futures-delete", name = name)]);
+    assert_eq!(labels(&tree), [one, two].concat());
+    let branch = tree.inside().find("list", "");
+    assert_eq!(labels(&branch), two);
+    assert!(
+        pattern!("futures-branch", from = t!("run-name", number = 1), events = 1)
+            .is_in(&branch.text()),
+        "{}",
+        branch.text()
+    );
+    assert!(pattern!("tell-takes", values = "a").is_in(&branch.text()), "{}", branch.text());
+    assert!(
+        page.button(t!("branch-name", number = 2)).is_pressed()
+            && !page.button(t!("run-name", number = 1)).is_pressed()
+    );
+    assert!(!page.button(t!("futures-delete", name = t!("branch-name", number = 2))).is_enabled());
+
+    page.click(t!("run-name", number = 1));
+    assert_eq!(page.state(), crashed);
+    assert!(
+        page.button(t!("run-name", number = 1)).is_pressed()
+            && !page.button(t!("branch-name", number = 2)).is_pressed()
+    );
+    page.click(t!("branch-name", number = 2));
+    assert_eq!(page.state(), requested);
+}
+
+#[test]
+fn a_branch_can_be_renamed_by_keyboard() {
+    let (page, ..) = two_branches();
+    let rename = |name: &str, text: &str, end: &str| {
+        page.click(t!("futures-rename", name = name));
+        let field = page.find("textbox", t!("futures-name", name = name));
+        assert!(field.has_focus());
+        field.clear();
+        field.type_in(text);
+        page.press(&[end]);
+        page.state();
+    };
+    rename(t!("run-name", number = 1), "<b>the crash", "Enter");
+    page.button("<b>the crash");
+    rename("<b>the crash", "something else", "Escape");
+    page.button("<b>the crash");
+    page.find("region", t!("futures-title"));
+    rename("<b>the crash", "", "Enter");
+    page.button(t!("run-name", number = 1));
+}
+
+#[test]
+fn deleting_a_branch_can_be_undone() {
+    let (page, _, requested) = two_branches();
+    page.click(t!("futures-delete", name = t!("run-name", number = 1)));
+    page.state();
+    assert_eq!(labels(&page.find("list", t!("futures-title")))[0], t!("branch-name", number = 2));
+    assert!(!page.has("button", t!("run-name", number = 1)));
+    page.click(t!("button-undo"));
+    page.button(t!("run-name", number = 1));
+    assert_eq!(page.state(), requested);
+    page.click(t!("button-redo"));
+    page.state();
+    assert!(!page.has("button", t!("run-name", number = 1)));
+}
+
+/// Renames a branch in the panel.
+fn rename(page: &Page, branch: &str, name: &str) {
+    page.click(t!("futures-rename", name = branch));
+    let field = page.find("textbox", t!("futures-name", name = branch));
+    field.clear();
+    field.type_in(name);
+    page.press(&["Enter"]);
+    page.button(name);
+}
+
+#[test]
+fn undo_restores_a_deleted_branch_with_its_name_and_bookmarks() {
+    let (page, _, requested) = two_branches();
+    page.click(t!("run-name", number = 1));
+    page.press(&["b"]);
+    page.wait_for_focus(t!("bookmark-name")).type_in("my bookmark");
+    page.press(&["Enter", "f"]);
+    rename(&page, t!("run-name", number = 1), "the crash");
+    page.click(t!("branch-name", number = 2));
+    let is_listed = || page.has("button", "the crash");
+
+    page.click(t!("futures-delete", name = "the crash"));
+    page.state();
+    assert!(!is_listed());
+    assert_eq!(undo(&page), requested);
+    assert!(is_listed());
+    let deletion = t!("did-deleted", name = "the crash");
+    assert_eq!(page.status(), t!("notice-took-back", what = deletion));
+    redo(&page);
+    assert!(!is_listed());
+    assert_eq!(page.status(), t!("notice-did-again", what = deletion));
+    undo(&page);
+
+    page.click("the crash");
+    page.press(&["b"]);
+    page.button(t!("bookmark-go", name = "my bookmark"));
+}
+
+#[test]
+fn renaming_a_branch_can_be_undone() {
+    let (page, ..) = two_branches();
+    rename(&page, t!("run-name", number = 1), "the crash");
+    undo(&page);
+    page.button(t!("run-name", number = 1));
+    assert_eq!(page.status(), t!("notice-took-back", what = t!("did-named", name = "the crash")));
+    redo(&page);
+    page.button("the crash");
+}
+
+#[test]
+fn starting_a_new_cluster_can_be_undone() {
+    let (page, before) = open_paused();
+    page.click(t!("button-new"));
+    page.click(t!("new-start"));
+    page.wait_until("playback is running", |state| state.playing);
+    assert_eq!(undo(&page), before);
+    page.press(&["f"]);
+    let runs = page.find("list", t!("futures-title"));
+    assert!(
+        runs.inside().find_all("list", "").is_empty(),
+        "the two runs are not branches of each other"
+    );
+    let runs = labels(&runs);
+    assert!(
+        runs.contains(&t!("run-name", number = 1).to_owned())
+            && runs.contains(&t!("run-name", number = 2).to_owned()),
+        "{runs:?}"
+    );
+}

@@ -1,0 +1,159 @@
+//! Membership changes, snapshots, leadership transfer, reads, settings and disabled rules.
+
+use crate::catalog::{pattern, t};
+use crate::page::{Page, State};
+
+/// Counts the elements that match a selector.
+fn count(page: &Page, selector: &str) -> u64 {
+    let script = "return document.querySelectorAll(arguments[0]).length;";
+    page.script(script, &[selector.into()])
+}
+
+/// Returns the text of the first matching element, or an empty string.
+fn text_of(page: &Page, selector: &str) -> String {
+    let script = "return document.querySelector(arguments[0])?.textContent ?? '';";
+    page.script(script, &[selector.into()])
+}
+
+/// Returns the name of a server that is not the leader.
+fn follower(state: &State) -> String {
+    let mut others = state.servers.iter().filter(|server| !server.leads());
+    others.next().expect("there is a follower").name.clone()
+}
+
+#[test]
+fn adding_a_server_goes_through_joint_consensus() {
+    let page = Page::open("seed=42&servers=3&speed=20");
+    page.wait_for_leader();
+    page.click("Pause");
+    page.press(&["g"]);
+    page.click(t!("members-add", server = "S4"));
+    // The joint configuration lasts only a few events, so step rather than play.
+    while count(&page, "polygon[data-ring]") < 2 {
+        let events = page.state().events;
+        page.press(&["ArrowRight"]);
+        page.wait_until("a step is taken", |state| state.events > events);
+    }
+    assert_eq!(count(&page, "[data-ring=old][data-members='S1 S2 S3']"), 1);
+    assert_eq!(count(&page, "[data-ring=new][data-members='S1 S2 S3 S4']"), 1);
+    let reason = page.button(t!("members-apply")).description();
+    let reasons =
+        [pattern!("refusal-change-catching-up"), pattern!("refusal-change-not-committed")];
+    assert!(reasons.iter().any(|it| it.is_in(&reason)), "{reason}");
+    page.click("Play");
+    page.wait_until("S4 is a full member", |state| {
+        state.servers.len() == 4 && count(&page, "polygon[data-ring]") == 0
+    });
+    assert_eq!(count(&page, "[data-member=none]"), 0);
+    assert_eq!(page.complaints(), Vec::<String>::new());
+}
+
+#[test]
+fn a_removed_server_is_marked_as_a_non_member() {
+    let page = Page::open("seed=42&servers=3&speed=5");
+    page.wait_for_leader();
+    let other = follower(&page.state());
+    page.server(&other).button(t!("server-more")).click();
+    page.click(t!("server-remove"));
+    let card = format!("[data-server={other}][data-member=none]");
+    page.wait_until("the server is removed", |_| count(&page, &card) == 1);
+    page.wait_until("the member ring is drawn", |_| count(&page, "[data-ring=members]") == 1);
+}
+
+#[test]
+fn snapshots_are_taken_automatically_and_on_demand() {
+    let page = Page::open("seed=42&servers=3&speed=5");
+    page.wait_for_leader();
+    page.press(&["s"]);
+    page.find("switch", t!("setting-snapshot-at")).click();
+    for _ in 0..4 {
+        page.click("Client request");
+    }
+    page.wait_until("every server has a snapshot", |_| count(&page, "[data-snapshot]") == 3);
+    page.click("Client request");
+    let leader = page.wait_for_leader();
+    page.wait_until("the entry is committed", |state| state.server(&leader.name).commit == 5);
+    page.server(&leader.name).button(t!("server-more")).click();
+    page.click(t!("server-snapshot"));
+    let card = format!("[data-server={}][data-snapshot^='5@']", leader.name);
+    page.wait_until("the snapshot includes entry 5", |_| count(&page, &card) == 1);
+}
+
+#[test]
+fn leadership_can_be_transferred() {
+    let page = Page::open("seed=42&servers=3&speed=5");
+    page.wait_for_leader();
+    let other = follower(&page.state());
+    page.server(&other).button(t!("server-more")).click();
+    page.click(t!("server-transfer", server = other));
+    page.wait_until("the follower is leader", |state| {
+        state.leader().is_some_and(|leader| leader.name == other)
+    });
+}
+
+#[test]
+fn a_read_returns_the_committed_value() {
+    let page = Page::open("seed=42&servers=3&speed=5");
+    let leader = page.wait_for_leader();
+    page.click("Client request");
+    page.wait_until("the request is acknowledged", |_| {
+        pattern!("client-answered", value = "a").is_in(&text_of(&page, "[data-said=answered]"))
+    });
+    page.click(t!("button-read"));
+    let answer = t!("client-read-answered", server = leader.name, value = "a");
+    page.wait_until("the read is answered", |_| {
+        text_of(&page, "[data-said=read-answered]") == answer
+    });
+}
+
+#[test]
+fn pre_vote_shows_a_pre_candidate() {
+    let page = Page::open("seed=42&servers=5&speed=5");
+    page.wait_for_leader();
+    page.press(&["s"]);
+    let switch = page.find("switch", t!("setting-pre-vote"));
+    switch.click();
+    let before = page.wait_for_leader();
+    page.click("Crash leader");
+    page.wait_until("another server is leader", |state| {
+        state.leader().is_some_and(|leader| leader.name != before.name)
+    });
+    assert!(page.role_history().iter().any(|seen| seen.role == "pre-candidate"));
+}
+
+#[test]
+fn a_banner_shows_until_all_rules_are_restored() {
+    let page = Page::open("seed=42&servers=3&speed=5");
+    page.wait_for_leader();
+    page.press(&["x"]);
+    page.find("switch", t!("rule-vote-once")).click();
+    page.press(&["Escape"]);
+    let banner = text_of(&page, ".banner");
+    assert!(
+        pattern!("banner-broken", count = 1).is_in(&banner)
+            && banner.contains(t!("rule-vote-once")),
+        "{banner}"
+    );
+    page.click(t!("banner-mend"));
+    page.wait_until("the banner is gone", |_| count(&page, ".banner") == 0);
+}
+
+#[test]
+fn voting_twice_violates_election_safety() {
+    // Run slowly enough that no election starts before the messages are held.
+    let page = Page::open("seed=42&servers=3&speed=1000");
+    page.press(&["h", "+", "+", "+", "x"]);
+    page.find("switch", t!("rule-vote-once")).click();
+    page.press(&["Escape"]);
+    for server in ["S1", "S2"] {
+        page.server(server).button(t!("server-timeout")).click();
+    }
+    page.click("Play");
+    page.wait_until("the property is violated", |state| {
+        state.properties.iter().any(|(name, holds)| name == "election-safety" && !holds)
+    });
+    let alert = text_of(&page, ".banner [role=alert]");
+    assert!(pattern!("violation-two-leaders", term = 1).is_in(&alert), "{alert}");
+    assert!(count(&page, ".sheet.violated") == 2);
+    assert!(!page.state().playing, "playback stops at the violation");
+}

@@ -1,0 +1,96 @@
+//! The checks that run when a test ends: console warnings, failed requests, and a screenshot on
+//! failure.
+
+use std::collections::BTreeMap;
+use std::thread;
+
+use base64::prelude::{BASE64_STANDARD, Engine};
+use serde_json::{Value, json};
+
+use super::screen::SET_METRICS;
+use super::session::{Page, origin};
+
+impl Page {
+    /// Drains the console warnings and the failed or cross-origin requests logged since the last
+    /// call.
+    pub fn complaints(&self) -> Vec<String> {
+        let console = self.browser.log("browser");
+        // On a busy machine the app starts late enough to trigger the unused-preload warning.
+        let is_preload_warning = |line: &&Value| {
+            line["message"].as_str().is_some_and(|it| it.contains("preloaded using link preload"))
+        };
+        let warnings = console
+            .iter()
+            .filter(|line| matches!(line["level"].as_str(), Some("SEVERE" | "WARNING")))
+            .filter(|line| !is_preload_warning(line))
+            .filter_map(|line| Some(format!("console: {}", line["message"].as_str()?)));
+        warnings.chain(self.failed_requests()).collect()
+    }
+
+    fn failed_requests(&self) -> Vec<String> {
+        let origin = origin(self.browser.url());
+        let mut addresses = BTreeMap::new();
+        let mut failed = Vec::new();
+        for line in self.browser.log("performance") {
+            let message = line["message"].as_str().unwrap_or_default();
+            let event: Value = serde_json::from_str(message).expect("the performance log is JSON");
+            let event = &event["message"];
+            let params = &event["params"];
+            let request = params["requestId"].as_str().unwrap_or_default().to_owned();
+            match event["method"].as_str() {
+                Some("Network.requestWillBeSent") => {
+                    let url = params["request"]["url"].as_str().unwrap_or_default().to_owned();
+                    // These schemes do not touch the network.
+                    let inside = ["data:", "blob:", "file:"];
+                    let is_same_origin = url.starts_with(&origin)
+                        || inside.iter().any(|scheme| url.starts_with(scheme));
+                    if !is_same_origin {
+                        failed.push(format!("cross-origin request to {url}"));
+                    }
+                    addresses.insert(request, url);
+                }
+                Some("Network.responseReceived") => {
+                    let status = params["response"]["status"].as_u64();
+                    if status.is_some_and(|status| status >= 400) {
+                        failed.push(format!("{} returned status {status:?}", addresses[&request]));
+                    }
+                }
+                Some("Network.loadingFailed") => {
+                    let address = addresses.get(&request);
+                    failed.push(format!("{address:?} fails: {}", params["errorText"]));
+                }
+                _ => {}
+            }
+        }
+        failed
+    }
+
+    /// Saves a screenshot to help debug a failed test.
+    fn save_screenshot(&self) {
+        let name = thread::current().name().unwrap_or("test").replace("::", "-");
+        // A test may have several pages. Their host names distinguish them.
+        let (_, tab) = self.browser.url().split_once("//").unwrap_or_default();
+        let tab = tab.split('.').next().unwrap_or_default();
+        let path = format!("{}/{name}-{tab}.png", env!("CARGO_TARGET_TMPDIR"));
+        let show_all = json!({ "cmd": SET_METRICS, "params": self.screen.get().metrics() });
+        let shown = self.browser.post("goog/cdp/execute", &show_all);
+        let screenshot = shown.and_then(|_| self.browser.get("screenshot")).ok();
+        let screenshot =
+            screenshot.and_then(|screenshot| BASE64_STANDARD.decode(screenshot.as_str()?).ok());
+        match screenshot.map(|screenshot| std::fs::write(&path, screenshot)) {
+            Some(Ok(())) => eprintln!("saved a screenshot to {path}"),
+            _ => eprintln!("could not save a screenshot"),
+        }
+    }
+}
+
+impl Drop for Page {
+    fn drop(&mut self) {
+        if thread::panicking() {
+            self.save_screenshot();
+            return;
+        }
+        let complaints = self.complaints();
+        assert!(complaints.is_empty(), "the browser logged problems: {complaints:#?}");
+    }
+}

@@ -1,0 +1,96 @@
+//! Keyboard and mouse input.
+
+use serde_json::{Value, json};
+
+use super::session::Page;
+
+impl Page {
+    /// Presses keys one after another.
+    pub fn press(&self, keys: &[&str]) {
+        self.key_actions(keys, keys.iter().flat_map(|key| [("keyDown", *key), ("keyUp", *key)]));
+    }
+
+    /// Dispatches a key repeatedly. This is faster than WebDriver, which waits for a frame after
+    /// each press.
+    pub fn repeat(&self, key: &str, times: usize) {
+        self.script::<()>(
+            "const [key, times] = arguments;
+             for (let nth = 0; nth < times; nth++) {
+               document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+               await null;
+             }",
+            &[key.into(), times.into()],
+        );
+        self.has_pending_input.set(true);
+    }
+
+    /// Presses a key combination.
+    pub fn press_together(&self, keys: &[&str]) {
+        let down = keys.iter().map(|key| ("keyDown", *key));
+        let up = keys.iter().rev().map(|key| ("keyUp", *key));
+        self.key_actions(keys, down.chain(up));
+    }
+
+    fn key_actions<'k>(&self, keys: &[&str], strokes: impl Iterator<Item = (&'k str, &'k str)>) {
+        let action = |(kind, key)| json!({ "type": kind, "value": key_code(key) });
+        let strokes: Vec<Value> = strokes.map(action).collect();
+        let source = json!({ "type": "key", "id": "keyboard", "actions": strokes });
+        let done = self.send_input("actions", &json!({ "actions": [source] }));
+        done.unwrap_or_else(|failure| panic!("cannot press {keys:?}: {failure}"));
+    }
+
+    /// Clicks at a position, in CSS pixels from the top left corner.
+    pub fn click_at(&self, x: f64, y: f64) {
+        self.pointer_actions(&[
+            move_to(x, y),
+            press_down(),
+            json!({ "type": "pointerUp", "button": 0 }),
+        ]);
+    }
+
+    /// Drags between two positions and keeps the button pressed.
+    pub fn drag(&self, from: (f64, f64), to: (f64, f64)) {
+        self.pointer_actions(&[move_to(from.0, from.1), press_down(), move_to(to.0, to.1)]);
+    }
+
+    fn pointer_actions(&self, strokes: &[Value]) {
+        let pointer = json!({
+            "type": "pointer", "id": "mouse", "parameters": { "pointerType": "mouse" },
+            "actions": strokes,
+        });
+        let done = self.send_input("actions", &json!({ "actions": [pointer] }));
+        done.unwrap_or_else(|failure| {
+            panic!("cannot send the pointer actions {strokes:?}: {failure}")
+        });
+    }
+}
+
+fn move_to(x: f64, y: f64) -> Value {
+    json!({ "type": "pointerMove", "x": x.round(), "y": y.round(), "duration": 0 })
+}
+
+fn press_down() -> Value {
+    json!({ "type": "pointerDown", "button": 0 })
+}
+
+/// Returns WebDriver's code for a key: the character itself, or a private-use character for a key
+/// that types nothing.
+fn key_code(key: &str) -> &str {
+    match key {
+        "Control" => "\u{e009}",
+        "Shift" => "\u{e008}",
+        "Tab" => "\u{e004}",
+        "Enter" => "\u{e007}",
+        "Escape" => "\u{e00c}",
+        "Space" => " ",
+        "PageUp" => "\u{e00e}",
+        "PageDown" => "\u{e00f}",
+        "ArrowLeft" => "\u{e012}",
+        "ArrowUp" => "\u{e013}",
+        "ArrowRight" => "\u{e014}",
+        "ArrowDown" => "\u{e015}",
+        "End" => "\u{e010}",
+        "Home" => "\u{e011}",
+        letter => letter,
+    }
+}

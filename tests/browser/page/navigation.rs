@@ -1,0 +1,166 @@
+//! Opening the page, navigating, and switching windows.
+
+use std::cell::Cell;
+use std::path::Path;
+
+use serde_json::json;
+
+use super::emulation::REDUCED_MOTION;
+use super::screen::{PROJECTOR, Screen};
+use super::session::Page;
+use crate::tab::Tab;
+
+/// Disables service workers. Every test uses a new origin, so any test that ran for more than a few
+/// seconds would download, verify and cache all files again.
+const NO_SERVICE_WORKER: &str = "delete Navigator.prototype.serviceWorker;";
+
+impl Page {
+    /// Opens the page at projector size with a query string such as `seed=42&servers=5&speed=10`.
+    pub fn open(query: &str) -> Self {
+        Self::open_on(PROJECTOR, query)
+    }
+
+    /// Opens the page on the given screen.
+    pub fn open_on(screen: Screen, query: &str) -> Self {
+        Self::open_with(screen, &[], query)
+    }
+
+    /// Opens the page with emulated media features, such as
+    /// [`REDUCED_MOTION`].
+    pub fn open_with(screen: Screen, features: &[(&str, &str)], query: &str) -> Self {
+        Self::open_in(Tab::open(), screen, features, query)
+    }
+
+    /// Opens the page that a room host serves at `address`.
+    pub fn visit(address: &str, screen: Screen, query: &str) -> Self {
+        Self::open_in(Tab::open_at(address), screen, &[], query)
+    }
+
+    /// Like [`visit`](Self::visit), with reduced motion.
+    pub fn visit_with_reduced_motion(address: &str, screen: Screen, query: &str) -> Self {
+        Self::open_in(Tab::open_at(address), screen, REDUCED_MOTION, query)
+    }
+
+    pub(super) fn empty(browser: Tab, screen: Screen) -> Self {
+        let page = Self {
+            browser,
+            screen: Cell::new(screen),
+            has_pending_input: Cell::new(false),
+            is_framed: Cell::new(false),
+        };
+        page.resize(screen);
+        page
+    }
+
+    fn open_in(browser: Tab, screen: Screen, features: &[(&str, &str)], query: &str) -> Self {
+        let page = Self::empty(browser, screen);
+        page.emulate_media(features);
+        let (watch, calm) =
+            (include_str!("../scripts/watch.js"), include_str!("../scripts/calm.js"));
+        page.run_first(&[watch, calm, NO_SERVICE_WORKER].concat());
+        // On the loopback interface, decompressing takes longer than it saves.
+        let uncompressed = json!({ "headers": { "Accept-Encoding": "identity" } });
+        page.browser.devtools("Network.setExtraHTTPHeaders", uncompressed);
+        page.navigate(&format!("?{query}"));
+        page.state();
+        // Lessons load separately, and the page shows a fresh cluster until they arrive.
+        if query.contains("lesson=") && !query.contains("embed") {
+            page.until("the lesson in the URL is open", |page| {
+                page.script("return !!document.querySelector('[data-lesson]');", &[])
+            });
+        }
+        page
+    }
+
+    /// Opens the page with its service worker enabled. `rest` is appended to the URL, and may be a
+    /// query or the directory of a copy. The test gets its own browser, because a service worker
+    /// would also intercept requests for the copies below its path.
+    pub fn open_with_service_worker(rest: &str) -> Self {
+        let page = Self::empty(Tab::dedicated(), PROJECTOR);
+        page.go_to(rest);
+        page
+    }
+
+    /// Calls `prepare` and then opens the page without waiting for the app, which may never start.
+    /// The test must drain the expected errors with [`complaints`](Self::complaints).
+    pub fn open_prepared(screen: Screen, prepare: impl FnOnce(&Self), rest: &str) -> Self {
+        let page = Self::empty(Tab::open(), screen);
+        prepare(&page);
+        page.navigate(rest);
+        page
+    }
+
+    /// Opens the single-file build from disk, with `rest` appended to its URL.
+    pub fn open_file(screen: Screen, rest: &str) -> Self {
+        let page = Self::empty(Tab::dedicated(), screen);
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("dist/raft-workshop.html");
+        let address = format!("file://{}{rest}", file.display());
+        let opened = page.browser.post("url", &json!({ "url": address }));
+        opened.unwrap_or_else(|failure| panic!("cannot open the file: {failure}"));
+        page.state();
+        page
+    }
+
+    /// Loads the page again in the same tab, with a query or fragment appended to its URL.
+    pub fn go_to(&self, rest: &str) {
+        // Go through about:blank, since changing only the fragment would not reload the page.
+        for address in ["about:blank".to_owned(), format!("{}{rest}", self.browser.url())] {
+            let opened = self.browser.post("url", &json!({ "url": address }));
+            opened.unwrap_or_else(|failure| panic!("cannot open the page: {failure}"));
+        }
+        self.state();
+    }
+
+    /// Navigates to the page's URL plus `rest`, without waiting for a cluster to appear.
+    pub fn navigate(&self, rest: &str) {
+        let address = format!("{}{rest}", self.browser.url());
+        let opened = self.browser.post("url", &json!({ "url": address }));
+        opened.unwrap_or_else(|failure| panic!("cannot open the page: {failure}"));
+    }
+
+    /// Reloads the page and waits for it to render.
+    pub fn reload(&self) {
+        let done = self.browser.post("refresh", &json!({}));
+        done.unwrap_or_else(|failure| panic!("cannot reload the page: {failure}"));
+        self.state();
+    }
+
+    /// Goes `back` or `forward` in the browser's history.
+    pub fn go_in_history(&self, direction: &str) {
+        let done = self.send_input(direction, &json!({}));
+        done.unwrap_or_else(|failure| panic!("cannot go {direction}: {failure}"));
+    }
+
+    /// Opens an HTML file and switches to its first iframe.
+    pub fn open_frame_in(&self, file: &Path) {
+        let address = format!("file://{}", file.display());
+        let opened = self.browser.post("url", &json!({ "url": address }));
+        opened.unwrap_or_else(|failure| panic!("cannot open {address}: {failure}"));
+        let entered = self.browser.post("frame", &json!({ "id": 0 }));
+        entered.unwrap_or_else(|failure| panic!("{address} has no frame: {failure}"));
+        self.is_framed.set(true);
+    }
+
+    /// Returns the handle of the current window.
+    pub fn window(&self) -> String {
+        self.browser
+            .get("window")
+            .ok()
+            .and_then(|it| Some(it.as_str()?.to_owned()))
+            .expect("there is a current window")
+    }
+
+    /// Returns the handles of the page's window and of all windows opened from it.
+    pub fn windows(&self) -> Vec<String> {
+        self.browser.windows()
+    }
+
+    pub fn switch_to_window(&self, window: &str) {
+        self.browser.switch_to(window);
+    }
+
+    /// Closes the current window.
+    pub fn close_window(&self) {
+        self.browser.close_window();
+    }
+}

@@ -1,0 +1,29 @@
+//! The screens that tests emulate.
+
+use serde_json::{Value, json};
+
+/// A viewport size in CSS pixels.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Screen {
+    pub width: u32,
+    pub height: u32,
+    /// Whether it is a touch screen.
+    pub touch: bool,
+}
+
+impl Screen {
+    /// Returns the parameters for [`SET_METRICS`].
+    pub(super) fn metrics(self) -> Value {
+        let Self { width, height, touch } = self;
+        json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": touch })
+    }
+}
+
+/// The DevTools command that emulates a screen.
+pub(super) const SET_METRICS: &str = "Emulation.setDeviceMetricsOverride";
+
+pub const PROJECTOR: Screen = Screen { width: 1920, height: 1080, touch: false };
+
+pub const LAPTOP: Screen = Screen { width: 1280, height: 720, touch: false };
+
+pub const PHONE: Screen = Screen { width: 390, height: 844, touch: true };

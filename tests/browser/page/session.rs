@@ -1,0 +1,80 @@
+//! The [`Page`] type, and running scripts in it.
+
+use std::cell::Cell;
+use std::thread;
+use std::time::{Duration, Instant};
+
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+use super::screen::Screen;
+use crate::driver::Failure;
+use crate::tab::Tab;
+
+/// The time limit for any wait. It allows for a heavily loaded machine; only a failing test reaches
+/// it.
+pub(super) const DEADLINE: Duration = Duration::from_secs(60);
+
+/// The longest pause between two polls.
+const LONGEST_POLL: Duration = Duration::from_millis(100);
+
+/// The page, open in its own tab. Dropping it fails the test if the browser logged a console
+/// warning, a failed request or a cross-origin request.
+pub struct Page {
+    pub(super) browser: Tab,
+    pub(super) screen: Cell<Screen>,
+    /// Whether there was input that may not have been rendered yet.
+    pub(super) has_pending_input: Cell<bool>,
+    /// Whether the page is inside an iframe.
+    pub(super) is_framed: Cell<bool>,
+}
+
+impl Page {
+    /// Sends a WebDriver input command. The next script waits until its effect is rendered.
+    pub(super) fn send_input(&self, command: &str, arguments: &Value) -> Result<Value, Failure> {
+        self.has_pending_input.set(true);
+        self.browser.post(command, arguments)
+    }
+
+    /// Pauses between polls and makes the next one wait for a frame. The pause grows with the time
+    /// since `since`, because each poll takes CPU time away from the page.
+    pub(super) fn pause_before_retry(&self, since: Instant) {
+        thread::sleep((since.elapsed() / 10).min(LONGEST_POLL));
+        self.has_pending_input.set(true);
+    }
+
+    /// Runs a JavaScript function body in the page, after all earlier input has been rendered.
+    pub fn script<T: DeserializeOwned>(&self, script: &str, arguments: &[Value]) -> T {
+        let script = self.with_prelude(script);
+        if self.is_framed.get() {
+            self.browser.script(&script, arguments)
+        } else {
+            self.browser.evaluate(&script, arguments)
+        }
+    }
+
+    /// Prepends the shared helper functions to a script, and a wait for rendering if there was
+    /// input.
+    pub(super) fn with_prelude(&self, script: &str) -> String {
+        let helpers =
+            concat!(include_str!("../scripts/frames.js"), include_str!("../scripts/handles.js"));
+        let wait = if self.has_pending_input.take() { "await drawn();" } else { "" };
+        format!("{helpers}{wait} return (async function () {{ {script} }}).apply(null, arguments);")
+    }
+
+    /// Polls the current window until a condition holds.
+    ///
+    /// # Panics
+    /// Panics at the deadline.
+    pub fn until(&self, what: &str, holds: impl Fn(&Self) -> bool) {
+        let start = Instant::now();
+        while !holds(self) {
+            self.pause_before_retry(start);
+            assert!(start.elapsed() < DEADLINE, "timed out after {DEADLINE:?} waiting for: {what}");
+        }
+    }
+}
+
+pub(super) fn origin(address: &str) -> String {
+    address.splitn(4, '/').take(3).collect::<Vec<_>>().join("/") + "/"
+}

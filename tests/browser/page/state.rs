@@ -1,0 +1,173 @@
+//! Reading the cluster state from the page's `data-*` attributes, and waiting for it to change.
+
+use std::time::Instant;
+
+use serde::Deserialize;
+
+use super::session::{DEADLINE, Page};
+
+/// The cluster state, as read from the page's `data-*` attributes.
+#[derive(Clone, PartialEq, Debug, Deserialize)]
+pub struct State {
+    /// `flow` or `hold`.
+    pub mode: String,
+    /// Whether the simulation is playing.
+    pub playing: bool,
+    /// The simulated time.
+    pub time_us: u64,
+    /// The number of events so far.
+    pub events: u64,
+    /// The servers, starting with `S1`.
+    pub servers: Vec<Server>,
+    /// The messages in flight, oldest first.
+    pub notes: Vec<Note>,
+    /// Each safety property and whether it holds.
+    pub properties: Vec<(String, bool)>,
+}
+
+/// The state of one server.
+#[derive(Clone, PartialEq, Debug, Deserialize)]
+pub struct Server {
+    /// The name, such as `S1`.
+    pub name: String,
+    /// `follower`, `pre-candidate`, `candidate` or `leader`.
+    pub role: String,
+    /// `up`, `crashed` or `paused`.
+    pub alive: String,
+    /// `currentTerm`.
+    pub term: u64,
+    /// `votedFor`, or empty if the server has not voted.
+    pub voted_for: String,
+    /// `commitIndex`.
+    pub commit: u64,
+    /// The log, such as `a@1 b@1`.
+    pub log: String,
+}
+
+/// A message in flight.
+#[derive(Clone, PartialEq, Debug, Deserialize)]
+pub struct Note {
+    pub id: u64,
+    /// The RPC name. Replies end in `Reply`.
+    pub kind: String,
+    pub from: String,
+    pub to: String,
+    pub term: u64,
+}
+
+/// A role that a server had at some point.
+#[derive(Clone, PartialEq, Debug, Deserialize)]
+pub struct RoleSeen {
+    pub server: String,
+    pub role: String,
+    pub term: u64,
+    /// `up`, `crashed` or `paused`.
+    pub alive: String,
+}
+
+impl State {
+    /// Returns the server with the given name.
+    pub fn server(&self, name: &str) -> &Server {
+        let found = self.servers.iter().find(|server| server.name == name);
+        found.unwrap_or_else(|| panic!("there is no {name} on the page"))
+    }
+
+    /// Returns the running servers that consider themselves leader.
+    pub fn leaders(&self) -> Vec<&Server> {
+        self.servers.iter().filter(|server| server.leads()).collect()
+    }
+
+    /// Returns the leader if there is exactly one.
+    pub fn leader(&self) -> Option<&Server> {
+        match self.leaders()[..] {
+            [leader] => Some(leader),
+            _ => None,
+        }
+    }
+
+    /// Returns whether there is one leader and all running servers have the same term and log.
+    pub fn agrees(&self) -> bool {
+        let up: Vec<&Server> = self.servers.iter().filter(|server| server.alive == "up").collect();
+        let same = |server: &&Server| (server.term, &server.log) == (up[0].term, &up[0].log);
+        self.leader().is_some() && up.iter().all(same)
+    }
+
+    /// Returns the IDs of the messages in flight.
+    pub fn note_ids(&self) -> Vec<u64> {
+        self.notes.iter().map(|note| note.id).collect()
+    }
+}
+
+impl Server {
+    /// Returns whether the server is running and considers itself leader.
+    pub fn leads(&self) -> bool {
+        self.role == "leader" && self.alive == "up"
+    }
+}
+
+impl Page {
+    /// Returns the cluster state after the next frame.
+    pub fn state(&self) -> State {
+        self.read_state(false)
+    }
+
+    /// Reads the cluster state. If `waits` is set, the script waits briefly for a change first.
+    fn read_state(&self, waits: bool) -> State {
+        let deadline = Instant::now() + DEADLINE;
+        loop {
+            // The script waits for rendering itself.
+            self.has_pending_input.set(false);
+            if let Some(state) = self.script(include_str!("../scripts/state.js"), &[waits.into()]) {
+                return state;
+            }
+            assert!(Instant::now() < deadline, "the page did not render within {DEADLINE:?}");
+        }
+    }
+
+    /// Polls the cluster state until `found` returns a value. While nothing changes, the page's
+    /// clock skips ahead.
+    ///
+    /// # Panics
+    /// Panics at the deadline.
+    pub fn wait<T>(&self, what: &str, found: impl Fn(&State) -> Option<T>) -> T {
+        let deadline = Instant::now() + DEADLINE;
+        let mut waits = false;
+        loop {
+            let state = self.read_state(waits);
+            waits = true;
+            if let Some(found) = found(&state) {
+                return found;
+            }
+            assert!(
+                Instant::now() < deadline,
+                "timed out after {DEADLINE:?} waiting for: {what}; the state is {state:#?}"
+            );
+        }
+    }
+
+    /// Polls the cluster state until a condition holds, and returns that state.
+    pub fn wait_until(&self, what: &str, holds: impl Fn(&State) -> bool) -> State {
+        self.wait(what, |state| holds(state).then(|| state.clone()))
+    }
+
+    /// Waits until there is one leader and all running servers agree with it.
+    pub fn wait_for_leader(&self) -> Server {
+        self.wait("a leader that all servers follow", |state| {
+            state.agrees().then(|| state.leader().cloned()).flatten()
+        })
+    }
+
+    /// Returns every role that the page has shown for any server, with its term.
+    pub fn role_history(&self) -> Vec<RoleSeen> {
+        self.script("return seen;", &[])
+    }
+
+    /// Returns the open lesson's slug and its current page, counting from 1.
+    pub fn lesson_position(&self) -> Option<(String, usize)> {
+        self.script(
+            "const it = document.querySelector('[data-lesson]')?.dataset;
+             return it ? [it.lesson, Number(it.page)] : null;",
+            &[],
+        )
+    }
+}

@@ -1,0 +1,97 @@
+//! The single-file build, opened from disk without a server or a network.
+
+use crate::catalog::{pattern, t};
+use crate::page::{LAPTOP, Page};
+
+#[test]
+fn starts_and_elects_a_leader() {
+    let page = Page::open_file(LAPTOP, "?seed=42&speed=5");
+    assert_eq!(page.wait_for_leader().term, 1);
+    let complaints = page.complaints();
+    assert!(complaints.is_empty(), "{complaints:#?}");
+}
+
+#[test]
+fn a_lesson_runs_in_every_language() {
+    for language in ["en", "ru", "zh"] {
+        let page = Page::open_file(LAPTOP, &format!("?lang={language}&lesson=terms"));
+        page.until("the lesson is open", |page| page.lesson_position().is_some());
+        page.press(&["PageDown"]);
+
+        page.until("the lesson leaves its first page", |page| {
+            page.press(&["PageDown"]);
+            page.lesson_position().is_some_and(|(_, at)| at != 1)
+        });
+    }
+}
+
+#[test]
+fn the_search_runs_in_its_worker() {
+    let page = Page::open_file(LAPTOP, "?seed=42&servers=5&speed=100");
+    page.press(&["x"]);
+    page.find("switch", t!("rule-current-term")).click();
+    page.click(t!("search-start"));
+    page.until("a counterexample is found", |page| {
+        let report = "return document.querySelector('.search-report')?.textContent ?? '';";
+        pattern!("search-found").is_in(&page.script::<String>(report, &[]))
+    });
+}
+
+#[test]
+fn the_presenter_window_works() {
+    let page = Page::open_file(LAPTOP, "?lesson=terms");
+    page.until("the lesson is open", |page| page.lesson_position().is_some());
+    let stage = page.window();
+    page.until("the presenter button appears", |page| page.has("button", t!("presenter-open")));
+    page.click(t!("presenter-open"));
+    page.until("there are two windows", |page| page.windows().len() == 2);
+    let presenter = page.windows().into_iter().find(|window| *window != stage);
+    page.switch_to_window(&presenter.expect("there is a second window"));
+    page.until("the presenter window is connected", |page| {
+        page.has("region", t!("presenter-notes"))
+    });
+    let before = stage_state(&page, &stage);
+    page.click(t!("lesson-step"));
+    page.until("the main window follows", |page| stage_state(page, &stage) != before);
+}
+
+/// Returns the main window's lesson position and event count.
+fn stage_state(page: &Page, stage: &str) -> (Option<(String, usize)>, String) {
+    let presenter = page.window();
+    page.switch_to_window(stage);
+    let seen = (
+        page.lesson_position(),
+        page.script("return document.querySelector('[data-events]').dataset.events;", &[]),
+    );
+    page.switch_to_window(&presenter);
+    seen
+}
+
+#[test]
+fn sharing_suggests_a_file_instead_of_a_link() {
+    let page = Page::open_file(LAPTOP, "?seed=42");
+    page.press(&["u"]);
+    page.until("saving a file is suggested", |page| page.body().contains(t!("share-from-file")));
+}
+
+#[test]
+fn the_policy_blocks_network_requests() {
+    let page = Page::open_file(LAPTOP, "?seed=42");
+    let refused: bool =
+        page.script("return fetch('https://example.invalid/').then(() => false, () => true);", &[]);
+    assert!(refused);
+    let complaints = page.complaints();
+    assert!(
+        complaints.iter().any(|complaint| complaint.contains("Content Security Policy")),
+        "{complaints:#?}"
+    );
+}
+
+#[test]
+fn a_trace_is_read_in_its_worker() {
+    let page = Page::open_file(LAPTOP, "?seed=42&speed=1000");
+    crate::share::drop_file(&page, crate::trace::TRACE);
+    // The page capitalizes the finding.
+    let finding = t!("trace-forgets-vote", server = 2, term = 1, before = 1).to_lowercase();
+    page.until("the violation is reported", |page| page.body().to_lowercase().contains(&finding));
+}

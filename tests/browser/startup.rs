@@ -1,0 +1,296 @@
+//! Startup: the loading screen, load errors and the initial cluster.
+
+use std::collections::BTreeSet;
+
+use crate::access;
+use crate::catalog::{loader_text, noscript_text, t};
+use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, Screen};
+use crate::site_copy::SiteCopy;
+
+/// Returns the placeholder cards of the loading screen.
+const PLACEHOLDERS: &str = "return [...document.querySelectorAll('#opening .sheet')]
+    .filter(sheet => sheet.checkVisibility())
+    .map(sheet => {
+        const { x, y, width, height } = sheet.getBoundingClientRect();
+        return [sheet.innerText.trim(), ...[x, y, width, height].map(Math.round)];
+    });";
+
+/// Returns the real server cards in the same form.
+const CARDS: &str = "return [...document.querySelectorAll('[data-server]')].map(sheet => {
+        const { x, y, width, height } = sheet.getBoundingClientRect();
+        return [sheet.dataset.server, ...[x, y, width, height].map(Math.round)];
+    });";
+
+/// A card's name, x, y, width and height in CSS pixels.
+type CardBox = (String, i32, i32, i32, i32);
+
+/// Opens the page with all WebAssembly blocked.
+fn without_wasm(screen: Screen, rest: &str) -> Page {
+    Page::open_prepared(screen, |page| page.block_urls(&["*.wasm"]), rest)
+}
+
+/// Waits for the loading screen to show an error, and returns the page's text.
+fn load_error(page: &Page) -> String {
+    page.until("an error is shown", |page| {
+        page.script("return !!document.querySelector('#opening [role=alert]');", &[])
+    });
+    page.complaints();
+    page.body()
+}
+
+#[test]
+fn placeholders_match_the_real_cards() {
+    for screen in [PROJECTOR, LAPTOP, PHONE] {
+        let page = without_wasm(screen, "?seed=42&speed=1000");
+        let drawn: Vec<CardBox> = page.script(PLACEHOLDERS, &[]);
+        load_error(&page);
+        page.block_urls(&[]);
+        page.reload();
+        let cards: Vec<CardBox> = page.script(CARDS, &[]);
+        assert_eq!(drawn.len(), 5, "{drawn:?}");
+        for (drawn, card) in drawn.iter().zip(&cards) {
+            assert_eq!(drawn.0, card.0);
+            let off = [drawn.1 - card.1, drawn.2 - card.2, drawn.3 - card.3, drawn.4 - card.4];
+            // On a phone, the expanded card's size depends on the narration below it.
+            let tolerance = if screen.touch { 4 } else { 1 };
+            assert!(
+                off.iter().all(|off| off.abs() <= tolerance),
+                "{screen:?}: {drawn:?}, {card:?}"
+            );
+        }
+        assert!(!page.script::<bool>("return !!document.getElementById('opening')", &[]));
+    }
+}
+
+#[test]
+fn blocked_webassembly_is_reported_in_every_language() {
+    for language in ["en", "ru", "zh"] {
+        let sentence = loader_text(language, "blocked");
+        let page = without_wasm(LAPTOP, &format!("?lang={language}"));
+        let error = load_error(&page);
+        assert!(error.contains(sentence) && error.contains("_bg.wasm"), "{error}");
+        access::check_now(&page, "without WebAssembly");
+    }
+}
+
+#[test]
+fn blocked_texts_are_reported_in_every_language() {
+    for language in ["en", "ru", "zh"] {
+        let sentence = loader_text(language, "blocked");
+        let prepare = |page: &Page| page.block_urls(&["*/texts/*"]);
+        let page = Page::open_prepared(LAPTOP, prepare, &format!("?lang={language}"));
+        let error = load_error(&page);
+        assert!(error.contains(sentence) && error.contains("texts/en.txt"), "{error}");
+        page.block_urls(&[]);
+        page.reload();
+    }
+}
+
+/// This happens when a phone switches networks.
+#[test]
+fn a_failed_request_is_retried() {
+    let prepare = |page: &Page| {
+        page.run_first(
+            "const ask = fetch, broken = new Set();
+             window.fetch = async (what, how) => {
+                 if (broken.has(String(what))) return ask(what, how);
+                 broken.add(String(what));
+                 throw new TypeError('Failed to fetch');
+             };",
+        );
+    };
+    let page = Page::open_prepared(LAPTOP, prepare, "?seed=42&speed=5");
+    page.wait_for_leader();
+}
+
+#[test]
+fn texts_from_another_version_are_rejected() {
+    let prepare = |page: &Page| {
+        page.run_first(
+            "const ask = fetch;
+             window.fetch = async (what, how) => {
+                 const answer = await ask(what, how);
+                 if (!String(what).includes('texts/')) return answer;
+                 const text = await answer.text();
+                 return new Response(text.replace(/ [0-9a-f]{16} /, ' 0123456789abcdef '));
+             };",
+        );
+    };
+    let page = Page::open_prepared(LAPTOP, prepare, "?presenter");
+    let error = load_error(&page);
+    assert!(error.contains(loader_text("en", "stale")), "{error}");
+    let help = loader_text("en", "stale_help").replace("{1}", "texts/en.txt");
+    assert!(error.contains(&help), "{error}");
+}
+
+#[test]
+fn a_blocked_script_is_reported() {
+    let prepare = |page: &Page| page.block_urls(&["*/page-*.js"]);
+    let page = Page::open_prepared(LAPTOP, prepare, "");
+    assert!(load_error(&page).contains(loader_text("en", "blocked")));
+}
+
+#[test]
+fn a_missing_file_is_reported() {
+    let prepare = |page: &Page| {
+        page.run_first(
+            "const ask = fetch;
+             window.fetch = (what) => ask(String(what).replace('_bg.wasm', '_gone.wasm'));",
+        );
+    };
+    let page = Page::open_prepared(LAPTOP, prepare, "");
+    let error = load_error(&page);
+    assert!(error.contains(loader_text("en", "missing")) && error.contains("404"), "{error}");
+    page.button(loader_text("en", "again"));
+}
+
+#[test]
+fn a_browser_without_webassembly_is_reported() {
+    let prepare = |page: &Page| {
+        page.run_first("delete window.WebAssembly;
+             window.fetched = [];
+             window.fetch = new Proxy(fetch, { apply: (it, _, how) => (fetched.push(`${how[0]}`), it(...how)) });")
+    };
+    let page = Page::open_prepared(PHONE, prepare, "");
+    assert!(load_error(&page).contains(loader_text("en", "old")));
+    let fetched: Vec<String> = page.script("return fetched;", &[]);
+    assert!(
+        !fetched.iter().any(|it| it.ends_with(".wasm")),
+        "the page fetched WebAssembly anyway: {fetched:?}"
+    );
+}
+
+/// A syntax error means that the browser is too old, so the user should not be asked to report a
+/// bug.
+#[test]
+fn a_syntax_error_is_reported_as_an_outdated_browser() {
+    let copy = SiteCopy::new("future");
+    copy.rewrite(&copy.find("page-", ".js"), |script| format!("syntax from the future;\n{script}"));
+    let page = Page::open_prepared(LAPTOP, |_| (), &format!("{}/?lang=ru", copy.name));
+    let error = load_error(&page);
+    assert!(error.contains(loader_text("ru", "old")), "{error}");
+}
+
+#[test]
+fn a_startup_error_is_reported_with_its_message() {
+    let prepare = |page: &Page| {
+        page.run_first(
+            "WebAssembly.instantiateStreaming = async () => { throw new Error('simulated failure'); };",
+        );
+    };
+    let page = Page::open_prepared(LAPTOP, prepare, "");
+    let error = load_error(&page);
+    assert!(error.contains(loader_text("en", "broken")), "{error}");
+    assert!(error.contains("simulated failure"), "{error}");
+}
+
+#[test]
+fn without_javascript_the_page_says_that_it_is_required() {
+    let page = Page::open_prepared(LAPTOP, Page::disable_javascript, "");
+    let body = page.body();
+    for tag in ["en", "ru", "zh-Hans"] {
+        assert!(body.contains(noscript_text(tag)), "{body}");
+    }
+    assert_eq!(page.script::<Vec<CardBox>>(PLACEHOLDERS, &[]).len(), 5);
+    // Discard the errors about aborted script preloads.
+    page.complaints();
+}
+
+#[test]
+fn placeholders_only_appear_where_the_cluster_will() {
+    for (query, cards, header) in [
+        ("?embed", 5, false),
+        ("?presenter=nobody", 0, false),
+        ("?props", 0, false),
+        ("?servers=3", 0, true),
+        ("", 5, true),
+    ] {
+        let page = without_wasm(PROJECTOR, query);
+        let drawn: Vec<CardBox> = page.script(PLACEHOLDERS, &[]);
+        assert_eq!(drawn.len(), cards, "{query}: {drawn:?}");
+        let has_header: bool =
+            page.script("return document.querySelector('#opening header').checkVisibility();", &[]);
+        assert_eq!(has_header, header, "{query}");
+        load_error(&page);
+    }
+}
+
+#[test]
+fn the_first_paint_uses_the_selected_theme() {
+    for (theme, color) in [("light", "rgb(239, 232, 218)"), ("dark", "rgb(27, 26, 24)")] {
+        let page = without_wasm(LAPTOP, &format!("?theme={theme}"));
+        let background: String =
+            page.script("return getComputedStyle(document.body).backgroundColor;", &[]);
+        assert_eq!(background, color);
+        load_error(&page);
+        access::check_now(&page, theme);
+    }
+}
+
+#[test]
+fn logs_no_warnings_and_makes_no_cross_origin_requests() {
+    let page = Page::open("");
+    page.wait_until("the first election", |state| state.servers.iter().any(|s| s.term > 0));
+    let complaints = page.complaints();
+    assert!(complaints.is_empty(), "{complaints:#?}");
+}
+
+/// The app state's tests check the delay in simulated time, and `cargo xtask bench page` measures
+/// it in real time.
+#[test]
+fn a_first_leader_is_elected_without_a_click() {
+    let page = Page::open("");
+    assert_eq!(page.wait_for_leader().term, 1);
+}
+
+#[test]
+fn the_default_language_is_english() {
+    let page = Page::open("");
+    page.state();
+    assert_eq!(page.script::<String>("return document.documentElement.lang", &[]), "en");
+}
+
+#[test]
+fn the_url_configures_the_cluster() {
+    let page = Page::open("seed=7&servers=3&speed=1000");
+    assert_eq!(page.state().servers.len(), 3);
+    assert_eq!(page.find("status", t!("speed-label")).text(), "1 : 1000");
+}
+
+#[test]
+fn invalid_url_parameters_are_ignored() {
+    let page = Page::open("seed=nobody&servers=77&speed=-1&seed=%F0%9F&x");
+    assert_eq!(page.state().servers.len(), 5);
+    page.wait_until("an election", |state| state.servers.iter().any(|s| s.term > 0));
+}
+
+#[test]
+fn the_same_seed_gives_the_same_run() {
+    let first_elections = || {
+        let page = Page::open("seed=7&speed=5");
+        page.wait_for_leader();
+        let seen = page.role_history().into_iter().filter(|seen| seen.role != "follower");
+        seen.map(|seen| (seen.server, seen.role, seen.term)).collect::<BTreeSet<_>>()
+    };
+    assert_eq!(first_elections(), first_elections());
+}
+
+#[test]
+fn every_safety_property_is_shown() {
+    let page = Page::open("seed=42&speed=5");
+    page.wait_for_leader();
+    let properties = page.state().properties;
+    let names: Vec<&str> = properties.iter().map(|(name, _)| name.as_str()).collect();
+    assert_eq!(
+        names,
+        [
+            "election-safety",
+            "leader-append-only",
+            "log-matching",
+            "leader-completeness",
+            "state-machine-safety",
+            "linearizability"
+        ]
+    );
+    assert!(properties.iter().all(|(_, holds)| *holds), "{properties:?}");
+}

@@ -1,0 +1,267 @@
+//! The timeline: seeking, zooming, jumping and bookmarks.
+
+use crate::catalog::{pattern, t};
+use crate::page::{PHONE, PROJECTOR, Page, State};
+
+/// Returns the slider's position as a screen reader announces it.
+fn value_text(page: &Page) -> String {
+    page.script("return document.querySelector('[role=slider]').ariaValueText;", &[])
+}
+
+/// Returns the coordinates of a point at the given fraction of the timeline's width.
+fn on_strip(page: &Page, share: f64) -> (f64, f64) {
+    page.script(
+        "const at = document.querySelector('[role=slider]').getBoundingClientRect();
+         return [at.left + at.width * arguments[0], at.bottom - 24];",
+        &[share.into()],
+    )
+}
+
+fn click_strip(page: &Page, share: f64) {
+    let (x, y) = on_strip(page, share);
+    page.click_at(x, y);
+}
+
+/// Runs through an election, a commit, a crash and a second election, then pauses.
+fn eventful(page: &Page) -> State {
+    let leader = page.wait_for_leader().name;
+    page.press(&["r"]);
+    page.wait_until("the entry is committed", |state| state.servers.iter().all(|s| s.commit == 1));
+    page.press(&["c"]);
+    let won = page.wait_until("another server is leader", |state| {
+        state.leader().is_some_and(|server| server.name != leader && server.term > 1)
+    });
+    page.wait_until("an event follows the election", |state| state.events > won.events);
+    page.press(&["Space"]);
+    page.state()
+}
+
+#[test]
+fn the_slider_seeks_by_keyboard() {
+    let page = Page::open("seed=42&speed=5");
+    let end = eventful(&page).events;
+    let slider = page.find("slider", t!("tape-time"));
+    slider.focus();
+    let at = |keys: &[&str]| {
+        page.press(keys);
+        page.state().events
+    };
+    assert_eq!(at(&["ArrowLeft"]), end - 1);
+    assert_eq!(at(&["ArrowLeft", "ArrowLeft"]), end - 3);
+    assert_eq!(at(&["ArrowRight"]), end - 2);
+    assert!(
+        ["yes", "no"].iter().any(|leads| pattern!(
+            "tape-now",
+            leads = leads,
+            place = end - 2,
+            all = end
+        )
+        .matches(&value_text(&page))),
+        "{}",
+        value_text(&page)
+    );
+    assert_eq!(at(&["Home"]), 0);
+    assert!(page.state().servers.iter().all(|server| server.term == 0));
+    assert_eq!(at(&["PageUp"]), 0);
+    assert_eq!(at(&["End"]), end);
+    assert!(at(&["PageUp"]) < end);
+    assert_eq!(at(&["End"]), end);
+    page.press(&["Space"]);
+    page.wait_until("playback is running", |state| state.playing && state.events > end);
+}
+
+#[test]
+fn clicking_the_timeline_seeks() {
+    for screen in [PROJECTOR, PHONE] {
+        let page = Page::open_on(screen, "seed=42&speed=5");
+        let end = eventful(&page).events;
+        click_strip(&page, 0.01);
+        page.wait_until("the run is at its start", |state| state.events == 0);
+        click_strip(&page, 0.4);
+        page.wait_until("the run is in the middle", |state| (1..end).contains(&state.events));
+        assert!(!page.state().playing);
+    }
+}
+
+#[test]
+fn the_timeline_keeps_its_width_while_seeking() {
+    let page = Page::open("seed=42&speed=5");
+    page.wait_for_leader();
+    let right_end = on_strip(&page, 1.0);
+    click_strip(&page, 0.01);
+    page.find("button", t!("tape-live"));
+    assert_eq!(on_strip(&page, 1.0), right_end);
+}
+
+#[test]
+fn the_narration_updates_when_dragging_stops() {
+    let page = Page::open("seed=42&speed=5");
+    eventful(&page);
+    assert!(!page.narration().contains(t!("why-empty")));
+    page.drag(on_strip(&page, 0.9), on_strip(&page, 0.01));
+    page.wait_until("the run is at its start", |state| state.events == 0);
+    page.until("the narration is empty", |page| page.narration().contains(t!("why-empty")));
+}
+
+#[test]
+fn timers_update_when_dragging_stops() {
+    let page = Page::open("seed=42&speed=5");
+    let timers = |page: &Page| -> Vec<String> {
+        page.script(
+            "return [...document.querySelectorAll('.sheet-left')].map((it) => it.textContent);",
+            &[],
+        )
+    };
+    eventful(&page);
+    click_strip(&page, 0.01);
+    let at_the_start = timers(&page);
+    click_strip(&page, 0.4);
+    assert_ne!(timers(&page), at_the_start);
+    page.drag(on_strip(&page, 0.4), on_strip(&page, 0.01));
+    page.until("the timers show their initial values", |page| timers(page) == at_the_start);
+}
+
+#[test]
+fn a_marker_seeks_to_just_after_its_event() {
+    let page = Page::open("seed=42&speed=5");
+    let end = eventful(&page);
+    let marks = page.whole().find("toolbar", t!("tape-marks")).buttons();
+    let crash_of = |name: &str| {
+        marks.iter().find(|mark| mark.label().contains(t!("mark-crashed", server = name)))
+    };
+    let crashed = end.servers.iter().find(|server| server.alive == "crashed");
+    let name = crashed.expect("a server has crashed").name.clone();
+    let crash = crash_of(&name).unwrap_or_else(|| panic!("no crash among {} markers", marks.len()));
+    crash.click();
+    let state = page.state();
+    assert!(state.events < end.events);
+    assert_eq!(state.server(&name).alive, "crashed");
+    page.press(&["ArrowLeft"]);
+    assert_eq!(page.state().server(&name).alive, "up", "just before the crash");
+
+    // The markers can also be reached by keyboard.
+    let marks = page.whole().find("toolbar", t!("tape-marks")).buttons();
+    marks[0].focus();
+    page.press(&["ArrowRight"]);
+    page.wait_for_focus(&marks[1].label());
+    page.press(&["Enter"]);
+    assert!(page.state().events > 0);
+}
+
+#[test]
+fn zooms_from_ten_milliseconds_to_the_whole_run() {
+    let page = Page::open("seed=42&speed=5");
+    eventful(&page);
+    page.click(t!("tape-more"));
+    assert!(!page.button(t!("tape-whole-run")).is_enabled());
+    page.click(t!("tape-last-second"));
+    assert!(
+        page.button(t!("tape-whole-run")).is_enabled()
+            || !page.button(t!("tape-zoom-out")).is_enabled()
+    );
+    while page.button(t!("tape-zoom-in")).is_enabled() {
+        page.click(t!("tape-zoom-in"));
+    }
+    let times: String =
+        page.script("return document.querySelector('.tape-tick:last-of-type').innerText;", &[]);
+    assert!(times.is_empty() || pattern!("number-seconds").matches(&times), "{times}");
+    assert_eq!(page.button(t!("tape-zoom-in")).description(), t!("tape-closest"));
+    page.click(t!("tape-whole-run"));
+    assert_eq!(page.button(t!("tape-whole-run")).description(), t!("tape-widest"));
+}
+
+#[test]
+fn jumps_lead_to_elections_commits_and_events_of_a_server() {
+    let page = Page::open("seed=42&speed=5");
+    let end = eventful(&page).events;
+    page.click(t!("tape-more"));
+    page.click(t!("jump-previous", what = t!("jump-election")));
+    let elected = page.state();
+    assert!(elected.events <= end);
+    page.press(&["["]);
+    let campaigned = page.state();
+    assert!(campaigned.events < elected.events);
+    page.press(&["]"]);
+    assert_eq!(page.state().events, elected.events);
+
+    let commit = t!("jump-commit");
+    let previous_commit = t!("jump-previous", what = commit);
+    page.find("combobox", t!("jump-what")).choose(commit);
+    page.click(previous_commit);
+    let state = page.state();
+    assert!(state.events < campaigned.events);
+    assert_eq!(state.servers.iter().filter(|server| server.commit == 1).count(), 1);
+    assert!(!page.button(previous_commit).is_enabled());
+    assert_eq!(
+        page.button(previous_commit).description(),
+        t!("jump-nothing-before", what = commit)
+    );
+    page.click(t!("tape-live"));
+    assert_eq!(page.state().events, end);
+    assert!(!page.has("button", t!("tape-live")));
+}
+
+#[test]
+fn a_bookmark_can_be_named_found_and_removed() {
+    let page = Page::open("seed=42&speed=5");
+    let end = eventful(&page).events;
+    page.press(&["ArrowLeft", "ArrowLeft", "b"]);
+    page.wait_for_focus(t!("bookmark-name")).type_in("before the end");
+    page.press(&["Enter"]);
+    page.button(t!("bookmark-go", name = "before the end"));
+    page.press(&["Escape"]);
+
+    page.click(t!("tape-live"));
+    assert_eq!(page.state().events, end);
+    page.click(t!("tape-more"));
+    page.click(t!("bookmark-button"));
+    page.click(t!("bookmark-go", name = "before the end"));
+    assert_eq!(page.state().events, end - 2);
+    let field = page.whole().find_all("textbox", "").into_iter();
+    let mut field = field.filter(|field| pattern!("bookmark-rename").matches(&field.label()));
+    let field = field.next_back().expect("the bookmark has a field");
+    field.clear();
+    field.type_in("the split");
+    page.press(&["Enter"]);
+    page.click(t!("bookmark-remove", name = "the split"));
+    assert!(!page.has("button", t!("bookmark-go", name = "the split")));
+}
+
+#[test]
+fn bookmark_changes_can_be_undone() {
+    let page = Page::open("seed=42&speed=5");
+    let end = eventful(&page);
+    page.press(&["b"]);
+    page.wait_for_focus(t!("bookmark-name")).type_in("the end");
+    page.press(&["Enter"]);
+    let is_listed = || page.has("button", t!("bookmark-go", name = "the end"));
+    let after = |keys: &[&str]| {
+        page.press_together(keys);
+        assert_eq!(page.state(), end, "the cluster must not change");
+        (is_listed(), page.status())
+    };
+    assert!(is_listed());
+    let added = t!("did-bookmarked", name = "the end");
+    let removed = t!("did-unmarked", name = "the end");
+    assert_eq!(after(&["Control", "z"]), (false, t!("notice-took-back", what = added).into()));
+    assert_eq!(
+        after(&["Control", "Shift", "z"]),
+        (true, t!("notice-did-again", what = added).into())
+    );
+    page.click(t!("bookmark-remove", name = "the end"));
+    assert!(!is_listed());
+    assert_eq!(after(&["Control", "z"]), (true, t!("notice-took-back", what = removed).into()));
+}
+
+#[test]
+fn the_timeline_leaves_room_for_the_stage() {
+    for (screen, max_height) in [(PROJECTOR, 72.5), (PHONE, 56.5)] {
+        let page = Page::open_on(screen, "seed=42&speed=5");
+        eventful(&page);
+        let height: f64 = page
+            .script("return document.querySelector('.tape').getBoundingClientRect().height;", &[]);
+        assert!(height <= max_height, "{height} on {screen:?}");
+        let cut: Vec<String> = page.script(include_str!("scripts/tape.js"), &[]);
+        assert!(cut.is_empty(), "on {screen:?}: {cut:#?}");
+    }
+}
