@@ -1,0 +1,104 @@
+//! Measures input latency with the CPU throttled 4×: scrubbing the timeline and opening the
+//! printable props.
+
+use cluster::history::Run;
+use cluster::{Mode, Settings};
+use serde_json::{Value, json};
+use share::{Saved, Shown, View, link};
+
+use crate::driver::{Browser, setting};
+use crate::{open, page, print, print_at_most, quantile, slow_down, wait_for};
+
+/// The CPU throttling factor.
+const SLOWNESS: u32 = 4;
+
+/// The length of the run, and the number of frames that scrubbing through it takes.
+const MOMENTS: u64 = 10_000;
+const FRAMES: u32 = 300;
+
+/// The target for the slowest frame, in milliseconds.
+const MAX_FRAME_MS: f64 = 50.0;
+
+/// Drags the timeline from the end of the run to its start and back, and stores the frame times in
+/// `window.gaps`.
+const SCRUB: &str = "
+    const [frames] = arguments;
+    window.gaps = null;
+    const strip = document.querySelector('.tape-strip');
+    const { left, width, top } = strip.getBoundingClientRect();
+    const touch = (kind, share) => strip.dispatchEvent(new PointerEvent(kind, {
+        pointerId: 1, isPrimary: true, bubbles: true, clientX: left + share * (width - 1), clientY: top + 2,
+    }));
+    const gaps = [];
+    let last = null;
+    touch('pointerdown', 1);
+    const frame = at => {
+        if (last !== null) gaps.push(at - last);
+        last = at;
+        if (gaps.length === frames) { touch('pointerup', 0); window.gaps = gaps; return; }
+        touch('pointermove', Math.abs(1 - 2 * gaps.length / frames));
+        requestAnimationFrame(frame);
+    };
+    requestAnimationFrame(frame);
+    return null;
+";
+
+/// Opens the props and stores the milliseconds until the first page and all pages are drawn in
+/// `window.drawn`.
+const PRINT: &str = "
+    window.drawn = null;
+    const pages = () => document.querySelectorAll('.props-page:has(.props-piece)').length;
+    const painted = () => new Promise(go => requestAnimationFrame(() => setTimeout(go)));
+    const start = performance.now();
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'p', bubbles: true }));
+    (async () => {
+        while (!pages()) await painted();
+        await painted();
+        const first = performance.now() - start;
+        while (pages() < 29) await painted();
+        await painted();
+        window.drawn = [first, performance.now() - start];
+    })();
+    return null;
+";
+
+/// Runs both measurements.
+pub fn measure(browser: &Browser) {
+    let fragment = link::to_fragment(&run()).expect("a run without actions fits in a link");
+    open(browser, &format!("{}{fragment}", setting("RAFT_WORKSHOP_URL")));
+    let has_leader = "return document.querySelector('[data-role=leader]') && true";
+    wait_for::<bool>(browser, "the run", has_leader);
+    // The timeline is in the deferred module. Its first render counts as loading, not scrubbing.
+    wait_for::<bool>(
+        browser,
+        "the timeline",
+        "return document.querySelector('.tape-strip') && true",
+    );
+    browser.script::<()>("await new Promise((go) => requestIdleCallback(go));", &[]);
+    slow_down(browser, SLOWNESS);
+    browser.script::<Value>(SCRUB, &[json!(FRAMES)]);
+    let mut gaps: Vec<f64> = wait_for(browser, "the end of scrubbing", "return window.gaps");
+    print("scrubbing, frame, median ms", quantile(&mut gaps, 0.5));
+    print("scrubbing, frame, 95th percentile ms", quantile(&mut gaps, 0.95));
+    // Browsers deliberately add about 0.1 ms of jitter to their clocks.
+    print_at_most("scrubbing, frame, worst ms", quantile(&mut gaps, 1.0).round(), MAX_FRAME_MS);
+
+    slow_down(browser, 1);
+    open(browser, &page("seed=7"));
+    wait_for::<bool>(browser, "a leader", has_leader);
+    slow_down(browser, SLOWNESS);
+    browser.script::<Value>(PRINT, &[]);
+    let (first, all): (f64, f64) = wait_for(browser, "the props", "return window.drawn");
+    print("props, first page drawn, ms", first);
+    print("props, all pages drawn, ms", all);
+    slow_down(browser, 1);
+}
+
+/// Returns a run without user actions, positioned at its end.
+fn run() -> Saved {
+    let run =
+        Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: MOMENTS };
+    let end = run.play(|_, _| ()).expect("a run without actions is valid");
+    let shown = Shown { place: MOMENTS, at: end.now(), mode: Mode::Flow, view: View::Table };
+    Saved { run, shown, bookmarks: Vec::new(), name: None }
+}

@@ -1,0 +1,87 @@
+//! Makes the built page installable and usable offline by adding a web app manifest, icons and a
+//! service worker.
+
+use std::{fs, path::Path};
+
+use anyhow::{Context, Result};
+use sha2::{Digest, Sha256};
+
+use super::files::files_in;
+use crate::project;
+
+/// The directory with the manifest, the icons and the service worker's template.
+const FOLDER: &str = "static/install";
+
+/// The service worker, which caches all other files.
+const WORKER: &str = "service-worker.js";
+
+/// Adds the manifest, the icons and the service worker to the built page.
+///
+/// # Errors
+/// Fails if a file cannot be read or written.
+pub fn add(dist: &Path) -> Result<()> {
+    let source = project::root().join(FOLDER);
+    for name in files_in(&source)? {
+        fs::copy(source.join(&name), dist.join(&name)).with_context(|| name.clone())?;
+    }
+    let index = dist.join("index.html");
+    let html = fs::read_to_string(&index)?;
+    let link = "<link rel=\"manifest\" href=\"manifest.webmanifest\"></head>";
+    fs::write(&index, html.replacen("</head>", link, 1))?;
+
+    let files: Vec<String> = files_in(dist)?.into_iter().filter(|name| name != WORKER).collect();
+    let mut hashes = Vec::new();
+    for name in &files {
+        hashes.push(hex(&Sha256::digest(fs::read(dist.join(name))?)));
+    }
+    let worker = fs::read_to_string(source.join(WORKER))?;
+    fs::write(dist.join(WORKER), with_list(&worker, &files, &hashes)?)?;
+    Ok(())
+}
+
+/// Fills in the service worker's file list and a version derived from it.
+fn with_list(worker: &str, files: &[String], hashes: &[String]) -> Result<String> {
+    // File names and hashes are plain ASCII, so their `Debug` form is valid JavaScript.
+    let list: Vec<String> =
+        files.iter().zip(hashes).map(|(name, hash)| format!("{name:?}: {hash:?}")).collect();
+    let list = list.join(", ");
+    let version = hex(&Sha256::digest(&list));
+    let mut text = worker.to_owned();
+    for (placeholder, filled) in [
+        ("const FILES = {};", format!("const FILES = {{ {list} }};")),
+        ("const VERSION = \"\";", format!("const VERSION = {:?};", &version[..16])),
+    ] {
+        if !text.contains(placeholder) {
+            anyhow::bail!("{FOLDER}/{WORKER} does not contain `{placeholder}`");
+        }
+        text = text.replacen(placeholder, &filled, 1);
+    }
+    Ok(text)
+}
+
+fn hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_version_changes_with_file_contents() {
+        let worker = fs::read_to_string(project::root().join(FOLDER).join(WORKER));
+        let worker = worker.expect("the template exists");
+        let files = ["a.js".to_owned()];
+        let one = with_list(&worker, &files, &["12".to_owned()]).expect("the template is valid");
+        let two = with_list(&worker, &files, &["34".to_owned()]).expect("the template is valid");
+        assert!(one.contains("const FILES = { \"a.js\": \"12\" };"), "{one}");
+        let version =
+            |text: &str| text.lines().find(|line| line.contains("VERSION =")).map(str::to_owned);
+        assert_ne!(version(&one), version(&two));
+    }
+
+    #[test]
+    fn a_template_without_placeholders_is_rejected() {
+        with_list("", &[], &[]).expect_err("the placeholders are missing");
+    }
+}

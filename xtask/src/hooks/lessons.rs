@@ -1,0 +1,67 @@
+//! `cargo xtask lessons`: packs the lessons into one file per language, and the lab's example
+//! traces into another.
+
+use std::{collections::BTreeMap, fs};
+
+use anyhow::{Context, Result, bail};
+use lesson::{Catalog, Lesson, read};
+use text::Language;
+
+use crate::project;
+
+/// Writes the packed files to Trunk's staging directory, or to `dist/` when run by hand.
+///
+/// # Errors
+/// Fails if it is given an argument or a lesson is invalid. The error names the file and line.
+pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
+    if let Some(argument) = arguments.next()? {
+        return Err(argument.unexpected().into());
+    }
+    let folder = project::page_dir().join("lessons");
+    fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
+    let english = lessons_in("en")?;
+    for lang in Language::ALL.map(Language::code) {
+        // A lesson without a translation falls back to English.
+        let mut lessons = english.clone();
+        lessons.extend(lessons_in(lang)?);
+        let packed = Catalog::new(lessons.into_values()).pack();
+        fs::write(folder.join(lang).with_extension("txt"), packed)?;
+    }
+    fs::write(project::page_dir().join("traces.txt"), traces()?).context("cannot write traces.txt")
+}
+
+/// Concatenates the lab's traces. Each one is preceded by its name and followed by a blank line.
+fn traces() -> Result<String> {
+    let folder = project::root().join("examples/lab/traces");
+    let entries = fs::read_dir(&folder).with_context(|| folder.display().to_string())?;
+    let mut paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
+    paths.sort_unstable();
+    let mut traces = String::new();
+    for path in paths {
+        let name = path.file_stem().unwrap_or_default().to_string_lossy();
+        traces += &format!("{name}\n{}\n\n", fs::read_to_string(&path)?.trim_end());
+    }
+    Ok(traces)
+}
+
+/// Parses all lessons of a language and returns them by slug.
+fn lessons_in(lang: &str) -> Result<BTreeMap<String, Lesson>> {
+    let mut lessons = BTreeMap::new();
+    let folder = project::root().join("static/lessons").join(lang);
+    let Ok(entries) = fs::read_dir(&folder) else {
+        return Ok(lessons);
+    };
+    for entry in entries {
+        let path = entry?.path();
+        if path.extension().is_none_or(|extension| extension != "md") {
+            continue;
+        }
+        let slug = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+        let text = fs::read_to_string(&path)?;
+        match read(&slug, &text) {
+            Ok(lesson) => lessons.insert(slug, lesson),
+            Err(error) => bail!("{}:{error}", path.display()),
+        };
+    }
+    Ok(lessons)
+}

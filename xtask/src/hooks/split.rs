@@ -1,0 +1,112 @@
+//! `cargo xtask split`: moves the code that the first paint does not need into a second WebAssembly
+//! file.
+//!
+//! Trunk cannot do this itself. It runs `wasm-bindgen` on the whole module, while the splitter
+//! needs the linker's output from before that step. For a release, this hook therefore runs both
+//! tools again and replaces Trunk's output. The split point is in `src/main.rs`.
+
+use std::{env, fs, path::Path};
+
+use anyhow::{Context, Result};
+
+use crate::{
+    project, shell,
+    tools::{self, Need, toolbox::Toolbox},
+};
+
+/// The script that fetches the deferred module. It is inlined into the `wasm-bindgen` glue code.
+const LOADER: &str = "static/deferred.js";
+
+/// The loader's placeholder for the deferred module's file name, which contains a hash.
+const DEFERRED_FILE: &str = "page_deferred.wasm";
+
+/// The import through which the glue code expects to get the loader.
+const LOADER_MODULE: &str = "from \"./__wasm_split.js\"";
+
+const NEEDS: &[Need] = &[
+    Need::Tool(&tools::WASM_SPLIT),
+    Need::Tool(&tools::WASM_BINDGEN),
+    Need::Tool(&tools::WASM_OPT),
+];
+
+/// The WebAssembly features that rustc uses. The splitter does not record them in the deferred
+/// module, so `wasm-opt` needs them as flags.
+const FEATURES: [&str; 6] = [
+    "--enable-bulk-memory",
+    "--enable-multivalue",
+    "--enable-mutable-globals",
+    "--enable-nontrapping-float-to-int",
+    "--enable-reference-types",
+    "--enable-sign-ext",
+];
+
+/// Splits the release module that Trunk is building. Does nothing for a debug build.
+///
+/// # Errors
+/// Fails if it is given an argument, a tool cannot be installed, or the build output is not as
+/// expected.
+pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
+    if let Some(argument) = arguments.next()? {
+        return Err(argument.unexpected().into());
+    }
+    if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile != "release") {
+        return Ok(());
+    }
+    let toolbox = Toolbox::with(NEEDS)?;
+    let page = project::page_dir();
+    let name = module_name(&page)?;
+    // The directory is the Cargo profile that `index.html` selects, and the file is the binary.
+    let module = project::target_dir().join(tools::WASM_TARGET).join("page/page.wasm");
+    let parts = project::target_dir().join("split");
+
+    let mut split = toolbox.command("wasm-split-cli");
+    shell::run(split.arg(module).arg(&parts).args(["--out-name", "page"]))?;
+    let mut bindgen = toolbox.command("wasm-bindgen");
+    bindgen.args(["--target", "web", "--no-typescript", "--out-name", "page"]);
+    // The two modules share memory and functions through these exports.
+    bindgen.arg("--keep-lld-exports");
+    shell::run(bindgen.arg("--out-dir").arg(&parts).arg(parts.join("page.wasm")))?;
+
+    let script =
+        fs::read_to_string(parts.join("page.js")).context("cannot read wasm-bindgen's page.js")?;
+    let loader = fs::read_to_string(project::root().join(LOADER)).context(LOADER)?;
+    let loader = loader.replace(DEFERRED_FILE, &format!("{name}_deferred.wasm"));
+    fs::write(page.join(format!("{name}.js")), with_loader(&script, &loader)?)?;
+    for (part, file) in [("page_bg", "bg"), ("split_deferred", "deferred")] {
+        let mut optimize = toolbox.command("wasm-opt");
+        optimize.arg("-Oz").args(FEATURES).arg(parts.join(part).with_extension("wasm"));
+        shell::run(optimize.arg("-o").arg(page.join(format!("{name}_{file}.wasm"))))?;
+    }
+    Ok(())
+}
+
+/// Returns the hashed name that Trunk gave the module, such as `page-84c810752949292a`.
+fn module_name(page: &Path) -> Result<String> {
+    let names = fs::read_dir(page)?.filter_map(|entry| entry.ok()?.file_name().into_string().ok());
+    let mut modules = names.filter_map(|name| {
+        name.strip_suffix("_bg.wasm").filter(|name| name.starts_with("page-")).map(str::to_owned)
+    });
+    modules.next().with_context(|| format!("no page-*_bg.wasm file in {}", page.display()))
+}
+
+/// Replaces the import of the loader with the loader's source, which saves one request.
+fn with_loader(script: &str, loader: &str) -> Result<String> {
+    let import = script.lines().find(|line| line.contains(LOADER_MODULE));
+    let import = import.context("page.js does not import the deferred module")?;
+    let name = import.strip_prefix("import * as ").and_then(|rest| rest.split(' ').next());
+    let name = name.with_context(|| format!("unexpected import statement `{import}`"))?;
+    Ok(script.replacen(import, &format!("const {name} = {};", loader.trim_end()), 1))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_loader_replaces_its_import() {
+        let script = "import * as import1 from \"./__wasm_split.js\"\nlet wasm;\nuse(import1);\n";
+        let filled = with_loader(script, "{ load() {} }\n").expect("the script has the import");
+        assert_eq!(filled, "const import1 = { load() {} };\nlet wasm;\nuse(import1);\n");
+        with_loader("let wasm;", "{}").expect_err("the script has no import");
+    }
+}

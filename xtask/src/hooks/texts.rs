@@ -1,0 +1,53 @@
+//! `cargo xtask texts`: compiles each language's catalog into two lookup tables, one for the first
+//! paint and one that is loaded later.
+
+use std::fs;
+
+use anyhow::{Context, Result, anyhow, bail};
+use text::{Language, TextError};
+
+use crate::project;
+
+/// Writes the tables to `texts/` in Trunk's staging directory, or in `dist/` when run by hand.
+///
+/// # Errors
+/// Fails if it is given an argument or a catalog is invalid.
+pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
+    if let Some(argument) = arguments.next()? {
+        return Err(argument.unexpected().into());
+    }
+    let folder = project::page_dir().join("texts");
+    fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
+    for language in Language::ALL {
+        let lang = language.code();
+        let tables = text::tables(lang, &read_catalog(lang)?)
+            .map_err(|error| anyhow!("static/texts/{lang}: {error}"))?;
+        for (name, table) in [lang.to_owned(), format!("{lang}-later")].iter().zip(tables) {
+            fs::write(folder.join(name).with_extension("txt"), table)?;
+        }
+    }
+    Ok(())
+}
+
+/// Concatenates a language's Fluent files. Each file is parsed alone first, so that a syntax error
+/// names the right file and line.
+fn read_catalog(lang: &str) -> Result<String> {
+    let folder = project::root().join("static/texts").join(lang);
+    let mut catalog = String::new();
+    for file in
+        fs::read_dir(&folder).with_context(|| format!("cannot list {}", folder.display()))?
+    {
+        let path = file?.path();
+        if path.extension() != Some("ftl".as_ref()) {
+            continue;
+        }
+        let source =
+            fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
+        if let Err(error @ TextError::Syntax { .. }) = text::tables(lang, &source) {
+            bail!("{}: {error}", path.display());
+        }
+        catalog += &source;
+        catalog.push('\n');
+    }
+    Ok(catalog)
+}

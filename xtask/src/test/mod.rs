@@ -1,0 +1,535 @@
+//! `cargo xtask test`: all checks and tests, exactly as CI runs them.
+
+mod background;
+mod tally;
+
+use std::{
+    collections::BTreeMap,
+    ffi::OsString,
+    fs,
+    path::Path,
+    process::Command,
+    thread,
+    time::{Duration, Instant},
+};
+
+use anyhow::{Context, Result, anyhow, bail};
+
+use self::{background::Background, tally::TestTally};
+use crate::{
+    browser::{
+        chromedriver::{self, Driver},
+        server::StaticServer,
+    },
+    dist::{self, budget},
+    project, shell,
+    tools::{self, Need, toolbox::Toolbox, trunk},
+};
+
+/// A named step and its prerequisites.
+struct TestStep {
+    name: &'static str,
+    about: &'static str,
+    /// A step that must run first because this one uses its output.
+    depends_on: Option<&'static str>,
+    needs: &'static [&'static [Need]],
+    run: fn(&mut Session) -> Result<()>,
+}
+
+/// All steps, ordered so that the quickest feedback comes first.
+const STEPS: &[TestStep] = &[
+    TestStep {
+        name: "fmt",
+        about: "check formatting",
+        depends_on: None,
+        needs: &[&[Need::Component(&tools::RUSTFMT)]],
+        run: fmt,
+    },
+    TestStep {
+        name: "clippy",
+        about: "lint the native targets",
+        depends_on: None,
+        needs: &[LINTER],
+        run: clippy,
+    },
+    TestStep {
+        name: "clippy-wasm",
+        about: "lint the WebAssembly targets",
+        depends_on: None,
+        needs: &[LINTER, WASM],
+        run: clippy_wasm,
+    },
+    TestStep {
+        name: "docs",
+        about: "build the API docs, denying warnings",
+        depends_on: None,
+        needs: &[],
+        run: docs,
+    },
+    TestStep {
+        name: NATIVE,
+        about: "run the unit, integration and doc tests",
+        depends_on: None,
+        needs: &[&[
+            Need::System(&tools::NATS),
+            Need::System(&tools::CURL),
+            Need::System(&tools::OPENSSL),
+        ]],
+        run: native,
+    },
+    TestStep {
+        name: "wasm",
+        about: "run the WebAssembly tests in a browser",
+        depends_on: None,
+        needs: &[WASM, &[Need::Tool(&tools::WASM_BINDGEN)], BROWSER],
+        run: wasm,
+    },
+    TestStep {
+        name: DIST,
+        about: "build the release page and check its download budget",
+        depends_on: None,
+        needs: &[trunk::NEEDS_RELEASE],
+        run: release,
+    },
+    TestStep {
+        name: "browser",
+        about: "test the release page in a browser",
+        depends_on: Some(DIST),
+        needs: &[
+            BROWSER,
+            &[
+                Need::Tool(&tools::AXE),
+                Need::System(&tools::NATS),
+                Need::System(&tools::CURL),
+                Need::System(&tools::OPENSSL),
+                Need::Unpacked(&tools::NGINX),
+                Need::Unpacked(&tools::CADDY),
+                Need::Font(&tools::CHINESE_FONT),
+            ],
+        ],
+        run: browser,
+    },
+];
+
+const LINTER: &[Need] = &[Need::Component(&tools::CLIPPY)];
+const WASM: &[Need] = &[Need::Target(tools::WASM_TARGET)];
+const BROWSER: &[Need] = &[Need::System(&tools::BROWSER)];
+
+/// The first step that runs in parallel with the page's build and browser tests.
+const NATIVE: &str = "native";
+
+/// The step that builds the page.
+const DIST: &str = "dist";
+
+/// The option that rewrites snapshots and golden files.
+const UPDATE: &str = "--update";
+
+/// The steps that [`UPDATE`] runs if none are named. No other step has snapshots.
+const SNAPSHOT_STEPS: [&str; 2] = [NATIVE, "browser"];
+
+/// The package whose determinism tests also run in WebAssembly. The page's own WebAssembly tests
+/// count re-renders.
+const WASM_TESTED: &str = "cluster";
+
+/// The page's package.
+const PACKAGE: &str = "raft-workshop";
+
+/// The binary that hosts rooms.
+const HOST: &str = "raft-workshop";
+
+/// Debian's path of Chromium's headless shell, which most browser tests use if it is installed.
+const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
+
+/// The API docs are for contributors and include private items, so links to those are allowed.
+const DOC_LINTS: &str = "--deny warnings --allow rustdoc::private-intra-doc-links";
+
+/// The pattern that selects the integration tests to run in WebAssembly.
+const WASM_TESTS: &str = "wasm*";
+
+/// The time limit for starting ChromeDriver, in seconds.
+const DRIVER_TIMEOUT_S: &str = "30";
+
+/// The time limit for one WebAssembly test binary, in seconds.
+const WASM_TIMEOUT_S: &str = "300";
+
+/// The number of slowest browser tests to list.
+const SLOWEST_COUNT: usize = 10;
+
+/// Returns the names of the steps, in order.
+pub fn step_names() -> Vec<&'static str> {
+    STEPS.iter().map(|step| step.name).collect()
+}
+
+/// Runs the steps named in the arguments, or all of them, and stops at the first failure. Steps
+/// that are already running in the background are allowed to finish.
+///
+/// # Errors
+/// Fails if a step name is unknown, a prerequisite cannot be installed, or a step fails.
+pub fn run(arguments: lexopt::Parser) -> Result<()> {
+    let Options { names, update, runner_arguments } = parse(arguments)?;
+    let steps = select(&names)?;
+    let needs: Vec<Need> = steps.iter().flat_map(|s| s.needs).copied().flatten().copied().collect();
+    let toolbox = Toolbox::with(&needs)?;
+    let mut session = Session {
+        toolbox,
+        update,
+        runner_arguments,
+        tally: TestTally::default(),
+        times: Vec::new(),
+    };
+    let result = session.run_all(&steps);
+    summarize(&session.times, session.tally);
+    result
+}
+
+/// Splits the steps into three groups: those that run first, and two that then run in parallel. The
+/// native build and tests leave a core idle a quarter of the time, which the page's steps can use.
+fn lanes<'a>(steps: &'a [&'static TestStep]) -> [&'a [&'static TestStep]; 3] {
+    let position = |name| steps.iter().position(|step| step.name == name);
+    match (position(NATIVE), position(DIST)) {
+        (Some(native), Some(dist)) => [&steps[..native], &steps[native..dist], &steps[dist..]],
+        _ => [steps, &[], &[]],
+    }
+}
+
+/// The parsed command-line arguments.
+#[derive(Debug, Default, PartialEq, Eq)]
+struct Options {
+    /// The steps to run. Empty means all of them.
+    names: Vec<String>,
+    /// Whether to rewrite snapshots and golden files instead of comparing against them.
+    update: bool,
+    /// The arguments after `--`, which go to the test runners.
+    runner_arguments: Vec<OsString>,
+}
+
+fn parse(mut arguments: lexopt::Parser) -> Result<Options> {
+    let mut words = arguments.raw_args()?;
+    let mut options = Options::default();
+    for word in words.by_ref().take_while(|word| word != "--") {
+        let name = word.to_string_lossy();
+        if name == UPDATE {
+            options.update = true;
+            continue;
+        }
+        if name.starts_with('-') {
+            bail!("unknown option `{name}`; put arguments for the test runners after `--`");
+        }
+        options.names.push(name.into_owned());
+    }
+    if options.update && options.names.is_empty() {
+        options.names = SNAPSHOT_STEPS.map(String::from).into();
+    }
+    options.runner_arguments = words.collect();
+    Ok(options)
+}
+
+/// Returns the named steps and their dependencies in execution order, or all steps if `names` is
+/// empty.
+fn select(names: &[String]) -> Result<Vec<&'static TestStep>> {
+    let mut wanted = Vec::new();
+    for name in names {
+        let Some(step) = STEPS.iter().find(|step| step.name == name) else {
+            bail!("unknown step `{name}`; expected one of: {}", step_names().join(", "))
+        };
+        wanted.extend([Some(step.name), step.depends_on].into_iter().flatten());
+    }
+    let chosen = |step: &&TestStep| names.is_empty() || wanted.contains(&step.name);
+    Ok(STEPS.iter().filter(chosen).collect())
+}
+
+/// Prints the duration of each step, followed by the test counts.
+fn summarize(times: &[(&str, Duration)], tally: TestTally) {
+    say!("");
+    for (name, time) in times {
+        say!("{name:>12}  ok  {:6.1} s", time.as_secs_f64());
+    }
+    if tally.ran() > 0 {
+        say!("\n{tally}");
+    }
+}
+
+/// The state that the steps share.
+struct Session {
+    toolbox: Toolbox,
+    update: bool,
+    runner_arguments: Vec<OsString>,
+    tally: TestTally,
+    /// The duration of each step that has passed.
+    times: Vec<(&'static str, Duration)>,
+}
+
+impl Session {
+    fn run_all(&mut self, steps: &[&'static TestStep]) -> Result<()> {
+        let [first, foreground, background] = lanes(steps);
+        first.iter().try_for_each(|step| self.run(step))?;
+        if background.is_empty() {
+            return Ok(());
+        }
+        let names = background.iter().map(|step| step.name);
+        let update = self.update.then_some(UPDATE);
+        let words =
+            ["test"].into_iter().chain(update).chain(names).chain(["--"]).map(OsString::from);
+        let process =
+            Background::start(&words.chain(self.runner_arguments.clone()).collect::<Vec<_>>())?;
+        let result = foreground.iter().try_for_each(|step| self.run(step));
+        if let Err(error) = &result {
+            say!("error: {error:#}\nWaiting for the background steps; press Ctrl-C to stop them.");
+        }
+        let start = Instant::now();
+        let background_result = process.finish(|line| {
+            say!("{line}");
+            self.tally += TestTally::from_line(line).unwrap_or_default();
+        });
+        if background_result.is_ok() {
+            self.times.push(("background", start.elapsed()));
+        }
+        result.and(background_result.context("a background step failed; see its output above"))
+    }
+
+    /// Runs one step and records its duration.
+    fn run(&mut self, step: &TestStep) -> Result<()> {
+        say!("\n=== {}: {}", step.name, step.about);
+        let start = Instant::now();
+        (step.run)(self).map_err(|error| {
+            let name = step.name;
+            anyhow!("step `{name}` failed: {error:#}; rerun it with `cargo xtask test {name}`")
+        })?;
+        let time = start.elapsed();
+        say!("=== {}: ok in {:.1} s", step.name, time.as_secs_f64());
+        self.times.push((step.name, time));
+        Ok(())
+    }
+
+    /// Returns a Cargo command with the tools in its `PATH`.
+    fn cargo(&self, arguments: &[&str]) -> Command {
+        let mut command = shell::cargo();
+        command.args(arguments);
+        self.toolbox.equip(&mut command);
+        if self.update {
+            // Both `expect-test` and the golden files honor this variable.
+            command.env("UPDATE_EXPECT", "1");
+        }
+        command
+    }
+
+    /// Runs a test runner and counts its tests. Fails if no test ran, since the step would then
+    /// prove nothing.
+    fn count_tests(&mut self, command: &mut Command) -> Result<()> {
+        if !self.runner_arguments.is_empty() {
+            command.arg("--").args(&self.runner_arguments);
+        }
+        let mut tally = TestTally::default();
+        let result = shell::run_reading(command, |line| {
+            tally += TestTally::from_line(line).unwrap_or_default();
+        });
+        self.tally += tally;
+        result?;
+        if tally.ran() == 0 {
+            bail!("no test ran");
+        }
+        Ok(())
+    }
+}
+
+fn fmt(session: &mut Session) -> Result<()> {
+    shell::run(&mut session.cargo(&["fmt", "--all", "--check"]))
+        .context("the code is not formatted; run `cargo fmt --all`")
+}
+
+fn clippy(session: &mut Session) -> Result<()> {
+    lint(session, &["--workspace", "--all-targets"])?;
+    // `--all-targets` omits the browser tests and page benchmarks, which only run when named.
+    lint(session, &["--workspace", "--test", "*", "--bench", "*"])
+}
+
+fn clippy_wasm(session: &mut Session) -> Result<()> {
+    let target = ["--package", PACKAGE, "--package", WASM_TESTED, "--target", tools::WASM_TARGET];
+    lint(session, &[&target[..], &["--lib", "--bins", "--test", WASM_TESTS]].concat())
+}
+
+fn lint(session: &Session, arguments: &[&str]) -> Result<()> {
+    let deny = ["--", "--deny", "warnings"];
+    shell::run(&mut session.cargo(&[&["clippy"], arguments, &deny].concat()))
+}
+
+fn docs(session: &mut Session) -> Result<()> {
+    let mut command =
+        session.cargo(&["doc", "--workspace", "--no-deps", "--document-private-items"]);
+    shell::run(command.env("RUSTDOCFLAGS", DOC_LINTS))
+}
+
+fn native(session: &mut Session) -> Result<()> {
+    // Do not add a target filter such as `--all-targets`: Cargo would skip the doc tests.
+    let mut command = session.cargo(&["test", "--workspace", "--no-fail-fast"]);
+    // The OS divides CPU time among threads, and the browsers running in parallel have many. With
+    // fewer threads, the native tests would finish last.
+    set_threads_per_core(&mut command, 4);
+    session.count_tests(&mut command)
+}
+
+fn set_threads_per_core(command: &mut Command, tests: usize) {
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    command.env("RUST_TEST_THREADS", (cores * tests).to_string());
+}
+
+fn wasm(session: &mut Session) -> Result<()> {
+    let target = ["--package", PACKAGE, "--package", WASM_TESTED, "--target", tools::WASM_TARGET];
+    let tests = ["--no-fail-fast", "--lib", "--test", WASM_TESTS];
+    // These tests run for seconds, while optimizing all crates again for them would take a minute.
+    let test = ["test", "--profile", "dev", "--config", "profile.dev.opt-level=0"];
+    let mut command = session.cargo(&[&test[..], &target[..], &tests[..]].concat());
+    command
+        .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner")
+        .env("CHROMEDRIVER", chromedriver::PROGRAM)
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", chromedriver::write_capabilities()?)
+        .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", DRIVER_TIMEOUT_S)
+        .env("WASM_BINDGEN_TEST_TIMEOUT", WASM_TIMEOUT_S);
+    session.count_tests(&mut command)
+}
+
+/// Builds the release page and checks its download budget.
+fn release(session: &mut Session) -> Result<()> {
+    dist::build(&session.toolbox)?;
+    budget::check(&project::dist_dir(), &dist::parts(&project::dist_dir())?)
+}
+
+/// Serves the release page, starts ChromeDriver and runs the browser tests against them.
+fn browser(session: &mut Session) -> Result<()> {
+    // Build the room host through its own tests. `cargo build` would resolve different features and
+    // recompile everything.
+    shell::run(&mut session.cargo(&["test", "--workspace", "--test", "program", "--no-run"]))?;
+    // Browser threads wake each other for every message. Batch scheduling saves about 5% of the
+    // time.
+    shell::prefer_throughput();
+    let server = StaticServer::start(project::dist_dir())?;
+    let driver = Driver::start()?;
+    // `--workspace` resolves the same features as the native tests, so their build is reused.
+    let mut command = session.cargo(&["test", "--workspace", "--test", "browser"]);
+    chromedriver::set_environment(&mut command, &server, &driver);
+    command.env("RAFT_WORKSHOP_HOST", project::target_dir().join("debug").join(HOST));
+    if Path::new(HEADLESS_SHELL).exists() {
+        command.env("RAFT_WORKSHOP_HEADLESS_SHELL", HEADLESS_SHELL);
+    }
+    command.env("RAFT_WORKSHOP_DIST", project::dist_dir());
+    command.env("RAFT_WORKSHOP_AXE", tools::AXE.package_dir()?.join("axe.min.js"));
+    // A test spends half its time waiting for frames and timers.
+    set_threads_per_core(&mut command, 2);
+    let times = project::target_dir().join("browser-times");
+    // The file does not exist on the first run.
+    let _ = fs::remove_file(&times);
+    command.env("RAFT_WORKSHOP_TIMES", &times);
+    let result = session.count_tests(&mut command);
+    for (test, seconds) in slowest(&fs::read_to_string(&times).unwrap_or_default()) {
+        say!("{seconds:>8.1} s  {test}");
+    }
+    result
+}
+
+/// Returns the slowest tests. The input has one line per tab, such as `2.5 timeline::zooms`, and
+/// the tabs of a test are added up.
+fn slowest(times: &str) -> Vec<(&str, f64)> {
+    let mut tests = BTreeMap::new();
+    for (seconds, test) in times.lines().filter_map(|line| line.split_once(' ')) {
+        *tests.entry(test).or_default() += seconds.parse::<f64>().unwrap_or_default();
+    }
+    let mut tests: Vec<(&str, f64)> = tests.into_iter().collect();
+    tests.sort_by(|(_, one), (_, other)| other.total_cmp(one));
+    tests.truncate(SLOWEST_COUNT);
+    tests
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn selected(names: &[&str]) -> Result<Vec<&'static str>> {
+        let names: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
+        Ok(select(&names)?.iter().map(|step| step.name).collect())
+    }
+
+    #[test]
+    fn all_steps_run_by_default() {
+        assert_eq!(selected(&[]).expect("an empty list is valid"), step_names());
+    }
+
+    #[test]
+    fn named_steps_run_in_the_standard_order() {
+        assert_eq!(selected(&["native", "fmt"]).expect("both exist"), ["fmt", "native"]);
+    }
+
+    #[test]
+    fn a_step_pulls_in_its_dependency() {
+        assert_eq!(selected(&["browser"]).expect("the step exists"), ["dist", "browser"]);
+        for step in STEPS {
+            let dependency =
+                step.depends_on.map(|name| selected(&[name]).expect("the dependency exists"));
+            assert!(
+                dependency.is_none_or(|names| names.len() == 1),
+                "dependencies must not be nested"
+            );
+        }
+    }
+
+    #[test]
+    fn page_steps_run_in_parallel_with_native_tests() {
+        let in_lanes = |names: &[&str]| {
+            let names: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
+            let steps = select(&names).expect("all exist");
+            lanes(&steps).map(|lane| lane.iter().map(|it| it.name).collect::<Vec<_>>().join(" "))
+        };
+        assert_eq!(in_lanes(&[]), ["fmt clippy clippy-wasm docs", "native wasm", "dist browser"]);
+        assert_eq!(in_lanes(&["browser"]), ["dist browser", "", ""]);
+    }
+
+    #[test]
+    fn an_unknown_step_is_reported_with_the_valid_ones() {
+        let error = selected(&["lint"]).expect_err("the step is unknown").to_string();
+        assert!(error.contains("`lint`") && error.contains("fmt, clippy"), "{error}");
+    }
+
+    #[test]
+    fn arguments_after_the_dashes_go_to_the_runners() {
+        let words = ["native", "--", "elects", "--nocapture"];
+        let options = parse(lexopt::Parser::from_args(words)).expect("the arguments are valid");
+        assert_eq!(options.names, ["native"]);
+        assert_eq!(options.runner_arguments, ["elects", "--nocapture"]);
+    }
+
+    #[test]
+    fn slowest_adds_up_the_tabs_of_a_test() {
+        let times = "1.0 timeline::zooms\n2.5 seat::asks\n2.0 timeline::zooms\nnonsense\n";
+        assert_eq!(slowest(times), [("timeline::zooms", 3.0), ("seat::asks", 2.5)]);
+    }
+
+    #[test]
+    fn update_defaults_to_the_steps_with_snapshots() {
+        let names = |args: &[&str]| {
+            let options = parse(lexopt::Parser::from_args(args)).expect("the arguments are valid");
+            assert!(options.update);
+            options.names
+        };
+        assert_eq!(names(&["--update"]), ["native", "browser"]);
+        assert_eq!(names(&["native", "--update"]), ["native"]);
+    }
+
+    #[test]
+    fn only_update_sets_update_expect() {
+        for update in [false, true] {
+            let session = Session {
+                toolbox: Toolbox::with(&[]).expect("no tools are needed"),
+                update,
+                runner_arguments: Vec::new(),
+                tally: TestTally::default(),
+                times: Vec::new(),
+            };
+            let variable = ("UPDATE_EXPECT".as_ref(), Some("1".as_ref()));
+            assert_eq!(session.cargo(&["test"]).get_envs().any(|it| it == variable), update);
+        }
+    }
+
+    #[test]
+    fn rejects_unknown_options() {
+        parse(lexopt::Parser::from_args(["--fast"])).expect_err("the option is unknown");
+    }
+}
