@@ -1,8 +1,9 @@
-//! How soon everybody in a room hears of an act, and what the host needs for it; beside a server that does
-//! nothing but repeat messages of the same size to the same people.
+//! Measures the latency from an action to its last follower, and the host's CPU and memory use. The
+//! baseline is a relay that only rebroadcasts messages of the same size to the same number of
+//! clients.
 //!
-//! The people are connections of this program to a server of its own process on this machine: what the
-//! figures tell is both together. They are compared within one run only.
+//! The clients run in this process and share the machine with the server, so the latencies include
+//! both. Compare figures only within one run.
 
 use std::collections::HashMap;
 use std::io::{BufRead, BufReader, Write};
@@ -22,32 +23,32 @@ use tokio_tungstenite::tungstenite::protocol::WebSocketConfig;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, accept_async_with_config, connect_async};
 
 type Outcome<T> = Result<T, Box<dyn std::error::Error + Send + Sync>>;
-type Line = WebSocketStream<MaybeTlsStream<TcpStream>>;
+type Socket = WebSocketStream<MaybeTlsStream<TcpStream>>;
 
-/// The acts that are measured, in all rooms together.
+/// The number of actions measured, across all rooms.
 const ACTS: usize = 200;
 
-/// Between two of them. At a tenth of the real speed a cluster does something about so often.
+/// The time between actions, which is about how often a cluster changes at a tenth of real speed.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// How long to wait for an act to reach a follower before it counts as lost.
-const PATIENCE: Duration = Duration::from_secs(10);
+/// The time after which an action that has not reached a follower counts as lost.
+const TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The rooms, and how many follow in each.
+/// The configurations to measure, as rooms and followers per room.
 const SIZES: [(usize, usize); 2] = [(1, 1_000), (50, 30)];
 
-/// The argument with which this program is the server that only repeats.
-const REPEAT: &str = "--repeat";
+/// The argument that makes this binary run the baseline relay.
+const RELAY: &str = "--relay";
 
 fn main() -> Outcome<()> {
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
-    if env::args().any(|argument| argument == REPEAT) {
-        return runtime.block_on(repeat());
+    if env::args().any(|argument| argument == RELAY) {
+        return runtime.block_on(relay());
     }
     let _ = rlimit::increase_nofile_limit(1 << 16);
     for (rooms, followers) in SIZES {
         for is_host in [true, false] {
-            let name = if is_host { "host" } else { "repeater" };
+            let name = if is_host { "host" } else { "relay" };
             let server = Server::start(is_host)?;
             let measured = runtime.block_on(measure(&server, is_host, rooms, followers))?;
             measured.print(&format!("{rooms} × {followers} followers, {name}"), rooms * followers);
@@ -56,7 +57,7 @@ fn main() -> Outcome<()> {
     Ok(())
 }
 
-/// A server in a process of its own.
+/// A server in a child process.
 struct Server {
     process: Child,
     address: String,
@@ -64,44 +65,47 @@ struct Server {
 
 impl Server {
     fn start(is_host: bool) -> Outcome<Self> {
-        let kept = env::temp_dir().join(format!("raft-workshop-bench-{}", process::id()));
-        let _ = fs::remove_file(&kept);
+        let store = env::temp_dir().join(format!("raft-workshop-bench-{}", process::id()));
+        let _ = fs::remove_file(&store);
         let mut command = if is_host {
             let mut host = Command::new(env!("CARGO_BIN_EXE_raft-workshop"));
-            host.args(["serve", "--port", "0", "--rooms"]).arg(kept);
+            host.args(["serve", "--port", "0", "--rooms"]).arg(store);
             host
         } else {
-            let mut repeater = Command::new(env::current_exe()?);
-            repeater.arg(REPEAT);
-            repeater
+            let mut relay = Command::new(env::current_exe()?);
+            relay.arg(RELAY);
+            relay
         };
         let mut process = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
-        let mut line = String::new();
-        if let Some(said) = process.stdout.take() {
-            BufReader::new(said).read_line(&mut line)?;
+        let mut banner = String::new();
+        if let Some(stdout) = process.stdout.take() {
+            BufReader::new(stdout).read_line(&mut banner)?;
         }
-        let address = line.split("http://").nth(1).and_then(|rest| rest.split('/').next());
-        let address = address.ok_or("the server does not say where it is")?.to_owned();
+        let address = banner.split("http://").nth(1).and_then(|rest| rest.split('/').next());
+        let address = address.ok_or("the server did not print its URL")?.to_owned();
         Ok(Self { process, address })
     }
 
-    /// Each room is a venue of its own, as a proxy tells it: from one address only so many can be opened.
-    async fn connect(&self, room: usize) -> Outcome<Line> {
+    /// Connects as a client of this room. Each room gets its own forwarded address, because opening
+    /// rooms is rate-limited per address.
+    async fn connect(&self, room: usize) -> Outcome<Socket> {
         let mut request = format!("ws://{}/room", self.address).into_client_request()?;
         request.headers_mut().insert("x-forwarded-for", format!("127.0.1.{room}").parse()?);
         Ok(connect_async(request).await?.0)
     }
 
-    /// CPU time in milliseconds and memory in KB, where the system tells them as Linux does.
-    fn needs(&self) -> (u64, u64) {
+    /// Returns the server's CPU time in milliseconds and its memory in KB, or zeros without Linux's
+    /// `/proc`.
+    fn usage(&self) -> (u64, u64) {
         let read = |name| fs::read_to_string(format!("/proc/{}/{name}", self.process.id()));
         let stat = read("stat").unwrap_or_default();
-        // After the name in parentheses: the 12th and the 13th field are in hundredths of a second.
+        // The 12th and 13th fields after the parenthesized name are user and system time, in
+        // hundredths of a second.
         let after = stat.rsplit(')').next().unwrap_or_default();
         let ticks =
             after.split_whitespace().skip(11).take(2).filter_map(|it| it.parse::<u64>().ok());
         let status = read("status").unwrap_or_default();
-        let memory = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
+        let memory = status.lines().find_map(|row| row.strip_prefix("VmRSS:"));
         let memory = memory.and_then(|text| text.trim().split(' ').next()?.parse().ok());
         (ticks.sum::<u64>() * 10, memory.unwrap_or_default())
     }
@@ -115,31 +119,31 @@ impl Drop for Server {
 }
 
 /// The results of a measurement.
-struct Measured {
-    /// From each act to when the last follower had heard of it, sorted.
+struct Measurement {
+    /// The time from each action to its arrival at the last follower, sorted.
     delays: Vec<Duration>,
     cpu_ms: u64,
     memory_kb: u64,
     seconds: f64,
 }
 
-impl Measured {
+impl Measurement {
     fn print(&self, name: &str, people: usize) {
         let delay =
             |part: usize| self.delays[(self.delays.len() - 1) * part / 100].as_secs_f64() * 1e3;
         let cpu = self.cpu_ms as f64 / self.seconds / 10.0;
         let lines = [
-            format!("{name}, median ms to the last: {:.1}", delay(50)),
-            format!("{name}, p99 ms to the last: {:.1}", delay(99)),
+            format!("{name}, median ms to the last follower: {:.1}", delay(50)),
+            format!("{name}, p99 ms to the last follower: {:.1}", delay(99)),
             format!("{name}, CPU %: {cpu:.0}"),
-            format!("{name}, KB a participant: {:.1}", self.memory_kb as f64 / people as f64),
+            format!("{name}, KB per follower: {:.1}", self.memory_kb as f64 / people as f64),
         ];
-        // It measures whether or not somebody reads this.
+        // Keep measuring even if standard output is closed.
         let _ = writeln!(io::stdout(), "{}", lines.join("\n"));
     }
 }
 
-/// The text that the followers wait for.
+/// Returns the text that identifies an action to the followers.
 fn marker(act: usize) -> String {
     format!("act {act:>200}")
 }
@@ -149,9 +153,9 @@ async fn measure(
     is_host: bool,
     rooms: usize,
     followers: usize,
-) -> Outcome<Measured> {
-    let (_, before_kb) = server.needs();
-    let (arrivals, mut hears) = mpsc::unbounded_channel();
+) -> Outcome<Measurement> {
+    let (_, before_kb) = server.usage();
+    let (arrivals, mut incoming) = mpsc::unbounded_channel();
     let mut presenters = Vec::new();
     for room in 0..rooms {
         let mut presenter = server.connect(room).await?;
@@ -160,23 +164,23 @@ async fn measure(
             presenter.send(Message::text(code.clone())).await?;
         }
         for follower in 0..followers {
-            let mut line = server.connect(room).await?;
+            let mut socket = server.connect(room).await?;
             let token = token(room, follower + 1);
             let (room, name) = (code.clone(), String::new());
             let enter =
                 ToHost::Enter { version: PROTOCOL, room, token, name, seen: 0, invitation: None };
             let hello = if is_host { serde_json::to_string(&enter)? } else { code.clone() };
-            line.send(Message::text(hello)).await?;
-            tokio::spawn(follow(line, arrivals.clone()));
+            socket.send(Message::text(hello)).await?;
+            tokio::spawn(follow(socket, arrivals.clone()));
         }
         let (sender, receiver) = presenter.split();
         tokio::spawn(receiver.for_each(|_| async {}));
         presenters.push(sender);
     }
-    // Until the news of who has come have gone round.
-    while time::timeout(Duration::from_secs(2), hears.recv()).await.is_ok() {}
+    // Wait until the broadcasts about joining have stopped.
+    while time::timeout(Duration::from_secs(2), incoming.recv()).await.is_ok() {}
 
-    let (before_ms, memory_kb) = server.needs();
+    let (before_ms, memory_kb) = server.usage();
     let start = Instant::now();
     let mut pace = time::interval(PAUSE / rooms.min(10) as u32);
     let mut delays = Vec::new();
@@ -196,8 +200,9 @@ async fn measure(
         let mut last = sent;
         let mut missing = followers;
         while missing > 0 {
-            let next = time::timeout(PATIENCE, hears.recv()).await.ok().flatten();
-            let (text, at): (Message, Instant) = next.ok_or("not everybody hears of an act")?;
+            let next = time::timeout(TIMEOUT, incoming.recv()).await.ok().flatten();
+            let (text, at): (Message, Instant) =
+                next.ok_or("an action did not reach every follower")?;
             if text.to_text()?.contains(&marker) {
                 (missing, last) = (missing - 1, last.max(at));
             }
@@ -206,19 +211,19 @@ async fn measure(
     }
     let seconds = start.elapsed().as_secs_f64();
     delays.sort_unstable();
-    let cpu_ms = server.needs().0 - before_ms;
-    Ok(Measured { delays, cpu_ms, memory_kb: memory_kb.saturating_sub(before_kb), seconds })
+    let cpu_ms = server.usage().0 - before_ms;
+    Ok(Measurement { delays, cpu_ms, memory_kb: memory_kb.saturating_sub(before_kb), seconds })
 }
 
 fn token(room: usize, person: usize) -> RoomToken {
     RoomToken::new(((room << 32 | person) as u128).to_le_bytes())
 }
 
-/// Opens a room, and gives its code.
-async fn open(line: &mut Line, room: usize) -> Outcome<String> {
+/// Opens a room and returns its code.
+async fn open(socket: &mut Socket, room: usize) -> Outcome<String> {
     let open = ToHost::Open { version: PROTOCOL, token: token(room, 0) };
-    line.send(Message::text(serde_json::to_string(&open)?)).await?;
-    while let Some(message) = line.next().await {
+    socket.send(Message::text(serde_json::to_string(&open)?)).await?;
+    while let Some(message) = socket.next().await {
         let message = message?;
         if message.is_text()
             && let FromHost::Welcome { room, .. } = serde_json::from_str(message.to_text()?)?
@@ -226,47 +231,48 @@ async fn open(line: &mut Line, room: usize) -> Outcome<String> {
             return Ok(room);
         }
     }
-    Err("there is no room".into())
+    Err("the host did not open a room".into())
 }
 
-/// Tells of all that comes, and when.
-async fn follow(mut line: Line, arrivals: mpsc::UnboundedSender<(Message, Instant)>) {
-    while let Some(Ok(message)) = line.next().await {
+/// Reports each incoming message with its arrival time.
+async fn follow(mut socket: Socket, arrivals: mpsc::UnboundedSender<(Message, Instant)>) {
+    while let Some(Ok(message)) = socket.next().await {
         if message.is_text() && arrivals.send((message, Instant::now())).is_err() {
             break;
         }
     }
 }
 
-/// The server that only repeats: the first message of a line is its room, and what is said then goes to
-/// everybody in it.
-async fn repeat() -> Outcome<()> {
+/// Runs the baseline relay. A connection's first message names its room, and every later one is
+/// broadcast to that room.
+async fn relay() -> Outcome<()> {
     let _ = rlimit::increase_nofile_limit(1 << 16);
     let listener = TcpListener::bind("127.0.0.1:0").await?;
     writeln!(io::stdout(), "http://{}/", listener.local_addr()?)?;
-    let rooms = RepeatedRooms::default();
+    let rooms = RelayRooms::default();
     loop {
         let (stream, _) = listener.accept().await?;
         stream.set_nodelay(true)?;
-        tokio::spawn(repeat_to(stream, Arc::clone(&rooms)));
+        tokio::spawn(relay_connection(stream, Arc::clone(&rooms)));
     }
 }
 
-/// The ways to everybody in a room.
-type RepeatedRooms = Arc<Mutex<HashMap<String, broadcast::Sender<Message>>>>;
+/// The broadcast channel of each room.
+type RelayRooms = Arc<Mutex<HashMap<String, broadcast::Sender<Message>>>>;
 
-async fn repeat_to(stream: TcpStream, rooms: RepeatedRooms) -> Outcome<()> {
-    // As the host has them: with the usual ones it takes three times the memory.
+async fn relay_connection(stream: TcpStream, rooms: RelayRooms) -> Outcome<()> {
+    // Use the host's buffer sizes. The defaults would triple the memory use.
     let buffers = WebSocketConfig::default().read_buffer_size(4 << 10).write_buffer_size(0);
-    let mut line = accept_async_with_config(stream, Some(buffers)).await?;
-    let room = line.next().await.ok_or("gone")??.to_text()?.to_owned();
+    let mut socket = accept_async_with_config(stream, Some(buffers)).await?;
+    let room = socket.next().await.ok_or("the client disconnected")??.to_text()?.to_owned();
     let new = || broadcast::channel(1 << 8).0;
-    let said = rooms.lock().map_err(|_| "broken")?.entry(room).or_insert_with(new).clone();
-    let mut hears = said.subscribe();
+    let channel =
+        rooms.lock().map_err(|_| "the lock is poisoned")?.entry(room).or_insert_with(new).clone();
+    let mut incoming = channel.subscribe();
     loop {
         tokio::select! {
-            message = line.next() => drop(said.send(message.ok_or("gone")??)),
-            repeated = hears.recv() => line.send(repeated?).await?,
+            message = socket.next() => drop(channel.send(message.ok_or("the client disconnected")??)),
+            message = incoming.recv() => socket.send(message?).await?,
         }
     }
 }

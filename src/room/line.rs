@@ -1,114 +1,172 @@
-//! The line to the host: a WebSocket.
+//! The WebSocket connection to the room host. [`Watchdog`] decides when it is dead and when to retry.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 
 use gloo_events::EventListener;
-use gloo_timers::callback::Timeout;
-use room::ToHost;
+use gloo_timers::callback::{Interval, Timeout};
+use room::{HEARTBEAT_QUERY, Outage, ToHost, Watchdog};
+use text::{Key, key};
 use wasm_bindgen::JsCast;
-use web_sys::{MessageEvent, Url, WebSocket};
+use web_sys::{Event, MessageEvent, Url, WebSocket};
 use yew::Callback;
 
 use crate::ui::browser;
 
-/// Where the host of this page listens, beside the page.
+/// The path of the host's WebSocket, relative to the page.
 const PATH: &str = "room";
-
-/// How long the page waits before it tries again, in milliseconds: at first, and at most.
-const PAUSE_MS: (u32, u32) = (300, 5_000);
 
 /// An event on the connection to the host.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum LineEvent {
-    /// The host listens.
+    /// The socket has opened.
     Open,
-    /// It has said this.
+    /// The host sent this message.
     Message(String),
-    /// The line is gone, or could not be had.
+    /// The connection closed, timed out or could not be established.
     Closed,
-    /// It is time to try again.
+    /// It is time to reconnect.
     Again,
 }
 
-/// A line to the host.
+/// A connection to the host, and the state needed to re-establish it.
 #[derive(Default)]
 pub(super) struct HostLine {
     socket: Option<WebSocket>,
     listeners: Vec<EventListener>,
-    pause: Option<Timeout>,
-    /// How often in a row it could not be had.
-    failures: u32,
+    ticks: Option<Interval>,
+    retry: Option<Timeout>,
+    watchdog: Rc<RefCell<Watchdog>>,
+    /// The store failure that the host reported when it last closed the connection.
+    outage: Rc<Cell<Option<Outage>>>,
 }
 
 impl HostLine {
-    /// Calls the host. `on_event` is told what happens from then on.
+    /// Opens a new connection, whose events go to `on_event`.
     pub(super) fn call(&mut self, on_event: &Callback<LineEvent>) {
         self.hang_up();
-        let Some(socket) = address().and_then(|url| WebSocket::new(&url).ok()) else {
-            // Who calls is not done yet.
+        let Some(socket) = socket_url().and_then(|url| WebSocket::new(&url).ok()) else {
+            // Report this later, because the caller may still be borrowing its state.
             let on_event = on_event.clone();
-            self.pause = Some(Timeout::new(0, move || on_event.emit(LineEvent::Closed)));
+            self.retry = Some(Timeout::new(0, move || on_event.emit(LineEvent::Closed)));
             return;
         };
-        let listen = |name: &'static str, read: fn(&web_sys::Event) -> Option<LineEvent>| {
-            let on_event = on_event.clone();
-            EventListener::new(&socket, name, move |event| {
-                if let Some(event) = read(event) {
-                    on_event.emit(event);
-                }
-            })
-        };
+        self.watchdog.borrow_mut().connecting();
+        let (watchdog, outage) = (Rc::clone(&self.watchdog), Rc::clone(&self.outage));
         self.listeners = vec![
-            listen("open", |_| Some(LineEvent::Open)),
-            listen("close", |_| Some(LineEvent::Closed)),
-            listen("message", |event| {
-                let event: &MessageEvent = event.dyn_ref()?;
-                event.data().as_string().map(LineEvent::Message)
+            listen(&socket, "open", on_event, |_| Some(LineEvent::Open)),
+            listen(&socket, "close", on_event, move |event| {
+                outage.set(close_code(event).and_then(Outage::from_close_code));
+                Some(LineEvent::Closed)
+            }),
+            listen(&socket, "message", on_event, move |event| {
+                let text = event.dyn_ref::<MessageEvent>()?.data().as_string()?;
+                let is_for_client = watchdog.borrow_mut().received(now_ms(), &text);
+                is_for_client.then_some(LineEvent::Message(text))
             }),
         ];
+        let watchdog = Rc::clone(&self.watchdog);
+        self.listeners.extend(when_visible(on_event, move || {
+            watchdog.borrow().is_stale(now_ms()).then_some(LineEvent::Closed)
+        }));
+        let (watchdog, on_event) = (Rc::clone(&self.watchdog), on_event.clone());
+        self.ticks = Some(Interval::new(Watchdog::TICK_MS, move || {
+            let has_expired = watchdog.borrow_mut().tick();
+            if has_expired {
+                on_event.emit(LineEvent::Closed);
+            }
+        }));
         self.socket = Some(socket);
     }
 
-    /// Whether it could not be had, or is gone, and is tried again.
+    /// Returns whether the connection has failed and is being retried.
     pub(super) fn is_tried_again(&self) -> bool {
-        self.failures > 0
+        self.watchdog.borrow().is_reconnecting()
     }
 
-    /// Says something; `false` where the line is gone.
+    /// Returns the text that explains why the host is rejecting connections, if it gave a reason.
+    #[expect(dead_code, reason = "the presenter's alert does not show the reason yet")]
+    pub(super) fn outage(&self) -> Option<Key> {
+        self.outage.get().map(|outage| match outage {
+            Outage::StorageFull => key!("room-storage-full"),
+            _ => key!("room-storage-unavailable"),
+        })
+    }
+
+    /// Sends a message. Returns `false` if there is no connection.
     pub(super) fn say(&self, message: &ToHost) -> bool {
         let Ok(text) = serde_json::to_string(message) else {
             return false;
         };
+        self.watchdog.borrow_mut().sent(message);
         self.socket.as_ref().is_some_and(|socket| socket.send_with_str(&text).is_ok())
     }
 
-    /// The host has let the page in.
+    /// Records that the host has admitted the page.
     pub(super) fn holds(&mut self) {
-        self.failures = 0;
+        self.watchdog.borrow_mut().recovered();
+        self.outage.set(None);
     }
 
-    /// Tries again after a while, each time a longer one.
+    /// Closes the connection and schedules [`LineEvent::Again`], with exponential backoff. The event
+    /// comes early if the page becomes visible.
     pub(super) fn try_later(&mut self, on_event: &Callback<LineEvent>) {
         self.hang_up();
-        let (first, most) = PAUSE_MS;
-        let pause = first.saturating_mul(1 << self.failures.min(8)).min(most);
-        self.failures += 1;
+        let delay_ms = self.watchdog.borrow_mut().failed(js_sys::Math::random());
+        self.listeners.extend(when_visible(on_event, || Some(LineEvent::Again)));
         let on_event = on_event.clone();
-        self.pause = Some(Timeout::new(pause, move || on_event.emit(LineEvent::Again)));
+        self.retry = Some(Timeout::new(delay_ms, move || on_event.emit(LineEvent::Again)));
     }
 
-    /// Ends the line; nothing more is heard of it.
+    /// Closes the connection. No further events are emitted.
     pub(super) fn hang_up(&mut self) {
         self.listeners.clear();
-        self.pause = None;
+        (self.ticks, self.retry) = (None, None);
         if let Some(socket) = self.socket.take() {
-            // It may be closed already.
             let _ = socket.close();
         }
     }
 }
 
-/// Where the host listens; `None` for a page from a file.
-fn address() -> Option<String> {
-    let url = Url::new_with_base(PATH, &browser::address()).ok()?;
+/// Emits whatever `convert` returns for each DOM event with this name.
+fn listen(
+    target: &web_sys::EventTarget,
+    name: &'static str,
+    on_event: &Callback<LineEvent>,
+    convert: impl Fn(&Event) -> Option<LineEvent> + 'static,
+) -> EventListener {
+    let on_event = on_event.clone();
+    EventListener::new(target, name, move |event| {
+        if let Some(event) = convert(event) {
+            on_event.emit(event);
+        }
+    })
+}
+
+/// Emits whatever `event` returns each time the page becomes visible.
+fn when_visible(
+    on_event: &Callback<LineEvent>,
+    event: impl Fn() -> Option<LineEvent> + 'static,
+) -> Option<EventListener> {
+    let document = web_sys::window()?.document()?;
+    let target = document.clone();
+    Some(listen(&target, "visibilitychange", on_event, move |_| {
+        if document.hidden() { None } else { event() }
+    }))
+}
+
+/// Reads a `CloseEvent`'s code by reflection, because a new binding would add to the first download.
+fn close_code(event: &Event) -> Option<u16> {
+    Some(js_sys::Reflect::get(event, &"code".into()).ok()?.as_f64()? as u16)
+}
+
+fn now_ms() -> u64 {
+    js_sys::Date::now() as u64
+}
+
+/// Returns the URL of the host's WebSocket, or `None` if the page was opened from a file.
+fn socket_url() -> Option<String> {
+    let url = Url::new_with_base(&format!("{PATH}?{HEARTBEAT_QUERY}"), &browser::address()).ok()?;
     let scheme = match url.protocol().as_str() {
         "http:" => "ws:",
         "https:" => "wss:",

@@ -1,4 +1,4 @@
-//! Texts about a room and its participants.
+//! The user-facing texts for participants and room errors.
 
 use room::{Client, HostTrouble, Participant, ParticipantId, RoomRefusal};
 use text::{Key, key};
@@ -6,20 +6,20 @@ use text::{Key, key};
 use super::desk::RoomTrouble;
 use crate::ui::shared::Shared;
 
-/// The name that somebody gave, or their number.
-pub(super) fn name_of(shared: &Shared, id: ParticipantId, it: &Participant) -> String {
-    if it.name.is_empty() {
+/// Returns a participant's name, or a numbered placeholder if they gave none.
+pub(super) fn name_of(shared: &Shared, id: ParticipantId, participant: &Participant) -> String {
+    if participant.name.is_empty() {
         return shared.texts.with(key!("room-guest"), &[("number", u64::from(id.0).into())]);
     }
-    it.name.clone()
+    participant.name.clone()
 }
 
-/// When the room ends by itself: everybody in it is told beforehand.
+/// Returns the notice that says when the room expires.
 pub(super) fn kept(shared: &Shared, client: &Client) -> String {
     shared.texts.with(key!("room-kept"), &[("hours", u64::from(client.kept_hours()).into())])
 }
 
-/// Why something has not been done.
+/// Returns the text that explains why an action was rejected.
 pub(super) fn refusal(why: RoomRefusal) -> Key {
     match why {
         RoomRefusal::OnlyPresenter => key!("room-only-presenter"),
@@ -43,7 +43,7 @@ pub(super) fn refusal(why: RoomRefusal) -> Key {
     }
 }
 
-/// Why the page is in no room.
+/// Returns the text that explains why the page is not in a room.
 pub(super) fn trouble(trouble: RoomTrouble) -> Key {
     let RoomTrouble::Host(trouble) = trouble else {
         return key!("room-no-host");

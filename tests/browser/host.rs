@@ -1,63 +1,64 @@
-//! The program `raft-workshop`, which serves the built page with rooms: as a presenter starts it, as it dies, and as
-//! one of several.
+//! Runs `raft-workshop serve` with the built app, alone or behind a load balancer or a relay.
 
+use std::io::{Read, Write};
 use std::net::{Shutdown, TcpListener, TcpStream};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::{io, thread};
 
 use test_support::programs::{Folder, Nats, Running, serve};
 
 use crate::driver::setting;
 
-/// A host of rooms on a port of its own; it ends with the test.
+/// A room host on its own port. It is killed when the test ends.
 pub struct RoomsHost {
     program: Running,
-    /// As `127.0.0.1:40123`.
+    /// The address that it listens on, such as `127.0.0.1:40123`.
     pub address: String,
-    /// Where pages find it.
+    /// The URL that pages open.
     pub url: String,
     arguments: Vec<String>,
     _folder: Option<Folder>,
 }
 
 impl RoomsHost {
-    /// Starts a host that knows no rooms.
+    /// Starts a host with an empty store file.
     pub fn start() -> Self {
         let folder = Folder::new("rooms");
         let file = folder.0.join("rooms");
-        Self::call(["--rooms", &file.to_string_lossy()], Some(folder))
+        Self::launch(["--rooms", &file.to_string_lossy()], Some(folder))
     }
 
-    /// Starts two hosts whose rooms this NATS keeps. Pages find both at the address of one balancer.
+    /// Starts two hosts that share this NATS server, behind one load balancer.
     pub fn pair(nats: &Nats) -> [Self; 2] {
-        let hosts = [(); 2].map(|()| Self::call(["--nats", &nats.url], None));
+        let hosts = [(); 2].map(|()| Self::launch(["--nats", &nats.url], None));
         let url = balance(hosts.each_ref().map(|host| host.address.clone()));
         hosts.map(|host| Self { url: url.clone(), ..host })
     }
 
-    fn call([store, place]: [&str; 2], folder: Option<Folder>) -> Self {
+    fn launch([store, location]: [&str; 2], folder: Option<Folder>) -> Self {
         let arguments =
-            ["--dir", &setting("RAFT_WORKSHOP_DIST"), store, place].map(str::to_owned).to_vec();
+            ["--dir", &setting("RAFT_WORKSHOP_DIST"), store, location].map(str::to_owned).to_vec();
         let (program, address) = serve(&setting("RAFT_WORKSHOP_HOST"), "0", &arguments);
         Self { program, url: format!("http://{address}/"), address, arguments, _folder: folder }
     }
 
-    /// Kills it by SIGKILL, in the middle of whatever it does.
+    /// Kills the host with SIGKILL.
     pub fn die(&mut self) {
         self.program.kill();
     }
 
-    /// Kills it, and starts it again where it was.
+    /// Kills the host and restarts it on the same port.
     pub fn die_and_return(&mut self) {
         self.die();
-        let port = self.address.rsplit(':').next().expect("it has a port");
+        let port = self.address.rsplit(':').next().expect("the address has a port");
         (self.program, _) = serve(&setting("RAFT_WORKSHOP_HOST"), port, &self.arguments);
     }
 }
 
-/// Hands connections to these addresses in turn, or to the one that still answers. Returns its own URL.
+/// Starts a round-robin load balancer that skips a dead host, and returns its URL.
 fn balance(mut hosts: [String; 2]) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
-    let url = format!("http://{}/", listener.local_addr().expect("it listens"));
+    let url = format!("http://{}/", listener.local_addr().expect("the listener has an address"));
     thread::spawn(move || {
         for page in listener.incoming().flatten() {
             hosts.reverse();
@@ -72,10 +73,110 @@ fn balance(mut hosts: [String; 2]) -> String {
 }
 
 fn pipe(from: &TcpStream, to: &TcpStream) {
-    let [mut from, mut to] = [from, to].map(|it| it.try_clone().expect("it is a socket"));
+    let [mut from, mut to] = [from, to].map(|it| it.try_clone().expect("the socket can be cloned"));
     thread::spawn(move || {
-        // However one end goes, the other one learns of it.
+        // Close the other side however the copy ends.
         let _ = to.set_nodelay(true).and_then(|()| io::copy(&mut from, &mut to));
         let _ = to.shutdown(Shutdown::Both);
     });
+}
+
+/// A TCP relay in front of a host that can silently drop all traffic, like a dead Wi-Fi link.
+pub struct Relay {
+    /// The URL that pages open.
+    pub url: String,
+    state: SharedRelayState,
+}
+
+#[derive(Default)]
+struct RelayState {
+    is_stalled: bool,
+    /// Incremented by each stall and resume. WebSockets from earlier epochs are dead.
+    epoch: u32,
+    sockets: usize,
+    stalled_sockets: usize,
+}
+
+#[derive(Clone, Default)]
+struct SharedRelayState(Arc<Mutex<RelayState>>);
+
+impl SharedRelayState {
+    fn lock(&self) -> MutexGuard<'_, RelayState> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn forward(&self, from: &TcpStream, to: &TcpStream) {
+        let [mut from, mut to] =
+            [from, to].map(|it| it.try_clone().expect("the socket can be cloned"));
+        let (shared, epoch) = (self.clone(), self.lock().epoch);
+        thread::spawn(move || {
+            let mut buffer = vec![0; 64 << 10];
+            let mut is_socket = false;
+            loop {
+                let length = from.read(&mut buffer).unwrap_or_default();
+                let mut state = shared.lock();
+                if buffer[..length].starts_with(b"GET /room") {
+                    is_socket = true;
+                    state.sockets += 1;
+                    state.stalled_sockets += usize::from(state.is_stalled);
+                }
+                // Plain HTTP connections work again after a stall; WebSockets do not.
+                is_socket |= buffer[..length].starts_with(b"HTTP/1.1 101");
+                let is_dropped = state.is_stalled || (is_socket && state.epoch != epoch);
+                drop(state);
+                if !is_dropped && (length == 0 || to.write_all(&buffer[..length]).is_err()) {
+                    let _ = to.shutdown(Shutdown::Both);
+                    return;
+                }
+                if length == 0 {
+                    // Keep the other side open, so that it never learns of the close.
+                    return std::mem::forget(to);
+                }
+            }
+        });
+    }
+}
+
+impl Relay {
+    pub fn start(host: &str) -> Self {
+        let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+        let url =
+            format!("http://{}/", listener.local_addr().expect("the listener has an address"));
+        let state = SharedRelayState::default();
+        let (shared, host) = (state.clone(), host.to_owned());
+        thread::spawn(move || {
+            for page in listener.incoming().flatten() {
+                let Ok(host) = TcpStream::connect(&host) else { return };
+                shared.forward(&page, &host);
+                shared.forward(&host, &page);
+            }
+        });
+        Self { url, state }
+    }
+
+    /// Drops all traffic without closing any connection.
+    pub fn stall(&self) {
+        self.set_stalled(true);
+    }
+
+    /// Forwards new WebSockets again. The earlier ones stay dead.
+    pub fn resume(&self) {
+        self.set_stalled(false);
+    }
+
+    fn set_stalled(&self, is_stalled: bool) {
+        let mut state = self.state.lock();
+        state.is_stalled = is_stalled;
+        state.epoch += 1;
+    }
+
+    /// Returns the number of WebSocket handshakes that pages have started.
+    pub fn sockets(&self) -> usize {
+        self.state.lock().sockets
+    }
+
+    /// Returns the number of handshakes that were dropped.
+    pub fn stalled_sockets(&self) -> usize {
+        self.state.lock().stalled_sockets
+    }
 }

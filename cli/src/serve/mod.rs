@@ -1,67 +1,54 @@
-//! `raft-workshop serve`: the page, and rooms that many people share.
+//! `raft-workshop serve`: a web server for the app and its rooms.
 //!
-//! [`rooms`] runs the host, which is a pure value of the crate `room`, on a thread of its own, and keeps
-//! what it says in a [`store`]: in a [file](file_store), or by [NATS](nats_store), where other hosts keep the
-//! same rooms; [`connection`] carries messages between it and one page; [`page`] sends
-//! the files.
+//! [`net`] serves the static files and one WebSocket per page. [`host`] runs the `room` crate's state
+//! machine on its own thread, and [`store`] persists the rooms to a file or to NATS.
 
-mod address;
 mod clock;
-mod connection;
-mod door;
-mod file_store;
-mod nats_store;
-mod page;
-mod rooms;
+mod host;
+mod net;
 mod store;
 
 use std::io::{self, ErrorKind, IsTerminal, Write};
 use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::sync::Arc;
 
-use anyhow::{Context, Result, anyhow};
-use axum::Router;
-use axum::routing::any;
-use axum::serve::Listener;
+use anyhow::{Context, Result, anyhow, ensure};
 use room::HostFacts;
 use static_site::Site;
 use tokio::net::TcpListener;
 use tokio::runtime;
 
-use self::door::{Door, Peer};
-use self::file_store::FileStore;
-use self::nats_store::NatsStore;
-use self::rooms::Rooms;
-use self::store::RoomStore;
+use self::host::HostHandle;
+use self::net::{files, lan, listener};
+use self::store::Store;
 
-/// Serve the page, with rooms that many people share
+/// Serve the web app and host rooms for an audience
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct ServeArguments {
-    /// The port to listen on
+    /// Port to listen on
     #[arg(long, default_value_t = 8080)]
     port: u16,
-    /// Let others on the local network in, and show the address as a QR code
+    /// Accept connections from other machines, and print the address as a QR code
     #[arg(long)]
     lan: bool,
-    /// The folder of a built page, in place of the page that is in this program
+    /// Serve the web app from this directory instead of the built-in copy
     #[arg(long)]
     dir: Option<PathBuf>,
-    /// The file that rooms are kept in
+    /// File in which to store rooms
     #[arg(long, value_name = "FILE", default_value = "raft-workshop.rooms")]
     rooms: PathBuf,
-    /// Let NATS keep the rooms, so that many hosts behind a balancer serve the same ones
+    /// Store rooms in NATS JetStream so that several hosts can share them (comma-separated URLs)
     #[arg(long, value_name = "URL", conflicts_with = "rooms")]
     nats: Option<String>,
-    /// After how many hours without anybody a room ends
+    /// Delete a room after it has been empty for this many hours
     #[arg(long, value_name = "HOURS", default_value_t = 24, value_parser = clap::value_parser!(u32).range(1..=8760))]
     keep: u32,
-    /// A certificate with its chain, PEM: then the page is served over HTTPS
+    /// Serve HTTPS with this certificate chain (PEM)
     #[arg(long, value_name = "FILE", requires = "key")]
     cert: Option<PathBuf>,
-    /// The certificate's private key, PEM
+    /// Private key for --cert (PEM)
     #[arg(long, value_name = "FILE", requires = "cert")]
     key: Option<PathBuf>,
 }
@@ -73,104 +60,92 @@ Examples:
   raft-workshop serve --lan --port 443 --cert fullchain.pem --key privkey.pem
   raft-workshop serve --lan --nats nats://10.0.0.5:4222
 
-Exit codes: 2 if the page or the rooms can't be read, or nobody can be listened to. Otherwise it serves
-until it is stopped; the rooms go on when it is started again.";
+Exit codes: 2 if it cannot bind the port, or cannot read the web app, the certificate or the room
+store. Otherwise it runs until it is stopped. Rooms survive a restart.";
 
-/// Serves until it is stopped.
+/// The web app's files, embedded by `cli/build.rs`.
+const EMBEDDED_APP: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
+
+/// The open file limit to request. Each connection needs a file descriptor, and the usual default is
+/// only 1,024.
+const MAX_OPEN_FILES: u64 = 1 << 16;
+
+/// Runs the server until the process is stopped.
 ///
 /// # Errors
-/// When the page or the rooms can't be read, or the port can't be had.
+/// Fails if it cannot bind the port, or cannot read the web app, the certificate or the room store.
 pub fn run(arguments: &ServeArguments) -> Result<ExitCode> {
     let site = match &arguments.dir {
-        Some(folder) => read(folder)?,
-        None => Site::new(PAGE.iter().map(|(name, file)| ((*name).to_owned(), *file))),
+        Some(directory) => read_site(directory)?,
+        None => Site::new(EMBEDDED_APP.iter().map(|(name, file)| ((*name).to_owned(), *file))),
     };
-    // A connection is an open file, and there are more of them than a program may have unasked.
-    let _ = rlimit::increase_nofile_limit(MAX_CONNECTIONS);
+    let _ = rlimit::increase_nofile_limit(MAX_OPEN_FILES);
     let runtime = runtime::Builder::new_multi_thread().enable_all().build();
-    runtime.context("no threads can be had")?.block_on(serve(arguments, site))?;
-    Ok(ExitCode::SUCCESS)
+    runtime.context("failed to start the async runtime")?.block_on(serve(arguments, site))
 }
 
-/// The files of the page that was built before this program, see `cli/build.rs`.
-const PAGE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
-
-/// As many as this could be open at once, if the system lets us.
-const MAX_CONNECTIONS: u64 = 1 << 16;
-
-fn read(folder: &Path) -> Result<Site> {
-    if !folder.is_dir() {
-        return Err(anyhow!("there is no folder {}", folder.display()));
-    }
-    let site = Site::read(folder).with_context(|| format!("{} can't be read", folder.display()))?;
-    if site.has_page() {
-        return Ok(site);
-    }
-    Err(anyhow!("there is no index.html in {}; `cargo xtask dist` builds one", folder.display()))
+fn read_site(directory: &Path) -> Result<Site> {
+    let name = directory.display();
+    ensure!(directory.is_dir(), "cannot serve {name}: no such directory");
+    let site = Site::read(directory).with_context(|| format!("cannot read {name}"))?;
+    ensure!(site.has_page(), "no index.html in {name}; build the web app with `cargo xtask dist`");
+    Ok(site)
 }
 
-async fn serve(arguments: &ServeArguments, site: Site) -> Result<()> {
-    let door = listen(arguments).await?;
-    let port = door.local_addr()?.port();
-    let scheme = if door.is_secure() { "https" } else { "http" };
-    let lan = arguments.lan.then(address::on_the_network).flatten();
-    let lan = lan.map(|address| format!("{scheme}://{address}:{port}/"));
-    // A certificate is for a name, and so is a balancer: only the page's own address has it.
-    let is_named = door.is_secure() || arguments.nats.is_some();
-    let address = lan.clone().filter(|_| !is_named).unwrap_or_default();
-    let facts = HostFacts { address, kept_hours: arguments.keep };
+async fn serve(arguments: &ServeArguments, site: Site) -> Result<ExitCode> {
+    let socket = bind(arguments).await?;
+    let tls = arguments.cert.as_ref().zip(arguments.key.as_ref());
+    let tls = tls.map(|(certificate, key)| listener::load_tls(certificate, key)).transpose()?;
+    let port = socket.local_addr()?.port();
+    let scheme = if tls.is_some() { "https" } else { "http" };
+    let lan_url = arguments.lan.then(lan::local_address).flatten();
+    let lan_url = lan_url.map(|address| format!("{scheme}://{address}:{port}/"));
+    // With a certificate or a load balancer, people use a host name that only the page knows.
+    let has_host_name = tls.is_some() || arguments.nats.is_some();
+    let address = lan_url.clone().filter(|_| !has_host_name).unwrap_or_default();
     let store = match &arguments.nats {
-        Some(url) => RoomStore::Nats(Box::new(NatsStore::connect(url).await?)),
-        None => RoomStore::File(FileStore::open(&arguments.rooms)?),
+        Some(urls) => Store::connect_nats(urls).await?,
+        None => Store::open_file(&arguments.rooms)?,
     };
-    let rooms = Rooms::start(store, facts).await?;
-    announce(arguments, &format!("{scheme}://127.0.0.1:{port}/"), lan.as_deref(), site.has_page());
-
-    let router = Router::new()
-        .route("/room", any(connection::accept).with_state(rooms))
-        .fallback(page::send)
-        .with_state(Arc::new(site));
-    let service = router.into_make_service_with_connect_info::<Peer>();
-    axum::serve(door, service).await.context("nobody can be listened to any more")
+    let host = HostHandle::start(store, HostFacts { address, kept_hours: arguments.keep }).await?;
+    let local_url = format!("{scheme}://127.0.0.1:{port}/");
+    print_banner(arguments, &local_url, lan_url.as_deref(), site.has_page());
+    match listener::run(socket, tls, site, host).await {}
 }
 
-async fn listen(arguments: &ServeArguments) -> Result<Door> {
+async fn bind(arguments: &ServeArguments) -> Result<TcpListener> {
     let address = if arguments.lan { Ipv4Addr::UNSPECIFIED } else { Ipv4Addr::LOCALHOST };
-    let listener = TcpListener::bind((address, arguments.port)).await;
-    let listener = listener.map_err(|error| match error.kind() {
+    let port = arguments.port;
+    TcpListener::bind((address, port)).await.map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
-            anyhow!("port {} is taken by another program; choose one with --port", arguments.port)
+            anyhow!("port {port} is already in use; choose another with --port")
         }
-        _ => anyhow!(error).context(format!("port {} can't be listened to", arguments.port)),
-    })?;
-    match (&arguments.cert, &arguments.key) {
-        (Some(certificate), Some(key)) => Door::secure(listener, certificate, key),
-        _ => Ok(Door::open(listener)),
-    }
+        _ => anyhow!(error).context(format!("cannot listen on port {port}")),
+    })
 }
 
-/// Says where the page is, on standard output: whoever starts this program can read it there.
-fn announce(arguments: &ServeArguments, own: &str, lan: Option<&str>, has_page: bool) {
-    let mut lines = vec![format!("Raft Workshop is at {own} (Ctrl-C stops it).")];
-    if !has_page {
-        lines.push(page::MISSING.to_owned());
+/// Prints the server's URLs. Scripts read the local one from the first line of standard output.
+fn print_banner(arguments: &ServeArguments, local_url: &str, lan_url: Option<&str>, has_app: bool) {
+    let mut lines = vec![format!("Raft Workshop is at {local_url} (press Ctrl-C to stop).")];
+    if !has_app {
+        lines.push(files::NO_APP.to_owned());
     }
-    match lan {
-        Some(address) => {
-            lines.push(format!("Others on this network find it at {address}"));
+    match lan_url {
+        Some(url) => {
+            lines.push(format!("Others on this network can open {url}"));
             if io::stdout().is_terminal() {
-                lines.push(address::qr_code(address));
+                lines.push(lan::qr_code(url));
             }
         }
         None if arguments.lan => {
-            lines.push("This machine is in no network, so nobody else finds it.".to_owned());
+            lines.push("No network was found, so other devices cannot connect.".to_owned());
         }
         None => {}
     }
     lines.push(match arguments.nats {
-        Some(_) => "NATS keeps the rooms.".to_owned(),
-        None => format!("Rooms are kept in {}.", arguments.rooms.display()),
+        Some(_) => "Rooms are stored in NATS.".to_owned(),
+        None => format!("Rooms are stored in {}.", arguments.rooms.display()),
     });
-    // It serves whether or not somebody reads this.
+    // Keep serving even if standard output is closed.
     let _ = writeln!(io::stdout(), "{}", lines.join("\n"));
 }

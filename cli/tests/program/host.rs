@@ -1,121 +1,250 @@
-//! A host that runs, and pages that are connected to it over sockets.
+//! Test helpers: a running `raft-workshop serve`, and pages connected to it over WebSockets.
 
-use std::io::{Read, Write};
+#![allow(dead_code, reason = "the `program` and `rooms` test targets each use a part of this file")]
+
+use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
-use std::time::Duration;
+use std::path::PathBuf;
+use std::process::{Child, Command, Stdio};
+use std::sync::{Arc, Mutex};
+use std::thread;
+use std::time::{Duration, Instant};
 
 use room::{FromHost, PROTOCOL, Poll, Room, RoomAct, RoomQuestion, RoomToken, ToHost};
-use test_support::programs::{Folder, Nats, Running, serve};
-use tungstenite::stream::MaybeTlsStream;
+use test_support::programs::{Folder, Nats};
 use tungstenite::{Message, WebSocket};
 
-/// Longer than anything takes here.
-const PATIENCE: Duration = Duration::from_secs(30);
+const BINARY: &str = env!("CARGO_BIN_EXE_raft-workshop");
 
-/// A host of rooms.
+/// Far longer than any step should take, even on a heavily loaded machine.
+pub const TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Polls until `probe` returns a value.
+#[track_caller]
+pub fn eventually<T>(condition: &str, mut probe: impl FnMut() -> Option<T>) -> T {
+    let start = Instant::now();
+    loop {
+        if let Some(value) = probe() {
+            return value;
+        }
+        assert!(start.elapsed() < TIMEOUT, "timed out waiting until {condition}");
+        thread::sleep(Duration::from_millis(100));
+    }
+}
+
+/// A child process that is killed when the test ends.
+pub struct Process {
+    pub child: Child,
+    log: Arc<Mutex<String>>,
+}
+
+impl Process {
+    /// Starts a command and collects its standard error.
+    pub fn spawn(command: &mut Command) -> Self {
+        let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+        let mut child = child.unwrap_or_else(|error| panic!("{command:?}: {error}"));
+        let stderr = BufReader::new(child.stderr.take().expect("standard error is piped"));
+        let log = Arc::new(Mutex::new(String::new()));
+        let (writer, id) = (Arc::clone(&log), child.id());
+        thread::spawn(move || {
+            for line in stderr.lines().map_while(Result::ok) {
+                // The test harness shows this only on failure.
+                println!("[{id}] {line}");
+                writer.lock().expect("no thread panics with the log").extend([&line, "\n"]);
+            }
+        });
+        Self { child, log }
+    }
+
+    /// Returns the standard error so far.
+    pub fn log(&self) -> String {
+        self.log.lock().expect("no thread panics with the log").clone()
+    }
+
+    /// Kills the process with SIGKILL.
+    pub fn kill(&mut self) {
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        self.kill();
+    }
+}
+
+/// A running `raft-workshop serve`.
 pub struct Host {
-    program: Running,
-    /// As `127.0.0.1:40123`.
+    pub process: Process,
+    /// The address that it listens on, such as `127.0.0.1:40123`.
     pub address: String,
     pub arguments: Vec<String>,
-    /// The NATS server that stores the rooms, if no other host uses it.
-    _nats: Option<Nats>,
-    _folder: Folder,
+    /// A NATS server that only this host uses.
+    nats: Option<Nats>,
+    folder: Folder,
 }
 
 impl Host {
-    /// A host that keeps its rooms in a file.
+    /// Starts a host with an empty store file.
     pub fn start(name: &str, arguments: &[&str]) -> Self {
-        let folder = Folder::new(name);
+        Self::in_folder(Folder::new(name), arguments)
+    }
+
+    /// Starts a host whose store is the file `rooms` in this folder.
+    pub fn in_folder(folder: Folder, arguments: &[&str]) -> Self {
         let rooms = folder.0.join("rooms").to_string_lossy().into_owned();
-        Self::call(folder, None, &[&["--rooms", &rooms], arguments].concat())
+        Self::launch(folder, &[&["--rooms", &rooms], arguments].concat())
     }
 
-    /// One of the hosts whose rooms this NATS keeps.
-    pub fn beside(nats: &Nats, name: &str) -> Self {
-        Self::call(Folder::new(name), None, &["--nats", &nats.url])
+    /// Starts a host that stores its rooms in NATS.
+    pub fn on_nats(urls: &str) -> Self {
+        Self::launch(Folder::new("host"), &["--nats", urls])
     }
 
-    /// A host that keeps its rooms in a file, and one whose rooms NATS keeps.
+    /// Starts one host with a store file and one with NATS.
     pub fn of_each_store(name: &str) -> [Self; 2] {
         let nats = Nats::start(name);
-        let url = nats.url.clone();
-        let with_nats = Self::call(Folder::new(name), Some(nats), &["--nats", &url]);
+        let mut with_nats = Self::on_nats(&nats.url);
+        with_nats.nats = Some(nats);
         [Self::start(name, &[]), with_nats]
     }
 
-    fn call(folder: Folder, nats: Option<Nats>, arguments: &[&str]) -> Self {
+    fn launch(folder: Folder, arguments: &[&str]) -> Self {
         let arguments: Vec<String> =
             arguments.iter().map(|&argument| argument.to_owned()).collect();
-        let (program, address) = start(&arguments);
-        Self { program, address, arguments, _nats: nats, _folder: folder }
+        let (process, address) = serve(Command::new(BINARY), &arguments);
+        Self { process, address, arguments, nats: None, folder }
     }
 
-    /// Dies at once, by SIGKILL.
+    /// Returns the path of the store file.
+    pub fn store(&self) -> PathBuf {
+        self.folder.0.join("rooms")
+    }
+
     pub fn kill(&mut self) {
-        self.program.kill();
+        self.process.kill();
     }
 
-    /// Dies at once, and is started again.
+    /// Kills the host and starts it again on a new port.
     pub fn restart(&mut self) {
         self.kill();
-        (self.program, self.address) = start(&self.arguments);
+        (self.process, self.address) = serve(Command::new(BINARY), &self.arguments);
+    }
+
+    /// Restarts the host from a shell that first runs `setup`.
+    pub fn restart_after(&mut self, setup: &str) {
+        self.kill();
+        let mut shell = Command::new("sh");
+        shell.args(["-c", &format!("{setup}; exec \"$0\" \"$@\""), BINARY]);
+        (self.process, self.address) = serve(shell, &self.arguments);
     }
 
     pub fn connect(&self) -> Page {
-        let (socket, _) = tungstenite::connect(format!("ws://{}/room", self.address))
-            .expect("the host takes a page");
-        if let MaybeTlsStream::Plain(stream) = socket.get_ref() {
-            stream.set_read_timeout(Some(PATIENCE)).expect("it is a socket");
-        }
-        Page(socket)
+        Page::connect(&self.address, "")
     }
 
+    /// Opens a room as the presenter with token 1. Returns the page and the room's code.
+    pub fn open_room(&self) -> (Page, String) {
+        let mut presenter = self.connect();
+        presenter.send(&open());
+        let code = presenter.code();
+        (presenter, code)
+    }
+
+    /// Enters a room with this token and waits for the welcome.
+    pub fn join(&self, code: &str, token: u8) -> Page {
+        let mut page = self.connect();
+        page.send(&enter(code, token));
+        page.code();
+        page
+    }
+
+    /// Returns the raw HTTP response for a path.
     pub fn get(&self, path: &str) -> String {
-        let mut stream = TcpStream::connect(&self.address).expect("the host listens");
+        let mut stream = TcpStream::connect(&self.address).expect("the host is listening");
         let host = &self.address;
         write!(stream, "GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n")
-            .expect("it takes a request");
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).expect("it answers in text");
-        answer
+            .expect("the request is sent");
+        let mut response = String::new();
+        stream.read_to_string(&mut response).expect("the response is text");
+        response
     }
 }
 
-/// Starts the program on a free port, which it tells.
-fn start(arguments: &[String]) -> (Running, String) {
-    serve(env!("CARGO_BIN_EXE_raft-workshop"), "0", arguments)
+/// Starts the server on a free port and returns its address.
+fn serve(mut command: Command, arguments: &[String]) -> (Process, String) {
+    let mut process = Process::spawn(command.args(["serve", "--port", "0"]).args(arguments));
+    let mut banner = String::new();
+    let stdout = process.child.stdout.as_mut().expect("standard output is piped");
+    BufReader::new(stdout).read_line(&mut banner).expect("the banner is text");
+    let address = banner.split_once("://").and_then(|(_, rest)| rest.split('/').next());
+    (process, address.expect("the host starts and prints its URL").to_owned())
 }
 
-/// A page that is connected to a host.
-pub struct Page(pub WebSocket<MaybeTlsStream<TcpStream>>);
+/// Runs a host that must fail to start with exit code 2. Returns its standard error.
+pub fn startup_error(arguments: &[impl AsRef<str>]) -> String {
+    let mut command = Command::new(BINARY);
+    command.args(["serve", "--port", "0"]).args(arguments.iter().map(AsRef::as_ref));
+    let mut process = Process::spawn(&mut command);
+    let status = eventually("the host exits", || process.child.try_wait().ok().flatten());
+    assert_eq!(status.code(), Some(2));
+    eventually("it prints an error", || Some(process.log()).filter(|log| !log.is_empty()))
+}
+
+/// A page's connection to a host.
+pub struct Page {
+    pub socket: WebSocket<TcpStream>,
+    /// The code in the host's close frame, once that has been read.
+    pub close_code: Option<u16>,
+}
 
 impl Page {
-    pub fn say(&mut self, message: &ToHost) {
-        let text = serde_json::to_string(message).expect("it is JSON");
-        self.0.send(Message::text(text)).expect("the host takes it");
+    /// Connects to a host. `query` is empty or starts with `?`.
+    pub fn connect(address: &str, query: &str) -> Self {
+        let stream = TcpStream::connect(address).expect("the host is listening");
+        stream.set_read_timeout(Some(TIMEOUT)).expect("the timeout is valid");
+        let handshake = tungstenite::client(format!("ws://{address}/room{query}"), stream);
+        Self { socket: handshake.expect("the handshake succeeds").0, close_code: None }
     }
 
-    /// The next message; `None` when the host has ended the connection.
-    pub fn hear(&mut self) -> Option<FromHost> {
+    /// Sends a message. If the host has closed the connection, the next read reports it.
+    pub fn send(&mut self, message: &ToHost) {
+        let text = serde_json::to_string(message).expect("the message serializes");
+        let _ = self.socket.send(Message::text(text));
+    }
+
+    /// Returns the next message, or `None` once the host has closed the connection. Like a page that
+    /// knows only the original protocol, it fails on any unknown message.
+    pub fn receive(&mut self) -> Option<FromHost> {
+        let start = Instant::now();
         loop {
-            match self.0.read().ok()? {
-                Message::Text(text) => return serde_json::from_str(&text).ok(),
-                Message::Close(_) => return None,
+            let message = self.socket.read();
+            assert!(start.elapsed() < TIMEOUT, "the host sent nothing and did not disconnect");
+            match message.ok()? {
+                Message::Text(text) => {
+                    return Some(serde_json::from_str(&text).expect("the message is known"));
+                }
+                Message::Close(frame) => {
+                    self.close_code = frame.map(|frame| frame.code.into());
+                    return None;
+                }
                 _ => {}
             }
         }
     }
 
+    /// Reads messages until `pick` matches one.
     pub fn wait_for<T>(&mut self, pick: impl Fn(&FromHost) -> Option<T>) -> T {
         loop {
-            let message = self.hear().expect("the line holds");
+            let message = self.receive().expect("the connection stays open");
             if let Some(picked) = pick(&message) {
                 return picked;
             }
         }
     }
 
+    /// Waits for the welcome and returns the room's code.
     pub fn code(&mut self) -> String {
         self.wait_for(|message| match message {
             FromHost::Welcome { room, .. } => Some(room.clone()),
@@ -123,12 +252,20 @@ impl Page {
         })
     }
 
-    /// Does an act, and gives its number in the log.
+    /// Submits an action and returns its entry number.
     pub fn act(&mut self, id: u64, act: RoomAct) -> u64 {
-        self.say(&ToHost::Do { id, act });
+        self.send(&ToHost::Do { id, act });
         self.wait_for(|message| match message {
             FromHost::Accepted { id: accepted, number } if *accepted == id => Some(*number),
             FromHost::Refused { why, .. } => panic!("{why:?}"),
+            _ => None,
+        })
+    }
+
+    /// Waits for a snapshot of the room.
+    pub fn snapshot(&mut self) -> Room {
+        self.wait_for(|message| match message {
+            FromHost::Short(room) => Some((**room).clone()),
             _ => None,
         })
     }
@@ -143,27 +280,19 @@ pub fn open() -> ToHost {
 }
 
 pub fn enter(room: &str, number: u8) -> ToHost {
-    let name = format!("n{number}");
-    ToHost::Enter {
-        version: PROTOCOL,
-        room: room.to_owned(),
-        token: token(number),
-        name,
-        seen: 0,
-        invitation: None,
-    }
+    enter_as(room, token(number), &format!("n{number}"))
+}
+
+pub fn enter_as(room: &str, token: RoomToken, name: &str) -> ToHost {
+    let (room, name) = (room.to_owned(), name.to_owned());
+    ToHost::Enter { version: PROTOCOL, room, token, name, seen: 0, invitation: None }
 }
 
 pub fn ask(question: u64) -> RoomAct {
     RoomAct::Ask(Poll { question: RoomQuestion::Exam(question), choices: 2, several: false })
 }
 
-/// All of a room, as somebody new gets it.
+/// Enters a room with this token and returns the snapshot that the host sends.
 pub fn room_of(host: &Host, code: &str, number: u8) -> Room {
-    let mut page = host.connect();
-    page.say(&enter(code, number));
-    page.wait_for(|message| match message {
-        FromHost::Short(room) => Some((**room).clone()),
-        _ => None,
-    })
+    host.join(code, number).snapshot()
 }

@@ -1,4 +1,4 @@
-//! Two hosts whose rooms NATS keeps.
+//! Tests two hosts that share their rooms through one NATS server.
 
 use std::thread;
 
@@ -7,10 +7,10 @@ use test_support::programs::Nats;
 
 use super::host::{Host, Page, ask, enter, open, room_of, token};
 
-/// How much is done at each host.
+/// The number of actions submitted through each host.
 const ACTS: u64 = 40;
 
-/// Somebody who follows, and all entries that they were told.
+/// A participant, and every entry that they have received.
 struct Follower {
     page: Page,
     client: Client,
@@ -18,20 +18,20 @@ struct Follower {
 }
 
 impl Follower {
-    fn come(host: &Host, code: &str, number: u8) -> Self {
+    fn join(host: &Host, code: &str, number: u8) -> Self {
         let client = Client::newcomer(token(number), code, "");
         let mut follower = Self { page: host.connect(), client, entries: Vec::new() };
-        follower.page.say(&follower.client.greeting());
+        follower.page.send(&follower.client.greeting());
         follower
     }
 
-    /// Follows until the room has come so far. Where the line breaks, the page comes to this host.
+    /// Reads until the room reaches this entry, reconnecting to `host` if the connection breaks.
     fn follow(&mut self, host: &Host, number: u64) {
         while self.client.room().number < number {
-            let Some(message) = self.page.hear() else {
+            let Some(message) = self.page.receive() else {
                 self.client.lose_line();
                 self.page = host.connect();
-                self.page.say(&self.client.greeting());
+                self.page.send(&self.client.greeting());
                 continue;
             };
             if let FromHost::News(entries) = &message {
@@ -42,7 +42,7 @@ impl Follower {
     }
 }
 
-/// Renames somebody over and over, while others do other things.
+/// Submits a series of renames.
 fn rename(mut page: Page) -> Page {
     for id in 1..=ACTS {
         page.act(id, RoomAct::Rename { name: id.to_string() });
@@ -51,70 +51,70 @@ fn rename(mut page: Page) -> Page {
 }
 
 #[test]
-fn two_hosts_have_the_same_rooms_and_one_can_die() {
+fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
     let nats = Nats::start("hosts");
-    let (mut first, second) = (Host::beside(&nats, "first"), Host::beside(&nats, "second"));
+    let (mut first, second) = (Host::on_nats(&nats.url), Host::on_nats(&nats.url));
     let mut presenter = first.connect();
-    presenter.say(&open());
+    presenter.send(&open());
     let code = presenter.code();
     let (mut anna, mut boris) =
-        (Follower::come(&first, &code, 2), Follower::come(&second, &code, 3));
-    // Nobody has to come again, though the other host has hardly heard of the room.
+        (Follower::join(&first, &code, 2), Follower::join(&second, &code, 3));
+    // The second host admits Boris although the room was opened only just now on the first.
     anna.follow(&first, 2);
     boris.follow(&second, 2);
     let mut carl = second.connect();
-    carl.say(&enter(&code, 4));
+    carl.send(&enter(&code, 4));
     carl.code();
 
-    // Both hosts accept acts at the same time, until one dies before it has answered.
+    // Both hosts accept actions concurrently. The first is killed with an action in flight.
     let carl = thread::spawn(move || rename(carl));
     for id in 1..=ACTS {
         if id == ACTS / 2 {
             anna.follow(&first, id);
-            presenter.say(&room::ToHost::Do { id, act: ask(id) });
+            presenter.send(&room::ToHost::Do { id, act: ask(id) });
             first.kill();
             presenter = second.connect();
-            presenter.say(&enter(&code, 1));
+            presenter.send(&enter(&code, 1));
         }
         presenter.act(id, ask(id));
     }
-    carl.join().expect("everything was accepted");
+    carl.join().expect("every action is accepted");
 
     let room = room_of(&second, &code, 5);
-    assert_eq!(room.number, 4 + 2 * ACTS, "four people, and what was done");
+    assert_eq!(room.number, 4 + 2 * ACTS, "four joins plus the actions");
     for follower in [&mut anna, &mut boris] {
         follower.follow(&second, room.number);
         assert_eq!(*follower.client.room(), room);
         let questions =
             follower.entries.iter().filter(|entry| matches!(entry.act, RoomAct::Ask(_)));
-        assert_eq!(questions.count() as u64, ACTS, "each counts once");
+        assert_eq!(questions.count() as u64, ACTS, "each action is applied once");
     }
 }
 
-/// The presenter's page comes back as soon as the host has its rooms again.
-fn come_back(host: &Host, code: &str) -> Page {
+/// Reconnects the presenter as soon as the host has reloaded its rooms.
+fn reconnect(host: &Host, code: &str) -> Page {
     loop {
         let mut page = host.connect();
-        page.say(&enter(code, 1));
-        if let Some(FromHost::Welcome { .. }) = page.hear() {
+        page.send(&enter(code, 1));
+        if let Some(FromHost::Welcome { .. }) = page.receive() {
             return page;
         }
     }
 }
 
 #[test]
-fn hosts_go_on_where_nats_was_killed() {
+fn hosts_recover_after_nats_restarts() {
     let mut nats = Nats::start("outage");
-    let (first, second) = (Host::beside(&nats, "before"), Host::beside(&nats, "after"));
+    let (first, second) = (Host::on_nats(&nats.url), Host::on_nats(&nats.url));
     let mut presenter = first.connect();
-    presenter.say(&open());
+    presenter.send(&open());
     let code = presenter.code();
-    let mut anna = Follower::come(&second, &code, 2);
+    let mut anna = Follower::join(&second, &code, 2);
     anna.follow(&second, 1);
     assert_eq!(presenter.act(1, ask(1)), 2);
     nats.restart();
-    let mut presenter = come_back(&first, &code);
-    assert_eq!(presenter.act(1, ask(1)), 2, "it is kept, and counts once");
+    let mut presenter = reconnect(&first, &code);
+    assert_eq!(presenter.act(1, ask(1)), 2, "the retry gets the stored outcome");
     assert_eq!(presenter.act(2, ask(2)), 3);
     anna.follow(&second, 3);
 }

@@ -1,44 +1,38 @@
-//! A room: many people at one run of a cluster.
+//! Rooms, in which many people share one simulation.
 //!
-//! A room is a log. Whoever wants something done in it asks the host by an [`RoomAct`]; the host puts
-//! every act that it accepts behind the last one, as an [`RoomEntry`] with a number, keeps it, and sends
-//! it to everybody. [`Room`] is what follows from all entries so far, the same at the host and on every
-//! page. A late page gets the [`Room`] instead of all entries.
+//! A room is a replicated log. A page submits a [`RoomAct`]. The host validates it, appends it as a
+//! numbered [`RoomEntry`], persists it and broadcasts it. [`Room`] is the state machine that the
+//! host and every page compute from those entries. A page that joins late gets a snapshot of the
+//! [`Room`] instead of the whole log.
 //!
-//! The host never computes Raft: for it the lines of a run are text. The presenter's page conducts. It
-//! alone writes runs; what people at seats want done waits as a [`Wish`] until the presenter's page has
-//! carried it out, and every page repeats the run with a cluster of its own.
+//! The host never runs Raft; it treats a run as opaque text. One presenter page, the *conductor*,
+//! writes the runs, and every other page replays them in its own simulator. A room has one or more
+//! *tables*, each a cluster with its own run. A participant who plays one of its servers has a
+//! *seat*, and their requests wait in the room, each as a [`Wish`], until the conductor executes
+//! them.
 //!
-//! | file | holds |
-//! | --- | --- |
-//! | `act.rs` | what can be done in a room, and who may do it |
-//! | `run_text.rs` | a table's run as text, and how it changes |
-//! | `room.rs` | what follows from the entries |
-//! | `message.rs` | what pages and host say to each other |
-//! | `token.rs` | what tells the host who somebody is |
-//! | `refusal.rs` | why something is refused |
-//! | `client.rs` | a page's end of the line to the host |
-//! | `host/` | the host: all rooms, who is in them, what is kept, what is said to whom |
-//! | `limits.rs` | how much of everything there can be |
+//! The crate does no I/O. [`RoomHost`] is the host's side of the protocol and [`Client`] is a
+//! page's side. [`Watchdog`] detects a dead connection. `docs/room-protocol.md` describes the wire
+//! format.
 
-mod act;
 mod client;
 mod host;
 pub mod limits;
-mod message;
-mod refusal;
-mod room;
-mod run_text;
-mod token;
+mod model;
+mod protocol;
 
-pub use act::{
+pub use client::watchdog::Watchdog;
+pub use client::{Client, Reception};
+pub use host::{HostFacts, PageId, PageMessage, PageQueues, RoomHost, ToKeep};
+pub use model::action::{
     Answering, ParticipantId, Poll, RoomAct, RoomEntry, RoomQuestion, RoomSeat, SeatedTogether,
     ShownLesson, ShownTable,
 };
-pub use client::{Client, Reception};
-pub use host::{HostFacts, PageId, PageMessage, PageQueues, RoomHost, ToKeep};
-pub use message::{FromHost, HostTrouble, PROTOCOL, ToHost};
-pub use refusal::RoomRefusal;
-pub use room::{Participant, Room, RoomTable, Wish};
-pub use run_text::{RunEdit, RunText};
-pub use token::RoomToken;
+pub use model::refusal::RoomRefusal;
+pub use model::run_text::{RunEdit, RunText};
+pub use model::state::{Participant, Room, RoomTable, Wish};
+pub use model::token::RoomToken;
+pub use protocol::{
+    FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HEARTBEAT_QUERY, HostTrouble, Outage, PROTOCOL,
+    ToHost,
+};

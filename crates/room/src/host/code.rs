@@ -1,25 +1,26 @@
-//! The codes of rooms: six letters and digits that can be said aloud.
+//! Room codes: six letters and digits that are easy to read aloud.
 
-/// None looks like another (no 0 and O, 1 and I, 8 and B …), and without vowels there are no words.
+/// Omits characters that look alike (0 and O, 1 and I, 8 and B), and vowels, so that no code spells
+/// a word.
 const ALPHABET: &[u8] = b"23456789CDFHJKMNPRTVWX";
 
-/// More than a hundred million codes: with a try a second, somebody finds one certain room after two
-/// years.
+/// Gives over 100 million codes. At one guess per second, finding a given room takes two years on
+/// average.
 const LENGTH: usize = 6;
 
-/// A code, by chance.
-pub fn draw(mut chance: u64) -> String {
+/// Derives a code from a random number.
+pub fn generate(mut random: u64) -> String {
     let mut letter = || {
-        let letter = ALPHABET[(chance % ALPHABET.len() as u64) as usize];
-        chance /= ALPHABET.len() as u64;
+        let letter = ALPHABET[(random % ALPHABET.len() as u64) as usize];
+        random /= ALPHABET.len() as u64;
         char::from(letter)
     };
     (0..LENGTH).map(|_| letter()).collect()
 }
 
-/// The code that somebody meant who typed this: spaces, dashes and small letters do not matter, nor do
-/// letters that look the same, of the Russian alphabet, too.
-pub fn meant_by(typed: &str) -> String {
+/// Normalizes a typed code. Ignores case, spaces and dashes, and maps look-alike characters,
+/// including Cyrillic ones, to the code alphabet.
+pub fn normalize(typed: &str) -> String {
     let upper = typed.chars().flat_map(char::to_uppercase).filter(|c| c.is_alphanumeric());
     upper
         .take(2 * LENGTH)
@@ -45,12 +46,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_code_is_found_however_it_is_typed() {
-        assert_eq!(draw(0), "222222");
-        let code = draw(98_765_432_109);
+    fn typed_codes_are_normalized() {
+        assert_eq!(generate(0), "222222");
+        let code = generate(98_765_432_109);
         assert_eq!(code.len(), LENGTH);
-        assert_eq!(meant_by(&format!(" {}-{} ", code[..3].to_lowercase(), &code[3..])), code);
-        // All but the digit on a Russian keyboard.
-        assert_eq!(meant_by("кмн рт5"), "KMHPT5");
+        assert_eq!(normalize(&format!(" {}-{} ", code[..3].to_lowercase(), &code[3..])), code);
+        // Typed with a Russian keyboard layout.
+        assert_eq!(normalize("кмн рт5"), "KMHPT5");
     }
 }

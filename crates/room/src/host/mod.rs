@@ -1,156 +1,179 @@
-//! The host of rooms as a pure value: time, chance and connections come from outside, and it says what
-//! is to be kept and what is to be said to whom.
+//! The room host as a deterministic state machine. The caller supplies time, randomness and
+//! connections; the host returns the records to persist and the messages to send.
 //!
-//! The caller loops: it lets the host [hear](RoomHost::hear) all messages that have arrived,
-//! [persists](RoomHost::take_unkept) the changes, and only then lets it [tell](RoomHost::tell) the
-//! pages.
+//! The caller runs a loop: pass every pending message to [`RoomHost::hear`], persist the records
+//! from [`RoomHost::take_unkept`], and only then call [`RoomHost::tell`] to send the replies.
 //!
-//! Several hosts can have the same rooms, if what they keep has one order. A host that is overtaken goes back
-//! to the copy of itself from before it heard, [goes on](RoomHost::go_on) by what the other one has kept, and
-//! hears it all again: an act that counted already counts once.
-//!
-//! | file | holds |
-//! | --- | --- |
-//! | `mod.rs` | all rooms, which page is in which, who may try how often |
-//! | `open_room.rs` | one room with the pages that are in it |
-//! | `hosted_room.rs` | one room: tokens, repeated acts, the last entries |
-//! | `kept.rs` | what is kept on a disk |
-//! | `code.rs` | codes that can be said aloud |
-//! | `page_queues.rs` | which pages are connected, and where what is said to them waits |
-//! | `allowance.rs` | how much somebody may do in a time |
+//! Several hosts can serve the same rooms if their writes are totally ordered. A host that loses a
+//! write conflict restores a clone of itself from before the batch, applies the winning entries
+//! with [`RoomHost::go_on`] and processes the batch again. Action ids make this retry idempotent.
 
-mod allowance;
 mod code;
-mod hosted_room;
-mod kept;
-mod open_room;
+mod live_room;
 mod page_queues;
+mod rate_limit;
+mod record;
+mod stored_room;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 use std::net::IpAddr;
 
-use self::allowance::Allowance;
-use self::hosted_room::{HostedRoom, Who, text_of};
-use self::kept::KeptEntry;
-pub use self::kept::ToKeep;
-use self::open_room::{HOUR_MS, OpenRoom, RoomPage};
-pub use self::page_queues::{PageId, PageQueues};
-use crate::act::{ParticipantId, RoomAct};
-use crate::limits::{MAX_ROOMS, MAX_TRIES_AT_ONCE, TRY_COST_MS};
-use crate::message::{FromHost, HostTrouble, ToHost};
-use crate::refusal::RoomRefusal;
-use crate::room::Room;
-use crate::token::RoomToken;
+use serde::de::Error as _;
 
-/// A message from a page, with the inputs that the host can't obtain itself.
+use self::live_room::{HOUR_MS, LiveRoom, RoomPage};
+pub use self::page_queues::{PageId, PageQueues};
+use self::rate_limit::RateLimit;
+use self::record::StoredEntry;
+pub use self::record::ToKeep;
+use self::stored_room::{Member, StoredRoom, to_json};
+use crate::limits::{MAX_ROOMS, MAX_TRIES_AT_ONCE, TRY_COST_MS};
+use crate::model::action::{ParticipantId, RoomAct};
+use crate::model::refusal::RoomRefusal;
+use crate::model::state::Room;
+use crate::model::token::RoomToken;
+use crate::protocol::{FromHost, HostTrouble, ToHost};
+
+/// A message from a page, with the nondeterministic inputs needed to process it.
 #[derive(Clone, Debug)]
 pub struct PageMessage {
-    /// Milliseconds since 1970.
+    /// The Unix time in milliseconds.
     pub now_ms: u64,
     /// The sending page.
     pub page: PageId,
-    /// Where the page is.
+    /// The page's IP address.
     pub from: IpAddr,
     /// The message, as parsed by [`ToHost::read`].
     pub message: Result<ToHost, HostTrouble>,
-    /// Anything, unforeseeable.
+    /// An unpredictable number, from which a new room's code is derived.
     pub chance: u64,
 }
 
-/// Facts about a host, sent to every page that enters a room.
+/// The host settings that are sent to every page that enters a room.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct HostFacts {
-    /// Where others reach it; empty if a page knows as well.
+    /// The host's public URL, or empty if pages should use their own.
     pub address: String,
-    /// After how many hours without anybody a room ends.
+    /// The number of hours after which an empty room expires.
     pub kept_hours: u32,
 }
 
-/// All rooms of a host.
+/// The state of all rooms on one host.
 #[derive(Clone, Debug, Default)]
 pub struct RoomHost {
     facts: HostFacts,
-    rooms: BTreeMap<String, OpenRoom>,
-    /// The room of each page that is in one.
-    places: BTreeMap<PageId, String>,
-    /// The remaining allowance of tries for each IP address.
-    tries: BTreeMap<IpAddr, Allowance>,
-    unkept: Vec<ToKeep>,
-    answers: Vec<(PageId, FromHost)>,
+    rooms: BTreeMap<String, LiveRoom>,
+    /// The room code of each page that has entered a room.
+    page_rooms: BTreeMap<PageId, String>,
+    /// The budget of wrong codes for each network.
+    wrong_codes: BTreeMap<IpAddr, RateLimit>,
+    /// The budget of new rooms for each network.
+    new_rooms: BTreeMap<IpAddr, RateLimit>,
+    /// The codes of stored rooms that could not be loaded. They are not reused.
+    set_aside: BTreeSet<String>,
+    unsaved: Vec<ToKeep>,
+    replies: Vec<(PageId, FromHost)>,
 }
 
-/// A new room costs as much as so many wrong codes.
+/// The cost of opening a room, in attempts. It allows a burst of 50 rooms, then one every 2 seconds.
 const TRIES_FOR_A_ROOM: u64 = 2;
 
 impl RoomHost {
-    /// A host without rooms.
+    /// Creates a host with no rooms.
     pub fn new(facts: HostFacts) -> Self {
         Self { facts, ..Self::default() }
     }
 
-    /// Takes up a room that was kept, here or by another host: all of it, and the entries behind that.
-    /// Its members have at least an hour to come back.
+    /// Loads a room from a snapshot and the entries that follow it. The room does not expire for at
+    /// least an hour, so that its members can reconnect.
     ///
     /// # Errors
-    /// When this was written by another version, or is damaged.
+    /// Fails, leaving the host unchanged, if a record is malformed or an entry is missing.
     pub fn restore<'a>(
         &mut self,
         now_ms: u64,
         code: &str,
-        whole: &str,
+        snapshot: &str,
         entries: impl IntoIterator<Item = &'a str>,
     ) -> Result<(), serde_json::Error> {
-        let mut hosted: HostedRoom = serde_json::from_str(whole)?;
-        hosted.shortened(whole.len());
+        let mut stored: StoredRoom = serde_json::from_str(snapshot)?;
+        stored.record_snapshot(snapshot.len());
         for text in entries {
-            hosted.restore(serde_json::from_str(text)?, text.len());
+            let record: StoredEntry = serde_json::from_str(text)?;
+            if record.entry.number != stored.room().number + 1 {
+                return Err(serde_json::Error::custom("a log entry is missing"));
+            }
+            stored.restore(record, text.len());
         }
-        let latest = now_ms.saturating_sub(self.kept_ms()) + HOUR_MS;
-        let left_ms = hosted.last_ms().max(latest);
+        self.set_aside.remove(code);
+        let latest = now_ms.saturating_sub(self.retention_ms()) + HOUR_MS;
+        let last_occupied_ms = stored.last_ms().max(latest);
         match self.rooms.get_mut(code) {
-            Some(room) => room.catch_up(hosted, whole.len()),
-            None => drop(self.rooms.insert(code.to_owned(), OpenRoom::new(hosted, left_ms))),
+            Some(room) => room.catch_up(stored, snapshot.len()),
+            None => {
+                drop(self.rooms.insert(code.to_owned(), LiveRoom::new(stored, last_occupied_ms)))
+            }
         }
         Ok(())
     }
 
-    /// Another host has kept this entry of a room.
+    /// Applies an entry that another host has persisted. Ignores it unless it is the room's next
+    /// entry.
     ///
     /// # Errors
-    /// As [`RoomHost::restore`].
+    /// Fails if the entry is malformed.
     pub fn go_on(&mut self, code: &str, text: &str) -> Result<(), serde_json::Error> {
-        let kept: KeptEntry = serde_json::from_str(text)?;
+        let record: StoredEntry = serde_json::from_str(text)?;
         let Some(room) = self.rooms.get_mut(code) else { return Ok(()) };
-        if kept.entry.number == room.hosted().room().number + 1 {
-            let sent_out = sent_out_by(&kept.entry.act);
-            room.hosted_mut().restore(kept, text.len());
-            room.has_news = true;
-            self.send_out(code, sent_out);
+        if record.entry.number == room.stored().room().number + 1 {
+            let removed = removed_by(&record.entry.act);
+            room.stored_mut().restore(record, text.len());
+            room.has_updates = true;
+            self.notify_removed(code, removed);
         }
         Ok(())
     }
 
-    /// Another host has ended this room.
+    /// Removes a room that another host has ended, and disconnects its pages.
     pub fn end(&mut self, code: &str) {
+        self.set_aside.remove(code);
+        self.unload(code, HostTrouble::Refused(RoomRefusal::Over));
+    }
+
+    /// Stops serving a room whose records cannot be read, and reserves its code so that they are not
+    /// overwritten. Returns `false` if the room was already set aside.
+    pub fn set_aside(&mut self, code: &str) -> bool {
+        self.unload(code, HostTrouble::NoRoom);
+        self.set_aside.insert(code.to_owned())
+    }
+
+    fn unload(&mut self, code: &str, why: HostTrouble) {
         for page in self.rooms.remove(code).into_iter().flat_map(|room| room.pages.into_keys()) {
-            self.dismiss(page, HostTrouble::Refused(RoomRefusal::Over));
+            self.dismiss(page, why);
         }
     }
 
-    /// Serializes who has a page open at this host, for [`RoomHost::hear_host`] at the others.
+    /// Adds a fresh snapshot of a room to the records to persist.
+    pub fn snapshot(&mut self, code: &str) {
+        if let Some(room) = self.rooms.get_mut(code) {
+            self.unsaved.push(take_snapshot(code, room.stored_mut()));
+        }
+    }
+
+    /// Serializes the list of connected pages, for [`RoomHost::hear_host`] on the other hosts.
     pub fn pages_here(&self) -> String {
-        let pages = |room: &OpenRoom| -> Vec<(Who, u64)> {
+        let pages = |room: &LiveRoom| -> Vec<(Member, u64)> {
             room.pages.values().map(|page| (page.who, page.since_ms)).collect()
         };
         let rooms = self.rooms.iter().filter(|(_, room)| !room.pages.is_empty());
-        text_of(&rooms.map(|(code, room)| (code, pages(room))).collect::<BTreeMap<_, _>>())
+        to_json(&rooms.map(|(code, room)| (code, pages(room))).collect::<BTreeMap<_, _>>())
     }
 
-    /// Another host, which no other one shares its number with, says who has a page open there.
+    /// Records which pages are connected to another host. `host` is that host's unique id.
     pub fn hear_host(&mut self, now_ms: u64, host: u64, pages: &str) {
-        // What a host of another version says is left to it.
-        let Ok(mut pages) = serde_json::from_str::<BTreeMap<String, Vec<(Who, u64)>>>(pages) else {
+        // Ignore reports in another version's format.
+        let Ok(mut pages) = serde_json::from_str::<BTreeMap<String, Vec<(Member, u64)>>>(pages)
+        else {
             return;
         };
         let mut older = Vec::new();
@@ -161,191 +184,198 @@ impl RoomHost {
         older.into_iter().for_each(|page| self.dismiss(page, HostTrouble::Elsewhere));
     }
 
-    /// How many rooms there are, and how many pages are in one.
+    /// Returns the number of rooms and the number of pages in them.
     pub fn counts(&self) -> (usize, usize) {
-        (self.rooms.len(), self.places.len())
+        (self.rooms.len(), self.page_rooms.len())
     }
 
-    /// The room with this code, as far as it has come.
+    /// Returns the current state of the room with this code.
     pub fn room(&self, code: &str) -> Option<&Room> {
-        self.rooms.get(code).map(|room| room.hosted().room())
+        self.rooms.get(code).map(|room| room.stored().room())
     }
 
-    fn kept_ms(&self) -> u64 {
+    fn retention_ms(&self) -> u64 {
         u64::from(self.facts.kept_hours.max(1)) * HOUR_MS
     }
 
-    /// Hears what a page says.
+    /// Processes a message from a page.
     pub fn hear(&mut self, received: PageMessage) {
         let PageMessage { now_ms, page, from, message, chance } = received;
-        let is_in = self.places.contains_key(&page);
-        let done = match message {
+        let network = network_of(from);
+        let is_in = self.page_rooms.contains_key(&page);
+        let arrival = |who, seen| RoomPage { who, network, since_ms: now_ms, seen };
+        let result = match message {
             Ok(ToHost::Do { id, act }) if is_in => {
                 self.act(now_ms, page, id, act);
                 Ok(())
             }
             Ok(ToHost::Open { token, .. }) if !is_in => self
-                .open(now_ms, from, token, chance)
-                .map(|code| self.welcome(now_ms, page, &code, None, 0)),
+                .open(now_ms, network, token, chance)
+                .map(|code| self.welcome(page, &code, arrival(None, 0))),
             Ok(ToHost::Enter { room, token, name, seen, invitation, .. }) if !is_in => {
-                let code = code::meant_by(&room);
-                let who = self.enter(now_ms, from, &code, token, (name, invitation));
-                who.map(|who| self.welcome(now_ms, page, &code, who, seen))
+                let code = code::normalize(&room);
+                let who = self.enter(now_ms, network, &code, token, (name, invitation));
+                who.map(|who| self.welcome(page, &code, arrival(who, seen)))
             }
             Ok(_) => Err(HostTrouble::Unreadable),
             Err(trouble) => Err(trouble),
         };
-        if let Err(trouble) = done {
-            self.answers.push((page, FromHost::Trouble(trouble)));
+        if let Err(trouble) = result {
+            self.replies.push((page, FromHost::Trouble(trouble)));
         }
     }
 
-    /// A page is gone.
+    /// Records that a page has disconnected.
     pub fn forget(&mut self, now_ms: u64, page: PageId) {
-        let Some(room) = self.places.remove(&page).and_then(|code| self.rooms.get_mut(&code))
+        let Some(room) = self.page_rooms.remove(&page).and_then(|code| self.rooms.get_mut(&code))
         else {
             return;
         };
         room.pages.remove(&page);
-        room.left_ms = now_ms;
-        room.here_changed = true;
+        room.last_occupied_ms = now_ms;
+        room.presence_changed = true;
     }
 
-    /// Once a second: rooms end in which nobody has been for long, and presenters are told who is here.
+    /// Expires empty rooms and sends presenters the list of connected pages. Call it once a second.
     pub fn look_round(&mut self, now_ms: u64) {
-        let kept_ms = self.kept_ms();
-        self.rooms.values_mut().for_each(|room| room.forget_hosts(now_ms));
-        let ended = self.rooms.extract_if(.., |_, room| room.has_ended(now_ms, kept_ms));
-        self.unkept.extend(ended.map(|(code, _)| ToKeep::Gone { code }));
-        self.tries.retain(|_, tries| !tries.is_full(now_ms));
-        for room in self.rooms.values_mut().filter(|room| room.here_changed) {
-            room.here_changed = false;
+        let retention_ms = self.retention_ms();
+        self.rooms.values_mut().for_each(|room| room.expire_hosts(now_ms));
+        let ended = self.rooms.extract_if(.., |_, room| room.has_ended(now_ms, retention_ms));
+        self.unsaved.extend(ended.map(|(code, _)| ToKeep::Gone { code }));
+        self.wrong_codes.retain(|_, limit| !limit.is_full(now_ms));
+        self.new_rooms.retain(|_, limit| !limit.is_full(now_ms));
+        for room in self.rooms.values_mut().filter(|room| room.presence_changed) {
+            room.presence_changed = false;
             let here = FromHost::Here(room.here().into_iter().collect());
-            let is_presenter = |page: &RoomPage| room.hosted().room().is_led_by(page.who);
+            let is_presenter = |page: &RoomPage| room.stored().room().is_led_by(page.who);
             let presenters = room.pages.iter().filter(|(_, page)| is_presenter(page));
-            self.answers.extend(presenters.map(|(page, _)| (*page, here.clone())));
+            self.replies.extend(presenters.map(|(page, _)| (*page, here.clone())));
         }
     }
 
     /// Takes the records that must be persisted before [`RoomHost::tell`] is called.
     pub fn take_unkept(&mut self) -> Vec<ToKeep> {
-        mem::take(&mut self.unkept)
+        mem::take(&mut self.unsaved)
     }
 
-    /// Tells everybody what they have to know. Whoever lags behind is told later, and then all at once.
+    /// Sends the pending replies and updates. A page whose queue is full gets its updates later, in
+    /// one message.
     pub fn tell(&mut self, queues: &mut impl PageQueues) {
-        for (page, message) in mem::take(&mut self.answers) {
+        for (page, message) in mem::take(&mut self.replies) {
             if matches!(message, FromHost::Accepted { .. }) {
-                self.tell_news(page, queues);
+                self.send_update(page, queues);
             }
             let has_space = queues.space(page) > 0;
             if has_space {
-                queues.push(page, text_of(&message).into());
+                queues.push(page, to_json(&message).into());
             }
-            // A page that does not take its answers has to ask for them anew.
+            // A page with no space for a reply is disconnected, and retries on a new connection.
             if !has_space || matches!(message, FromHost::Trouble(_)) {
                 queues.close(page);
             }
         }
-        for room in self.rooms.values_mut().filter(|room| room.has_news) {
-            room.tell_all(queues);
+        for room in self.rooms.values_mut().filter(|room| room.has_updates) {
+            room.broadcast(queues);
         }
     }
 
-    fn tell_news(&mut self, page: PageId, queues: &mut impl PageQueues) {
-        if let Some(room) = self.places.get(&page).and_then(|code| self.rooms.get_mut(code)) {
-            room.tell(page, queues, 1);
+    fn send_update(&mut self, page: PageId, queues: &mut impl PageQueues) {
+        if let Some(room) = self.page_rooms.get(&page).and_then(|code| self.rooms.get_mut(code)) {
+            room.send_update(page, queues, 1);
         }
-    }
-
-    /// Spends one of the tries of an address.
-    fn spend_tries(&mut self, now_ms: u64, from: IpAddr, cost: u64) -> Result<(), HostTrouble> {
-        let tries = self.tries.entry(network_of(from)).or_default();
-        let can = tries.spend(now_ms, cost * TRY_COST_MS, MAX_TRIES_AT_ONCE * TRY_COST_MS);
-        if can { Ok(()) } else { Err(HostTrouble::TooManyTries) }
     }
 
     fn open(
         &mut self,
         now_ms: u64,
-        from: IpAddr,
+        network: IpAddr,
         token: RoomToken,
-        chance: u64,
+        random: u64,
     ) -> Result<String, HostTrouble> {
-        let is_theirs = |room: &OpenRoom| {
-            !room.hosted().room().over && room.hosted().who_has(token) == Some(None)
+        let is_own = |room: &LiveRoom| {
+            !room.stored().room().over && room.stored().member_with(token) == Some(None)
         };
-        if let Some((code, _)) = self.rooms.iter().find(|(_, room)| is_theirs(room)) {
+        if let Some((code, _)) = self.rooms.iter().find(|(_, room)| is_own(room)) {
             return Ok(code.clone());
         }
         if self.rooms.len() >= MAX_ROOMS {
             return Err(HostTrouble::TooManyRooms);
         }
-        self.spend_tries(now_ms, from, TRIES_FOR_A_ROOM)?;
-        let mut codes = (0..=MAX_ROOMS as u64).map(|more| code::draw(chance.wrapping_add(more)));
-        let code = codes.find(|code| !self.rooms.contains_key(code));
+        spend_tries(self.new_rooms.entry(network).or_default(), now_ms, TRIES_FOR_A_ROOM)?;
+        let mut codes =
+            (0..=MAX_ROOMS as u64).map(|offset| code::generate(random.wrapping_add(offset)));
+        let code =
+            codes.find(|code| !self.rooms.contains_key(code) && !self.set_aside.contains(code));
         let code = code.ok_or(HostTrouble::TooManyRooms)?;
-        let mut hosted = HostedRoom::new(now_ms, token);
-        self.unkept.push(shorten(&code, &mut hosted));
-        self.rooms.insert(code.clone(), OpenRoom::new(hosted, now_ms));
+        let mut stored = StoredRoom::new(now_ms, token);
+        self.unsaved.push(take_snapshot(&code, &mut stored));
+        self.rooms.insert(code.clone(), LiveRoom::new(stored, now_ms));
         Ok(code)
     }
 
-    /// Finds out who wants to come into a room.
+    /// Identifies the member with this token, or admits a new one.
     fn enter(
         &mut self,
         now_ms: u64,
-        from: IpAddr,
+        network: IpAddr,
         code: &str,
         token: RoomToken,
         (name, invitation): (String, Option<RoomToken>),
-    ) -> Result<Who, HostTrouble> {
+    ) -> Result<Member, HostTrouble> {
         if let Some(room) = self.rooms.get(code)
-            && let Some(who) = room.hosted().who_has(token)
+            && let Some(who) = room.stored().member_with(token)
         {
-            return if room.hosted().room().has(who) {
+            return if room.stored().room().has(who) {
                 Ok(who)
             } else {
                 Err(HostTrouble::Refused(RoomRefusal::SentOut))
             };
         }
-        self.spend_tries(now_ms, from, 1)?;
-        let room = self.rooms.get_mut(code).ok_or(HostTrouble::NoRoom)?;
-        // Only wrong codes cost something: many people may come from one address.
-        if let Some(tries) = self.tries.get_mut(&network_of(from)) {
-            tries.give_back(TRY_COST_MS);
+        // Admitting every correct code would make the limit useless, since a guesser could ignore
+        // the errors. A room that already has a page on this network is exempt, so that typos cannot
+        // lock out a class that shares one address.
+        let has_neighbor =
+            |room: &LiveRoom| room.pages.values().any(|page| page.network == network);
+        if !self.rooms.get(code).is_some_and(has_neighbor) {
+            let limit = self.wrong_codes.entry(network).or_default();
+            spend_tries(limit, now_ms, 1)?;
+            if self.rooms.contains_key(code) {
+                limit.refund(TRY_COST_MS);
+            }
         }
-        let came = room.hosted_mut().come(now_ms, token, name, invitation);
-        let (newcomer, entry) = came.map_err(HostTrouble::Refused)?;
+        let room = self.rooms.get_mut(code).ok_or(HostTrouble::NoRoom)?;
+        let admitted = room.stored_mut().admit(now_ms, token, name, invitation);
+        let (newcomer, entry) = admitted.map_err(HostTrouble::Refused)?;
         self.push(code, entry);
         Ok(Some(newcomer))
     }
 
-    /// A page is in a room from now on.
-    fn welcome(&mut self, now_ms: u64, page: PageId, code: &str, who: Who, seen: u64) {
+    /// Adds a page to a room, replacing any earlier page of the same member.
+    fn welcome(&mut self, page: PageId, code: &str, arrival: RoomPage) {
+        let who = arrival.who;
         let Some(room) = self.rooms.get_mut(code) else { return };
         let before = room.pages.iter().find(|(_, page)| page.who == who).map(|(page, _)| *page);
         room.pages.retain(|page, _| Some(*page) != before);
-        room.pages.insert(page, RoomPage { who, since_ms: now_ms, seen });
-        (room.here_changed, room.has_news) = (true, true);
+        room.pages.insert(page, arrival);
+        (room.presence_changed, room.has_updates) = (true, true);
         let welcome = FromHost::Welcome {
             room: code.to_owned(),
             you: who,
-            last_id: room.hosted().last_id(who),
-            number: room.hosted().room().number,
+            last_id: room.stored().last_id(who),
+            number: room.stored().room().number,
             address: self.facts.address.clone(),
             kept_hours: self.facts.kept_hours,
         };
         before.into_iter().for_each(|before| self.dismiss(before, HostTrouble::Elsewhere));
-        self.places.insert(page, code.to_owned());
-        self.answers.push((page, welcome));
+        self.page_rooms.insert(page, code.to_owned());
+        self.replies.push((page, welcome));
     }
 
     fn act(&mut self, now_ms: u64, page: PageId, id: u64, act: RoomAct) {
-        let Some(code) = self.places.get(&page).cloned() else { return };
+        let Some(code) = self.page_rooms.get(&page).cloned() else { return };
         let Some(room) = self.rooms.get_mut(&code) else { return };
         let Some(who) = room.pages.get(&page).map(|page| page.who) else { return };
-        let Some((outcome, entry)) = room.hosted_mut().act(now_ms, who, id, act) else { return };
+        let Some((outcome, entry)) = room.stored_mut().act(now_ms, who, id, act) else { return };
         if let Some(entry) = entry {
             self.push(&code, entry);
         }
@@ -353,51 +383,57 @@ impl RoomHost {
             Ok(number) => FromHost::Accepted { id, number },
             Err(why) => FromHost::Refused { id, why },
         };
-        self.answers.push((page, answer));
+        self.replies.push((page, answer));
     }
 
-    /// Puts an entry behind the last one of a room.
-    fn push(&mut self, code: &str, kept: KeptEntry) {
+    /// Appends an entry to a room's log.
+    fn push(&mut self, code: &str, record: StoredEntry) {
         let Some(room) = self.rooms.get_mut(code) else { return };
-        let (number, text) = (kept.entry.number, text_of(&kept));
-        let sent_out = sent_out_by(&kept.entry.act);
-        room.hosted_mut().push(kept.entry, text.len());
-        room.has_news = true;
-        self.unkept.push(ToKeep::Entry { code: code.to_owned(), number, text });
-        if room.hosted().needs_shortening() {
-            self.unkept.push(shorten(code, room.hosted_mut()));
+        let (number, text) = (record.entry.number, to_json(&record));
+        let removed = removed_by(&record.entry.act);
+        room.stored_mut().push(record.entry, text.len());
+        room.has_updates = true;
+        self.unsaved.push(ToKeep::Entry { code: code.to_owned(), number, text });
+        if room.stored().needs_snapshot() {
+            self.unsaved.push(take_snapshot(code, room.stored_mut()));
         }
-        self.send_out(code, sent_out);
+        self.notify_removed(code, removed);
     }
 
-    /// A page is in no room any more, and told why.
+    /// Removes a page from its room and sends it the reason.
     fn dismiss(&mut self, page: PageId, why: HostTrouble) {
-        self.places.remove(&page);
-        self.answers.push((page, FromHost::Trouble(why)));
+        self.page_rooms.remove(&page);
+        self.replies.push((page, FromHost::Trouble(why)));
     }
 
-    /// Takes leave of whoever was sent out just now.
-    fn send_out(&mut self, code: &str, id: Option<ParticipantId>) {
+    /// Notifies the pages of a participant who has just been removed.
+    fn notify_removed(&mut self, code: &str, id: Option<ParticipantId>) {
         let Some(room) = self.rooms.get(code).filter(|_| id.is_some()) else { return };
         let pages = room.pages.iter().filter(|(_, page)| page.who == id);
-        let farewell = FromHost::Trouble(HostTrouble::Refused(RoomRefusal::SentOut));
-        self.answers.extend(pages.map(|(page, _)| (*page, farewell.clone())));
+        let notice = FromHost::Trouble(HostTrouble::Refused(RoomRefusal::SentOut));
+        self.replies.extend(pages.map(|(page, _)| (*page, notice.clone())));
     }
 }
 
-/// The participant that an act removes, if any.
-fn sent_out_by(act: &RoomAct) -> Option<ParticipantId> {
+/// Charges a network's budget for this many attempts.
+fn spend_tries(limit: &mut RateLimit, now_ms: u64, tries: u64) -> Result<(), HostTrouble> {
+    let is_allowed = limit.spend(now_ms, tries * TRY_COST_MS, MAX_TRIES_AT_ONCE * TRY_COST_MS);
+    if is_allowed { Ok(()) } else { Err(HostTrouble::TooManyTries) }
+}
+
+/// Returns the participant that an action removes, if any.
+fn removed_by(act: &RoomAct) -> Option<ParticipantId> {
     if let RoomAct::Remove(id) = act { Some(*id) } else { None }
 }
 
-/// All of a room, to be kept in place of its entries.
-fn shorten(code: &str, hosted: &mut HostedRoom) -> ToKeep {
-    let text = text_of(hosted);
-    hosted.shortened(text.len());
+/// Takes a snapshot of a room, which replaces its stored entries.
+fn take_snapshot(code: &str, stored: &mut StoredRoom) -> ToKeep {
+    let text = to_json(stored);
+    stored.record_snapshot(text.len());
     ToKeep::Room { code: code.to_owned(), text }
 }
 
-/// The address that limits apply to: all IPv6 addresses of a /64 network count as one.
+/// Returns the address that rate limits apply to. An IPv6 /64 network counts as one address.
 fn network_of(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
         IpAddr::V6(address) => IpAddr::V6((u128::from(address) >> 64 << 64).into()),

@@ -1,17 +1,17 @@
-//! The pages that are connected to a host, and what it says to them.
+//! The interface through which a host sends messages to pages.
 
 use std::sync::Arc;
 
-/// A connection of a page to a host. None gets the number of another one.
+/// The id of one connection to a host. Ids are never reused.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct PageId(pub u64);
 
-/// Where what the host says waits for the pages to take it.
+/// The outgoing message queues of all connected pages.
 pub trait PageQueues {
-    /// How many messages fit into a page's queue now; 0 for a page that is gone.
+    /// Returns the number of free slots in a page's queue, or 0 if the page has disconnected.
     fn space(&self, page: PageId) -> usize;
-    /// Puts a message into it.
+    /// Appends a message to a page's queue.
     fn push(&mut self, page: PageId, text: Arc<str>);
-    /// The page is to be disconnected when it has taken all messages.
+    /// Disconnects a page once its queue has drained.
     fn close(&mut self, page: PageId);
 }

@@ -1,5 +1,5 @@
-//! Random schedules: pages that come and go, lines that break, messages that get lost, hosts that die
-//! between any two of their steps, and keep something at the same time.
+//! Random schedules in which pages reconnect, messages are lost, hosts write concurrently and a
+//! host can crash between any two steps.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -7,65 +7,65 @@ use proptest::prelude::*;
 use room::{Client, FromHost, PageId, Reception, RoomAct, RoomRefusal, ToHost};
 use test_support::cases::cases;
 
-use crate::answers::act;
-use crate::line::{Hall, token};
+use crate::replies::act;
+use crate::simulation::{Simulation, token};
 
 const SCHEDULES: u32 = 10_000;
 
-/// The first two are pages of the presenter: the one that opened the room, and one that it has invited.
+/// The number of pages. The first opened the room and the second is an invited presenter page.
 const PEOPLE: usize = 5;
 const PRESENTERS: usize = 2;
 
-/// The invitation secret that admits the second one.
+/// The invitation secret for the second page.
 const SECRET: u128 = 100;
 
 /// A random step of a schedule.
 #[derive(Clone, Debug)]
-enum Chance {
-    /// Somebody comes, or comes back.
-    Come(usize),
-    /// A line breaks: what is under way on it is lost.
+enum Step {
+    /// A page connects or reconnects.
+    Connect(usize),
+    /// A connection breaks and loses its messages in flight.
     Break(usize),
-    /// Somebody wants something done.
-    Want(usize),
-    /// Somebody's message arrives at the host.
+    /// A page queues an action.
+    Submit(usize),
+    /// A page's next message reaches its host.
     Arrive(usize),
-    /// Somebody takes so many messages.
-    Take(usize, u8),
-    /// The host keeps what it has heard.
-    Keep,
-    /// It keeps and tells.
-    Tell,
-    /// It dies.
+    /// A page reads this many messages.
+    Read(usize, u8),
+    /// The hosts persist their changes.
+    Persist,
+    /// The hosts persist and broadcast their changes.
+    Broadcast,
+    /// A host crashes.
     Kill,
 }
 
-fn chances() -> impl Strategy<Value = Vec<Chance>> {
+fn steps() -> impl Strategy<Value = Vec<Step>> {
     let who = || 0..PEOPLE;
     let one = prop_oneof![
-        3 => who().prop_map(Chance::Come),
-        1 => who().prop_map(Chance::Break),
-        4 => who().prop_map(Chance::Want),
-        8 => who().prop_map(Chance::Arrive),
-        6 => (who(), 1..4_u8).prop_map(|(who, count)| Chance::Take(who, count)),
-        2 => Just(Chance::Keep),
-        6 => Just(Chance::Tell),
-        1 => Just(Chance::Kill),
+        3 => who().prop_map(Step::Connect),
+        1 => who().prop_map(Step::Break),
+        4 => who().prop_map(Step::Submit),
+        8 => who().prop_map(Step::Arrive),
+        6 => (who(), 1..4_u8).prop_map(|(who, count)| Step::Read(who, count)),
+        2 => Just(Step::Persist),
+        6 => Just(Step::Broadcast),
+        1 => Just(Step::Kill),
     ];
     prop::collection::vec(one, 1..80)
 }
 
-/// Somebody's page.
+/// A simulated page.
 struct Page {
     client: Client,
-    line: Option<PageId>,
-    /// Said, and not at the host yet.
-    on_the_way: VecDeque<ToHost>,
-    /// The acts that have no reply yet.
-    wanted: VecDeque<RoomAct>,
-    /// The numbers of the acts that were acknowledged.
+    connection: Option<PageId>,
+    /// The messages that have not reached the host yet.
+    in_flight: VecDeque<ToHost>,
+    /// The actions that have no reply yet.
+    pending: VecDeque<RoomAct>,
+    /// The acknowledged actions and their entry numbers.
     acknowledged: Vec<(u64, RoomAct)>,
-    /// The acts refused because the presenter's other page was conducting.
+    /// The actions rejected because the other presenter page was the conductor.
     refused: Vec<RoomAct>,
 }
 
@@ -74,24 +74,24 @@ impl Page {
         let token = token(who as u128);
         let client = match who {
             0 => Client::returning(token, code, None, true),
-            1 => Client::invited(token, code, crate::line::token(SECRET)),
+            1 => Client::invited(token, code, crate::simulation::token(SECRET)),
             _ => Client::newcomer(token, code, &who.to_string()),
         };
-        let (on_the_way, wanted) = (VecDeque::new(), VecDeque::new());
+        let (in_flight, pending) = (VecDeque::new(), VecDeque::new());
         let (acknowledged, refused) = (Vec::new(), Vec::new());
-        Self { client, line: None, on_the_way, wanted, acknowledged, refused }
+        Self { client, connection: None, in_flight, pending, acknowledged, refused }
     }
 
     fn hear(&mut self, message: FromHost) {
         if let FromHost::Accepted { number, .. } = message {
-            let act = self.wanted.pop_front().expect("something was wanted");
-            assert!(self.client.room().number >= number, "the news come before the answer");
+            let act = self.pending.pop_front().expect("an action is pending");
+            assert!(self.client.room().number >= number, "the entry precedes the acknowledgment");
             self.acknowledged.push((number, act));
         }
         match self.client.hear(message) {
             Reception::News => {}
             Reception::Refused(act, RoomRefusal::NotConducting) => {
-                assert_eq!(self.wanted.pop_front().as_ref(), Some(&act));
+                assert_eq!(self.pending.pop_front().as_ref(), Some(&act));
                 self.refused.push(act);
             }
             other => panic!("{other:?}"),
@@ -100,95 +100,97 @@ impl Page {
     }
 
     fn send(&mut self) {
-        self.on_the_way.extend(self.client.next_message());
+        self.in_flight.extend(self.client.next_message());
     }
 }
 
-/// Everybody, and all entries that were ever told to anybody.
+/// The hosts, the pages and every entry that any page has received.
 struct World {
-    hall: Hall,
+    sim: Simulation,
     pages: [Page; PEOPLE],
     log: BTreeMap<u64, RoomAct>,
-    wants: u64,
+    submitted: u64,
 }
 
 impl World {
     fn new(hosts: usize) -> Self {
-        let mut hall = Hall::with_hosts(hosts);
-        let presenter = hall.open(0);
+        let mut sim = Simulation::with_hosts(hosts);
+        let presenter = sim.open(0);
         let invite = RoomAct::Invite(Some(token(SECRET)));
-        act(&mut hall, &presenter, 1, invite).expect("the presenter can");
-        hall.hang_up(&presenter);
-        let pages = std::array::from_fn(|who| Page::new(who, &hall.code));
-        Self { hall, pages, log: BTreeMap::new(), wants: 0 }
+        act(&mut sim, &presenter, 1, invite).expect("the invitation is accepted");
+        sim.disconnect(&presenter);
+        let pages = std::array::from_fn(|who| Page::new(who, &sim.code));
+        Self { sim, pages, log: BTreeMap::new(), submitted: 0 }
     }
 
-    fn happen(&mut self, chance: &Chance) {
-        match *chance {
-            Chance::Come(who) => self.come(who),
-            Chance::Break(who) => self.break_line(who),
-            Chance::Want(who) => self.want(who),
-            Chance::Arrive(who) => self.arrive(who),
-            Chance::Take(who, count) => (0..count).for_each(|_| {
+    fn execute(&mut self, step: &Step) {
+        match *step {
+            Step::Connect(who) => self.connect(who),
+            Step::Break(who) => self.disconnect(who),
+            Step::Submit(who) => self.submit(who),
+            Step::Arrive(who) => self.arrive(who),
+            Step::Read(who, count) => (0..count).for_each(|_| {
                 self.take(who);
             }),
-            Chance::Keep => self.hall.keep(),
-            Chance::Tell => {
-                self.hall.keep();
-                self.hall.tell();
+            Step::Persist => self.sim.persist(),
+            Step::Broadcast => {
+                self.sim.persist();
+                self.sim.broadcast();
             }
-            Chance::Kill => self.hall.kill(),
+            Step::Kill => self.sim.kill(),
         }
     }
 
-    fn come(&mut self, who: usize) {
-        if self.pages[who].line.is_some_and(|line| self.hall.is_alive(line)) {
+    fn connect(&mut self, who: usize) {
+        if self.pages[who].connection.is_some_and(|connection| self.sim.is_alive(connection)) {
             return;
         }
-        self.break_line(who);
-        let line = self.hall.connect();
+        self.disconnect(who);
+        let connection = self.sim.connect();
         let page = &mut self.pages[who];
-        page.line = Some(line.0);
-        page.on_the_way.push_back(page.client.greeting());
+        page.connection = Some(connection.0);
+        page.in_flight.push_back(page.client.greeting());
     }
 
-    fn break_line(&mut self, who: usize) {
+    fn disconnect(&mut self, who: usize) {
         let page = &mut self.pages[who];
         page.client.lose_line();
-        page.on_the_way.clear();
-        // Of some the host learns later that they are gone.
-        if let Some(line) = page.line.take().filter(|_| who.is_multiple_of(2)) {
-            self.hall.hang_up(&crate::line::Seated(line));
+        page.in_flight.clear();
+        // The host notices only some of the broken connections.
+        if let Some(connection) = page.connection.take().filter(|_| who.is_multiple_of(2)) {
+            self.sim.disconnect(&crate::simulation::Connection(connection));
         }
     }
 
-    fn want(&mut self, who: usize) {
-        self.wants += 1;
-        let text = format!("{}", self.wants);
+    fn submit(&mut self, who: usize) {
+        self.submitted += 1;
+        let text = format!("{}", self.submitted);
         let page = &mut self.pages[who];
         let act = match who {
-            // Now and then the other one has been faster.
-            0..PRESENTERS if page.client.conducts() || self.wants.is_multiple_of(3) => {
-                crate::ask(self.wants)
+            // Sometimes submit a conductor's action without being the conductor.
+            0..PRESENTERS if page.client.conducts() || self.submitted.is_multiple_of(3) => {
+                crate::ask(self.submitted)
             }
             0..PRESENTERS => RoomAct::Conduct,
             _ => RoomAct::Rename { name: text },
         };
         assert!(page.client.ask(act.clone()));
-        page.wanted.push_back(act);
+        page.pending.push_back(act);
         page.send();
     }
 
     fn arrive(&mut self, who: usize) {
         let page = &mut self.pages[who];
-        if let (Some(line), Some(message)) = (page.line, page.on_the_way.pop_front()) {
-            self.hall.hear(line, Ok(message));
+        if let (Some(connection), Some(message)) = (page.connection, page.in_flight.pop_front()) {
+            self.sim.deliver(connection, Ok(message));
         }
     }
 
-    /// Whether there was something to take.
+    /// Reads one message. Returns `false` if there was none.
     fn take(&mut self, who: usize) -> bool {
-        let Some(message) = self.pages[who].line.and_then(|line| self.hall.next(line)) else {
+        let Some(message) =
+            self.pages[who].connection.and_then(|connection| self.sim.next(connection))
+        else {
             return false;
         };
         if let FromHost::News(entries) = &message {
@@ -201,19 +203,19 @@ impl World {
         true
     }
 
-    /// All lines hold, until nobody has anything more to say.
+    /// Runs without faults until no messages are left.
     fn settle(&mut self) {
         let mut quiet = 0;
         while quiet < 3 {
             let mut is_quiet = true;
             for who in 0..PEOPLE {
-                self.come(who);
-                while !self.pages[who].on_the_way.is_empty() {
+                self.connect(who);
+                while !self.pages[who].in_flight.is_empty() {
                     self.arrive(who);
                     is_quiet = false;
                 }
             }
-            self.hall.wait(1_000);
+            self.sim.wait(1_000);
             for who in 0..PEOPLE {
                 while self.take(who) {
                     is_quiet = false;
@@ -224,10 +226,10 @@ impl World {
     }
 
     fn check(&mut self) {
-        let room = self.hall.room();
+        let room = self.sim.room();
         for (who, page) in self.pages.iter().enumerate() {
             assert_eq!(*page.client.room(), room, "page {who}");
-            assert!(page.client.is_idle() && page.wanted.is_empty(), "page {who}");
+            assert!(page.client.is_idle() && page.pending.is_empty(), "page {who}");
             for (number, act) in &page.acknowledged {
                 let entry = self.log.get(number);
                 assert!(entry.is_none_or(|entry| entry == act), "page {who}: {number} was lost");
@@ -236,13 +238,16 @@ impl World {
                 assert!(is_one_of_many || count <= 1, "page {who}: {number} counts {count} times");
             }
             let happened = |act| self.log.values().any(|entry| entry == act);
-            assert!(!page.refused.iter().any(happened), "page {who}: it was refused");
+            assert!(
+                !page.refused.iter().any(happened),
+                "page {who}: a rejected action was applied"
+            );
         }
-        // Everybody who came is there once; all that was wanted was done or refused, and nothing else happened
-        // but the invitation.
+        // Every page joined exactly once, every action was applied or rejected, and the only other
+        // entry is the invitation.
         assert_eq!((room.participants.len(), room.leading.len()), (PEOPLE - PRESENTERS, 1));
         let refused: usize = self.pages.iter().map(|page| page.refused.len()).sum();
-        assert_eq!(room.number + refused as u64, self.wants + PEOPLE as u64);
+        assert_eq!(room.number + refused as u64, self.submitted + PEOPLE as u64);
     }
 }
 
@@ -250,11 +255,11 @@ proptest! {
     #![proptest_config(cases(SCHEDULES))]
 
     #[test]
-    fn nothing_acknowledged_is_lost_nothing_counts_twice_and_all_pages_are_equal(
-        hosts in 1..4_usize, chances in chances()
+    fn no_action_is_lost_or_duplicated_and_all_pages_converge(
+        hosts in 1..4_usize, steps in steps()
     ) {
         let mut world = World::new(hosts);
-        chances.iter().for_each(|chance| world.happen(chance));
+        steps.iter().for_each(|step| world.execute(step));
         world.settle();
         world.check();
     }

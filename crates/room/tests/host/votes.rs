@@ -1,4 +1,4 @@
-//! Polls: everybody counts once, with their last choice before the answer was shown.
+//! Polls count each participant once, using their last vote before the reveal.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,7 +18,7 @@ fn vote(chosen: &[u8]) -> RoomAct {
     RoomAct::Vote { question: QUESTION, chosen: chosen.iter().copied().collect() }
 }
 
-/// Does what may be done.
+/// Checks an action and applies it if it is allowed.
 fn act(room: &mut Room, by: Option<u32>, act: RoomAct) -> Result<(), RoomRefusal> {
     let by = by.map(ParticipantId);
     room.check(by, &act)?;
@@ -26,43 +26,44 @@ fn act(room: &mut Room, by: Option<u32>, act: RoomAct) -> Result<(), RoomRefusal
     Ok(())
 }
 
-/// A room of so many people that is asked something.
-fn asked(people: u32, several: bool) -> Room {
+/// Returns a room with this many participants and an open poll.
+fn room_with_poll(people: u32, several: bool) -> Room {
     let mut room = Room::default();
     for id in 1..=people {
-        act(&mut room, Some(id), RoomAct::Come { name: String::new() }).expect("they can come");
+        act(&mut room, Some(id), RoomAct::Come { name: String::new() })
+            .expect("joining is accepted");
     }
-    act(&mut room, None, RoomAct::Ask(poll(several))).expect("it can be asked");
+    act(&mut room, None, RoomAct::Ask(poll(several))).expect("the poll is accepted");
     room
 }
 
 #[test]
-fn an_answer_is_one_choice_unless_several_are_asked_for() {
-    let mut room = asked(1, false);
+fn a_vote_has_one_choice_unless_the_poll_allows_several() {
+    let mut room = room_with_poll(1, false);
     for wrong in [&[][..], &[0, 1], &[CHOICES]] {
         assert_eq!(act(&mut room, Some(1), vote(wrong)), Err(RoomRefusal::NoSuchChoice));
     }
     assert_eq!(act(&mut room, Some(1), vote(&[3])), Ok(()));
-    let mut room = asked(1, true);
+    let mut room = room_with_poll(1, true);
     assert_eq!(act(&mut room, Some(1), vote(&[0, CHOICES])), Err(RoomRefusal::NoSuchChoice));
-    assert_eq!(act(&mut room, Some(1), vote(&[])), Ok(()), "nobody can be the answer");
+    assert_eq!(act(&mut room, Some(1), vote(&[])), Ok(()), "an empty selection is valid");
     assert_eq!(act(&mut room, Some(1), vote(&[0, 3])), Ok(()));
     let right = Some([0, CHOICES].into());
     assert_eq!(act(&mut room, None, RoomAct::Reveal { right }), Err(RoomRefusal::NoSuchChoice));
 }
 
 #[test]
-fn an_answer_to_the_last_question_does_not_count_for_the_next() {
-    let mut room = asked(1, false);
+fn a_vote_on_the_previous_question_is_rejected() {
+    let mut room = room_with_poll(1, false);
     let next = Poll { question: RoomQuestion::Exam(18), ..poll(false) };
-    act(&mut room, None, RoomAct::Ask(next)).expect("it can be asked");
+    act(&mut room, None, RoomAct::Ask(next)).expect("the poll is accepted");
     assert_eq!(act(&mut room, Some(1), vote(&[0])), Err(RoomRefusal::TooLate));
 }
 
-/// A voter and their choices; `None` for the presenter, who reveals them as the right answer.
-type Said = (Option<u32>, BTreeSet<u8>);
+/// A voter and their choices. `None` is the presenter, who reveals the choices as the answer.
+type Ballot = (Option<u32>, BTreeSet<u8>);
 
-fn said(people: u32) -> impl Strategy<Value = Vec<Said>> {
+fn ballots(people: u32) -> impl Strategy<Value = Vec<Ballot>> {
     let who = prop_oneof![12 => (1..=people).prop_map(Some), 1 => Just(None)];
     prop::collection::vec((who, prop::collection::btree_set(0..=CHOICES, 0..4)), 1..40)
 }
@@ -71,13 +72,13 @@ proptest! {
     #![proptest_config(cases(2_000))]
 
     #[test]
-    fn everybody_counts_once_with_what_they_chose_last_before_the_answer_was_shown(
-        several in any::<bool>(), said in said(5)
+    fn only_the_last_vote_before_the_reveal_counts(
+        several in any::<bool>(), ballots in ballots(5)
     ) {
-        let mut room = asked(5, several);
+        let mut room = room_with_poll(5, several);
         let mut chosen = BTreeMap::new();
         let mut right = None;
-        for (by, choices) in said {
+        for (by, choices) in ballots {
             let is_answer = choices.iter().all(|it| *it < CHOICES) && (several || choices.len() == 1);
             let (question, shown) = (QUESTION, Some(choices.clone()));
             let outcome = act(&mut room, by, match by {

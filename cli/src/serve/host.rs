@@ -1,0 +1,280 @@
+//! The thread that runs the room host.
+//!
+//! It takes every input that has queued up, persists their effects in one write and only then sends
+//! the replies. Many actions therefore share one disk sync, and none is acknowledged before it is
+//! durable.
+
+use std::collections::HashMap;
+use std::net::IpAddr;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use anyhow::{Context, Result, ensure};
+use room::{HostFacts, HostTrouble, Outage, PageId, PageMessage, PageQueues, RoomHost, ToHost};
+use tokio::runtime::Handle;
+use tokio::sync::{mpsc, watch};
+use tokio::time;
+
+use super::clock::now_ms;
+use super::store::{self, Store};
+use crate::output::complain;
+
+/// The capacity of each page's outgoing queue. A page whose queue is full catches up later.
+const PAGE_QUEUE_CAPACITY: usize = 16;
+
+/// The capacity of the host's input queue, and so the largest batch.
+const INPUT_CAPACITY: usize = 1_024;
+
+const TICK_INTERVAL: Duration = Duration::from_secs(1);
+
+/// How long a batch may keep losing write conflicts before the host treats it as a store failure.
+const CONFLICT_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// The delay before each attempt to reload the rooms after a store failure.
+const RELOAD_DELAY: Duration = Duration::from_millis(500);
+
+/// How often to retry the first load from a shared store, which a leader election can interrupt.
+const STARTUP_RETRIES: u32 = 10;
+
+/// The connections' interface to the host thread.
+#[derive(Clone)]
+pub struct HostHandle {
+    inputs: mpsc::Sender<Input>,
+    outage: watch::Receiver<Option<Outage>>,
+    is_shared: bool,
+}
+
+enum Input {
+    Connected(PageId, mpsc::Sender<Arc<str>>),
+    Received { page: PageId, from: IpAddr, message: Result<ToHost, HostTrouble> },
+    Disconnected(PageId),
+}
+
+impl HostHandle {
+    /// Loads the stored rooms and starts the host thread.
+    ///
+    /// # Errors
+    /// Fails if the store cannot be read.
+    pub async fn start(mut store: Store, facts: HostFacts) -> Result<Self> {
+        let (inputs, receiver) = mpsc::channel(INPUT_CAPACITY);
+        let (outage_sender, outage) = watch::channel(None);
+        let is_shared = store.is_shared();
+        let mut retries = if is_shared { STARTUP_RETRIES } else { 0 };
+        let host = loop {
+            match store.load(&facts).await {
+                Err(_) if retries > 0 => retries -= 1,
+                result => break result?,
+            }
+            time::sleep(RELOAD_DELAY).await;
+        };
+        let thread = HostThread {
+            logged_rooms: host.counts().0,
+            host,
+            store,
+            facts,
+            inputs: receiver,
+            queues: Queues::default(),
+            outage: outage_sender,
+        };
+        let runtime = Handle::current();
+        thread::Builder::new()
+            .name("rooms".to_owned())
+            .spawn(move || runtime.block_on(thread.run()))
+            .context("failed to start the room host's thread")?;
+        Ok(Self { inputs, outage, is_shared })
+    }
+
+    /// Returns whether other hosts serve the same rooms, which implies a load balancer.
+    pub fn is_shared(&self) -> bool {
+        self.is_shared
+    }
+
+    /// Returns the current store failure, if any.
+    pub fn outage(&self) -> Option<Outage> {
+        *self.outage.borrow()
+    }
+
+    /// Registers a new connection. Returns its id and its outgoing queue, which ends when the
+    /// connection should be closed.
+    pub async fn connect(&self) -> (PageId, mpsc::Receiver<Arc<str>>) {
+        static NEXT_PAGE: AtomicU64 = AtomicU64::new(0);
+        let page = PageId(NEXT_PAGE.fetch_add(1, Ordering::Relaxed));
+        let (sender, receiver) = mpsc::channel(PAGE_QUEUE_CAPACITY);
+        self.send(Input::Connected(page, sender)).await;
+        (page, receiver)
+    }
+
+    /// Passes a page's message to the host.
+    pub async fn receive(&self, page: PageId, from: IpAddr, message: Result<ToHost, HostTrouble>) {
+        self.send(Input::Received { page, from, message }).await;
+    }
+
+    /// Reports that a connection has closed.
+    pub async fn disconnect(&self, page: PageId) {
+        self.send(Input::Disconnected(page)).await;
+    }
+
+    async fn send(&self, input: Input) {
+        // The host thread runs for as long as the process does.
+        let _ = self.inputs.send(input).await;
+    }
+}
+
+struct HostThread {
+    host: RoomHost,
+    store: Store,
+    facts: HostFacts,
+    inputs: mpsc::Receiver<Input>,
+    queues: Queues,
+    outage: watch::Sender<Option<Outage>>,
+    /// The number of rooms in the last log line.
+    logged_rooms: usize,
+}
+
+impl HostThread {
+    async fn run(mut self) {
+        let mut ticks = time::interval(TICK_INTERVAL);
+        ticks.set_missed_tick_behavior(time::MissedTickBehavior::Delay);
+        let mut batch = Vec::new();
+        loop {
+            let result = tokio::select! {
+                event = self.store.next_event() => self.store.handle(event, &mut self.host).await,
+                _ = ticks.tick() => self.tick().await,
+                count = self.inputs.recv_many(&mut batch, INPUT_CAPACITY) => match count {
+                    0 => return,
+                    _ => self.process(&batch).await,
+                }
+            };
+            batch.clear();
+            match result {
+                Ok(()) => self.host.tell(&mut self.queues),
+                Err(error) => self.recover(error).await,
+            }
+        }
+    }
+
+    async fn process(&mut self, batch: &[Input]) -> Result<()> {
+        // A page may be arriving from a host that is ahead of this one.
+        if batch.iter().any(is_greeting) {
+            self.store.catch_up(&mut self.host).await?;
+        }
+        self.commit(|host, queues| batch.iter().for_each(|input| apply(input, host, queues))).await
+    }
+
+    async fn tick(&mut self) -> Result<()> {
+        self.store.catch_up(&mut self.host).await?;
+        let snapshots_due = self.store.take_snapshots_due();
+        self.commit(|host, _| {
+            host.look_round(now_ms());
+            snapshots_due.iter().for_each(|code| host.snapshot(code));
+        })
+        .await?;
+        self.store.maintain(&self.host).await;
+        self.log_counts();
+        Ok(())
+    }
+
+    /// Runs `change` and persists its effects. If another host wrote to one of the same rooms first,
+    /// rolls back, applies that host's writes and runs `change` again.
+    async fn commit(&mut self, change: impl Fn(&mut RoomHost, &mut Queues)) -> Result<()> {
+        let start = Instant::now();
+        loop {
+            let checkpoint = self.store.is_shared().then(|| self.host.clone());
+            change(&mut self.host, &mut self.queues);
+            let is_saved = self.store.save(&self.host.take_unkept()).await?;
+            if !is_saved {
+                self.host = checkpoint.context("write conflict in a store that is not shared")?;
+            }
+            self.store.apply_pending(&mut self.host);
+            if is_saved {
+                return Ok(());
+            }
+            ensure!(
+                start.elapsed() < CONFLICT_TIMEOUT,
+                "too many write conflicts with other hosts"
+            );
+        }
+    }
+
+    /// Handles a store failure. The host's memory may now differ from the store, so this disconnects
+    /// every page and rejects new ones until the rooms have been reloaded. Pages then reconnect and
+    /// retry their unacknowledged actions.
+    async fn recover(&mut self, mut error: anyhow::Error) {
+        let mut logged = String::new();
+        self.host = loop {
+            let message = format!("{error:#}");
+            if message != logged {
+                complain(format_args!("rooms are unavailable, retrying: {message}"));
+                logged = message;
+            }
+            self.outage.send_replace(Some(store::classify(&error)));
+            self.queues.0.clear();
+            let reload = async {
+                time::sleep(RELOAD_DELAY).await;
+                self.store.load(&self.facts).await
+            };
+            // Dropping a `Connected` input closes that connection.
+            let reject_inputs = async { while self.inputs.recv().await.is_some() {} };
+            tokio::select! {
+                result = reload => match result {
+                    Ok(host) => break host,
+                    Err(next) => error = next,
+                },
+                () = reject_inputs => return,
+            }
+        };
+        self.outage.send_replace(None);
+        complain(format_args!("rooms are available again"));
+    }
+
+    /// Logs the number of rooms when it changes. Names and codes of live rooms are never logged.
+    fn log_counts(&mut self) {
+        let (rooms, pages) = self.host.counts();
+        if rooms != self.logged_rooms {
+            complain(format_args!("rooms: {rooms}, connected pages: {pages}"));
+            self.logged_rooms = rooms;
+        }
+    }
+}
+
+fn is_greeting(input: &Input) -> bool {
+    matches!(input, Input::Received { message: Ok(ToHost::Open { .. } | ToHost::Enter { .. }), .. })
+}
+
+fn apply(input: &Input, host: &mut RoomHost, queues: &mut Queues) {
+    match input {
+        Input::Connected(page, queue) => drop(queues.0.insert(*page, queue.clone())),
+        Input::Received { page, from, message } => {
+            let (page, from, message) = (*page, *from, message.clone());
+            let chance = getrandom::u64().unwrap_or_default();
+            host.hear(PageMessage { now_ms: now_ms(), page, from, message, chance });
+        }
+        Input::Disconnected(page) => {
+            queues.0.remove(page);
+            host.forget(now_ms(), *page);
+        }
+    }
+}
+
+/// The outgoing queues of all connected pages.
+#[derive(Default)]
+struct Queues(HashMap<PageId, mpsc::Sender<Arc<str>>>);
+
+impl PageQueues for Queues {
+    fn space(&self, page: PageId) -> usize {
+        self.0.get(&page).filter(|queue| !queue.is_closed()).map_or(0, mpsc::Sender::capacity)
+    }
+
+    fn push(&mut self, page: PageId, text: Arc<str>) {
+        if let Some(queue) = self.0.get(&page) {
+            // The host has checked for space, so this fails only if the page has disconnected.
+            let _ = queue.try_send(text);
+        }
+    }
+
+    fn close(&mut self, page: PageId) {
+        self.0.remove(&page);
+    }
+}

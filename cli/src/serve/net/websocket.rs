@@ -1,0 +1,247 @@
+//! Relays messages between one page's WebSocket and the host.
+//!
+//! This uses tungstenite directly because axum's wrapper cannot send a message in fragments.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::{Body, Bytes};
+use futures_util::{SinkExt, StreamExt};
+use hyper::body::Incoming;
+use hyper::header::{HOST, ORIGIN};
+use hyper::upgrade::Upgraded;
+use hyper::{HeaderMap, Request, Response, StatusCode};
+use hyper_util::rt::TokioIo;
+use room::limits::MAX_MESSAGE_BYTES;
+use room::{
+    FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HEARTBEAT_QUERY, HostTrouble, Outage, PageId,
+    RoomRefusal, ToHost,
+};
+use tokio::io::{self, AsyncWriteExt};
+use tokio::sync::mpsc;
+use tokio::time::{self, Instant, MissedTickBehavior};
+use tokio_tungstenite::WebSocketStream;
+use tokio_tungstenite::tungstenite::handshake::server::create_response_with_body;
+use tokio_tungstenite::tungstenite::protocol::frame::Frame;
+use tokio_tungstenite::tungstenite::protocol::frame::coding::{CloseCode, Data, OpCode};
+use tokio_tungstenite::tungstenite::protocol::{CloseFrame, Role, WebSocketConfig};
+use tokio_tungstenite::tungstenite::{Error, Message};
+
+use super::files::error_response;
+use crate::serve::host::HostHandle;
+
+/// The time allowed for a page's first message, which opens or enters a room.
+const GREETING_TIMEOUT: Duration = Duration::from_secs(15);
+
+const PING_INTERVAL: Duration = Duration::from_secs(20);
+
+/// The time after which a page that has sent nothing, not even a pong, is disconnected.
+const READ_TIMEOUT: Duration = Duration::from_secs(50);
+
+/// The time after which a page that has stopped reading is disconnected.
+const WRITE_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// The time that a page gets to read the close frame.
+const LINGER: Duration = Duration::from_secs(5);
+
+/// The size of the read buffer and of outgoing fragments. tungstenite copies each frame into a
+/// per-connection buffer that never shrinks, so sending a snapshot as one frame would cost its full
+/// size for as long as the page stays connected.
+const BUFFER_BYTES: usize = 4 << 10;
+
+/// Answers a WebSocket handshake and starts relaying the connection's messages.
+pub fn upgrade(mut request: Request<Incoming>, peer: IpAddr, host: &HostHandle) -> Response<Body> {
+    let Ok(response) = create_response_with_body(&request, Body::empty) else {
+        return error_response(StatusCode::BAD_REQUEST, "Expected a WebSocket handshake.");
+    };
+    if !is_same_origin(request.headers()) {
+        return error_response(StatusCode::FORBIDDEN, "Cross-origin connections are not allowed.");
+    }
+    let from = client_address(peer, host.is_shared(), request.headers());
+    let query = request.uri().query().unwrap_or_default();
+    let sends_heartbeats = query.split('&').any(|parameter| parameter == HEARTBEAT_QUERY);
+    let (upgraded, host) = (hyper::upgrade::on(&mut request), host.clone());
+    tokio::spawn(async move {
+        let Ok(stream) = upgraded.await else { return };
+        let config = WebSocketConfig::default()
+            .read_buffer_size(BUFFER_BYTES)
+            .write_buffer_size(0)
+            .max_message_size(Some(MAX_MESSAGE_BYTES))
+            .max_frame_size(Some(MAX_MESSAGE_BYTES));
+        let stream = TokioIo::new(stream);
+        let socket = WebSocketStream::from_raw_socket(stream, Role::Server, Some(config)).await;
+        let (page, outgoing) = host.connect().await;
+        Connection { socket, host, page, from, sends_heartbeats }.run(outgoing).await;
+    });
+    response
+}
+
+/// Returns whether the request comes from one of this host's own pages. Without this check, any web
+/// site could reach a private host through a visitor's browser. Other clients send no origin.
+fn is_same_origin(headers: &HeaderMap) -> bool {
+    let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
+    let Some(origin) = text(ORIGIN.as_str()) else { return true };
+    let origin = origin.split_once("://").map_or(origin, |(_, host)| host);
+    [HOST.as_str(), "x-forwarded-host"].into_iter().filter_map(text).any(|host| host == origin)
+}
+
+/// Returns the client's address. `X-Forwarded-For` is trusted only from a proxy on this machine or
+/// from a load balancer.
+fn client_address(peer: IpAddr, is_balanced: bool, headers: &HeaderMap) -> IpAddr {
+    let is_trusted = is_balanced || peer.is_loopback();
+    let forwarded = headers.get("x-forwarded-for").filter(|_| is_trusted);
+    let last = forwarded.and_then(|value| value.to_str().ok()?.rsplit(',').next());
+    last.and_then(|address| address.trim().parse().ok()).unwrap_or(peer)
+}
+
+struct Connection {
+    socket: WebSocketStream<TokioIo<Upgraded>>,
+    host: HostHandle,
+    page: PageId,
+    from: IpAddr,
+    sends_heartbeats: bool,
+}
+
+impl Connection {
+    async fn run(mut self, outgoing: mpsc::Receiver<Arc<str>>) {
+        // A failed write leaves no way to send a reason.
+        let reason = self.relay(outgoing).await.unwrap_or_default();
+        self.host.disconnect(self.page).await;
+        let _ = time::timeout(LINGER, self.close(reason)).await;
+    }
+
+    /// Relays messages until either side ends the connection. Returns the reason to send to the page.
+    async fn relay(
+        &mut self,
+        mut outgoing: mpsc::Receiver<Arc<str>>,
+    ) -> anyhow::Result<Option<CloseFrame>> {
+        let mut pings = time::interval(PING_INTERVAL);
+        let mut heartbeats = time::interval(Duration::from_millis(HEARTBEAT_INTERVAL_MS));
+        pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        heartbeats.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut deadline = std::pin::pin!(time::sleep(GREETING_TIMEOUT));
+        let mut has_greeted = false;
+        loop {
+            tokio::select! {
+                // Unread messages must be seen before the deadline is.
+                biased;
+                _ = heartbeats.tick(), if self.sends_heartbeats => self.send_text(HEARTBEAT).await?,
+                _ = pings.tick() => self.send(Message::Ping(Bytes::new())).await?,
+                message = self.socket.next() => {
+                    let message = match message {
+                        Some(Ok(Message::Text(text))) => Some(ToHost::read(&text)),
+                        Some(Ok(Message::Binary(_))) => Some(Err(HostTrouble::Unreadable)),
+                        Some(Ok(Message::Close(_))) | None => return Ok(None),
+                        Some(Ok(_)) => None,
+                        Some(Err(error)) => return self.reject(&error).await,
+                    };
+                    if let Some(message) = message {
+                        has_greeted = true;
+                        self.host.receive(self.page, self.from, message).await;
+                    }
+                    if has_greeted {
+                        deadline.as_mut().reset(Instant::now() + READ_TIMEOUT);
+                    }
+                }
+                () = &mut deadline => return Ok(Some(close_frame(CloseCode::Policy, "idle timeout"))),
+                text = outgoing.recv() => match text {
+                    Some(text) => self.send_text(&text).await?,
+                    None => return Ok(self.host.outage().map(outage_frame)),
+                },
+            }
+        }
+    }
+
+    /// Reports a message that the WebSocket layer could not read.
+    async fn reject(&mut self, error: &Error) -> anyhow::Result<Option<CloseFrame>> {
+        let (trouble, frame) = match error {
+            Error::Capacity(_) => (
+                HostTrouble::Refused(RoomRefusal::TooLong),
+                close_frame(CloseCode::Size, "message too long"),
+            ),
+            Error::Utf8(_) => {
+                (HostTrouble::Unreadable, close_frame(CloseCode::Invalid, "invalid UTF-8"))
+            }
+            _ => return Ok(None),
+        };
+        self.send_text(&serde_json::to_string(&FromHost::Trouble(trouble))?).await?;
+        Ok(Some(frame))
+    }
+
+    /// Sends one text message in fragments of at most [`BUFFER_BYTES`].
+    async fn send_text(&mut self, mut text: &str) -> anyhow::Result<()> {
+        let mut kind = Data::Text;
+        while !text.is_empty() {
+            let (fragment, rest) = text.split_at(text.floor_char_boundary(BUFFER_BYTES));
+            let frame = Frame::message(fragment.to_owned(), OpCode::Data(kind), rest.is_empty());
+            self.send(Message::Frame(frame)).await?;
+            (text, kind) = (rest, Data::Continue);
+        }
+        Ok(())
+    }
+
+    async fn send(&mut self, message: Message) -> anyhow::Result<()> {
+        Ok(time::timeout(WRITE_TIMEOUT, self.socket.send(message)).await??)
+    }
+
+    /// Sends the close frame, then discards input until the page closes its side. Closing a socket
+    /// that has unread input resets the connection, which can destroy the reason in transit.
+    async fn close(mut self, reason: Option<CloseFrame>) -> io::Result<()> {
+        // This fails if the page closed first, in which case the flush sends the reply to its frame.
+        let _ = self.socket.close(reason).await;
+        let _ = self.socket.flush().await;
+        let stream = self.socket.get_mut();
+        stream.shutdown().await?;
+        io::copy(stream, &mut io::sink()).await.map(drop)
+    }
+}
+
+fn close_frame(code: CloseCode, reason: &'static str) -> CloseFrame {
+    CloseFrame { code, reason: reason.into() }
+}
+
+fn outage_frame(outage: Outage) -> CloseFrame {
+    let reason = match outage {
+        Outage::StorageFull => "the room store is full",
+        _ => "the room store is unavailable",
+    };
+    close_frame(outage.close_code().into(), reason)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn headers(all: &[(&'static str, &'static str)]) -> HeaderMap {
+        all.iter()
+            .filter_map(|(name, value)| Some((name.parse().ok()?, value.parse().ok()?)))
+            .collect()
+    }
+
+    #[test]
+    fn only_same_origin_pages_may_connect() {
+        let is_allowed =
+            |host, origin| is_same_origin(&headers(&[("host", host), ("origin", origin)]));
+        assert!(is_allowed("raft.example.org", "https://raft.example.org"));
+        assert!(is_allowed("127.0.0.1:8080", "http://127.0.0.1:8080"));
+        for other in ["https://example.com", "null", "http://127.0.0.1:8081", ""] {
+            assert!(!is_allowed("127.0.0.1:8080", other), "{other}");
+        }
+        // Trunk, for example, rewrites the Host header.
+        let proxied =
+            [("host", "127.0.0.1"), ("x-forwarded-host", "a:1"), ("origin", "http://a:1")];
+        assert!(is_same_origin(&headers(&proxied)));
+    }
+
+    #[test]
+    fn forwarded_addresses_are_trusted_only_from_a_proxy() {
+        let local = IpAddr::from([127, 0, 0, 1]);
+        let other = IpAddr::from([192, 0, 2, 9]);
+        let forwarded = headers(&[("x-forwarded-for", "10.0.0.1, 192.0.2.7")]);
+        assert_eq!(client_address(local, false, &forwarded), IpAddr::from([192, 0, 2, 7]));
+        assert_eq!(client_address(other, false, &forwarded), other);
+        assert_eq!(client_address(other, true, &forwarded), IpAddr::from([192, 0, 2, 7]));
+        assert_eq!(client_address(local, false, &headers(&[])), local);
+    }
+}

@@ -1,0 +1,284 @@
+//! The single-host store: one redb database file.
+
+use std::fs::{self, File, OpenOptions};
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+
+use anyhow::{Context, Result, anyhow, ensure};
+use redb::{Database, ReadableDatabase, ReadableTable, TableDefinition, WriteTransaction};
+use room::{RoomHost, ToKeep};
+
+use super::failure::set_aside;
+use crate::output::complain;
+use crate::serve::clock::now_ms;
+
+/// The current file format. Format 1 has the same room tables but no [`META`] table.
+const FORMAT: u64 = 2;
+
+/// Each room's latest snapshot, by code.
+const ROOMS: TableDefinition<&str, &str> = TableDefinition::new("rooms");
+
+/// The entries after each snapshot, by room code and entry number.
+const ENTRIES: TableDefinition<(&str, u64), &str> = TableDefinition::new("entries");
+
+const META: TableDefinition<&str, u64> = TableDefinition::new("meta");
+
+/// The [`META`] key of the file format.
+const FORMAT_KEY: &str = "format";
+
+/// The [`META`] key that is present while the file's free pages may hold a deleted room.
+const NEEDS_ERASE_KEY: &str = "needs-erase";
+
+/// A scratch table for [`check_writable`].
+const PROBE: TableDefinition<(), &[u8]> = TableDefinition::new("probe");
+
+/// The size of the test write. It is several times the largest action, so that the host does not
+/// resume only to fail again at once.
+const PROBE_BYTES: usize = 256 << 10;
+
+/// The cache can be small because the host keeps every room in memory.
+const CACHE_BYTES: usize = 8 << 20;
+
+/// Rewriting the file blocks the host, so each rewrite is followed by a pause this many times as long.
+const ERASE_PAUSE_FACTOR: u32 = 10;
+
+const ERASE_RETRY_DELAY: Duration = Duration::from_secs(60);
+
+/// Rooms in a local file.
+pub struct FileStore {
+    /// The file's path with symbolic links resolved, so that a rewrite replaces the file itself.
+    path: PathBuf,
+    /// `None` after a failed write. redb rejects all further use of a handle after an I/O error.
+    database: Option<Database>,
+    needs_erase: bool,
+    next_erase: Instant,
+}
+
+impl FileStore {
+    /// Opens or creates the file, and migrates it to the current format.
+    ///
+    /// # Errors
+    /// Fails if the file is unreadable, in use or in a newer format.
+    pub fn open(path: &Path) -> Result<Self> {
+        let open = || -> Result<Self> {
+            let database = open_database(path)?;
+            let needs_erase = migrate(&database, path)?;
+            let path = fs::canonicalize(path)?;
+            sync_directory(&path);
+            Ok(Self { path, database: Some(database), needs_erase, next_erase: Instant::now() })
+        };
+        open().with_context(|| format!("cannot open {}", path.display()))
+    }
+
+    /// Loads every room into `host`, first reopening the file if a write has failed.
+    pub fn load(&mut self, host: &mut RoomHost) -> Result<()> {
+        let database = match self.database.take() {
+            Some(database) => database,
+            None => {
+                let reopened = Self::open(&self.path)?;
+                self.needs_erase = reopened.needs_erase;
+                let database = reopened.database.context("the store is closed")?;
+                check_writable(&database).map_err(|error| self.error("write to", error))?;
+                database
+            }
+        };
+        read_rooms(&database, host).map_err(|error| self.error("read", error))?;
+        self.database = Some(database);
+        Ok(())
+    }
+
+    /// Writes the records atomically and syncs them to disk.
+    pub fn save(&mut self, records: &[ToKeep]) -> Result<()> {
+        let database = self.database.take().context("the store is closed")?;
+        write_records(&database, records).map_err(|error| self.error("write to", error))?;
+        self.database = Some(database);
+        self.needs_erase |= records.iter().any(|record| matches!(record, ToKeep::Gone { .. }));
+        Ok(())
+    }
+
+    /// Removes the remains of deleted rooms from the file. redb frees pages without overwriting them,
+    /// so this copies the live rooms to a new file and renames it over the old one.
+    pub fn erase_deleted_rooms(&mut self) {
+        let start = Instant::now();
+        let is_due = self.needs_erase && start >= self.next_erase;
+        let Some(database) = self.database.as_ref().filter(|_| is_due) else { return };
+        let temporary = self.path.with_added_extension("rewrite");
+        match rewrite(database, &temporary, &self.path) {
+            Ok(rewritten) => {
+                (self.database, self.needs_erase) = (Some(rewritten), false);
+                self.next_erase = Instant::now() + start.elapsed() * ERASE_PAUSE_FACTOR;
+            }
+            Err(error) => {
+                let _ = fs::remove_file(&temporary);
+                self.next_erase = Instant::now() + ERASE_RETRY_DELAY;
+                complain(format_args!(
+                    "warning: cannot erase ended rooms from {}, retrying in a minute: {error:#}",
+                    self.path.display()
+                ));
+            }
+        }
+    }
+
+    fn error(&self, verb: &str, error: redb::Error) -> anyhow::Error {
+        convert(error).context(format!("cannot {verb} {}", self.path.display()))
+    }
+}
+
+/// Converts a redb error, exposing any I/O error so that a full disk can be recognized.
+fn convert(error: impl Into<redb::Error>) -> anyhow::Error {
+    match error.into() {
+        redb::Error::Io(error) => error.into(),
+        redb::Error::DatabaseAlreadyOpen => {
+            anyhow!("another raft-workshop is using it; choose another file with --rooms")
+        }
+        error => error.into(),
+    }
+}
+
+/// Opens a database. A new file is readable only by its owner, because it holds names and tokens.
+fn open_database(path: &Path) -> Result<Database> {
+    let mut options = OpenOptions::new();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    options.write(true).create(true).truncate(false).open(path)?;
+    Database::builder().set_cache_size(CACHE_BYTES).create(path).map_err(convert)
+}
+
+/// Brings a database to the current format. Returns whether it may hold remains of deleted rooms.
+fn migrate(database: &Database, path: &Path) -> Result<bool> {
+    let transaction = database.begin_write().map_err(convert)?;
+    let has_tables = transaction.list_tables().map_err(convert)?.next().is_some();
+    let format = read_meta(&transaction, FORMAT_KEY).map_err(convert)?;
+    if let Some(format) = format {
+        ensure!(
+            format == FORMAT,
+            "it has format {format}, but this version supports only up to {FORMAT}; upgrade \
+             raft-workshop or choose another file with --rooms"
+        );
+        return Ok(read_meta(&transaction, NEEDS_ERASE_KEY).map_err(convert)?.is_some());
+    }
+    // Format 1 never erased ended rooms, and its files were created world-readable.
+    initialize(&transaction, has_tables).map_err(convert)?;
+    transaction.commit().map_err(convert)?;
+    if let Err(error) = restrict_to_owner(path) {
+        complain(format_args!("warning: cannot make {} private: {error}", path.display()));
+    }
+    Ok(has_tables)
+}
+
+fn read_meta(transaction: &WriteTransaction, key: &str) -> Result<Option<u64>, redb::Error> {
+    Ok(transaction.open_table(META)?.get(key)?.map(|value| value.value()))
+}
+
+/// Creates any missing tables and records the format.
+fn initialize(transaction: &WriteTransaction, needs_erase: bool) -> Result<(), redb::Error> {
+    transaction.open_table(ROOMS)?;
+    transaction.open_table(ENTRIES)?;
+    let mut meta = transaction.open_table(META)?;
+    meta.insert(FORMAT_KEY, FORMAT)?;
+    if needs_erase {
+        meta.insert(NEEDS_ERASE_KEY, 1)?;
+    }
+    Ok(())
+}
+
+#[cfg(unix)]
+fn restrict_to_owner(path: &Path) -> io::Result<()> {
+    fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(0o600))
+}
+
+#[cfg(not(unix))]
+fn restrict_to_owner(_path: &Path) -> io::Result<()> {
+    Ok(())
+}
+
+fn read_rooms(database: &Database, host: &mut RoomHost) -> Result<(), redb::Error> {
+    let transaction = database.begin_read()?;
+    let entries = transaction.open_table(ENTRIES)?;
+    for room in transaction.open_table(ROOMS)?.iter()? {
+        let (code, snapshot) = room?;
+        let code = code.value();
+        let log = entries.range((code, 0)..=(code, u64::MAX))?.collect::<Result<Vec<_>, _>>()?;
+        let log = log.iter().map(|(_, entry)| entry.value());
+        if host.restore(now_ms(), code, snapshot.value(), log).is_err() {
+            set_aside(host, code);
+        }
+    }
+    Ok(())
+}
+
+fn write_records(database: &Database, records: &[ToKeep]) -> Result<(), redb::Error> {
+    let transaction = database.begin_write()?;
+    {
+        let mut rooms = transaction.open_table(ROOMS)?;
+        let mut entries = transaction.open_table(ENTRIES)?;
+        for record in records {
+            let code = record.code();
+            match record {
+                ToKeep::Entry { number, text, .. } => {
+                    entries.insert((code, *number), &**text)?;
+                    continue;
+                }
+                ToKeep::Room { text, .. } => drop(rooms.insert(code, &**text)?),
+                ToKeep::Gone { .. } => {
+                    rooms.remove(code)?;
+                    transaction.open_table(META)?.insert(NEEDS_ERASE_KEY, 1)?;
+                }
+            }
+            entries.retain_in((code, 0)..=(code, u64::MAX), |_, _| false)?;
+        }
+    }
+    Ok(transaction.commit()?)
+}
+
+/// Checks that the disk accepts writes again.
+fn check_writable(database: &Database) -> Result<(), redb::Error> {
+    let transaction = database.begin_write()?;
+    transaction.open_table(PROBE)?.insert((), &*vec![0; PROBE_BYTES])?;
+    transaction.commit()?;
+    let transaction = database.begin_write()?;
+    transaction.delete_table(PROBE)?;
+    Ok(transaction.commit()?)
+}
+
+/// Copies a database to `temporary` and renames that to `path`. A crash at any point leaves a complete
+/// file at `path`. The copy is locked before it is renamed, so no other host can take it over.
+fn rewrite(source: &Database, temporary: &Path, path: &Path) -> Result<Database> {
+    match fs::remove_file(temporary) {
+        Err(error) if error.kind() != ErrorKind::NotFound => return Err(error.into()),
+        _ => {}
+    }
+    let copy = open_database(temporary)?;
+    copy_rooms(source, &copy).map_err(convert)?;
+    fs::rename(temporary, path)?;
+    sync_directory(path);
+    Ok(copy)
+}
+
+/// Copies the records without parsing them, which preserves rooms that were set aside.
+fn copy_rooms(source: &Database, target: &Database) -> Result<(), redb::Error> {
+    let (source, transaction) = (source.begin_read()?, target.begin_write()?);
+    initialize(&transaction, false)?;
+    {
+        let mut rooms = transaction.open_table(ROOMS)?;
+        for room in source.open_table(ROOMS)?.iter()? {
+            let (code, snapshot) = room?;
+            rooms.insert(code.value(), snapshot.value())?;
+        }
+        let mut entries = transaction.open_table(ENTRIES)?;
+        for entry in source.open_table(ENTRIES)?.iter()? {
+            let (key, text) = entry?;
+            entries.insert(key.value(), text.value())?;
+        }
+    }
+    Ok(transaction.commit()?)
+}
+
+/// Makes a file's directory entry durable. Errors are ignored because Windows and some network file
+/// systems cannot sync a directory.
+fn sync_directory(file: &Path) {
+    if let Some(Ok(directory)) = file.parent().map(File::open) {
+        let _ = directory.sync_all();
+    }
+}

@@ -1,0 +1,202 @@
+//! Connects to NATS, and creates or migrates the stream.
+
+use std::time::{Duration, Instant};
+
+use anyhow::{Context as _, Result, anyhow, ensure};
+use async_nats::jetstream::context::{CreateStreamError, CreateStreamErrorKind};
+use async_nats::jetstream::stream::{Config, DiscardPolicy, Info, Stream};
+use async_nats::jetstream::{Context, ErrorCode};
+use async_nats::{Client, ConnectErrorKind, ConnectOptions, ServerAddr};
+use percent_encoding::percent_decode_str;
+use tokio::time;
+
+use super::ledger::FORMAT;
+use crate::output::complain;
+use crate::serve::store::failure::is_stream_full;
+
+const STREAM: &str = "raft-workshop";
+
+/// The subject prefix of stored messages. The room's code follows it.
+pub const ROOM_SUBJECTS: &str = "raft-workshop.rooms.";
+
+/// The start of the stream's description. The format number follows it. NATS 2.9 has no other place
+/// for stream metadata.
+const DESCRIPTION: &str = "Raft Workshop rooms, format ";
+
+const REPLICAS: usize = 3;
+
+/// A backstop for streams that no host maintains any more. It exceeds the largest `--keep` plus the
+/// age of a live room's snapshot.
+const MAX_AGE: Duration = Duration::from_secs(400 * 24 * 3_600);
+
+/// The size at which the stream rejects new messages. It never discards old ones to make space.
+const MAX_BYTES: i64 = 1 << 30;
+
+/// The client gives up on a server after two unanswered pings.
+const PING_INTERVAL: Duration = Duration::from_secs(3);
+
+/// How long to wait at startup for a cluster to elect its leaders.
+const STARTUP_TIMEOUT: Duration = Duration::from_secs(30);
+
+const STARTUP_RETRY_DELAY: Duration = Duration::from_millis(250);
+
+/// Connects to one of the comma-separated URLs.
+pub async fn connect(urls: &str) -> Result<Client> {
+    // Errors must not quote the URLs, which can hold a password.
+    let servers = urls.split(',').map(|url| url.trim().parse());
+    let servers: Vec<ServerAddr> =
+        servers.collect::<Result<_, _>>().context("invalid --nats URL")?;
+    let mut options = ConnectOptions::new().name(STREAM).ping_interval(PING_INTERVAL);
+    // async-nats parses credentials in a URL but does not use them.
+    let decode = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
+    options = match servers.iter().find_map(|server| Some((server.username()?, server.password())))
+    {
+        Some((user, Some(password))) => options.user_and_password(decode(user), decode(password)),
+        Some((token, None)) => options.token(decode(token)),
+        None => options,
+    };
+    options.connect(servers).await.map_err(|error| match error.kind() {
+        ConnectErrorKind::AuthorizationViolation => anyhow!(
+            "cannot connect to NATS: authorization failed; check the credentials in the --nats URL"
+        ),
+        _ => anyhow!("cannot connect to NATS: {error}"),
+    })
+}
+
+/// Opens the stream at startup, creating or migrating it if necessary.
+pub async fn open_at_startup(jetstream: &Context) -> Result<Stream> {
+    let start = Instant::now();
+    let stream = loop {
+        let result = get_or_create(jetstream).await;
+        let is_starting = match &result {
+            Ok(stream) => !has_leader(stream.cached_info()),
+            Err(error) => is_transient(error),
+        };
+        if !is_starting || start.elapsed() > STARTUP_TIMEOUT {
+            break result.map_err(explain)?;
+        }
+        time::sleep(STARTUP_RETRY_DELAY).await;
+    };
+    check(stream.cached_info())?;
+    migrate(jetstream, stream.cached_info()).await;
+    Ok(stream)
+}
+
+/// Opens the stream after a failure, recreating it if it was deleted.
+pub async fn reopen(jetstream: &Context) -> Result<Stream> {
+    get_or_create(jetstream).await.map_err(explain)
+}
+
+/// Checks that the stream is in a supported format and that its state is current.
+pub fn check(info: &Info) -> Result<()> {
+    let format = format_of(&info.config).unwrap_or(1);
+    ensure!(
+        format <= FORMAT,
+        "the NATS stream {STREAM} has format {format}, but this version supports only up to \
+         {FORMAT}; upgrade raft-workshop"
+    );
+    // Without a leader, any replica answers with its own, possibly stale, state.
+    ensure!(has_leader(info), "the NATS stream {STREAM} has no leader");
+    Ok(())
+}
+
+fn has_leader(info: &Info) -> bool {
+    info.cluster.as_ref().is_none_or(|cluster| cluster.leader.is_some())
+}
+
+fn format_of(config: &Config) -> Option<u64> {
+    config.description.as_ref()?.strip_prefix(DESCRIPTION)?.parse().ok()
+}
+
+/// Returns the stream, creating it with as many replicas and as much reserved space as NATS allows.
+async fn get_or_create(jetstream: &Context) -> Result<Stream, CreateStreamError> {
+    let mut config = Config {
+        name: STREAM.to_owned(),
+        description: Some(format!("{DESCRIPTION}{FORMAT}")),
+        subjects: vec![format!("{ROOM_SUBJECTS}*")],
+        num_replicas: REPLICAS,
+        max_age: MAX_AGE,
+        max_bytes: MAX_BYTES,
+        discard: DiscardPolicy::New,
+        ..Config::default()
+    };
+    loop {
+        let result = jetstream.get_or_create_stream(config.clone()).await;
+        let Err(CreateStreamErrorKind::JetStream(error)) = result.as_ref().map_err(|it| it.kind())
+        else {
+            return result;
+        };
+        if error.error_code() == ErrorCode::STREAM_REPLICAS_NOT_SUPPORTED && config.num_replicas > 1
+        {
+            config.num_replicas = 1;
+        } else if lacks_space(&error) && config.max_bytes > 0 {
+            // The server's own, smaller limit applies instead.
+            config.max_bytes = -1;
+        } else {
+            return result;
+        }
+    }
+}
+
+/// Returns whether the stream's size limit exceeds what the server or cluster can reserve.
+fn lacks_space(error: &async_nats::jetstream::Error) -> bool {
+    is_stream_full(error) || error.to_string().contains("insufficient storage")
+}
+
+fn is_transient(error: &CreateStreamError) -> bool {
+    match error.kind() {
+        CreateStreamErrorKind::TimedOut => true,
+        CreateStreamErrorKind::JetStream(error) => [
+            ErrorCode::CLUSTER_NOT_AVAILABLE,
+            ErrorCode::CLUSTER_NO_PEERS,
+            ErrorCode::INSUFFICIENT_RESOURCES,
+            ErrorCode::STREAM_NAME_EXIST,
+        ]
+        .contains(&error.error_code()),
+        _ => false,
+    }
+}
+
+fn explain(error: CreateStreamError) -> anyhow::Error {
+    let reason = match error.kind() {
+        CreateStreamErrorKind::JetStreamUnavailable => {
+            "JetStream is not enabled; start nats-server with --jetstream".to_owned()
+        }
+        CreateStreamErrorKind::TimedOut => {
+            "the request timed out; check that a majority of the NATS servers is running".to_owned()
+        }
+        _ => error.to_string(),
+    };
+    anyhow!("cannot open the NATS stream {STREAM}: {reason}")
+}
+
+/// Adds the format number and retention limits to a format 1 stream, and adds replicas to a stream
+/// whose server has since joined a cluster. Limits set by an operator are kept. The host works without
+/// these changes, so a failure is only logged.
+async fn migrate(jetstream: &Context, info: &Info) {
+    let mut config = info.config.clone();
+    let mut steps = Vec::new();
+    if format_of(&config) != Some(FORMAT) {
+        config.description = Some(format!("{DESCRIPTION}{FORMAT}"));
+        config.discard = DiscardPolicy::New;
+        if config.max_age.is_zero() {
+            config.max_age = MAX_AGE;
+        }
+        steps.push(("record the format of", config.clone()));
+        if config.max_bytes <= 0 {
+            // A limit below the current size would delete messages.
+            let doubled = i64::try_from(info.state.bytes.saturating_mul(2)).unwrap_or(i64::MAX);
+            config.max_bytes = MAX_BYTES.max(doubled);
+            steps.push(("limit the size of", config.clone()));
+        }
+    }
+    let is_clustered = info.cluster.as_ref().is_some_and(|cluster| cluster.name.is_some());
+    if is_clustered && config.num_replicas < REPLICAS {
+        steps.push(("add replicas to", Config { num_replicas: REPLICAS, ..config }));
+    }
+    for (action, config) in steps {
+        if let Err(error) = jetstream.update_stream(config).await {
+            complain(format_args!("warning: cannot {action} the NATS stream {STREAM}: {error}"));
+        }
+    }
+}

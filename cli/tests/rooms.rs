@@ -1,0 +1,15 @@
+//! Tests how `raft-workshop serve` handles failures and stored data, using real processes: damaged
+//! and old stores, a full disk, dead connections and a three-node NATS cluster.
+
+#[path = "program/host.rs"]
+mod host;
+
+mod rooms {
+    mod client;
+    mod nats_servers;
+
+    mod cluster;
+    mod connections;
+    mod file_store;
+    mod stream;
+}

@@ -1,0 +1,98 @@
+//! A participant that reconnects and retries as the web app does.
+
+use std::collections::BTreeMap;
+use std::thread;
+use std::time::{Duration, Instant};
+
+use room::{Client, FromHost, Reception, RoomAct, RoomEntry, RoomRefusal, RunEdit, ShownTable};
+
+use crate::host::{Host, Page, TIMEOUT, token};
+
+pub struct Member {
+    pub client: Client,
+    /// The entries received individually, by number.
+    pub log: BTreeMap<u64, RoomEntry>,
+    address: String,
+    page: Option<Page>,
+}
+
+impl Member {
+    /// Opens a room as the presenter with token 1.
+    pub fn presenter(host: &Host) -> Self {
+        Self::connect(host, Client::presenter(token(1)))
+    }
+
+    pub fn participant(host: &Host, code: &str, number: u8) -> Self {
+        Self::connect(host, Client::newcomer(token(number), code, ""))
+    }
+
+    fn connect(host: &Host, client: Client) -> Self {
+        let address = host.address.clone();
+        let mut member = Self { client, log: BTreeMap::new(), address, page: None };
+        while !member.client.knows_room() {
+            member.receive();
+        }
+        member
+    }
+
+    /// Submits an action and returns its entry number once it is acknowledged.
+    pub fn act(&mut self, action: &RoomAct) -> u64 {
+        self.client.ask(action.clone());
+        loop {
+            match self.receive() {
+                FromHost::Accepted { number, .. } => return number,
+                FromHost::Refused { why: RoomRefusal::TooFast, .. } => {
+                    thread::sleep(Duration::from_millis(50));
+                    self.client.ask(action.clone());
+                }
+                FromHost::Refused { why, .. } => panic!("{why:?}"),
+                _ => {}
+            }
+        }
+    }
+
+    /// Reads until the room reaches this entry.
+    pub fn follow(&mut self, number: u64) {
+        while self.client.room().number < number {
+            self.receive();
+        }
+    }
+
+    /// Sends any queued action and returns the next message, reconnecting as often as necessary.
+    fn receive(&mut self) -> FromHost {
+        let start = Instant::now();
+        loop {
+            let page = self.page.get_or_insert_with(|| {
+                let mut page = Page::connect(&self.address, "");
+                page.send(&self.client.greeting());
+                page
+            });
+            if let Some(message) = self.client.next_message() {
+                page.send(&message);
+            }
+            if let Some(message) = page.receive() {
+                if let FromHost::News(entries) = &message {
+                    self.log.extend(entries.iter().map(|entry| (entry.number, entry.clone())));
+                }
+                let reception = self.client.hear(message.clone());
+                assert!(
+                    matches!(reception, Reception::News | Reception::Refused(..)),
+                    "{reception:?}"
+                );
+                return message;
+            }
+            assert!(start.elapsed() < TIMEOUT, "the host did not recover");
+            self.page = None;
+            self.client.lose_line();
+            thread::sleep(Duration::from_millis(300));
+        }
+    }
+}
+
+/// Returns an action that keeps `keep` commands of the first table's run and appends one of 50 KB.
+/// The text is not ASCII, so that a fragment boundary can fall inside a character.
+pub fn large_edit(keep: usize) -> RoomAct {
+    let acts = vec!["任期a".repeat(50_000 / 7)];
+    let edit = Some(RunEdit { beginning: None, keep, acts, moments: 0 });
+    RoomAct::Show(ShownTable { edit, ..ShownTable::default() })
+}

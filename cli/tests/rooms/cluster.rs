@@ -1,0 +1,118 @@
+//! Two hosts on a three-node NATS cluster.
+
+use std::collections::BTreeMap;
+use std::thread;
+
+use room::RoomAct;
+
+use super::client::{Member, large_edit};
+use super::nats_servers::{Admin, Server};
+use crate::host::{Host, ask, eventually};
+
+const WRITERS: u8 = 20;
+
+/// Enough for the hosts to take a snapshot and purge the stream while the writers are active.
+const ACTIONS_EACH: u64 = 50;
+
+/// Starts two hosts that initially connect to different servers.
+fn two_hosts(servers: &[Server; 3]) -> [Host; 2] {
+    [0, 1].map(|index| Host::on_nats(&servers[index].url()))
+}
+
+/// Renames a participant repeatedly. Returns each action with its acknowledged entry number.
+fn write(writer: &mut Member) -> Vec<(u64, RoomAct)> {
+    let you = writer.client.you().expect("the writer is a participant").0;
+    let actions = (0..ACTIONS_EACH).map(|nth| RoomAct::Rename { name: format!("{you}/{nth}") });
+    actions.map(|action| (writer.act(&action), action)).collect()
+}
+
+#[test]
+fn concurrent_writers_lose_and_duplicate_nothing() {
+    let servers = Server::cluster();
+    let hosts = two_hosts(&servers);
+    let mut presenter = Member::presenter(&hosts[0]);
+    let code = presenter.client.code().to_owned();
+    let mut writers: Vec<Member> = (0..WRITERS)
+        .map(|nth| Member::participant(&hosts[usize::from(nth % 2)], &code, 10 + nth))
+        .collect();
+    let results: Vec<(u64, RoomAct)> = thread::scope(|scope| {
+        let threads: Vec<_> = writers.iter_mut().map(|it| scope.spawn(|| write(it))).collect();
+        threads.into_iter().flat_map(|it| it.join().expect("the writer finishes")).collect()
+    });
+    let acknowledged: BTreeMap<u64, RoomAct> = results.iter().cloned().collect();
+    assert_eq!(acknowledged.len(), results.len(), "two actions were given the same entry number");
+
+    let last = u64::from(WRITERS) * (1 + ACTIONS_EACH);
+    presenter.follow(last);
+    let room = presenter.client.room().clone();
+    assert_eq!(room.number, last);
+    assert!(room.participants.values().all(|it| it.acts == 1 + ACTIONS_EACH), "{room:?}");
+    for writer in &mut writers {
+        writer.follow(last);
+        assert_eq!(*writer.client.room(), room);
+        for (number, entry) in writer.log.range(u64::from(WRITERS) + 1..) {
+            assert_eq!(acknowledged.get(number), Some(&entry.act));
+        }
+    }
+    let fresh_host = Host::on_nats(&servers[2].url());
+    assert_eq!(*Member::participant(&fresh_host, &code, 10).client.room(), room);
+}
+
+#[test]
+fn followers_keep_up_when_any_one_server_is_killed() {
+    let mut servers = Server::cluster();
+    let hosts = two_hosts(&servers);
+    let mut presenter = Member::presenter(&hosts[0]);
+    let code = presenter.client.code().to_owned();
+    let mut follower = Member::participant(&hosts[1], &code, 2);
+    let mut last = 1;
+    // Start with the stream's leader, whose loss forces an election.
+    let leader = Admin::connect(&servers[0]).healthy_leader();
+    for index in [0, 1, 2].map(|offset| (leader + offset) % 3) {
+        servers[index].process.kill();
+        for _ in 0..3 {
+            last += 1;
+            assert_eq!(presenter.act(&ask(last)), last);
+            let visitor = Member::participant(&hosts[1], &code, 100 + last as u8);
+            assert_eq!(visitor.client.room().exam_number(), Some(last), "the room is stale");
+            last += 1;
+            follower.follow(last);
+        }
+        servers[index].restart();
+        Admin::connect(&servers[index]).healthy_leader();
+    }
+    presenter.follow(last);
+    assert_eq!(presenter.client.room(), follower.client.room());
+}
+
+#[test]
+fn a_host_disconnects_its_pages_when_the_cluster_loses_its_majority() {
+    let mut servers = Server::cluster();
+    let host = Host::on_nats(&servers[0].url());
+    let presenter = Member::presenter(&host);
+    let mut follower = host.join(presenter.client.code(), 2);
+    servers[1..].iter_mut().for_each(|server| server.process.kill());
+    while follower.receive().is_some() {}
+    assert_eq!(follower.close_code, Some(4503));
+}
+
+#[test]
+fn a_single_replica_stream_is_scaled_up_and_holds_a_large_room() {
+    let servers = Server::cluster();
+    let admin = Admin::connect(&servers[0]);
+    admin.create_format_1_stream();
+    let host = Host::on_nats(&servers[0].url());
+    assert_eq!(admin.info().config.num_replicas, 3);
+    admin.healthy_leader();
+    // This yields snapshots of nearly the maximum message size.
+    let mut presenter = Member::presenter(&host);
+    for nth in 0..40 {
+        presenter.act(&large_edit(nth.min(18)));
+    }
+    eventually("superseded messages are purged", || {
+        (admin.info().state.messages < 25).then_some(())
+    });
+    let fresh_host = Host::on_nats(&servers[1].url());
+    let visitor = Member::participant(&fresh_host, presenter.client.code(), 2);
+    assert!(visitor.client.room().tables == presenter.client.room().tables);
+}

@@ -1,0 +1,178 @@
+//! The store file: migration, privacy, damaged records and a full disk.
+
+use std::fs;
+use std::path::Path;
+
+use expect_test::expect;
+use redb::{Database, Key, ReadableDatabase, ReadableTable, TableDefinition, Value};
+use room::{FromHost, HostTrouble, Room, RoomAct, RoomToken, ToHost};
+use test_support::programs::Folder;
+
+use crate::host::{Host, ask, enter, enter_as, eventually, room_of, startup_error, token};
+
+/// A store written by a format 1 host. It has one room with five participants and 819 entries.
+const FORMAT_1: &[u8] = include_bytes!("fixtures/format-1.rooms");
+const FORMAT_1_CODE: &str = "N874FK";
+const FORMAT_1_PRESENTER: &str = "198e0b3227b02289931ee45cde1b9b09";
+
+/// The snapshot of that room that the format 1 host serves.
+const FORMAT_1_ROOM: &str = include_str!("fixtures/format-1-room.json");
+
+const META: TableDefinition<&str, u64> = TableDefinition::new("meta");
+const ENTRIES: TableDefinition<(&str, u64), &str> = TableDefinition::new("entries");
+
+fn insert<K: Key, V: Value>(
+    path: &Path,
+    table: TableDefinition<K, V>,
+    key: K::SelfType<'_>,
+    value: V::SelfType<'_>,
+) -> Result<(), redb::Error> {
+    let database = Database::create(path)?;
+    let transaction = database.begin_write()?;
+    transaction.open_table(table)?.insert(key, value)?;
+    Ok(transaction.commit()?)
+}
+
+fn format_of(path: &Path) -> Result<Option<u64>, redb::Error> {
+    let database = Database::open(path)?;
+    Ok(database.begin_read()?.open_table(META)?.get("format")?.map(|format| format.value()))
+}
+
+fn contains(path: &Path, text: &str) -> bool {
+    let bytes = fs::read(path).expect("the store is readable");
+    String::from_utf8_lossy(&bytes).contains(text)
+}
+
+fn assert_private(path: &Path) {
+    let metadata = fs::metadata(path).expect("the store exists");
+    assert!(metadata.is_file());
+    #[cfg(unix)]
+    assert_eq!(std::os::unix::fs::MetadataExt::mode(&metadata) & 0o777, 0o600);
+}
+
+/// Adds a participant with a distinctive name to a room, then ends the room.
+fn end_room_with_guest(host: &Host, name: &str) {
+    let mut presenter = host.connect();
+    presenter.send(&ToHost::Open { version: 1, token: token(50) });
+    let mut guest = host.connect();
+    guest.send(&enter_as(&presenter.code(), token(51), name));
+    guest.code();
+    assert!(contains(&host.store(), name));
+    presenter.act(1, RoomAct::End);
+}
+
+#[test]
+fn a_format_1_store_is_migrated() {
+    let folder = Folder::new("format-1");
+    fs::write(folder.0.join("rooms"), FORMAT_1).expect("the folder is writable");
+    let mut host = Host::in_folder(folder, &[]);
+    let presenter = RoomToken::try_from(FORMAT_1_PRESENTER.to_owned()).expect("the token is valid");
+    let expected: Room = serde_json::from_str(FORMAT_1_ROOM).expect("the room parses");
+    assert_eq!((expected.number, expected.participants.len()), (819, 5));
+    let rejoin = |host: &Host| {
+        let mut page = host.connect();
+        page.send(&enter_as(FORMAT_1_CODE, presenter, ""));
+        (page.snapshot(), page)
+    };
+    let (room, mut page) = rejoin(&host);
+    assert_eq!(room, expected);
+    assert_eq!(page.act(10_000, RoomAct::Lock(true)), 820);
+    assert_private(&host.store());
+    host.kill();
+    assert_eq!(format_of(&host.store()).expect("the store is readable"), Some(2));
+    host.restart();
+    let acts = expected.acts + 1;
+    assert_eq!(rejoin(&host).0, Room { number: 820, acts, locked: true, ..expected });
+}
+
+#[test]
+fn a_store_in_a_newer_format_is_rejected_and_left_alone() {
+    let folder = Folder::new("format-3");
+    let path = folder.0.join("rooms");
+    insert(&path, META, "format", 3).expect("the store is writable");
+    let name = path.to_string_lossy();
+    expect![[r#"
+        error: cannot open FILE: it has format 3, but this version supports only up to 2; upgrade raft-workshop or choose another file with --rooms
+    "#]].assert_eq(&startup_error(&["--rooms", &name]).replace(&*name, "FILE"));
+    assert_eq!(format_of(&path).expect("the store is readable"), Some(3));
+}
+
+#[test]
+fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
+    let unknown_field = r#"{"entry":{"number":1,"at_ms":0,"act":"put-away"},"id":1,"marker":1}"#;
+    let after_a_gap = r#"{"entry":{"number":5,"at_ms":0,"act":"put-away"},"id":1}"#;
+    for (number, entry) in [(1, unknown_field), (5, after_a_gap)] {
+        let mut host = Host::start("damaged", &[]);
+        let (_, healthy) = host.open_room();
+        let mut victim = host.connect();
+        victim.send(&ToHost::Open { version: 1, token: token(9) });
+        let damaged = victim.code();
+        host.kill();
+        insert(&host.store(), ENTRIES, (&damaged, number), entry).expect("the store is writable");
+        host.restart();
+        eventually("the room is reported", || host.process.log().contains(&damaged).then_some(()));
+        assert_eq!(host.join(&healthy, 1).act(1, ask(1)), 1);
+        let mut page = host.connect();
+        page.send(&enter(&damaged, 9));
+        assert_eq!(page.receive(), Some(FromHost::Trouble(HostTrouble::NoRoom)));
+
+        end_room_with_guest(&host, "Zenobia");
+        eventually("the file is rewritten", || (!contains(&host.store(), "Zenobia")).then_some(()));
+        assert!(contains(&host.store(), entry), "the damaged room's records are preserved");
+    }
+}
+
+#[test]
+fn names_are_erased_from_the_file_when_their_room_ends() {
+    let mut host = Host::start("erased", &[]);
+    let (mut presenter, code) = host.open_room();
+    presenter.act(1, ask(1));
+    end_room_with_guest(&host, "Zenobia");
+    eventually("the name is erased", || (!contains(&host.store(), "Zenobia")).then_some(()));
+    assert_private(&host.store());
+    // The rewritten file is still locked, and receives later writes.
+    startup_error(&host.arguments);
+    presenter.act(2, ask(2));
+    host.restart();
+    assert_eq!(room_of(&host, &code, 1).exam_number(), Some(2));
+}
+
+#[test]
+fn a_new_store_is_private() {
+    assert_private(&Host::start("private", &[]).store());
+}
+
+/// A file size limit of zero makes every write fail as on a full disk, and needs no privileges.
+#[cfg(target_os = "linux")]
+#[test]
+fn the_host_reports_a_full_disk_and_recovers_without_a_restart() {
+    use rlimit::{INFINITY, Resource, prlimit};
+
+    let mut host = Host::start("full", &[]);
+    // By default, exceeding the limit kills the process instead of failing the write.
+    host.restart_after("trap '' XFSZ");
+    let id = host.process.child.id().try_into().expect("the process id fits");
+    let limit = |bytes| prlimit(id, Resource::FSIZE, Some((bytes, INFINITY)), None);
+    let (mut presenter, code) = host.open_room();
+    presenter.act(1, ask(1));
+
+    limit(0).expect("the limit can be lowered");
+    presenter.send(&ToHost::Do { id: 2, act: ask(2) });
+    while let Some(message) = presenter.receive() {
+        assert!(matches!(message, FromHost::Here(_)), "{message:?}");
+    }
+    let mut late = host.connect();
+    late.send(&enter(&code, 1));
+    let late_reply = late.receive();
+
+    limit(INFINITY).expect("the limit can be raised");
+    let mut recovered = eventually("the host accepts pages", || {
+        let mut page = host.connect();
+        page.send(&enter(&code, 1));
+        page.receive().map(|_| page)
+    });
+    assert_eq!(recovered.act(2, ask(2)), 2);
+    assert_eq!((presenter.close_code, late_reply, late.close_code), (Some(4507), None, Some(4507)));
+    host.restart();
+    assert_eq!(room_of(&host, &code, 1).exam_number(), Some(2));
+}

@@ -1,0 +1,157 @@
+//! Real `nats-server` processes on loopback, and direct access to the room stream.
+
+use std::net::TcpListener;
+use std::process::Command;
+use std::{env, fs};
+
+use async_nats::HeaderMap;
+use async_nats::jetstream::stream::{Config, Info};
+use async_nats::jetstream::{self, Context};
+use test_support::programs::Folder;
+use tokio::runtime::{self, Runtime};
+
+use crate::host::{Process, eventually};
+
+const STREAM: &str = "raft-workshop";
+
+/// One NATS server.
+pub struct Server {
+    pub process: Process,
+    /// The address for clients, such as `127.0.0.1:40123`.
+    pub address: String,
+    folder: Folder,
+}
+
+impl Server {
+    /// Starts a server with JetStream and these additional configuration lines.
+    pub fn start(config: &str) -> Self {
+        Self::configured(&format!("jetstream {{ store_dir: data }}\n{config}"))
+    }
+
+    /// Starts a server with only these configuration lines.
+    pub fn configured(config: &str) -> Self {
+        let folder = Folder::new("nats");
+        fs::write(folder.0.join("nats.conf"), config).expect("the folder is writable");
+        let (process, address) = spawn(&folder, "-1");
+        Self { process, address, folder }
+    }
+
+    /// Starts a cluster of three servers, named `n0` to `n2`.
+    pub fn cluster() -> [Self; 3] {
+        // The servers must know each other's route ports in advance. These are below the ephemeral
+        // range, so that no other test's connection can take one while its server is down.
+        let first = 10_000 + getrandom::u32().expect("randomness is available") % 20_000;
+        let is_free = |port: &u32| TcpListener::bind(format!("127.0.0.1:{port}")).is_ok();
+        let ports: Vec<u32> = (first..).filter(is_free).take(3).collect();
+        let routes: Vec<_> = ports.iter().map(|port| format!("nats://127.0.0.1:{port}")).collect();
+        [0, 1, 2].map(|index| {
+            let listen = format!("127.0.0.1:{}", ports[index]);
+            Self::start(&format!(
+                "server_name: n{index}\ncluster {{ name: test, listen: {listen:?}, routes: {routes:?} }}"
+            ))
+        })
+    }
+
+    pub fn url(&self) -> String {
+        format!("nats://{}", self.address)
+    }
+
+    /// Starts a killed server again with the same data and port.
+    pub fn restart(&mut self) {
+        let port = self.address.rsplit(':').next().expect("the address has a port");
+        (self.process, self.address) = spawn(&self.folder, port);
+    }
+}
+
+fn spawn(folder: &Folder, port: &str) -> (Process, String) {
+    let mut command = Command::new("nats-server");
+    // Debian installs it in a directory that is only on root's path.
+    command.env("PATH", env::var("PATH").unwrap_or_default() + ":/usr/sbin");
+    command.args(["--config", "nats.conf", "--addr", "127.0.0.1", "--port", port]);
+    let process = Process::spawn(command.current_dir(&folder.0));
+    let address = eventually("NATS is listening", || {
+        let log = process.log();
+        let (_, rest) = log.split_once("Listening for client connections on ")?;
+        rest.lines().next().map(str::to_owned)
+    });
+    (process, address)
+}
+
+/// A NATS client that inspects and modifies the room stream behind the hosts' backs.
+pub struct Admin {
+    jetstream: Context,
+    runtime: Runtime,
+}
+
+impl Admin {
+    pub fn connect(server: &Server) -> Self {
+        let runtime = runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build();
+        let runtime = runtime.expect("the runtime starts");
+        let connect = async { async_nats::connect(server.url()).await.map(jetstream::new) };
+        Self { jetstream: runtime.block_on(connect).expect("NATS is reachable"), runtime }
+    }
+
+    /// Returns the stream's state, or `None` while that is unavailable.
+    pub fn try_info(&self) -> Option<Info> {
+        Some(self.runtime.block_on(self.jetstream.get_stream(STREAM)).ok()?.cached_info().clone())
+    }
+
+    pub fn info(&self) -> Info {
+        eventually("the stream is available", || self.try_info())
+    }
+
+    /// Waits until a clustered stream has a leader and two current replicas. Returns the leader's
+    /// index.
+    pub fn healthy_leader(&self) -> usize {
+        eventually("all replicas are current", || {
+            let cluster = self.try_info()?.cluster?;
+            let current = cluster.replicas.iter().filter(|peer| peer.current && !peer.offline);
+            cluster.leader.filter(|_| current.count() == 2)?.strip_prefix('n')?.parse().ok()
+        })
+    }
+
+    /// Creates the stream as a format 1 host does on a single server.
+    pub fn create_format_1_stream(&self) {
+        let config = Config {
+            name: STREAM.to_owned(),
+            subjects: vec!["raft-workshop.rooms.*".to_owned()],
+            allow_rollup: true,
+            num_replicas: 1,
+            ..Config::default()
+        };
+        eventually("the stream is created", || {
+            self.runtime.block_on(self.jetstream.create_stream(config.clone())).ok()
+        });
+    }
+
+    pub fn update(&self, change: impl FnOnce(&mut Config)) {
+        let mut config = self.info().config;
+        change(&mut config);
+        self.runtime.block_on(self.jetstream.update_stream(config)).expect("the update is valid");
+    }
+
+    pub fn publish(&self, code: &str, payload: &str, is_rollup: bool) {
+        let mut headers = HeaderMap::new();
+        if is_rollup {
+            headers.insert("Nats-Rollup", "sub");
+        }
+        let (subject, payload) = (format!("raft-workshop.rooms.{code}"), payload.to_owned().into());
+        let publish =
+            async { self.jetstream.publish_with_headers(subject, headers, payload).await?.await };
+        self.runtime.block_on(publish).expect("the message is stored");
+    }
+
+    /// Returns the payloads of one room's messages.
+    pub fn payloads(&self, code: &str) -> Vec<String> {
+        let subject = format!("raft-workshop.rooms.{code}");
+        self.runtime.block_on(async {
+            let stream = self.jetstream.get_stream(STREAM).await.expect("the stream exists");
+            let (mut payloads, mut next) = (Vec::new(), 1);
+            while let Ok(message) = stream.get_first_raw_message_by_subject(&subject, next).await {
+                payloads.push(String::from_utf8_lossy(&message.payload).into_owned());
+                next = message.sequence + 1;
+            }
+            payloads
+        })
+    }
+}

@@ -1,0 +1,142 @@
+//! The NATS stream on a single server: credentials, migration, retention and damaged records.
+
+use expect_test::expect;
+use room::{FromHost, HostTrouble, Room, RoomAct, ToHost};
+use serde_json::Value;
+
+use super::client::{Member, large_edit};
+use super::nats_servers::{Admin, Server};
+use crate::host::{Host, ask, enter, enter_as, eventually, room_of, startup_error, token};
+
+/// The messages that a format 1 host wrote for a live room and an ended one, and the snapshot of the
+/// live room that it served afterwards.
+const FORMAT_1: &str = include_str!("fixtures/format-1-stream.json");
+
+#[test]
+fn credentials_in_the_url_are_used_and_never_printed() {
+    let server = Server::start(r#"authorization { user: anna, password: "p@ss,word" }"#);
+    let host = Host::on_nats(&format!("nats://anna:p%40ss%2Cword@{}", server.address));
+    assert_eq!(host.open_room().0.act(1, ask(1)), 1);
+    let error = startup_error(&["--nats", &format!("nats://anna:wrong@{}", server.address)]);
+    expect![[r#"
+        error: cannot connect to NATS: authorization failed; check the credentials in the --nats URL
+    "#]]
+    .assert_eq(&error);
+
+    let server = Server::start("authorization { token: secret }");
+    let host = Host::on_nats(&format!("nats://secret@{}", server.address));
+    assert_eq!(host.open_room().0.act(1, ask(1)), 1);
+}
+
+#[test]
+fn a_server_without_jetstream_is_reported() {
+    let server = Server::configured("max_connections: 10");
+    expect![[r#"
+        error: cannot open the NATS stream raft-workshop: JetStream is not enabled; start nats-server with --jetstream
+    "#]].assert_eq(&startup_error(&["--nats", &server.url()]));
+}
+
+#[test]
+fn a_format_1_stream_is_migrated() {
+    let fixture: Value = serde_json::from_str(FORMAT_1).expect("the fixture is JSON");
+    let text = |value: &Value| value.as_str().expect("the field is a string").to_owned();
+    let server = Server::start("");
+    let admin = Admin::connect(&server);
+    admin.create_format_1_stream();
+    for message in fixture["messages"].as_array().expect("the fixture has messages") {
+        admin.publish(
+            &text(&message["code"]),
+            &text(&message["payload"]),
+            message["rollup"] == true,
+        );
+    }
+    let code = text(&fixture["code"]);
+    let expected: Room = serde_json::from_value(fixture["room"].clone()).expect("the room parses");
+
+    let mut host = Host::on_nats(&server.url());
+    assert_eq!(room_of(&host, &code, 1), expected);
+    eventually("the room is rewritten in format 2", || {
+        admin.payloads(&code).iter().all(|it| it.starts_with("raft-workshop/2 ")).then_some(())
+    });
+    let config = admin.info().config;
+    assert_eq!(config.description.as_deref(), Some("Raft Workshop rooms, format 2"));
+    assert!(config.max_bytes > 0 && !config.max_age.is_zero(), "{config:?}");
+
+    host.restart();
+    assert_eq!(room_of(&host, &code, 1), expected);
+    let rename = RoomAct::Rename { name: "Ann".to_owned() };
+    assert_eq!(host.join(&code, 2).act(100, rename), expected.number + 1);
+}
+
+#[test]
+fn a_stream_in_a_newer_format_is_rejected() {
+    let server = Server::start("");
+    let admin = Admin::connect(&server);
+    admin.create_format_1_stream();
+    admin.update(|config| config.description = Some("Raft Workshop rooms, format 3".to_owned()));
+    expect![[r#"
+        error: the NATS stream raft-workshop has format 3, but this version supports only up to 2; upgrade raft-workshop
+    "#]].assert_eq(&startup_error(&["--nats", &server.url()]));
+}
+
+#[test]
+fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
+    let server = Server::start("");
+    let mut host = Host::on_nats(&server.url());
+    let (mut presenter, healthy) = host.open_room();
+    let mut victim = host.connect();
+    victim.send(&ToHost::Open { version: 1, token: token(9) });
+    let damaged = victim.code();
+    let admin = Admin::connect(&server);
+    let entry = r#"{"entry":{"number":1,"at_ms":0,"act":{"lock":true}},"id":1,"unknown":true}"#;
+    admin.publish(&damaged, entry, false);
+    victim.wait_for(|message| (*message == FromHost::Trouble(HostTrouble::NoRoom)).then_some(()));
+    assert_eq!(presenter.act(1, ask(1)), 1);
+
+    host.restart();
+    eventually("the room is reported", || host.process.log().contains(&damaged).then_some(()));
+    assert_eq!(host.join(&healthy, 1).act(2, ask(2)), 2);
+    let mut page = host.connect();
+    page.send(&enter(&damaged, 9));
+    assert_eq!(page.receive(), Some(FromHost::Trouble(HostTrouble::NoRoom)));
+    assert_eq!(admin.payloads(&damaged).len(), 2, "its records are preserved");
+}
+
+#[test]
+fn a_new_stream_has_limits_and_an_ended_room_leaves_no_names() {
+    let server = Server::start("");
+    let host = Host::on_nats(&server.url());
+    let admin = Admin::connect(&server);
+    let config = admin.info().config;
+    assert!(config.max_bytes > 0 && !config.max_age.is_zero(), "{config:?}");
+    let (mut presenter, code) = host.open_room();
+    let mut guest = host.connect();
+    guest.send(&enter_as(&code, token(2), "Zenobia"));
+    guest.code();
+    let has_name = || admin.payloads(&code).iter().any(|payload| payload.contains("Zenobia"));
+    assert!(has_name());
+    presenter.act(1, RoomAct::End);
+    drop((presenter, guest));
+    eventually("the name is purged", || (!has_name()).then_some(()));
+}
+
+#[test]
+fn a_server_with_little_storage_is_usable() {
+    let server = Server::configured("jetstream { store_dir: data, max_file_store: 50MB }");
+    assert_eq!(Host::on_nats(&server.url()).open_room().0.act(1, ask(1)), 1);
+}
+
+#[test]
+fn a_full_stream_is_reported_and_discards_nothing() {
+    let server = Server::start("");
+    let host = Host::on_nats(&server.url());
+    let admin = Admin::connect(&server);
+    let (mut presenter, _) = host.open_room();
+    presenter.act(1, ask(1));
+    admin.update(|config| config.max_bytes = 10_000);
+    presenter.send(&ToHost::Do { id: 2, act: large_edit(0) });
+    while presenter.receive().is_some() {}
+    assert_eq!(presenter.close_code, Some(4507));
+    admin.update(|config| config.max_bytes = 1 << 20);
+    assert_eq!(Member::presenter(&host).act(&large_edit(0)), 2);
+}

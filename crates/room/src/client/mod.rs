@@ -1,0 +1,310 @@
+//! The client side of the protocol: a page's copy of the room and its queue of actions.
+//!
+//! This module does no I/O. The caller owns the socket, passes incoming messages to
+//! [`Client::hear`] and sends whatever [`Client::next_message`] returns.
+
+pub mod watchdog;
+
+use std::collections::VecDeque;
+
+use crate::model::action::{ParticipantId, RoomAct};
+use crate::model::refusal::RoomRefusal;
+use crate::model::state::Room;
+use crate::model::token::RoomToken;
+use crate::protocol::{FromHost, HostTrouble, PROTOCOL, ToHost};
+
+/// The maximum number of queued actions, so that a page does not flood the host after a long
+/// outage.
+const MAX_QUEUED: usize = 50;
+
+/// How long the conductor may be disconnected before another presenter page takes over. A page
+/// reload takes less.
+const MAX_ABSENCE_MS: u64 = 10_000;
+
+/// A page's protocol state, including its copy of the room.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Client {
+    /// The room's code, or empty until the host assigns one.
+    code: String,
+    token: RoomToken,
+    /// The name to join under.
+    name: String,
+    you: Option<ParticipantId>,
+    /// Whether this is a presenter page.
+    is_presenter: bool,
+    /// The secret that admits this page as a presenter page.
+    invitation: Option<RoomToken>,
+    room: Room,
+    /// The connected participants.
+    here: Vec<ParticipantId>,
+    /// Whether the page that opened the room is connected.
+    is_opener_here: bool,
+    /// The Unix time in milliseconds at which the conductor was first seen to be absent.
+    absent_since: Option<u64>,
+    /// The host's public URL, or empty.
+    address: String,
+    /// The number of hours after which the empty room expires, or 0 before the welcome.
+    kept_hours: u32,
+    /// Whether the host has ever admitted this page.
+    is_member: bool,
+    /// Whether the host has admitted this page on the current connection.
+    is_in: bool,
+    /// The number of the room's last entry at the time of the welcome.
+    expected: u64,
+    /// The id of the last action that was answered.
+    last_id: u64,
+    /// The queued actions. The first is in flight if `is_sent` is set.
+    queue: VecDeque<RoomAct>,
+    is_sent: bool,
+    /// Whether the first action has been sent on any connection.
+    was_sent: bool,
+}
+
+/// The outcome of handling a message from the host.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Reception {
+    /// The room or the list of connected pages may have changed.
+    News,
+    /// The host rejected this action for this reason.
+    Refused(RoomAct, RoomRefusal),
+    /// An entry is missing, so the page must reconnect.
+    Gap,
+    /// The host reported a fatal error and is closing the connection.
+    Trouble(HostTrouble),
+}
+
+impl Client {
+    fn new(token: RoomToken, code: &str, name: &str) -> Self {
+        Self {
+            code: code.to_owned(),
+            token,
+            name: name.to_owned(),
+            you: None,
+            is_presenter: false,
+            invitation: None,
+            room: Room::default(),
+            here: Vec::new(),
+            is_opener_here: false,
+            absent_since: None,
+            address: String::new(),
+            kept_hours: 0,
+            is_member: false,
+            is_in: false,
+            expected: 0,
+            last_id: 0,
+            queue: VecDeque::new(),
+            is_sent: false,
+            was_sent: false,
+        }
+    }
+
+    /// Creates a client that opens a new room.
+    #[must_use]
+    pub fn presenter(token: RoomToken) -> Self {
+        Self { is_presenter: true, ..Self::new(token, "", "") }
+    }
+
+    /// Creates a client that joins as another presenter page, using an invitation.
+    #[must_use]
+    pub fn invited(token: RoomToken, code: &str, invitation: RoomToken) -> Self {
+        let invitation = Some(invitation);
+        Self { is_presenter: true, invitation, ..Self::new(token, code, "") }
+    }
+
+    /// Creates a client that joins as a new participant.
+    #[must_use]
+    pub fn newcomer(token: RoomToken, code: &str, name: &str) -> Self {
+        Self::new(token, code, name)
+    }
+
+    /// Creates a client for a page that is already a member of the room.
+    #[must_use]
+    pub fn returning(
+        token: RoomToken,
+        code: &str,
+        you: Option<ParticipantId>,
+        is_presenter: bool,
+    ) -> Self {
+        Self { you, is_presenter, is_member: true, ..Self::new(token, code, "") }
+    }
+
+    /// Returns the first message to send on a new connection.
+    #[must_use]
+    pub fn greeting(&self) -> ToHost {
+        let (version, token) = (PROTOCOL, self.token);
+        if self.code.is_empty() {
+            return ToHost::Open { version, token };
+        }
+        let (room, name, invitation) = (self.code.clone(), self.name.clone(), self.invitation);
+        ToHost::Enter { version, room, token, name, seen: self.room.number, invitation }
+    }
+
+    /// Records that the connection was lost. The action in flight is resent on the next connection,
+    /// and the host applies it only once.
+    pub fn lose_line(&mut self) {
+        (self.is_in, self.is_sent) = (false, false);
+    }
+
+    /// Queues an action. Returns `false` if the queue is full.
+    pub fn ask(&mut self, act: RoomAct) -> bool {
+        let has_space = self.queue.len() < MAX_QUEUED;
+        if has_space {
+            self.queue.push_back(act);
+        }
+        has_space
+    }
+
+    /// Returns the next message to send, if any. Only one action is in flight at a time.
+    pub fn next_message(&mut self) -> Option<ToHost> {
+        if !self.is_in || self.is_sent {
+            return None;
+        }
+        let act = self.queue.front()?.clone();
+        (self.is_sent, self.was_sent) = (true, true);
+        Some(ToHost::Do { id: self.last_id + 1, act })
+    }
+
+    /// Processes a message from the host.
+    pub fn hear(&mut self, message: FromHost) -> Reception {
+        match message {
+            FromHost::Welcome { room, you, last_id, number, address, kept_hours } => {
+                (self.expected, self.kept_hours) = (number, kept_hours);
+                (self.code, self.you, self.address) = (room, you, address);
+                // If the reply to an action was lost, resend it under the same id.
+                let is_unanswered = self.was_sent && last_id == self.last_id + 1;
+                if !is_unanswered {
+                    self.last_id = last_id;
+                }
+                (self.is_member, self.is_in, self.is_sent) = (true, true, false);
+                Reception::News
+            }
+            FromHost::Short(room) => {
+                self.room = *room;
+                Reception::News
+            }
+            FromHost::News(entries) => {
+                let seen = self.room.number;
+                for entry in entries.iter().filter(|entry| entry.number > seen) {
+                    if entry.number != self.room.number + 1 {
+                        return Reception::Gap;
+                    }
+                    self.room.apply(entry);
+                }
+                Reception::News
+            }
+            FromHost::Accepted { id, .. } => {
+                self.complete(id);
+                Reception::News
+            }
+            FromHost::Refused { id, why } => match self.complete(id) {
+                Some(act) => Reception::Refused(act, why),
+                None => Reception::News,
+            },
+            FromHost::Here(here) => {
+                self.is_opener_here = here.contains(&None);
+                self.here = here.into_iter().flatten().collect();
+                Reception::News
+            }
+            FromHost::Trouble(trouble) => Reception::Trouble(trouble),
+        }
+    }
+
+    /// Removes and returns the action that the host has answered.
+    fn complete(&mut self, id: u64) -> Option<RoomAct> {
+        if id != self.last_id + 1 {
+            return None;
+        }
+        self.last_id = id;
+        (self.is_sent, self.was_sent) = (false, false);
+        self.queue.pop_front()
+    }
+
+    /// Returns this page's copy of the room.
+    #[must_use]
+    pub fn room(&self) -> &Room {
+        &self.room
+    }
+
+    /// Returns the room's code, which is empty until the host assigns one.
+    #[must_use]
+    pub fn code(&self) -> &str {
+        &self.code
+    }
+
+    /// Returns the secret token that identifies this page to the host.
+    #[must_use]
+    pub fn token(&self) -> RoomToken {
+        self.token
+    }
+
+    /// Returns the host's public URL, or an empty string if the page should use its own.
+    #[must_use]
+    pub fn address(&self) -> &str {
+        &self.address
+    }
+
+    /// Returns the number of hours after which the empty room expires.
+    #[must_use]
+    pub fn kept_hours(&self) -> u32 {
+        self.kept_hours
+    }
+
+    /// Returns whether this is a presenter page.
+    #[must_use]
+    pub fn is_presenter(&self) -> bool {
+        self.is_presenter
+    }
+
+    /// Returns whether this page is the conductor.
+    #[must_use]
+    pub fn conducts(&self) -> bool {
+        self.is_presenter && self.room.conductor == self.you
+    }
+
+    /// Returns whether the conductor has been disconnected long enough for this page to take over.
+    pub fn misses_conductor(&mut self, now_ms: u64) -> bool {
+        let conductor = self.room.conductor;
+        let is_here = conductor.map_or(self.is_opener_here, |id| self.here.contains(&id));
+        if is_here || !self.knows_room() {
+            self.absent_since = None;
+            return false;
+        }
+        now_ms.saturating_sub(*self.absent_since.get_or_insert(now_ms)) >= MAX_ABSENCE_MS
+    }
+
+    /// Returns this page's participant id, or `None` if it opened the room.
+    #[must_use]
+    pub fn you(&self) -> Option<ParticipantId> {
+        self.you
+    }
+
+    /// Returns the participants who are connected.
+    #[must_use]
+    pub fn here(&self) -> &[ParticipantId] {
+        &self.here
+    }
+
+    /// Returns whether the host has ever admitted this page.
+    #[must_use]
+    pub fn is_member(&self) -> bool {
+        self.is_member
+    }
+
+    /// Returns whether the page is connected and in the room.
+    #[must_use]
+    pub fn is_in(&self) -> bool {
+        self.is_in
+    }
+
+    /// Returns whether the page is in the room and has caught up with its log.
+    #[must_use]
+    pub fn knows_room(&self) -> bool {
+        self.is_in && self.room.number >= self.expected
+    }
+
+    /// Returns whether the host has answered every queued action.
+    #[must_use]
+    pub fn is_idle(&self) -> bool {
+        self.queue.is_empty()
+    }
+}

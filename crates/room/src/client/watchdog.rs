@@ -1,0 +1,164 @@
+//! Failure detection for a page's connection to the host.
+//!
+//! A WebSocket whose network has disappeared can stay open for minutes, so the page enforces its own
+//! deadlines. They are counted in timer ticks rather than wall-clock time: a page that was suspended
+//! or busy gets to read its pending messages before it gives up on the connection.
+
+use crate::protocol::{FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HostTrouble, ToHost};
+
+/// The ticks allowed for the socket to open, and then for the host to welcome the page.
+const CONNECT_TICKS: u32 = 8;
+
+/// The ticks allowed between messages from a host that sends heartbeats.
+const SILENCE_TICKS: u32 = 7;
+
+/// The ticks allowed for the reply to an action.
+const REPLY_TICKS: u32 = 10;
+
+/// The limit on [`Watchdog::slow_downloads`].
+const MAX_DOUBLINGS: u32 = 4;
+
+/// The delay before the first reconnection attempt, and the longest delay.
+const RETRY_DELAY_MS: (u32, u32) = (300, 3_000);
+
+/// Longer messages are updates to the room, which the watchdog does not need to parse.
+const MAX_CONTROL_BYTES: usize = 1 << 10;
+
+/// Decides when a page should abandon its connection and when it should try a new one.
+///
+/// The caller reports every message that it sends or receives, and calls [`Watchdog::tick`] every
+/// [`Watchdog::TICK_MS`] while a connection exists.
+#[derive(Clone, Debug, Default)]
+pub struct Watchdog {
+    connection: Connection,
+    /// The number of consecutive failed connections.
+    failures: u32,
+    /// The number of consecutive connections that timed out right after the welcome. A browser
+    /// reports no progress while it downloads a snapshot, so each of these doubles the deadlines.
+    /// Otherwise a page on a slow link could never join a large room.
+    slow_downloads: u32,
+}
+
+/// The state of the current connection.
+#[derive(Clone, Debug, Default)]
+struct Connection {
+    phase: Phase,
+    /// Whether the page is joining a room, as opposed to opening one.
+    is_joining: bool,
+    /// The time of the last message. Set only once a heartbeat has arrived, since older hosts send
+    /// none.
+    last_received_ms: Option<u64>,
+    silent_ticks: u32,
+    /// The ticks spent waiting for the welcome, or for the reply to the action in flight.
+    waiting_ticks: u32,
+    has_action_in_flight: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+enum Phase {
+    #[default]
+    Connecting,
+    /// The welcome was the last message, so a snapshot may be downloading.
+    Welcomed,
+    Established,
+}
+
+impl Watchdog {
+    /// The interval at which to call [`Watchdog::tick`].
+    pub const TICK_MS: u32 = 1_000;
+
+    /// Starts the deadline for a new connection.
+    pub fn connecting(&mut self) {
+        self.connection = Connection::default();
+    }
+
+    /// Records a message sent to the host.
+    pub fn sent(&mut self, message: &ToHost) {
+        self.connection.waiting_ticks = 0;
+        match message {
+            ToHost::Open { .. } => {}
+            ToHost::Enter { .. } => self.connection.is_joining = true,
+            ToHost::Do { .. } => self.connection.has_action_in_flight = true,
+        }
+    }
+
+    /// Records a message from the host and returns whether to pass it to the
+    /// [`Client`](crate::Client).
+    ///
+    /// Heartbeats are not passed on. Neither is a rate-limit error while joining: the host closes the
+    /// connection after it, and the page retries as it does after any disconnection.
+    pub fn received(&mut self, now_ms: u64, text: &str) -> bool {
+        let connection = &mut self.connection;
+        let is_heartbeat = text == HEARTBEAT;
+        connection.silent_ticks = 0;
+        if is_heartbeat || connection.last_received_ms.is_some() {
+            connection.last_received_ms = Some(now_ms);
+        }
+        if connection.phase == Phase::Welcomed {
+            connection.phase = Phase::Established;
+            self.slow_downloads = 0;
+        }
+        if is_heartbeat || text.len() > MAX_CONTROL_BYTES {
+            return !is_heartbeat;
+        }
+        match serde_json::from_str(text) {
+            Ok(FromHost::Welcome { .. }) => connection.phase = Phase::Welcomed,
+            Ok(FromHost::Accepted { .. } | FromHost::Refused { .. }) => {
+                connection.has_action_in_flight = false;
+            }
+            Ok(FromHost::Trouble(HostTrouble::TooManyTries)) => return !connection.is_joining,
+            _ => {}
+        }
+        true
+    }
+
+    /// Advances the deadlines. Returns `true` if one has expired, in which case the caller must close
+    /// the connection.
+    pub fn tick(&mut self) -> bool {
+        let connection = &mut self.connection;
+        connection.silent_ticks += 1;
+        connection.waiting_ticks += 1;
+        if connection.phase == Phase::Connecting {
+            return connection.waiting_ticks > CONNECT_TICKS;
+        }
+        let is_silent = connection.last_received_ms.is_some()
+            && connection.silent_ticks > SILENCE_TICKS << self.slow_downloads;
+        let is_unanswered = connection.has_action_in_flight
+            && connection.waiting_ticks > REPLY_TICKS << self.slow_downloads;
+        let has_expired = is_silent || is_unanswered;
+        if has_expired && connection.phase == Phase::Welcomed {
+            self.slow_downloads = MAX_DOUBLINGS.min(self.slow_downloads + 1);
+        }
+        has_expired
+    }
+
+    /// Returns whether a page that has just become visible should reconnect without waiting for a
+    /// deadline. Phones cut the connections of hidden pages, often without closing the socket.
+    #[must_use]
+    pub fn is_stale(&self, now_ms: u64) -> bool {
+        let is_recent = |last_ms: u64| now_ms.abs_diff(last_ms) < 2 * HEARTBEAT_INTERVAL_MS;
+        self.connection.phase != Phase::Connecting
+            && !self.connection.last_received_ms.is_some_and(is_recent)
+    }
+
+    /// Records a failed connection and returns the delay in milliseconds before the next attempt.
+    /// The delay grows exponentially. `jitter`, from 0 to 1, shortens it by up to half, so that a
+    /// whole class does not reconnect at the same instant.
+    pub fn failed(&mut self, jitter: f64) -> u32 {
+        let (first, longest) = RETRY_DELAY_MS;
+        let delay = longest.min(first << self.failures.min(8));
+        self.failures = self.failures.saturating_add(1);
+        delay - (f64::from(delay / 2) * jitter.clamp(0.0, 1.0)) as u32
+    }
+
+    /// Records that the page is in its room again.
+    pub fn recovered(&mut self) {
+        self.failures = 0;
+    }
+
+    /// Returns whether the last connection failed and no later one has succeeded.
+    #[must_use]
+    pub fn is_reconnecting(&self) -> bool {
+        self.failures > 0
+    }
+}

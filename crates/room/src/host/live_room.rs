@@ -1,0 +1,145 @@
+//! A room and the pages connected to it, on this host and on others.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
+use std::sync::Arc;
+
+use super::page_queues::{PageId, PageQueues};
+use super::stored_room::{Member, StoredRoom};
+
+pub const HOUR_MS: u64 = 3_600_000;
+
+/// The free queue slots required to send an update. The margin leaves space for replies.
+const SPACE_FOR_UPDATE: usize = 3;
+
+/// The time after which a silent host, and every page on it, counts as disconnected.
+const HOST_TIMEOUT_MS: u64 = 5_000;
+
+/// A page that is in a room.
+#[derive(Clone, Debug)]
+pub struct RoomPage {
+    pub who: Member,
+    /// The network that it connected from.
+    pub network: IpAddr,
+    /// The Unix time in milliseconds at which it entered.
+    pub since_ms: u64,
+    /// The number of the last entry sent to it.
+    pub seen: u64,
+}
+
+/// Another host's report on a room.
+#[derive(Clone, Debug)]
+struct HostReport {
+    at_ms: u64,
+    /// The members connected to that host, with the times at which they entered.
+    pages: BTreeMap<Member, u64>,
+}
+
+/// A room and its connected pages.
+#[derive(Clone, Debug)]
+pub struct LiveRoom {
+    /// Copy-on-write, so that cloning the host before a write is cheap.
+    stored: Arc<StoredRoom>,
+    pub pages: BTreeMap<PageId, RoomPage>,
+    /// The latest report of each other host.
+    remote: BTreeMap<u64, HostReport>,
+    /// The Unix time in milliseconds at which a page was last connected.
+    pub last_occupied_ms: u64,
+    /// Whether presenters need a new list of connected pages.
+    pub presence_changed: bool,
+    /// Whether some page may be missing entries.
+    pub has_updates: bool,
+}
+
+impl LiveRoom {
+    pub fn new(stored: StoredRoom, last_occupied_ms: u64) -> Self {
+        Self {
+            stored: Arc::new(stored),
+            pages: BTreeMap::new(),
+            remote: BTreeMap::new(),
+            last_occupied_ms,
+            presence_changed: false,
+            has_updates: false,
+        }
+    }
+
+    pub fn stored(&self) -> &StoredRoom {
+        &self.stored
+    }
+
+    pub fn stored_mut(&mut self) -> &mut StoredRoom {
+        Arc::make_mut(&mut self.stored)
+    }
+
+    /// Applies a snapshot of size `bytes` from another host. Pages stay connected.
+    pub fn catch_up(&mut self, stored: StoredRoom, bytes: usize) {
+        if stored.room().number > self.stored.room().number {
+            self.stored = Arc::new(stored);
+            self.has_updates = true;
+        } else {
+            self.stored_mut().record_snapshot(bytes);
+        }
+    }
+
+    /// Returns whether the room can be deleted: it is empty, and has either ended or expired. A
+    /// room with no entries expires after an hour.
+    pub fn has_ended(&self, now_ms: u64, retention_ms: u64) -> bool {
+        let room = self.stored.room();
+        let retention_ms = if room.number == 0 { HOUR_MS } else { retention_ms };
+        let is_empty = self.pages.is_empty() && self.remote.is_empty();
+        is_empty && (room.over || now_ms >= self.last_occupied_ms + retention_ms)
+    }
+
+    /// Returns the members who are connected to any host.
+    pub fn here(&self) -> BTreeSet<Member> {
+        let here = self.pages.values().map(|page| &page.who);
+        here.chain(self.remote.values().flat_map(|report| report.pages.keys())).copied().collect()
+    }
+
+    /// Records which members are connected to another host. Removes and returns the local pages
+    /// that a newer connection there has replaced.
+    pub fn hear_host(
+        &mut self,
+        now_ms: u64,
+        host: u64,
+        pages: BTreeMap<Member, u64>,
+    ) -> Vec<PageId> {
+        let is_older = |page: &RoomPage| {
+            pages.get(&page.who).is_some_and(|since_ms| *since_ms > page.since_ms)
+        };
+        let older = self.pages.extract_if(.., |_, page| is_older(page)).map(|(id, _)| id).collect();
+        if pages.is_empty() {
+            self.presence_changed |= self.remote.remove(&host).is_some();
+            return older;
+        }
+        self.last_occupied_ms = now_ms;
+        let before = self.remote.insert(host, HostReport { at_ms: now_ms, pages: pages.clone() });
+        self.presence_changed |= before.is_none_or(|before| before.pages != pages);
+        older
+    }
+
+    /// Drops the reports of hosts that have gone silent.
+    pub fn expire_hosts(&mut self, now_ms: u64) {
+        let count = self.remote.len();
+        self.remote.retain(|_, report| now_ms <= report.at_ms + HOST_TIMEOUT_MS);
+        self.presence_changed |= self.remote.len() < count;
+    }
+
+    pub fn broadcast(&mut self, queues: &mut impl PageQueues) {
+        let pages: Vec<PageId> = self.pages.keys().copied().collect();
+        pages.into_iter().for_each(|page| self.send_update(page, queues, SPACE_FOR_UPDATE));
+        let number = self.stored.room().number;
+        self.has_updates = self.pages.values().any(|page| page.seen != number);
+        self.stored_mut().clear_updates();
+    }
+
+    /// Sends a page the entries it is missing, if its queue has at least `space` free slots.
+    pub fn send_update(&mut self, page: PageId, queues: &mut impl PageQueues, space: usize) {
+        let number = self.stored.room().number;
+        let member = self.pages.get_mut(&page).filter(|member| member.seen != number);
+        if let Some(member) = member.filter(|_| queues.space(page) >= space) {
+            queues.push(page, Arc::make_mut(&mut self.stored).update_after(member.seen));
+            member.seen = number;
+        }
+    }
+}

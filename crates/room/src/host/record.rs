@@ -1,0 +1,55 @@
+//! The records that a host persists.
+
+use serde::{Deserialize, Serialize};
+
+use crate::model::action::RoomEntry;
+use crate::model::token::RoomToken;
+
+/// A change to the store. Changes must be persisted in order, before any page learns of them.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum ToKeep {
+    /// A snapshot of a room, which replaces everything stored for it.
+    Room {
+        /// The room's code.
+        code: String,
+        /// The snapshot as JSON.
+        text: String,
+    },
+    /// The next entry of a room's log.
+    Entry {
+        /// The room's code.
+        code: String,
+        /// The entry's number.
+        number: u64,
+        /// The entry as JSON.
+        text: String,
+    },
+    /// The deletion of a room.
+    Gone {
+        /// The room's code.
+        code: String,
+    },
+}
+
+impl ToKeep {
+    /// Returns the code of the room that this change applies to.
+    #[must_use]
+    pub fn code(&self) -> &str {
+        match self {
+            Self::Room { code, .. } | Self::Entry { code, .. } | Self::Gone { code } => code,
+        }
+    }
+}
+
+/// A log entry together with the fields that only the host may see.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StoredEntry {
+    /// The entry as it is broadcast.
+    pub entry: RoomEntry,
+    /// The id that the sender gave the action.
+    pub id: u64,
+    /// A new member's token, or the secret of an invitation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub token: Option<RoomToken>,
+}

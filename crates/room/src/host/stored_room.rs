@@ -1,0 +1,277 @@
+//! The persistent state of one room, and a cache of its recent entries.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::rate_limit::RateLimit;
+use super::record::StoredEntry;
+use crate::limits::{MAX_ACTS_A_SECOND, MAX_PARTICIPANTS, MAX_PRESENTER_ACTS_A_SECOND};
+use crate::model::action::{ParticipantId, RoomAct, RoomEntry};
+use crate::model::refusal::RoomRefusal;
+use crate::model::state::Room;
+use crate::model::token::RoomToken;
+use crate::protocol::FromHost;
+
+/// A member of a room. `None` is the page that opened it.
+pub type Member = Option<ParticipantId>;
+
+/// The number of the entry that an action produced, or the reason it was rejected.
+pub type ActOutcome = Result<u64, RoomRefusal>;
+
+/// The burst size of the action rate limit, in milliseconds' worth of actions.
+const BURST_MS: u64 = 3_000;
+
+/// The number of member records at which those of departed members are dropped.
+const MAX_MEMBER_RECORDS: usize = 2 * MAX_PARTICIPANTS;
+
+/// The minimum size of the entries that a snapshot replaces.
+const MIN_SNAPSHOT_BYTES: usize = 64 << 10;
+
+/// A room's public state plus the secrets that identify its members. Its JSON is the stored
+/// snapshot, so the serialized field names must not change.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StoredRoom {
+    /// The Unix time in milliseconds at which the room was opened.
+    opened_ms: u64,
+    /// The Unix time in milliseconds of the last entry.
+    last_ms: u64,
+    room: Room,
+    presenter: MemberRecord,
+    /// The single-use secret that admits another presenter page.
+    #[serde(default)]
+    invitation: Option<RoomToken>,
+    /// Everyone who has joined, up to [`MAX_MEMBER_RECORDS`]. Removed members stay here so that
+    /// their tokens are rejected.
+    #[serde(rename = "badges")]
+    members: BTreeMap<ParticipantId, MemberRecord>,
+    /// The latest entries and their sizes, for pages that are only slightly out of date.
+    #[serde(skip)]
+    recent: VecDeque<(RoomEntry, usize)>,
+    #[serde(skip)]
+    recent_bytes: usize,
+    /// The size of the entries stored since the last snapshot.
+    #[serde(skip)]
+    bytes_since_snapshot: usize,
+    /// The size of the last snapshot.
+    #[serde(skip)]
+    snapshot_bytes: usize,
+    /// Serialized updates, keyed by the last entry that the receiving page has.
+    #[serde(skip)]
+    updates: BTreeMap<u64, Arc<str>>,
+}
+
+/// The host's private record of a member.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct MemberRecord {
+    token: RoomToken,
+    /// The id of the last action processed, or 0.
+    last_id: u64,
+    /// The outcome of that act.
+    outcome: ActOutcome,
+    #[serde(skip)]
+    rate_limit: RateLimit,
+}
+
+impl MemberRecord {
+    fn new(token: RoomToken) -> Self {
+        Self { token, last_id: 0, outcome: Ok(0), rate_limit: RateLimit::default() }
+    }
+}
+
+impl StoredRoom {
+    /// Creates an empty room for the presenter with this token.
+    pub fn new(now_ms: u64, presenter: RoomToken) -> Self {
+        Self {
+            opened_ms: now_ms,
+            last_ms: now_ms,
+            room: Room::default(),
+            presenter: MemberRecord::new(presenter),
+            invitation: None,
+            members: BTreeMap::new(),
+            recent: VecDeque::new(),
+            recent_bytes: 0,
+            bytes_since_snapshot: 0,
+            snapshot_bytes: 0,
+            updates: BTreeMap::new(),
+        }
+    }
+
+    /// Applies a stored entry.
+    pub fn restore(&mut self, record: StoredEntry, bytes: usize) {
+        let StoredEntry { entry, id, token } = record;
+        self.record_token(&entry, token);
+        if id > 0
+            && let Some(member) = self.member(entry.by)
+        {
+            (member.last_id, member.outcome) = (id, Ok(entry.number));
+        }
+        self.push(entry, bytes);
+    }
+
+    /// Records an entry's token as the current invitation or as a new member's token.
+    fn record_token(&mut self, entry: &RoomEntry, token: Option<RoomToken>) {
+        match (&entry.act, entry.by, token) {
+            (RoomAct::Invite(_), ..) => self.invitation = token,
+            (act, Some(newcomer), Some(token)) => {
+                self.invitation.take_if(|_| *act == RoomAct::ComeToLead);
+                if self.members.len() >= MAX_MEMBER_RECORDS {
+                    self.members.retain(|id, _| self.room.has(Some(*id)));
+                }
+                self.members.insert(newcomer, MemberRecord::new(token));
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns the state that all pages share.
+    pub fn room(&self) -> &Room {
+        &self.room
+    }
+
+    /// Returns the Unix time in milliseconds of the last entry.
+    pub fn last_ms(&self) -> u64 {
+        self.last_ms
+    }
+
+    /// Looks up the holder of a token.
+    pub fn member_with(&self, token: RoomToken) -> Option<Member> {
+        if self.presenter.token == token {
+            return Some(None);
+        }
+        self.members.iter().find(|(_, member)| member.token == token).map(|(id, _)| Some(*id))
+    }
+
+    /// Returns the id of a member's last processed action.
+    pub fn last_id(&self, who: Member) -> u64 {
+        who.map_or(Some(&self.presenter), |id| self.members.get(&id)).map_or(0, |it| it.last_id)
+    }
+
+    fn member(&mut self, who: Member) -> Option<&mut MemberRecord> {
+        who.map_or(Some(&mut self.presenter), |id| self.members.get_mut(&id))
+    }
+
+    /// Admits a new participant or, given a valid invitation, another presenter page. The caller
+    /// must append the returned entry.
+    ///
+    /// # Errors
+    /// Returns the reason for rejecting them.
+    pub fn admit(
+        &mut self,
+        now_ms: u64,
+        token: RoomToken,
+        name: String,
+        invitation: Option<RoomToken>,
+    ) -> Result<(ParticipantId, StoredEntry), RoomRefusal> {
+        let newcomer = ParticipantId(self.room.came + 1);
+        let act = match invitation {
+            None => RoomAct::Come { name },
+            Some(_) if invitation == self.invitation => RoomAct::ComeToLead,
+            Some(_) => return Err(RoomRefusal::NotInvited),
+        };
+        self.room.check(Some(newcomer), &act)?;
+        let entry = self.next_entry(now_ms, Some(newcomer), act);
+        self.record_token(&entry, Some(token));
+        Ok((newcomer, StoredEntry { entry, id: 0, token: Some(token) }))
+    }
+
+    /// Validates an action and returns its outcome, with the entry that the caller must append if
+    /// it is new and accepted. A retry gets the original outcome. An action older than the member's
+    /// last one gets `None`.
+    pub fn act(
+        &mut self,
+        now_ms: u64,
+        who: Member,
+        id: u64,
+        act: RoomAct,
+    ) -> Option<(ActOutcome, Option<StoredEntry>)> {
+        let is_presenter = self.room.is_led_by(who);
+        let Some(member) = self.member(who) else {
+            return Some((Err(RoomRefusal::Nobody), None));
+        };
+        if id <= member.last_id {
+            return (id == member.last_id).then_some((member.outcome, None));
+        }
+        let per_second = if is_presenter { MAX_PRESENTER_ACTS_A_SECOND } else { MAX_ACTS_A_SECOND };
+        let is_within_limit =
+            member.rate_limit.spend(now_ms, 1_000 / u64::from(per_second), BURST_MS);
+        let checked =
+            if is_within_limit { self.room.check(who, &act) } else { Err(RoomRefusal::TooFast) };
+        let outcome = checked.map(|()| self.room.number + 1);
+        if let Some(member) = self.member(who) {
+            (member.last_id, member.outcome) = (id, outcome);
+        }
+        let record = outcome.is_ok().then(|| {
+            let (act, token) = match act {
+                RoomAct::Invite(secret) => (RoomAct::Invite(None), secret),
+                act => (act, None),
+            };
+            let entry = self.next_entry(now_ms, who, act);
+            self.record_token(&entry, token);
+            StoredEntry { entry, id, token }
+        });
+        Some((outcome, record))
+    }
+
+    fn next_entry(&self, now_ms: u64, by: Member, act: RoomAct) -> RoomEntry {
+        let at_ms = now_ms.saturating_sub(self.opened_ms);
+        RoomEntry { number: self.room.number + 1, at_ms, by, act }
+    }
+
+    /// Appends an entry whose stored size is `bytes`.
+    pub fn push(&mut self, entry: RoomEntry, bytes: usize) {
+        self.room.apply(&entry);
+        self.last_ms = self.opened_ms + entry.at_ms;
+        self.updates.clear();
+        self.bytes_since_snapshot += bytes;
+        self.recent_bytes += bytes;
+        self.recent.push_back((entry, bytes));
+    }
+
+    /// Returns whether the entries since the last snapshot have outgrown it.
+    pub fn needs_snapshot(&self) -> bool {
+        self.bytes_since_snapshot > self.snapshot_bytes.max(MIN_SNAPSHOT_BYTES)
+    }
+
+    /// Records that a snapshot of this size was taken.
+    pub fn record_snapshot(&mut self, bytes: usize) {
+        (self.snapshot_bytes, self.bytes_since_snapshot) = (bytes, 0);
+        let limit = bytes.max(MIN_SNAPSHOT_BYTES);
+        while self.recent_bytes > limit
+            && let Some((_, bytes)) = self.recent.pop_front()
+        {
+            self.recent_bytes -= bytes;
+        }
+    }
+
+    /// Clears the cached updates, which could otherwise grow to one per page.
+    pub fn clear_updates(&mut self) {
+        self.updates.clear();
+    }
+
+    /// Returns the serialized update for a page that has `seen` entries: the later entries, or a
+    /// snapshot if they are no longer cached.
+    pub fn update_after(&mut self, seen: u64) -> Arc<str> {
+        let (room, recent) = (&self.room, &self.recent);
+        let updates = self.updates.entry(seen).or_insert_with(|| {
+            let missed = room.number.checked_sub(seen).map_or(usize::MAX, |count| count as usize);
+            let message = if seen == 0 || missed > recent.len() {
+                FromHost::Short(Box::new(room.clone()))
+            } else {
+                let missed = recent.range(recent.len() - missed..);
+                FromHost::News(missed.map(|(entry, _)| entry.clone()).collect())
+            };
+            to_json(&message).into()
+        });
+        Arc::clone(updates)
+    }
+}
+
+/// Serializes a value as JSON.
+pub fn to_json(value: &impl Serialize) -> String {
+    // Serialization fails only for maps with non-string keys, and no type here has one.
+    serde_json::to_string(value).unwrap_or_default()
+}

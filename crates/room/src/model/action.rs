@@ -1,0 +1,265 @@
+//! The actions that make up a room's log.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+use super::run_text::RunEdit;
+use super::token::RoomToken;
+
+/// The id of a participant or an additional presenter page, assigned in order of arrival.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct ParticipantId(pub u32);
+
+/// A seat: one server of one cluster, played by a participant.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RoomSeat {
+    /// The index of the table, from 0.
+    pub table: u8,
+    /// The server's number: 3 is S3.
+    pub server: u8,
+}
+
+/// An entry of the room's log: an accepted action and its position.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RoomEntry {
+    /// The position in the log, from 1 and without gaps.
+    pub number: u64,
+    /// Milliseconds since the room was opened.
+    pub at_ms: u64,
+    /// The action's author, or `None` for the page that opened the room.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub by: Option<ParticipantId>,
+    /// The accepted action.
+    pub act: RoomAct,
+}
+
+/// An action in a room.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case", deny_unknown_fields)]
+pub enum RoomAct {
+    /// A participant joined. Only the host writes this.
+    Come {
+        /// The display name, which may be empty.
+        name: String,
+    },
+    /// Another presenter page joined. Only the host writes this.
+    ComeToLead,
+    /// Changes the participant's name.
+    Rename {
+        /// The new name, which may be empty.
+        name: String,
+    },
+    /// Leaves the room and frees the participant's seat.
+    Leave,
+    /// Takes a free seat.
+    Sit(RoomSeat),
+    /// Reports that the participant's checksum differs from the conductor's.
+    Differ,
+    /// Answers the question that the participant's server is being asked.
+    Answer {
+        /// The position in the run at which the question was asked.
+        place: u64,
+        /// The answers, in a format that only pages interpret.
+        answers: String,
+    },
+    /// Delivers a message that the participant's server has sent.
+    Hand {
+        /// The message's id.
+        note: u64,
+    },
+    /// Votes in the current poll, replacing any earlier vote.
+    Vote {
+        /// The question being answered.
+        question: RoomQuestion,
+        /// The indexes of the selected choices: exactly one, unless [`Poll::several`] is set.
+        chosen: BTreeSet<u8>,
+    },
+
+    /// Makes the sending presenter page the conductor.
+    Conduct,
+    /// Sets or revokes the single-use secret that admits another presenter page. The host strips
+    /// the secret before it broadcasts the entry.
+    Invite(Option<RoomToken>),
+    /// Publishes a table's current position and any changes to its run.
+    Show(ShownTable),
+    /// Puts the table with this index on the presenter's stage.
+    Stage(u8),
+    /// Locks or unlocks the room for new participants.
+    Lock(bool),
+    /// Removes a member. They can rejoin with a new token unless the room is locked.
+    Remove(ParticipantId),
+    /// Assigns seats; `None` unseats a participant. Participants not listed keep their seats.
+    Seat(Vec<(ParticipantId, Option<RoomSeat>)>),
+    /// Sets the rules for answering at a seat.
+    Answering(Answering),
+    /// Records whether each participant's answer at a seat was correct.
+    Score(Vec<(ParticipantId, bool)>),
+    /// Starts a poll.
+    Ask(Poll),
+    /// Closes the poll and shows its results.
+    Reveal {
+        /// The correct choices, if the question has any, indexed as in [`RoomAct::Vote`].
+        right: Option<BTreeSet<u8>>,
+    },
+    /// Dismisses the poll.
+    PutAway,
+    /// Ends the room.
+    End,
+}
+
+impl RoomAct {
+    /// Returns whether only the conductor may perform this action.
+    pub(crate) fn requires_conductor(&self) -> bool {
+        matches!(
+            self,
+            Self::Show(_)
+                | Self::Stage(_)
+                | Self::Score(_)
+                | Self::Ask(_)
+                | Self::Reveal { .. }
+                | Self::PutAway
+        )
+    }
+}
+
+/// The state of a table as the presenter shows it.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ShownTable {
+    /// The index of the table, from 0.
+    pub table: u8,
+    /// The changes to the run, if any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub edit: Option<RunEdit>,
+    /// The position in the run, counted in moments.
+    pub place: u64,
+    /// The virtual time in microseconds.
+    pub at_us: u64,
+    /// The factor by which playback is slowed down, or 0 while paused.
+    #[serde(default)]
+    pub slowness: u32,
+    /// Whether messages are held for manual delivery.
+    #[serde(default)]
+    pub holds: bool,
+    /// Whether playback resumes once the pending seat has answered or messages are released.
+    #[serde(default)]
+    pub resumes: bool,
+    /// The open lesson, if any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lesson: Option<Box<ShownLesson>>,
+    /// The server whose seat must answer, a space, and the pending command as a script line. Empty
+    /// if no answer is pending.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub waits: String,
+    /// The checksum of the cluster's state. Empty while a long run is being sent in parts.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub checksum: String,
+    /// The number of the last entry whose seat requests the conductor has processed.
+    #[serde(default)]
+    pub dealt_with: u64,
+}
+
+/// The presenter's progress in a lesson, in enough detail for another presenter page to continue
+/// it.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ShownLesson {
+    /// The lesson's id, as used in URLs.
+    pub name: String,
+    /// The index of the lesson page, from 0.
+    pub page: usize,
+    /// The number of that page's script lines that have been executed.
+    pub line: usize,
+    /// The position in the run after those lines.
+    pub place: u64,
+    /// The virtual time after those lines, in microseconds.
+    pub at_us: u64,
+    /// Whether messages were held.
+    pub holds: bool,
+    /// Whether the answer to the page's question has been revealed.
+    #[serde(default)]
+    pub is_answered: bool,
+    /// Whether the run has since departed from the lesson.
+    #[serde(default)]
+    pub is_left: bool,
+}
+
+impl ShownLesson {
+    /// Returns the id of the current page's question.
+    #[must_use]
+    pub fn question(&self) -> RoomQuestion {
+        RoomQuestion::Page { lesson: self.name.clone(), page: self.page }
+    }
+}
+
+/// The rules for answering at a seat.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Answering {
+    /// Whether a wrong answer is executed instead of being corrected and scored.
+    pub happens: bool,
+    /// The rule for a seat that several people share.
+    pub together: SeatedTogether,
+    /// The seconds after which Raft answers instead, or 0 for no limit.
+    pub limit_s: u16,
+    /// Whether the presenter hides the scoreboard.
+    #[serde(default)]
+    pub hides_scores: bool,
+}
+
+/// The rule that picks the answer when several people share a seat.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum SeatedTogether {
+    /// The first answer.
+    #[default]
+    First,
+    /// The most common answer, once everyone has answered.
+    Majority,
+}
+
+/// The id of a question. Every page has the question's text and shows it in its own language.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case", deny_unknown_fields)]
+pub enum RoomQuestion {
+    /// The question on a lesson page.
+    Page {
+        /// The lesson's id, as used in URLs.
+        lesson: String,
+        /// The index of the lesson page, from 0.
+        page: usize,
+    },
+    /// The exam question with this number.
+    Exam(u64),
+}
+
+/// A question put to the room, with the form of its answers.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Poll {
+    /// The question being asked.
+    pub question: RoomQuestion,
+    /// The number of choices.
+    pub choices: u8,
+    /// Whether a vote may select any number of choices, including none.
+    #[serde(default)]
+    pub several: bool,
+}
+
+impl Poll {
+    /// Returns whether this is a challenge: a poll whose only choice means "solved".
+    #[must_use]
+    pub fn is_challenge(&self) -> bool {
+        self.choices == 1
+    }
+
+    /// Returns whether `chosen` is a well-formed vote, whether or not it is correct.
+    pub(crate) fn accepts(&self, chosen: &BTreeSet<u8>) -> bool {
+        let exists = chosen.last().is_none_or(|last| *last < self.choices);
+        exists && (self.several || chosen.len() == 1)
+    }
+}

@@ -1,0 +1,7 @@
+//! The replicated data: the actions in a room's log and the state computed from them.
+
+pub mod action;
+pub mod refusal;
+pub mod run_text;
+pub mod state;
+pub mod token;

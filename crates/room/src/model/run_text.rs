@@ -1,0 +1,54 @@
+//! A table's run as text, and edits to it.
+
+use serde::{Deserialize, Serialize};
+
+use crate::limits::MAX_RUN_BYTES;
+
+/// A run as the host stores it: text that only pages interpret.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RunText {
+    /// The initial state, encoded as a share link with no commands.
+    pub beginning: String,
+    /// The run's commands in order. Each has three space-separated parts: the number of moments
+    /// before it, the virtual time in microseconds and a script line.
+    pub acts: Vec<String>,
+    /// The run's length in moments.
+    pub moments: u64,
+}
+
+/// The changes to a run since the previous entry about it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RunEdit {
+    /// The new initial state, or `None` if it is unchanged.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub beginning: Option<String>,
+    /// The number of existing commands to keep. The rest were undone or belong to another branch.
+    pub keep: usize,
+    /// The commands to append.
+    pub acts: Vec<String>,
+    /// The run's new length in moments.
+    pub moments: u64,
+}
+
+impl RunText {
+    /// Applies an edit.
+    pub(crate) fn edit(&mut self, edit: &RunEdit) {
+        if let Some(beginning) = &edit.beginning {
+            self.beginning.clone_from(beginning);
+        }
+        self.acts.truncate(edit.keep);
+        self.acts.extend_from_slice(&edit.acts);
+        self.moments = edit.moments;
+    }
+
+    /// Returns whether the run would be within [`MAX_RUN_BYTES`] after an edit.
+    pub(crate) fn has_space_for(&self, edit: &RunEdit) -> bool {
+        let beginning = edit.beginning.as_ref().unwrap_or(&self.beginning).len();
+        // Even an empty command uses memory.
+        let bytes = |act: &String| act.len() + size_of::<String>();
+        let kept = self.acts.iter().take(edit.keep).chain(&edit.acts).map(bytes);
+        beginning + kept.sum::<usize>() <= MAX_RUN_BYTES
+    }
+}

@@ -1,0 +1,450 @@
+//! The room state machine, which the host and every page compute from the log.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use super::action::{
+    Answering, ParticipantId, Poll, RoomAct, RoomEntry, RoomQuestion, RoomSeat, ShownTable,
+};
+use super::refusal::RoomRefusal;
+use super::run_text::RunText;
+use crate::limits::{
+    MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES, MAX_LEADING_PAGES,
+    MAX_NAME_CHARS, MAX_PARTICIPANTS, MAX_SEATS, MAX_TABLES, MAX_WISHES, MAX_WISHES_EACH,
+};
+
+/// The state of a room after a prefix of its log.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Room {
+    /// The number of the last entry.
+    pub number: u64,
+    /// The number of entries that count toward [`MAX_ACTS_IN_ROOM`].
+    pub acts: u64,
+    /// Whether new participants are rejected.
+    pub locked: bool,
+    /// Whether the room has ended.
+    pub over: bool,
+    /// The current participants.
+    pub participants: BTreeMap<ParticipantId, Participant>,
+    /// The number of members who have ever joined.
+    pub came: u32,
+    /// The presenter pages besides the one that opened the room.
+    #[serde(default)]
+    pub leading: BTreeSet<ParticipantId>,
+    /// The presenter page that writes the runs. `None` is the page that opened the room.
+    #[serde(default)]
+    pub conductor: Option<ParticipantId>,
+    /// The index of the table on the presenter's stage.
+    #[serde(default)]
+    pub stage: u8,
+    /// The rules for answering at a seat.
+    pub answering: Answering,
+    /// The room's clusters.
+    pub tables: Vec<RoomTable>,
+    /// The current poll, if any.
+    pub poll: Option<Poll>,
+    /// Each participant's choices in the poll.
+    pub votes: BTreeMap<ParticipantId, BTreeSet<u8>>,
+    /// Whether the poll's results are shown.
+    pub revealed: bool,
+    /// The correct choices, once revealed.
+    pub right: Option<BTreeSet<u8>>,
+}
+
+/// A participant in a room.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Participant {
+    /// The display name, which may be empty.
+    pub name: String,
+    /// The participant's seat, if any.
+    pub seat: Option<RoomSeat>,
+    /// The number of correct answers, at a seat or in a poll.
+    pub right: u32,
+    /// The number of scored answers.
+    pub answered: u32,
+    /// The number of actions by this participant, including joining.
+    #[serde(default)]
+    pub acts: u64,
+    /// Whether this participant's simulation has ever diverged from the conductor's.
+    #[serde(default)]
+    pub has_differed: bool,
+}
+
+/// One cluster in a room.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RoomTable {
+    /// The cluster's run.
+    pub run: RunText,
+    /// The state that the conductor last published, without its edit.
+    pub shown: ShownTable,
+    /// The number of the last entry about this table.
+    pub number: u64,
+    /// The seat requests that the conductor has not processed yet.
+    pub wishes: Vec<Wish>,
+}
+
+/// A request from a seated participant, for the conductor to execute.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Wish {
+    /// The number of the entry that made the request.
+    pub number: u64,
+    /// The participant who made it.
+    pub by: ParticipantId,
+    /// The participant's seat at that time.
+    pub seat: RoomSeat,
+    /// [`RoomAct::Answer`] or [`RoomAct::Hand`].
+    pub act: RoomAct,
+}
+
+impl Room {
+    /// Returns a participant's seat.
+    #[must_use]
+    pub fn seat_of(&self, participant: ParticipantId) -> Option<RoomSeat> {
+        self.participants.get(&participant)?.seat
+    }
+
+    /// Returns the seat of every participant at a table. A shared seat appears once per player.
+    pub fn seats_at(&self, table: u8) -> impl Iterator<Item = RoomSeat> {
+        let seats = self.participants.values().filter_map(|participant| participant.seat);
+        seats.filter(move |seat| seat.table == table)
+    }
+
+    /// Returns whether a participant may take a seat. The seat must be free, and moving must not
+    /// leave another server without a player. The table must already have players: it waits for
+    /// everyone seated at it, so only the presenter may seat the first.
+    #[must_use]
+    pub fn can_take(&self, who: ParticipantId, seat: RoomSeat) -> bool {
+        let players = |seat: RoomSeat| self.seats_at(seat.table).filter(|it| *it == seat).count();
+        let exists =
+            (1..=MAX_SEATS).contains(&seat.server) && self.seats_at(seat.table).next().is_some();
+        exists && players(seat) == 0 && self.seat_of(who).is_none_or(|own| players(own) > 1)
+    }
+
+    /// Returns the number of the current exam question, if the poll is about one.
+    #[must_use]
+    pub fn exam_number(&self) -> Option<u64> {
+        match self.poll.as_ref()?.question {
+            RoomQuestion::Exam(number) => Some(number),
+            RoomQuestion::Page { .. } => None,
+        }
+    }
+
+    /// Returns the number of correct votes, once the answer is revealed.
+    #[must_use]
+    pub fn right_votes(&self) -> Option<usize> {
+        let right = self.right.as_ref()?;
+        Some(self.votes.values().filter(|chosen| *chosen == right).count())
+    }
+
+    /// Returns whether `who` is a presenter page.
+    #[must_use]
+    pub fn is_led_by(&self, who: Option<ParticipantId>) -> bool {
+        who.is_none_or(|id| self.leading.contains(&id))
+    }
+
+    /// Returns whether `who` is currently a member.
+    pub(crate) fn has(&self, who: Option<ParticipantId>) -> bool {
+        self.is_led_by(who) || who.is_some_and(|id| self.participants.contains_key(&id))
+    }
+
+    /// Checks that a member may perform an action now, which [`Room::apply`] assumes.
+    ///
+    /// # Errors
+    /// Returns the reason for rejecting the action.
+    pub fn check(&self, by: Option<ParticipantId>, act: &RoomAct) -> Result<(), RoomRefusal> {
+        if self.over {
+            return Err(RoomRefusal::Over);
+        }
+        // The presenter can still run and end a full room.
+        let is_presenter = self.is_led_by(by);
+        if !is_presenter && self.acts >= MAX_ACTS_IN_ROOM {
+            return Err(RoomRefusal::Full);
+        }
+        match by {
+            Some(id) if !is_presenter => self.check_participant(id, act),
+            _ if act.requires_conductor() && by != self.conductor => {
+                Err(RoomRefusal::NotConducting)
+            }
+            _ => self.check_presenter(act),
+        }
+    }
+
+    fn check_presenter(&self, act: &RoomAct) -> Result<(), RoomRefusal> {
+        match act {
+            RoomAct::Show(shown) => self.check_showing(shown),
+            RoomAct::Stage(table) if usize::from(*table) >= MAX_TABLES => Err(RoomRefusal::Full),
+            RoomAct::Remove(id) if self.has(Some(*id)) => Ok(()),
+            RoomAct::Remove(_) => Err(RoomRefusal::Nobody),
+            // Participants who have left are skipped, so that the others still get their seats.
+            RoomAct::Seat(seats) => seats.iter().try_for_each(|(_, seat)| {
+                let exists = |seat: &RoomSeat| usize::from(seat.table) < MAX_TABLES;
+                if seat.as_ref().is_none_or(exists) { Ok(()) } else { Err(RoomRefusal::Full) }
+            }),
+            RoomAct::Ask(poll) if poll.choices > MAX_CHOICES => Err(RoomRefusal::Full),
+            RoomAct::Ask(Poll { question: RoomQuestion::Page { lesson, .. }, .. })
+                if lesson.len() > MAX_ANSWER_BYTES =>
+            {
+                Err(RoomRefusal::TooLong)
+            }
+            RoomAct::Reveal { .. } if self.revealed => Err(RoomRefusal::Revealed),
+            RoomAct::Reveal { right } => match &self.poll {
+                Some(poll) if right.as_ref().is_none_or(|right| poll.accepts(right)) => Ok(()),
+                _ => Err(RoomRefusal::NoSuchChoice),
+            },
+            RoomAct::Conduct
+            | RoomAct::Invite(_)
+            | RoomAct::Stage(_)
+            | RoomAct::Lock(_)
+            | RoomAct::Score(_)
+            | RoomAct::Answering(_)
+            | RoomAct::Ask(_)
+            | RoomAct::PutAway
+            | RoomAct::End => Ok(()),
+            RoomAct::Come { .. }
+            | RoomAct::ComeToLead
+            | RoomAct::Rename { .. }
+            | RoomAct::Leave
+            | RoomAct::Sit(_)
+            | RoomAct::Differ
+            | RoomAct::Answer { .. }
+            | RoomAct::Hand { .. }
+            | RoomAct::Vote { .. } => Err(RoomRefusal::OnlyParticipant),
+        }
+    }
+
+    fn check_showing(&self, shown: &ShownTable) -> Result<(), RoomRefusal> {
+        let table = usize::from(shown.table);
+        if table > self.tables.len() || table >= MAX_TABLES {
+            return Err(RoomRefusal::Full);
+        }
+        let lesson = shown.lesson.as_ref().map(|lesson| &lesson.name);
+        let mut texts = [&shown.waits, &shown.checksum].into_iter().chain(lesson);
+        if texts.any(|text| text.len() > MAX_ANSWER_BYTES) {
+            return Err(RoomRefusal::TooLong);
+        }
+        let Some(edit) = &shown.edit else {
+            return Ok(());
+        };
+        let fits = match self.tables.get(table) {
+            Some(table) => table.run.has_space_for(edit),
+            None => RunText::default().has_space_for(edit),
+        };
+        if fits { Ok(()) } else { Err(RoomRefusal::TooLong) }
+    }
+
+    fn check_participant(&self, id: ParticipantId, act: &RoomAct) -> Result<(), RoomRefusal> {
+        if let RoomAct::Come { name } = act {
+            return self.check_newcomer(name);
+        }
+        if *act == RoomAct::ComeToLead {
+            let has_space = self.leading.len() < MAX_LEADING_PAGES;
+            return if has_space { Ok(()) } else { Err(RoomRefusal::Full) };
+        }
+        let participant = self.find(id)?;
+        let table = || {
+            let seat = participant.seat.ok_or(RoomRefusal::NoSeat)?;
+            self.tables.get(usize::from(seat.table)).ok_or(RoomRefusal::TooLate)
+        };
+        match act {
+            RoomAct::Leave => Ok(()),
+            _ if participant.acts >= MAX_ACTS_EACH => Err(RoomRefusal::TooMuch),
+            RoomAct::Rename { name } => check_name(name),
+            RoomAct::Sit(seat) if !self.can_take(id, *seat) => Err(RoomRefusal::SeatTaken),
+            RoomAct::Sit(_) | RoomAct::Differ => Ok(()),
+            RoomAct::Answer { answers, .. } if answers.len() > MAX_ANSWER_BYTES => {
+                Err(RoomRefusal::TooLong)
+            }
+            RoomAct::Answer { place, .. } => {
+                let table = table()?;
+                let is_asked = table.shown.place == *place && !table.shown.waits.is_empty();
+                if is_asked { table.check_wishes(id) } else { Err(RoomRefusal::TooLate) }
+            }
+            RoomAct::Hand { .. } => table()?.check_wishes(id),
+            RoomAct::Vote { .. } if self.revealed => Err(RoomRefusal::Revealed),
+            RoomAct::Vote { question, chosen } => match &self.poll {
+                Some(poll) if poll.question != *question => Err(RoomRefusal::TooLate),
+                Some(poll) if poll.accepts(chosen) => Ok(()),
+                _ => Err(RoomRefusal::NoSuchChoice),
+            },
+            _ => Err(RoomRefusal::OnlyPresenter),
+        }
+    }
+
+    fn check_newcomer(&self, name: &str) -> Result<(), RoomRefusal> {
+        if self.locked {
+            return Err(RoomRefusal::Locked);
+        }
+        if self.participants.len() >= MAX_PARTICIPANTS {
+            return Err(RoomRefusal::Full);
+        }
+        check_name(name)
+    }
+
+    fn find(&self, id: ParticipantId) -> Result<&Participant, RoomRefusal> {
+        self.participants.get(&id).ok_or(RoomRefusal::Nobody)
+    }
+
+    /// Applies the next entry of the log.
+    pub fn apply(&mut self, entry: &RoomEntry) {
+        self.number = entry.number;
+        self.acts += u64::from(counts_toward_limit(&entry.act));
+        match entry.by {
+            Some(id) if !self.is_led_by(entry.by) => {
+                self.apply_participant(entry.number, id, &entry.act);
+            }
+            _ if entry.act == RoomAct::Conduct => self.conductor = entry.by,
+            _ => self.apply_presenter(entry.number, &entry.act),
+        }
+    }
+
+    fn apply_presenter(&mut self, number: u64, act: &RoomAct) {
+        match act {
+            RoomAct::Show(shown) => self.show(number, shown),
+            RoomAct::Stage(table) => self.stage = *table,
+            RoomAct::Lock(locked) => self.locked = *locked,
+            RoomAct::Remove(id) => self.remove_member(*id),
+            RoomAct::Seat(seats) => {
+                for (id, seat) in seats {
+                    if let Some(participant) = self.participants.get_mut(id) {
+                        participant.seat = *seat;
+                    }
+                }
+            }
+            RoomAct::Answering(answering) => self.answering = answering.clone(),
+            RoomAct::Score(points) => {
+                for (id, right) in points {
+                    self.score(*id, *right);
+                }
+            }
+            RoomAct::Ask(poll) => self.ask(Some(poll.clone())),
+            RoomAct::Reveal { right } => self.reveal(right.as_ref()),
+            RoomAct::PutAway => self.ask(None),
+            RoomAct::End => self.over = true,
+            _ => {}
+        }
+    }
+
+    fn apply_participant(&mut self, number: u64, id: ParticipantId, act: &RoomAct) {
+        if let Some(participant) = self.participants.get_mut(&id) {
+            participant.apply(act);
+        }
+        match act {
+            RoomAct::Come { name } => {
+                self.came = id.0;
+                self.participants
+                    .insert(id, Participant { name: name.clone(), acts: 1, ..Default::default() });
+            }
+            RoomAct::ComeToLead => {
+                self.came = id.0;
+                self.leading.insert(id);
+            }
+            RoomAct::Leave => self.remove_member(id),
+            RoomAct::Answer { .. } | RoomAct::Hand { .. } => {
+                let seat = self.participants.get(&id).and_then(|participant| participant.seat);
+                if let Some(seat) = seat
+                    && let Some(table) = self.tables.get_mut(usize::from(seat.table))
+                {
+                    // A new answer replaces the participant's previous one.
+                    let is_answer = |act: &RoomAct| matches!(act, RoomAct::Answer { .. });
+                    table.wishes.retain(|it| it.by != id || !is_answer(&it.act) || !is_answer(act));
+                    table.wishes.push(Wish { number, by: id, seat, act: act.clone() });
+                }
+            }
+            RoomAct::Vote { chosen, .. } => {
+                self.votes.insert(id, chosen.clone());
+            }
+            _ => {}
+        }
+    }
+
+    fn show(&mut self, number: u64, shown: &ShownTable) {
+        let nth = usize::from(shown.table);
+        if nth == self.tables.len() {
+            self.tables.push(RoomTable::default());
+        }
+        let Some(table) = self.tables.get_mut(nth) else {
+            return;
+        };
+        table.number = number;
+        if let Some(edit) = &shown.edit {
+            table.run.edit(edit);
+        }
+        table.shown = ShownTable { edit: None, ..shown.clone() };
+        table.wishes.retain(|wish| wish.number > shown.dealt_with);
+    }
+
+    fn remove_member(&mut self, id: ParticipantId) {
+        let acts = self.participants.remove(&id).map_or(0, |gone| gone.acts);
+        self.acts = self.acts.saturating_sub(acts);
+        self.votes.remove(&id);
+        self.leading.remove(&id);
+        // The role falls back to the page that opened the room, which cannot be removed.
+        self.conductor.take_if(|conductor| *conductor == id);
+        for table in &mut self.tables {
+            table.wishes.retain(|wish| wish.by != id);
+        }
+    }
+
+    fn ask(&mut self, poll: Option<Poll>) {
+        self.poll = poll;
+        self.votes.clear();
+        (self.revealed, self.right) = (false, None);
+    }
+
+    fn reveal(&mut self, right: Option<&BTreeSet<u8>>) {
+        (self.revealed, self.right) = (true, right.cloned());
+        let Some(right) = right else {
+            return;
+        };
+        for (id, chosen) in self.votes.clone() {
+            self.score(id, chosen == *right);
+        }
+    }
+
+    fn score(&mut self, id: ParticipantId, right: bool) {
+        if let Some(participant) = self.participants.get_mut(&id) {
+            participant.answered += 1;
+            participant.right += u32::from(right);
+        }
+    }
+}
+
+impl Participant {
+    /// Applies one of the participant's own actions.
+    fn apply(&mut self, act: &RoomAct) {
+        self.acts += 1;
+        match act {
+            RoomAct::Rename { name } => self.name.clone_from(name),
+            RoomAct::Sit(seat) => self.seat = Some(*seat),
+            RoomAct::Differ => self.has_differed = true,
+            _ => {}
+        }
+    }
+}
+
+impl RoomTable {
+    fn check_wishes(&self, by: ParticipantId) -> Result<(), RoomRefusal> {
+        let own = self.wishes.iter().filter(|wish| wish.by == by).count();
+        let has_space = self.wishes.len() < MAX_WISHES && own < MAX_WISHES_EACH;
+        if has_space { Ok(()) } else { Err(RoomRefusal::Full) }
+    }
+}
+
+/// Returns whether an action counts_toward_limit toward [`MAX_ACTS_IN_ROOM`]. Playback progress does not.
+fn counts_toward_limit(act: &RoomAct) -> bool {
+    !matches!(act, RoomAct::Show(shown) if shown.edit.as_ref().is_none_or(|edit| edit.acts.is_empty()))
+}
+
+/// Checks that a name is short and has no control, zero-width or bidirectional formatting
+/// characters.
+fn check_name(name: &str) -> Result<(), RoomRefusal> {
+    let is_formatting = |c: char| matches!(c, '\u{200B}'..='\u{200F}' | '\u{2028}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FEFF}' | '\u{61C}');
+    let is_bad = name.chars().count() > MAX_NAME_CHARS
+        || name.chars().any(|c| c.is_control() || is_formatting(c));
+    if is_bad { Err(RoomRefusal::Name) } else { Ok(()) }
+}

@@ -1,0 +1,192 @@
+//! The wire protocol between pages and the host: one JSON value per WebSocket text message.
+
+use serde::{Deserialize, Serialize};
+
+use crate::limits::MAX_MESSAGE_BYTES;
+use crate::model::action::{ParticipantId, RoomAct, RoomEntry};
+use crate::model::refusal::RoomRefusal;
+use crate::model::state::Room;
+use crate::model::token::RoomToken;
+
+/// The protocol version. The host rejects any other with [`HostTrouble::Version`].
+pub const PROTOCOL: u32 = 1;
+
+/// The query parameter of the WebSocket URL with which a page asks for heartbeats. They are opt-in
+/// because older pages fail on unknown messages, and in the URL because older hosts do too.
+pub const HEARTBEAT_QUERY: &str = "heartbeat=1";
+
+/// The heartbeat message. Browsers hide WebSocket pings from scripts, so a page needs a text message
+/// to distinguish a quiet room from a dead connection.
+pub const HEARTBEAT: &str = r#"{"heartbeat":{}}"#;
+
+/// The time between heartbeats. The first is sent as soon as the connection opens.
+pub const HEARTBEAT_INTERVAL_MS: u64 = 2_500;
+
+/// A temporary failure of the host's store. The host reports it as a WebSocket close code, so a page
+/// that does not know the code sees an ordinary disconnection and reconnects.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Outage {
+    /// The store is out of space.
+    StorageFull,
+    /// The store cannot be read or written for another reason.
+    StorageUnavailable,
+}
+
+impl Outage {
+    /// Returns the WebSocket close code, which is 4000 plus the corresponding HTTP status.
+    #[must_use]
+    pub fn close_code(self) -> u16 {
+        match self {
+            Self::StorageFull => 4507,
+            Self::StorageUnavailable => 4503,
+        }
+    }
+
+    /// Returns the outage that a WebSocket close code reports, if any.
+    #[must_use]
+    pub fn from_close_code(code: u16) -> Option<Self> {
+        let all = [Self::StorageFull, Self::StorageUnavailable];
+        all.into_iter().find(|outage| outage.close_code() == code)
+    }
+}
+
+/// A message from a page to the host.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case", deny_unknown_fields)]
+pub enum ToHost {
+    /// Opens a room with this page as its presenter. Repeating it with the same token returns the
+    /// same room.
+    Open {
+        /// [`PROTOCOL`].
+        version: u32,
+        /// The secret that identifies the presenter from now on.
+        token: RoomToken,
+    },
+    /// Joins or rejoins a room.
+    Enter {
+        /// [`PROTOCOL`].
+        version: u32,
+        /// The room's code.
+        room: String,
+        /// The secret that identifies the page. An unknown token creates a new member.
+        token: RoomToken,
+        /// A new participant's name, which may be empty.
+        #[serde(default)]
+        name: String,
+        /// The number of the last entry that the page has, or 0.
+        #[serde(default)]
+        seen: u64,
+        /// The secret from [`RoomAct::Invite`], which admits the page as a presenter page.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        invitation: Option<RoomToken>,
+    },
+    /// Submits an action. The page must wait for the reply before it submits another.
+    Do {
+        /// A sequence number per token, from 1. An action resent with the same id is applied once.
+        id: u64,
+        /// The requested action.
+        act: RoomAct,
+    },
+}
+
+impl ToHost {
+    /// Parses a message from a page.
+    ///
+    /// # Errors
+    /// Fails if the message is too long, is malformed or uses another protocol version.
+    pub fn read(text: &str) -> Result<Self, HostTrouble> {
+        if text.len() > MAX_MESSAGE_BYTES {
+            return Err(HostTrouble::Refused(RoomRefusal::TooLong));
+        }
+        let is_other = |version| version != PROTOCOL;
+        match serde_json::from_str(text) {
+            Ok(Self::Open { version, .. } | Self::Enter { version, .. }) if is_other(version) => {
+                Err(HostTrouble::Version)
+            }
+            // Only the host may write these actions.
+            Ok(Self::Do { act: RoomAct::Come { .. } | RoomAct::ComeToLead, .. }) => {
+                Err(HostTrouble::Unreadable)
+            }
+            Ok(message) => Ok(message),
+            Err(_) if version_of(text).is_some_and(is_other) => Err(HostTrouble::Version),
+            Err(_) => Err(HostTrouble::Unreadable),
+        }
+    }
+}
+
+/// Extracts the protocol version from a message that may have an unknown shape.
+fn version_of(text: &str) -> Option<u32> {
+    let message: serde_json::Value = serde_json::from_str(text).ok()?;
+    let content = message.as_object()?.values().next()?;
+    content.get("version")?.as_u64()?.try_into().ok()
+}
+
+/// A message from the host to a page.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case", deny_unknown_fields)]
+pub enum FromHost {
+    /// Confirms that the page is in the room. The entries that it is missing follow.
+    Welcome {
+        /// The room's code.
+        room: String,
+        /// The page's participant id, or `None` for the page that opened the room.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        you: Option<ParticipantId>,
+        /// The id of the last action processed for this token.
+        last_id: u64,
+        /// The number of the room's last entry.
+        number: u64,
+        /// The host's public URL, such as `http://192.168.0.7:8080/`. Empty if the page should use
+        /// its own.
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        address: String,
+        /// The number of hours after which the empty room expires.
+        kept_hours: u32,
+    },
+    /// The entries after the page's last one, in order.
+    News(Vec<RoomEntry>),
+    /// A snapshot that replaces the page's copy of the room. The host sends one whenever a page is
+    /// too far out of date.
+    Short(Box<Room>),
+    /// Confirms that an action is durable. Its entry precedes this message.
+    Accepted {
+        /// The action's id.
+        id: u64,
+        /// The entry's number.
+        number: u64,
+    },
+    /// Rejects an action, which had no effect.
+    Refused {
+        /// The action's id.
+        id: u64,
+        /// The rule or limit that it violated.
+        why: RoomRefusal,
+    },
+    /// The connected members, each listed once. `None` is the page that opened the room. Only
+    /// presenter pages receive this.
+    Here(Vec<Option<ParticipantId>>),
+    /// Reports a fatal error. The host then closes the connection.
+    Trouble(HostTrouble),
+}
+
+/// The reason why the host closes a page's connection.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum HostTrouble {
+    /// The page uses another protocol version and must be reloaded.
+    Version,
+    /// The room does not exist.
+    NoRoom,
+    /// Another page has entered with the same token. The replaced page must not reconnect
+    /// automatically.
+    Elsewhere,
+    /// The page may not be in the room, or its message was too long.
+    Refused(RoomRefusal),
+    /// The host has reached its room limit.
+    TooManyRooms,
+    /// The page's address has sent too many wrong codes or opened too many rooms.
+    TooManyTries,
+    /// The page's message is malformed.
+    Unreadable,
+}

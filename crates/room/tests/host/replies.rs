@@ -1,0 +1,39 @@
+//! Helpers that inspect the host's replies.
+
+use room::{FromHost, HostTrouble, RoomAct, RoomRefusal, ToHost};
+
+use crate::simulation::{Connection, Simulation};
+
+/// Drains a page's queue and returns the first message that `pick` matches.
+pub fn received<T>(
+    sim: &mut Simulation,
+    page: &Connection,
+    pick: impl Fn(&FromHost) -> Option<T>,
+) -> T {
+    let messages = sim.take_messages(page);
+    messages.iter().find_map(pick).unwrap_or_else(|| panic!("no match in {messages:?}"))
+}
+
+pub fn trouble(message: &FromHost) -> Option<HostTrouble> {
+    if let FromHost::Trouble(trouble) = message { Some(*trouble) } else { None }
+}
+
+pub fn accepted(message: &FromHost) -> Option<u64> {
+    if let FromHost::Accepted { number, .. } = message { Some(*number) } else { None }
+}
+
+/// Submits an action and returns its entry number, or the reason it was rejected.
+pub fn act(
+    sim: &mut Simulation,
+    page: &Connection,
+    id: u64,
+    act: RoomAct,
+) -> Result<u64, RoomRefusal> {
+    sim.take_messages(page);
+    sim.send(page, ToHost::Do { id, act });
+    received(sim, page, |message| match message {
+        FromHost::Accepted { number, .. } => Some(Ok(*number)),
+        FromHost::Refused { why, .. } => Some(Err(*why)),
+        _ => None,
+    })
+}

@@ -1,0 +1,139 @@
+//! Untrusted input: arbitrary text and corrupted messages. Malformed input gets an error and has no
+//! other effect. Input that still parses can do only what a page may do.
+
+use proptest::prelude::*;
+use proptest::sample::Index;
+use room::{
+    Answering, Client, FromHost, HostTrouble, PROTOCOL, ParticipantId, Poll, RoomAct, RoomQuestion,
+    RoomSeat, RunEdit, ShownTable, ToHost,
+};
+use test_support::cases::cases;
+
+use crate::simulation::{Connection, Simulation, token};
+
+fn question() -> RoomQuestion {
+    RoomQuestion::Page { lesson: "terms".into(), page: 2 }
+}
+
+/// Returns a sample of the actions that a page can submit.
+fn acts() -> Vec<RoomAct> {
+    let anna = ParticipantId(1);
+    let edit = RunEdit { beginning: Some("b".into()), keep: 0, acts: vec!["a".into()], moments: 1 };
+    let shown = ShownTable { edit: Some(edit), waits: "S1 step".into(), ..Default::default() };
+    vec![
+        RoomAct::Rename { name: "Ann".into() },
+        RoomAct::Leave,
+        RoomAct::Answer { place: 0, answers: "yes".into() },
+        RoomAct::Hand { note: 3 },
+        RoomAct::Vote { question: question(), chosen: [1].into() },
+        RoomAct::Vote { question: RoomQuestion::Exam(4), chosen: [0, 2].into() },
+        RoomAct::Show(shown),
+        RoomAct::Lock(false),
+        RoomAct::Remove(anna),
+        RoomAct::Seat(vec![(anna, Some(RoomSeat { table: 0, server: 1 }))]),
+        RoomAct::Answering(Answering { limit_s: 30, ..Answering::default() }),
+        RoomAct::Score(vec![(anna, true)]),
+        RoomAct::Ask(Poll { question: question(), choices: 3, several: false }),
+        RoomAct::Ask(Poll { question: RoomQuestion::Exam(4), choices: 5, several: true }),
+        RoomAct::Reveal { right: Some([1].into()) },
+        RoomAct::PutAway,
+        RoomAct::End,
+    ]
+}
+
+/// A corruption: its position, the number of characters it replaces and the replacement.
+type Corruption = (Index, usize, String);
+
+fn corruptions(
+    count: impl Into<prop::collection::SizeRange>,
+) -> impl Strategy<Value = Vec<Corruption>> {
+    let replacement = "[0-9a-z\"{}\\[\\]:,\\\\-]{0,5}|-1|1e999|18446744073709551615|null|\\PC{0,3}";
+    prop::collection::vec((any::<Index>(), 0..8_usize, replacement), count)
+}
+
+fn corrupt(message: &ToHost, corruptions: &[Corruption]) -> String {
+    let text = serde_json::to_string(message).expect("the message serializes");
+    let mut chars: Vec<char> = text.chars().collect();
+    for (at, length, replacement) in corruptions {
+        let at = at.index(chars.len() + 1);
+        let end = chars.len().min(at + length);
+        chars.splice(at..end, replacement.chars());
+    }
+    chars.into_iter().collect()
+}
+
+fn corrupted() -> impl Strategy<Value = String> {
+    let (version, token) = (PROTOCOL, token(9));
+    let (room, name) = ("222222".to_owned(), "Eve".to_owned());
+    let greetings = [
+        ToHost::Open { version, token },
+        ToHost::Enter { version, room, token, name, seen: 0, invitation: None },
+    ];
+    let acts = acts().into_iter().map(|act| ToHost::Do { id: 1, act });
+    let messages: Vec<ToHost> = greetings.into_iter().chain(acts).collect();
+    (prop::sample::select(messages), corruptions(1..4))
+        .prop_map(|(message, corruptions)| corrupt(&message, &corruptions))
+}
+
+/// Sends raw text from a page and returns the replies.
+fn send_text(sim: &mut Simulation, page: &Connection, text: &str) -> Vec<FromHost> {
+    sim.take_messages(page);
+    sim.deliver(page.0, ToHost::read(text));
+    sim.persist();
+    sim.broadcast();
+    sim.take_messages(page)
+}
+
+proptest! {
+    #![proptest_config(cases(5_000))]
+
+    #[test]
+    fn malformed_input_gets_an_error_and_has_no_effect(
+        text in prop_oneof![any::<String>(), corrupted()]
+    ) {
+        let mut sim = Simulation::default();
+        sim.open(1);
+        sim.enter(2, "Anna");
+        let before = (sim.room(), sim.rooms());
+        let sender = sim.connect();
+        let replies = send_text(&mut sim, &sender, &text);
+        let trouble = match ToHost::read(&text) {
+            Err(trouble) => trouble,
+            // A page that has not entered a room cannot act.
+            Ok(ToHost::Do { .. }) => HostTrouble::Unreadable,
+            Ok(_) => return Ok(()),
+        };
+        prop_assert_eq!(replies, [FromHost::Trouble(trouble)]);
+        prop_assert!(sim.is_closed(&sender));
+        prop_assert_eq!((sim.room(), sim.rooms()), before);
+    }
+
+    #[test]
+    fn corrupted_actions_never_make_replicas_diverge(
+        inputs in prop::collection::vec((any::<bool>(), prop::sample::select(acts()), corruptions(0..3)), 1..20)
+    ) {
+        let mut sim = Simulation::default();
+        let (mut presenter, mut anna) = (sim.open(1), sim.enter(2, "Anna"));
+        let follower = sim.enter(3, "Boris");
+        let mut client = Client::newcomer(token(3), &sim.code, "Boris");
+        for (id, (leads, act, corruptions)) in (1..).zip(inputs) {
+            let text = corrupt(&ToHost::Do { id, act }, &corruptions);
+            let before = sim.room();
+            let replies = send_text(&mut sim, if leads { &presenter } else { &anna }, &text);
+            let is_accepted = |it: &FromHost| matches!(it, FromHost::Accepted { .. });
+            prop_assert!(replies.iter().any(is_accepted) || sim.room() == before, "{text}: {replies:?}");
+            sim.take_messages(&follower).into_iter().for_each(|message| drop(client.hear(message)));
+            // A page that was disconnected for a malformed message reconnects.
+            if sim.is_closed(&presenter) {
+                presenter = sim.enter(1, "");
+            }
+            if sim.is_closed(&anna) {
+                anna = sim.enter(2, "");
+            }
+        }
+        let room = sim.room();
+        prop_assert!(sim.is_closed(&follower) || *client.room() == room);
+        sim.kill();
+        prop_assert_eq!(sim.room(), room, "the stored room matches the broadcast one");
+    }
+}

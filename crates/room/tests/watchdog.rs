@@ -1,0 +1,123 @@
+//! Tests the deadlines with which a page detects a dead connection.
+
+use room::{Client, FromHost, HEARTBEAT, HostTrouble, RoomAct, RoomToken, ToHost, Watchdog};
+
+const ACTION: ToHost = ToHost::Do { id: 1, act: RoomAct::Leave };
+
+fn receive(watchdog: &mut Watchdog, message: &FromHost) -> bool {
+    watchdog.received(0, &serde_json::to_string(message).expect("the message serializes"))
+}
+
+fn welcome(watchdog: &mut Watchdog) {
+    let (room, address) = ("222222".to_owned(), String::new());
+    let welcome =
+        FromHost::Welcome { room, you: None, last_id: 0, number: 0, address, kept_hours: 24 };
+    assert!(receive(watchdog, &welcome));
+}
+
+/// Reconnects to a host that sends heartbeats, up to and including the welcome.
+fn connect(watchdog: &mut Watchdog) {
+    watchdog.connecting();
+    assert!(!watchdog.received(0, HEARTBEAT), "the client must not see heartbeats");
+    welcome(watchdog);
+}
+
+fn established() -> Watchdog {
+    let mut watchdog = Watchdog::default();
+    connect(&mut watchdog);
+    watchdog.received(0, HEARTBEAT);
+    watchdog
+}
+
+/// Returns the second in which a deadline expires if no message arrives.
+fn expiry_in_silence(watchdog: &mut Watchdog) -> Option<u32> {
+    (1..1_000).find(|_| watchdog.tick())
+}
+
+/// Returns the second in which a deadline expires if only heartbeats arrive.
+fn expiry_with_heartbeats(watchdog: &mut Watchdog) -> Option<u32> {
+    (1..1_000).find(|second| {
+        if second % 3 == 0 {
+            watchdog.received(0, HEARTBEAT);
+        }
+        watchdog.tick()
+    })
+}
+
+#[test]
+fn silence_is_detected_within_ten_seconds() {
+    assert_eq!(expiry_in_silence(&mut established()), Some(8));
+}
+
+#[test]
+fn heartbeats_keep_a_quiet_connection_open() {
+    assert_eq!(expiry_with_heartbeats(&mut established()), None);
+}
+
+#[test]
+fn connecting_times_out_without_a_welcome() {
+    assert_eq!(expiry_in_silence(&mut Watchdog::default()), Some(9));
+    assert_eq!(expiry_with_heartbeats(&mut Watchdog::default()), Some(9));
+}
+
+#[test]
+fn an_action_times_out_unless_it_is_answered() {
+    let mut watchdog = established();
+    watchdog.sent(&ACTION);
+    assert_eq!(expiry_with_heartbeats(&mut watchdog.clone()), Some(11));
+    assert!(receive(&mut watchdog, &FromHost::Accepted { id: 1, number: 1 }));
+    assert_eq!(expiry_with_heartbeats(&mut watchdog), None);
+}
+
+#[test]
+fn a_host_without_heartbeats_may_be_silent_but_must_answer_actions() {
+    let mut watchdog = Watchdog::default();
+    welcome(&mut watchdog);
+    assert_eq!(expiry_in_silence(&mut watchdog), None);
+    watchdog.sent(&ACTION);
+    assert_eq!(expiry_in_silence(&mut watchdog), Some(11));
+}
+
+#[test]
+fn a_slow_snapshot_gets_more_time_on_each_attempt() {
+    let mut watchdog = Watchdog::default();
+    for expected in [8, 15, 29] {
+        connect(&mut watchdog);
+        assert_eq!(expiry_in_silence(&mut watchdog), Some(expected));
+    }
+    connect(&mut watchdog);
+    assert!(receive(&mut watchdog, &FromHost::Short(Box::default())));
+    assert_eq!(expiry_in_silence(&mut watchdog), Some(8));
+}
+
+#[test]
+fn a_connection_that_missed_heartbeats_while_hidden_is_stale() {
+    assert!(!established().is_stale(3_000));
+    assert!(established().is_stale(60_000));
+    assert!(!Watchdog::default().is_stale(60_000), "a new connection has its own deadline");
+}
+
+#[test]
+fn a_rate_limit_is_retried_when_joining_and_reported_when_opening() {
+    let token = RoomToken::new([1; 16]);
+    for (client, is_reported) in
+        [(Client::newcomer(token, "222222", ""), false), (Client::presenter(token), true)]
+    {
+        let mut watchdog = Watchdog::default();
+        watchdog.sent(&client.greeting());
+        let limited = FromHost::Trouble(HostTrouble::TooManyTries);
+        assert_eq!(receive(&mut watchdog, &limited), is_reported);
+        assert!(receive(&mut watchdog, &FromHost::Trouble(HostTrouble::NoRoom)));
+    }
+}
+
+#[test]
+fn retries_back_off_until_the_page_recovers() {
+    let mut watchdog = Watchdog::default();
+    assert_eq!([(); 6].map(|()| watchdog.failed(0.0)), [300, 600, 1_200, 2_400, 3_000, 3_000]);
+    assert_eq!(watchdog.failed(1.0), 1_500);
+    assert!(watchdog.is_reconnecting());
+    watchdog.recovered();
+    assert!(!watchdog.is_reconnecting());
+    assert_eq!(watchdog.failed(0.0), 300);
+}
