@@ -65,7 +65,8 @@ fn followers_keep_up_when_any_one_server_is_killed() {
     let mut presenter = Member::presenter(&hosts[0]);
     let code = presenter.client.code().to_owned();
     let mut follower = Member::participant(&hosts[1], &code, 2);
-    let mut last = 1;
+    drop(Member::participant(&hosts[1], &code, 3));
+    let mut last = 2;
     // Start with the stream's leader, whose loss forces an election.
     let leader = Admin::connect(&servers[0]).healthy_leader();
     for index in [0, 1, 2].map(|offset| (leader + offset) % 3) {
@@ -73,9 +74,9 @@ fn followers_keep_up_when_any_one_server_is_killed() {
         for _ in 0..3 {
             last += 1;
             assert_eq!(presenter.act(&ask(last)), last);
-            let visitor = Member::participant(&hosts[1], &code, 100 + last as u8);
+            // Rejoining writes nothing, so no write conflict forces the second host to catch up.
+            let visitor = Member::participant(&hosts[1], &code, 3);
             assert_eq!(visitor.client.room().exam_number(), Some(last), "the room is stale");
-            last += 1;
             follower.follow(last);
         }
         servers[index].restart();
