@@ -187,6 +187,29 @@ fn an_action_queued_before_the_welcome_is_applied() {
 }
 
 #[test]
+fn a_retry_keeps_its_id_when_the_host_has_forgotten_a_rejection() {
+    let mut sim = Simulation::default();
+    sim.open(1);
+    let mut client = Client::newcomer(simulation::token(2), &sim.code, "");
+    let reconnect = |sim: &mut Simulation, client: &mut Client| {
+        let page = sim.connect();
+        sim.send(&page, client.greeting());
+        sim.take_messages(&page).into_iter().for_each(|message| drop(client.hear(message)));
+        page
+    };
+    let page = reconnect(&mut sim, &mut client);
+    client.ask(RoomAct::End);
+    client.ask(rename("Ann"));
+    sim.send(&page, client.next_message().expect("the forbidden action is queued"));
+    sim.take_messages(&page).into_iter().for_each(|message| drop(client.hear(message)));
+    let in_flight = client.next_message().expect("the rename is queued");
+    sim.kill();
+    client.lose_line();
+    reconnect(&mut sim, &mut client);
+    assert_eq!(client.next_message(), Some(in_flight));
+}
+
+#[test]
 fn another_protocol_version_is_rejected() {
     let open = |version| format!("{{\"open\":{{\"version\":{version},\"color\":\"red\"}}}}");
     assert_eq!(ToHost::read(&open(PROTOCOL + 1)), Err(HostTrouble::Version));

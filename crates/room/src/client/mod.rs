@@ -173,7 +173,9 @@ impl Client {
                 // If the reply to an action was lost, resend it under the same id.
                 let is_unanswered = self.was_sent && last_id == self.last_id + 1;
                 if !is_unanswered {
-                    self.last_id = last_id;
+                    // Rejections are not persisted, so a restarted host can report an older id. Going
+                    // back to it would renumber an action whose first copy may yet be stored.
+                    self.last_id = self.last_id.max(last_id);
                 }
                 (self.is_member, self.is_in, self.is_sent) = (true, true, false);
                 Reception::News

@@ -70,7 +70,7 @@ struct MemberRecord {
     token: RoomToken,
     /// The id of the last action processed, or 0.
     last_id: u64,
-    /// The outcome of that act.
+    /// The outcome of that action.
     outcome: ActOutcome,
     #[serde(skip)]
     rate_limit: RateLimit,
