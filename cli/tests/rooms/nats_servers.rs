@@ -77,7 +77,7 @@ fn spawn(folder: &Folder, port: &str) -> (Process, String) {
     (process, address)
 }
 
-/// A NATS client that inspects and modifies the room stream behind the hosts' backs.
+/// A NATS client that inspects and modifies the room stream directly.
 pub struct Admin {
     jetstream: Context,
     runtime: Runtime,

@@ -40,7 +40,7 @@ const PING_INTERVAL: Duration = Duration::from_secs(20);
 const READ_TIMEOUT: Duration = Duration::from_secs(50);
 
 /// The time after which a page that has stopped reading is disconnected.
-const WRITE_TIMEOUT: Duration = Duration::from_secs(20);
+const WRITE_TIMEOUT: Duration = READ_TIMEOUT;
 
 /// The time that a page gets to read the close frame.
 const LINGER: Duration = Duration::from_secs(5);
