@@ -204,7 +204,7 @@ impl HostThread {
     async fn recover(&mut self, mut error: anyhow::Error) {
         let mut logged = String::new();
         self.host = loop {
-            let message = format!("{error:#}");
+            let message = describe(&error);
             if message != logged {
                 complain(format_args!("rooms are unavailable, retrying: {message}"));
                 logged = message;
@@ -237,6 +237,15 @@ impl HostThread {
             self.logged_rooms = rooms;
         }
     }
+}
+
+/// Formats an error and its causes. Skips causes that are already included, because async-nats
+/// repeats them in its own messages.
+fn describe(error: &anyhow::Error) -> String {
+    error.chain().skip(1).fold(error.to_string(), |text, cause| {
+        let cause = cause.to_string();
+        if text.contains(&cause) { text } else { format!("{text}: {cause}") }
+    })
 }
 
 fn is_greeting(input: &Input) -> bool {
