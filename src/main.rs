@@ -1,11 +1,10 @@
-//! The page. A release has what the first picture does without in a file of its own, which `cargo xtask
-//! split` takes out of the program; while the page is being developed it is one program.
+//! The page's binary. `cargo xtask split` moves the code that the first paint does not need into a
+//! separate file in release builds. A development build is a single module.
 
-use raft_workshop::deferred::{DEFERRED, DeferredPart};
+use raft_workshop::app::deferred::{DEFERRED, DeferredPart};
 use wasm_split_helpers::SplitLoaderError;
 
-/// The code that the first render does not need. Nothing else here may name it, or it stays in the
-/// first file.
+/// Returns the deferred code. Nothing else here may refer to it, or it stays in the first file.
 #[cfg(not(debug_assertions))]
 #[wasm_split_helpers::wasm_split(deferred, fallible)]
 fn deferred_part() -> Result<&'static DeferredPart, SplitLoaderError> {

@@ -1,30 +1,31 @@
-//! The parts of the page, drawn to text without a browser: roles, names, hooks and words.
+//! Renders the components to HTML without a browser and checks their roles, names, attributes and
+//! text.
 
 mod components {
     mod draw;
-    mod sessions;
+    mod states;
 
-    mod actions;
     mod app;
     mod button;
     mod changes;
+    mod controls;
     mod diagram;
     mod exam;
     mod header;
     mod inspector;
-    mod lamps;
     mod lesson;
     mod logs;
     mod note;
     mod panel;
     mod presenter;
     mod props;
+    mod safety;
     mod search;
     mod seat;
     mod share;
     mod sheet;
     mod stage;
-    mod strangers;
-    mod tape;
+    mod timeline;
+    mod untrusted;
     mod why;
 }

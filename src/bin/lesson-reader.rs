@@ -1,4 +1,4 @@
-//! The reader of lessons from outside.
+//! The Markdown parser for lessons that are opened from a file.
 
 fn main() {
     raft_workshop::lesson::reader::run();

@@ -1,4 +1,4 @@
-//! The view of a trace that another implementation wrote; in a worker, its reader.
+//! The viewer for traces of other Raft implementations. In a worker, the same binary parses them.
 
 fn main() {
     raft_workshop::trace::run();

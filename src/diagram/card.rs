@@ -9,26 +9,26 @@ use super::run::{DrawnRun, Pointed};
 use super::strip::SharedBook;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Properties of [`Card`]: its subject and position.
+/// Properties of [`Card`].
 #[derive(Clone, PartialEq, Debug, Properties)]
 pub struct CardProps {
     /// The run.
     pub run: DrawnRun,
     /// The row or arrow to describe.
     pub pointed: Pointed,
-    /// The upper edge of its row.
+    /// The top of the row, in pixels.
     pub top: f64,
-    /// How high the row is.
+    /// The row height.
     pub row: f64,
-    /// How much room lies to the right of its run.
+    /// The space to the right of the run.
     pub right: f64,
-    /// Whether the card lies above the row.
+    /// Whether the card is placed above the row.
     pub above: bool,
-    /// The rows.
+    /// The row cache.
     pub book: SharedBook,
 }
 
-/// A card beside the row: what happened there and why, or what the note says.
+/// Renders a card next to a row that explains its event or message.
 #[component]
 pub fn Card(props: &CardProps) -> Html {
     let shared = use_shared();

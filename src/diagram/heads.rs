@@ -11,24 +11,24 @@ use super::run::DrawnRun;
 use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Whose lanes they are.
+/// Properties of [`Heads`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct HeadsProps {
     /// The run.
     pub run: DrawnRun,
-    /// Where its lanes lie.
+    /// The positions of the lanes.
     pub geometry: Geometry,
-    /// How far to the right the first one's room begins.
+    /// The left edge of the run, in pixels.
     pub left: f64,
-    /// How many moments have been.
+    /// The current place in the run, as a number of moments.
     pub place: u64,
-    /// Whether the run is named as well.
+    /// Whether to show the branch's name.
     pub named: bool,
     /// The cluster at this place, if it is known.
     pub cluster: Option<Rc<Cluster>>,
 }
 
-/// The heads of the lanes.
+/// Renders the lane headers.
 #[component]
 pub fn Heads(props: &HeadsProps) -> Html {
     let shared = use_shared();

@@ -1,7 +1,7 @@
-//! The space-time diagram beside the tools that belong to it: a lane a server, time downward.
+//! The space-time diagram and its toolbar. Each server has a lane, and time runs downward.
 //!
-//! Only the strips of rows that are in view, and one more at either end, are in the document; each
-//! is made once.
+//! Rows are grouped into strips, which are rendered once. Only the visible strips and one more at
+//! either end are in the DOM.
 
 mod card;
 mod heads;
@@ -34,12 +34,12 @@ use selection::{KeyCallbacks, PointerCallbacks, use_selection};
 use strip::{SharedBook, Strip};
 use tools::Tools;
 
-/// Properties of [`Diagram`]: the runs and the current place.
+/// Properties of [`Diagram`].
 #[derive(Clone, Debug, Properties)]
 pub struct DiagramProps {
-    /// All runs, and which of them is looked at.
+    /// All branches.
     pub history: Rc<History>,
-    /// How many moments have been.
+    /// The current place in the run, as a number of moments.
     pub place: u64,
     /// The cluster at this place.
     pub cluster: Rc<Cluster>,
@@ -53,7 +53,7 @@ impl PartialEq for DiagramProps {
     }
 }
 
-/// The space-time diagram.
+/// Renders the space-time diagram.
 #[component]
 pub fn Diagram(props: &DiagramProps) -> Html {
     let shared = use_shared();
@@ -108,7 +108,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     }
 }
 
-/// Goes to what a row of the run that is looked at did; another run's rows lead nowhere.
+/// Returns a callback that seeks to just after a row. It ignores the rows of a compared branch.
 fn seeking(shared: &Shared, runs: &Runs) -> Callback<u64> {
     let is_here = runs.explained().0.id() == runs.here.0.id();
     let (shared, len) = (shared.clone(), if is_here { runs.here.0.len() } else { 0 });
@@ -119,7 +119,7 @@ fn seeking(shared: &Shared, runs: &Runs) -> Callback<u64> {
     })
 }
 
-/// A scroll handler that stops following the run when the user scrolls.
+/// Returns a scroll handler that turns off auto-scrolling when the user scrolls.
 fn scrolling(window: &ScrollWindow, follows: &UseStateHandle<bool>) -> Callback<Event> {
     let (window, follows) = (window.clone(), follows.clone());
     Callback::from(move |_| {
@@ -158,7 +158,7 @@ fn tools(
     }
 }
 
-/// The rows that are in view, of each run.
+/// Renders the visible strips of each run.
 fn strips(
     runs: &Runs,
     window: &ScrollWindow,
@@ -180,7 +180,7 @@ fn strips(
     runs.shown.iter().enumerate().flat_map(of_run).collect()
 }
 
-/// Where the runs part, and where the run stands that is looked at.
+/// Renders the lines that mark the current place and the first difference between the runs.
 fn lines(shared: &Shared, runs: &Runs, window: &ScrollWindow, place: u64) -> Html {
     let line = |class: &'static str, row: u64, text: Key| {
         html! {

@@ -1,15 +1,15 @@
-//! The run that is drawn, and what of it is pointed at.
+//! The run that the diagram shows, and the element under the pointer.
 
 use std::rc::Rc;
 
 use cluster::EnvelopeId;
 use cluster::history::{Branch, BranchId};
 
-/// A run as far as it has been, which can be told from others quickly.
+/// A branch with a cheap equality check.
 #[derive(Clone, Debug)]
 pub struct DrawnRun(pub Rc<Branch>);
 
-/// A branch, and where it left another one: as long as both stay the same it only grows.
+/// A branch's id and fork point. While both are unchanged, the branch only grows.
 pub type RunKey = (BranchId, Option<u64>);
 
 impl DrawnRun {
@@ -30,7 +30,7 @@ impl PartialEq for DrawnRun {
 pub enum Pointed {
     /// A row.
     Row(u64),
-    /// A note's arrow, in this row.
+    /// A message's arrow in a row.
     Arrow(u64, EnvelopeId),
 }
 

@@ -1,4 +1,4 @@
-//! Which runs are drawn: the one that is looked at, and one that it is compared with.
+//! Selects the runs to draw: the current branch and, optionally, one to compare it with.
 
 use std::rc::Rc;
 
@@ -9,29 +9,28 @@ use yew::prelude::*;
 
 use super::run::{DrawnRun, RunKey};
 
-/// Where there is less room than this, in multiples of the font size, two runs don't fit side by
-/// side.
+/// The minimum width for two runs side by side, in rem.
 const TWO_RUNS_REM: f64 = 48.0;
 
 /// The runs of a diagram.
 pub(super) struct Runs {
-    /// The one that is looked at.
+    /// The current branch.
     pub(super) here: DrawnRun,
-    /// The one it is compared with.
+    /// The branch to compare it with.
     pub(super) other: Option<DrawnRun>,
-    /// Where the two part.
+    /// The first difference between the two.
     pub(super) difference: Option<Difference>,
-    /// Those that are drawn, from left to right.
+    /// The runs to draw, from left to right.
     pub(super) shown: Vec<DrawnRun>,
-    /// Whether only one of the two has room, and the other can be shown instead.
+    /// Whether only one of the two fits, so that the user has to switch between them.
     pub(super) can_swap: bool,
-    /// Compares with another run, or with none.
+    /// The callback that selects the branch to compare with.
     pub(super) compare: Callback<Option<BranchId>>,
-    /// Shows the other run instead.
+    /// The callback that switches to the other run.
     pub(super) swap: Callback<()>,
 }
 
-/// The run that is looked at, and the one that somebody has chosen beside it.
+/// Returns the current branch and the one that the user has chosen for comparison.
 #[hook]
 pub(super) fn use_runs(history: &History, space: Space) -> Runs {
     let chosen = use_state_eq(|| None::<BranchId>);
@@ -54,17 +53,17 @@ pub(super) fn use_runs(history: &History, space: Space) -> Runs {
 }
 
 impl Runs {
-    /// The one whose events are told: the one that is looked at, unless only the other one has room.
+    /// Returns the run that the card and the row labels describe, which is the leftmost one.
     pub(super) fn explained(&self) -> &DrawnRun {
         &self.shown[0]
     }
 
-    /// How many rows the longest of them has.
+    /// Returns the number of rows in the longest run.
     pub(super) fn len(&self) -> u64 {
         self.shown.iter().map(|run| run.0.len()).max().unwrap_or(0)
     }
 
-    /// Where everything lies, with a lane for each of at least so many servers.
+    /// Returns the layout, with at least `servers` lanes.
     pub(super) fn geometry(&self, space: Space, servers: usize) -> Geometry {
         let lanes = self.shown.iter().map(|run| run.0.tip().nodes().len());
         let lanes = lanes.max().unwrap_or(0).max(servers);
@@ -75,7 +74,7 @@ impl Runs {
 /// A cached comparison: the key and length of each run, and their first difference.
 type Compared = (RunKey, u64, RunKey, u64, Difference);
 
-/// Where two runs part. Found once, it stays there.
+/// Returns the first difference between two runs. Once found it is cached, because it cannot move.
 #[hook]
 fn use_difference(
     history: &History,

@@ -1,4 +1,4 @@
-//! The diagram as a picture for slides.
+//! Exports the diagram as an image for slides.
 
 use std::ops::Range;
 
@@ -13,31 +13,31 @@ use yew::prelude::*;
 
 use super::run::DrawnRun;
 use super::strip::SharedBook;
-use crate::shell::files;
 use crate::ui::browser;
 use crate::ui::button::Button;
+use crate::ui::download;
 use crate::ui::shared::{Shared, use_shared};
 
-/// A picture's font size, and the room for its lanes: those of a slide.
+/// The font size and width of the image, chosen to fit a slide.
 const REM: f64 = 20.0;
 const WIDTH: f64 = 1500.0;
 
-/// How many pixels a pixel of the picture becomes, so that it is sharp on a projector.
+/// The PNG scale factor, which keeps the image sharp on a projector.
 const PNG_SCALE: f64 = 2.0;
 
-/// The most pixels that a canvas is high: browsers differ, this is what all can do.
+/// The largest canvas height that all browsers support.
 const MAX_CANVAS_PX: f64 = 16_000.0;
 
-/// Properties of [`Save`]: the run and the rows to save.
+/// Properties of [`Save`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SaveProps {
     /// The run.
     pub run: DrawnRun,
-    /// The rows in view.
+    /// The visible rows.
     pub view: Range<u64>,
-    /// Where everything lies on the page.
+    /// The layout on the page.
     pub geometry: Geometry,
-    /// The rows.
+    /// The row cache.
     pub book: SharedBook,
 }
 
@@ -47,13 +47,13 @@ enum PictureFormat {
     Png,
 }
 
-/// The choice of what is saved, and how.
+/// Renders the export options.
 #[component]
 pub fn Save(props: &SaveProps) -> Html {
     let shared = use_shared();
     let dark = use_state_eq(browser::is_dark);
     let whole = use_state_eq(|| false);
-    let mistake = use_state_eq(|| false);
+    let has_failed = use_state_eq(|| false);
     let len = props.run.0.len();
     let range = if *whole { 0..len.min(MAX_PICTURE_ROWS) } else { props.view.clone() };
     let choice = |state: &UseStateHandle<bool>, value: bool, key: Key| {
@@ -65,18 +65,18 @@ pub fn Save(props: &SaveProps) -> Html {
     };
     let save = |format: PictureFormat| {
         let (shared, props, range) = (shared.clone(), props.clone(), range.clone());
-        let (dark, mistake) = (*dark, mistake.setter());
+        let (dark, has_failed) = (*dark, has_failed.setter());
         Callback::from(move |_: MouseEvent| {
-            mistake.set(false);
+            has_failed.set(false);
             let svg = draw(&shared, &props, range.clone(), dark);
             let name = format!("raft-{}-{}", range.start, range.end);
             let failed = {
-                let mistake = mistake.clone();
-                move || mistake.set(true)
+                let has_failed = has_failed.clone();
+                move || has_failed.set(true)
             };
             let saved = match format {
                 PictureFormat::Svg => {
-                    files::save_text(&svg, "image/svg+xml", &format!("{name}.svg"))
+                    download::save_text(&svg, "image/svg+xml", &format!("{name}.svg"))
                 }
                 PictureFormat::Png => save_pixels(&svg, format!("{name}.png"), failed.clone()),
             };
@@ -107,7 +107,7 @@ pub fn Save(props: &SaveProps) -> Html {
                     onclick={save(PictureFormat::Png)} />
             </div>
             <p class="mistake" role="status">
-                if *mistake { { shared.text(key!("diagram-not-saved")) } }
+                if *has_failed { { shared.text(key!("diagram-not-saved")) } }
             </p>
         </div>
     }
@@ -147,7 +147,7 @@ fn draw(shared: &Shared, props: &SaveProps, range: Range<u64>, dark: bool) -> St
     picture(&drawing, if dark { &DARK } else { &LIGHT }, &heading)
 }
 
-/// Lets the browser draw the picture, and saves the pixels.
+/// Rasterizes the SVG in the browser and downloads the result.
 fn save_pixels(
     svg: &str,
     name: String,
@@ -164,7 +164,7 @@ fn save_pixels(
     };
     image.set_onload(Some(drawn.unchecked_ref()));
     image.set_onerror(Some(Closure::once_into_js(failed).unchecked_ref()));
-    // As data and not as a blob: the page's policy lets images come from there.
+    // The Content Security Policy allows `data:` images but not `blob:` images.
     let data = String::from(encode_uri_component(svg));
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{data}"));
     Ok(())
@@ -192,7 +192,7 @@ fn rasterize(
         height * scale,
     )?;
     let done = Closure::once_into_js(move |blob: Option<Blob>| {
-        if blob.is_none_or(|blob| files::save(&blob, &name).is_err()) {
+        if blob.is_none_or(|blob| download::save(&blob, &name).is_err()) {
             failed();
         }
     });

@@ -1,4 +1,4 @@
-//! Which rows are in view, and how the view follows the run.
+//! Virtual scrolling: tracks the visible rows and keeps the current place in view.
 
 use std::cell::RefCell;
 use std::ops::Range;
@@ -9,16 +9,16 @@ use layout::diagram::{Extent, Geometry};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// How many rows are drawn together.
+/// The number of rows in a strip.
 pub const PAGE_ROWS: u64 = 32;
 
-/// How many rows beyond the edges are drawn.
+/// The number of rows rendered beyond each edge of the viewport.
 const MARGIN_ROWS: u64 = 12;
 
-/// How far down the present place may be before the view follows, as a part of its height.
+/// The lowest position of the current place before the view scrolls, as a fraction of its height.
 const LOW: f64 = 0.85;
 
-/// The pages that are drawn: the first and the last one.
+/// The first and last strip that are rendered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Pages {
     first: u64,
@@ -26,49 +26,50 @@ pub struct Pages {
 }
 
 impl Pages {
-    /// Those of them that a run of `len` rows has.
+    /// Returns the rendered strips that exist in a run of `len` rows.
     pub fn range(self, extent: Extent, len: u64) -> Range<u64> {
         let end = len.min(extent.first + extent.rows).div_ceil(PAGE_ROWS);
         self.first.max(extent.first / PAGE_ROWS)..end.min(self.last + 1)
     }
 }
 
-/// Scroll state that is kept across renders.
+/// Scroll state that is scroll across renders.
 #[derive(Debug)]
-struct Kept {
+struct ScrollState {
     extent: Extent,
-    /// The row at the upper edge.
+    /// The topmost visible row.
     top_row: u64,
-    /// Where the view was put; where else it is, a person put it.
+    /// The last known scroll position. Any other position means that the user has scrolled.
     scroll_top: i32,
 }
 
-/// The part of the run that is in view.
+/// The visible part of the run.
 #[derive(Clone)]
 pub struct ScrollWindow {
     /// The rows that can be scrolled to.
     pub extent: Extent,
-    /// The pages that are drawn.
+    /// The strips that are rendered.
     pub pages: Pages,
     node: NodeRef,
-    kept: Rc<RefCell<Kept>>,
+    scroll: Rc<RefCell<ScrollState>>,
     set_pages: UseStateSetter<Pages>,
     height: f64,
     row: f64,
 }
 
-/// How far a run is.
+/// The length of a run and the position in it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Course {
-    /// How many rows it has.
+    /// The number of rows.
     pub len: u64,
-    /// How many moments have been.
+    /// The current place in the run, as a number of moments.
     pub place: u64,
-    /// Whether the view follows it.
+    /// Whether the view scrolls with the current place.
     pub follows: bool,
 }
 
-/// Keeps the view where the run is, if it is to follow, and else where the person left it.
+/// Keeps the current place in view if `course.follows` is set, and otherwise preserves the user's
+/// scroll position.
 #[hook]
 pub fn use_window(
     node: &NodeRef,
@@ -78,21 +79,21 @@ pub fn use_window(
     pages: &UseStateHandle<Pages>,
 ) -> ScrollWindow {
     let Course { len, place, follows } = course;
-    let kept = use_mut_ref(|| Kept {
+    let scroll = use_mut_ref(|| ScrollState {
         extent: Extent::round(place, len, geometry.row, PAGE_ROWS),
         top_row: 0,
         scroll_top: 0,
     });
     let extent = {
-        let kept = kept.borrow();
-        let anchor = if follows { place } else { kept.top_row };
-        kept.extent.keeping(anchor, len, geometry.row, PAGE_ROWS)
+        let scroll = scroll.borrow();
+        let anchor = if follows { place } else { scroll.top_row };
+        scroll.extent.keeping(anchor, len, geometry.row, PAGE_ROWS)
     };
     let window = ScrollWindow {
         extent,
         pages: **pages,
         node: node.clone(),
-        kept,
+        scroll,
         set_pages: pages.setter(),
         height: space.height,
         row: geometry.row,
@@ -101,11 +102,11 @@ pub fn use_window(
         let window = window.clone();
         let size = (space.height as i64, geometry.row as i64);
         use_effect_with((extent, len, place, follows, size), move |_| {
-            window.turn_over();
+            window.shift_extent();
             if follows {
                 window.follow(place);
             }
-            window.look();
+            window.update_pages();
         });
     }
     window
@@ -116,35 +117,36 @@ impl ScrollWindow {
         self.node.cast::<HtmlElement>()
     }
 
-    /// How far down a row lies, in pixels.
+    /// Returns the top of a row, in pixels.
     pub fn y(&self, row: u64) -> f64 {
         row.saturating_sub(self.extent.first) as f64 * self.row
     }
 
     fn scroll_to(&self, element: &HtmlElement, y: f64) {
         element.set_scroll_top(y.max(0.0) as i32);
-        self.kept.borrow_mut().scroll_top = element.scroll_top();
+        self.scroll.borrow_mut().scroll_top = element.scroll_top();
     }
 
-    /// Other rows can be scrolled to: what was in view stays there.
-    fn turn_over(&self) {
-        let mut kept = self.kept.borrow_mut();
-        let before = std::mem::replace(&mut kept.extent, self.extent);
+    /// Adjusts the scroll position after the extent has changed, so that the same rows stay
+    /// visible.
+    fn shift_extent(&self) {
+        let mut scroll = self.scroll.borrow_mut();
+        let before = std::mem::replace(&mut scroll.extent, self.extent);
         let shift = ((before.first as f64 - self.extent.first as f64) * self.row) as i32;
         if let Some(element) = self.element().filter(|_| shift != 0) {
             element.set_scroll_top(element.scroll_top() + shift);
-            kept.scroll_top += shift;
+            scroll.scroll_top += shift;
         }
     }
 
-    /// Whether it is elsewhere than it was put. A run that got shorter takes it along.
+    /// Returns whether the user has scrolled. Clamping because the run got shorter does not count.
     fn is_moved(&self, element: &HtmlElement) -> bool {
         let end = element.scroll_height() - element.client_height();
-        (element.scroll_top() - self.kept.borrow().scroll_top.min(end)).abs() > 2
+        (element.scroll_top() - self.scroll.borrow().scroll_top.min(end)).abs() > 2
     }
 
     fn follow(&self, place: u64) {
-        // Who has just scrolled is told of a little later, and is not taken back meanwhile.
+        // Scroll events arrive late, so do not override a scroll that has not been reported yet.
         let Some(element) = self.element().filter(|it| !self.is_moved(it)) else { return };
         let (y, top) = (self.y(place), f64::from(element.scroll_top()));
         if y > top + self.height * LOW {
@@ -154,31 +156,31 @@ impl ScrollWindow {
         }
     }
 
-    /// Draws what is in view now.
-    fn look(&self) {
+    /// Updates the rendered strips to match the scroll position.
+    fn update_pages(&self) {
         let Some(element) = self.element() else { return };
         let top = self.extent.first + (f64::from(element.scroll_top()) / self.row) as u64;
         let bottom = top + (self.height / self.row) as u64 + 1;
-        self.kept.borrow_mut().top_row = top;
+        self.scroll.borrow_mut().top_row = top;
         self.set_pages.set(Pages {
             first: top.saturating_sub(MARGIN_ROWS) / PAGE_ROWS,
             last: (bottom + MARGIN_ROWS) / PAGE_ROWS,
         });
     }
 
-    /// Something scrolled. Whether a person did.
+    /// Handles a scroll event and returns whether the user caused it.
     pub fn scrolled(&self) -> bool {
         let Some(element) = self.element() else { return false };
-        let by_person = self.is_moved(&element);
-        self.kept.borrow_mut().scroll_top = element.scroll_top();
-        self.look();
-        by_person
+        let by_user = self.is_moved(&element);
+        self.scroll.borrow_mut().scroll_top = element.scroll_top();
+        self.update_pages();
+        by_user
     }
 
-    /// Brings a row into view: to the middle, or no further than is needed.
+    /// Scrolls a row into view, either to the middle or by as little as possible.
     pub fn show(&self, row: u64, in_the_middle: bool) {
         let Some(element) = self.element() else { return };
-        self.kept.borrow_mut().top_row = row;
+        self.scroll.borrow_mut().top_row = row;
         let (y, top) = (self.y(row), f64::from(element.scroll_top()));
         let (above, below) = (y < top, y + self.row > top + self.height);
         if in_the_middle {
@@ -188,10 +190,10 @@ impl ScrollWindow {
         } else if below {
             self.scroll_to(&element, y + self.row - self.height);
         }
-        self.look();
+        self.update_pages();
     }
 
-    /// The row under the pointer, of a run of `len`.
+    /// Returns the row under the pointer in a run of `len` rows.
     pub fn row_at(&self, event: &MouseEvent, len: u64) -> Option<u64> {
         let element = self.element()?;
         let top = element.get_bounding_client_rect().top();
@@ -200,15 +202,15 @@ impl ScrollWindow {
         (row < len).then_some(row)
     }
 
-    /// The rows that can be seen, of a run of `len`.
+    /// Returns the visible rows of a run of `len` rows.
     pub fn in_view(&self, len: u64) -> Range<u64> {
-        let first = self.kept.borrow().top_row.min(len);
+        let first = self.scroll.borrow().top_row.min(len);
         first..(first + (self.height / self.row) as u64 + 1).min(len)
     }
 
-    /// Whether a row is in the lower half of the view.
+    /// Returns whether a row is in the lower half of the viewport.
     pub fn is_low(&self, row: u64) -> bool {
-        let first = self.kept.borrow().top_row;
+        let first = self.scroll.borrow().top_row;
         row.saturating_sub(first) as f64 * self.row > self.height / 2.0
     }
 }

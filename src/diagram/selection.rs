@@ -1,5 +1,5 @@
-//! The row that has the focus, and what the pointer is at. No row listens for itself: what is meant
-//! follows from where the pointer is.
+//! Tracks the focused row and the element under the pointer. Rows have no listeners of their own;
+//! the target is computed from the pointer position.
 
 use cluster::EnvelopeId;
 use web_sys::Element;
@@ -29,24 +29,25 @@ pub(crate) struct KeyCallbacks {
     pub(crate) onkeydown: Callback<KeyboardEvent>,
 }
 
-/// Nothing is chosen at first.
+/// Returns the selection, which is initially empty.
 #[hook]
 pub(crate) fn use_selection() -> Selection {
     Selection { focus: use_state_eq(|| None), pointed: use_state_eq(|| None) }
 }
 
 impl Selection {
-    /// The row that has the focus.
+    /// Returns the focused row.
     pub(crate) fn focus(&self) -> Option<u64> {
         *self.focus
     }
 
-    /// The row or arrow to describe, in a run of `len` rows: the pointer's, or else the focused one.
+    /// Returns the element to describe in a run of `len` rows: the one under the pointer, or else
+    /// the focused row.
     pub(crate) fn explained(&self, len: u64) -> Option<Pointed> {
         self.pointed.or(self.focus.map(Pointed::Row)).filter(|it| it.row() < len)
     }
 
-    /// The pointer shows words where it is, and goes to the row that is clicked.
+    /// Returns the pointer handlers. Hovering describes an element, and clicking seeks to its row.
     pub(crate) fn by_pointer(
         &self,
         window: &ScrollWindow,
@@ -56,7 +57,7 @@ impl Selection {
         let onmousemove = {
             let (window, pointed) = (window.clone(), self.pointed.clone());
             Callback::from(move |event: MouseEvent| {
-                let note = note_under(&event);
+                let note = message_under(&event);
                 pointed.set(window.row_at(&event, len).map(|row| match note {
                     Some(note) => Pointed::Arrow(row, note),
                     None => Pointed::Row(row),
@@ -77,7 +78,8 @@ impl Selection {
         PointerCallbacks { onmousemove, onmouseleave, onclick }
     }
 
-    /// The arrows move the focus, and the view with it; Enter goes to the row.
+    /// Returns the keyboard handlers. The arrow keys move the focus, and Enter seeks to the focused
+    /// row.
     pub(crate) fn by_keys(
         &self,
         window: &ScrollWindow,
@@ -125,8 +127,8 @@ impl Selection {
     }
 }
 
-/// Which note's arrow the pointer is at.
-fn note_under(event: &MouseEvent) -> Option<EnvelopeId> {
+/// Returns the message whose arrow is under the pointer.
+fn message_under(event: &MouseEvent) -> Option<EnvelopeId> {
     let target = event.target_dyn_into::<Element>()?;
     let note = target.closest("[data-arrow]").ok()??;
     note.get_attribute("data-arrow")?.parse().ok().map(EnvelopeId)

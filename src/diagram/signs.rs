@@ -1,4 +1,4 @@
-//! The legend of the diagram's signs.
+//! The diagram's legend.
 
 use layout::diagram::{Sample, sample};
 use text::{Key, Texts, key};
@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// The signs, and the keys of what they mean.
+/// The symbols and the text keys of their descriptions.
 const SIGNS: [(Sample, Key); 17] = [
     (Sample::Follower, key!("role-follower")),
     (Sample::PreCandidate, key!("role-pre-candidate")),
@@ -27,13 +27,13 @@ const SIGNS: [(Sample, Key); 17] = [
     (Sample::Wall, key!("diagram-sign-wall")),
 ];
 
-/// The list of signs.
+/// Renders the legend.
 #[component]
 pub fn Signs() -> Html {
     sign_list(&use_shared().texts, &SIGNS)
 }
 
-/// Each of these signs with what it means.
+/// Renders a list of symbols with their descriptions.
 pub(crate) fn sign_list(texts: &Texts, signs: &[(Sample, Key)]) -> Html {
     html! {
         <ul class="diagram-signs" aria-label={texts.get(key!("diagram-signs"))}>

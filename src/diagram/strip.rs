@@ -1,4 +1,4 @@
-//! Some rows of one run: their shapes, and their words for those who hear the page.
+//! A group of consecutive rows: their SVG, and their labels for screen readers.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use super::run::DrawnRun;
 use super::scroll::PAGE_ROWS;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The rows that have been made, for all strips.
+/// The cache of computed rows, shared by all strips.
 #[derive(Clone, Debug)]
 pub struct SharedBook(pub Rc<RefCell<Book>>);
 
@@ -22,29 +22,29 @@ impl PartialEq for SharedBook {
     }
 }
 
-/// Properties of [`Strip`]: one page of a run, and its position.
+/// Properties of [`Strip`].
 #[derive(Clone, Debug, Properties)]
 pub struct StripProps {
     /// The run.
     pub run: DrawnRun,
-    /// Which of its pages.
+    /// The index of the strip.
     pub page: u64,
-    /// Where everything lies.
+    /// The layout.
     pub geometry: Geometry,
-    /// How far to the right it lies.
+    /// The left edge, in pixels.
     pub left: f64,
-    /// How far down it lies.
+    /// The top edge, in pixels.
     pub top: f64,
-    /// The row that has the focus.
+    /// The focused row, if it is in this strip.
     pub focus: Option<u64>,
-    /// Whether its rows can be gone through.
+    /// Whether the rows can be reached with the keyboard.
     pub is_navigable: bool,
-    /// The rows.
+    /// The row cache.
     pub book: SharedBook,
 }
 
 impl StripProps {
-    /// The rows that it shows, and how much of the run it depends on.
+    /// Returns the strip's rows, and the length of the prefix of the run that they depend on.
     fn range(&self) -> (std::ops::Range<u64>, u64) {
         let (first, len) = (self.page * PAGE_ROWS, self.run.0.len());
         let end = (first + PAGE_ROWS).min(len);
@@ -64,12 +64,12 @@ impl PartialEq for StripProps {
     }
 }
 
-/// The name of a row among the page's elements.
+/// Returns the DOM id of a row.
 pub fn row_id(place: u64) -> String {
     format!("moment-{place}")
 }
 
-/// A strip of the diagram.
+/// Renders a strip of the diagram.
 #[component]
 pub fn Strip(props: &StripProps) -> Html {
     let shared = use_shared();
@@ -91,17 +91,17 @@ pub fn Strip(props: &StripProps) -> Html {
                 let within =
                     rows.iter().filter(|row| *is_navigable && range.contains(&row.place()));
                 let labels: Vec<(u64, AttrValue)> =
-                    within.map(|row| (row.place(), words(&shared, row).into())).collect();
+                    within.map(|row| (row.place(), label(&shared, row).into())).collect();
                 (AttrValue::from(strip(&drawing)), labels)
             }
         });
     let (svg, labels) = &*made;
-    let row = |(place, words): &(u64, AttrValue)| {
+    let row = |(place, label): &(u64, AttrValue)| {
         let nth = (place - props.page * PAGE_ROWS) as f64;
         let height = props.geometry.row;
         let focused = props.focus == Some(*place);
         html! {
-            <div key={*place} id={row_id(*place)} role="option" aria-label={words.clone()}
+            <div key={*place} id={row_id(*place)} role="option" aria-label={label.clone()}
                 aria-selected={focused.to_string()}
                 class={classes!("diagram-row", focused.then_some("focused"))}
                 style={format!("top: {:.0}px; height: {height:.0}px", nth * height)}></div>
@@ -119,8 +119,8 @@ pub fn Strip(props: &StripProps) -> Html {
     }
 }
 
-/// A row in words.
-fn words(shared: &Shared, row: &Row) -> String {
+/// Describes a row for screen readers.
+fn label(shared: &Shared, row: &Row) -> String {
     let lines = explain::tell_step_after(&shared.texts, &row.moment.before, &row.moment.events);
     let what: Vec<String> = lines.into_iter().map(|line| line.text).collect();
     let args =

@@ -1,4 +1,4 @@
-//! The diagram's toolbar: follow the run, compare it with another one, look up the signs, save it.
+//! The diagram's toolbar: auto-scrolling, comparison, legend and export.
 
 use std::ops::Range;
 
@@ -19,35 +19,35 @@ use crate::ui::shared::{Shared, use_shared};
 /// Properties of [`Tools`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ToolsProps {
-    /// All runs.
+    /// All branches.
     pub runs: Vec<DrawnRun>,
-    /// The one that is looked at.
+    /// The current branch.
     pub here: DrawnRun,
-    /// The one it is compared with.
+    /// The branch to compare it with.
     pub other: Option<DrawnRun>,
-    /// Where the two part.
+    /// The first difference between the two.
     pub difference: Option<Difference>,
-    /// Whether the view follows the run.
+    /// Whether the view scrolls with the current place.
     pub follows: bool,
-    /// How many moments have been.
+    /// The current place in the run, as a number of moments.
     pub place: u64,
-    /// Whether only one of two runs has room, and the other can be shown instead.
+    /// Whether only one of the two runs fits, so that the user has to switch between them.
     pub can_swap: bool,
-    /// Compare with another run.
+    /// The callback that selects the branch to compare with.
     pub on_other: Callback<Option<BranchId>>,
-    /// Follow the run, or don't.
+    /// The callback that turns auto-scrolling on or off.
     pub on_follow: Callback<bool>,
-    /// Show the other run instead.
+    /// The callback that switches to the other run.
     pub on_swap: Callback<()>,
-    /// Go to a row.
+    /// The callback that scrolls to a row.
     pub on_go: Callback<u64>,
-    /// The rows in view.
+    /// The visible rows.
     pub view: Range<u64>,
-    /// The run that is shown, or the first of two.
+    /// The leftmost run.
     pub shown: DrawnRun,
-    /// Where everything lies.
+    /// The layout.
     pub geometry: Geometry,
-    /// The rows.
+    /// The row cache.
     pub book: SharedBook,
 }
 
@@ -58,7 +58,7 @@ enum OpenTool {
     Save,
 }
 
-/// The tools of the diagram.
+/// Renders the toolbar.
 #[component]
 pub fn Tools(props: &ToolsProps) -> Html {
     let shared = use_shared();
@@ -100,7 +100,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
     }
 }
 
-/// The choice of another run, and where it parts.
+/// Renders the branch selector and the result of the comparison.
 fn compare(shared: &Shared, props: &ToolsProps) -> Html {
     if props.runs.len() < 2 {
         return html! {};

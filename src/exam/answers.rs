@@ -1,4 +1,4 @@
-//! The ways to answer a question.
+//! The answer buttons of an exam question.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -14,24 +14,25 @@ use crate::ui::shared::{Shared, use_shared};
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct AnswersProps {
     pub(crate) task: Rc<Task>,
-    /// The choices already submitted, where the answer can be changed.
+    /// The submitted choices, if the answer can still be changed.
     #[prop_or_default]
     pub(crate) chosen: Option<BTreeSet<u8>>,
-    /// Why nothing can be answered any more. What is right is marked then.
+    /// The reason why answering is closed. When it is set, the correct choices are marked.
     #[prop_or_default]
     pub(crate) settled: Option<AttrValue>,
-    /// Takes the places of what was chosen among [`Task::choices`].
+    /// The callback that receives the selected indexes into [`Task::choices`].
     pub(crate) onanswer: Callback<BTreeSet<u8>>,
 }
 
-/// Buttons that answer; where several can be meant, they are chosen first.
+/// Renders the answer buttons. If several choices can be correct, the user selects them and then
+/// submits.
 #[component]
 pub(crate) fn Answers(props: &AnswersProps) -> Html {
     let shared = use_shared();
-    let meant = use_state_eq(|| None::<BTreeSet<u8>>);
+    let selected = use_state_eq(|| None::<BTreeSet<u8>>);
     let AnswersProps { task, chosen, settled, onanswer } = props;
     let several = task.takes_several();
-    let marked = meant.as_ref().filter(|_| settled.is_none()).or(chosen.as_ref());
+    let marked = selected.as_ref().filter(|_| settled.is_none()).or(chosen.as_ref());
     let marked = marked.cloned().unwrap_or_default();
     let right = settled.as_ref().map(|_| task.right_choices()).unwrap_or_default();
     let choice = |(nth, answer): (u8, ExamAnswer)| {
@@ -39,7 +40,7 @@ pub(crate) fn Answers(props: &AnswersProps) -> Html {
         let onclick = if several {
             let next = marked.iter().copied().filter(|it| *it != nth);
             let next: BTreeSet<u8> = next.chain((!is_marked).then_some(nth)).collect();
-            let setter = meant.setter();
+            let setter = selected.setter();
             Callback::from(move |_: MouseEvent| setter.set(Some(next.clone())))
         } else {
             onanswer.reform(move |_| [nth].into())
@@ -63,7 +64,7 @@ pub(crate) fn Answers(props: &AnswersProps) -> Html {
     }
 }
 
-/// An answer in words.
+/// Returns the label of an answer.
 pub(crate) fn name(shared: &Shared, answer: ExamAnswer) -> String {
     match answer {
         ExamAnswer::Is(true) => shared.texts.get(key!("exam-yes")),
@@ -75,7 +76,7 @@ pub(crate) fn name(shared: &Shared, answer: ExamAnswer) -> String {
     }
 }
 
-/// The names of servers, one after the other.
+/// Returns a comma-separated list of servers.
 pub(super) fn listed(servers: ServerSet) -> String {
     servers.iter().map(|server| server.to_string()).collect::<Vec<_>>().join(", ")
 }

@@ -1,4 +1,4 @@
-//! Logs by the terms of their entries, as the paper's figures draw them.
+//! A table of logs that shows only each entry's term, like the figures in the paper.
 
 use raft::{ServerId, ServerSet, Term};
 use text::key;
@@ -9,11 +9,11 @@ use crate::ui::shared::use_shared;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct LogTableProps {
-    /// The terms of the entries, log by log.
+    /// The terms of the entries in each log.
     pub(super) logs: Vec<Vec<Term>>,
 }
 
-/// A row a server, a column an index.
+/// Renders one row per server and one column per index.
 #[component]
 pub(super) fn LogTable(props: &LogTableProps) -> Html {
     let shared = use_shared();

@@ -1,4 +1,5 @@
-//! Questions about logs, which real servers answer: what can arise, who can win, what is safe.
+//! A quiz about logs: which states are reachable, who can win an election, and which entries are
+//! safe. The answers are computed by running real servers.
 
 mod answers;
 mod logs;
@@ -13,29 +14,27 @@ use text::key;
 use yew::prelude::*;
 
 pub(crate) use self::answers::{Answers, name};
-pub(crate) use self::question::{ExamPage, Verdict, WayOn, question};
-use crate::room::{PresentedExam, RoomState};
+pub(crate) use self::question::{ExamPage, NextButtons, Verdict, question};
 use crate::ui::browser;
 use crate::ui::shared::{Shared, use_shared};
 
 /// The query parameter that holds the question's number.
 const PARAM: &str = "exam";
 
-/// Under which name the score is kept.
-const KEPT: &str = "raft-workshop-exam";
+/// The storage key of the score.
+const STORAGE_KEY: &str = "raft-workshop-exam";
 
-/// The exam: of whoever is at this page, or of the room that they lead.
-#[component]
-pub fn ExamSheet() -> Html {
-    let room = use_context::<RoomState>().unwrap_or_default();
-    // Nothing before it has been looked up.
+/// Returns the score, which is `None` until it has been loaded, and a callback that saves a new
+/// one. The URL tracks the current question.
+#[hook]
+pub(crate) fn use_score() -> (Option<ExamScore>, Callback<ExamScore>) {
     let score = use_state_eq(|| None::<ExamScore>);
     {
         let score = score.setter();
         use_effect_with((), move |()| {
-            // Whoever closes the exam comes back to the question that the address has asked for.
+            // Save at once, so that reopening the exam returns to the question from the URL.
             let opening = opening_score();
-            keep(opening);
+            save(opening);
             score.set(Some(opening));
             || browser::set_query_param(PARAM, None)
         });
@@ -48,27 +47,22 @@ pub fn ExamSheet() -> Html {
     let onscore = {
         let score = score.setter();
         Callback::from(move |next: ExamScore| {
-            keep(next);
+            save(next);
             score.set(Some(next));
         })
     };
-    let (next, score) = (score.map(|score| score.number), score.unwrap_or_default());
-    if room.is_presented() {
-        let onnext = onscore.reform(move |number| score.at(number));
-        return html! { <PresentedExam {next} {onnext} /> };
-    }
-    html! { <OwnExam {score} {onscore} /> }
+    (*score, onscore)
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct OwnExamProps {
-    score: ExamScore,
-    onscore: Callback<ExamScore>,
+pub(crate) struct OwnExamProps {
+    pub(crate) score: ExamScore,
+    pub(crate) onscore: Callback<ExamScore>,
 }
 
-/// A question, the ways to answer it, and then why the answer is right.
+/// Renders a question for a single user, followed by the explanation once it is answered.
 #[component]
-fn OwnExam(props: &OwnExamProps) -> Html {
+pub(crate) fn OwnExam(props: &OwnExamProps) -> Html {
     let shared = use_shared();
     let OwnExamProps { score, onscore } = props;
     let score = *score;
@@ -92,13 +86,13 @@ fn OwnExam(props: &OwnExamProps) -> Html {
                 }
             </div>
             if score.verdict.is_some() {
-                <WayOn task={task.clone()} {onnext} />
+                <NextButtons task={task.clone()} {onnext} />
             }
         </ExamPage>
     }
 }
 
-/// Which question it is, and how the earlier ones went.
+/// Describes the question number and the score so far.
 fn progress(shared: &Shared, score: &ExamScore) -> String {
     let parts = [
         ("number", (score.number + 1).into()),
@@ -108,18 +102,18 @@ fn progress(shared: &Shared, score: &ExamScore) -> String {
     shared.texts.with(key!("exam-score"), &parts)
 }
 
-/// The score that was kept, at the question that the address asks for.
+/// Returns the saved score, moved to the question that the URL requests.
 fn opening_score() -> ExamScore {
-    let kept = browser::local_storage().and_then(|storage| storage.get_item(KEPT).ok()?);
-    let score: ExamScore = kept.and_then(|kept| kept.parse().ok()).unwrap_or_default();
+    let saved = browser::local_storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok()?);
+    let score: ExamScore = saved.and_then(|saved| saved.parse().ok()).unwrap_or_default();
     let asked =
         browser::query_param(PARAM).and_then(|number| number.parse::<u64>().ok()?.checked_sub(1));
     asked.filter(|number| *number != score.number).map_or(score, |number| score.at(number))
 }
 
-fn keep(score: ExamScore) {
+fn save(score: ExamScore) {
     if let Some(storage) = browser::local_storage() {
-        // Without room it is known for this visit.
-        let _ = storage.set_item(KEPT, &score.to_string());
+        // If storage is full, the score lasts for this visit only.
+        let _ = storage.set_item(STORAGE_KEY, &score.to_string());
     }
 }

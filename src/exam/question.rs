@@ -1,4 +1,4 @@
-//! A question of the exam: what is asked about which logs, and why the answer is right.
+//! An exam question with its logs and the explanation of its answer.
 
 use std::rc::Rc;
 
@@ -16,15 +16,15 @@ use crate::ui::shared::{Shared, use_shared};
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct ExamPageProps {
-    /// How far the exam is, in words.
+    /// The progress label.
     pub(crate) progress: AttrValue,
-    /// Nothing before there is a question.
+    /// The question, or `None` while there is none yet.
     pub(crate) task: Option<Rc<Task>>,
     /// The content below the question.
     pub(crate) children: Html,
 }
 
-/// The exam, over the table.
+/// Renders the exam on top of the stage.
 #[component]
 pub(crate) fn ExamPage(props: &ExamPageProps) -> Html {
     let shared = use_shared();
@@ -48,14 +48,14 @@ pub(crate) fn question(shared: &Shared, task: &Task, below: Html) -> Html {
     let (servers, entries) = (task.logs.len(), task.logs.iter().map(Vec::len).max().unwrap_or(0));
     html! {
         <div class="exam-question" style={format!("--exam--servers: {servers}; --exam--entries: {entries}")}>
-            <p>{ asked(shared, task) }</p>
+            <p>{ question_text(shared, task) }</p>
             <LogTable logs={task.logs.clone()} />
             { below }
         </div>
     }
 }
 
-fn asked(shared: &Shared, task: &Task) -> String {
+fn question_text(shared: &Shared, task: &Task) -> String {
     let parts = [("servers", task.logs.len().into()), ("term", task.term.into())];
     let question = match task.question {
         ExamQuestion::CanArise => shared.texts.with(key!("exam-can-arise"), &parts),
@@ -79,27 +79,27 @@ fn asked(shared: &Shared, task: &Task) -> String {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct WayOnProps {
+pub(crate) struct NextButtonsProps {
     pub(crate) task: Rc<Task>,
     pub(crate) onnext: Callback<MouseEvent>,
 }
 
-/// The buttons after a question: go to the next one, or replay how its logs came about.
+/// Renders the buttons that go to the next question or replay how this one's logs came about.
 #[component]
-pub(crate) fn WayOn(props: &WayOnProps) -> Html {
+pub(crate) fn NextButtons(props: &NextButtonsProps) -> Html {
     let shared = use_shared();
     html! {
         <div class="exam-answers">
             <Button class="main" name={shared.text(key!("exam-next"))} onclick={props.onnext.clone()} />
             if let Some(script) = &props.task.script {
-                <Button name={shared.text(key!("exam-play"))} onclick={playing(&shared, script)} />
+                <Button name={shared.text(key!("exam-play"))} onclick={play_script(&shared, script)} />
             }
         </div>
     }
 }
 
-/// Puts the way to the table on the stage, to be gone through step by step.
-fn playing(shared: &Shared, script: &str) -> Callback<MouseEvent> {
+/// Returns a callback that loads the script on the stage and closes the exam.
+fn play_script(shared: &Shared, script: &str) -> Callback<MouseEvent> {
     let (shared, script) = (shared.clone(), script.to_owned());
     Callback::from(move |_| {
         shared.act(Action::play_script(&script));
@@ -113,7 +113,7 @@ pub(crate) struct VerdictProps {
     pub(crate) is_right: bool,
 }
 
-/// Whether the answer was right, and why.
+/// Renders whether the answer was correct, and why.
 #[component]
 pub(crate) fn Verdict(props: &VerdictProps) -> Html {
     let shared = use_shared();

@@ -1,4 +1,4 @@
-//! Why an answer is right, in sentences.
+//! Explanations of the exam's answers.
 
 use exam::{Election, ExamQuestion, Forbidden, Task, Why};
 use text::key;
@@ -6,12 +6,14 @@ use text::key;
 use super::answers::listed;
 use crate::ui::shared::Shared;
 
-/// The reasons for the question's right answer, as sentences.
+/// Returns the reasons for the correct answer, as sentences.
 pub(super) fn reasons(shared: &Shared, task: &Task) -> Vec<String> {
     let texts = &shared.texts;
     let servers = task.logs.len();
     match &task.why {
-        Why::Arose(elections) => elections.iter().map(|election| led(shared, election)).collect(),
+        Why::Arose(elections) => {
+            elections.iter().map(|election| describe_term(shared, election)).collect()
+        }
         Why::Forbidden(Forbidden::Log(server)) => {
             vec![texts.with(key!("exam-why-log"), &[("server", (*server).into())])]
         }
@@ -20,7 +22,7 @@ pub(super) fn reasons(shared: &Shared, task: &Task) -> Vec<String> {
             vec![texts.with(key!("exam-why-claim"), &[("why", why.into())])]
         }
         Why::Elections(elections) => {
-            elections.iter().map(|election| stood(shared, election, servers)).collect()
+            elections.iter().map(|election| describe_candidacy(shared, election, servers)).collect()
         }
         Why::Winners(winners, lacks_next) => {
             let can_win = [("servers", listed(*winners).into())];
@@ -37,8 +39,8 @@ pub(super) fn reasons(shared: &Shared, task: &Task) -> Vec<String> {
     }
 }
 
-/// A sentence naming the leader of a term and the servers that voted for it.
-fn led(shared: &Shared, election: &Election) -> String {
+/// Describes the leader of a term and the servers that voted for it.
+fn describe_term(shared: &Shared, election: &Election) -> String {
     let parts = [
         ("term", election.term.into()),
         ("server", election.leader.into()),
@@ -47,8 +49,8 @@ fn led(shared: &Shared, election: &Election) -> String {
     shared.texts.with(key!("exam-why-led"), &parts)
 }
 
-/// A sentence giving the outcome of the election if this server campaigned.
-fn stood(shared: &Shared, election: &Election, servers: usize) -> String {
+/// Describes the outcome of an election with this candidate.
+fn describe_candidacy(shared: &Shared, election: &Election, servers: usize) -> String {
     let parts = [
         ("server", election.leader.into()),
         ("votes", listed(election.votes).into()),

@@ -1,4 +1,4 @@
-//! The lessons of the page's language: they come when somebody wants them.
+//! Loads the lessons in the page's language on demand.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -9,59 +9,58 @@ use text::Language;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::read_lessons::use_read_lessons;
-use crate::shell::language;
+use super::completed::use_read_lessons;
 use crate::ui::browser::{query_param, session_storage};
+use crate::ui::language;
 use crate::ui::shared::Shared;
 
-/// The name given to a lesson loaded from a file.
+/// The id given to a lesson that was loaded from a file.
 pub const FROM_A_FILE: &str = "from-a-file";
 
-/// Under which name a lesson from a file is kept, packed.
+/// The storage key of the packed lesson from a file.
 const PACKED: &str = "raft-workshop-packed-lesson";
 
-/// All lessons, once they are there, and the way to open one.
+/// The context that gives access to the lessons.
 #[derive(Clone, PartialEq, Default)]
 pub struct Library {
-    /// The lessons; `None` while they are on their way or can't be had.
+    /// The lessons, or `None` until they have loaded.
     pub catalog: Option<Rc<Catalog>>,
-    /// Opens the lesson with this name at this page.
+    /// The callback that opens a lesson by id at a zero-based page.
     pub open: Callback<(String, usize)>,
-    /// The lessons that have been read to their end.
+    /// The lessons that the user has completed.
     pub done: Rc<ReadLessons>,
 }
 
-/// A lesson that is to be opened as soon as it is there, and at which page: by its place in the lesson,
-/// or as the address has it.
+/// A lesson to open once it has loaded. The page is an index, or else the unparsed URL parameter.
 type LessonRequest = (String, Result<usize, String>);
 
-/// The lessons in the language of the page: fetched when the list is opened, a lesson is asked for
-/// or is to be taken up again, one is read while the language changes, or a room's presenter reads one to
-/// this page.
+/// Returns the library. The lessons are fetched when the list is opened, when a lesson is
+/// requested, resumed or translated, and when a room's presenter opens one.
 #[hook]
-pub fn use_library(shared: &Shared, session: &AppState, is_read_to: bool) -> Library {
+pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> Library {
     let requested = use_state_eq(|| None::<LessonRequest>);
-    let to_take_up = session.lesson_to_take_up().cloned();
+    let to_resume = state.lessons().lesson_to_resume().cloned();
     {
-        // Where there is no browser there is no address. What was read goes before it.
-        let (requested, is_fresh) = (requested.setter(), to_take_up.is_none());
+        // The URL exists only in a browser, hence the effect. Saved progress takes precedence over
+        // it.
+        let (requested, is_fresh) = (requested.setter(), to_resume.is_none());
         use_effect_with((), move |()| requested.set(lesson_in_address().filter(|_| is_fresh)));
     }
-    let is_reading = to_take_up.is_some() || session.reading().is_some();
-    let is_listed = matches!(session.panel, Some(Panel::Lessons | Panel::Plan));
-    let is_wanted = is_listed || requested.is_some() || is_reading || is_read_to;
+    let is_reading = to_resume.is_some() || state.lessons().reading().is_some();
+    let is_listed = matches!(state.ui().panel(), Some(Panel::Lessons | Panel::Plan));
+    let is_wanted = is_listed || requested.is_some() || is_reading || room_has_lesson;
     let catalog = use_catalog(shared, is_wanted);
     {
-        let (shared, session) = (shared.clone(), session.clone());
-        use_effect_with((catalog.clone(), to_take_up), move |(catalog, to_take_up)| {
+        let (shared, state) = (shared.clone(), state.clone());
+        use_effect_with((catalog.clone(), to_resume), move |(catalog, to_resume)| {
             let Some(catalog) = catalog else {
                 return;
             };
-            let read = session.reading().map(|reading| reading.lesson());
+            let read = state.lessons().reading().map(|reading| reading.lesson());
             if let Some(lesson) = read.and_then(|lesson| catalog.get(&lesson.slug)) {
                 shared.act(LessonAction::Translate(lesson.clone()));
             }
-            if let Some(slug) = to_take_up {
+            if let Some(slug) = to_resume {
                 shared.act(LessonAction::Resume(find(slug, catalog)));
             }
         });
@@ -72,7 +71,7 @@ pub fn use_library(shared: &Shared, session: &AppState, is_read_to: bool) -> Lib
             if let (Some(catalog), Some((slug, page))) = (catalog, request) {
                 match find(slug, catalog) {
                     Some(lesson) => open(&shared, lesson, page),
-                    None => shared.act(UiAction::Tell(Notice::NoSuchLesson(slug.clone()))),
+                    None => shared.act(UiAction::Notify(Notice::NoSuchLesson(slug.clone()))),
                 }
                 requested.set(None);
             }
@@ -80,22 +79,22 @@ pub fn use_library(shared: &Shared, session: &AppState, is_read_to: bool) -> Lib
     }
     let requested = requested.setter();
     let open = use_callback((), move |(slug, page), ()| requested.set(Some((slug, Ok(page)))));
-    Library { catalog, open, done: use_read_lessons(session) }
+    Library { catalog, open, done: use_read_lessons(state) }
 }
 
-/// Opens a lesson at this page, or at its first one if it has no such page.
+/// Opens a lesson at a page, or at its first page if that one does not exist.
 fn open(shared: &Shared, lesson: Rc<Lesson>, page: &Result<usize, String>) {
     let page = match page {
         Ok(page) => Ok(*page),
         Err(value) => page_in_address(value, lesson.pages.len()),
     };
     shared.act(LessonAction::Open(lesson, *page.as_ref().unwrap_or(&0)));
-    if let Err(mistake) = page {
-        shared.act(UiAction::Tell(Notice::Address(vec![mistake])));
+    if let Err(error) = page {
+        shared.act(UiAction::Notify(Notice::Address(vec![error])));
     }
 }
 
-/// The lessons in the language of the page, fetched once they are wanted.
+/// Fetches the lessons in the page's language once `is_wanted` is set.
 #[hook]
 fn use_catalog(shared: &Shared, is_wanted: bool) -> Option<Rc<Catalog>> {
     let language = Language::of(&shared.texts);
@@ -103,30 +102,30 @@ fn use_catalog(shared: &Shared, is_wanted: bool) -> Option<Rc<Catalog>> {
     let here = (*catalog).as_ref().filter(|(of, _)| *of == language).map(|(_, it)| it.clone());
     let (catalog, shared, is_here) = (catalog.setter(), shared.clone(), here.is_some());
     use_effect_with((language, is_wanted), move |&(language, is_wanted)| {
-        let is_late = Rc::new(Cell::new(false));
+        let is_stale = Rc::new(Cell::new(false));
         if is_wanted && !is_here {
-            let is_late = is_late.clone();
+            let is_stale = is_stale.clone();
             spawn_local(async move {
                 let loaded = load(language, Catalog::unpack).await;
                 match loaded {
-                    // Somebody has chosen another language meanwhile.
-                    _ if is_late.get() => {}
+                    // The user has switched to another language in the meantime.
+                    _ if is_stale.get() => {}
                     Ok(lessons) => catalog.set(Some((language, lessons))),
-                    Err(()) => shared.act(UiAction::Tell(Notice::NoLessons)),
+                    Err(()) => shared.act(UiAction::Notify(Notice::NoLessons)),
                 }
             });
         }
-        move || is_late.set(true)
+        move || is_stale.set(true)
     });
     here
 }
 
-/// The lesson with this name, of the catalog or from a file.
+/// Returns the lesson with this id, from the catalog or from a file.
 fn find(slug: &str, lessons: &Catalog) -> Option<Rc<Lesson>> {
     lessons.get(slug).cloned().or_else(|| from_a_file(slug))
 }
 
-/// The lessons of a language.
+/// Fetches and unpacks the lessons of a language.
 pub(crate) async fn load(
     language: Language,
     unpack: fn(&str) -> Result<Catalog, PackError>,
@@ -136,15 +135,15 @@ pub(crate) async fn load(
     unpack(&packed).map(Rc::new).map_err(|_| ())
 }
 
-/// The lesson and page requested by the URL: `?lesson=terms&page=3`.
+/// Returns the lesson and page in the URL, such as `?lesson=terms&page=3`.
 fn lesson_in_address() -> Option<LessonRequest> {
     Some((query_param("lesson")?, query_param("page").map_or(Ok(0), Err)))
 }
 
-/// Opens a lesson from a file, which is kept through a reload.
+/// Saves a lesson from a file so that it survives a reload, and returns the action that opens it.
 pub fn opened_from_a_file(lesson: Lesson) -> Action {
     if let Some(storage) = session_storage() {
-        // If there is no room, the lesson doesn't come back after a reload; nothing else is lost.
+        // If storage is full, the lesson is lost on reload.
         let _ = storage.set_item(PACKED, &lesson::pack([&lesson]));
     }
     Action::Lesson(LessonAction::Open(lesson.into(), 0))
@@ -155,7 +154,7 @@ fn from_a_file(slug: &str) -> Option<Rc<Lesson>> {
     lesson::unpack(&packed).ok()?.into_iter().next().map(Rc::new)
 }
 
-/// The lesson from a file, packed.
+/// Returns the packed lesson from a file.
 pub(crate) fn packed_file() -> Option<String> {
     session_storage()?.get_item(PACKED).ok()?
 }

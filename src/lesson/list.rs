@@ -1,4 +1,4 @@
-//! All lessons, and all questions that they answer.
+//! The list of lessons and of the questions that they answer.
 
 use std::rc::Rc;
 
@@ -10,31 +10,31 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::Library;
+use super::completed::is_done;
+use super::course::open_course;
 use super::minutes::sum;
 use super::planning::{PlanForm, Planning};
-use super::read_lessons::is_done;
-use crate::presenter::PresenterButton;
-use crate::shell::files;
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
+use crate::ui::presenter::PresenterButton;
 use crate::ui::shared::{Shared, use_shared};
 
 /// Properties of [`LessonList`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonListProps {
-    /// The lesson that is read, or laid aside.
+    /// The current lesson, even if it is closed.
     pub read: Option<Rc<Reading>>,
 }
 
-/// The lessons by chapter, with what comes next at the top, and what learners ask; or all that has the words
-/// that somebody looks for, the best place first.
+/// Renders the lessons by chapter and the common questions or, during a search, the matches with
+/// the best one first.
 #[component]
 pub fn LessonList(props: &LessonListProps) -> Html {
     let shared = use_shared();
     let library = use_context::<Library>().unwrap_or_default();
     let planning = use_context::<Planning>();
-    let sought = use_state_eq(String::new);
+    let query = use_state_eq(String::new);
     let node = use_focus(library.catalog.is_some());
     let texts = shared.texts.clone();
     let index = use_memo((library.catalog.clone(), texts), |(catalog, texts)| {
@@ -49,16 +49,16 @@ pub fn LessonList(props: &LessonListProps) -> Html {
             </section>
         };
     };
-    let is_searching = !sought.trim().is_empty();
-    let found = if is_searching { index.lessons(&sought) } else { Vec::new() };
-    let answers: Vec<_> = index.answers(&sought).cloned().collect();
+    let is_searching = !query.trim().is_empty();
+    let found = if is_searching { index.lessons(&query) } else { Vec::new() };
+    let answers: Vec<_> = index.answers(&query).cloned().collect();
     let is_unknown = is_searching && found.is_empty() && answers.is_empty();
     let open_best = opening_best(&shared, index);
     html! {
         <section class="lessons" aria-labelledby="lessons-title">
             <div class="panel-top">
                 <h2 id="lessons-title">{ shared.text(key!("lessons-title")) }</h2>
-                <SearchField {sought} {open_best} />
+                <SearchField {query} {open_best} />
                 <Button name={shared.text(key!("exam-button"))} key_name="O"
                     onclick={shared.acting(UiAction::TogglePanel(Panel::Exam))} />
                 { course_button(&shared) }
@@ -86,7 +86,7 @@ pub fn LessonList(props: &LessonListProps) -> Html {
                     if !answers.is_empty() {
                         <h3>{ shared.text(key!("lessons-questions")) }</h3>
                         <ul class="questions">{ for answers.into_iter().map(|answer| html! {
-                            <Asked {answer} />
+                            <QuestionLink {answer} />
                         }) }</ul>
                     }
                 </div>
@@ -98,32 +98,32 @@ pub fn LessonList(props: &LessonListProps) -> Html {
     }
 }
 
-/// Opens the best place for the words that it gets.
+/// Returns a callback that opens the best match for a query.
 fn opening_best(shared: &Shared, index: Rc<LessonIndex>) -> Callback<String> {
     let shared = shared.clone();
-    Callback::from(move |sought: String| {
-        if let Some((lesson, page)) = best(&index, &sought) {
+    Callback::from(move |query: String| {
+        if let Some((lesson, page)) = best(&index, &query) {
             shared.act(LessonAction::Open(lesson, page));
             shared.act(UiAction::Close);
         }
     })
 }
 
-/// The best place for these words, a lesson and its page.
-fn best(index: &LessonIndex, sought: &str) -> Option<(Rc<Lesson>, usize)> {
-    let found = || index.lessons(sought).first().map(|it| (it.lesson.clone(), it.page));
-    let asked = || index.answers(sought).next().map(|it| (it.lesson.clone(), it.question.page));
-    (!sought.trim().is_empty()).then(|| found().or_else(asked))?
+/// Returns the lesson and page that best match a query.
+fn best(index: &LessonIndex, query: &str) -> Option<(Rc<Lesson>, usize)> {
+    let found = || index.lessons(query).first().map(|it| (it.lesson.clone(), it.page));
+    let asked = || index.answers(query).next().map(|it| (it.lesson.clone(), it.question.page));
+    (!query.trim().is_empty()).then(|| found().or_else(asked))?
 }
 
-/// Opens the debugging course.
+/// Renders the button that opens the debugging course.
 fn course_button(shared: &Shared) -> Html {
     let opener = shared.clone();
-    let onclick = move |_| files::open_course(&opener, String::new());
+    let onclick = move |_| open_course(&opener, String::new());
     html! { <Button name={shared.text(key!("trace-exercises"))} {onclick} /> }
 }
 
-/// Does something with a lesson, and closes the list.
+/// Returns a callback that dispatches a lesson action and closes the list.
 fn reading<E: 'static>(shared: &Shared, action: LessonAction) -> Callback<E> {
     let shared = shared.clone();
     Callback::from(move |_| {
@@ -134,33 +134,33 @@ fn reading<E: 'static>(shared: &Shared, action: LessonAction) -> Callback<E> {
 
 #[derive(Clone, PartialEq, Properties)]
 struct SearchFieldProps {
-    sought: UseStateHandle<String>,
-    /// Opens the best place for what is looked for.
+    query: UseStateHandle<String>,
+    /// The callback that opens the best match for a query.
     open_best: Callback<String>,
 }
 
-/// Takes what somebody looks for; Enter opens the best place.
+/// Renders the search field. Enter opens the best match.
 #[component]
 fn SearchField(props: &SearchFieldProps) -> Html {
     let shared = use_shared();
     let oninput = {
-        let sought = props.sought.setter();
+        let query = props.query.setter();
         Callback::from(move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            sought.set(field.value());
+            query.set(field.value());
         })
     };
     let open_best = props.open_best.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        // While a Chinese word is being put together Enter belongs to that.
+        // During IME composition, Enter belongs to the input method.
         if event.key() == "Enter" && !event.is_composing() {
-            // A quick hand is here before what it typed is drawn.
+            // Read the field itself, because a fast typist can be ahead of the last render.
             let field: HtmlInputElement = event.target_unchecked_into();
             open_best.emit(field.value());
         }
     });
     html! {
-        <input class="lessons-field" type="search" value={(*props.sought).clone()} {oninput} {onkeydown}
+        <input class="lessons-field" type="search" value={(*props.query).clone()} {oninput} {onkeydown}
             aria-label={shared.text(key!("lessons-search"))}
             placeholder={shared.text(key!("lessons-search"))} />
     }
@@ -172,7 +172,7 @@ struct NextLessonProps {
     read: Option<Rc<Reading>>,
 }
 
-/// Where to begin, or to go on: with the lesson that is being read, or behind the one that was read last.
+/// Renders the button that resumes the current lesson or opens the next unread one.
 #[component]
 fn NextLesson(props: &NextLessonProps) -> Html {
     let shared = use_shared();
@@ -201,7 +201,7 @@ struct FoundLessonsProps {
     read: Option<Rc<Reading>>,
 }
 
-/// The lessons that have what somebody looks for.
+/// Renders the lessons that match the query.
 #[component]
 fn FoundLessons(props: &FoundLessonsProps) -> Html {
     let shared = use_shared();
@@ -218,23 +218,23 @@ fn FoundLessons(props: &FoundLessonsProps) -> Html {
     }
 }
 
-/// Something that takes the focus as soon as it is there, so that the keys which turn pages turn it; but from
-/// nobody who has begun to write.
+/// Focuses an element once it appears, so that Page Up and Page Down scroll it. A text field keeps
+/// the focus.
 #[hook]
-fn use_focus(is_there: bool) -> NodeRef {
+fn use_focus(is_rendered: bool) -> NodeRef {
     let node = use_node_ref();
     let focused = node.clone();
-    use_effect_with(is_there, move |_| {
+    use_effect_with(is_rendered, move |_| {
         let is_writing = browser::focused().is_some_and(|it| it.has_type::<HtmlInputElement>());
         if let Some(element) = focused.cast::<HtmlElement>().filter(|_| !is_writing) {
-            // What can't take the focus just doesn't get it.
+            // A failure to take the focus is harmless.
             let _ = element.focus();
         }
     });
     node
 }
 
-/// Neighbors under the same heading.
+/// Groups consecutive lessons by chapter.
 fn by_chapter(lessons: &[Rc<Lesson>]) -> Vec<&[Rc<Lesson>]> {
     lessons.chunk_by(|a, b| a.chapter == b.chapter).collect()
 }
@@ -270,12 +270,12 @@ fn Chapter(props: &ChapterProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct EntryProps {
     lesson: Rc<Lesson>,
-    /// The page at which it is opened, from 0.
+    /// The zero-based page to open.
     page: usize,
     read: Option<Rc<Reading>>,
 }
 
-/// A lesson, whether it was read to its end, and the way to it: where it is being read it goes on.
+/// Renders a lesson's entry, which opens the lesson or resumes it if it is the current one.
 #[component]
 fn Entry(props: &EntryProps) -> Html {
     let shared = use_shared();
@@ -309,7 +309,7 @@ struct PlanTickProps {
     planning: Planning,
 }
 
-/// Whether the lesson is in the plan.
+/// Renders the checkbox that adds a lesson to the plan.
 #[component]
 fn PlanTick(props: &PlanTickProps) -> Html {
     let shared = use_shared();
@@ -332,13 +332,13 @@ fn PlanTick(props: &PlanTickProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct AskedProps {
+struct QuestionLinkProps {
     answer: AnswerPlace,
 }
 
-/// A question, and the way to its answer.
+/// Renders a question that links to its answer.
 #[component]
-fn Asked(props: &AskedProps) -> Html {
+fn QuestionLink(props: &QuestionLinkProps) -> Html {
     let shared = use_shared();
     let AnswerPlace { question, lesson } = props.answer.clone();
     let onclick = reading(&shared, LessonAction::Open(lesson.clone(), question.page));

@@ -1,17 +1,17 @@
-//! How long lessons take, in words.
+//! Labels for the duration of lessons.
 
 use std::rc::Rc;
 
 use lesson::{Lesson, PlanProgress};
 use text::{Texts, key};
 
-/// How many lessons there are, and how long they take.
+/// Describes the number of lessons and their total duration.
 pub(crate) fn sum(texts: &Texts, lessons: &[Rc<Lesson>]) -> String {
     let minutes = lesson::minutes(lessons);
     texts.with(key!("lessons-sum"), &[("count", lessons.len().into()), ("minutes", minutes.into())])
 }
 
-/// Which lesson of the plan is read, and how long the rest takes.
+/// Describes the position in the plan and the remaining time.
 pub(crate) fn progress_words(texts: &Texts, progress: PlanProgress) -> String {
     let PlanProgress { lesson, count, minutes_left } = progress;
     let args =

@@ -1,19 +1,20 @@
-//! The page of a lesson, beside the stage: its text, what the reader is asked to do, and the way on.
+//! The lesson panel next to the stage: the page's text, the user's task and the navigation.
 
+mod completed;
+pub(crate) mod course;
 pub mod library;
 mod list;
+pub mod markdown;
 pub(crate) mod minutes;
+mod navigation;
 mod plan_sheet;
 pub mod planning;
 pub mod points;
 mod question;
-mod read_lessons;
 pub mod reader;
 mod roles;
 mod story;
-pub(crate) mod visits;
-mod way;
-pub mod words;
+pub(crate) mod url;
 
 use std::rc::Rc;
 
@@ -28,59 +29,70 @@ use yew::prelude::*;
 pub use self::library::Library;
 pub use self::list::{LessonList, LessonListProps};
 use self::minutes::progress_words;
+use self::navigation::Navigation;
+pub(crate) use self::navigation::forward_name;
 pub(crate) use self::plan_sheet::plan_sheet;
 pub use self::planning::Planning;
 use self::points::Points;
 use self::question::page_question;
 pub(crate) use self::roles::role_strip;
 pub(crate) use self::story::StoryOffer;
-use self::story::Telling;
-use self::way::Way;
-pub(crate) use self::way::forward_name;
-use crate::presenter::{PresenterButton, PresenterState};
-use crate::room::RoomGoal;
+use self::story::StoryTimer;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
+use crate::ui::presenter::{PresenterButton, PresenterState};
 use crate::ui::shared::use_shared;
 
-/// How long the reader is left alone before there is a hint, in milliseconds.
-const PATIENCE_MS: u32 = 12_000;
+/// The delay before a hint appears, in milliseconds.
+const HINT_DELAY_MS: u32 = 12_000;
 
-/// Properties of [`Lesson`]: the current page and the reader's progress.
-#[derive(Clone, PartialEq, Properties)]
-pub struct LessonProps {
-    /// The lesson, and how far it has been read.
-    pub reading: Rc<Reading>,
-    /// The next step forward, if any.
-    pub forward: Option<Forward>,
-    /// Whether something leads back.
-    pub has_backward: bool,
-    /// Whether a room reads it, which talks about an answer before it is shown.
-    pub is_for_a_room: bool,
-    /// How far the plan has come that it belongs to.
-    pub progress: Option<PlanProgress>,
-    /// Whether it goes on by itself, if it is a story.
-    pub telling: Option<bool>,
-    /// In how many milliseconds it does.
-    pub goes_on_in: Option<u32>,
-    /// The reader's acts so far toward the page's task, counted.
-    pub done: ActCounts,
+/// The places in a lesson's page where a room shows the results of its poll.
+#[derive(Clone, PartialEq, Default)]
+pub struct PollSlots {
+    /// The content below a question's choices.
+    pub answers: Html,
+    /// The content below a goal.
+    pub goal: Html,
 }
 
-/// The lesson that is read in this state; nothing where none is.
-pub fn lesson_page(session: &AppState) -> Html {
-    let reading = session.choices().lesson.as_ref().filter(|reading| !reading.is_shut());
+/// Properties of [`Lesson`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct LessonProps {
+    /// The lesson and the progress through it.
+    pub reading: Rc<Reading>,
+    /// The effect of the forward button.
+    pub forward: Option<Forward>,
+    /// Whether the back button is enabled.
+    pub has_backward: bool,
+    /// Whether an audience discusses each answer before it is revealed.
+    pub has_audience: bool,
+    /// The progress through the plan, if the lesson is part of it.
+    pub progress: Option<PlanProgress>,
+    /// Whether the story advances by itself, or `None` if this is not a story.
+    pub autoplays: Option<bool>,
+    /// The delay before the story advances, in milliseconds.
+    pub delay_ms: Option<u32>,
+    /// The commands used so far for the page's goal.
+    pub done: ActCounts,
+    /// The results of a room's poll.
+    #[prop_or_default]
+    pub poll: PollSlots,
+}
+
+/// Renders the open lesson, if there is one. `poll` supplies a room's results.
+pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
+    let reading = state.lessons().shared_reading().filter(|reading| !reading.is_closed());
     reading.map_or_else(Html::default, |reading| {
         html! {
-            <Lesson reading={reading.clone()} forward={session.forward()}
-                has_backward={session.has_backward()} is_for_a_room={session.is_for_a_room()} progress={session.plan_progress()}
-                telling={session.telling()} goes_on_in={session.story_goes_on_in()}
-                done={session.done_for_task()} />
+            <Lesson reading={reading.clone()} forward={state.forward()}
+                has_backward={state.has_backward()} has_audience={state.lessons().has_audience()} progress={state.lessons().plan_progress()}
+                autoplays={state.lessons().story_autoplays()} delay_ms={state.story_delay_ms()}
+                done={reading.commands_used(state.timeline())} {poll} />
         }
     })
 }
 
-/// The page of a lesson that is read.
+/// Renders the current page of a lesson.
 #[component]
 pub fn Lesson(props: &LessonProps) -> Html {
     let shared = use_shared();
@@ -88,21 +100,23 @@ pub fn Lesson(props: &LessonProps) -> Html {
         reading,
         forward,
         has_backward,
-        is_for_a_room,
+        has_audience,
         progress,
-        telling,
-        goes_on_in,
+        autoplays,
+        delay_ms,
         done,
+        poll,
     } = props.clone();
-    let aside = aside(forward.as_ref(), reading.goal().is_some());
+    let detour_hint = detour_hint(forward.as_ref(), reading.goal().is_some());
     let lesson = reading.lesson();
     let page = &lesson.pages[reading.page()];
-    // What is asked for counts whenever it is done.
-    let asks = forward != Some(Forward::TakeBack) && !reading.is_showing();
-    let asked = reading.asked().filter(|_| asks && forward != Some(Forward::Reveal)).cloned();
+    // The task stays visible off the path, because it counts whenever it is done.
+    let asks = forward != Some(Forward::Undo) && !reading.is_replaying();
+    let asked =
+        reading.requested_action().filter(|_| asks && forward != Some(Forward::Reveal)).cloned();
     let block = |block: &Block| match block {
-        Block::Choices(_) => page_question(&reading, is_for_a_room),
-        block => words::blocks(std::slice::from_ref(block)),
+        Block::Choices(_) => page_question(&reading, has_audience, poll.answers.clone()),
+        block => markdown::blocks(std::slice::from_ref(block)),
     };
     let place = [("page", (reading.page() + 1).into()), ("count", lesson.pages.len().into())];
     let is_last = reading.page() + 1 == lesson.pages.len();
@@ -112,8 +126,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 <h2 id="lesson-title">{ &lesson.title }</h2>
                 <span class="lesson-place">{ shared.texts.with(key!("lesson-place"), &place) }</span>
                 <PresenterButton compact=true />
-                <Button sign={Icon::Cross} compact={telling.is_none()}
-                    name={shared.text(match telling {
+                <Button sign={Icon::Cross} compact={autoplays.is_none()}
+                    name={shared.text(match autoplays {
                         None => key!("lesson-leave"),
                         Some(_) if is_last => key!("story-free"),
                         Some(_) => key!("story-skip"),
@@ -128,61 +142,60 @@ pub fn Lesson(props: &LessonProps) -> Html {
             }
             <div class="lesson-text" aria-live="polite">
                 { for page.body.iter().map(block) }
-                if !(is_for_a_room && reading.has_open_question()) {
+                if !(has_audience && reading.has_open_question()) {
                     <Notes notes={page.notes.clone()} />
                 }
             </div>
-            { said_of_page(&shared.texts, &reading, aside) }
+            { status_line(&shared.texts, &reading, detour_hint) }
             if let Some(limits) = reading.limits() {
                 <p class="lesson-limits" role="status">
                     { explain::task::limits(&shared.texts, limits, &done) }
                 </p>
             }
-            if page.goal().is_some() { <RoomGoal /> }
+            if page.goal().is_some() { { poll.goal.clone() } }
             <Task key={task_key(&reading)} {asked} />
             <Points targets={page.targets()} />
-            if telling.is_some() {
-                <Telling {goes_on_in} step={task_key(&reading)} spoken_of={spoken_of(&reading)} />
+            if autoplays.is_some() {
+                <StoryTimer {delay_ms} step={task_key(&reading)} introduced={introduced(&reading)} />
             }
-            <Way {forward} {has_backward} steps={reading.steps()} {telling} />
+            <Navigation {forward} {has_backward} steps={reading.steps()} {autoplays} />
         </section>
     }
 }
 
-/// The hint for a table that is not as the lesson left it.
-fn aside(forward: Option<&Forward>, is_trying: bool) -> Option<Key> {
+/// Returns the hint for a run that has left the lesson's path.
+fn detour_hint(forward: Option<&Forward>, is_trying: bool) -> Option<Key> {
     match forward? {
         Forward::Return if is_trying => Some(key!("lesson-trying")),
-        Forward::TakeBack => Some(key!("lesson-unfit")),
+        Forward::Undo => Some(key!("lesson-unfit")),
         Forward::Return => Some(key!("lesson-away")),
         _ => None,
     }
 }
 
-/// The status line beside the text. It stays in the DOM while empty, so that screen readers
-/// announce a new status.
-fn said_of_page(texts: &Texts, reading: &Reading, aside: Option<Key>) -> Html {
+/// Renders the status line. It stays in the DOM while empty, so that screen readers announce
+/// changes.
+fn status_line(texts: &Texts, reading: &Reading, detour_hint: Option<Key>) -> Html {
     let is_trying = reading.goal().is_some();
-    let class = match aside {
-        // The sheets need as much room as for any other task.
+    let class = match detour_hint {
+        // Use the task's style, so that the server cards get the same space as with any other task.
         _ if is_trying => "lesson-task",
         Some(_) => "lesson-away",
         None => "lesson-cleared",
     };
     let help =
-        if aside.is_some() { key!("lesson-trying-again") } else { key!("lesson-goal-shown") };
+        if detour_hint.is_some() { key!("lesson-trying-again") } else { key!("lesson-goal-shown") };
     html! {
         <p {class} role="status">
-            { aside.map(|key| texts.get(key)).or_else(|| status(texts, reading)) }
+            { detour_hint.map(|key| texts.get(key)).or_else(|| status(texts, reading)) }
             if is_trying { <span class="lesson-help">{ " " }{ texts.get(help) }</span> }
         </p>
     }
 }
 
-/// The page's status text: that the table was cleared, that a question is repeated, or, at the end,
-/// how many were answered right at the first try.
+/// Returns the page's status: dropped messages, a repeated question, the goal, or the final score.
 fn status(texts: &Texts, reading: &Reading) -> Option<String> {
-    if reading.has_cleared_the_table() && !reading.is_showing() {
+    if reading.has_dropped_all_messages() && !reading.is_replaying() {
         return Some(texts.get(key!("lesson-cleared")));
     }
     if reading.is_repeated() && reading.has_open_question() {
@@ -198,7 +211,7 @@ fn status(texts: &Texts, reading: &Reading) -> Option<String> {
     }
     let (right, count) = reading.first_tries();
     let tries = [("right", right.into()), ("count", count.into())];
-    let shows_score = count > 0 && reading.is_over() && !reading.is_showing();
+    let shows_score = count > 0 && reading.is_over() && !reading.is_replaying();
     shows_score.then(|| texts.with(key!("lesson-first-tries"), &tries))
 }
 
@@ -207,8 +220,7 @@ struct NotesProps {
     notes: Vec<Block>,
 }
 
-/// The speaker notes, for those who read without a speaker; who has one sees nothing of them until they
-/// are revealed.
+/// Renders the speaker notes. With a presenter they stay hidden until the presenter reveals them.
 #[component]
 fn Notes(props: &NotesProps) -> Html {
     let shared = use_shared();
@@ -229,17 +241,17 @@ fn Notes(props: &NotesProps) -> Html {
     html! {
         <details class="lesson-notes" open={is_revealed} ref={node}>
             <summary>{ shared.text(key!("lesson-notes")) }</summary>
-            { words::blocks(&props.notes) }
+            { markdown::blocks(&props.notes) }
         </details>
     }
 }
 
-/// All targets that the lesson has pointed at, up to and including its current page.
-fn spoken_of(reading: &Reading) -> Vec<Target> {
+/// Returns all targets that the lesson has pointed at, up to and including the current page.
+fn introduced(reading: &Reading) -> Vec<Target> {
     reading.lesson().pages[..=reading.page()].iter().flat_map(Page::targets).collect()
 }
 
-/// Another task is another element: its hint waits anew.
+/// Returns a key that changes with each task, which restarts the hint's timer.
 fn task_key(reading: &Reading) -> String {
     format!("{} {} {}", reading.lesson().slug, reading.page(), reading.steps().0)
 }
@@ -249,7 +261,7 @@ struct TaskProps {
     asked: Option<Instruction>,
 }
 
-/// The reader's task and, after a while, a hint on how to do it.
+/// Renders the user's task and, after a delay, a hint.
 #[component]
 fn Task(props: &TaskProps) -> Html {
     let shared = use_shared();
@@ -258,7 +270,7 @@ fn Task(props: &TaskProps) -> Html {
         let setter = hinting.setter();
         use_effect_with(props.asked.is_some(), move |&is_asked| {
             setter.set(false);
-            let timer = is_asked.then(|| Timeout::new(PATIENCE_MS, move || setter.set(true)));
+            let timer = is_asked.then(|| Timeout::new(HINT_DELAY_MS, move || setter.set(true)));
             move || drop(timer)
         });
     }

@@ -1,5 +1,4 @@
-//! The sheet of the plan that is followed: what a workshop begins with, ends with, and can look at in
-//! between.
+//! The overview of the active plan, which opens and closes a workshop.
 
 use std::rc::Rc;
 
@@ -9,32 +8,32 @@ use text::key;
 use yew::prelude::*;
 
 use super::minutes::{progress_words, sum};
+use super::navigation::ForwardButton;
 use super::planning::{Planning, left_out_words};
-use super::way::ForwardButton;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
-/// Properties of [`PlanSheet`]: the plan's lessons and progress.
+/// Properties of [`PlanSheet`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PlanSheetProps {
     /// The lessons and their order.
     pub curriculum: Rc<Curriculum>,
-    /// How far the plan has come.
+    /// The progress through the plan.
     pub progress: Option<PlanProgress>,
-    /// The next step forward, if any.
+    /// The effect of the forward button.
     pub forward: Option<Forward>,
 }
 
-/// The plan that is followed on a page in this state.
-pub fn plan_sheet(session: &AppState) -> Html {
+/// Renders the plan's overview for this state.
+pub fn plan_sheet(state: &AppState) -> Html {
     html! {
-        <PlanSheet curriculum={session.curriculum().clone()} progress={session.plan_progress()}
-            forward={session.forward()} />
+        <PlanSheet curriculum={state.lessons().curriculum().clone()} progress={state.lessons().plan_progress()}
+            forward={state.forward()} />
     }
 }
 
-/// The lessons of the plan as links, what has been done of them, and the way on.
+/// Renders the plan's lessons as links, with the progress and the forward button.
 #[component]
 pub fn PlanSheet(props: &PlanSheetProps) -> Html {
     let shared = use_shared();

@@ -1,5 +1,5 @@
-//! The lesson plan of the page: what this browser keeps, or what the address asks for. The latter is
-//! followed: it says which lesson comes after which.
+//! The lesson plan, which comes from the URL or from browser storage. A plan in the URL is active
+//! and determines the order of the lessons.
 
 use std::rc::Rc;
 
@@ -12,61 +12,57 @@ use super::Library;
 use super::minutes::sum;
 use crate::ui::browser;
 use crate::ui::button::Button;
-use crate::ui::copying::copy;
+use crate::ui::copy_link::copy;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
 /// The query parameter that holds the plan.
 const PARAM: &str = "plan";
 
-/// Under which name the plan is kept.
-const KEPT: &str = "raft-workshop-plan";
+/// The storage key of the plan.
+const STORAGE_KEY: &str = "raft-workshop-plan";
 
-/// How much of a name that no lesson has is told, in letters.
+/// The maximum number of characters of an unknown lesson id that a message quotes.
 const MAX_NAME_LETTERS: usize = 40;
 
-/// The plan, and the way to change it.
+/// The context that gives access to the plan.
 #[derive(Clone, PartialEq, Default)]
 pub struct Planning {
-    /// The plan, once the lessons are there.
+    /// The plan, which is empty until the lessons have loaded.
     pub plan: Rc<Plan>,
     /// The requested lessons that were left out of the plan.
     pub left_out: Rc<LeftOut>,
-    /// Whether it is followed.
+    /// Whether the plan is active.
     pub is_followed: bool,
-    /// Takes another plan.
+    /// The callback that replaces the plan.
     pub change: Callback<Plan>,
-    /// Follows the plan, or leaves it.
+    /// The callback that activates or deactivates the plan.
     pub follow: Callback<bool>,
 }
 
-/// The plan of the page. One in the address is what the page opens with, unless a lesson is read.
+/// Returns the plan. If the URL has one and no lesson is in progress, opens its overview.
 #[hook]
-pub fn use_plan(
-    shared: &Shared,
-    session: &AppState,
-    library: &Library,
-    embedded: bool,
-) -> Planning {
+pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: bool) -> Planning {
     let text = use_state_eq(|| Rc::<str>::from(""));
     let is_followed = use_state_eq(|| false);
     {
         let (text, is_followed, shared) = (text.setter(), is_followed.setter(), shared.clone());
-        let is_reading = session.reading().is_some() || session.lesson_to_take_up().is_some();
+        let is_reading =
+            state.lessons().reading().is_some() || state.lessons().lesson_to_resume().is_some();
         use_effect_with((), move |()| {
             let linked = browser::query_param(PARAM).filter(|_| !embedded);
             if linked.is_some() && !is_reading && browser::query_param("lesson").is_none() {
                 shared.act(UiAction::TogglePanel(Panel::Plan));
             }
             is_followed.set(linked.is_some());
-            text.set(linked.or_else(kept).unwrap_or_default().into());
+            text.set(linked.or_else(saved_plan).unwrap_or_default().into());
         });
     }
     let change = {
         let (text, followed) = (text.setter(), is_followed.setter());
         use_callback(*is_followed, move |plan: Plan, is_followed| {
             let is_followed = *is_followed && !plan.is_empty();
-            keep(&plan.to_text());
+            save_plan(&plan.to_text());
             browser::set_query_param(PARAM, is_followed.then(|| plan.to_text()));
             text.set(plan.to_text().into());
             followed.set(is_followed);
@@ -98,15 +94,15 @@ pub fn use_plan(
     Planning { plan, left_out, is_followed: *is_followed, change, follow }
 }
 
-fn kept() -> Option<String> {
-    browser::local_storage()?.get_item(KEPT).ok()?
+fn saved_plan() -> Option<String> {
+    browser::local_storage()?.get_item(STORAGE_KEY).ok()?
 }
 
-/// Keeps the plan for the next visit.
-fn keep(text: &str) {
+/// Saves the plan for the next visit.
+fn save_plan(text: &str) {
     if let Some(storage) = browser::local_storage() {
-        // Without room the plan holds for this visit.
-        let _ = storage.set_item(KEPT, text);
+        // If storage is full, the plan lasts for this visit only.
+        let _ = storage.set_item(STORAGE_KEY, text);
     }
 }
 
@@ -116,11 +112,11 @@ pub(super) struct PlanFormProps {
     pub(super) planning: Planning,
 }
 
-/// The plan: its lessons in their order, how long they take, and its link.
+/// Renders the plan editor: the lessons in order, their duration and the link.
 #[component]
 pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
     let shared = use_shared();
-    let said = use_state_eq(|| None::<Key>);
+    let status = use_state_eq(|| None::<Key>);
     let Planning { plan, left_out, change, follow, .. } = &props.planning;
     let reading = |lesson: &Rc<Lesson>| {
         let (shared, follow, lesson) = (shared.clone(), follow.clone(), lesson.clone());
@@ -162,7 +158,7 @@ pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
                         <Button class="main" name={shared.text(key!("plan-start"))}
                             onclick={reading(first)} />
                     }
-                    <Button name={shared.text(key!("plan-copy"))} onclick={copying(&said, plan)} />
+                    <Button name={shared.text(key!("plan-copy"))} onclick={copy_link(&status, plan)} />
                     <Button name={shared.text(key!("plan-clear"))}
                         onclick={change.reform(|_: MouseEvent| Plan::default())} />
                 }
@@ -171,14 +167,15 @@ pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
                 <p>{ shared.text(key!("plan-help")) }</p>
             }
             <p role="status">
-                { left_out_words(&shared.texts, left_out) }{ said.map(|key| shared.text(key)) }
+                { left_out_words(&shared.texts, left_out) }{ status.map(|key| shared.text(key)) }
             </p>
             <ol>{ for props.lessons.iter().enumerate().map(entry) }</ol>
         </section>
     }
 }
 
-/// Explains which lessons of a link were left out of the plan: unknown ones, or too many.
+/// Explains why lessons in a link were left out of the plan: they are unknown, or there are too
+/// many.
 pub(super) fn left_out_words(texts: &Texts, left_out: &LeftOut) -> String {
     let mut sentences = Vec::new();
     if !left_out.unknown.is_empty() {
@@ -193,11 +190,11 @@ pub(super) fn left_out_words(texts: &Texts, left_out: &LeftOut) -> String {
     sentences.join(" ")
 }
 
-/// Copies the link of the plan, and says so.
-fn copying(said: &UseStateHandle<Option<Key>>, plan: &Plan) -> Callback<MouseEvent> {
-    let (said, plan) = (said.setter(), plan.to_text());
+/// Returns a callback that copies the plan's link and reports the result.
+fn copy_link(status: &UseStateHandle<Option<Key>>, plan: &Plan) -> Callback<MouseEvent> {
+    let (status, plan) = (status.setter(), plan.to_text());
     Callback::from(move |_| {
         let link = format!("{}?plan={plan}", browser::address());
-        copy(said.clone(), link, key!("plan-not-copied"));
+        copy(status.clone(), link, key!("plan-not-copied"));
     })
 }

@@ -1,10 +1,7 @@
 //! Highlights the parts of the page that the text points at.
 
 use lesson::{Control, Landmark, SheetPart, Target};
-use text::{Key, Texts, key};
 use yew::prelude::*;
-
-use crate::ui::shared::use_shared;
 
 /// Properties of [`Points`].
 #[derive(Clone, PartialEq, Properties)]
@@ -13,20 +10,19 @@ pub struct PointsProps {
     pub targets: Vec<Target>,
 }
 
-/// A style that makes these things stand out, wherever on the page they are drawn.
+/// Renders a stylesheet that highlights the targets wherever they are on the page.
 #[component]
 pub fn Points(props: &PointsProps) -> Html {
-    let shared = use_shared();
-    // Without a target the element is empty, and stays: others are placed by it.
+    // Keep the empty element, because the CSS positions its siblings relative to it.
     if props.targets.is_empty() {
         return html! { <style></style> };
     }
-    let selectors: Vec<_> =
-        props.targets.iter().map(|target| selector(&shared.texts, target)).collect();
+    let selectors: Vec<_> = props.targets.iter().map(selector).collect();
     let rule = "outline: 0.22rem solid var(--point); outline-offset: var(--point-room); \
                 border-radius: 0.3rem; animation: point 1.6s ease-in-out 3; opacity: 1; z-index: 1;";
-    // A sheet shows its buttons where a pointer is, and where the text points at one; they lie over its caption.
-    let buttons = selectors.iter().filter_map(|selector| selector.rsplit_once(" [aria-label="));
+    // A server card hides its buttons until it is hovered. Show them, in place of the caption, when
+    // one is a target.
+    let buttons = selectors.iter().filter_map(|selector| selector.rsplit_once(" [data-action="));
     let shown: String = buttons
         .map(|(bar, _)| {
             let caption = bar.replace("-actions", "-caption");
@@ -39,24 +35,24 @@ pub fn Points(props: &PointsProps) -> Html {
     html! { <style>{ format!("{} {{ {rule} }}{shown}", selectors.join(", ")) }</style> }
 }
 
-/// Where something is drawn, as a CSS selector.
+/// Returns the CSS selector for a target.
 #[must_use]
-pub fn selector(texts: &Texts, target: &Target) -> String {
+pub fn selector(target: &Target) -> String {
     match target {
         Target::Server(server, None) => format!("[data-server=\"{server}\"]"),
         Target::Server(server, Some(part)) => {
-            format!("[data-server=\"{server}\"] {}", part_of_sheet(texts, *part))
+            format!("[data-server=\"{server}\"] {}", part_of_card(target, *part))
         }
         Target::Leader => "[data-role=\"leader\"][data-alive=\"up\"]".to_owned(),
         Target::Notes(from, to, kind) => {
             let kind = kind.map(|kind| format!("[data-kind=\"{}\"]", kind.name()));
             format!("[data-from=\"{from}\"][data-to=\"{to}\"]{}", kind.unwrap_or_default())
         }
-        // What is in the menu is behind the button that opens it.
+        // These buttons are inside the menu, so highlight the menu's button too.
         Target::Button(
-            control @ (Control::Members | Control::Rules | Control::Settings | Control::Futures),
-        ) => format!("{}, .header-buttons > [popovertarget]", with_key(key_of(*control))),
-        Target::Button(control) => with_key(key_of(*control)),
+            Control::Members | Control::Rules | Control::Settings | Control::Futures,
+        ) => format!("{}, .header-buttons > [popovertarget]", control_button(target)),
+        Target::Button(_) => control_button(target),
         Target::Lamp(property) => format!("[data-property=\"{}\"]", property.name()),
         Target::Place(place) => match place {
             Landmark::Tape => ".tape".to_owned(),
@@ -64,15 +60,14 @@ pub fn selector(texts: &Texts, target: &Target) -> String {
             Landmark::Lamps => ".lamps".to_owned(),
             Landmark::Clients => "[data-client]".to_owned(),
             Landmark::Notes => "[data-note]".to_owned(),
-            Landmark::Diagram => format!("{}, .views > .button", with_key("D")),
-            Landmark::Logs => format!("{}, .views > .button", with_key("L")),
+            Landmark::Diagram => format!("{}, .views > .button", button("diagram")),
+            Landmark::Logs => format!("{}, .views > .button", button("logs")),
             Landmark::Roles => ".role-strip".to_owned(),
         },
     }
 }
 
-fn part_of_sheet(texts: &Texts, part: SheetPart) -> String {
-    let button = |key: Key| format!(".sheet-actions [aria-label={:?}]", texts.get(key));
+fn part_of_card(target: &Target, part: SheetPart) -> String {
     match part {
         SheetPart::Role => ".sheet-role".to_owned(),
         SheetPart::Term => ".sheet-term".to_owned(),
@@ -81,40 +76,22 @@ fn part_of_sheet(texts: &Texts, part: SheetPart) -> String {
         SheetPart::Entry(index) => format!(".cell[title^=\"{index}:\"]"),
         SheetPart::Head => ".sheet-head".to_owned(),
         SheetPart::Timer => ".ring".to_owned(),
-        SheetPart::Crash => button(key!("server-crash")),
-        SheetPart::Restart => button(key!("server-restart")),
-        SheetPart::Pause => button(key!("server-pause")),
-        SheetPart::Resume => button(key!("server-resume")),
-        SheetPart::Timeout => button(key!("server-timeout")),
-        SheetPart::Heartbeat => button(key!("server-heartbeat")),
-        SheetPart::Request => button(key!("server-request")),
-        SheetPart::More => button(key!("server-more")),
+        SheetPart::Crash
+        | SheetPart::Restart
+        | SheetPart::Pause
+        | SheetPart::Resume
+        | SheetPart::Timeout
+        | SheetPart::Heartbeat
+        | SheetPart::Request
+        | SheetPart::More => format!(".sheet-actions [data-action=\"{target}\"]"),
     }
 }
 
-fn with_key(key: &str) -> String {
-    format!("button[aria-keyshortcuts=\"{key}\"]")
+/// Returns the selector for a target such as `button-hold`, whose action is `hold`.
+fn control_button(target: &Target) -> String {
+    button(target.to_string().trim_start_matches("button-"))
 }
 
-/// The key that a button bears in every language.
-fn key_of(control: Control) -> &'static str {
-    match control {
-        Control::Play => "Space",
-        Control::Step => "→",
-        Control::Back => "←",
-        Control::Hold => "H",
-        Control::Undo => "Ctrl+Z",
-        Control::CrashLeader => "C",
-        Control::Split => "N",
-        Control::Heal => "M",
-        Control::SplitVote => "V",
-        Control::Request => "R",
-        Control::Read => "Q",
-        Control::New => "W",
-        Control::Members => "G",
-        Control::Rules => "X",
-        Control::Settings => "S",
-        Control::Futures => "F",
-        Control::Share => "U",
-    }
+fn button(action: &str) -> String {
+    format!("button[data-action=\"{action}\"]")
 }

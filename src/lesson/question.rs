@@ -1,4 +1,4 @@
-//! The answers to choose from on a page: each tells what is true of it once it has been chosen.
+//! A page's multiple-choice question. Each choice shows its explanation once it is picked.
 
 use app_state::{LessonAction, Reading};
 use lesson::{Inline, PageAnswer, PageChoice};
@@ -6,33 +6,32 @@ use text::key;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::words;
-use crate::room::RoomAnswers;
+use super::markdown;
 use crate::ui::shared::use_shared;
 
-/// Properties of [`PageQuestion`]: the choices and the reader's answer.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct PageQuestionProps {
-    /// The answers to choose from.
     choices: Vec<PageChoice>,
-    /// The reader's answer so far.
+    /// The user's answer so far.
     answer: PageAnswer,
-    /// Whether a choice is only marked until the answer is shown: a room talks about it first.
-    is_for_a_room: bool,
+    /// Whether a choice is only marked until the answer is revealed, so that an audience can
+    /// discuss it.
+    has_audience: bool,
+    results: Html,
 }
 
-/// The question of the page that is read.
-pub(super) fn page_question(reading: &Reading, is_for_a_room: bool) -> Html {
+/// Renders the current page's question. With an audience, `results` follows the choices.
+pub(super) fn page_question(reading: &Reading, has_audience: bool, results: Html) -> Html {
     html! {
-        <PageQuestion choices={reading.choices().to_vec()} answer={reading.answer()} {is_for_a_room} />
+        <PageQuestion choices={reading.choices().to_vec()} answer={reading.answer()} {has_audience} {results} />
     }
 }
 
-/// The answers to choose from, with their numbers, which are also their keys.
+/// Renders the choices. Their numbers are also their keyboard shortcuts.
 #[component]
 fn PageQuestion(props: &PageQuestionProps) -> Html {
     let shared = use_shared();
-    let PageQuestionProps { choices, answer, is_for_a_room } = props;
+    let PageQuestionProps { choices, answer, has_audience, results } = props;
     let is_settled = answer.is_settled(choices);
     let choice = |(nth, choice): (usize, &PageChoice)| {
         let is_revealed = answer.tells(nth) || (answer.is_shown && choice.is_right);
@@ -43,13 +42,13 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
         let is_marked = answer.marked == Some(nth);
         html! {
             <li class={is_revealed.then_some(class)}>
-                // What is disabled would lose the focus.
+                // Use `aria-disabled`, because a disabled button would lose the focus.
                 <button type="button" class="choice" aria-keyshortcuts={(nth + 1).to_string()}
                     aria-disabled={(is_settled || is_revealed).then_some("true")}
-                    aria-pressed={is_for_a_room.then(|| is_marked.to_string())}
+                    aria-pressed={has_audience.then(|| is_marked.to_string())}
                     onclick={shared.acting(LessonAction::Choose(nth))}>
                     <b aria-hidden="true">{ nth + 1 }</b>
-                    <span>{ words::line(&choice.answer) }</span>
+                    <span>{ markdown::line(&choice.answer) }</span>
                 </button>
                 if is_revealed {
                     <ChoiceVerdict verdict={shared.text(verdict)} why={choice.why.clone()} />
@@ -62,7 +61,7 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
             <ol class={classes!("choices", is_settled.then_some("settled"))}>
                 { for choices.iter().enumerate().map(choice) }
             </ol>
-            if *is_for_a_room { <RoomAnswers /> }
+            if *has_audience { { results.clone() } }
         </>
     }
 }
@@ -73,7 +72,7 @@ struct ChoiceVerdictProps {
     why: Vec<Inline>,
 }
 
-/// The verdict on a choice, with its reason. It scrolls into view where space is short.
+/// Renders the verdict on a choice with its explanation, and scrolls it into view.
 #[component]
 fn ChoiceVerdict(props: &ChoiceVerdictProps) -> Html {
     let node = use_node_ref();
@@ -85,5 +84,5 @@ fn ChoiceVerdict(props: &ChoiceVerdictProps) -> Html {
             }
         });
     }
-    html! { <p ref={node}><b>{ &props.verdict }</b>{ " " }{ words::line(&props.why) }</p> }
+    html! { <p ref={node}><b>{ &props.verdict }</b>{ " " }{ markdown::line(&props.why) }</p> }
 }

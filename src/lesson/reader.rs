@@ -1,5 +1,5 @@
-//! Lessons from files: their Markdown is read by a program of its own, which comes when somebody
-//! opens such a file. It offers one function, from the text of a page to the packed text.
+//! Parses lessons from files. The Markdown parser is a separate binary that loads on demand and
+//! exports one function, from a page's Markdown to its packed form.
 
 use js_sys::{Function, Reflect, global};
 use lesson::{Lesson, LessonError, Mistake, pack_text, read_with, unpack_text};
@@ -8,22 +8,22 @@ use wasm_bindgen::{JsCast, JsValue};
 
 use crate::ui::entry;
 
-/// Under which name the program offers its function.
+/// The name of the exported global function.
 const FUNCTION: &str = "packLessonText";
 
-/// Offers the function.
+/// Exports the function.
 pub fn run() {
     let pack = Closure::<dyn Fn(String) -> String>::new(|text: String| pack_text(&text));
-    // What can't be set is missed, and told, where it is looked for.
+    // A failure is reported by the caller, which then cannot find the function.
     let _ = Reflect::set(&global(), &FUNCTION.into(), pack.as_ref());
-    // It is there for as long as the page.
+    // The function must live as long as the page.
     pack.forget();
 }
 
-/// Reads a lesson that is called `slug`.
+/// Parses a lesson and gives it the id `slug`.
 ///
 /// # Errors
-/// The first mistake, and its line; that there is no reader, if its program doesn't come.
+/// Returns the first error and its line, or [`Mistake::NoReader`] if the parser fails to load.
 pub async fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
     let function = function().await;
     let function = function.map_err(|_| LessonError { line: 1, mistake: Mistake::NoReader })?;

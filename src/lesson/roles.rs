@@ -1,5 +1,5 @@
-//! The roles and the ways between them (Figure 4) above the table, while a lesson is about them: who
-//! stands where, and which way was taken last.
+//! The state diagram of Figure 4, shown above the stage during lessons about roles. It marks each
+//! server's role and the latest transitions.
 
 use std::rc::Rc;
 
@@ -15,16 +15,16 @@ use yew::prelude::*;
 use crate::ui::names::role_sign;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The roles, if the page that is read points at them.
-pub(crate) fn role_strip(session: &AppState) -> Html {
+/// Renders the diagram if the current page points at it.
+pub(crate) fn role_strip(state: &AppState) -> Html {
     let is_about_roles = |reading: &&Reading| {
         let page = &reading.lesson().pages[reading.page()];
-        !reading.is_shut() && page.targets().contains(&Target::Place(Landmark::Roles))
+        !reading.is_closed() && page.targets().contains(&Target::Place(Landmark::Roles))
     };
-    if session.reading().filter(is_about_roles).is_none() {
+    if state.lessons().reading().filter(is_about_roles).is_none() {
         return html! {};
     }
-    html! { <RoleStrip cluster={session.cluster().clone()} latest={session.latest().cloned()} /> }
+    html! { <RoleStrip cluster={state.cluster().clone()} latest={state.timeline().latest().cloned()} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -33,7 +33,7 @@ struct RoleStripProps {
     latest: Option<Rc<Moment>>,
 }
 
-/// The roles from left to right, the servers in them, and the ways there and back.
+/// Renders the roles from left to right, with their servers and the transitions between them.
 #[component]
 fn RoleStrip(props: &RoleStripProps) -> Html {
     let shared = use_shared();
@@ -41,15 +41,17 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
     let latest = || props.latest.iter().map(|moment| (&*moment.before, &*moment.events));
     let taken: Vec<Transition> =
         cluster.servers().iter().filter_map(|id| layout::last_transition(latest(), id)).collect();
-    let asks_first = cluster.nodes().iter().any(|it| role_of(it) == Some(RoleKind::PreCandidate));
-    let Roles { nodes, ways, .. } = Roles::new(cluster.settings().raft.pre_vote || asks_first);
+    let has_pre_candidate =
+        cluster.nodes().iter().any(|it| role_of(it) == Some(RoleKind::PreCandidate));
+    let Roles { nodes, ways, .. } =
+        Roles::new(cluster.settings().raft.pre_vote || has_pre_candidate);
     let place = |role: RoleKind| nodes.iter().position(|(it, _)| *it == role).unwrap_or_default();
     let span = |way: &RoleArrow| way.from.map(|from| (place(from), place(way.to)));
-    let shown = |is_meant: &dyn Fn((usize, usize)) -> bool, sign: &str| -> Html {
-        let meant = ways.iter().filter(|way| span(way).is_some_and(is_meant));
-        meant.map(|way| condition(&shared, way, sign, &taken)).collect()
+    let shown = |matches: &dyn Fn((usize, usize)) -> bool, sign: &str| -> Html {
+        let matching = ways.iter().filter(|way| span(way).is_some_and(matches));
+        matching.map(|way| condition(&shared, way, sign, &taken)).collect()
     };
-    let stands = |nth: usize, role: RoleKind| {
+    let role_item = |nth: usize, role: RoleKind| {
         html! {
             <>
                 if nth > 0 {
@@ -69,7 +71,7 @@ fn RoleStrip(props: &RoleStripProps) -> Html {
     };
     html! {
         <section class="role-strip" aria-label={shared.text(key!("inspector-roles"))}>
-            <ol>{ for nodes.iter().enumerate().map(|(nth, (role, _))| stands(nth, *role)) }</ol>
+            <ol>{ for nodes.iter().enumerate().map(|(nth, (role, _))| role_item(nth, *role)) }</ol>
             <div class="role-long">{ shown(&|(from, to)| from > to + 1, "↩") }</div>
         </section>
     }
@@ -79,7 +81,7 @@ fn role_of(node: &Node) -> Option<RoleKind> {
     node.server().map(Server::role).map(raft::Role::kind)
 }
 
-/// The servers in a role; those that are crashed have none.
+/// Renders the servers that have a role. A crashed server has none.
 fn servers_in(cluster: &Cluster, role: RoleKind) -> Html {
     let servers = cluster.nodes().iter().filter(|node| role_of(node) == Some(role));
     servers
@@ -87,7 +89,7 @@ fn servers_in(cluster: &Cluster, role: RoleKind) -> Html {
         .collect()
 }
 
-/// Under which condition a way is taken; it is lit where somebody has just gone it.
+/// Renders a transition's condition, highlighted if a server has just taken it.
 fn condition(shared: &Shared, way: &RoleArrow, sign: &str, taken: &[Transition]) -> Html {
     let is_taken = taken.iter().any(|it| it.takes(way));
     html! {

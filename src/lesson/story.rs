@@ -1,8 +1,7 @@
-//! The story for newcomers: how it is offered, how it goes on by itself, and what it has not spoken of yet.
+//! The introductory story: its offer, its timer, and the controls that it reveals one by one.
 //!
-//! It does not begin by itself: the page that somebody opens is a cluster to be played with at once, also
-//! for those who come with a habit or a program. The offer lies where the text of lessons lies, and goes
-//! with the first act.
+//! The story never starts by itself, so that a new page is usable at once, including by returning
+//! users and scripts. The offer appears in the lesson panel and goes away with the first action.
 
 use app_state::{LessonAction, UiAction};
 use gloo_timers::callback::Timeout;
@@ -12,15 +11,15 @@ use yew::prelude::*;
 
 use super::Library;
 use super::points::selector;
-use crate::presenter::PresenterState;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
+use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
 
-/// The lesson that is offered.
+/// The id of the story's lesson.
 const STORY: &str = "first-minute";
 
-/// Offers the story.
+/// Renders the offer to play the story.
 #[component]
 pub fn StoryOffer() -> Html {
     let shared = use_shared();
@@ -35,40 +34,40 @@ pub fn StoryOffer() -> Html {
     }
 }
 
-/// How far a story has come.
+/// Properties of [`StoryTimer`].
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct TellingProps {
-    /// In how many milliseconds it goes on by itself.
-    pub(super) goes_on_in: Option<u32>,
-    /// Another one at each step.
+pub(super) struct StoryTimerProps {
+    /// The delay before the story advances, in milliseconds.
+    pub(super) delay_ms: Option<u32>,
+    /// A key that changes with each step.
     pub(super) step: String,
-    /// All that it has spoken of.
-    pub(super) spoken_of: Vec<Target>,
+    /// The targets that the story has introduced so far.
+    pub(super) introduced: Vec<Target>,
 }
 
-/// Lets the story go on, and shows the controls that it has spoken of. Under a presenter it is a lesson
-/// like others.
+/// Advances the story on a timer and shows the controls that it has introduced. With a presenter,
+/// the story advances manually like any other lesson.
 #[component]
-pub(super) fn Telling(props: &TellingProps) -> Html {
+pub(super) fn StoryTimer(props: &StoryTimerProps) -> Html {
     let shared = use_shared();
     let presenter = use_context::<Option<PresenterState>>().flatten();
-    let is_led = presenter.is_some_and(|presenter| presenter.is_bare);
+    let is_presented = presenter.is_some_and(|presenter| presenter.is_bare);
     {
         let shared = shared.clone();
-        let pause = props.goes_on_in.filter(|_| !is_led);
+        let pause = props.delay_ms.filter(|_| !is_presented);
         use_effect_with((pause, props.step.clone()), move |&(pause, _)| {
-            let tell_on = move || shared.act(LessonAction::TellOn);
-            let timer = pause.map(|pause| Timeout::new(pause, tell_on));
+            let advance = move || shared.act(LessonAction::AdvanceStory);
+            let timer = pause.map(|pause| Timeout::new(pause, advance));
             move || drop(timer)
         });
     }
-    // What lies on the table is always seen.
+    // Everything on the stage is always visible.
     let is_control =
         |it: &&Target| matches!(it, Target::Button(_) | Target::Place(_) | Target::Lamp(_));
-    let shown = props.spoken_of.iter().filter(is_control);
-    let shown: Vec<_> = shown.map(|target| selector(&shared.texts, target)).collect();
+    let shown = props.introduced.iter().filter(is_control);
+    let shown: Vec<_> = shown.map(selector).collect();
     let (shown, rule) =
         (shown.join(", "), "visibility: visible !important; --spoken-of: inline-flex;");
-    // An empty list selects nothing.
+    // `:is()` with an empty list matches nothing.
     html! { <style>{ format!(":is({shown}), :is({shown}) * {{ {rule} }}") }</style> }
 }

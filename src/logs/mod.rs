@@ -1,4 +1,4 @@
-//! All logs below each other, aligned by index: a table with a window on it.
+//! The Logs view: a scrollable table of all logs, aligned by index.
 
 mod row;
 mod window;
@@ -17,23 +17,23 @@ use self::window::{Bar, Scroller};
 use crate::ui::shared::use_shared;
 use crate::ui::space::use_space;
 
-/// How wide a column is at least, in multiples of the font size.
+/// The minimum column width, in rem.
 const COLUMN_REM: f64 = 3.2;
 
-/// How wide the names of the servers are; `logs.css` says the same.
+/// The width of the column of server names, in rem. It must match `logs.css`.
 const NAMES_REM: f64 = 13.8;
 
-/// How wide the names are on a narrow page, and up to which width a page is narrow.
+/// The width of that column on a narrow page, and the width below which a page is narrow.
 const NARROW_NAMES_REM: f64 = 5.6;
 const NARROW_REM: f64 = 45.0;
 
-/// The fewest columns, however small the page is.
+/// The minimum number of columns.
 const MIN_COLUMNS: usize = 3;
 
-/// From one more on, the rows lie closer.
+/// The number of servers above which the rows are more compact.
 const MANY_SERVERS: usize = 5;
 
-/// Properties of [`Logs`]: the cluster whose logs are shown.
+/// Properties of [`Logs`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogsProps {
     /// The cluster.
@@ -43,18 +43,18 @@ pub struct LogsProps {
     pub latest: Option<Rc<Moment>>,
 }
 
-/// All logs, in the middle of the page.
+/// Renders the Logs view.
 #[component]
 pub fn Logs(props: &LogsProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
     let space = use_space(&node);
-    let wish = use_state_eq(|| None::<Index>);
+    let first_index = use_state_eq(|| None::<Index>);
     let events = props.latest.as_ref().map_or(&[][..], |moment| &moment.events);
-    let logs = layout::Logs::new(&props.cluster, *wish, columns_in(space), events);
+    let logs = layout::Logs::new(&props.cluster, *first_index, columns_in(space), events);
     let go = {
-        let wish = wish.setter();
-        Callback::from(move |first: Option<Index>| wish.set(first))
+        let first_index = first_index.setter();
+        Callback::from(move |first: Option<Index>| first_index.set(first))
     };
     let column = |column: &Column| {
         html! {
@@ -90,7 +90,7 @@ pub fn Logs(props: &LogsProps) -> Html {
     }
 }
 
-/// How many columns there is room for.
+/// Returns the number of columns that fit.
 fn columns_in(space: Space) -> usize {
     let width = space.width / space.rem.max(1.0);
     let names = if width < NARROW_REM { NARROW_NAMES_REM } else { NAMES_REM };

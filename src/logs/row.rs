@@ -1,4 +1,4 @@
-//! One server's log, place by place, and what the signs in it mean.
+//! One server's row in the Logs view, and the legend.
 
 use std::rc::Rc;
 
@@ -8,13 +8,13 @@ use raft::{EntryId, Index, Term};
 use text::{Key, key};
 use yew::prelude::*;
 
-use crate::table::sheet::{short, short_members, sign, state};
+use crate::stage::sheet::{short, short_members, sign, state};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 
-/// How many characters of a value a cell holds.
+/// The number of characters of a value that fit into a cell.
 const CELL_CHARS: usize = 4;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -22,7 +22,7 @@ pub(super) struct ServerLogProps {
     pub(super) row: Rc<LogRow>,
 }
 
-/// One server's log.
+/// Renders one server's log.
 #[component]
 pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
     let shared = use_shared();
@@ -62,7 +62,7 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
     }
 }
 
-/// How far the server knows its log to be committed and applied.
+/// Describes the server's `commitIndex` and `lastApplied`.
 fn known(shared: &Shared, sheet: &layout::Sheet, applied: Option<Index>) -> AttrValue {
     match (sheet.commit, applied) {
         (Some(commit), Some(applied)) => {
@@ -73,7 +73,7 @@ fn known(shared: &Shared, sheet: &layout::Sheet, applied: Option<Index>) -> Attr
     }
 }
 
-/// The leader's `matchIndex` and `nextIndex` for this log, as numbers.
+/// Renders the leader's `matchIndex` and `nextIndex` for this log as numbers.
 fn marks(shared: &Shared, sheet: &layout::Sheet) -> Html {
     let Some((next_index, match_index, term)) = sheet.marks else {
         return html! {};
@@ -87,7 +87,7 @@ fn marks(shared: &Shared, sheet: &layout::Sheet) -> Html {
     }
 }
 
-/// The markers for the leader's `matchIndex` and `nextIndex`, if they point at `index`.
+/// Renders the markers for the leader's `matchIndex` and `nextIndex`, if they point at `index`.
 fn signs(sheet: &layout::Sheet, index: Index) -> Html {
     let (next_index, match_index, term) = sheet.marks.unwrap_or_default();
     let is_match = sheet.marks.is_some() && match_index == index;
@@ -107,7 +107,7 @@ fn cell(shared: &Shared, place: CellStatus, index: Index) -> Html {
     }
 }
 
-/// A place that the snapshot stands for; the last of them bears its name.
+/// Renders an index that the snapshot covers. The last one shows the snapshot's term.
 fn snapshot(shared: &Shared, index: Index, term: Option<Term>) -> Html {
     let text = match term {
         Some(term) => {
@@ -141,15 +141,15 @@ fn entry_cell(shared: &Shared, entry: LogEntry) -> Html {
     };
     let args =
         [("value", text.as_str().into()), ("term", cell.term.into()), ("known", known.into())];
-    let said = shared.texts.with(key!("logs-entry"), &args);
+    let label = shared.texts.with(key!("logs-entry"), &args);
     let fate_key = fate.map(|fate| match fate {
         ConflictFate::Stays => key!("logs-stays"),
         ConflictFate::GivesWay => key!("logs-gives-way"),
         ConflictFate::Open => key!("logs-open"),
     });
-    let said = match fate_key {
-        Some(key) => format!("{said}. {}", shared.texts.get(key)),
-        None => said,
+    let label = match fate_key {
+        Some(key) => format!("{label}. {}", shared.texts.get(key)),
+        None => label,
     };
     let loses = fate == Some(ConflictFate::GivesWay);
     let shown = members.map_or_else(|| short(&text, CELL_CHARS), short_members);
@@ -157,8 +157,8 @@ fn entry_cell(shared: &Shared, entry: LogEntry) -> Html {
     html! {
         <span class={classes!("logs-cell", term_class(cell.term), members.map(|_| "members"),
                 (!cell.committed).then_some("uncommitted"), changed.then_some("changed"),
-                long.then_some("long"), fate.map(|_| "conflict"), loses.then_some("loses"))} title={said.clone()}>
-            <span class="only-heard">{ said }</span>
+                long.then_some("long"), fate.map(|_| "conflict"), loses.then_some("loses"))} title={label.clone()}>
+            <span class="only-heard">{ label }</span>
             <b aria-hidden="true">{ shown }</b>
             <small aria-hidden="true">
                 { format!("@{}", cell.term) }{ applied.then_some(" ✓") }{ loses.then_some(" ✗") }
@@ -167,7 +167,7 @@ fn entry_cell(shared: &Shared, entry: LogEntry) -> Html {
     }
 }
 
-/// The legend of the cells' signs.
+/// Renders the legend.
 #[component]
 pub(super) fn CellSigns() -> Html {
     let shared = use_shared();

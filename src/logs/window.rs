@@ -1,4 +1,4 @@
-//! The window on the logs: where it lies, and what moves it.
+//! The controls that scroll the Logs view.
 
 use layout::LogWindow;
 use raft::Index;
@@ -10,7 +10,7 @@ use crate::ui::button::Button;
 use crate::ui::latest::use_latest;
 use crate::ui::shared::use_shared;
 
-/// How far a finger or a wheel goes for one column, in CSS pixels.
+/// The drag or wheel distance that scrolls by one column, in CSS pixels.
 const PIXELS_PER_COLUMN: f64 = 40.0;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -20,7 +20,7 @@ pub(super) struct BarProps {
     pub(super) go: Callback<Option<Index>>,
 }
 
-/// Where the window lies on the whole, and what moves it.
+/// Renders the scroll position and the paging buttons.
 #[component]
 pub(super) fn Bar(props: &BarProps) -> Html {
     let shared = use_shared();
@@ -50,7 +50,7 @@ pub(super) fn Bar(props: &BarProps) -> Html {
     }
 }
 
-/// The whole length of the logs, with the window on it.
+/// Renders a slider that shows the visible part of the logs.
 #[component]
 fn Overview(props: &BarProps) -> Html {
     let shared = use_shared();
@@ -61,10 +61,10 @@ fn Overview(props: &BarProps) -> Html {
         let first = slider.value().parse().unwrap_or(window.first);
         window.moved(first as i64 - window.first as i64)
     });
-    // Whoever pulled it with a mouse goes on with the page's keys.
+    // Release the focus after a drag, so that the page's shortcuts keep working.
     let onpointerup = Callback::from(|event: PointerEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
-        // It fails only for what can't have the focus.
+        // This fails only for an element that cannot be focused.
         let _ = slider.blur();
     });
     let whole = (window.latest() + window.columns - 1) as f64;
@@ -104,25 +104,25 @@ pub(super) struct ScrollerProps {
 pub(super) fn Scroller(props: &ScrollerProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
-    // Where the next move starts from: keys and hands are quicker than what is drawn of them.
+    // Track the position here, because input events can outpace rendering.
     let window = use_latest(&props.window);
     let go = {
         let (window, go) = (window.clone(), props.go.clone());
         move |first: Option<Index>| {
-            let latest = window.borrow().latest();
+            let latest = window.borrow().timeline().latest();
             window.borrow_mut().first = first.unwrap_or(latest);
             go.emit(first);
         }
     };
-    // Pixels that have not become a column yet, and where the hand was last.
-    let rest = use_mut_ref(|| 0.0);
-    let hand = use_mut_ref(|| None::<f64>);
+    // The distance that does not add up to a column yet, and the last pointer position.
+    let remainder = use_mut_ref(|| 0.0);
+    let last_x = use_mut_ref(|| None::<f64>);
     let pull = {
-        let (rest, go, window) = (rest.clone(), go.clone(), window.clone());
+        let (remainder, go, window) = (remainder.clone(), go.clone(), window.clone());
         move |pixels: f64| {
-            let pulled = *rest.borrow() + pixels;
+            let pulled = *remainder.borrow() + pixels;
             let columns = (pulled / PIXELS_PER_COLUMN).trunc();
-            *rest.borrow_mut() = pulled - columns * PIXELS_PER_COLUMN;
+            *remainder.borrow_mut() = pulled - columns * PIXELS_PER_COLUMN;
             if columns != 0.0 {
                 let first = window.borrow().moved(columns as i64);
                 go(first);
@@ -142,28 +142,27 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
         Callback::from(move |event: WheelEvent| {
             let element = node.cast::<Element>();
             let is_tall = element.is_some_and(|it| it.scroll_height() > it.client_height());
-            // Where the table is taller than its place, up and down are up and down.
+            // If the table overflows vertically, leave vertical scrolling to the browser.
             let vertical = if is_tall { 0.0 } else { event.delta_y() };
             pull(event.delta_x() + vertical);
         })
     };
     let onpointerdown = {
-        let hand = hand.clone();
+        let last_x = last_x.clone();
         Callback::from(move |event: PointerEvent| {
-            *hand.borrow_mut() = Some(f64::from(event.client_x()));
+            *last_x.borrow_mut() = Some(f64::from(event.client_x()));
         })
     };
     let onpointermove = Callback::from(move |event: PointerEvent| {
         let at = f64::from(event.client_x());
-        let before = hand.borrow_mut().as_mut().map(|before| std::mem::replace(before, at));
+        let before = last_x.borrow_mut().as_mut().map(|before| std::mem::replace(before, at));
         match before {
             Some(before) if event.buttons() != 0 => pull(before - at),
-            // Let go somewhere else.
-            _ => *hand.borrow_mut() = None,
+            // The button was released outside the element.
+            _ => *last_x.borrow_mut() = None,
         }
     });
-    // A mouse that pulls leaves the focus where it was, so that a presenter's arrow keys go on to
-    // mean a step.
+    // Dragging must not take the focus, or a presenter's arrow keys would no longer step.
     html! {
         <div class="logs-scroll" ref={node} role="region" tabindex="0" aria-label={shared.text(key!("logs-scroll"))}
             {onkeydown} {onwheel} {onpointerdown} {onpointermove}
@@ -173,7 +172,7 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
     }
 }
 
-/// Where a key moves the window.
+/// Returns the first index after a key press, where the inner `None` means the end of the logs.
 fn by_key(window: LogWindow, key: &str) -> Option<Option<Index>> {
     match key {
         "ArrowLeft" => Some(window.moved(-1)),

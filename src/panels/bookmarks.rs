@@ -1,4 +1,4 @@
-//! Places of the run that have a name.
+//! The Bookmarks panel.
 
 use std::rc::Rc;
 
@@ -13,17 +13,16 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
-/// Properties of [`Bookmarks`]: the branch and the current place in it.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BookmarksProps {
     pub(super) branch: Rc<Branch>,
-    /// How many moments have been.
+    /// The current place in the run, as a number of moments.
     pub(super) place: u64,
-    /// The virtual time there.
+    /// The current virtual time.
     pub(super) now: Micros,
 }
 
-/// Gives the present place a name, and lists those that have one.
+/// Renders a form that bookmarks the current place, and the list of bookmarks.
 #[component]
 pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
     let shared = use_shared();
@@ -75,13 +74,13 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
     }
 }
 
-/// The keys are the page's again, so that Ctrl+Z takes the name back.
+/// Releases the focus, so that Ctrl+Z undoes the bookmark rather than the typing.
 fn leave(field: &HtmlInputElement) {
-    // A field that keeps the focus just keeps the keys.
+    // On failure the field just keeps the focus.
     let _ = field.blur();
 }
 
-/// The first number that is no name yet.
+/// Returns the lowest number that is not yet used as a name.
 fn next_number(bookmarks: &[Bookmark]) -> String {
     let is_free = |name: &String| bookmarks.iter().all(|bookmark| *bookmark.name != **name);
     (1..).map(|number: u32| number.to_string()).find(is_free).unwrap_or_default()
@@ -92,7 +91,7 @@ struct BookmarkRowProps {
     bookmark: Bookmark,
 }
 
-/// A bookmark: whoever changes what stands in its field renames it.
+/// Renders a bookmark. Editing its field renames it.
 #[component]
 fn BookmarkRow(props: &BookmarkRowProps) -> Html {
     let shared = use_shared();

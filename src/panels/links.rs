@@ -1,4 +1,4 @@
-//! The ways between the servers, one by one: a grid in which each is cut, or healed.
+//! A grid in which each directed link between two servers can be cut or healed.
 
 use app_state::{ClusterAction, Ways};
 use cluster::Cluster;
@@ -11,14 +11,14 @@ use yew::prelude::*;
 use crate::ui::shared::use_shared;
 use crate::ui::toggle::Toggle;
 
-/// Properties of [`LinkGrid`]: the network's cut links and split.
+/// Properties of [`LinkGrid`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct LinksProps {
     /// All servers.
     pub(super) servers: ServerSet,
-    /// The ways that are cut, from whom to whom.
+    /// The cut links, as sender and receiver.
     pub(super) cuts: Vec<(ServerId, ServerId)>,
-    /// The sides of a split.
+    /// The sides of the partition.
     pub(super) sides: Vec<ServerSet>,
 }
 
@@ -30,18 +30,19 @@ impl LinksProps {
         Self { servers, cuts, sides: network.sides().to_vec() }
     }
 
-    fn is_walled(&self, from: ServerId, to: ServerId) -> bool {
+    fn is_partitioned(&self, from: ServerId, to: ServerId) -> bool {
         self.sides.iter().any(|side| side.contains(from) != side.contains(to))
     }
 }
 
-/// A grid from whom to whom. Tab leads to it and out of it, the arrow keys through it.
+/// Renders the grid of senders and receivers. It is a single tab stop, and the arrow keys move
+/// within it.
 #[component]
 pub(super) fn LinkGrid(props: &LinksProps) -> Html {
     let shared = use_shared();
     let both_ways = use_state_eq(|| false);
-    // Where Tab leads to.
-    let current = use_state_eq(|| first_way(props.servers));
+    // The cell that Tab focuses.
+    let current = use_state_eq(|| first_link(props.servers));
     let node = use_node_ref();
     let toggle = {
         let both_ways = both_ways.clone();
@@ -50,7 +51,7 @@ pub(super) fn LinkGrid(props: &LinksProps) -> Html {
     let onkeydown = {
         let (node, servers, current) = (node.clone(), props.servers, *current);
         Callback::from(move |event: KeyboardEvent| {
-            if let Some((from, to)) = current.and_then(|at| next_way(servers, at, &event.key())) {
+            if let Some((from, to)) = current.and_then(|at| next_link(servers, at, &event.key())) {
                 event.prevent_default();
                 focus(&node, from, to);
             }
@@ -66,8 +67,8 @@ pub(super) fn LinkGrid(props: &LinksProps) -> Html {
         html! {
             <td>
                 if from != to {
-                    <WayButton {way} {ways} is_cut={props.cuts.contains(&way)}
-                        is_walled={props.is_walled(from, to)} is_current={*current == Some(way)} {onfocus} />
+                    <LinkButton {way} {ways} is_cut={props.cuts.contains(&way)}
+                        is_partitioned={props.is_partitioned(from, to)} is_current={*current == Some(way)} {onfocus} />
                 }
             </td>
         }
@@ -99,27 +100,27 @@ pub(super) fn LinkGrid(props: &LinksProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct WayButtonProps {
+struct LinkButtonProps {
     way: (ServerId, ServerId),
     /// The directions of the link that a press cuts or heals.
     ways: Ways,
     is_cut: bool,
-    /// Whether a wall of a split stands between the two.
-    is_walled: bool,
-    /// Whether Tab leads to it.
+    /// Whether a partition separates the two servers.
+    is_partitioned: bool,
+    /// Whether this cell is the grid's tab stop.
     is_current: bool,
     onfocus: Callback<FocusEvent>,
 }
 
-/// A way, which a press cuts or heals.
+/// Renders the button that cuts or heals a link.
 #[component]
-fn WayButton(props: &WayButtonProps) -> Html {
+fn LinkButton(props: &LinkButtonProps) -> Html {
     let shared = use_shared();
-    let WayButtonProps { way: (from, to), ways, is_cut, is_walled, is_current, .. } = *props;
+    let LinkButtonProps { way: (from, to), ways, is_cut, is_partitioned, is_current, .. } = *props;
     let named = |key: Key| shared.texts.with(key, &[("from", from.into()), ("to", to.into())]);
-    let wall = is_walled.then(|| AttrValue::from(named(key!("split-cut-walled"))));
+    let wall = is_partitioned.then(|| AttrValue::from(named(key!("split-cut-walled"))));
     html! {
-        <button type="button" class={classes!("button", "link-choice", is_walled.then_some("walled"))}
+        <button type="button" class={classes!("button", "link-choice", is_partitioned.then_some("walled"))}
             data-way={format!("{from}-{to}")} aria-label={named(key!("split-cut-way"))}
             aria-pressed={is_cut.to_string()} aria-description={wall.clone()} title={wall}
             tabindex={if is_current { "0" } else { "-1" }} onfocus={props.onfocus.clone()}
@@ -129,13 +130,13 @@ fn WayButton(props: &WayButtonProps) -> Html {
     }
 }
 
-fn first_way(servers: ServerSet) -> Option<(ServerId, ServerId)> {
+fn first_link(servers: ServerSet) -> Option<(ServerId, ServerId)> {
     let mut first = servers.iter();
     Some((first.next()?, first.next()?))
 }
 
-/// The way to which an arrow key leads: over the empty cell of a server and itself.
-fn next_way(
+/// Returns the link that an arrow key moves to, skipping the empty diagonal.
+fn next_link(
     servers: ServerSet,
     (from, to): (ServerId, ServerId),
     key: &str,
@@ -156,7 +157,7 @@ fn focus(grid: &NodeRef, from: ServerId, to: ServerId) {
     let button =
         grid.cast::<HtmlElement>().and_then(|grid| grid.query_selector(&way).ok().flatten());
     if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
-        // What can't take the focus just doesn't get it.
+        // A failure to take the focus is harmless.
         let _ = button.focus();
     }
 }

@@ -1,4 +1,4 @@
-//! The voting members, and asking the leader for a membership change (§6).
+//! The Members panel, which asks the leader for a membership change (§6).
 
 use std::rc::Rc;
 
@@ -11,16 +11,16 @@ use yew::prelude::*;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Properties of [`MembersForm`]: the current and the requested membership.
+/// Properties of [`MembersForm`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct MembersProps {
     /// The cluster.
     pub(super) cluster: Rc<Cluster>,
-    /// The members that a change would ask for.
+    /// The proposed membership.
     pub(super) target: ServerSet,
 }
 
-/// The members, a server more, and any other set of them.
+/// Renders the current members, and the buttons that add a server or propose any other set.
 #[component]
 pub(super) fn MembersForm(props: &MembersProps) -> Html {
     let shared = use_shared();
@@ -53,7 +53,7 @@ pub(super) fn MembersForm(props: &MembersProps) -> Html {
         <>
             <p>{ present(&shared, cluster) }</p>
             <div class="panel-row">
-                { add.unwrap_or_else(|| html! { <p>{ table_full(&shared) }</p> }) }
+                { add.unwrap_or_else(|| html! { <p>{ cluster_full(&shared) }</p> }) }
             </div>
             <p id="members-help">{ shared.text(key!("members-help")) }</p>
             <div class="panel-row" role="group" aria-labelledby="members-help">
@@ -74,7 +74,7 @@ pub(super) fn MembersForm(props: &MembersProps) -> Html {
     }
 }
 
-/// The learner changes that apply to a server: add, promote, remove, or demote a voter.
+/// Returns the learner changes that apply to a server: add, promote, remove, or demote a voter.
 fn learner_changes(cluster: &Cluster, server: ServerId) -> Vec<(LearnerChange, ServerId)> {
     let changes: &[LearnerChange] = if cluster.members().contains(server) {
         &[LearnerChange::Demote]
@@ -95,7 +95,7 @@ fn learner_key(change: LearnerChange) -> Key {
     }
 }
 
-fn table_full(shared: &Shared) -> String {
+fn cluster_full(shared: &Shared) -> String {
     shared.texts.with(key!("members-table-full"), &[("most", MAX_SERVERS.into())])
 }
 
@@ -111,7 +111,7 @@ pub(super) fn present(shared: &Shared, cluster: &Cluster) -> String {
     shared.texts.with(key, &args)
 }
 
-/// Why the command would not be carried out.
+/// Returns the reason why the cluster would reject the command.
 pub(super) fn reason(shared: &Shared, cluster: &Cluster, command: &Command) -> Option<AttrValue> {
     let refusal = cluster.check(command).err()?;
     Some(explain::refusal(&shared.texts, &refusal).into())

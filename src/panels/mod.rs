@@ -1,7 +1,9 @@
-//! The panels. They open beside the table, so that they never cover a server or a note.
+//! The panels. They open next to the stage, so that they never cover a server or a message.
 
 mod bookmarks;
-mod futures;
+mod branches;
+mod faults;
+pub mod keys;
 mod links;
 mod members;
 mod new_cluster;
@@ -10,7 +12,6 @@ mod server;
 mod settings;
 mod share;
 mod split;
-mod trouble;
 
 use app_state::{AppState, Panel as OpenPanel, UiAction};
 use search::LeaseClocks;
@@ -20,7 +21,8 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use self::bookmarks::{Bookmarks, BookmarksProps};
-use self::futures::{Futures, FuturesProps};
+use self::branches::{Branches, BranchesProps};
+use self::keys::KeyList;
 use self::links::LinksProps;
 use self::members::{MembersForm, MembersProps};
 use self::new_cluster::{NewCluster, NewClusterProps};
@@ -29,7 +31,6 @@ use self::server::{ServerForm, ServerFormProps};
 use self::settings::{SettingList, SettingsProps};
 use self::share::{ShareForm, ShareProps};
 use self::split::{SplitForm, SplitProps};
-use crate::shell::keys::KEYS;
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -46,16 +47,16 @@ enum PanelForm {
     Settings(SettingsProps),
     Rules(RulesProps),
     Share(ShareProps),
-    Futures(FuturesProps),
+    Branches(BranchesProps),
     Server(ServerFormProps),
 }
 
 impl PanelForm {
-    /// The form that is open in this session, unless it has a view of its own.
-    fn of(session: &AppState) -> Option<Self> {
-        let cluster = session.cluster();
-        Some(match session.panel? {
-            // They have views of their own.
+    /// Returns the form of the open panel.
+    fn of(state: &AppState) -> Option<Self> {
+        let cluster = state.cluster();
+        Some(match state.ui().panel()? {
+            // These cover the stage and are rendered by the root component.
             OpenPanel::Lessons
             | OpenPanel::Plan
             | OpenPanel::Exam
@@ -63,43 +64,44 @@ impl PanelForm {
             | OpenPanel::Props => return None,
             OpenPanel::Split => Self::Split(SplitProps {
                 servers: cluster.servers(),
-                sides: session.choices().sides.clone(),
-                one_side: session.prepared_sides().len() < 2,
+                sides: state.ui().sides().to_vec(),
+                one_side: state.ui().prepared_sides(state.cluster()).len() < 2,
                 links: LinksProps::of(cluster),
             }),
             OpenPanel::NewCluster => Self::NewCluster(NewClusterProps {
                 settings: *cluster.settings(),
-                reason_not_to_go_on: session.reason_not_to_go_on(),
+                stop_reason: state.timeline().stop_reason(),
             }),
             OpenPanel::Bookmarks => Self::Bookmarks(BookmarksProps {
-                branch: session.history().branch().clone(),
-                place: session.place(),
+                branch: state.history().branch().clone(),
+                place: state.place(),
                 now: cluster.now(),
             }),
             OpenPanel::Keys => Self::Keys,
-            OpenPanel::Members => {
-                Self::Members(MembersProps { cluster: cluster.clone(), target: session.target() })
-            }
+            OpenPanel::Members => Self::Members(MembersProps {
+                cluster: cluster.clone(),
+                target: state.ui().proposed_members(state.cluster()),
+            }),
             OpenPanel::Settings => Self::Settings(SettingsProps {
                 settings: *cluster.settings(),
-                trouble: session.trouble(),
+                fault_percent: state.playback().fault_percent(),
             }),
             OpenPanel::Rules => {
                 let broken = cluster.settings().raft.broken;
                 Self::Rules(RulesProps { broken, leases: LeaseClocks::of(cluster) })
             }
             OpenPanel::Share => {
-                Self::Share(ShareProps { saved: (!session.is_playing()).then(|| session.saved()) })
+                Self::Share(ShareProps { saved: (!state.is_playing()).then(|| state.saved()) })
             }
-            OpenPanel::Futures => Self::Futures(FuturesProps {
-                history: session.history().clone(),
-                undo_redo: session.can_undo_redo(),
+            OpenPanel::Branches => Self::Branches(BranchesProps {
+                history: state.history().clone(),
+                undo_redo: state.can_undo_redo(),
             }),
             OpenPanel::Server(server) => Self::Server(ServerFormProps {
                 cluster: cluster.clone(),
-                past: session.past().clone(),
+                past: state.past().clone(),
                 server,
-                taken: session.choices().seats.contains(server),
+                taken: state.seats().taken().contains(server),
             }),
         })
     }
@@ -115,7 +117,7 @@ impl PanelForm {
             Self::Settings(_) => text(key!("settings-title")),
             Self::Rules(_) => text(key!("rules-title")),
             Self::Share(_) => text(key!("share-title")),
-            Self::Futures(_) => text(key!("futures-title")),
+            Self::Branches(_) => text(key!("futures-title")),
             Self::Server(ServerFormProps { server, .. }) => {
                 shared.texts.with(key!("server-title"), &[("server", (*server).into())]).into()
             }
@@ -132,7 +134,7 @@ impl PanelForm {
             Self::Settings(props) => html! { <SettingList ..props /> },
             Self::Rules(props) => html! { <RuleList ..props /> },
             Self::Share(props) => html! { <ShareForm ..props /> },
-            Self::Futures(props) => html! { <Futures ..props /> },
+            Self::Branches(props) => html! { <Branches ..props /> },
             Self::Server(props) => html! { <ServerForm ..props /> },
         }
     }
@@ -140,14 +142,14 @@ impl PanelForm {
 
 #[derive(Clone, PartialEq, Properties)]
 struct PanelProps {
-    /// The open panel, including those that have a view of their own.
+    /// The open panel, even if it covers the stage and has no form here.
     open: Option<OpenPanel>,
     form: Option<PanelForm>,
 }
 
-/// The panel that is open on a page in this state, if one is.
-pub fn panel(session: &AppState) -> Html {
-    html! { <Panel open={session.panel} form={PanelForm::of(session)} /> }
+/// Renders the open panel, if there is one.
+pub fn panel(state: &AppState) -> Html {
+    html! { <Panel open={state.ui().panel()} form={PanelForm::of(state)} /> }
 }
 
 #[component]
@@ -169,8 +171,8 @@ fn Panel(props: &PanelProps) -> Html {
     }
 }
 
-/// Moves the focus into a panel when it opens, so that Tab leads through it, and back to the opener
-/// when it closes.
+/// Moves the focus into a panel when it opens, and back to the element that opened it when it
+/// closes.
 #[hook]
 fn use_focus_within(open: Option<OpenPanel>) -> NodeRef {
     let node = use_node_ref();
@@ -184,25 +186,11 @@ fn use_focus_within(open: Option<OpenPanel>) -> NodeRef {
             }
             let first = panel.query_selector("[autofocus]").ok().flatten();
             let first = first.and_then(|first| first.dyn_into().ok()).unwrap_or(panel);
-            // What can't take the focus just doesn't get it.
+            // A failure to take the focus is harmless.
             let _ = first.focus();
         } else if let (Some(opener), None) = (opener.take(), focused) {
             let _ = opener.focus();
         }
     });
     node
-}
-
-#[component]
-fn KeyList() -> Html {
-    let shared = use_shared();
-    let row = |(keys, text): (&str, Key)| {
-        html! {
-            <tr>
-                <th scope="row">{ for keys.split(' ').map(|key| html! { <><kbd>{ key }</kbd>{ " " }</> }) }</th>
-                <td>{ shared.text(text) }</td>
-            </tr>
-        }
-    };
-    html! { <table class="key-list"><tbody>{ for KEYS.into_iter().map(row) }</tbody></table> }
 }

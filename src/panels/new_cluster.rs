@@ -1,4 +1,4 @@
-//! The settings of a new cluster, and a run that goes on from what is on the table.
+//! The New cluster panel.
 
 use app_state::RunAction;
 use cluster::{Refusal, Settings, SettingsError};
@@ -11,25 +11,25 @@ use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The fewest servers that the page offers: fewer have no majority to speak of.
+/// The smallest cluster that the form offers, because a smaller one cannot tolerate a failure.
 const MIN_SERVERS: usize = 3;
 
-/// The cluster that a new one takes its settings from.
+/// Properties of [`NewCluster`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct NewClusterProps {
-    /// Its settings.
+    /// The current settings, which the form starts from.
     pub(super) settings: Settings,
-    /// Why no run can go on from what is on the table.
-    pub(super) reason_not_to_go_on: Option<Refusal>,
+    /// The reason why a new run cannot start from the current state, if there is one.
+    pub(super) stop_reason: Option<Refusal>,
 }
 
-/// A new cluster: a fresh one, or one that goes on from here.
+/// Renders the options to start from scratch or from the current state.
 #[component]
 pub(super) fn NewCluster(props: &NewClusterProps) -> Html {
     html! {
         <>
             <NewForm settings={props.settings} />
-            <FromHere reason={props.reason_not_to_go_on} />
+            <FromHere reason={props.stop_reason} />
         </>
     }
 }
@@ -39,7 +39,7 @@ struct NewFormProps {
     settings: Settings,
 }
 
-/// The fields of a new cluster, in the order of the page.
+/// The form's fields, in display order.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum NewClusterField {
     Servers,
@@ -102,7 +102,7 @@ impl NewClusterField {
     }
 }
 
-/// Asks for the settings of a new cluster; all but the seed are as before.
+/// Renders the form. Every field but the seed defaults to the current setting.
 #[component]
 fn NewForm(props: &NewFormProps) -> Html {
     let shared = use_shared();
@@ -111,14 +111,14 @@ fn NewForm(props: &NewFormProps) -> Html {
             .iter()
             .cloned()
             .collect();
-    // What stood in the fields when somebody last tried: it stays when a mistake is told.
-    let tried = use_state(|| {
+    // The values of the last submission, which stay in the fields while an error is shown.
+    let submitted = use_state(|| {
         NewClusterField::ALL.map(|field| field.value(&props.settings).to_string()).to_vec()
     });
-    let mistake = use_state(|| None::<FieldMistake>);
+    let mistake = use_state(|| None::<FieldError>);
     let onsubmit = {
         let (shared, fields) = (shared.clone(), fields.clone());
-        let (tried, mistake) = (tried.setter(), mistake.setter());
+        let (submitted, mistake) = (submitted.setter(), mistake.setter());
         let before = props.settings;
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
@@ -128,7 +128,7 @@ fn NewForm(props: &NewFormProps) -> Html {
             match read(&texts, before) {
                 Ok(settings) => shared.act(RunAction::NewCluster(settings)),
                 Err(wrong) => {
-                    tried.set(texts);
+                    submitted.set(texts);
                     mistake.set(Some(wrong));
                 }
             }
@@ -153,7 +153,7 @@ fn NewForm(props: &NewFormProps) -> Html {
     };
     html! {
         <form class="new-form" novalidate=true {onsubmit}>
-            { for NewClusterField::ALL.into_iter().zip(&fields).zip(tried.iter()).map(field) }
+            { for NewClusterField::ALL.into_iter().zip(&fields).zip(submitted.iter()).map(field) }
             <button type="submit" class="button main">{ shared.text(key!("new-start")) }</button>
         </form>
     }
@@ -161,13 +161,13 @@ fn NewForm(props: &NewFormProps) -> Html {
 
 /// A validation error of the form.
 #[derive(Clone, Copy)]
-enum FieldMistake {
+enum FieldError {
     Number(NewClusterField),
     Settings(SettingsError),
 }
 
-impl FieldMistake {
-    /// Below which field it is told: of two that don't fit together, the second.
+impl FieldError {
+    /// Returns the field to show the error under. For two conflicting fields it is the second.
     fn field(self) -> NewClusterField {
         match self {
             Self::Number(field) => field,
@@ -196,12 +196,12 @@ impl FieldMistake {
 }
 
 /// Parses and validates the fields into settings.
-fn read(texts: &[String], before: Settings) -> Result<Settings, FieldMistake> {
+fn read(texts: &[String], before: Settings) -> Result<Settings, FieldError> {
     let mut numbers = [0; NewClusterField::ALL.len()];
     for ((field, text), number) in NewClusterField::ALL.into_iter().zip(texts).zip(&mut numbers) {
         let (min, max) = field.range();
         let parsed = text.trim().parse().ok().filter(|number| (min..=max).contains(number));
-        *number = parsed.ok_or(FieldMistake::Number(field))?;
+        *number = parsed.ok_or(FieldError::Number(field))?;
     }
     let [servers, seed, timeout_min, timeout_max, heartbeat, latency_min, latency_max, loss] =
         numbers;
@@ -220,7 +220,7 @@ fn read(texts: &[String], before: Settings) -> Result<Settings, FieldMistake> {
         loss_percent: loss as u8,
         ..before
     };
-    settings.validate().map_err(FieldMistake::Settings)?;
+    settings.validate().map_err(FieldError::Settings)?;
     Ok(settings)
 }
 
@@ -229,7 +229,7 @@ struct FromHereProps {
     reason: Option<Refusal>,
 }
 
-/// Starts a run that goes on from what is on the table.
+/// Renders the button that starts a new run from the current state.
 #[component]
 fn FromHere(props: &FromHereProps) -> Html {
     let shared = use_shared();

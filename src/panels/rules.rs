@@ -1,4 +1,4 @@
-//! The rules that can be broken, by section of the paper.
+//! The Rules panel: the rules that can be disabled, by section of the paper.
 
 use app_state::ClusterAction;
 use raft::{BreakableRule, BrokenRules};
@@ -14,11 +14,11 @@ use crate::ui::toggle::Toggle;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct RulesProps {
     pub(super) broken: BrokenRules,
-    /// The clocks by which leaders read, if they do.
+    /// The clock drift, if leaders serve reads from leases.
     pub(super) leases: Option<LeaseClocks>,
 }
 
-/// A switch a rule, with what the paper demands and what is done instead.
+/// Renders a switch for each rule, with what the paper requires and what happens without it.
 #[component]
 pub(super) fn RuleList(props: &RulesProps) -> Html {
     let shared = use_shared();
@@ -31,7 +31,7 @@ pub(super) fn RuleList(props: &RulesProps) -> Html {
             { for sections.map(|rules| section(&shared, rules, props.broken)) }
             <div class="panel-row">
                 <Button name={shared.text(key!("banner-mend"))} {reason}
-                    onclick={shared.acting(ClusterAction::MendAll)} />
+                    onclick={shared.acting(ClusterAction::RestoreAllRules)} />
             </div>
         </>
     }

@@ -1,4 +1,4 @@
-//! The options of the algorithm that can be switched on and off while the cluster runs.
+//! The Settings panel: the Raft options that can be changed during a run.
 
 use app_state::ClusterAction;
 use cluster::Settings;
@@ -7,22 +7,22 @@ use text::{Key, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::trouble::TroubleSwitch;
+use super::faults::FaultSwitch;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::toggle::Toggle;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SettingsProps {
     pub(super) settings: Settings,
-    /// How much trouble somebody makes.
-    pub(super) trouble: Option<u8>,
+    /// The probability of random faults in percent, if they are on.
+    pub(super) fault_percent: Option<u8>,
 }
 
-/// The switches, each with a sentence; some with a number.
+/// Renders a switch for each option, with its description and, for some, a number.
 #[component]
 pub(super) fn SettingList(props: &SettingsProps) -> Html {
     let shared = use_shared();
-    let mistake: MistakenSwitch = use_state(|| None);
+    let mistake: InvalidInput = use_state(|| None);
     let row = |(nth, switch): (usize, Switch)| {
         let (name, explanation) = switch.keys();
         let id = AttrValue::from(format!("explains-setting-{nth}"));
@@ -39,20 +39,20 @@ pub(super) fn SettingList(props: &SettingsProps) -> Html {
                 if let Some(number) = number {
                     { field(&shared, switch, wrong.map_or(number.to_string(), |wrong| wrong.1.clone()), &mistake) }
                 }
-                <p class="mistake" role="alert">{ wrong.map(|_| what_is_wrong(&shared, switch)) }</p>
+                <p class="mistake" role="alert">{ wrong.map(|_| range_error(&shared, switch)) }</p>
             </div>
         }
     };
     html! {
         <div class="settings">
-            <TroubleSwitch percent={props.trouble} />
+            <FaultSwitch percent={props.fault_percent} />
             { for Switch::ALL.into_iter().enumerate().map(row) }
         </div>
     }
 }
 
-/// The switch whose number can't be one, and what was typed there: it stays until it is mended.
-type MistakenSwitch = UseStateHandle<Option<(Switch, String)>>;
+/// The switch with an invalid number, and the text that stays in its field until it is corrected.
+type InvalidInput = UseStateHandle<Option<(Switch, String)>>;
 
 fn number_key(switch: Switch) -> Key {
     match switch.unit() {
@@ -63,14 +63,14 @@ fn number_key(switch: Switch) -> Key {
     }
 }
 
-fn what_is_wrong(shared: &Shared, switch: Switch) -> String {
+fn range_error(shared: &Shared, switch: Switch) -> String {
     let (_, min, max) = switch.range();
     let name = shared.texts.get(number_key(switch));
     let args = [("field", name.into()), ("min", min.into()), ("max", max.into())];
     shared.texts.with(key!("new-mistake"), &args)
 }
 
-fn field(shared: &Shared, switch: Switch, value: String, mistake: &MistakenSwitch) -> Html {
+fn field(shared: &Shared, switch: Switch, value: String, mistake: &InvalidInput) -> Html {
     let (_, min, max) = switch.range();
     let onchange = {
         let (shared, mistake) = (shared.clone(), mistake.clone());

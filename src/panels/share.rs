@@ -1,4 +1,5 @@
-//! A run that goes to others: as a link, a QR code, a file, a script, a frame in slides.
+//! The Share panel: exports a run as a link, QR code, file, script or embedded frame, and imports
+//! one.
 
 use app_state::{Action, Notice, UiAction};
 use layout::qr::{Code, MAX_QR_CHARS};
@@ -10,24 +11,26 @@ use text::{Key, key};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::shell::{files, notice};
+use crate::status::notice;
+use crate::storage::files;
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::copying::{copy, select_all};
+use crate::ui::download;
 use crate::ui::icon::Icon;
 use crate::ui::qr::qr_code;
 use crate::ui::shared::{Shared, use_shared};
 
-/// How large the frame is that is offered for slides, in pixels.
+/// The size of the frame for slides, in pixels.
 const FRAME: (u32, u32) = (1280, 720);
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ShareProps {
-    /// The run as it is shown; nothing while the clock runs.
+    /// The run and the moment on screen, or `None` while the clock is running.
     pub(super) saved: Option<Saved>,
 }
 
-/// All ways in which a run goes to others, and comes back.
+/// Renders the Share panel.
 #[component]
 pub(super) fn ShareForm(props: &ShareProps) -> Html {
     let shared = use_shared();
@@ -42,11 +45,11 @@ struct MomentProps {
     saved: Saved,
 }
 
-/// The ways in which a moment goes to others.
+/// Renders the export and import options.
 #[component]
 fn Moment(props: &MomentProps) -> Html {
     let shared = use_shared();
-    // What became of the last thing that was asked for.
+    // The result of the last copy.
     let said = use_state_eq(|| None::<Key>);
     let address = use_state_eq(String::new);
     {
@@ -86,7 +89,7 @@ fn link_error(shared: &Shared, error: LinkError) -> String {
     shared.texts.with(key!("share-no-link"), &[("sentence", sentence.into())])
 }
 
-/// The `<iframe>` markup that embeds the stage in slides.
+/// Returns the `<iframe>` markup that embeds the stage in slides.
 fn frame(link: &str) -> String {
     let address = link.replacen('#', "?embed#", 1);
     let (width, height) = FRAME;
@@ -100,7 +103,7 @@ struct LinkRowProps {
     copy_frame: Callback<MouseEvent>,
 }
 
-/// The link, to be copied or photographed.
+/// Renders the link with its copy buttons and QR code.
 #[component]
 fn LinkRow(props: &LinkRowProps) -> Html {
     let shared = use_shared();
@@ -137,7 +140,7 @@ fn LinkRow(props: &LinkRowProps) -> Html {
     }
 }
 
-/// Copies a text, and says so.
+/// Returns a callback that copies a text and reports the result.
 fn copying(said: UseStateSetter<Option<Key>>, text: String) -> Callback<MouseEvent> {
     Callback::from(move |_| copy(said.clone(), text.clone(), key!("share-not-copied")))
 }
@@ -150,7 +153,7 @@ fn copying_script(
     let (shared, run) = (shared.clone(), saved.run.clone());
     Callback::from(move |_| match to_script(&run) {
         Ok(script) => copy(said.clone(), script, key!("share-not-copied")),
-        Err(error) => shared.act(UiAction::Tell(Notice::Script(error))),
+        Err(error) => shared.act(UiAction::Notify(Notice::Script(error))),
     })
 }
 
@@ -159,18 +162,18 @@ fn saving(shared: &Shared, saved: &Saved) -> Callback<MouseEvent> {
     Callback::from(move |_| {
         let written = to_json(&saved).and_then(|json| {
             let name = format!("raft-run-{}.json", saved.run.moments);
-            files::save_text(&json, "application/json", &name).map_err(|_| {
+            download::save_text(&json, "application/json", &name).map_err(|_| {
                 let sentence = Sentence::of(key!("share-not-saved"));
                 FileError { place: name, sentence }
             })
         });
         if let Err(error) = written {
-            shared.act(UiAction::Tell(Notice::File(error)));
+            shared.act(UiAction::Notify(Notice::File(error)));
         }
     })
 }
 
-/// Opens a file, whether it is a saved run or a script.
+/// Renders the button that opens a saved run or a script.
 #[component]
 fn FileButton() -> Html {
     let shared = use_shared();
@@ -190,7 +193,7 @@ fn FileButton() -> Html {
             if let Some(file) = field.files().and_then(|files| files.get(0)) {
                 files::open(&shared, file);
             }
-            // The same file can be chosen again.
+            // Clear the value, so that the same file can be chosen again.
             field.set_value("");
         })
     };
@@ -203,7 +206,7 @@ fn FileButton() -> Html {
     }
 }
 
-/// A place for a script that somebody has copied.
+/// Renders a field for pasting a script.
 #[component]
 fn ScriptField() -> Html {
     let shared = use_shared();
@@ -215,9 +218,9 @@ fn ScriptField() -> Html {
             let Some(field) = node.cast::<HtmlTextAreaElement>() else {
                 return;
             };
-            // What is wrong with it is told beside it.
+            // Show a syntax error next to the field rather than as a notice.
             let wrong = match Action::play_script(&field.value()) {
-                Action::Ui(UiAction::Tell(wrong)) => Some(wrong),
+                Action::Ui(UiAction::Notify(wrong)) => Some(wrong),
                 action => {
                     shared.act(action);
                     None
@@ -226,7 +229,7 @@ fn ScriptField() -> Html {
             mistake.set(wrong);
         })
     };
-    let mistake = mistake.as_ref().map(|wrong| notice::said(&shared.texts, wrong));
+    let mistake = mistake.as_ref().map(|wrong| notice::notice_text(&shared.texts, wrong));
     html! {
         <details class="share-script">
             <summary>{ shared.text(key!("share-paste")) }</summary>

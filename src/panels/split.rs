@@ -1,4 +1,4 @@
-//! The form that assigns the servers to the sides of a network split.
+//! The Split panel, which sets up a network partition.
 
 use app_state::{ClusterAction, Preset, UiAction};
 use cluster::Refusal;
@@ -11,20 +11,20 @@ use crate::ui::button::Button;
 use crate::ui::names::side_name;
 use crate::ui::shared::use_shared;
 
-/// The split that is being prepared.
+/// Properties of [`SplitForm`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SplitProps {
     /// All servers.
     pub(super) servers: ServerSet,
-    /// By server: the side it is to stand on.
+    /// The side of each server.
     pub(super) sides: Vec<usize>,
-    /// Whether all of them stand on one side.
+    /// Whether all servers are on the same side.
     pub(super) one_side: bool,
     /// The cut links.
     pub(super) links: LinksProps,
 }
 
-/// Splits by name, or server by server; or link by link.
+/// Renders the presets and the editors for sides and for individual links.
 #[component]
 pub(super) fn SplitForm(props: &SplitProps) -> Html {
     let shared = use_shared();
@@ -61,7 +61,7 @@ pub(super) fn SplitForm(props: &SplitProps) -> Html {
                 { for presets.into_iter().map(preset) }
                 <Button name={shared.text(key!("split-cut"))} pressed={*shows_links} onclick={toggle_links} />
             </div>
-            // One of the two has room on a phone.
+            // Only one of the two editors fits on a phone.
             if *shows_links {
                 <LinkGrid ..props.links.clone() />
             } else {

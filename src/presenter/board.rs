@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lesson::{Catalog, Curriculum, Lesson, Page, Plan};
 use presenter_protocol::follow::Follower;
-use presenter_protocol::message::{LessonPosition, Order, SheetReport, StageReport};
+use presenter_protocol::message::{LessonPosition, Order, ServerReport, StageReport};
 use presenter_protocol::timer::clock_face;
 use share::View;
 use text::{Key, Texts, key};
@@ -12,8 +12,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::picture::LivePicture;
+use crate::lesson::markdown::blocks;
 use crate::lesson::minutes::{progress_words, sum};
-use crate::lesson::words::blocks;
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -23,20 +23,20 @@ use crate::ui::icon::Icon;
 pub struct BoardProps {
     /// The texts.
     pub texts: Rc<Texts>,
-    /// This window's knowledge of the stage.
+    /// The latest known state of the stage.
     pub follower: Follower,
-    /// The lesson that is read there.
+    /// The lesson that is open on the stage.
     pub lesson: Option<Rc<Lesson>>,
-    /// All lessons, once they are there.
+    /// All lessons, once they have loaded.
     pub catalog: Option<Rc<Catalog>>,
-    /// Whether the lessons can't be had.
+    /// Whether the lessons failed to load.
     #[prop_or_default]
     pub lacks_lessons: bool,
-    /// The time in milliseconds.
+    /// The wall-clock time, in milliseconds.
     pub now_ms: u64,
-    /// The time for people.
+    /// The formatted time of day.
     pub time_of_day: AttrValue,
-    /// Takes what the presenter asks for.
+    /// The callback that sends an order to the stage.
     pub onorder: Callback<Order>,
 }
 
@@ -45,11 +45,11 @@ impl BoardProps {
         self.texts.get(key).into()
     }
 
-    fn ordering(&self, order: Order) -> Callback<MouseEvent> {
+    fn send(&self, order: Order) -> Callback<MouseEvent> {
         self.onorder.reform(move |_| order.clone())
     }
 
-    /// The lesson that is open, and where it is.
+    /// Returns the open lesson and the position in it.
     fn open(&self) -> Option<(&Rc<Lesson>, &LessonPosition)> {
         let place = self.follower.report()?.place.as_ref()?;
         Some((self.lesson.as_ref()?, place))
@@ -66,14 +66,14 @@ impl BoardProps {
         Curriculum { plan: Plan::read(text, &catalog).0, catalog }
     }
 
-    /// The lesson that comes after this one.
+    /// Returns the lesson after the open one.
     fn next_lesson(&self) -> Option<Rc<Lesson>> {
         let (lesson, _) = self.open()?;
         self.curriculum().after(&lesson.slug).cloned()
     }
 }
 
-/// All that a presenter needs, on one page.
+/// Renders the presenter's window.
 #[component]
 pub fn Board(props: &BoardProps) -> Html {
     let report = props.follower.report();
@@ -81,7 +81,7 @@ pub fn Board(props: &BoardProps) -> Html {
         <div class="presenter" onmousedown={browser::leave_focus}>
             { top(props) }
             <p class="presenter-alarm" role="alert">
-                if !props.follower.is_there() {
+                if !props.follower.is_connected() {
                     { props.text(key!("presenter-alone")) }
                 } else {
                     { report.and_then(|report| report.alarm.clone()) }
@@ -96,7 +96,7 @@ pub fn Board(props: &BoardProps) -> Html {
                 </div>
             </main>
             if let Some(report) = report {
-                if props.follower.is_there() {
+                if props.follower.is_connected() {
                     { table(props, report) }
                 }
                 { controls(props, report) }
@@ -105,7 +105,7 @@ pub fn Board(props: &BoardProps) -> Html {
     }
 }
 
-/// Which lesson it is, the time, and the time that the lesson takes.
+/// Renders the lesson's title, its timer and the time of day.
 fn top(props: &BoardProps) -> Html {
     let open = props.open();
     let title =
@@ -132,7 +132,7 @@ fn top(props: &BoardProps) -> Html {
     }
 }
 
-/// How far the plan has come, and how long the rest takes.
+/// Describes the progress through the plan and the remaining time.
 fn plan_progress(props: &BoardProps) -> Option<String> {
     let (lesson, place) = props.open()?;
     let progress = props.curriculum().progress(&lesson.slug, place.page)?;
@@ -160,9 +160,9 @@ fn timer(props: &BoardProps) -> Html {
             <span role="timer">{ props.texts.with(key!("presenter-timer-of"), &args) }</span>
             <b role="status">{ over_words }</b>
             <Button name={props.text(key)} {sign} compact=true
-                onclick={props.ordering(Order::PauseTimer)} />
+                onclick={props.send(Order::PauseTimer)} />
             <Button name={props.text(key!("presenter-timer-reset"))} sign={Icon::Restart} compact=true
-                onclick={props.ordering(Order::ResetTimer)} />
+                onclick={props.send(Order::ResetTimer)} />
         </div>
     }
 }
@@ -182,7 +182,7 @@ fn notes(props: &BoardProps) -> Html {
     }
 }
 
-/// The lesson page that the audience sees now.
+/// Renders the lesson page that the audience sees.
 fn now(props: &BoardProps) -> Html {
     let report = props.follower.report();
     let words = |class: &'static str, words: Option<&String>| {
@@ -190,7 +190,7 @@ fn now(props: &BoardProps) -> Html {
     };
     let aside =
         report.filter(|report| report.is_away).map(|_| props.texts.get(key!("lesson-away")));
-    let shut = props.open().filter(|(_, place)| place.is_shut);
+    let shut = props.open().filter(|(_, place)| place.is_closed);
     let aside = aside.or_else(|| shut.map(|_| props.texts.get(key!("presenter-aside"))));
     html! {
         <section class="presenter-page" aria-labelledby="presenter-now" tabindex="0">
@@ -202,7 +202,7 @@ fn now(props: &BoardProps) -> Html {
     }
 }
 
-/// A preview of the next page or lesson.
+/// Renders a preview of the next page or lesson.
 fn next(props: &BoardProps) -> Html {
     let next_page = props.open().and_then(|(lesson, place)| lesson.pages.get(place.page + 1));
     let next = match (next_page, props.next_lesson()) {
@@ -224,7 +224,7 @@ fn next(props: &BoardProps) -> Html {
     }
 }
 
-/// The lessons of the plan; without one, all of them.
+/// Renders the lessons in the plan, or all lessons if there is no plan.
 fn lessons(props: &BoardProps) -> Html {
     let plan = props.curriculum().plan;
     let lessons = props.catalog.as_deref().map(|catalog| match plan.is_empty() {
@@ -239,8 +239,8 @@ fn lessons(props: &BoardProps) -> Html {
         html! {
             <li>
                 <button type="button" class="lesson-entry" aria-current={is_open.then_some("true")}
-                    disabled={!props.follower.is_there()}
-                    onclick={props.ordering(Order::Open(lesson.slug.clone(), 0))}>
+                    disabled={!props.follower.is_connected()}
+                    onclick={props.send(Order::Open(lesson.slug.clone(), 0))}>
                     <span>{ &lesson.title }</span>
                     <small>{ props.texts.with(key!("lessons-minutes"), &minutes) }</small>
                 </button>
@@ -263,14 +263,14 @@ fn lessons(props: &BoardProps) -> Html {
     }
 }
 
-/// The table in small, with what can be done to each server.
+/// Renders a summary of each server and message, with their commands.
 fn table(props: &BoardProps, report: &StageReport) -> Html {
-    let sheet = |sheet: &SheetReport| {
-        let SheetReport { server, sign, state, term, log, is_crashed, is_paused } = sheet;
+    let sheet = |sheet: &ServerReport| {
+        let ServerReport { server, sign, state, term, log, is_crashed, is_paused } = sheet;
         let button = |name: Key, icon: Icon, verb: &str| {
             html! {
                 <Button class="icon-button" name={props.text(name)} sign={icon} compact=true
-                    onclick={props.ordering(Order::Play(format!("{verb} {server}")))} />
+                    onclick={props.send(Order::Play(format!("{verb} {server}")))} />
             }
         };
         html! {
@@ -298,23 +298,23 @@ fn table(props: &BoardProps, report: &StageReport) -> Html {
     html! {
         <>
             <ul class="presenter-table" aria-label={props.text(key!("presenter-table"))}>
-                { for report.sheets.iter().map(sheet) }
+                { for report.servers.iter().map(sheet) }
             </ul>
-            if !report.notes.is_empty() {
+            if !report.messages.is_empty() {
                 <ul class="presenter-table" aria-label={props.text(key!("presenter-envelopes"))}>
-                    { for report.notes.iter().map(|(id, words)| note(props, *id, words)) }
+                    { for report.messages.iter().map(|(id, words)| note(props, *id, words)) }
                 </ul>
             }
         </>
     }
 }
 
-/// A note on the table, with what can be done to it.
+/// Renders a message in flight, with its commands.
 fn note(props: &BoardProps, id: u64, words: &str) -> Html {
     let button = |name: Key, sign: Icon, verb: &str| {
         html! {
             <Button name={props.text(name)} {sign} compact=true
-                onclick={props.ordering(Order::Play(format!("{verb} #{id}")))} />
+                onclick={props.send(Order::Play(format!("{verb} #{id}")))} />
         }
     };
     html! {
@@ -328,16 +328,16 @@ fn note(props: &BoardProps, id: u64, words: &str) -> Html {
     }
 }
 
-/// The buttons that control the audience's screen.
+/// Renders the buttons that control the audience's screen.
 fn screen(props: &BoardProps, report: &StageReport, gone: &Option<AttrValue>) -> Html {
     let switch = |name: Key, key_name: Option<&'static str>, is_on: bool, order: Order| {
         html! {
             <Button name={props.text(name)} {key_name} pressed={is_on} reason={gone.clone()}
-                onclick={props.ordering(order)} />
+                onclick={props.send(order)} />
         }
     };
     let view = |name: Key, key_name: Option<&'static str>, view: View| {
-        switch(name, key_name, report.view == view, Order::Look(view))
+        switch(name, key_name, report.view == view, Order::ToggleView(view))
     };
     html! {
         <div role="group" aria-label={props.text(key!("presenter-screen"))}>
@@ -356,8 +356,8 @@ struct CommandLineProps {
     onorder: Callback<Order>,
 }
 
-/// A field for whatever has no button here: a line of the script language. What can't be read is told beside it,
-/// and stays to be mended.
+/// Renders a field that runs any line of the script language. An invalid line stays in the field,
+/// with its error next to it.
 #[component]
 fn CommandLine(props: &CommandLineProps) -> Html {
     let mistake = use_state_eq(|| None::<String>);
@@ -390,11 +390,11 @@ fn CommandLine(props: &CommandLineProps) -> Html {
 }
 
 fn controls(props: &BoardProps, report: &StageReport) -> Html {
-    let gone = (!props.follower.is_there()).then(|| props.text(key!("presenter-alone")));
+    let gone = (!props.follower.is_connected()).then(|| props.text(key!("presenter-alone")));
     let plain = |key: Key, key_name: &'static str, order: Order| {
         html! {
             <Button name={props.text(key)} {key_name} reason={gone.clone()}
-                onclick={props.ordering(order)} />
+                onclick={props.send(order)} />
         }
     };
     let play = match report.is_playing {
@@ -404,21 +404,21 @@ fn controls(props: &BoardProps, report: &StageReport) -> Html {
     let compact = |(key, sign): (Key, Icon), order: Order| {
         html! {
             <Button name={props.text(key)} {sign} compact=true reason={gone.clone()}
-                onclick={props.ordering(order)} />
+                onclick={props.send(order)} />
         }
     };
     html! {
         <footer class="presenter-controls">
             <p class="presenter-notice" role="status">{ report.notice.clone() }</p>
-            { way(props, report, gone.clone()) }
+            { navigation(props, report, gone.clone()) }
             { screen(props, report, &gone) }
             <div role="group" aria-label={props.text(key!("actions-clock"))}>
                 { plain(key!("button-back"), "←", Order::Back) }
                 <Button name={props.text(play.0)} sign={play.1} key_name="Space"
-                    reason={gone.clone()} onclick={props.ordering(Order::PlayPause)} />
+                    reason={gone.clone()} onclick={props.send(Order::PlayPause)} />
                 { plain(key!("button-step"), "→", Order::Step) }
                 <Button name={props.text(key!("button-hold"))} key_name="H" pressed={report.is_holding}
-                    reason={gone.clone()} onclick={props.ordering(Order::Hold)} />
+                    reason={gone.clone()} onclick={props.send(Order::Hold)} />
                 { compact((key!("button-slower"), Icon::Minus), Order::Slower) }
                 <output aria-label={props.text(key!("speed-label"))}>
                     { format!("1 : {}", report.slowness) }
@@ -439,32 +439,32 @@ fn controls(props: &BoardProps, report: &StageReport) -> Html {
                 <CommandLine texts={props.texts.clone()} onorder={props.onorder.clone()} />
                 if !report.is_bare {
                     <Button name={props.text(key!("presenter-bare"))} reason={gone.clone()}
-                        onclick={props.ordering(Order::Hello)} />
+                        onclick={props.send(Order::Hello)} />
                 }
             </div>
         </footer>
     }
 }
 
-/// The way on and back, as it is on the stage.
-fn way(props: &BoardProps, report: &StageReport, gone: Option<AttrValue>) -> Html {
+/// Renders the lesson's back and forward buttons, labelled as on the stage.
+fn navigation(props: &BoardProps, report: &StageReport, gone: Option<AttrValue>) -> Html {
     let place = report.place.as_ref();
     let plain = |name: Key, order: Order| {
         html! {
-            <Button name={props.text(name)} reason={gone.clone()} onclick={props.ordering(order)} />
+            <Button name={props.text(name)} reason={gone.clone()} onclick={props.send(order)} />
         }
     };
     html! {
         <div role="group" aria-label={props.text(key!("presenter-way"))}>
             <Button name={props.text(key!("lesson-back"))} sign={Icon::Back} key_name="PageUp"
-                reason={gone.clone()} onclick={props.ordering(Order::Backward)} />
+                reason={gone.clone()} onclick={props.send(Order::Backward)} />
             if let Some(name) = report.forward.clone() {
                 <Button class="main" {name} sign={Icon::Step} key_name="PageDown"
-                    reason={gone.clone()} onclick={props.ordering(Order::Forward)} />
+                    reason={gone.clone()} onclick={props.send(Order::Forward)} />
             } else {
                 <span>{ props.text(key!("lesson-end")) }</span>
             }
-            { match place.map(|place| place.is_shut) {
+            { match place.map(|place| place.is_closed) {
                 Some(true) => plain(key!("lesson-return"), Order::ReturnToLesson),
                 Some(false) => plain(key!("lesson-leave"), Order::LeaveLesson),
                 None => html! {},

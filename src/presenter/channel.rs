@@ -1,35 +1,36 @@
-//! The way between the windows of this page in one browser.
+//! The `BroadcastChannel` between the stage and the presenter's windows.
 
 use gloo_events::EventListener;
 use presenter_protocol::message::PresenterMessage;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{BroadcastChannel, MessageEvent};
 
-/// The name of the channel in the browser.
+/// The channel's name.
 const NAME: &str = "raft-workshop-presenter";
 
-/// An open end of the channel; it closes when dropped.
+/// An open end of the channel, which closes when it is dropped.
 pub struct Channel {
     channel: BroadcastChannel,
     _listener: EventListener,
 }
 
 impl Channel {
-    /// Opens the channel and hears what other windows say; `None` where the browser has none.
-    pub fn open(hear: impl Fn(PresenterMessage) + 'static) -> Option<Self> {
+    /// Opens the channel and passes each valid message to `on_message`. Returns `None` if the
+    /// browser does not support it.
+    pub fn open(on_message: impl Fn(PresenterMessage) + 'static) -> Option<Self> {
         let channel = BroadcastChannel::new(NAME).ok()?;
         let listener = EventListener::new(&channel, "message", move |event| {
-            let said = event.dyn_ref::<MessageEvent>().and_then(|event| event.data().as_string());
-            if let Some(message) = said.and_then(|text| PresenterMessage::from_text(&text)) {
-                hear(message);
+            let text = event.dyn_ref::<MessageEvent>().and_then(|event| event.data().as_string());
+            if let Some(message) = text.and_then(|text| PresenterMessage::from_text(&text)) {
+                on_message(message);
             }
         });
         Some(Self { channel, _listener: listener })
     }
 
-    /// Says something to all other windows.
-    pub fn say(&self, message: &PresenterMessage) {
-        // Texts can always be sent as long as the channel is open.
+    /// Sends a message to all other windows.
+    pub fn send(&self, message: &PresenterMessage) {
+        // Posting a string cannot fail while the channel is open.
         let _ = self.channel.post_message(&JsValue::from_str(&message.to_text()));
     }
 }

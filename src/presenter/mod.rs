@@ -1,11 +1,9 @@
-//! The presenter's window: what the room must not see, beside a stage that shows nothing else.
+//! The presenter's window, which shows the notes and controls that the audience should not see.
 //!
-//! All that is true is on the stage. This window shows what the stage tells, and asks it to do
-//! things; it can be closed, opened and loaded again at any time.
+//! The stage owns all state. This window displays the stage's reports and sends it orders, so it
+//! can be closed or reloaded at any time.
 
-mod audience;
 mod board;
-mod button;
 mod channel;
 mod picture;
 mod stage;
@@ -26,51 +24,49 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-pub use self::audience::{AudienceProps, AudienceView};
 pub use self::board::{Board, BoardProps};
-pub use self::button::PresenterButton;
 use self::channel::Channel;
-pub use self::stage::{PresenterState, use_stage};
+pub use self::stage::use_stage;
 use crate::lesson::Library;
 use crate::lesson::library::{self, FROM_A_FILE};
-use crate::shell::keys;
-use crate::shell::language;
 use crate::ui::browser;
+use crate::ui::keyboard;
+use crate::ui::language;
 use crate::ui::latest::use_latest;
 
-/// How the window looks, besides what all programs of the page share.
+/// The styles that this window needs in addition to the shared ones.
 const STYLE: &str = concat!(
     include_str!("../../static/style/lesson.css"),
     include_str!("../../static/style/presenter.css")
 );
 
-/// Draws the window.
+/// Renders the window.
 pub fn run() {
     spawn_local(async {
-        // Nothing is drawn before its texts are there, so that no other language flashes up.
+        // Wait for the texts, so that the wrong language never flashes up.
         let Some(first) = language::whole_texts().await else {
             return;
         };
-        let props = PresenterProps { texts: first.texts.into(), stage: stage_asked_for() };
+        let props = PresenterProps { texts: first.texts.into(), stage: stage_in_url() };
         yew::Renderer::<Presenter>::with_props(props).render();
     });
 }
 
-/// How the window starts.
+/// Properties of [`Presenter`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PresenterProps {
-    /// The texts that it begins with.
+    /// The initial texts.
     pub texts: Rc<Texts>,
-    /// The stage that its address names.
+    /// The stage that the URL names.
     pub stage: Option<String>,
 }
 
 /// An update to the window's knowledge of the stage.
 enum FollowerAction {
-    /// A heartbeat is on its way.
+    /// A heartbeat was sent.
     Beat,
-    /// Something was said.
-    Said(PresenterMessage),
+    /// A message arrived.
+    Received(PresenterMessage),
 }
 
 /// The window's knowledge of the stage, wrapped for Yew's reducer.
@@ -83,13 +79,13 @@ impl Reducible for FollowerStore {
     fn reduce(self: Rc<Self>, action: FollowerAction) -> Rc<Self> {
         let follower = self.0.clone();
         Rc::new(Self(match action {
-            FollowerAction::Beat => follower.asking(),
-            FollowerAction::Said(message) => follower.hearing(&message),
+            FollowerAction::Beat => follower.after_heartbeat(),
+            FollowerAction::Received(message) => follower.receiver(&message),
         }))
     }
 }
 
-/// The presenter's window.
+/// Renders the presenter's window.
 #[component]
 pub fn Presenter(props: &PresenterProps) -> Html {
     let store = use_reducer_eq(|| FollowerStore(Follower::of(props.stage.clone())));
@@ -98,7 +94,7 @@ pub fn Presenter(props: &PresenterProps) -> Html {
     use_keys(&order);
     let lang = follower.report().map(|report| report.lang.clone());
     let texts = use_texts(&props.texts, lang.as_deref());
-    language::use_announcement(&texts);
+    language::use_document_language(&texts);
     use_title(&texts);
     let catalog = use_catalog(Language::of(&texts));
     let now = use_now();
@@ -125,7 +121,7 @@ fn lesson_of(slug: &str, text: Option<&str>, catalog: Option<&Catalog>) -> Optio
     catalog?.get(slug).cloned()
 }
 
-/// Hears the stage, lets it know that this window is there, and says to it what is ordered.
+/// Listens to the stage and sends it heartbeats. Returns the callback that sends an order.
 #[hook]
 fn use_orders(store: &UseReducerHandle<FollowerStore>) -> Callback<Order> {
     let follower = &store.0;
@@ -135,16 +131,16 @@ fn use_orders(store: &UseReducerHandle<FollowerStore>) -> Callback<Order> {
         let channel = channel.clone();
         use_callback((), move |order: Order, ()| {
             if let Some(channel) = &*channel.borrow() {
-                channel.say(&PresenterMessage::Ask(stage.borrow().clone(), order));
+                channel.send(&PresenterMessage::Ask(stage.borrow().clone(), order));
             }
         })
     };
     {
         let (order, dispatcher) = (order.clone(), store.dispatcher());
         use_effect_with((), move |()| {
-            let hearing = dispatcher.clone();
+            let receiver = dispatcher.clone();
             *channel.borrow_mut() =
-                Channel::open(move |message| hearing.dispatch(FollowerAction::Said(message)));
+                Channel::open(move |message| receiver.dispatch(FollowerAction::Received(message)));
             order.emit(Order::Here);
             let leaving = order.clone();
             let bye = web_sys::window().map(|window| {
@@ -159,16 +155,19 @@ fn use_orders(store: &UseReducerHandle<FollowerStore>) -> Callback<Order> {
     }
     {
         let order = order.clone();
-        use_effect_with((follower.is_there(), follower.stage().cloned()), move |(is_there, _)| {
-            if *is_there {
-                order.emit(Order::Hello);
-            }
-        });
+        use_effect_with(
+            (follower.is_connected(), follower.stage().cloned()),
+            move |(is_connected, _)| {
+                if *is_connected {
+                    order.emit(Order::Hello);
+                }
+            },
+        );
     }
     order
 }
 
-/// The keys of the stage, and of a clicker, work in this window as well.
+/// Makes the stage's shortcuts and a clicker work in this window too.
 #[hook]
 fn use_keys(order: &Callback<Order>) {
     let order = order.clone();
@@ -177,10 +176,10 @@ fn use_keys(order: &Callback<Order>) {
         let listener = web_sys::window().map(|window| {
             EventListener::new_with_options(&window, "keydown", options, move |event| {
                 if let Some(event) = event.dyn_ref::<KeyboardEvent>()
-                    && let Some(meant) = order_by_key(event)
+                    && let Some(pressed) = order_by_key(event)
                 {
                     event.prevent_default();
-                    order.emit(meant);
+                    order.emit(pressed);
                 }
             })
         });
@@ -189,9 +188,9 @@ fn use_keys(order: &Callback<Order>) {
 }
 
 fn order_by_key(event: &KeyboardEvent) -> Option<Order> {
-    let key = keys::latin_key(event);
+    let key = keyboard::latin_key(event);
     let is_chord = event.ctrl_key() || event.meta_key() || event.alt_key();
-    if is_chord || keys::belongs_to_target(event, &key) {
+    if is_chord || keyboard::belongs_to_target(event, &key) {
         return None;
     }
     Some(match key.as_str() {
@@ -209,15 +208,15 @@ fn order_by_key(event: &KeyboardEvent) -> Option<Order> {
         "v" | "V" => Order::SplitVote,
         "r" | "R" => Order::Request,
         "q" | "Q" => Order::Read,
-        "d" | "D" => Order::Look(View::Diagram),
-        "l" | "L" => Order::Look(View::Logs),
+        "d" | "D" => Order::ToggleView(View::Diagram),
+        "l" | "L" => Order::ToggleView(View::Logs),
         "b" | "B" => Order::Blank,
         "a" | "A" => Order::Reveal,
         _ => return None,
     })
 }
 
-/// The texts in the language of the stage.
+/// Returns the texts in the stage's language.
 #[hook]
 fn use_texts(first: &Rc<Texts>, lang: Option<&str>) -> Rc<Texts> {
     let texts = use_state_eq(|| first.clone());
@@ -226,7 +225,7 @@ fn use_texts(first: &Rc<Texts>, lang: Option<&str>) -> Rc<Texts> {
     use_effect_with(wanted, move |&wanted| {
         if let Some(language) = wanted {
             spawn_local(async move {
-                // What can't be had stays in the language before.
+                // On failure, keep the previous language.
                 if let Ok(texts) = language::texts(language).await {
                     setter.set(texts.into());
                 }
@@ -236,7 +235,7 @@ fn use_texts(first: &Rc<Texts>, lang: Option<&str>) -> Rc<Texts> {
     (*texts).clone()
 }
 
-/// The lessons, once they are there, or the news that they can't be had.
+/// Returns the lessons or a load error, and `None` while they are loading.
 #[hook]
 fn use_catalog(language: Language) -> Option<Result<Rc<Catalog>, ()>> {
     let catalog = use_state_eq(|| None);
@@ -258,7 +257,7 @@ fn use_title(texts: &Rc<Texts>) {
     });
 }
 
-/// The time in milliseconds, every second anew.
+/// Returns the time in milliseconds, updated every second.
 #[hook]
 fn use_now() -> u64 {
     let now = use_state_eq(now_ms);
@@ -279,7 +278,7 @@ fn time_of_day(now_ms: u64) -> String {
     format!("{}:{:02}", now.get_hours(), now.get_minutes())
 }
 
-/// The stage that the address names, if it names one: `?presenter=…`.
-fn stage_asked_for() -> Option<String> {
+/// Returns the stage that the `presenter` URL parameter names.
+fn stage_in_url() -> Option<String> {
     browser::query_param("presenter").filter(|stage| !stage.is_empty())
 }

@@ -1,26 +1,25 @@
-//! A live picture of the room's screen, for a presenter who has it at their back.
+//! A live thumbnail of the audience's screen, for a presenter who faces away from it.
 //!
-//! It is a copy of the stage's elements in a frame as large as the stage's window, made small: whatever the stage can
-//! show looks here as it does there, and no second cluster has to keep in step.
+//! It is a scaled-down frame with a copy of the stage's DOM. Every view therefore looks the same as
+//! on the stage, and no second simulator has to be kept in step.
 
 use gloo_timers::callback::Interval;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlIFrameElement, Window};
 use yew::prelude::*;
 
-/// How often the picture is made anew, in milliseconds. The stage shares its thread with this window.
-const PAUSE_MS: u32 = 250;
+/// The refresh interval, in milliseconds. The stage shares its thread with this window.
+const REFRESH_MS: u32 = 250;
 
 /// The frame's initial document. It disables animations, which would restart with every copy.
 const EMPTY: &str = "<!doctype html><style>* { animation: none !important; }</style>";
 
-/// Properties of [`LivePicture`]: its accessible name.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct LivePictureProps {
     pub(super) name: AttrValue,
 }
 
-/// The picture; hidden where the browser does not let this window look into the one that opened it.
+/// Renders the thumbnail. It is hidden if the browser denies access to the opener.
 #[component]
 pub(super) fn LivePicture(props: &LivePictureProps) -> Html {
     let node = use_node_ref();
@@ -29,7 +28,7 @@ pub(super) fn LivePicture(props: &LivePictureProps) -> Html {
         let (node, is_seen) = (node.clone(), is_seen.setter());
         use_effect_with((), move |()| {
             let look = move || is_seen.set(node.cast().and_then(|frame| mirror(&frame)).is_some());
-            let looks = Interval::new(PAUSE_MS, look);
+            let looks = Interval::new(REFRESH_MS, look);
             move || drop(looks)
         });
     }
@@ -41,16 +40,17 @@ pub(super) fn LivePicture(props: &LivePictureProps) -> Html {
 }
 
 fn mirror(frame: &HtmlIFrameElement) -> Option<()> {
-    // What belongs to another window is no instance of this one's classes.
+    // Objects from another window fail `instanceof` checks, so the cast must be unchecked.
     let stage: Window =
         web_sys::window()?.opener().ok().filter(JsValue::is_object)?.unchecked_into();
-    // This comes first: it fails for a window of another origin, where asking for the document would throw.
+    // Read the size first: for a cross-origin window this returns an error, whereas `document()`
+    // throws.
     let size = stage.inner_width().ok()?.as_f64().zip(stage.inner_height().ok()?.as_f64())?;
     copy(&stage.document()?, &frame.content_document()?)?;
     fit(frame, size)
 }
 
-/// Copies the page if it has changed, and its styles the first time.
+/// Copies the page if it has changed. The styles are copied only once.
 fn copy(from: &Document, to: &Document) -> Option<()> {
     let (page, body) = (from.query_selector(".app").ok()??, to.body()?);
     let (root, own_root) = (from.document_element()?, to.document_element()?);
@@ -69,7 +69,7 @@ fn copy(from: &Document, to: &Document) -> Option<()> {
     scroll_alike(from, to)
 }
 
-/// Copies are scrolled to their beginning, but a diagram or a long log is read at its end.
+/// Copies the scroll positions, because a diagram or long log is usually scrolled to its end.
 fn scroll_alike(from: &Document, to: &Document) -> Option<()> {
     let parts = |page: &Document| page.query_selector_all("main, main > *, main > * > *").ok();
     let (parts, copies) = (parts(from)?, parts(to)?);
@@ -81,7 +81,7 @@ fn scroll_alike(from: &Document, to: &Document) -> Option<()> {
     Some(())
 }
 
-/// Gives the frame this size in pixels, and makes it as small as its place is.
+/// Gives the frame this size in pixels and scales it down to fit its container.
 fn fit(frame: &HtmlIFrameElement, (width, height): (f64, f64)) -> Option<()> {
     let place = frame.parent_element()?.get_bounding_client_rect();
     let per_mille = ((place.width() / width).min(place.height() / height) * 1000.0) as u32;

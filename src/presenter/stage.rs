@@ -1,4 +1,4 @@
-//! The stage's part: it tells presenters what it is like and does what they ask for.
+//! The stage's end of the presenter protocol: it sends reports and executes orders.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use gloo_timers::callback::Timeout;
 use layout::Sheet;
 use presenter_protocol::follow::{Audience, HEARTBEAT_MS, RoomScreen};
 use presenter_protocol::message::{
-    LessonPosition, Order, PresenterMessage, SheetReport, StageReport,
+    LessonPosition, Order, PresenterMessage, ServerReport, StageReport,
 };
 use presenter_protocol::timer::Timers;
 use text::key;
@@ -21,57 +21,43 @@ use yew::prelude::*;
 use super::channel::Channel;
 use crate::lesson::forward_name;
 use crate::lesson::library::{FROM_A_FILE, Library, packed_file};
-use crate::shell::notice;
-use crate::table::sheet::{sign, state};
+use crate::stage::sheet::{self, sign};
+use crate::status::notice;
 use crate::ui::browser;
+use crate::ui::presenter::PresenterState;
 use crate::ui::shared::Shared;
 
-/// Under which name a tab keeps what the stage is called.
+/// The storage key of the stage's name.
 const NAME: &str = "raft-workshop-stage";
 
-/// Under which name it keeps the timers.
+/// The storage key of the timers.
 const TIMERS: &str = "raft-workshop-timers";
 
-/// How long the stage waits for word from a presenter that said no good-bye, in milliseconds.
-/// Browsers let a hidden window speak once a minute only.
+/// The time after which a silent presenter is considered gone, in milliseconds. Browsers throttle a
+/// hidden window's timers to once a minute.
 const SILENCE_MS: u32 = 75_000;
 
-/// How often it looks meanwhile whether that window is still open.
-const LOOK_MS: u32 = 2 * HEARTBEAT_MS;
+/// The interval for checking whether the presenter's window has been closed.
+const POLL_MS: u32 = 2 * HEARTBEAT_MS;
 
-/// How many of the notes on the table presenters are told of, the oldest first.
-const MAX_NOTES_REPORTED: usize = 12;
-
-/// How the stage stands to its presenters.
-#[derive(Clone, PartialEq, Default)]
-pub struct PresenterState {
-    /// Whether the page shows what a room needs, without controls.
-    pub is_bare: bool,
-    /// Whether it sees nothing.
-    pub is_blank: bool,
-    /// Whether it sees the notes of the page that is read.
-    pub is_revealed: bool,
-    /// Opens a presenter's window.
-    pub open: Callback<MouseEvent>,
-    /// Shows the controls again.
-    pub show_controls: Callback<MouseEvent>,
-}
+/// The maximum number of messages in a report. The oldest ones are included.
+const MAX_REPORTED_MESSAGES: usize = 12;
 
 /// The latest page state, which the stage needs to answer a presenter.
 struct Latest {
     shared: Shared,
     open: Callback<(String, usize)>,
     report: StageReport,
-    /// Whether Escape closes something else.
+    /// Whether Escape has a panel or a selection to close.
     is_something_open: bool,
-    /// Whether the list of lessons lies over the table.
+    /// Whether the list of lessons covers the stage.
     is_list_open: bool,
-    /// Whether a seat waits for an answer, or the question of the page.
+    /// Whether a prompt or the page's question is waiting for an answer.
     is_asked: bool,
 }
 
 /// The stage's end of the channel.
-struct Desk {
+struct StageLink {
     name: String,
     channel: Option<Channel>,
     timers: Timers,
@@ -79,30 +65,31 @@ struct Desk {
     audience_setter: UseStateSetter<Audience>,
     screen: RoomScreen,
     screen_setter: UseStateSetter<RoomScreen>,
-    /// The text that was told last.
+    /// The last packed lesson that was sent.
     last_sent: Option<String>,
-    /// Runs out when nobody is heard any more.
+    /// The timer that expires when the presenter stays silent.
     silence: Option<Timeout>,
-    /// The presenter's window that was opened last.
+    /// The most recently opened presenter's window.
     window: Option<Window>,
     latest: Option<Latest>,
 }
 
-/// Connects the page with presenters; what is embedded has none. Whoever has a room is one.
+/// Connects the page to presenter windows, unless it is embedded. Hosting a room also counts as
+/// presenting.
 #[hook]
 pub fn use_stage(
     shared: &Shared,
-    session: &AppState,
+    state: &AppState,
     library: &Library,
     embedded: bool,
     has_room: bool,
 ) -> PresenterState {
     let audience = use_state_eq(Audience::default);
     let screen = use_state_eq(RoomScreen::default);
-    let desk = {
+    let link = {
         let (audience_setter, screen_setter) = (audience.setter(), screen.setter());
         use_memo((), |()| {
-            RefCell::new(Desk {
+            RefCell::new(StageLink {
                 name: String::new(),
                 channel: None,
                 timers: Timers::default(),
@@ -117,50 +104,52 @@ pub fn use_stage(
             })
         })
     };
-    let report = report(session, shared);
+    let report = report(state, shared);
     let is_revealed = report.place.as_ref().is_some_and(|place| screen.reveals(place));
     {
-        let desk = desk.clone();
+        let link = link.clone();
         let latest = Latest {
             shared: shared.clone(),
             open: library.open.clone(),
             report: report.clone(),
-            is_something_open: session.panel.is_some() || session.selected_note.is_some(),
-            is_list_open: session.panel == Some(Panel::Lessons),
-            is_asked: session.asked().is_some() || session.forward() == Some(Forward::Reveal),
+            is_something_open: state.ui().panel().is_some()
+                || state.ui().selected_message().is_some(),
+            is_list_open: state.ui().panel() == Some(Panel::Lessons),
+            is_asked: state.playback().prompt().is_some()
+                || state.forward() == Some(Forward::Reveal),
         };
-        use_effect(move || desk.borrow_mut().latest = Some(latest));
+        use_effect(move || link.borrow_mut().latest = Some(latest));
     }
     {
-        let desk = desk.clone();
+        let link = link.clone();
         use_effect_with((), move |()| {
-            let listeners = (!embedded).then(|| set_up(&desk));
+            let listeners = (!embedded).then(|| set_up(&link));
             move || drop(listeners)
         });
     }
     {
-        let desk = desk.clone();
+        let link = link.clone();
         use_effect_with((report, *audience, (*screen).clone()), move |(report, audience, _)| {
-            let mut desk = desk.borrow_mut();
-            let read = report.place.as_ref().filter(|place| !place.is_shut);
-            desk.timers.turn_to(read.map(|place| place.slug.as_str()), now_ms());
+            let mut link = link.borrow_mut();
+            let read = report.place.as_ref().filter(|place| !place.is_closed);
+            link.timers.switch_to(read.map(|place| place.slug.as_str()), now_ms());
             if *audience != Audience::Alone {
-                desk.tell();
+                link.send_report();
             }
         });
     }
     use_presented(shared, has_room || *audience != Audience::Alone);
     let open = {
-        let desk = desk.clone();
-        use_callback((), move |_: MouseEvent, ()| desk.borrow_mut().open_window())
+        let link = link.clone();
+        use_callback((), move |_: MouseEvent, ()| link.borrow_mut().open_window())
     };
     let show_controls =
-        { use_callback((), move |_: MouseEvent, ()| desk.borrow_mut().show_controls()) };
+        { use_callback((), move |_: MouseEvent, ()| link.borrow_mut().show_controls()) };
     let is_blank = screen.is_blank;
     PresenterState { is_bare: audience.is_bare(), is_blank, is_revealed, open, show_controls }
 }
 
-/// The session knows whether a presenter leads.
+/// Keeps the state informed about whether a presenter is in control.
 #[hook]
 fn use_presented(shared: &Shared, is_presented: bool) {
     let shared = shared.clone();
@@ -175,16 +164,16 @@ fn use_presented(shared: &Shared, is_presented: bool) {
     });
 }
 
-/// The stage's report to its presenters, without the parts that only its `Desk` knows.
-fn report(session: &AppState, shared: &Shared) -> StageReport {
+/// Returns the report for presenters, without the fields that [`StageLink`] fills in.
+fn report(state: &AppState, shared: &Shared) -> StageReport {
     let texts = &shared.texts;
-    let is_away = session.is_off_the_path();
+    let is_away = state.is_off_the_path();
     let sheet = |node: &Node| {
-        let sheet = Sheet::new(session.cluster(), node, &[]);
-        SheetReport {
+        let sheet = Sheet::new(state.cluster(), node, &[]);
+        ServerReport {
             server: sheet.id.to_string(),
             sign: sign(&sheet).to_owned(),
-            state: state(shared, &sheet).to_string(),
+            state: sheet::state(shared, &sheet).to_string(),
             term: sheet.term,
             log: sheet.log_text(),
             is_crashed: sheet.state == NodeState::Crashed,
@@ -192,33 +181,33 @@ fn report(session: &AppState, shared: &Shared) -> StageReport {
         }
     };
     let asked = |reading: &Reading| {
-        let act = reading.asked().filter(|_| !is_away && !reading.is_showing())?;
+        let act = reading.requested_action().filter(|_| !is_away && !reading.is_replaying())?;
         Some(explain::task::sentence(texts, act))
     };
     let note = |note: &Rc<Envelope>| {
         (note.id.0, format!("{}→{} {}", note.from, note.to, note.message.kind().name()))
     };
-    // While the clock runs they are gone before anybody has read them.
-    let notes = session.cluster().network().envelopes().iter().filter(|_| !session.is_playing());
+    // While the clock is running, messages arrive too quickly to be read.
+    let notes = state.cluster().network().envelopes().iter().filter(|_| !state.is_playing());
     StageReport {
         lang: texts.lang().to_owned(),
-        place: session.reading().map(place),
-        asked: session.reading().and_then(asked),
-        forward: match session.forward() {
+        place: state.lessons().reading().map(place),
+        asked: state.lessons().reading().and_then(asked),
+        forward: match state.forward() {
             Some(forward) => forward_name(&forward).map(|name| texts.get(name)),
             None => Some(texts.get(key!("button-step"))),
         },
         is_away,
-        is_playing: session.is_playing(),
-        is_holding: session.is_holding(),
-        time: session.cluster().now(),
-        slowness: session.slowness(),
-        notice: session.notice.as_ref().map(|notice| notice::said(texts, notice)),
-        plan: session.curriculum().plan.to_text(),
-        view: session.choices().view,
-        alarm: session.cluster().violation().map(|fell| explain::violation(texts, fell)),
-        notes: notes.take(MAX_NOTES_REPORTED).map(note).collect(),
-        sheets: session.cluster().nodes().iter().map(sheet).collect(),
+        is_playing: state.is_playing(),
+        is_holding: state.timeline().is_holding(),
+        time: state.cluster().now(),
+        slowness: state.playback().slowness(),
+        notice: state.ui().notice().map(|notice| notice::notice_text(texts, notice)),
+        plan: state.lessons().curriculum().plan.to_text(),
+        view: state.ui().view(),
+        alarm: state.cluster().violation().map(|violation| explain::violation(texts, violation)),
+        messages: notes.take(MAX_REPORTED_MESSAGES).map(note).collect(),
+        servers: state.cluster().nodes().iter().map(sheet).collect(),
         ..StageReport::default()
     }
 }
@@ -230,36 +219,36 @@ fn place(reading: &Reading) -> LessonPosition {
         page: reading.page(),
         done,
         count,
-        is_shut: reading.is_shut(),
+        is_closed: reading.is_closed(),
     }
 }
 
-/// Opens the channel, and closes it with the page.
-fn set_up(desk: &Rc<RefCell<Desk>>) -> [Option<EventListener>; 2] {
+/// Opens the channel and returns the listeners for `pagehide` and Escape.
+fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
     {
-        let listening_desk = desk.clone();
-        let mut desk = desk.borrow_mut();
-        desk.name = taken(NAME).unwrap_or_else(browser::random_name);
-        let timers = taken(TIMERS).and_then(|text| Timers::from_text(&text));
-        desk.timers = timers.unwrap_or_default();
-        desk.channel = Channel::open(move |message| {
+        let listener_link = link.clone();
+        let mut link = link.borrow_mut();
+        link.name = take_stored(NAME).unwrap_or_else(browser::random_name);
+        let timers = take_stored(TIMERS).and_then(|text| Timers::from_text(&text));
+        link.timers = timers.unwrap_or_default();
+        link.channel = Channel::open(move |message| {
             if let PresenterMessage::Ask(stage, order) = message {
-                hear(&listening_desk, stage.as_deref(), &order);
+                receive(&listener_link, stage.as_deref(), &order);
             }
         });
-        // Whoever was there before a reload goes on.
-        desk.tell();
+        // Let a presenter from before a reload reconnect.
+        link.send_report();
     }
     let window = web_sys::window();
     let leaving = {
-        let desk = desk.clone();
-        move |_: &Event| desk.borrow().leave()
+        let link = link.clone();
+        move |_: &Event| link.borrow().leave()
     };
     let escape = {
-        let desk = desk.clone();
+        let link = link.clone();
         move |event: &Event| {
             if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
-                desk.borrow_mut().escape();
+                link.borrow_mut().escape();
             }
         }
     };
@@ -269,9 +258,9 @@ fn set_up(desk: &Rc<RefCell<Desk>>) -> [Option<EventListener>; 2] {
     ]
 }
 
-/// Does what a presenter asks for. Whoever looks for any stage is told of this one, and no more.
-fn hear(desk: &Rc<RefCell<Desk>>, stage: Option<&str>, order: &Order) {
-    let mut it = desk.borrow_mut();
+/// Executes a presenter's order. An order that names no stage is only answered with a report.
+fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, order: &Order) {
+    let mut it = link.borrow_mut();
     if stage.is_some_and(|stage| stage != it.name) {
         return;
     }
@@ -279,14 +268,14 @@ fn hear(desk: &Rc<RefCell<Desk>>, stage: Option<&str>, order: &Order) {
         (None, _) => it.last_sent = None,
         (_, Order::Hello) => {
             it.last_sent = None;
-            let audience = it.audience.greeted();
-            it.turn(audience);
+            let audience = it.audience.after_hello();
+            it.set_audience(audience);
         }
         (_, Order::Here) => {
-            let audience = it.audience.reassured();
-            it.turn(audience);
+            let audience = it.audience.after_heartbeat();
+            it.set_audience(audience);
         }
-        (_, Order::Bye) => return it.turn(Audience::Alone),
+        (_, Order::Bye) => return it.set_audience(Audience::Alone),
         (_, Order::Blank) => {
             let screen = it.screen.clone().blanked();
             it.show(screen);
@@ -303,39 +292,39 @@ fn hear(desk: &Rc<RefCell<Desk>>, stage: Option<&str>, order: &Order) {
         (_, order) => {
             let latest = it.latest.as_ref();
             let latest = latest.map(|it| (it.shared.clone(), it.open.clone(), it.is_list_open));
-            // What is done may be heard of at once.
+            // Dispatching an action can re-render at once, which borrows this value.
             drop(it);
             if let Some((shared, open, is_list_open)) = latest {
-                // Who leads from the other window wants the room to see what happens.
+                // The audience should see the effect of the order.
                 if is_list_open {
                     shared.act(UiAction::Close);
                 }
-                obey(&shared, &open, order);
+                execute(&shared, &open, order);
             }
             return;
         }
     }
     if stage.is_some() && it.audience != Audience::Alone {
-        it.silence = Some(waiting_for_word(desk.clone(), SILENCE_MS));
+        it.silence = Some(watch_presenter(link.clone(), SILENCE_MS));
     }
-    it.tell();
+    it.send_report();
 }
 
-/// Waits for so many milliseconds until the stage is alone, or until the presenter's window is seen to be closed: where
-/// a browser has much to do, it says no good-bye.
-fn waiting_for_word(desk: Rc<RefCell<Desk>>, left_ms: u32) -> Timeout {
-    Timeout::new(LOOK_MS.min(left_ms), move || {
-        let left_ms = left_ms.saturating_sub(LOOK_MS);
-        let mut it = desk.borrow_mut();
+/// Waits up to `left_ms` before treating the presenter as gone. Also polls whether the window is
+/// closed, because a busy browser may drop its `Bye`.
+fn watch_presenter(link: Rc<RefCell<StageLink>>, left_ms: u32) -> Timeout {
+    Timeout::new(POLL_MS.min(left_ms), move || {
+        let left_ms = left_ms.saturating_sub(POLL_MS);
+        let mut it = link.borrow_mut();
         let is_closed = it.window.as_ref().is_some_and(|window| window.closed() != Ok(false));
         if is_closed || left_ms == 0 {
-            return it.turn(Audience::Alone);
+            return it.set_audience(Audience::Alone);
         }
-        it.silence = Some(waiting_for_word(desk.clone(), left_ms));
+        it.silence = Some(watch_presenter(link.clone(), left_ms));
     })
 }
 
-fn obey(shared: &Shared, open: &Callback<(String, usize)>, order: &Order) {
+fn execute(shared: &Shared, open: &Callback<(String, usize)>, order: &Order) {
     match order {
         Order::Open(slug, page) => {
             shared.act(UiAction::Close);
@@ -345,9 +334,9 @@ fn obey(shared: &Shared, open: &Callback<(String, usize)>, order: &Order) {
     }
 }
 
-impl Desk {
-    /// The audience is another one from now on.
-    fn turn(&mut self, audience: Audience) {
+impl StageLink {
+    /// Sets the audience mode.
+    fn set_audience(&mut self, audience: Audience) {
         self.audience = audience;
         self.audience_setter.set(audience);
         if !audience.is_bare() {
@@ -355,14 +344,14 @@ impl Desk {
         }
     }
 
-    /// The room's screen is like this from now on.
+    /// Sets the state of the audience's screen.
     fn show(&mut self, screen: RoomScreen) {
         self.screen = screen.clone();
         self.screen_setter.set(screen);
     }
 
     fn show_controls(&mut self) {
-        self.turn(self.audience.opened());
+        self.set_audience(self.audience.opened());
     }
 
     fn escape(&mut self) {
@@ -371,8 +360,8 @@ impl Desk {
         }
     }
 
-    /// Tells presenters what the stage is like.
-    fn tell(&mut self) {
+    /// Sends a report to the presenters.
+    fn send_report(&mut self) {
         let (Some(latest), Some(channel)) = (&self.latest, &self.channel) else {
             return;
         };
@@ -388,16 +377,16 @@ impl Desk {
                 self.last_sent = text;
             }
         }
-        channel.say(&PresenterMessage::Report(self.name.clone(), report.into()));
+        channel.send(&PresenterMessage::Report(self.name.clone(), report.into()));
     }
 
-    /// The page goes away; if it is loaded again, it is the same stage.
+    /// Announces that the page is unloading, and saves its name and timers for a reload.
     fn leave(&self) {
         if let Some(channel) = &self.channel {
-            channel.say(&PresenterMessage::Left(self.name.clone()));
+            channel.send(&PresenterMessage::Left(self.name.clone()));
         }
         if let Some(storage) = browser::session_storage() {
-            // Where there is no room the timers start anew, and nothing else is lost.
+            // If storage is full, the timers restart.
             let _ = storage.set_item(NAME, &self.name);
             let _ = storage.set_item(TIMERS, &self.timers.to_text());
         }
@@ -409,13 +398,13 @@ impl Desk {
         if self.window.is_none()
             && let Some(latest) = &self.latest
         {
-            latest.shared.act(UiAction::Tell(Notice::NoWindow(address)));
+            latest.shared.act(UiAction::Notify(Notice::NoWindow(address)));
         }
     }
 }
 
 /// Removes and returns a value that this tab's previous page stored, so that no later page gets it.
-fn taken(name: &str) -> Option<String> {
+fn take_stored(name: &str) -> Option<String> {
     let storage = browser::session_storage()?;
     let text = storage.get_item(name).ok()??;
     storage.remove_item(name).ok()?;

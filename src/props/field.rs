@@ -1,9 +1,9 @@
-//! The fields that are filled in by hand: boxes, rings, and a row of cells.
+//! The fields that players fill in by hand: boxes, circles and rows of cells.
 
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
-/// A box with what belongs into it above, and what Figure 2 calls it below.
+/// Renders a box with its label above and its name from Figure 2 below.
 pub(super) fn field(texts: &Texts, label: Key, name: &str) -> Html {
     html! {
         <div class="props-field">
@@ -14,7 +14,7 @@ pub(super) fn field(texts: &Texts, label: Key, name: &str) -> Html {
     }
 }
 
-/// A server, to be filled in.
+/// Renders a blank for a server's number.
 pub(super) fn server(texts: &Texts, label: Key) -> Html {
     html! {
         <span class="props-server">
@@ -24,7 +24,7 @@ pub(super) fn server(texts: &Texts, label: Key) -> Html {
     }
 }
 
-/// Yes or no, to be ticked.
+/// Renders yes and no checkboxes.
 pub(super) fn yes_no(texts: &Texts, label: Key, name: &str) -> Html {
     let tick = |key: Key| html! { <span class="props-tick"><i></i>{ texts.get(key) }</span> };
     html! {
@@ -36,7 +36,7 @@ pub(super) fn yes_no(texts: &Texts, label: Key, name: &str) -> Html {
     }
 }
 
-/// This many boxes beside each other.
+/// Renders a row of boxes.
 pub(super) fn boxes(count: usize) -> Html {
     (0..count).map(|_| html! { <i class="props-box"></i> }).collect()
 }

@@ -1,7 +1,7 @@
-//! The props of the paper game: chosen, looked at, and printed.
+//! The print view for the paper game's props.
 //!
-//! They lie over the whole page and know nothing of the run beneath, which stands meanwhile. What
-//! goes where on the paper is decided in [`layout::props`].
+//! It covers the whole page and is independent of the run, which pauses meanwhile.
+//! [`layout::props`] decides what goes where on the paper.
 
 mod field;
 mod note;
@@ -25,7 +25,7 @@ use crate::ui::button::Button;
 use crate::ui::choice::use_choice;
 use crate::ui::icon::Icon;
 
-/// How many pages are drawn at once after the first: about as many as are in sight.
+/// The number of pages rendered per batch after the first page, roughly one screenful.
 const PAGES_AT_ONCE: usize = 3;
 
 /// Properties of [`PrintView`].
@@ -33,17 +33,17 @@ const PAGES_AT_ONCE: usize = 3;
 pub struct PrintViewProps {
     /// The texts.
     pub texts: Rc<Texts>,
-    /// Called to close the view.
+    /// The callback that closes the view.
     #[prop_or_default]
     pub onclose: Callback<()>,
-    /// How many play, unless somebody chooses otherwise.
+    /// The initial number of players.
     pub players: usize,
-    /// Whether the first pages wait for the last, instead of being seen at once.
+    /// Whether to render all pages at once instead of in batches.
     #[prop_or_default]
     pub all_at_once: bool,
 }
 
-/// The print view: a choice of the paper props to print, and their preview.
+/// Renders the print options and the preview.
 #[component]
 pub fn PrintView(props: &PrintViewProps) -> Html {
     let texts = &props.texts;
@@ -56,7 +56,7 @@ pub fn PrintView(props: &PrintViewProps) -> Html {
                 order.set(PrintOrder::clone(&order).on(Paper::Letter));
             }
             if let Some(view) = node.cast::<HtmlElement>() {
-                // What can't take the focus just doesn't get it.
+                // A failure to take the focus is harmless.
                 let _ = view.focus();
             }
         });
@@ -75,7 +75,7 @@ pub fn PrintView(props: &PrintViewProps) -> Html {
     let intro = [("paper", texts.get(paper_key(order.paper())).into())];
     html! {
         <section class="props" aria-labelledby="props-title" tabindex="-1" ref={node}>
-            // From a closed set: nothing that anybody types gets into a stylesheet.
+            // The name comes from a closed set, so no user input reaches the stylesheet.
             <style>{ format!("@page {{ size: {}; margin: 0 }}", order.paper().name()) }</style>
             <div class="props-controls">
                 <div class="panel-top">
@@ -114,8 +114,8 @@ pub fn PrintView(props: &PrintViewProps) -> Html {
     }
 }
 
-/// How many pages are drawn, the others being blank: some more whenever the browser has shown those, and
-/// all before anything is printed.
+/// Returns the number of pages to render; the rest stay blank. It grows by one batch per paint, and
+/// covers all pages before printing.
 #[hook]
 fn use_drawn_pages(pages: usize, all_at_once: bool) -> UseStateHandle<usize> {
     let drawn = use_state(|| if all_at_once { usize::MAX } else { 1 });
@@ -176,12 +176,12 @@ fn papers(texts: &Texts, order: &UseStateHandle<PrintOrder>, field: NodeRef) -> 
     }
 }
 
-/// Whether a kind is printed, and on how many pages.
+/// Renders the checkbox and page count for one kind of prop.
 fn choice(texts: &Texts, order: &UseStateHandle<PrintOrder>, kind: PropKind) -> Html {
     let onchange = changing(order, move |order| order.toggled(kind));
     let (pages, pieces) = (order.pages_of(kind), order.pieces_of(kind));
     let count = texts.with(key!("props-sheets-of-paper"), &[("pages", pages.into())]);
-    // A page of rules is a piece.
+    // Rules have one piece per page, so the count would be redundant.
     let pieces = (kind != PropKind::Rules)
         .then(|| texts.with(key!("props-pieces"), &[("pieces", pieces.into())]));
     let what = [("what", texts.get(kind_key(kind)).into())];
@@ -212,7 +212,7 @@ fn choice(texts: &Texts, order: &UseStateHandle<PrintOrder>, kind: PropKind) -> 
     }
 }
 
-/// Another order, because something was clicked.
+/// Returns a click handler that changes the print order.
 fn changing<E: 'static>(
     order: &UseStateHandle<PrintOrder>,
     change: impl Fn(PrintOrder) -> PrintOrder + 'static,
@@ -221,7 +221,7 @@ fn changing<E: 'static>(
     Callback::from(move |_| order.set(change(PrintOrder::clone(&order))))
 }
 
-/// Another order, because of what was chosen.
+/// Returns a change handler that applies the selected value to the print order.
 fn choosing(
     order: &UseStateHandle<PrintOrder>,
     choose: impl Fn(PrintOrder, &str) -> PrintOrder + 'static,

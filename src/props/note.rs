@@ -1,4 +1,5 @@
-//! The notes, to be filled in: who writes to whom, and the arguments of Figure 2.
+//! The paper notes that stand in for messages, with blanks for the sender, the receiver and the
+//! arguments of Figure 2.
 
 use raft::{MessageKind, RoleKind};
 use text::{Key, Texts, key};
@@ -6,7 +7,7 @@ use yew::prelude::*;
 
 use super::field::{boxes, field, server, yes_no};
 
-/// How many entries a note has room for.
+/// The number of entries that fit on a note.
 const ENTRIES: usize = 4;
 
 pub(super) fn request_vote(texts: &Texts) -> Html {
@@ -77,7 +78,7 @@ pub(super) fn append_entries_reply(texts: &Texts) -> Html {
     note(texts, kind, RoleKind::Leader, key!("props-append-entries-reply-says"), fields)
 }
 
-/// A note that one in this role sends, or gets for an answer.
+/// Renders a note that a server in `role` sends, or the reply to it.
 fn note(texts: &Texts, kind: MessageKind, role: RoleKind, says: Key, fields: Html) -> Html {
     let reply = kind.is_reply().then_some("reply");
     html! {

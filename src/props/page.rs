@@ -1,4 +1,4 @@
-//! A page: what lies on it, and where to cut.
+//! A printed page with its pieces and cut marks.
 
 use std::rc::Rc;
 
@@ -14,13 +14,13 @@ pub(super) struct PaperPageProps {
     pub(super) texts: Rc<Texts>,
     pub(super) page: PrintedPage,
     pub(super) players: usize,
-    /// Whether there is nothing on it yet.
+    /// Whether to leave the page empty for now.
     pub(super) blank: bool,
     /// Its label for screen readers.
     pub(super) label: AttrValue,
 }
 
-/// A page, as large as its paper.
+/// Renders a page at the size of its paper.
 #[component]
 pub(super) fn PaperPage(props: &PaperPageProps) -> Html {
     let PrintedPage { kind, paper, pieces } = &props.page;

@@ -1,4 +1,4 @@
-//! How the games are played, and what to do with a note that comes.
+//! The printed rules of the games and the help card.
 
 use layout::props::{
     Cast, GAMES, PICTURE, Picture, PictureArrow, SEAT, Seat, picture, rules_points,
@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::sign::role_shape;
 
-/// The keys of what is told of a game. Lists have a line for each item.
+/// The text keys of a game. List texts have one line per item.
 struct GameKeys {
     title: Key,
     aim: Key,
@@ -71,7 +71,7 @@ const ALL: [GameKeys; GAMES] = [
     },
 ];
 
-/// The page of a game, for those who play it.
+/// Renders the rules of one game.
 pub(super) fn rules(texts: &Texts, number: usize, cast: Cast) -> Html {
     let game = &ALL[number];
     let args = args(texts, cast);
@@ -109,7 +109,7 @@ pub(super) fn rules(texts: &Texts, number: usize, cast: Cast) -> Html {
     }
 }
 
-/// The arguments available to the texts: the players and the sizes of their majorities.
+/// Returns the arguments for the texts: the players and the sizes of their majorities.
 fn args(texts: &Texts, cast: Cast) -> [(&'static str, Arg); 8] {
     let servers = |set| explain::servers(texts, set).into();
     let (all, old, new) = (cast.all(), cast.before(), cast.after());
@@ -133,7 +133,7 @@ fn items(lines: &str) -> Html {
     lines.lines().map(|line| html! { <li>{ line }</li> }).collect()
 }
 
-/// Every player's help card on how to handle a note.
+/// Renders the help card that explains how to handle each note.
 pub(super) fn help(texts: &Texts) -> Html {
     let column = |role: RoleKind, title: &str, steps: Key| {
         html! {
@@ -177,7 +177,7 @@ fn draw(picture: &Picture) -> Html {
     }
 }
 
-/// A line with a head.
+/// Renders an arrow.
 fn draw_arrow(PictureArrow { from, to }: &PictureArrow) -> Html {
     const HEAD: f64 = 2.4;
     let angle = (to.y - from.y).atan2(to.x - from.x);
@@ -189,7 +189,7 @@ fn draw_arrow(PictureArrow { from, to }: &PictureArrow) -> Html {
     html! { <path class="props-arrow" d={line + &barb(0.5) + &barb(-0.5)} /> }
 }
 
-/// A server with what it is: the sign above its name.
+/// Renders a server, styled by its role.
 fn draw_seat(seat: &Seat) -> Html {
     let place = format!("translate({:.2} {:.2})", seat.center.x, seat.center.y);
     html! {

@@ -1,4 +1,5 @@
-//! The sheet of a server: above the dashed line what is written down, below what is in the head.
+//! A server's paper sheet, with its persistent state above the dashed line and its volatile state
+//! below.
 
 use layout::props::Cast;
 use text::{Key, Texts, key};
@@ -6,13 +7,13 @@ use yew::prelude::*;
 
 use super::field::boxes;
 
-/// How many terms there is room for, the first of them term 0.
+/// The number of terms that fit, starting with term 0.
 const TERMS: usize = 10;
 
-/// How many entries a log has room for.
+/// The number of log entries that fit.
 const ENTRIES: usize = 12;
 
-/// How often the commit index can be raised.
+/// The number of boxes for the commit index.
 const COMMITS: usize = 10;
 
 pub(super) fn state_sheet(texts: &Texts, cast: Cast) -> Html {
@@ -36,14 +37,13 @@ pub(super) fn state_sheet(texts: &Texts, cast: Cast) -> Html {
                 { row(texts, key!("props-sheet-entry-term"), "", cells(ENTRIES)) }
             </table>
             <p>{ texts.get(key!("props-sheet-log-help")) }</p>
-            { head(texts, cast) }
+            { volatile_state(texts, cast) }
         </div>
     }
 }
 
-/// The volatile state, lost in a crash: the commit index of every role, a candidate's votes, and a
-/// leader's `matchIndex`.
-fn head(texts: &Texts, cast: Cast) -> Html {
+/// Renders the volatile state: the commit index, a candidate's votes and a leader's `matchIndex`.
+fn volatile_state(texts: &Texts, cast: Cast) -> Html {
     let servers = || cast.all().iter();
     let rings = servers().map(|_| html! { <td><i class="props-round"></i></td> }).collect();
     html! {
@@ -77,7 +77,8 @@ fn cells(count: usize) -> Html {
     (0..count).map(|_| html! { <td></td> }).collect()
 }
 
-/// Before anything has happened a server is in term 0 and has voted for nobody.
+/// Renders a row of terms. The first cell is filled in, because a server starts in term 0 without a
+/// vote.
 fn term_cells(at_first: &'static str) -> Html {
     html! { <><td>{ at_first }</td>{ cells(TERMS - 1) }</> }
 }

@@ -4,7 +4,7 @@ use raft::{RoleKind, ServerId};
 use text::{Texts, key};
 use yew::prelude::*;
 
-/// The shapes of the roles, in a square of 24 by 24: hue says nothing alone.
+/// Returns a role's SVG path in a 24 by 24 box. Roles differ in shape as well as in color.
 fn shape(role: RoleKind) -> &'static str {
     match role {
         RoleKind::Leader => "M12 2.5l2.9 6.2 6.8.8-5 4.6 1.3 6.7-6-3.3-6 3.3 1.3-6.7-5-4.6 6.8-.8z",
@@ -24,7 +24,7 @@ pub(super) fn role_shape(role: RoleKind) -> Html {
     }
 }
 
-/// A lot that becomes a tent: both sides say the same.
+/// Renders a lot that folds into a name tent with the server on both sides.
 pub(super) fn lot(texts: &Texts, server: ServerId) -> Html {
     let side = html! {
         <div class="props-side">
@@ -41,7 +41,7 @@ pub(super) fn lot(texts: &Texts, server: ServerId) -> Html {
     }
 }
 
-/// A sign with three faces, to be folded to a prism and turned.
+/// Renders a sign with one face per role, which folds into a prism that the player turns.
 pub(super) fn sign(texts: &Texts) -> Html {
     let face = |role: RoleKind| {
         html! {

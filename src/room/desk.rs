@@ -1,12 +1,12 @@
-//! The page's place in a room, and what ties it to the rest of the page.
+//! The page's membership in a room: the connection, and its link to the app state.
 
-// Cycle of 4 files: the page's place in a room is one struct; what a presenter's page does with it,
-// and what others do, stands in files of their own, and so do its words.
+// Cycle of 4 files: the presenter's and the participant's logic both work on `RoomDesk`, which also
+// holds their state and uses their labels.
 
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
-use app_state::room::{Divergence, UnreadableRun};
+use app_state::sync::{Divergence, UnreadableRun};
 use app_state::{AppState, RunAction};
 use cluster::Cluster;
 use gloo_events::EventListener;
@@ -19,26 +19,29 @@ use text::{Key, key};
 use yew::prelude::*;
 
 use super::following::{Following, is_trying};
-use super::kept::{IN_ADDRESS, invited_to_lead, keep, kept, leave_behind, left, take_up};
 use super::line::{HostLine, LineEvent};
+use super::membership::{
+    ROOM_PARAM, client_from_presenter_link, keep, kept, left, offer_membership, withdraw_offer,
+};
 use super::presenting::Presenting;
 use super::words::name_of;
 use crate::ui::browser::{query_param, set_query_param};
 use crate::ui::latest::use_latest;
 use crate::ui::shared::Shared;
 
-/// How often page and room look at each other where nothing else happens, in milliseconds: clocks go on, and
-/// so does the time for an answer.
+/// The polling interval for synchronizing page and room, in milliseconds. Clocks and answer time
+/// limits advance without any event.
 const CLOCK_MS: u32 = 200;
 
-/// How long a presenter is told that something came too late, in milliseconds: the room may see it, too.
+/// The time for which a presenter sees that an action came too late, in milliseconds. It is short
+/// because the audience may see it too.
 const TOO_LATE_MS: u32 = 8_000;
 
-/// How the page stands to a room.
+/// The context that gives access to the page's room.
 #[derive(Clone, PartialEq, Default)]
 pub struct RoomState {
     desk: RoomDeskHandle,
-    /// Counts what has changed.
+    /// A counter that increases with every change.
     version: u64,
 }
 
@@ -54,16 +57,16 @@ impl PartialEq for RoomDeskHandle {
 /// A person's role in a room.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RoomRole {
-    /// It is their room.
+    /// The owner of the room.
     Presenter,
-    /// They are a server.
+    /// A participant who plays a server.
     Seat(RoomSeat),
-    /// They look on.
+    /// A participant who only watches.
     Follower,
 }
 
 impl RoomRole {
-    /// The value of the page's `data-room-role` attribute, for tests and extensions.
+    /// Returns the value of the `data-room-role` attribute.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -74,49 +77,49 @@ impl RoomRole {
     }
 }
 
-/// The page's state in its room.
+/// The mutable state behind [`RoomState`].
 #[derive(Default)]
 pub(super) struct RoomDesk {
-    /// `None` while the page is in no room, and wants into none.
+    /// The protocol client, or `None` unless the page is in a room or joining one.
     pub(super) client: Option<Client>,
     line: HostLine,
     pub(super) presenting: Presenting,
     pub(super) following: Following,
-    /// Why the last thing that was asked for has not been done.
+    /// The reason why the last action was rejected.
     refusal: Option<RoomRefusal>,
-    /// Forgets that, where it is told beside the table.
-    fading: Option<Timeout>,
+    /// The timer that clears `refusal` when it is shown on the stage.
+    refusal_timer: Option<Timeout>,
     trouble: Option<RoomTrouble>,
-    /// The room that the address asks for, until the page is in one.
+    /// The code of the room that the URL or the user asked to join.
     invited: Option<String>,
     version: u64,
     changed: Option<UseStateSetter<u64>>,
 }
 
-/// Why the page is in no room.
+/// The reason why the page is not in a room.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RoomTrouble {
-    /// Nobody answers: the page does not come from a host of rooms.
+    /// The page's server does not host rooms.
     NoHost,
-    /// The host has said why.
+    /// The host reported an error.
     Host(HostTrouble),
 }
 
 impl RoomState {
-    /// The room's client, while the page is in a room or joining one.
+    /// Returns the protocol client while the page is in a room or joining one.
     #[must_use]
     pub fn client(&self) -> Option<Ref<'_, Client>> {
         Ref::filter_map(self.desk.0.borrow(), |desk| desk.client.as_ref()).ok()
     }
 
-    /// The room's code; `None` while there is no room.
+    /// Returns the room's code, once the page is a member.
     #[must_use]
     pub fn code(&self) -> Option<String> {
         let client = self.client()?;
         client.is_member().then(|| client.code().to_owned())
     }
 
-    /// This page's role in its room; `None` while there is no room.
+    /// Returns this page's role, once it is a member.
     #[must_use]
     pub fn role(&self) -> Option<RoomRole> {
         let client = self.client()?;
@@ -127,7 +130,7 @@ impl RoomState {
         })
     }
 
-    /// Whether this is the page of somebody who has come into another one's room, or is asked to.
+    /// Returns whether this page has joined someone else's room or is invited to one.
     #[must_use]
     pub fn is_guest(&self) -> bool {
         match self.role() {
@@ -136,8 +139,8 @@ impl RoomState {
         }
     }
 
-    /// The other players of each server at the table that this page shows, S1 first; empty where
-    /// there are none.
+    /// Returns the names of the other players of each server at the displayed table, starting with
+    /// S1.
     #[must_use]
     pub fn players(&self, shared: &Shared) -> Vec<AttrValue> {
         let table = match self.role() {
@@ -148,7 +151,7 @@ impl RoomState {
         self.players_at(table, shared)
     }
 
-    /// The other players of each server at this table, S1 first.
+    /// Returns the names of the other players of each server at a table, starting with S1.
     pub(super) fn players_at(&self, table: usize, shared: &Shared) -> Vec<AttrValue> {
         let Some(client) = self.client() else {
             return Vec::new();
@@ -170,45 +173,45 @@ impl RoomState {
         names.into_iter().map(listed).collect()
     }
 
-    /// The table that the presenter's stage shows, from 0.
+    /// Returns the zero-based table on the presenter's stage.
     #[must_use]
     pub fn shown_table(&self) -> usize {
         self.desk.0.borrow().presenting.shown()
     }
 
-    /// The clusters of the presenter's tables; `None` for the one that the stage shows.
+    /// Returns the cluster of each table, with `None` for the one on the stage.
     pub(super) fn clusters(&self) -> Vec<Option<Rc<Cluster>>> {
         self.desk.0.borrow().presenting.clusters()
     }
 
-    /// The presenter's stage shows this table, from 0.
+    /// Puts a zero-based table on the presenter's stage.
     pub(super) fn show_table(&self, number: usize) {
         self.desk.0.borrow_mut().presenting.want(number);
-        tell_change(&self.desk.0);
+        notify_change(&self.desk.0);
     }
 
-    /// Whether this is a page of a room's presenter.
+    /// Returns whether this is one of the presenter's pages.
     #[must_use]
     pub fn is_presented(&self) -> bool {
         self.role() == Some(RoomRole::Presenter)
     }
 
-    /// Whether a lesson is read in the room.
+    /// Returns whether a lesson is open at any table.
     #[must_use]
-    pub fn is_read_to(&self) -> bool {
+    pub fn has_active_lesson(&self) -> bool {
         let reads = |client: Ref<'_, Client>| {
             client.room().tables.iter().any(|table| table.shown.lesson.is_some())
         };
         self.client().is_some_and(reads)
     }
 
-    /// The room that this page is asked into.
+    /// Returns the code of the room that this page is invited to.
     #[must_use]
     pub fn invited(&self) -> Option<String> {
         self.desk.0.borrow().invited.clone()
     }
 
-    /// A warning that the room can't follow, which the presenter must see in every view.
+    /// Returns a warning that the room is out of sync, which the presenter must see in every view.
     #[must_use]
     pub fn alarm(&self) -> Option<Key> {
         let is_cut = self.is_cut() && self.is_presented();
@@ -222,7 +225,7 @@ impl RoomState {
         }
     }
 
-    /// Whether the line to the host is gone, or has never been there.
+    /// Returns whether the page is disconnected from the host and retrying.
     #[must_use]
     pub fn is_cut(&self) -> bool {
         let desk = self.desk.0.borrow();
@@ -230,42 +233,42 @@ impl RoomState {
         is_out && desk.line.is_tried_again()
     }
 
-    /// Whether somebody in another one's room tries for themselves what it is to reach.
+    /// Returns whether a participant is attempting the room's challenge on their own.
     #[must_use]
-    pub fn is_tried(&self, session: &AppState) -> bool {
-        self.is_guest() && self.client().is_some_and(|it| is_trying(it.room(), session))
+    pub fn is_tried(&self, state: &AppState) -> bool {
+        self.is_guest() && self.client().is_some_and(|it| is_trying(it.room(), state))
     }
 
-    /// Why the run of the room can't be shown here.
+    /// Returns the reason why the room's run cannot be shown.
     #[must_use]
     pub fn mistake(&self) -> Option<Sentence> {
         self.desk.0.borrow().following.mistake.as_ref().map(UnreadableRun::sentence)
     }
 
-    /// Whether this page has differed from the presenter's.
+    /// Returns the status of the last checksum mismatch with the presenter.
     pub(super) fn divergence(&self) -> Option<Divergence> {
         self.desk.0.borrow().following.divergence()
     }
 
-    /// Why the last thing that was asked for has not been done.
+    /// Returns the reason why the last action was rejected.
     #[must_use]
     pub fn refusal(&self) -> Option<RoomRefusal> {
         self.desk.0.borrow().refusal
     }
 
-    /// Why the page is in no room.
+    /// Returns the reason why the page is not in a room.
     #[must_use]
     pub fn trouble(&self) -> Option<RoomTrouble> {
         self.desk.0.borrow().trouble
     }
 
-    /// Opens a room, whose presenter this page is.
+    /// Opens a room with this page as its presenter.
     pub fn open(&self) {
         enter(&self.desk.0, Client::presenter(fresh_token()));
         self.desk.0.borrow_mut().presenting = Presenting::conducting(0);
     }
 
-    /// Comes into a room under this name.
+    /// Joins a room under a name.
     pub fn join(&self, code: &str, name: &str) {
         let code: String = code.chars().filter(|c| c.is_alphanumeric()).collect();
         let code = code.to_uppercase();
@@ -274,45 +277,45 @@ impl RoomState {
         self.desk.0.borrow_mut().invited = Some(code);
     }
 
-    /// Wants something done in the room.
+    /// Submits an action to the room.
     pub fn ask(&self, act: RoomAct) {
         let desk = &self.desk.0;
         desk.borrow_mut().refusal = None;
         desk.borrow_mut().ask(act);
-        tell_change(desk);
+        notify_change(desk);
     }
 
-    /// Wants something done that only the presenter's page does which conducts: that is this one from then on.
+    /// Submits an action that needs the conductor, and makes this page the conductor.
     pub fn lead(&self, act: RoomAct) {
         self.desk.0.borrow_mut().lead(act);
-        tell_change(&self.desk.0);
+        notify_change(&self.desk.0);
     }
 
-    /// Shows what the presenter shows, after the page went its own way.
+    /// Returns to following the presenter.
     pub fn go_live(&self) {
         self.desk.0.borrow_mut().following.go_live();
-        tell_change(&self.desk.0);
+        notify_change(&self.desk.0);
     }
 
-    /// The page is in no room any more, and asked into none.
+    /// Leaves the room and discards any invitation.
     pub fn leave(&self) {
         self.desk.0.borrow_mut().invited = None;
-        set_query_param(IN_ADDRESS, None);
+        set_query_param(ROOM_PARAM, None);
         leave(&self.desk.0, None);
     }
 }
 
 impl RoomDesk {
-    /// Wants something done, as soon as the line allows it.
+    /// Queues an action and sends it as soon as the connection allows.
     pub(super) fn ask(&mut self, act: RoomAct) {
         if let Some(client) = &mut self.client {
-            // Somebody who is cut off for long goes on without the rest.
+            // After a long disconnection the queue is full and further actions are dropped.
             let _ = client.ask(act);
         }
         self.send();
     }
 
-    /// Wants something done that only the page does which conducts: that is this one from then on.
+    /// Submits an action that needs the conductor, and makes this page the conductor.
     pub(super) fn lead(&mut self, act: RoomAct) {
         if self.client.as_ref().is_some_and(|client| !client.conducts()) {
             self.ask(RoomAct::Conduct);
@@ -329,13 +332,13 @@ impl RoomDesk {
         }
     }
 
-    /// This page's participant id.
+    /// Returns this page's participant id.
     pub(super) fn you(&self) -> Option<ParticipantId> {
         self.client.as_ref()?.you()
     }
 }
 
-/// Comes into a room, or opens one.
+/// Connects to the host to join or open a room.
 fn enter(desk: &Rc<RefCell<RoomDesk>>, client: Client) {
     let on_event = on_event(desk);
     {
@@ -345,10 +348,10 @@ fn enter(desk: &Rc<RefCell<RoomDesk>>, client: Client) {
         *desk = RoomDesk { client: Some(client), changed, version, ..RoomDesk::default() };
         desk.line.call(&on_event);
     }
-    tell_change(desk);
+    notify_change(desk);
 }
 
-/// The page is in no room any more, for this reason.
+/// Disconnects from the room and records the reason.
 fn leave(desk: &Rc<RefCell<RoomDesk>>, trouble: Option<RoomTrouble>) {
     {
         let mut desk = desk.borrow_mut();
@@ -356,15 +359,15 @@ fn leave(desk: &Rc<RefCell<RoomDesk>>, trouble: Option<RoomTrouble>) {
         desk.client = None;
         desk.trouble = trouble;
     }
-    // A page that only has to be loaded again comes back to its place.
+    // After a version mismatch, keep the membership so that a reload rejoins the room.
     if trouble != Some(RoomTrouble::Host(HostTrouble::Version)) {
         keep(None);
     }
-    tell_change(desk);
+    notify_change(desk);
 }
 
-/// The page is drawn anew: something is different now.
-fn tell_change(desk: &Rc<RefCell<RoomDesk>>) {
+/// Triggers a re-render.
+fn notify_change(desk: &Rc<RefCell<RoomDesk>>) {
     let (changed, version) = {
         let mut desk = desk.borrow_mut();
         desk.version += 1;
@@ -379,12 +382,12 @@ fn on_event(desk: &Rc<RefCell<RoomDesk>>) -> Callback<LineEvent> {
     let desk = Rc::downgrade(desk);
     Callback::from(move |event| {
         if let Some(desk) = desk.upgrade() {
-            hear(&desk, event);
+            receive(&desk, event);
         }
     })
 }
 
-fn hear(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
+fn receive(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
     let on_event = on_event(desk);
     let mut it = desk.borrow_mut();
     let RoomDesk { client: Some(client), line, presenting, .. } = &mut *it else {
@@ -393,13 +396,13 @@ fn hear(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
     let reception = match event {
         LineEvent::Again => return line.call(&on_event),
         LineEvent::Open => {
-            // What can't be said now is said on the next line.
+            // If sending fails, the greeting is repeated on the next connection.
             let _ = line.say(&client.greeting());
             return;
         }
         LineEvent::Message(text) => match serde_json::from_str(&text) {
-            Ok(message) => client.hear(message),
-            // A host that speaks like this has another version.
+            Ok(message) => client.receive(message),
+            // An unknown message means that the host runs another version.
             Err(_) => Reception::Trouble(HostTrouble::Version),
         },
         LineEvent::Closed => {
@@ -427,14 +430,14 @@ fn hear(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
         Reception::Refused(act, why) => {
             it.refusal = Some(why);
             if matches!(act, RoomAct::Answer { .. }) {
-                it.following.take_answer_back();
+                it.following.discard_answer();
             }
-            // What is shown is told again by itself, though not at once.
+            // The next update resends the state, so only lost commands need to be reported.
             if let RoomAct::Show(shown) = act {
                 let is_lost = why == RoomRefusal::NotConducting
                     && shown.edit.is_some_and(|edit| !edit.acts.is_empty());
                 it.refusal = is_lost.then_some(why);
-                it.fading = is_lost.then(|| forgetting_refusal(desk));
+                it.refusal_timer = is_lost.then(|| clear_refusal_later(desk));
                 return it.send();
             }
         }
@@ -443,74 +446,76 @@ fn hear(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
             line.try_later(&on_event);
         }
         Reception::Trouble(trouble) => {
-            // Whose link to lead is of no use can still look on.
-            let is_stranger = client.is_presenter() && !client.is_member();
+            // A user whose presenter link is invalid can still join as a participant.
+            let is_rejected_presenter = client.is_presenter() && !client.is_member();
             let code = client.code().to_owned();
-            it.invited =
-                it.invited.take().or(Some(code).filter(|code| is_stranger && !code.is_empty()));
+            it.invited = it
+                .invited
+                .take()
+                .or(Some(code).filter(|code| is_rejected_presenter && !code.is_empty()));
             drop(it);
             return leave(desk, Some(RoomTrouble::Host(trouble)));
         }
     }
     it.send();
     drop(it);
-    tell_change(desk);
+    notify_change(desk);
 }
 
-/// Forgets after a while why the last thing has not been done.
-fn forgetting_refusal(desk: &Rc<RefCell<RoomDesk>>) -> Timeout {
+/// Returns a timer that clears the refusal.
+fn clear_refusal_later(desk: &Rc<RefCell<RoomDesk>>) -> Timeout {
     let desk = Rc::downgrade(desk);
     Timeout::new(TOO_LATE_MS, move || {
         if let Some(desk) = desk.upgrade() {
             desk.borrow_mut().refusal = None;
-            tell_change(&desk);
+            notify_change(&desk);
         }
     })
 }
 
-/// A new random token, by which the host recognizes this page when it returns, or an invited one.
+/// Returns a random token, by which the host recognizes a returning or invited page.
 pub(super) fn fresh_token() -> RoomToken {
     let mut random = [0; 16];
-    // Browsers that lack it can't run the page.
+    // A browser without a random source cannot run the page at all.
     let _ = getrandom::fill(&mut random);
     RoomToken::new(random)
 }
 
-/// Ties the page to its room; what is embedded is in none.
+/// Connects the page to its room. An embedded page never joins one.
 #[hook]
-pub fn use_room(shared: &Shared, session: &AppState, embedded: bool) -> RoomState {
+pub fn use_room(shared: &Shared, state: &AppState, embedded: bool) -> RoomState {
     let version = use_state(|| 0);
     let desk = use_memo((), |()| RoomDeskHandle::default());
-    let latest = use_latest(session);
+    let latest = use_latest(state);
     {
         let (desk, changed) = (desk.clone(), version.setter());
         use_effect_with((), move |()| {
             desk.0.borrow_mut().changed = Some(changed);
             if !embedded {
-                if let Some(client) = invited_to_lead(fresh_token()) {
+                if let Some(client) = client_from_presenter_link(fresh_token()) {
                     enter(&desk.0, client);
                 } else if let Some((client, table)) = kept() {
                     enter(&desk.0, client);
                     let presenting = table.map(Presenting::conducting);
                     desk.0.borrow_mut().presenting = presenting.unwrap_or_default();
                 }
-                let invited = query_param(IN_ADDRESS).filter(|code| !code.is_empty());
+                let invited = query_param(ROOM_PARAM).filter(|code| !code.is_empty());
                 desk.0.borrow_mut().invited = invited;
-                tell_change(&desk.0);
+                notify_change(&desk.0);
             }
             let on_event = on_event(&desk.0);
-            take_up();
+            withdraw_offer();
             let hides = web_sys::window().and_then(|window| {
-                let leaves = EventListener::new(&window, "pagehide", |_| leave_behind(true));
+                let leaves = EventListener::new(&window, "pagehide", |_| offer_membership(true));
                 let document = window.document()?;
                 let seen = document.clone();
                 let turns = EventListener::new(&document, "visibilitychange", move |_| {
-                    if seen.hidden() { leave_behind(false) } else { take_up() }
+                    if seen.hidden() { offer_membership(false) } else { withdraw_offer() }
                 });
                 Some([leaves, turns])
             });
             let awake = web_sys::window().map(|window| {
-                // Who has a network again need not wait for the next try.
+                // Retry at once when the network comes back.
                 EventListener::new(&window, "online", move |_| on_event.emit(LineEvent::Again))
             });
             move || {
@@ -520,57 +525,57 @@ pub fn use_room(shared: &Shared, session: &AppState, embedded: bool) -> RoomStat
         });
     }
     {
-        let (desk, shared, session) = (desk.clone(), shared.clone(), session.clone());
-        use_effect(move || keep_up(&desk.0, &shared, &session));
+        let (desk, shared, state) = (desk.clone(), shared.clone(), state.clone());
+        use_effect(move || sync(&desk.0, &shared, &state));
     }
     {
         let (desk, shared) = (desk.clone(), shared.clone());
         let runs = desk.0.borrow().client.is_some();
         use_effect_with(runs, move |&runs| {
             let tick = move || {
-                let session = latest.borrow().clone();
-                keep_up(&desk.0, &shared, &session);
+                let state = latest.borrow().clone();
+                sync(&desk.0, &shared, &state);
             };
             let interval = runs.then(|| Interval::new(CLOCK_MS, tick));
             move || drop(interval)
         });
     }
-    let state = RoomState { desk: RoomDeskHandle::clone(&desk), version: *version };
-    let code = state.code().filter(|_| state.is_guest());
+    let room = RoomState { desk: RoomDeskHandle::clone(&desk), version: *version };
+    let code = room.code().filter(|_| room.is_guest());
     use_effect_with(code, |code| {
         if code.is_some() {
-            set_query_param(IN_ADDRESS, code.clone());
+            set_query_param(ROOM_PARAM, code.clone());
         }
     });
-    state
+    room
 }
 
-/// Room and page learn of each other what has changed since.
-fn keep_up(desk: &Rc<RefCell<RoomDesk>>, shared: &Shared, session: &AppState) {
+/// Synchronizes the app state and the room in both directions.
+fn sync(desk: &Rc<RefCell<RoomDesk>>, shared: &Shared, state: &AppState) {
     let mut desk = desk.borrow_mut();
     let Some(client) = &desk.client else {
-        if session.stands_by() {
-            shared.act(RunAction::Follow(session.clone().leading().into()));
+        if state.room().is_standby() {
+            shared.act(RunAction::Follow(state.clone().leading().into()));
         }
         return;
     };
     if !client.knows_room() {
         let leads = client.is_presenter();
         let is_new = match leads {
-            true => !desk.presenting.conducts() && !session.stands_by(),
-            false => desk.following.is_new() && session.asked().is_some(),
+            true => !desk.presenting.conducts() && !state.room().is_standby(),
+            false => desk.following.is_new() && state.playback().prompt().is_some(),
         };
-        // Who is told that the line is cut has seen nothing come of it.
-        if session.wants_to_conduct() && desk.line.is_tried_again() {
-            shared.act(RunAction::Follow(session.clone().without_wants().into()));
+        // Drop the queued actions once the user has been shown that the connection is lost.
+        if state.room().wants_to_conduct() && desk.line.is_tried_again() {
+            shared.act(RunAction::Follow(state.clone().without_queued_actions().into()));
         } else if is_new {
-            shared.act(RunAction::Follow(session.clone().before_the_room(leads).into()));
+            shared.act(RunAction::Follow(state.clone().joining_room(leads).into()));
         }
         return;
     }
     if client.is_presenter() {
-        Presenting::keep_up(&mut desk, shared, session);
+        Presenting::sync(&mut desk, shared, state);
     } else {
-        Following::keep_up(&mut desk, shared, session);
+        Following::sync(&mut desk, shared, state);
     }
 }

@@ -1,4 +1,4 @@
-//! The presenter's other devices: a tablet in the hand, say, while the laptop stands at the projector.
+//! The presenter's additional devices, such as a tablet that controls the laptop at the projector.
 
 use layout::qr::Code;
 use room::{ParticipantId, RoomAct, RoomToken};
@@ -6,14 +6,14 @@ use text::{Key, key};
 use yew::prelude::*;
 
 use super::desk::{RoomState, fresh_token};
-use super::kept::link_to_lead;
+use super::membership::presenter_link;
 use crate::ui::button::Button;
 use crate::ui::copying::{copy, select_all};
 use crate::ui::icon::Icon;
 use crate::ui::qr::qr_code;
 use crate::ui::shared::use_shared;
 
-/// The other devices, and the way in for one more.
+/// Renders the other devices and the button that adds one.
 #[component]
 pub(super) fn Devices() -> Html {
     let shared = use_shared();
@@ -51,7 +51,7 @@ pub(super) fn Devices() -> Html {
             <Button name={shared.text(key!("room-add-device"))} pressed={secret.is_some()} onclick={toggle} />
             <ul class="room-people">{ for others.enumerate().map(device) }</ul>
             if let Some(secret) = *secret {
-                <LinkToLead {secret} link={link_to_lead(&client, secret)} devices={client.room().leading.len()}
+                <PresenterLink {secret} link={presenter_link(&client, secret)} devices={client.room().leading.len()}
                     onclose={close} />
             }
         </div>
@@ -59,21 +59,21 @@ pub(super) fn Devices() -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct LinkToLeadProps {
+struct PresenterLinkProps {
     secret: RoomToken,
     link: String,
-    /// How many other devices there are.
+    /// The number of other devices.
     devices: usize,
     onclose: Callback<()>,
 }
 
-/// The link that lets another device in. It may lie on a projector: so it is small, and of use only while it is seen,
-/// and only to the first who scans it.
+/// Renders the link that admits another device. It may be visible on the projector, so it is small,
+/// valid only while it is shown, and usable only once.
 #[component]
-fn LinkToLead(props: &LinkToLeadProps) -> Html {
+fn PresenterLink(props: &PresenterLinkProps) -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
-    let said = use_state_eq(|| None::<Key>);
+    let status = use_state_eq(|| None::<Key>);
     let code = use_memo(props.link.clone(), |link| Code::new(link));
     use_effect_with(props.secret, move |&secret| {
         state.ask(RoomAct::Invite(Some(secret)));
@@ -87,9 +87,9 @@ fn LinkToLead(props: &LinkToLeadProps) -> Html {
             }
         });
     }
-    let (said_setter, link) = (said.setter(), props.link.clone());
+    let (set_status, link) = (status.setter(), props.link.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        copy(said_setter.clone(), link.clone(), key!("share-not-copied"));
+        copy(set_status.clone(), link.clone(), key!("share-not-copied"));
     });
     html! {
         <div class="room-device">
@@ -103,7 +103,7 @@ fn LinkToLead(props: &LinkToLeadProps) -> Html {
                     <input class="share-link" type="text" readonly=true value={props.link.clone()}
                         aria-label={shared.text(key!("share-link"))} onfocus={select_all} />
                 </div>
-                <p role="status">{ said.map(|key| shared.text(key)) }</p>
+                <p role="status">{ status.map(|key| shared.text(key)) }</p>
             </div>
         </div>
     }

@@ -1,5 +1,8 @@
-//! The exam that is put to the room: the presenter's pages show how many have answered, then the answer and why; phones
-//! answer. The room's log names the question; every page makes it anew, with its answer.
+//! The exam in a room. Participants answer on their phones, and the presenter's pages show the
+//! number of answers and then the solution.
+//!
+//! The room's log holds only the question number, from which every page derives the question and
+//! its answer.
 
 use std::rc::Rc;
 
@@ -10,21 +13,34 @@ use yew::prelude::*;
 
 use super::desk::RoomState;
 use super::question::{RoomAnswers, own_vote};
-use crate::exam::{Answers, ExamPage, Verdict, WayOn, name, question};
+use crate::exam::{Answers, ExamPage, NextButtons, OwnExam, Verdict, name, question, use_score};
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct PresentedExamProps {
-    /// The number of the question that comes next, as soon as it is known.
-    pub(crate) next: Option<u64>,
-    /// Another one does.
-    pub(crate) onnext: Callback<u64>,
+/// Renders the exam for the room on a presenter's page, and otherwise for the user alone.
+#[component]
+pub fn ExamSheet() -> Html {
+    let room = use_context::<RoomState>().unwrap_or_default();
+    let (score, onscore) = use_score();
+    let (next, score) = (score.map(|score| score.number), score.unwrap_or_default());
+    if room.is_presented() {
+        let onnext = onscore.reform(move |number| score.at(number));
+        return html! { <PresentedExam {next} {onnext} /> };
+    }
+    html! { <OwnExam {score} {onscore} /> }
 }
 
-/// The exam on the presenter's pages. Opened, it puts its question to the room.
+#[derive(Clone, PartialEq, Properties)]
+struct PresentedExamProps {
+    /// The number of the next question, once it is known.
+    next: Option<u64>,
+    /// The callback that sets the next question.
+    onnext: Callback<u64>,
+}
+
+/// Renders the exam on a presenter's page. Opening it sends the question to the room.
 #[component]
-pub(crate) fn PresentedExam(props: &PresentedExamProps) -> Html {
+fn PresentedExam(props: &PresentedExamProps) -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
     let (knows_room, asked, revealed) = state.client().map_or_else(Default::default, |client| {
@@ -37,17 +53,17 @@ pub(crate) fn PresentedExam(props: &PresentedExamProps) -> Html {
         let state = state.clone();
         let next = props.next.filter(|_| knows_room);
         use_effect_with((next, asked), move |&(next, asked)| {
-            // Whose question was put away on another device does not ask it again.
+            // Ask only once, so that a question withdrawn on another device does not come back.
             if let Some(next) = next
                 && !has_asked.replace(true)
                 && asked.is_none()
             {
-                put_to_the_room(&state, next);
+                ask_room(&state, next);
             }
         });
     }
     {
-        // What has been revealed is not asked again.
+        // Move past a question once its answer is revealed.
         let onnext = props.onnext.clone();
         let next = asked.map(|number| number + u64::from(revealed));
         use_effect_with(next, move |next| next.iter().for_each(|next| onnext.emit(*next)));
@@ -59,7 +75,7 @@ pub(crate) fn PresentedExam(props: &PresentedExamProps) -> Html {
     let names: Vec<AttrValue> = names.collect();
     let onnext = {
         let state = state.clone();
-        Callback::from(move |_: MouseEvent| put_to_the_room(&state, number + 1))
+        Callback::from(move |_: MouseEvent| ask_room(&state, number + 1))
     };
     let onreveal = {
         let right = Some(task.right_choices());
@@ -71,7 +87,7 @@ pub(crate) fn PresentedExam(props: &PresentedExamProps) -> Html {
             <RoomAnswers {names} />
             if revealed {
                 <div role="status"><Verdict task={task.clone()} is_right=true /></div>
-                <WayOn task={task.clone()} {onnext} />
+                <NextButtons task={task.clone()} {onnext} />
             } else {
                 <div class="exam-answers">
                     <Button class="main" name={shared.text(key!("presenter-reveal"))} onclick={onreveal} />
@@ -81,8 +97,8 @@ pub(crate) fn PresentedExam(props: &PresentedExamProps) -> Html {
     }
 }
 
-/// Asks the room the question of the exam with this number.
-fn put_to_the_room(state: &RoomState, number: u64) {
+/// Sends an exam question to the room.
+fn ask_room(state: &RoomState, number: u64) {
     if let Some(task) = exam::task(number) {
         let choices = task.choices().len().try_into().unwrap_or(u8::MAX);
         let (question, several) = (RoomQuestion::Exam(number), task.takes_several());
@@ -97,7 +113,7 @@ pub(super) struct AskedExamProps {
     pub(super) said: Option<String>,
 }
 
-/// The exam on the page of somebody in the room.
+/// Renders the exam on a participant's page.
 #[component]
 pub(super) fn AskedExam(props: &AskedExamProps) -> Html {
     let shared = use_shared();
@@ -114,13 +130,13 @@ pub(super) fn AskedExam(props: &AskedExamProps) -> Html {
         })
     };
     let is_right = chosen.as_ref().is_none_or(|chosen| *chosen == task.right_choices());
-    let is_in = chosen.is_some() && !revealed;
+    let has_voted = chosen.is_some() && !revealed;
     let settled = revealed.then(|| shared.text(key!("room-revealed")));
     let below = html! {
         <>
             <Answers task={task.clone()} {chosen} {settled} {onanswer} />
             <div role="status">
-                if is_in { <p>{ shared.text(key!("room-voted")) }</p> }
+                if has_voted { <p>{ shared.text(key!("room-voted")) }</p> }
                 if revealed { <Verdict task={task.clone()} {is_right} /> }
                 <p>{ props.said.clone() }</p>
             </div>

@@ -1,5 +1,5 @@
-//! The presenter's view of the room: its code, large enough for the last row, the participants, and
-//! the drawing of lots.
+//! The presenter's lobby: the room's code in large type, the participants, and the assignment of
+//! seats.
 
 use std::cmp::Reverse;
 use std::rc::Rc;
@@ -26,17 +26,17 @@ use crate::ui::icon::Icon;
 use crate::ui::qr::qr_code;
 use crate::ui::shared::{Shared, use_shared};
 
-/// How many seconds there can be for an answer; 0 for as many as it takes.
+/// The selectable time limits for an answer, in seconds. 0 means no limit.
 const LIMITS_S: [u16; 4] = [0, 30, 60, 120];
 
 /// Properties of [`Lobby`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LobbyProps {
-    /// The cluster that the stage shows.
+    /// The cluster on the stage.
     pub cluster: Rc<Cluster>,
 }
 
-/// The room, over the table: opened here, and led from here.
+/// Renders the lobby on top of the stage.
 #[component]
 pub fn Lobby(props: &LobbyProps) -> Html {
     let shared = use_shared();
@@ -63,7 +63,7 @@ pub fn Lobby(props: &LobbyProps) -> Html {
     }
 }
 
-/// Before there is a room: one can be opened, or another one's be entered.
+/// Renders the options to open a room or join one.
 fn closed(shared: &Shared, room: &RoomState) -> Html {
     let open = {
         let room = room.clone();
@@ -82,7 +82,7 @@ fn closed(shared: &Shared, room: &RoomState) -> Html {
     }
 }
 
-/// Where the code of another one's room is typed.
+/// Renders the field for another room's code.
 #[component]
 fn CodeField() -> Html {
     let shared = use_shared();
@@ -108,7 +108,7 @@ fn CodeField() -> Html {
     }
 }
 
-/// The code on one side, the people and their tables on the other.
+/// Renders the invitation next to the participants and their tables.
 fn open_room(shared: &Shared, state: &RoomState, client: &Client, cluster: &Rc<Cluster>) -> Html {
     let room = client.room();
     let scores = !room.answering.hides_scores;
@@ -133,11 +133,11 @@ fn open_room(shared: &Shared, state: &RoomState, client: &Client, cluster: &Rc<C
                     <div class="panel-row">
                         { lots(shared, state, room, cluster.servers()) }
                         if has_lots {
-                            <Button name={shared.text(key!("room-unseat"))} onclick={asking(state, unseat)} />
+                            <Button name={shared.text(key!("room-unseat"))} onclick={submit(state, unseat)} />
                         }
                         <Button name={shared.text(key!("room-lock"))} pressed={room.locked}
-                            onclick={asking(state, RoomAct::Lock(!room.locked))} />
-                        <Button name={shared.text(key!("room-end"))} onclick={asking(state, RoomAct::End)} />
+                            onclick={submit(state, RoomAct::Lock(!room.locked))} />
+                        <Button name={shared.text(key!("room-end"))} onclick={submit(state, RoomAct::End)} />
                     </div>
                     <Devices />
                 </div>
@@ -147,12 +147,12 @@ fn open_room(shared: &Shared, state: &RoomState, client: &Client, cluster: &Rc<C
     }
 }
 
-fn asking(state: &RoomState, act: RoomAct) -> Callback<MouseEvent> {
+fn submit(state: &RoomState, act: RoomAct) -> Callback<MouseEvent> {
     let state = state.clone();
     Callback::from(move |_| state.ask(act.clone()))
 }
 
-/// How the room answers at seats, and whether the presenter shows who was right how often.
+/// Renders the settings for answering prompts and for showing scores.
 fn rules(shared: &Shared, state: &RoomState, room: &Room) -> Html {
     let now = &room.answering;
     let is_shared = now.together == SeatedTogether::Majority;
@@ -163,7 +163,7 @@ fn rules(shared: &Shared, state: &RoomState, room: &Room) -> Html {
         0 => shared.texts.get(key!("room-no-limit")),
         limit => shared.texts.with(key!("room-limit"), &[("seconds", u64::from(limit).into())]),
     };
-    let changed = |answering: Answering| asking(state, RoomAct::Answering(answering));
+    let changed = |answering: Answering| submit(state, RoomAct::Answering(answering));
     html! {
         <div class="panel-row" role="group" aria-label={shared.text(key!("room-rules"))}>
             <Button name={shared.text(key!("room-happens"))} pressed={now.happens}
@@ -177,20 +177,21 @@ fn rules(shared: &Shared, state: &RoomState, room: &Room) -> Html {
     }
 }
 
-/// Lots for everybody, at as many tables as come nearest to one person a server.
+/// Renders the button that assigns seats at random. The number of tables is chosen to get closest
+/// to one person per server.
 fn lots(shared: &Shared, state: &RoomState, room: &Room, servers: ServerSet) -> Html {
     let people: Vec<ParticipantId> = room.participants.keys().copied().collect();
     let servers_each = servers.len().max(1);
     let tables = ((people.len() + servers_each / 2) / servers_each).clamp(1, MAX_TABLES);
-    let nobody = people.is_empty().then(|| shared.text(key!("room-nobody")));
+    let no_participants = people.is_empty().then(|| shared.text(key!("room-nobody")));
     let state = state.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         state.ask(RoomAct::Seat(draw_lots(&people, servers, tables)));
     });
-    html! { <Button class="main" name={shared.text(key!("room-lots"))} reason={nobody} {onclick} /> }
+    html! { <Button class="main" name={shared.text(key!("room-lots"))} reason={no_participants} {onclick} /> }
 }
 
-/// Somebody in the room, with what they play.
+/// Renders a participant with their seat and score.
 fn person(
     shared: &Shared,
     state: &RoomState,
@@ -214,8 +215,7 @@ fn person(
     }
 }
 
-/// Everybody gets a server. Where there are more people than servers, some share one; where there are fewer,
-/// each table has about as many.
+/// Assigns everyone a random seat. Extra people share a server, and the tables are filled evenly.
 fn draw_lots(
     people: &[ParticipantId],
     servers: ServerSet,
@@ -233,11 +233,11 @@ fn draw_lots(
 #[derive(Clone, PartialEq, Properties)]
 struct InvitationProps {
     code: String,
-    /// Where others reach the host, if it knows better than the page.
+    /// The host's public address, or empty to use the page's own.
     address: String,
 }
 
-/// How others come in: a code to be scanned, and the same to be typed.
+/// Renders the QR code and the room's code for joining.
 #[component]
 fn Invitation(props: &InvitationProps) -> Html {
     let shared = use_shared();

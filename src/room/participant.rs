@@ -1,10 +1,10 @@
-//! A participant's view of somebody else's room: the stage as the presenter shows it, the seat, and
-//! the notes that can be delivered.
+//! A participant's view: the presenter's stage, the participant's seat, and the messages that they
+//! can deliver.
 
 use std::rc::Rc;
 
 use app_state::AppState;
-use app_state::room::Divergence;
+use app_state::sync::Divergence;
 use cluster::{Cluster, Envelope};
 use raft::ServerId;
 use room::{Client, RoomAct, RoomSeat};
@@ -17,41 +17,41 @@ use super::exam::AskedExam;
 use super::question::SharedPage;
 use super::words::{kept, name_of, refusal, trouble};
 use crate::seat::seat_panel;
-use crate::shell::lamps::lamps;
-use crate::shell::languages::Languages;
-use crate::shell::views::Views;
-use crate::shell::why::Why;
-use crate::table::paint::Painter;
-use crate::tape::tape;
+use crate::stage::paint::Painter;
+use crate::status::safety::lamps;
+use crate::timeline::tape;
 use crate::ui::button::Button;
+use crate::ui::language_picker::Languages;
 use crate::ui::shared::{Shared, use_shared};
+use crate::ui::view_picker::Views;
+use crate::why::Why;
 
 /// Properties of [`ParticipantView`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ParticipantViewProps {
-    /// The session.
-    pub session: AppState,
-    /// The painter that moves the tape's cursor.
+    /// The app state.
+    pub state: AppState,
+    /// The painter that moves the timeline's cursor.
     pub painter: Painter,
-    /// Takes a language that was chosen.
+    /// The callback that switches the language.
     pub onlanguage: Callback<Language>,
 }
 
-/// All but the stage.
+/// Renders everything around the stage.
 #[component]
 pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    let ParticipantViewProps { session, painter, onlanguage } = props;
+    let ParticipantViewProps { state, painter, onlanguage } = props;
     let role = room.role();
-    let cluster = session.cluster();
+    let cluster = state.cluster();
     let exam = room.client().and_then(|client| client.room().exam_number());
     html! {
         <>
             <header class="header">
                 <h1>{ shared.text(key!("app-title")) }</h1>
                 <p class="room-place">{ place(&shared, &room) }</p>
-                <Views view={session.choices().view} />
+                <Views view={state.ui().view()} />
                 <div class="header-buttons"><Languages onchoose={onlanguage} /></div>
             </header>
             <aside class="side">
@@ -60,26 +60,26 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
                 if let Some(client) = room.client().filter(|_| role == Some(RoomRole::Follower)) {
                     <small class="room-kept">{ kept(&shared, &client) }</small>
                 }
-                if role.is_some() && session.shown_until().is_none() { <Live /> }
-                { seat_panel(session) }
+                if role.is_some() && state.room().shown_until().is_none() { <Live /> }
+                { seat_panel(state) }
                 if let Some(RoomRole::Seat(seat)) = role {
-                    <OwnNotes cluster={cluster.clone()} {seat} />
+                    <OwnMessages cluster={cluster.clone()} {seat} />
                 }
                 { free_seats(&shared, &room, cluster) }
                 <SharedPage />
                 { lamps(cluster) }
-                <Why branch={session.history().branch().clone()} place={session.place()}
-                    past={session.past().clone()} readable={session.is_readable()} still={None::<AttrValue>} />
+                <Why branch={state.history().branch().clone()} place={state.place()}
+                    past={state.past().clone()} readable={state.is_readable()} still={None::<AttrValue>} />
             </aside>
             if let Some(number) = exam {
                 <AskedExam key={number} {number} said={said(&shared, &room)} />
             }
-            { tape(session, painter) }
+            { tape(state, painter) }
         </>
     }
 }
 
-/// The room, and who one is in it.
+/// Renders the room's code and the participant's name and seat.
 fn place(shared: &Shared, state: &RoomState) -> Html {
     let Some(client) = state.client() else {
         return html! {};
@@ -103,7 +103,7 @@ fn place(shared: &Shared, state: &RoomState) -> Html {
     }
 }
 
-/// The status message, if any: the connection is lost, a request was refused, the room can't be entered.
+/// Returns the status message, if any, such as a lost connection or a rejected action.
 fn said(shared: &Shared, room: &RoomState) -> Option<String> {
     if room.is_cut() {
         return Some(shared.texts.get(key!("room-lost")));
@@ -111,14 +111,14 @@ fn said(shared: &Shared, room: &RoomState) -> Option<String> {
     let why = room.refusal().map(refusal).or_else(|| room.trouble().map(trouble));
     let mistake = room.mistake().map(|sentence| explain::sentence(&shared.texts, &sentence));
     let why = match room.divergence() {
-        Some(Divergence::Lasting) => Some(key!("room-differs")),
-        Some(Divergence::Mended) => why.or(Some(key!("room-replayed"))),
+        Some(Divergence::Persistent) => Some(key!("room-differs")),
+        Some(Divergence::Recovered) => why.or(Some(key!("room-replayed"))),
         None => why,
     };
     why.map(|why| shared.texts.get(why)).or(mistake)
 }
 
-/// For whoever has come late or shares a seat: the servers of the table that nobody plays.
+/// Renders the table's unplayed servers, for a participant who joined late or shares a seat.
 fn free_seats(shared: &Shared, state: &RoomState, cluster: &Cluster) -> Option<Html> {
     let client = state.client()?;
     let room = client.room();
@@ -144,7 +144,7 @@ fn free_seats(shared: &Shared, state: &RoomState, cluster: &Cluster) -> Option<H
     })
 }
 
-/// The way back to what the presenter shows.
+/// Renders the button that returns to following the presenter.
 #[component]
 fn Live() -> Html {
     let shared = use_shared();
@@ -158,7 +158,7 @@ fn Live() -> Html {
     }
 }
 
-/// How somebody comes in: a name, if they like.
+/// Renders the form for joining, with an optional name.
 #[component]
 fn JoinForm() -> Html {
     let shared = use_shared();
@@ -187,14 +187,14 @@ fn JoinForm() -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct OwnNotesProps {
+struct OwnMessagesProps {
     cluster: Rc<Cluster>,
     seat: RoomSeat,
 }
 
-/// While notes are held: those that this seat has written, to be handed over as on paper.
+/// Renders the held messages from this seat, which the participant delivers as in the paper game.
 #[component]
-fn OwnNotes(props: &OwnNotesProps) -> Html {
+fn OwnMessages(props: &OwnMessagesProps) -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
     let seat = props.seat;
@@ -204,7 +204,7 @@ fn OwnNotes(props: &OwnNotesProps) -> Html {
     if props.cluster.mode() != cluster::Mode::Hold || notes.is_empty() {
         return html! {};
     }
-    let is_handed = |note: u64| {
+    let is_requested = |note: u64| {
         let client = room.client();
         let table = client.as_ref().and_then(|it| it.room().tables.get(usize::from(seat.table)));
         table.is_some_and(|table| table.wishes.iter().any(|it| it.act == RoomAct::Hand { note }))
@@ -214,7 +214,7 @@ fn OwnNotes(props: &OwnNotesProps) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| room.ask(RoomAct::Hand { note: id }));
         let name = format!("{} → {}", note.message.kind().name(), note.to);
         let hand = shared.texts.with(key!("room-hand"), &[("note", name.clone().into())]);
-        let reason = is_handed(id).then(|| shared.text(key!("room-handed")));
+        let reason = is_requested(id).then(|| shared.text(key!("room-handed")));
         html! { <li key={id}><Button class="main" name={hand} {reason} {onclick} /></li> }
     };
     html! {

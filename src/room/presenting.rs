@@ -1,9 +1,9 @@
-//! The presenter's side of a room: its page conducts all tables, of which the stage shows one.
+//! The presenter's side of a room. One page conducts all tables, and its stage shows one of them.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use app_state::room::{Conductor, Divergence, RunFollower};
+use app_state::sync::{Conductor, Divergence, RunFollower, next_side_table_action};
 use app_state::{Action, AppState, ClockAction, Panel, Reading, RunAction, SeatAction, UiAction};
 use cluster::Cluster;
 use room::{Poll, Room, RoomAct, RoomQuestion};
@@ -11,18 +11,19 @@ use room::{Poll, Room, RoomAct, RoomQuestion};
 use super::desk::RoomDesk;
 use crate::ui::shared::Shared;
 
-/// How long it takes until a server that nobody plays hands over its next note, in milliseconds.
+/// The interval between deliveries from an unplayed server, in milliseconds.
 const PACE_MS: u64 = 1_500;
 
-/// The tables, and how far each has come.
+/// The state of all tables.
 #[derive(Default)]
 pub(super) struct Presenting {
     tables: Vec<PresentedTable>,
-    /// The one that the stage shows.
+    /// The table on the stage.
     shown: usize,
-    /// Whether the runs here are the room's: this page conducts, and has all that another one did before.
+    /// Whether this page conducts and has caught up with the previous conductor, so that its runs
+    /// are the room's.
     conducts: bool,
-    /// The table that somebody wants on the stage.
+    /// The table that the user has asked to see.
     wanted: Option<usize>,
     /// The open panel, and whether the room had an exam question, at the last check.
     exam_before: (Option<Panel>, bool),
@@ -32,59 +33,59 @@ pub(super) struct Presenting {
 struct PresentedTable {
     conductor: Conductor,
     follower: RunFollower,
-    /// The page's state if it showed this table; `None` for the table that it does show.
+    /// The table's state, or `None` if it is on the stage and uses the page's own.
     hidden: Option<AppState>,
-    /// Up to when its clock has gone on, in milliseconds on the wall.
+    /// The wall-clock time of its last tick, in milliseconds.
     at_ms: u64,
-    /// The last update from the conducting page that was shown here.
+    /// The last update from the conducting page that was mirrored.
     seen: Option<SeenTable>,
-    /// Whether that can't be shown.
+    /// Whether that update could not be replayed.
     is_unreadable: bool,
 }
 
 /// A step that brings the presenter's pages and the room into agreement about the exam.
 enum ExamStep {
-    /// It is opened here.
+    /// Open the exam on this page.
     Open,
-    /// It is closed here.
+    /// Close the exam on this page.
     Close,
-    /// The room is not asked any more.
+    /// Withdraw the question from the room.
     PutAway,
 }
 
-/// The last entry about a table, and whether there were lessons.
+/// The number of a table's last update, and whether the lessons had loaded.
 type SeenTable = (u64, bool);
 
 impl Presenting {
-    /// A page that conducts, and whose stage shows this table, from 0.
+    /// Creates the state of a conducting page with a zero-based table on its stage.
     pub(super) fn conducting(shown: usize) -> Self {
         Self { shown, conducts: true, ..Self::default() }
     }
 
-    /// Whether the runs here are the room's.
+    /// Returns whether this page's runs are the room's.
     pub(super) fn conducts(&self) -> bool {
         self.conducts
     }
 
-    /// The table that the stage shows, if this page conducts.
+    /// Returns the table on the stage if this page conducts.
     pub(super) fn conducted(&self) -> Option<usize> {
         self.conducts.then_some(self.shown)
     }
 
-    /// Somebody wants this table on the stage, from 0.
+    /// Requests a zero-based table for the stage.
     pub(super) fn want(&mut self, number: usize) {
         self.wanted = Some(number);
     }
 
-    /// Conducts, or shows what another page of the presenter does, until this one has to conduct: because somebody
-    /// does something here, or the other one is gone.
-    pub(super) fn keep_up(desk: &mut RoomDesk, shared: &Shared, session: &AppState) {
+    /// Conducts the room or mirrors the conducting page. A standby page takes over when its user
+    /// acts or the conductor disappears.
+    pub(super) fn sync(desk: &mut RoomDesk, shared: &Shared, state: &AppState) {
         let Some(client) = &mut desk.client else {
             return;
         };
         if client.is_idle() {
             let is_asked = client.room().exam_number().is_some();
-            match desk.presenting.exam_step(session.panel, is_asked) {
+            match desk.presenting.exam_step(state.ui().panel(), is_asked) {
                 Some(ExamStep::Open) => shared.act(UiAction::Open(Panel::Exam)),
                 Some(ExamStep::Close) => shared.act(UiAction::Close),
                 Some(ExamStep::PutAway) => return desk.lead(RoomAct::PutAway),
@@ -93,19 +94,19 @@ impl Presenting {
         }
         let conducts = client.conducts();
         if conducts && desk.presenting.conducts {
-            return Self::conduct(desk, shared, session);
+            return Self::conduct(desk, shared, state);
         }
         let is_missed = client.misses_conductor(js_sys::Date::now() as u64);
-        let is_asked = session.wants_to_conduct() || desk.presenting.wanted.is_some();
+        let is_asked = state.room().wants_to_conduct() || desk.presenting.wanted.is_some();
         let asks = !conducts && client.is_idle() && (is_asked || is_missed);
-        desk.presenting.stand_by(client.room(), shared, session, conducts);
+        desk.presenting.stand_by(client.room(), shared, state, conducts);
         if asks {
             desk.ask(RoomAct::Conduct);
         }
     }
 
-    /// The step that keeps the exam open on all of the presenter's pages, or on none. A presenter
-    /// who opens the room's panel meanwhile returns to the exam.
+    /// Returns the step that keeps the exam open on all of the presenter's pages or on none. A
+    /// presenter who opens the lobby meanwhile returns to the exam afterwards.
     fn exam_step(&mut self, panel: Option<Panel>, is_asked: bool) -> Option<ExamStep> {
         let (panel_before, was_asked) = std::mem::replace(&mut self.exam_before, (panel, is_asked));
         match (panel_before, panel) {
@@ -118,10 +119,10 @@ impl Presenting {
         }
     }
 
-    /// Does what is next at each table, and tells the room.
-    fn conduct(desk: &mut RoomDesk, shared: &Shared, session: &AppState) {
+    /// Advances each table and publishes the results.
+    fn conduct(desk: &mut RoomDesk, shared: &Shared, state: &AppState) {
         if let Some(number) = desk.presenting.wanted.take() {
-            return desk.presenting.show(number, shared, session);
+            return desk.presenting.show(number, shared, state);
         }
         let Some(client) = desk.client.as_ref().filter(|client| client.is_idle()) else {
             return;
@@ -129,21 +130,21 @@ impl Presenting {
         let (room, here) = (client.room(), client.here());
         let shown = u8::try_from(desk.presenting.shown).unwrap_or(u8::MAX);
         let turns = (room.stage != shown).then_some(RoomAct::Stage(shown));
-        if let Some(act) = turns.or_else(|| question_act(session, room)) {
+        if let Some(act) = turns.or_else(|| question_act(state, room)) {
             return desk.ask(act);
         }
-        desk.presenting.lay_tables(room, session);
+        desk.presenting.create_tables(room, state);
         let now_ms = js_sys::Date::now() as u64;
         let mut acts = Vec::new();
         for table in &mut desk.presenting.tables {
             let step = match &mut table.hidden {
-                None => table.conductor.next(session, room, here, (shared.now(), now_ms)),
+                None => table.conductor.next(state, room, here, (shared.now(), now_ms)),
                 Some(hidden) => {
-                    // Whoever looks on has to see one note after the other.
+                    // Pace the deliveries, so that spectators can follow them one by one.
                     let is_turn = now_ms / PACE_MS != table.at_ms / PACE_MS;
-                    let along = hidden.next_beside(session, is_turn);
-                    *hidden = along.into_iter().fold(hidden.clone(), AppState::after);
-                    go_on(hidden, session, now_ms.saturating_sub(table.at_ms));
+                    let catch_up = next_side_table_action(hidden, state, is_turn);
+                    *hidden = catch_up.into_iter().fold(hidden.clone(), AppState::after);
+                    advance_hidden(hidden, state, now_ms.saturating_sub(table.at_ms));
                     let now = (hidden.cluster().now(), now_ms);
                     table.conductor.next(hidden, room, here, now)
                 }
@@ -165,23 +166,23 @@ impl Presenting {
         }
     }
 
-    /// Shows all tables as the page does that conducts; or goes on in its place.
-    fn stand_by(&mut self, room: &Room, shared: &Shared, session: &AppState, takes_over: bool) {
+    /// Mirrors all tables from the conducting page and, with `takes_over`, replaces it.
+    fn stand_by(&mut self, room: &Room, shared: &Shared, state: &AppState, takes_over: bool) {
         self.conducts = false;
-        self.lay_tables(room, session);
+        self.create_tables(room, state);
         if self.shown != usize::from(room.stage) {
-            return self.show(room.stage.into(), shared, session);
+            return self.show(room.stage.into(), shared, state);
         }
         self.conducts = takes_over;
-        let has_lessons = !session.curriculum().catalog.lessons().is_empty();
+        let has_lessons = !state.lessons().curriculum().catalog.lessons().is_empty();
         for (number, table) in (0..).zip(&mut self.tables) {
             let last = room.tables.get(usize::from(number)).map_or(0, |table| table.number);
-            let news = Some((last, has_lessons));
-            if !takes_over && std::mem::replace(&mut table.seen, news) == news {
+            let update = Some((last, has_lessons));
+            if !takes_over && std::mem::replace(&mut table.seen, update) == update {
                 continue;
             }
-            let hidden = table.hidden.take().map(|hidden| hidden.on_page_of(session));
-            let page = hidden.as_ref().unwrap_or(session);
+            let hidden = table.hidden.take().map(|hidden| hidden.on_page_of(state));
+            let page = hidden.as_ref().unwrap_or(state);
             let next = match takes_over {
                 true => table.follower.take_over(page, room, number),
                 false => table.follower.stand_by(page, room, number),
@@ -193,7 +194,7 @@ impl Presenting {
                 (None, Ok(page)) => shared.act(RunAction::Follow(page.into())),
                 (None, Err(_)) => {}
                 (Some(_), Ok(page)) => {
-                    let now = page.shown_until().unwrap_or_else(|| page.cluster().now());
+                    let now = page.room().shown_until().unwrap_or_else(|| page.cluster().now());
                     table.hidden = Some(page.after(ClockAction::Tick(now)));
                 }
                 (hidden, Err(_)) => table.hidden = hidden,
@@ -201,16 +202,17 @@ impl Presenting {
         }
     }
 
-    /// As many tables as people sit at. A new one begins as what the stage shows; one that the room knows goes on as
-    /// the room has it.
-    fn lay_tables(&mut self, room: &Room, session: &AppState) {
+    /// Creates a state for every table that has players. A new table starts as a copy of the stage,
+    /// and one that the room knows continues from the room's state.
+    fn create_tables(&mut self, room: &Room, state: &AppState) {
         let tables = room.participants.values().filter_map(|it| it.seat).map(|seat| seat.table);
         let last = tables.chain([room.stage]).max().map_or(0, usize::from).max(self.shown);
         while self.tables.len() <= last {
             let number = self.tables.len();
             let nth = u8::try_from(number).unwrap_or(u8::MAX);
             let hidden = (number != self.shown).then(|| {
-                let page = session.clone().without_wants().after(ClockAction::Animate(false));
+                let page =
+                    state.clone().without_queued_actions().after(ClockAction::Animate(false));
                 let known = RunFollower::default().take_over(&page, room, nth);
                 known.unwrap_or_else(|_| page.leading())
             });
@@ -225,76 +227,83 @@ impl Presenting {
         }
     }
 
-    /// The stage shows another table from now on.
-    fn show(&mut self, number: usize, shared: &Shared, session: &AppState) {
+    /// Puts another table on the stage.
+    fn show(&mut self, number: usize, shared: &Shared, state: &AppState) {
         let next = self.tables.get_mut(number).and_then(|table| table.hidden.take());
         let Some(next) = next else {
             return;
         };
         if let Some(table) = self.tables.get_mut(self.shown) {
-            // Nobody sees the step that is being shown to its end.
-            let step =
-                session.animation().map(|animation| ClockAction::FinishStep(animation.number));
-            let page = session.clone().without_wants();
+            // Finish the step now, because a hidden table is not animated.
+            let step = state
+                .playback()
+                .animation()
+                .map(|animation| ClockAction::FinishStep(animation.number));
+            let page = state.clone().without_queued_actions();
             let settled = step.into_iter().fold(page, AppState::after);
             table.hidden = Some(settled.after(ClockAction::Animate(false)));
         }
         self.shown = number;
-        let next = next.on_page_of(session).after(ClockAction::Animate(session.animate));
+        let next = next.on_page_of(state).after(ClockAction::Animate(state.playback().animates()));
         shared.act(RunAction::Follow(next.into()));
     }
 
-    /// Whether the room can't be shown the run of a table.
+    /// Returns whether some table's run cannot be published or replayed.
     pub(super) fn cannot_be_followed(&self) -> bool {
         self.tables.iter().any(|it| it.is_unreadable || it.conductor.unwritable().is_some())
     }
 
-    /// Whether this page comes to other states than the one that conducts.
+    /// Returns whether this standby page persistently disagrees with the conducting one.
     pub(super) fn differs(&self) -> bool {
-        let differs = |it: &PresentedTable| it.follower.divergence() == Some(Divergence::Lasting);
+        let differs =
+            |it: &PresentedTable| it.follower.divergence() == Some(Divergence::Persistent);
         !self.conducts && self.tables.iter().any(differs)
     }
 
-    /// The table that the stage shows, from 0.
+    /// Returns the zero-based table on the stage.
     pub(super) fn shown(&self) -> usize {
         self.shown
     }
 
-    /// The clusters of the tables; `None` for the one that the stage shows.
+    /// Returns the cluster of each table, with `None` for the one on the stage.
     pub(super) fn clusters(&self) -> Vec<Option<Rc<Cluster>>> {
         let cluster = |table: &PresentedTable| table.hidden.as_ref().map(|it| it.cluster().clone());
         self.tables.iter().map(cluster).collect()
     }
 }
 
-/// A table that nobody sees goes on as the presenter wants it for all: notes are held or not, and the clock
-/// runs unless the presenter has stopped it.
-fn go_on(hidden: &mut AppState, shown: &AppState, passed_ms: u64) {
-    let is_answering = shown.asked().is_some() || shown.verdict().is_some();
+/// Advances a hidden table with the stage's mode and speed. Its clock runs unless the presenter has
+/// paused.
+fn advance_hidden(hidden: &mut AppState, shown: &AppState, passed_ms: u64) {
+    let is_answering = shown.playback().prompt().is_some() || shown.seats().verdict().is_some();
     let runs = shown.is_playing() || is_answering;
-    let stands = !hidden.is_playing() && hidden.asked().is_none();
+    let is_paused = !hidden.is_playing() && hidden.playback().prompt().is_none();
     let mut actions: Vec<Action> = Vec::new();
-    if hidden.is_holding() != shown.is_holding() {
+    if hidden.timeline().is_holding() != shown.timeline().is_holding() {
         actions.push(ClockAction::ToggleHold.into());
-    } else if hidden.verdict().is_some() {
-        actions.push(SeatAction::GoOn.into());
-    } else if !hidden.is_holding() && runs == stands && hidden.asked().is_none() {
+    } else if hidden.seats().verdict().is_some() {
+        actions.push(SeatAction::Continue.into());
+    } else if !hidden.timeline().is_holding()
+        && runs == is_paused
+        && hidden.playback().prompt().is_none()
+    {
         actions.push(ClockAction::PlayPause.into());
     }
-    let passed = passed_ms * 1_000 / u64::from(shown.slowness());
+    let passed = passed_ms * 1_000 / u64::from(shown.playback().slowness());
     actions.push(ClockAction::Tick(hidden.cluster().now() + passed).into());
-    let at_speed = hidden.clone().at_slowness(shown.slowness());
+    let at_speed = hidden.clone().at_slowness(shown.playback().slowness());
     *hidden = actions.into_iter().fold(at_speed, AppState::after);
 }
 
-/// The act that asks, reveals or withdraws a poll, so that the room has the question of the current
-/// lesson page.
-fn question_act(session: &AppState, room: &Room) -> Option<RoomAct> {
-    // The exam comes before a lesson. After a reload the lesson comes a little later than the room.
-    if room.exam_number().is_some() || session.lesson_to_take_up().is_some() {
+/// Returns the action that opens, reveals or withdraws a poll, so that the room has the current
+/// page's question.
+fn question_act(state: &AppState, room: &Room) -> Option<RoomAct> {
+    // The exam takes precedence over a lesson. After a reload the lesson loads slightly later than
+    // the room.
+    if room.exam_number().is_some() || state.lessons().lesson_to_resume().is_some() {
         return None;
     }
-    let Some((poll, is_shown, right)) = session.open_reading().and_then(question_of) else {
+    let Some((poll, is_shown, right)) = state.lessons().open_reading().and_then(question_of) else {
         return room.poll.is_some().then_some(RoomAct::PutAway);
     };
     if room.poll.as_ref() != Some(&poll) {
@@ -303,7 +312,7 @@ fn question_act(session: &AppState, room: &Room) -> Option<RoomAct> {
     (is_shown && !room.revealed).then_some(RoomAct::Reveal { right })
 }
 
-/// The current page's poll for the room, whether its answer is shown, and the right choices.
+/// Returns the current page's poll, whether its answer is revealed, and the correct choices.
 fn question_of(reading: &Reading) -> Option<(Poll, bool, Option<BTreeSet<u8>>)> {
     let question = place_of(reading);
     if reading.lesson().pages[reading.page()].goal().is_some() {
@@ -318,7 +327,7 @@ fn question_of(reading: &Reading) -> Option<(Poll, bool, Option<BTreeSet<u8>>)> 
     (choices > 0).then_some((poll, reading.answer().is_shown, right))
 }
 
-/// The room's identifier for the question of the current lesson page.
+/// Returns the room's identifier for the current page's question.
 pub(super) fn place_of(reading: &Reading) -> RoomQuestion {
     RoomQuestion::Page { lesson: reading.lesson().slug.clone(), page: reading.page() }
 }

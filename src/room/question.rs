@@ -1,5 +1,4 @@
-//! The page of the lesson that the presenter shows, in the language of whoever reads it, with the question
-//! that is put to the room; and what the room has answered.
+//! The presenter's lesson page in each participant's own language, with its poll and the results.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -11,11 +10,11 @@ use text::key;
 use yew::prelude::*;
 
 use super::desk::{RoomRole, RoomState};
-use crate::lesson::{Library, words};
+use crate::lesson::{Library, PollSlots, markdown};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The page on which a question stands: its lesson's title, and what else is there.
+/// Returns the lesson title and the page that a question refers to.
 fn find<'a>(catalog: &'a Catalog, question: &RoomQuestion) -> Option<(&'a str, &'a Page)> {
     let RoomQuestion::Page { lesson, page } = question else {
         return None;
@@ -24,12 +23,12 @@ fn find<'a>(catalog: &'a Catalog, question: &RoomQuestion) -> Option<(&'a str, &
     Some((&lesson.title, lesson.pages.get(*page)?))
 }
 
-/// This page's vote in the room's poll.
+/// Returns this page's vote in the poll.
 pub(super) fn own_vote(client: &Client) -> Option<&BTreeSet<u8>> {
     client.room().votes.get(&client.you()?)
 }
 
-/// The lesson page that the presenter reads with the room.
+/// Renders the lesson page that the presenter is showing.
 #[component]
 pub(super) fn SharedPage() -> Html {
     let shared = use_shared();
@@ -39,7 +38,7 @@ pub(super) fn SharedPage() -> Html {
         return html! {};
     };
     let room = client.room();
-    // It lies over the table.
+    // The exam covers the stage.
     if room.exam_number().is_some() {
         return html! {};
     }
@@ -48,16 +47,16 @@ pub(super) fn SharedPage() -> Html {
     let question = room.poll.as_ref().map(|poll| poll.question.clone()).or(read);
     let page = library.catalog.as_ref().and_then(|catalog| find(catalog, question.as_ref()?));
     let Some((title, page)) = page else {
-        // A lesson that only the presenter has: its answers have numbers.
+        // The lesson exists only on the presenter's page, so show numbered choices.
         return html! { if room.poll.is_some() { { choices(&shared, &state, &client, &[]) } } };
     };
     let challenge = room.poll.as_ref().filter(|poll| poll.is_challenge() && !room.revealed);
-    let challenge = challenge.and_then(|_| challenge_way(&shared, &library, &client));
+    let challenge = challenge.and_then(|_| challenge_button(&shared, &library, &client));
     let block = |block: &Block| match block {
         Block::Choices(all) if room.poll.is_some() => choices(&shared, &state, &client, all),
-        // What is true is not told before the room is asked.
+        // Hide the choices until the poll opens.
         Block::Choices(_) => html! {},
-        block => words::blocks(std::slice::from_ref(block)),
+        block => markdown::blocks(std::slice::from_ref(block)),
     };
     html! {
         <section class="lesson" aria-labelledby="lesson-title">
@@ -68,8 +67,8 @@ pub(super) fn SharedPage() -> Html {
     }
 }
 
-/// The way to one's own table, to reach there what the room is to reach; or that it is reached.
-fn challenge_way(shared: &Shared, library: &Library, client: &Client) -> Option<Html> {
+/// Renders the button that starts the challenge on this page, or a confirmation once it is solved.
+fn challenge_button(shared: &Shared, library: &Library, client: &Client) -> Option<Html> {
     let RoomQuestion::Page { lesson, page } = &client.room().poll.as_ref()?.question else {
         return None;
     };
@@ -81,7 +80,7 @@ fn challenge_way(shared: &Shared, library: &Library, client: &Client) -> Option<
     Some(html! { <Button class="main" name={shared.text(key!("room-try"))} {onclick} /> })
 }
 
-/// The answers to choose from. The last choice counts, until the answer is shown.
+/// Renders the choices. A vote can be changed until the answer is revealed.
 fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageChoice]) -> Html {
     let room = client.room();
     let count = room.poll.as_ref().map_or(0, |poll| poll.choices);
@@ -101,27 +100,33 @@ fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageCho
                 <button type="button" class="choice" aria-pressed={own.is_some_and(|own| own.contains(&nth)).to_string()}
                     aria-disabled={room.revealed.then_some("true")} {onclick}>
                     <b aria-hidden="true">{ nth + 1 }</b>
-                    <span>{ text.map(|choice| words::line(&choice.answer)) }</span>
+                    <span>{ text.map(|choice| markdown::line(&choice.answer)) }</span>
                 </button>
-                if let Some(choice) = revealed { <p>{ words::line(&choice.why) }</p> }
+                if let Some(choice) = revealed { <p>{ markdown::line(&choice.why) }</p> }
             </li>
         }
     };
-    let said = match (room.revealed, own) {
+    let status = match (room.revealed, own) {
         (false, Some(_)) => Some(shared.text(key!("room-voted"))),
         _ => None,
     };
     html! {
         <>
             <ol class={classes!("choices", room.revealed.then_some("settled"))}>{ for (0..count).map(choice) }</ol>
-            <p role="status">{ said }</p>
+            <p role="status">{ status }</p>
         </>
     }
 }
 
-/// Below a goal: how many of the room have reached it; who tries it alone is told that it counts.
+/// Returns the components that show the poll's results on a lesson's page.
+pub fn poll_slots() -> PollSlots {
+    PollSlots { answers: html! { <RoomAnswers /> }, goal: html! { <RoomGoal /> } }
+}
+
+/// Renders the number of participants who have reached a goal or, for a participant who has, a
+/// confirmation.
 #[component]
-pub(crate) fn RoomGoal() -> Html {
+fn RoomGoal() -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
     let has_done = state.client().is_some_and(|client| own_vote(&client).is_some());
@@ -132,16 +137,16 @@ pub(crate) fn RoomGoal() -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct RoomAnswersProps {
+pub(super) struct RoomAnswersProps {
     /// The labels of the choices; without labels they are numbered.
     #[prop_or_default]
-    pub(crate) names: Vec<AttrValue>,
+    pub(super) names: Vec<AttrValue>,
 }
 
-/// On the presenter's page: how many have answered; once the answer is shown, how many were right, and how many chose
-/// what.
+/// Renders the poll's results on the presenter's page: the number of answers and, once revealed,
+/// their distribution.
 #[component]
-pub(crate) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
+pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
     let client = state.client().filter(|_| state.role() == Some(RoomRole::Presenter));
@@ -151,7 +156,7 @@ pub(crate) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
     let room = client.room();
     let (answered, people) = (room.votes.len(), room.participants.len());
     let is_challenge = room.poll.as_ref().is_some_and(Poll::is_challenge);
-    let said = match room.right_votes().filter(|_| answered > 0 && !is_challenge) {
+    let status = match room.right_votes().filter(|_| answered > 0 && !is_challenge) {
         None => {
             let parts = [("answered", answered.into()), ("people", people.into())];
             let key = if is_challenge { key!("room-reached") } else { key!("room-answered") };
@@ -178,7 +183,7 @@ pub(crate) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
     let count = room.poll.as_ref().map_or(0, |poll| poll.choices);
     html! {
         <div class="room-answers">
-            <p role="status">{ said }</p>
+            <p role="status">{ status }</p>
             if room.revealed && !is_challenge { <ol>{ for (0..count).map(bar) }</ol> }
         </div>
     }

@@ -1,8 +1,8 @@
-//! All tables side by side: who sits where, and how far each has come.
+//! An overview of all tables with their players and progress.
 
 use std::rc::Rc;
 
-use app_state::room::ahead;
+use app_state::sync::ahead;
 use cluster::{Cluster, Node};
 use layout::Sheet;
 use room::{Client, Participant, Room};
@@ -10,7 +10,7 @@ use text::key;
 use yew::prelude::*;
 
 use super::desk::RoomState;
-use crate::table::sheet::{sign, state};
+use crate::stage::sheet::{sign, state};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
@@ -18,13 +18,13 @@ use crate::ui::shared::{Shared, use_shared};
 /// Properties of [`Tables`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct TablesProps {
-    /// The cluster that the stage shows.
+    /// The cluster on the stage.
     pub(super) cluster: Rc<Cluster>,
-    /// Whether each table says how often its people were right.
+    /// Whether to show each table's score.
     pub(super) scores: bool,
 }
 
-/// A card a table.
+/// Renders a card for each table.
 #[component]
 pub(super) fn Tables(props: &TablesProps) -> Html {
     let shared = use_shared();
@@ -60,7 +60,7 @@ pub(super) fn Tables(props: &TablesProps) -> Html {
     html! { <ul class="room-tables">{ for clusters.iter().enumerate().map(card) }</ul> }
 }
 
-/// How often the people at a table were right, out of how many answers; nothing before the first.
+/// Returns a table's correct and total answers, or `None` before the first answer.
 fn score(room: &Room, table: usize) -> Option<String> {
     let is_there = |it: &&Participant| it.seat.is_some_and(|at| usize::from(at.table) == table);
     let people = room.participants.values().filter(is_there);
@@ -69,7 +69,7 @@ fn score(room: &Room, table: usize) -> Option<String> {
     (answered > 0).then(|| format!("{right}/{answered}"))
 }
 
-/// A server: who plays it, what it is, and its log.
+/// Renders a server with its players, role and log.
 fn row(
     shared: &Shared,
     room: &RoomState,

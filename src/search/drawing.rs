@@ -1,4 +1,4 @@
-//! Logs that are drawn by clicks, and the conditions that stand for them.
+//! A clickable editor for logs, which generates the equivalent search conditions.
 
 use raft::{ServerId, ServerSet, Term};
 use script::{Condition, Conditions, Fact, parse_course};
@@ -9,23 +9,23 @@ use crate::ui::names::term_class;
 use crate::ui::shared::use_shared;
 
 /// The longest log that can be drawn.
-const MOST_ENTRIES: usize = 4;
+const MAX_ENTRIES: usize = 4;
 
-/// The highest term that can be drawn: one click more takes the entry away.
+/// The highest term in the editor. One more click removes the entry.
 const HIGHEST_TERM: Term = 4;
 
-/// The conditions as they are typed, and who hears of others.
+/// Properties of [`LogDrawing`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogDrawingProps {
-    /// How many servers there are.
+    /// The number of servers.
     pub servers: usize,
-    /// The conditions that the drawing stands for.
+    /// The conditions that the editor displays.
     pub until: String,
-    /// Hears of other conditions.
+    /// The callback that receives the edited conditions.
     pub onuntil: Callback<String>,
 }
 
-/// A row of cells a server: a click changes the term of an entry.
+/// Renders a row of cells for each server. A click increases an entry's term.
 #[component]
 pub fn LogDrawing(props: &LogDrawingProps) -> Html {
     let shared = use_shared();
@@ -52,7 +52,7 @@ pub fn LogDrawing(props: &LogDrawingProps) -> Html {
         html! {
             <tr>
                 <th scope="row">{ server.to_string() }</th>
-                { for (0..MOST_ENTRIES).map(|nth| cell(server, &terms, nth)) }
+                { for (0..MAX_ENTRIES).map(|nth| cell(server, &terms, nth)) }
             </tr>
         }
     };
@@ -64,8 +64,8 @@ pub fn LogDrawing(props: &LogDrawingProps) -> Html {
     }
 }
 
-/// The conditions that must hold at the same time; empty if `until` can't be parsed or is a
-/// sequence of several.
+/// Returns the conditions that must hold together. The result is empty if `until` is invalid or is
+/// a sequence.
 fn only_conditions(until: &str) -> Vec<Condition> {
     match parse_course(until).as_deref() {
         Ok([Conditions(conditions)]) => conditions.clone(),
@@ -80,14 +80,14 @@ fn terms_of(condition: &Condition, of: ServerId) -> Option<&[Term]> {
     }
 }
 
-/// The terms of this server's log, as far as the conditions tell.
+/// Returns the terms that the conditions require in a server's log.
 fn drawn_terms(until: &str, server: ServerId) -> Vec<Term> {
     let conditions = only_conditions(until);
     conditions.iter().find_map(|it| terms_of(it, server)).unwrap_or_default().to_vec()
 }
 
-/// The conditions after a click on an entry, or on a place behind the last one, up to which the log
-/// then reaches. A log that has no entry drawn may be any.
+/// Returns the conditions after a click on a cell. Clicking past the end extends the log to that
+/// cell. An empty row leaves the log unconstrained.
 #[must_use]
 pub fn clicked(until: &str, server: ServerId, nth: usize) -> String {
     let mut terms = drawn_terms(until, server);
@@ -96,7 +96,7 @@ pub fn clicked(until: &str, server: ServerId, nth: usize) -> String {
         Some(HIGHEST_TERM..) => terms.truncate(nth),
         Some(term) => {
             terms[nth] = term + 1;
-            // The terms of a log never go down.
+            // Terms never decrease along a log.
             terms[nth..].iter_mut().for_each(|later| *later = (*later).max(term + 1));
         }
     }

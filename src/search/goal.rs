@@ -9,21 +9,21 @@ use super::drawing::LogDrawing;
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// Properties of [`GoalField`]: the current goal and a callback for changes.
+/// Properties of [`GoalField`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct GoalFieldProps {
-    /// How many servers there are.
+    /// The number of servers.
     pub servers: usize,
-    /// The conditions as they are typed; none where any property may fall.
+    /// The conditions as typed, or empty to search for any safety violation.
     pub until: String,
     /// The error in the conditions, if any.
     #[prop_or_default]
     pub mistake: Option<String>,
-    /// Hears of other conditions.
+    /// The callback that receives the edited conditions.
     pub onuntil: Callback<String>,
 }
 
-/// Buttons for what many ask for, and a field that shows the conditions and takes others.
+/// Renders the preset buttons and the field for custom conditions.
 #[component]
 pub fn GoalField(props: &GoalFieldProps) -> Html {
     let shared = use_shared();

@@ -1,19 +1,15 @@
-//! The search, beside the page: a web worker runs [`Search`] and reports.
+//! The model checker on the page. A web worker runs [`Search`](search::Search) and reports its
+//! progress.
 //!
-//! `worker` is what runs there, a program of its own; `seeker` is what the page holds in its hand. The
-//! two talk in plain values: a [`SearchOrder`] goes there,
-//! [`SearchReport`]s come back.
-//!
-//! [`Search`]: search::Search
-//! [`SearchOrder`]: report::SearchOrder
-//! [`SearchReport`]: report::SearchReport
+//! `worker` is the worker's own binary, `client` is the page's handle on it, and `protocol` defines
+//! their messages.
 
+mod client;
 pub mod drawing;
 pub mod goal;
 pub mod outlook;
 pub mod panel;
-mod report;
-mod seeker;
+mod protocol;
 mod worker;
 
 pub use worker::run;

@@ -1,33 +1,32 @@
-//! Whether harm can come of a server that has answered otherwise than Raft: the search looks on from
-//! there by itself.
+//! Searches automatically for the harm that a server's deviation from Raft can cause.
 
 use app_state::{Action, Deviated};
 use search::Model;
 use text::{Arg, key};
 use yew::prelude::*;
 
-use super::report::{Ceiling, SearchExtent, SearchOrder, SearchReport};
-use super::seeker::{SearchHandle, use_search};
+use super::client::{SearchHandle, use_search};
+use super::protocol::{Ceiling, SearchExtent, SearchReport, SearchRequest};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Which answer it is about.
+/// Properties of [`Outlook`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct OutlookProps {
-    /// The server, and the table after its answer.
+    /// The deviation to start from.
     pub deviated: Deviated,
 }
 
-/// Says what can come of the answer, and shows how.
+/// Renders the search's result and a button that plays the counterexample.
 #[component]
 pub fn Outlook(props: &OutlookProps) -> Html {
     let shared = use_shared();
     let Deviated { server, place, after } = &props.deviated;
-    let order = use_memo(*place, |_| SearchOrder::from_table(after));
-    let SearchHandle { report, start, .. } = use_search(&(*order).clone().unwrap_or_default());
-    use_effect_with(order.clone(), move |order| {
-        if order.is_some() {
+    let request = use_memo(*place, |_| SearchRequest::from_cluster(after));
+    let SearchHandle { report, start, .. } = use_search(&(*request).clone().unwrap_or_default());
+    use_effect_with(request.clone(), move |request| {
+        if request.is_some() {
             start.emit(());
         }
     });
@@ -41,10 +40,10 @@ pub fn Outlook(props: &OutlookProps) -> Html {
     };
     let show = |script: &str| {
         let name = shared.text(key!("outlook-show"));
-        // The search began where the writes under way are finished.
+        // The search started after all pending disk writes had completed.
         let script = search::written_out(after).1 + script;
         let (shared, place) = (shared.clone(), place.1);
-        let onclick = move |_| shared.act(Action::go_on_with_script(place, &script));
+        let onclick = move |_| shared.act(Action::continue_with_script(place, &script));
         html! { <Button class="main" {name} {onclick} /> }
     };
     let [_, model] = Model::from_table(after);
@@ -58,19 +57,19 @@ pub fn Outlook(props: &OutlookProps) -> Html {
                     onclick={close} />
             </div>
             <p class="outlook-answer" role="status">
-                { match (&report, order.is_some()) {
+                { match (&report, request.is_some()) {
                     (_, false) => shared.text(key!("outlook-unsearched")),
                     (Some(report), true) => sentence(&shared, report),
                     (None, true) => AttrValue::default(),
                 } }
             </p>
             if let Some(SearchReport::Found { script, .. }) = &report { { show(script) } }
-            if order.is_some() { <p class="panel-reason">{ bounds(&shared, &model) }</p> }
+            if request.is_some() { <p class="panel-reason">{ bounds(&shared, &model) }</p> }
         </section>
     }
 }
 
-/// How far the search is, or what came of it.
+/// Describes the search's progress or result.
 fn sentence(shared: &Shared, report: &SearchReport) -> AttrValue {
     let texts = &shared.texts;
     let within = |depth: usize, extent: &SearchExtent| {
@@ -89,7 +88,7 @@ fn sentence(shared: &Shared, report: &SearchReport) -> AttrValue {
         }
         SearchReport::Nothing(extent) => within(extent.depth, extent),
         SearchReport::GaveUp(Ceiling::States(_) | Ceiling::Megabytes(_), extent) => {
-            // The last step was not looked at in all ways.
+            // The last level was not explored completely.
             within(extent.depth.saturating_sub(1), extent)
         }
         SearchReport::Failed => shared.text(key!("search-failed")),

@@ -1,4 +1,4 @@
-//! Can this happen? The search for a schedule that breaks a property, or leads where somebody says.
+//! The search form, which looks for a schedule that violates a safety property or reaches a goal.
 
 use std::rc::Rc;
 
@@ -8,43 +8,43 @@ use search::{DEFAULT_SERVERS, GoalPreset, LeaseClocks, MAX_SEARCH_SERVERS, serve
 use text::{Arg, Key, key};
 use yew::prelude::*;
 
+use super::client::{SearchHandle, use_search};
 use super::goal::GoalField;
-use super::report::{Ceiling, SearchExtent, SearchOrder, SearchReport};
-use super::seeker::{SearchHandle, use_search};
+use super::protocol::{Ceiling, SearchExtent, SearchReport, SearchRequest};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Properties of [`SearchPanel`]: the rules and clocks to search with.
+/// Properties of [`SearchPanel`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SearchPanelProps {
-    /// The rules that are broken.
+    /// The disabled rules.
     pub broken: BrokenRules,
-    /// The clocks by which leaders read, if they do.
+    /// The clock drift, if leaders serve reads from leases.
     #[prop_or_default]
     pub leases: Option<LeaseClocks>,
 }
 
-/// Asks what to look for, starts a search, shows how far it is, and plays what it finds.
+/// Renders the goal, the search's progress, and a button that plays the result.
 #[component]
 pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     let shared = use_shared();
     let chosen = use_state(|| DEFAULT_SERVERS);
     let until = use_state(String::new);
-    // With fewer there is nothing to see.
+    // A smaller cluster cannot exhibit the violation.
     let fewest = servers_for(props.broken);
     let servers = (*chosen).max(fewest);
-    let order = SearchOrder {
+    let request = SearchRequest {
         broken: props.broken,
         leases: props.leases,
         servers,
         until: (*until).clone(),
-        ..SearchOrder::default()
+        ..SearchRequest::default()
     };
-    let mistake = order.goal().err().map(|wrong| explain::sentence(&shared.texts, &wrong));
-    let SearchHandle { report, start, cancel } = use_search(&order);
+    let mistake = request.goal().err().map(|wrong| explain::sentence(&shared.texts, &wrong));
+    let SearchHandle { report, start, cancel } = use_search(&request);
     let is_searching = matches!(report, Some(SearchReport::Searching(_)));
     let is_missed = matches!(report, Some(SearchReport::Nothing(_) | SearchReport::GaveUp(..)));
-    let most_notes = order.goal().ok().and_then(|goal| goal.most_notes()).filter(|_| is_missed);
+    let most_notes = request.goal().ok().and_then(|goal| goal.most_notes()).filter(|_| is_missed);
     let choice = |count: usize| {
         let (chosen, until) = (chosen.clone(), until.clone());
         let onclick = move |_| {
@@ -53,7 +53,7 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
         };
         html! {
             <Button name={shared.texts.with(key!("search-servers"), &[("count", count.into())])}
-                pressed={count == order.servers} {onclick} />
+                pressed={count == request.servers} {onclick} />
         }
     };
     let onuntil = {
@@ -65,7 +65,7 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
             <h3 id="search-title">{ shared.text(key!("search-title")) }</h3>
             <p>{ shared.text(key!("search-help")) }</p>
             <div class="panel-row">{ for (fewest..=MAX_SEARCH_SERVERS).map(choice) }</div>
-            <GoalField servers={order.servers} until={order.until.clone()} mistake={mistake.clone()}
+            <GoalField servers={request.servers} until={request.until.clone()} mistake={mistake.clone()}
                 {onuntil} />
             <div class="panel-row">
                 if is_searching {
@@ -77,7 +77,7 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
             </div>
             <div class="search-report" role="status">
                 if let Some(report) = &report {
-                    <p>{ sentence(&shared, &order, report) }</p>
+                    <p>{ sentence(&shared, &request, report) }</p>
                 }
                 if let Some(most) = most_notes {
                     <p>{ shared.texts.with(key!("search-most-notes"), &[("most", most.into())]) }</p>
@@ -101,7 +101,7 @@ struct FoundProps {
     script: Rc<str>,
 }
 
-/// The schedule that was found, to be played or read.
+/// Renders the schedule that was found, to be played or read.
 #[component]
 fn Found(props: &FoundProps) -> Html {
     let shared = use_shared();
@@ -122,10 +122,10 @@ fn Found(props: &FoundProps) -> Html {
     }
 }
 
-/// How far the search is, or what came of it.
-fn sentence(shared: &Shared, order: &SearchOrder, report: &SearchReport) -> String {
+/// Describes the search's progress or result.
+fn sentence(shared: &Shared, request: &SearchRequest, report: &SearchReport) -> String {
     let texts = &shared.texts;
-    let model = order.model();
+    let model = request.model();
     let say = |key: Key, extent: &SearchExtent, more: &[(&str, Arg)]| {
         let args = [
             ("states", extent.states.into()),
@@ -138,7 +138,7 @@ fn sentence(shared: &Shared, order: &SearchOrder, report: &SearchReport) -> Stri
         ];
         texts.with(key, &[&args, more].concat())
     };
-    let seeks_fall = order.seeks_any_fall();
+    let seeks_violation = request.seeks_any_violation();
     match report {
         SearchReport::Searching(extent) => say(key!("search-goes-on"), extent, &[]),
         SearchReport::Found { property: Some(property), events, extent, .. } => {
@@ -150,12 +150,16 @@ fn sentence(shared: &Shared, order: &SearchOrder, report: &SearchReport) -> Stri
         SearchReport::Found { events, extent, .. } => {
             say(key!("search-reached"), extent, &[("events", (*events).into())])
         }
-        SearchReport::Nothing(extent) if !seeks_fall => say(key!("search-not-within"), extent, &[]),
+        SearchReport::Nothing(extent) if !seeks_violation => {
+            say(key!("search-not-within"), extent, &[])
+        }
         SearchReport::Nothing(extent) if model.is_about_liveness_only() => {
             say(key!("search-liveness"), extent, &[])
         }
         SearchReport::Nothing(extent) => say(key!("search-nothing"), extent, &[]),
-        SearchReport::GaveUp(_, extent) if !seeks_fall => say(key!("search-not-yet"), extent, &[]),
+        SearchReport::GaveUp(_, extent) if !seeks_violation => {
+            say(key!("search-not-yet"), extent, &[])
+        }
         SearchReport::GaveUp(Ceiling::States(limit), extent) => {
             say(key!("search-too-many-states"), extent, &[("limit", (*limit).into())])
         }

@@ -1,5 +1,4 @@
-//! The code of the search worker. A search is never told to stop: to cancel it, the page terminates
-//! the worker.
+//! The search worker. It has no cancel message: the page terminates the worker instead.
 
 use gloo_events::EventListener;
 use js_sys::global;
@@ -7,31 +6,31 @@ use search::Outcome;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
-use super::report::{SearchOrder, SearchReport};
+use super::protocol::{SearchReport, SearchRequest, decode, encode};
 
-/// How many states are made between two reports: some tenths of a second.
+/// The number of states between two reports, which takes a few tenths of a second.
 const STATES_PER_REPORT: u64 = 20_000;
 
-/// Waits for an order and carries it out.
+/// Waits for a request and runs the search.
 pub fn run() {
     let scope: DedicatedWorkerGlobalScope = global().unchecked_into();
     let listener = EventListener::new(&scope, "message", |event| {
         let event: &MessageEvent = event.unchecked_ref();
-        if let Some(order) = SearchOrder::from_js(&event.data()) {
-            search(&order);
+        if let Some(request) = decode(&event.data()) {
+            search(&request);
         }
     });
-    // It listens for as long as there is a worker.
+    // The listener must live as long as the worker.
     listener.forget();
-    // The page waits for this: before, nobody would have heard the order.
-    tell(&JsValue::NULL);
+    // Signal readiness. A request sent any earlier would have been lost.
+    post(&JsValue::NULL);
 }
 
-fn search(order: &SearchOrder) {
+fn search(request: &SearchRequest) {
     let mut outcomes: Vec<Outcome> = Vec::new();
-    for mut search in order.searches().unwrap_or_default() {
+    for mut search in request.searches().unwrap_or_default() {
         while search.advance(STATES_PER_REPORT).is_none() {
-            tell(&SearchReport::Searching(search.progress().into()).to_js());
+            post(&encode(&SearchReport::Searching(search.progress().into())));
         }
         outcomes.extend(search.outcome().cloned());
         if matches!(outcomes.last(), Some(Outcome::Found(_))) {
@@ -39,11 +38,11 @@ fn search(order: &SearchOrder) {
         }
     }
     let outcome = outcomes.into_iter().reduce(Outcome::together_with);
-    tell(&outcome.as_ref().map_or(SearchReport::Failed, SearchReport::from).to_js());
+    post(&encode(&outcome.as_ref().map_or(SearchReport::Failed, SearchReport::from)));
 }
 
-fn tell(message: &JsValue) {
+fn post(message: &JsValue) {
     let scope: DedicatedWorkerGlobalScope = global().unchecked_into();
-    // Plain values can always be sent.
+    // Posting bytes or `null` cannot fail.
     let _ = scope.post_message(message);
 }

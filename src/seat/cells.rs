@@ -1,4 +1,4 @@
-//! Logs at a seat, as cells.
+//! Renders logs as cells in the seat panel.
 
 use lesson::seat::{Answer, Question};
 use raft::{Entry, Log};
@@ -8,13 +8,13 @@ use yew::prelude::*;
 use crate::ui::names::term_class;
 use crate::ui::shared::Shared;
 
-/// How many of the entries that all answers have in common are shown before the others.
+/// The number of entries shown before the point where the choices differ.
 const COMMON_ENTRIES: u64 = 2;
 
-/// The most entries of a log or a note that are shown: the last ones.
+/// The maximum number of entries shown for a log or message. The last ones are kept.
 pub(super) const MAX_ENTRIES: usize = 8;
 
-/// From which index on the logs that can be chosen are shown: where they part, and a little before.
+/// Returns the first index to show, slightly before the point where the choices differ.
 pub(super) fn shown_from(question: &Question) -> u64 {
     let logs: Vec<&Log> = question
         .choices
@@ -30,11 +30,11 @@ pub(super) fn shown_from(question: &Question) -> u64 {
     let is_common = |index: &u64| {
         first.get(*index).is_some() && others.iter().all(|log| log.get(*index) == first.get(*index))
     };
-    let parts = (first.start().index + 1..).find(|index| !is_common(index)).unwrap_or(1);
-    parts.saturating_sub(COMMON_ENTRIES).max(1)
+    let diverges_at = (first.start().index + 1..).find(|index| !is_common(index)).unwrap_or(1);
+    diverges_at.saturating_sub(COMMON_ENTRIES).max(1)
 }
 
-/// A log as cells, from this index on.
+/// Renders a log from index `from` on.
 pub(super) fn cells(shared: &Shared, log: &Log, from: u64) -> Html {
     let start = log.start();
     let shown: Vec<&Entry> =

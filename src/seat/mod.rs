@@ -1,42 +1,43 @@
-//! The reader's seats: what has come to one, what is asked, and what Raft does.
+//! The role-play panel: the input that has reached the user's server, the questions about it, and
+//! the verdict.
 
+mod cards;
 mod cells;
-mod papers;
+mod labels;
 mod questions;
 mod verdict;
-mod words;
 
 use std::rc::Rc;
 
-use app_state::{AppState, Asked, SeatAction, Verdict};
+use app_state::{AppState, Prompt, SeatAction, Verdict};
 use lesson::seat::Score;
 use raft::{ServerId, ServerSet};
 use text::key;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use self::labels::points;
 use self::questions::questions;
 use self::verdict::{comparison, result};
-use self::words::points;
 use crate::search::outlook::Outlook;
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// Properties of [`SeatBar`]: the taken seats and the score.
+/// Properties of [`SeatBar`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SeatBarProps {
-    /// The servers that the reader plays.
+    /// The servers that the user plays.
     pub seats: ServerSet,
-    /// The points so far.
+    /// The score so far.
     pub score: Rc<Score>,
 }
 
-/// The seats that are taken on a page in this state.
-pub fn seat_bar(session: &AppState) -> Html {
-    html! { <SeatBar seats={session.choices().seats} score={session.score().clone()} /> }
+/// Renders the seat bar for this state.
+pub fn seat_bar(state: &AppState) -> Html {
+    html! { <SeatBar seats={state.seats().taken()} score={state.seats().score().clone()} /> }
 }
 
-/// The seats that the reader has taken, with their points.
+/// Renders the taken seats with their scores.
 #[component]
 pub fn SeatBar(props: &SeatBarProps) -> Html {
     let shared = use_shared();
@@ -63,56 +64,56 @@ pub fn SeatBar(props: &SeatBarProps) -> Html {
     }
 }
 
-/// Properties of [`SeatPanel`]: the seat that is being asked, or was last.
+/// Properties of [`SeatPanel`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SeatProps {
-    /// The open questions, with the answers so far.
-    pub asked: Option<Rc<Asked>>,
+    /// The open prompt.
+    pub prompt: Option<Rc<Prompt>>,
     /// The verdict on the answers.
     pub verdict: Option<Rc<Verdict>>,
-    /// How many moments have been.
+    /// The current place in the run, as a number of moments.
     pub place: u64,
 }
 
-/// The open question, or what became of the latest one, of a page in this state; and what can come of
-/// it where a server answered otherwise than Raft.
-pub fn seat_panel(session: &AppState) -> Html {
-    let is_free = session.asked().is_none() && session.verdict().is_none();
+/// Renders the prompt or verdict for this state. If there is neither and a server has deviated,
+/// renders the possible consequences.
+pub fn seat_panel(state: &AppState) -> Html {
+    let is_free = state.playback().prompt().is_none() && state.seats().verdict().is_none();
     html! {
         <>
-            <SeatPanel asked={session.asked().cloned()} verdict={session.verdict().cloned()}
-                place={session.place()} />
-            if let Some(deviated) = session.latest_deviation().filter(|_| is_free) {
+            <SeatPanel prompt={state.playback().prompt().cloned()} verdict={state.seats().verdict().cloned()}
+                place={state.place()} />
+            if let Some(deviated) = state.timeline().latest_deviation().filter(|_| is_free) {
                 <Outlook {deviated} />
             }
         </>
     }
 }
 
-/// The input that has reached a seat, with the questions; after the answer, what Raft does.
+/// Renders the prompt or, once it is answered, the verdict.
 #[component]
 pub fn SeatPanel(props: &SeatProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
-    let SeatProps { asked, verdict, place } = props;
+    let SeatProps { prompt, verdict, place } = props;
     {
         let node = node.clone();
-        let turn = asked.as_ref().map(|it| &it.turn).or(verdict.as_ref().map(|it| &it.turn));
-        let about = (*place, turn.map(|turn| turn.server()), asked.is_some());
-        // Tab goes on from here; keys that act on the page still do.
+        let turn = prompt.as_ref().map(|it| &it.turn).or(verdict.as_ref().map(|it| &it.turn));
+        let about = (*place, turn.map(|turn| turn.server()), prompt.is_some());
+        // Focus the panel so that Tab continues from here. The page's shortcuts still work.
         use_effect_with(about, move |&(_, server, _)| {
             if let Some(panel) = node.cast::<HtmlElement>().filter(|_| server.is_some()) {
-                // What can't take the focus just doesn't get it.
+                // A failure to take the focus is harmless.
                 let _ = panel.focus();
                 panel.set_scroll_top(0);
             }
         });
     }
-    let (title, content) = match (asked, verdict) {
-        (Some(asked), _) => {
-            let server = asked.turn.server();
+    let (title, content) = match (prompt, verdict) {
+        (Some(prompt), _) => {
+            let server = prompt.turn.server();
             let title = shared.texts.with(key!("seat-title"), &[("server", server.into())]);
-            (title, questions(&shared, asked))
+            (title, questions(&shared, prompt))
         }
         (None, Some(verdict)) => (result(&shared, verdict), comparison(&shared, verdict)),
         (None, None) => return html! {},

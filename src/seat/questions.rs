@@ -1,31 +1,31 @@
-//! The questions at a seat, and what can be answered.
+//! The questions of a prompt and their answer controls.
 
 use std::rc::Rc;
 
-use app_state::{Asked, SeatAction};
+use app_state::{Prompt, SeatAction};
 use lesson::seat::{Answer, Question, Turn};
 use text::{Key, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::cards::{call, sheet};
 use super::cells::{cells, shown_from};
-use super::papers::{call, sheet};
-use super::words::{asks, in_words};
+use super::labels::{asks, in_words};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Renders the input, the server's sheet, and the questions.
-pub(super) fn questions(shared: &Shared, asked: &Asked) -> Html {
-    let turn = &asked.turn;
-    // The black button is the one that the key presses which leads on.
-    let is_answered = asked.is_answered();
+/// Renders the input, the server's state and the questions.
+pub(super) fn questions(shared: &Shared, prompt: &Prompt) -> Html {
+    let turn = &prompt.turn;
+    // The main button is the one that the forward key presses.
+    let is_answered = prompt.is_answered();
     let main = |is_main: bool| is_main.then_some("main");
-    let incomplete = asked.complete().is_none().then(|| shared.text(key!("seat-incomplete")));
-    let questions = turn.questions().iter().zip(&asked.answers).enumerate();
+    let incomplete = prompt.complete().is_none().then(|| shared.text(key!("seat-incomplete")));
+    let questions = turn.questions().iter().zip(&prompt.answers).enumerate();
     let question = |(nth, (question, answer)): (usize, (&Question, &Option<Answer>))| {
         html! {
-            <Asking turn={turn.clone()} {nth} question={question.clone()} answer={answer.clone()} />
+            <QuestionRow turn={turn.clone()} {nth} question={question.clone()} answer={answer.clone()} />
         }
     };
     html! {
@@ -47,18 +47,18 @@ pub(super) fn questions(shared: &Shared, asked: &Asked) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct AskingProps {
+struct QuestionRowProps {
     turn: Rc<Turn>,
     nth: usize,
     question: Question,
     answer: Option<Answer>,
 }
 
-/// A question, with what can be answered.
+/// Renders a question with its choices.
 #[component]
-fn Asking(props: &AskingProps) -> Html {
+fn QuestionRow(props: &QuestionRowProps) -> Html {
     let shared = use_shared();
-    let AskingProps { turn, nth, question, answer } = props;
+    let QuestionRowProps { turn, nth, question, answer } = props;
     let asks = asks(&shared, question.topic);
     let id = format!("seat-question-{nth}");
     let choice = |choice: &Answer| {
@@ -90,7 +90,7 @@ struct ChoiceProps {
     onclick: Callback<MouseEvent>,
 }
 
-/// An answer that can be given.
+/// Renders one choice.
 #[component]
 fn Choice(props: &ChoiceProps) -> Html {
     let shared = use_shared();
@@ -115,7 +115,7 @@ struct StepperProps {
     asks: String,
 }
 
-/// A number, to be typed or made one less or more.
+/// Renders a number field with decrement and increment buttons.
 #[component]
 fn Stepper(props: &StepperProps) -> Html {
     let shared = use_shared();

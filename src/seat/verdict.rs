@@ -1,4 +1,4 @@
-//! The verdict at a seat: Raft's behavior next to the reader's answers.
+//! The verdict at a seat: Raft's behavior next to the user's answers.
 
 use app_state::{SeatAction, Verdict};
 use explain::Explanation;
@@ -6,11 +6,11 @@ use lesson::seat::{Answer, Points, Question, Turn};
 use text::{Key, key};
 use yew::prelude::*;
 
-use super::words::{asks, in_words, points};
+use super::labels::{asks, in_words, points};
 use crate::ui::button::Button;
 use crate::ui::shared::Shared;
 
-/// How many answers were right.
+/// Describes the number of correct answers.
 pub(super) fn result(shared: &Shared, verdict: &Verdict) -> String {
     let server = verdict.turn.server();
     let Some(answers) = &verdict.answers else {
@@ -20,7 +20,7 @@ pub(super) fn result(shared: &Shared, verdict: &Verdict) -> String {
     points(shared, key!("seat-result"), Some(server), Points { right, asked: answers.len() })
 }
 
-/// Question by question what was answered, what Raft does, and why.
+/// Renders each question with the user's answer and Raft's, followed by the explanation.
 pub(super) fn comparison(shared: &Shared, verdict: &Verdict) -> Html {
     let turn = &verdict.turn;
     let answers = verdict.answers.as_deref().unwrap_or_default();
@@ -35,7 +35,7 @@ pub(super) fn comparison(shared: &Shared, verdict: &Verdict) -> Html {
             { for own.map(why) }
             <div class="panel-row">
                 <Button class="main seat-main" key_name="A" name={shared.text(key!("seat-go-on"))}
-                    onclick={shared.acting(SeatAction::GoOn)} />
+                    onclick={shared.acting(SeatAction::Continue)} />
                 if verdict.deviation().is_some() {
                     <Button name={shared.text(key!("seat-deviate"))}
                         onclick={shared.acting(SeatAction::Deviate)} />

@@ -1,45 +1,45 @@
-//! Access to the browser: its URL, its storage, its clock.
+//! Access to the browser: the URL, storage, clipboard, theme and focus.
 
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Storage;
 
-/// Where the choice of the theme is kept; `index.html` reads it before anything is drawn.
+/// The storage key of the theme, which `index.html` reads before the first paint.
 const THEME: &str = "raft-workshop-theme";
 
-/// How the languages of those end who print on paper of North American size.
+/// The locale suffixes of the regions that use Letter paper.
 const LETTER_REGIONS: [&str; 4] = ["-US", "-CA", "-MX", "-PH"];
 
-/// The page's address without what comes after the path.
+/// Returns the page's URL without its query and fragment.
 #[must_use]
 pub fn address() -> String {
-    // The origin of a file is called `null` by some browsers.
+    // Avoid `origin`, which some browsers report as `null` for a file.
     let href = web_sys::window().and_then(|window| window.location().href().ok());
     let href = href.unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// Whether an address is that of a file on this computer, and no place on the network.
+/// Returns whether a URL refers to a local file.
 #[must_use]
 pub fn is_file(address: &str) -> bool {
     address.starts_with("file:")
 }
 
-/// Puts a text where it can be pasted from; `None` where the browser lets nobody do that.
+/// Copies text to the clipboard. Returns `None` if the clipboard is unavailable.
 pub fn copy(text: &str) -> Option<js_sys::Promise> {
     let navigator = web_sys::window()?.navigator();
-    // Only a page that came over a safe way has a clipboard.
+    // The clipboard exists only in a secure context.
     let clipboard = js_sys::Reflect::get(&navigator, &"clipboard".into()).ok()?;
     let clipboard: web_sys::Clipboard = clipboard.dyn_into().ok()?;
     Some(clipboard.write_text(text))
 }
 
-/// Whether the address says that the page is a part of another one: `?embed`.
+/// Returns whether the URL has the `embed` parameter.
 #[must_use]
 pub fn is_embedded() -> bool {
     query().is_some_and(|query| query.has("embed"))
 }
 
-/// Whether paper is of North American size where this person seems to live.
+/// Returns whether the user's locale suggests Letter paper.
 #[must_use]
 pub fn prefers_letter() -> bool {
     let language = web_sys::window().and_then(|window| window.navigator().language());
@@ -49,18 +49,18 @@ pub fn prefers_letter() -> bool {
 /// Opens the browser's print dialog.
 pub fn print() {
     if let Some(window) = web_sys::window() {
-        // Where nothing can be printed, nothing happens.
+        // If printing is unavailable, there is nothing else to do.
         let _ = window.print();
     }
 }
 
-/// The value of this query parameter in the URL.
+/// Returns the value of a query parameter.
 #[must_use]
 pub fn query_param(name: &str) -> Option<String> {
     query()?.get(name)
 }
 
-/// The address has this behind `#` from now on. The browser's Back knows nothing of it.
+/// Sets the URL's fragment without adding a history entry.
 pub fn set_fragment(fragment: &str) {
     let rewrite = || {
         let window = web_sys::window().ok_or(JsValue::NULL)?;
@@ -69,12 +69,11 @@ pub fn set_fragment(fragment: &str) {
         let history = window.history()?;
         history.replace_state_with_url(&history.state()?, "", Some(&address.href()))
     };
-    // Where the address can't be changed it stays as it is.
+    // On failure the URL just stays unchanged.
     let _ = rewrite();
 }
 
-/// The address has this value behind a name in it from now on, or none: so it is found after a reload. The
-/// browser's Back knows nothing of it.
+/// Sets or removes a query parameter without adding a history entry.
 pub fn set_query_param(name: &str, value: Option<String>) {
     let rewrite = || {
         let window = web_sys::window().ok_or(JsValue::NULL)?;
@@ -84,18 +83,18 @@ pub fn set_query_param(name: &str, value: Option<String>) {
                 Some(value) => address.search_params().set(name, value),
                 None => address.search_params().delete(name),
             }
-            // A comma needs no other spelling, and is easier to read.
+            // Commas need no escaping and are easier to read.
             address.set_search(&address.search().replace("%2C", ","));
             let history = window.history()?;
             history.replace_state_with_url(&history.state()?, "", Some(&address.href()))?;
         }
         Ok::<(), JsValue>(())
     };
-    // Where the address can't be changed a reload asks for what it had.
+    // On failure a reload uses the old value.
     let _ = rewrite();
 }
 
-/// The address of a window for the presenter of the stage of this name; it looks as the page does.
+/// Returns the URL of the presenter's window for a stage, with the page's language and theme.
 #[must_use]
 pub fn presenter_address(stage: &str) -> String {
     let kept = |name: &str| query_param(name).map(|value| format!("&{name}={value}"));
@@ -103,14 +102,14 @@ pub fn presenter_address(stage: &str) -> String {
     format!("{}?presenter={stage}{kept_params}", address())
 }
 
-/// Opens a window, or brings the one of this name to the front; `None` where the browser doesn't let it.
+/// Opens a window, or focuses the one with this name. Returns `None` if the browser blocks it.
 #[must_use]
 pub fn open_window(address: &str, name: &str) -> Option<web_sys::Window> {
     let size = "popup,width=1280,height=720";
     web_sys::window()?.open_with_url_and_target_and_features(address, name, size).ok()?
 }
 
-/// A name that no other window has.
+/// Returns a random name for a window.
 #[must_use]
 pub fn random_name() -> String {
     format!("{:x}", (js_sys::Math::random() * (1_u64 << 53) as f64) as u64)
@@ -121,7 +120,7 @@ pub(crate) fn query() -> Option<web_sys::UrlSearchParams> {
     web_sys::UrlSearchParams::new_with_str(&query).ok()
 }
 
-/// A seed that nobody can guess, and short enough to be read out.
+/// Returns a random seed that is short enough to be read aloud.
 #[must_use]
 pub fn fresh_seed() -> u64 {
     getrandom::u32().map_or(1, |random| u64::from(random % 1_000_000))
@@ -132,7 +131,7 @@ pub(crate) fn media(query: &str) -> bool {
     answer.is_some_and(|answer| answer.matches())
 }
 
-/// Whether the page has the dark theme.
+/// Returns whether the page uses the dark theme.
 #[must_use]
 pub fn is_dark() -> bool {
     let document = web_sys::window().and_then(|window| window.document());
@@ -143,41 +142,41 @@ pub fn is_dark() -> bool {
     }
 }
 
-/// Changes between the light and the dark theme, for this visit and the next.
+/// Toggles between the light and the dark theme and saves the choice.
 pub fn toggle_theme() {
     let window = web_sys::window();
     let Some(root) = window.and_then(|window| window.document()?.document_element()) else {
         return;
     };
     let theme = if is_dark() { "light" } else { "dark" };
-    // Nothing is lost if the browser keeps nothing: the choice then holds for this visit.
+    // Without storage, the choice lasts for this visit only.
     let _ = root.set_attribute("data-theme", theme);
     if let Some(storage) = local_storage() {
         let _ = storage.set_item(THEME, theme);
     }
 }
 
-/// The storage that lasts across visits; `None` if the browser offers none.
+/// Returns the storage that lasts across visits, if the browser provides it.
 #[must_use]
 pub fn local_storage() -> Option<Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
-/// The storage of this tab, which survives a reload.
+/// Returns this tab's storage, which survives a reload.
 #[must_use]
 pub fn session_storage() -> Option<Storage> {
     web_sys::window()?.session_storage().ok()?
 }
 
-/// The focused element, unless that is the page's body.
+/// Returns the focused element, unless it is the body.
 #[must_use]
 pub fn focused() -> Option<web_sys::HtmlElement> {
     let focused = web_sys::window()?.document()?.active_element()?;
     focused.dyn_into().ok().filter(|focused: &web_sys::HtmlElement| focused.tag_name() != "BODY")
 }
 
-/// A click leaves the focus where it was, so that a presenter's Space goes on to mean play and
-/// pause; who comes by keyboard moves the focus as ever.
+/// Prevents a click on a button from moving the focus, so that a presenter's Space key still plays
+/// and pauses. Keyboard navigation is unaffected.
 pub fn leave_focus(event: web_sys::MouseEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     let button = target.and_then(|target| target.closest("button, [role=slider]").ok().flatten());
@@ -186,13 +185,13 @@ pub fn leave_focus(event: web_sys::MouseEvent) {
     }
 }
 
-/// Whether the page is used with thumbs: the same as in the stylesheets.
+/// Returns whether the primary pointer is a finger, using the same media query as the stylesheets.
 #[must_use]
 pub fn has_thumbs() -> bool {
     media("(pointer: coarse)")
 }
 
-/// The font size of the page in CSS pixels.
+/// Returns the root font size in CSS pixels.
 #[must_use]
 pub fn rem() -> f64 {
     let size = || {
@@ -201,7 +200,7 @@ pub fn rem() -> f64 {
         let style = window.get_computed_style(&root).ok()??;
         style.get_property_value("font-size").ok()
     };
-    // The browser's own reader of decimals; Rust's alone would be 10 KB of the page.
+    // Use the browser's float parser, because Rust's would add 10 KB to the download.
     let pixels = size().map_or(f64::NAN, |size| js_sys::parse_float(&size));
     if pixels.is_finite() { pixels } else { 16.0 }
 }

@@ -1,4 +1,4 @@
-//! A button with its key written on it, which says why when there is nothing it could do.
+//! A button that shows its keyboard shortcut and, when disabled, the reason.
 
 use yew::prelude::*;
 
@@ -7,40 +7,44 @@ use crate::ui::icon::Icon;
 /// Properties of [`Button`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ButtonProps {
-    /// Its name, for eyes and screen readers alike.
+    /// The label, which is also the accessible name.
     pub name: AttrValue,
-    /// Called on a click.
+    /// The click handler.
     pub onclick: Callback<MouseEvent>,
-    /// The key that does the same, as written on it.
+    /// The keyboard shortcut to display.
     #[prop_or_default]
     pub key_name: Option<AttrValue>,
-    /// A sign before the name.
+    /// The name by which lessons and tests find the button, rendered as `data-action`.
+    #[prop_or_default]
+    pub action: Option<AttrValue>,
+    /// The icon before the label.
     #[prop_or_default]
     pub sign: Option<Icon>,
-    /// Why it would change nothing now.
+    /// The reason why the button is disabled, or `None` if it is enabled.
     #[prop_or_default]
     pub reason: Option<AttrValue>,
-    /// Whether it is switched on, if it is a switch.
+    /// The state of a toggle button.
     #[prop_or_default]
     pub pressed: Option<bool>,
-    /// The popover, by its id, that it opens and closes.
+    /// The id of the popover that the button toggles.
     #[prop_or_default]
     pub popover: Option<AttrValue>,
-    /// How it looks.
+    /// Additional CSS classes.
     #[prop_or_default]
     pub class: Classes,
-    /// Whether only the sign is shown; the name is there for those who hover or listen.
+    /// Whether to show only the icon, leaving the label to the tooltip and screen readers.
     #[prop_or_default]
     pub compact: bool,
 }
 
-/// A button.
+/// Renders a button.
 #[component]
 pub fn Button(props: &ButtonProps) -> Html {
     let title = props.reason.clone().or_else(|| props.compact.then(|| props.name.clone()));
     html! {
         <button type="button" class={classes!("button", props.class.clone())}
             aria-label={props.compact.then(|| props.name.clone())}
+            data-action={props.action.clone()}
             aria-keyshortcuts={props.key_name.clone()}
             aria-pressed={props.pressed.map(|pressed| pressed.to_string())}
             aria-description={props.reason.clone()}

@@ -1,11 +1,11 @@
-//! Fields that show what is chosen, whoever chose it.
+//! Keeps a `<select>` in step with the state.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The field of a choice; it shows this value whenever the value changes. The attribute of an option
-/// is not enough: no browser heeds it once somebody has chosen by hand, and Firefox not even once the
-/// option has been shown.
+/// Returns a reference for a `<select>` and sets its value whenever `value` changes. The `selected`
+/// attribute is not enough: browsers ignore it after the user has made a choice, and Firefox does
+/// so once the option has been rendered.
 #[hook]
 pub fn use_choice(value: &'static str) -> NodeRef {
     let field = use_node_ref();

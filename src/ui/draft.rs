@@ -6,15 +6,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-/// A text that is being typed. The next action takes it along, as it takes the time that the screen
-/// shows.
+/// Text that is being typed. It is committed to the state just before the next action.
 #[derive(Clone, Default)]
 pub struct Draft(Rc<RefCell<Typing>>);
 
 #[derive(Default)]
 struct Typing {
     text: Option<String>,
-    /// Draws the field anew.
+    /// The handle that re-renders the field.
     field: Option<UseForceUpdateHandle>,
 }
 
@@ -25,13 +24,13 @@ impl PartialEq for Draft {
 }
 
 impl Draft {
-    /// This stands in the field now.
+    /// Sets the field's text.
     pub fn set(&self, text: String) {
         self.0.borrow_mut().text = Some(text);
         self.redraw();
     }
 
-    /// The text, if any was typed since the last action. The field shows what the state says again.
+    /// Takes the text typed since the last action. The field then shows the state's value again.
     pub(crate) fn take(&self) -> Option<String> {
         let text = self.0.borrow_mut().text.take();
         if text.is_some() {
@@ -48,9 +47,9 @@ impl Draft {
     }
 }
 
-/// Returns the field's text: the draft, or else `said`, the value in the state.
+/// Returns the field's text: the draft, or else `committed`, the value in the state.
 #[hook]
-pub fn use_draft(draft: &Draft, said: &str) -> String {
+pub fn use_draft(draft: &Draft, committed: &str) -> String {
     let field = use_force_update();
     {
         let draft = draft.clone();
@@ -61,10 +60,10 @@ pub fn use_draft(draft: &Draft, said: &str) -> String {
     }
     {
         let draft = draft.clone();
-        // Somebody else has put a text in: a lesson, or a step back.
-        use_effect_with(said.to_owned(), move |_| {
+        // A lesson or an undo has changed the value, which overrides the draft.
+        use_effect_with(committed.to_owned(), move |_| {
             draft.take();
         });
     }
-    draft.0.borrow().text.clone().unwrap_or_else(|| said.to_owned())
+    draft.0.borrow().text.clone().unwrap_or_else(|| committed.to_owned())
 }

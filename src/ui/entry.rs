@@ -1,32 +1,32 @@
-//! The other programs of this site, each with a `.wasm` file of its own: what few need comes on its
-//! own when it is wanted, and what runs where there is no page brings no page along.
+//! The site's other binaries, each with its own `.wasm` file. Rarely used features load on demand,
+//! and workers do not include the page's code.
 //!
-//! Trunk builds them from `src/bin/`, as `index.html` lists them; there, too, stands `program`, the
-//! function that loads one.
+//! Trunk builds them from `src/bin/` as listed in `index.html`, which also defines the loader
+//! function `program`.
 
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-/// The reader of lessons from files.
+/// The parser for lessons from files.
 pub(crate) const LESSON_READER: &str = "lesson-reader";
 
-/// The view of a trace that another implementation wrote.
+/// The viewer for traces of other implementations.
 pub(crate) const TRACE_VIEWER: &str = "trace-viewer";
 
-/// The script that starts the same program in a worker, where it reads a trace.
+/// The script that starts the trace viewer's binary in a worker, where it parses a trace.
 pub(crate) const TRACE_WORKER: &str = "trace-viewer_loader.js";
 
-/// The script that starts the search, in a worker.
+/// The script that starts the search worker.
 pub(crate) const SEARCH_WORKER: &str = "search-worker_loader.js";
 
-/// Loads the program with this name into this document and starts it, once however often it is asked for.
+/// Loads a binary into this document and starts it. Repeated calls load it only once.
 ///
 /// # Errors
-/// The browser's error if the program can't be loaded. The next call then tries again.
+/// Returns the browser's error if loading fails. The next call then tries again.
 pub(crate) async fn load(program: &str) -> Result<(), JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
     let load: Function = Reflect::get(&window, &"program".into())?.dyn_into()?;
-    let coming: Promise = load.call1(&JsValue::NULL, &program.into())?.dyn_into()?;
-    JsFuture::from(coming).await.map(drop)
+    let loading: Promise = load.call1(&JsValue::NULL, &program.into())?.dyn_into()?;
+    JsFuture::from(loading).await.map(drop)
 }

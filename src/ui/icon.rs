@@ -1,90 +1,90 @@
-//! The signs on buttons, drawn, so that they look alike whatever fonts there are.
+//! Icons, drawn as SVG so that they do not depend on the installed fonts.
 
 use yew::prelude::*;
 
-/// A sign.
+/// An icon.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Icon {
-    /// One event back.
+    /// Step back.
     Back,
-    /// Run the clock.
+    /// Play.
     Play,
-    /// Stop the clock, or a server.
+    /// Pause the clock or a server.
     Pause,
-    /// One event on.
+    /// Step forward.
     Step,
-    /// Lose what is in the head.
+    /// Crash a server.
     Crash,
-    /// Start again.
+    /// Restart.
     Restart,
-    /// A timer runs out.
+    /// A timeout.
     Timeout,
-    /// A leader lets the others know that it is there.
+    /// A heartbeat.
     Heartbeat,
-    /// A client asks.
+    /// A client request.
     Request,
-    /// Hand over.
+    /// Deliver a message.
     Deliver,
-    /// Lose, or close.
+    /// Drop or close.
     Cross,
-    /// Copy.
+    /// Duplicate.
     Copy,
-    /// Less.
+    /// Decrease.
     Minus,
-    /// More.
+    /// Increase.
     Plus,
-    /// Light and dark.
+    /// The light and dark themes.
     Theme,
-    /// The keys.
+    /// The keyboard.
     Keys,
     /// A client.
     Person,
-    /// More.
+    /// More options.
     More,
-    /// Take back.
+    /// Undo.
     Undo,
-    /// Do again.
+    /// Redo.
     Redo,
-    /// Write.
+    /// Edit.
     Pencil,
-    /// The one before.
+    /// Previous.
     Previous,
-    /// The one after.
+    /// Next.
     Next,
     /// A bookmark.
     Flag,
-    /// Another future.
+    /// A branch.
     Fork,
-    /// A property fell.
+    /// A safety violation.
     Alarm,
-    /// The network falls apart.
+    /// A network partition.
     Split,
-    /// The network is whole.
+    /// A healed network.
     Whole,
-    /// Votes on two sides.
+    /// A split vote.
     SplitVote,
-    /// Somebody leads.
+    /// A leader.
     Star,
-    /// It holds.
+    /// A check mark.
     Check,
-    /// From one to the other.
+    /// A leadership transfer.
     Transfer,
     /// The settings.
     Switches,
     /// The languages.
     Language,
-    /// On paper.
+    /// Print.
     Printer,
-    /// A screen of one's own.
+    /// The presenter's window.
     Presenter,
-    /// Earlier in a list.
+    /// Move up.
     Up,
-    /// Later in a list.
+    /// Move down.
     Down,
 }
 
 impl Icon {
-    /// The strokes, in a square of 24 by 24.
+    /// Returns the SVG path in a 24 by 24 box.
     fn path(self) -> &'static str {
         match self {
             Self::Back => "M18 5 7 12l11 7zM5 5v14",
@@ -135,7 +135,7 @@ impl Icon {
         matches!(self, Self::Play | Self::Deliver | Self::Crash | Self::Star)
     }
 
-    /// Draws it, in the size and color of the text around it.
+    /// Renders the icon in the size and color of the surrounding text.
     pub fn draw(self) -> Html {
         html! {
             <svg class={classes!("icon", self.is_filled().then_some("filled"))}

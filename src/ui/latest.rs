@@ -21,8 +21,8 @@ where
     followed.get_or_insert_with(make).clone()
 }
 
-/// The value as it was rendered last, for frames and for events of the window: they outlive the
-/// rendering that they were made in.
+/// Returns a cell with the most recently rendered value, for animation frames and window listeners
+/// that outlive a render.
 #[hook]
 pub fn use_latest<T: Clone + 'static>(value: &T) -> Rc<RefCell<T>> {
     let latest = use_mut_ref(|| value.clone());

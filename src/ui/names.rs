@@ -1,8 +1,9 @@
-//! Names that several parts give to the same thing.
+//! Class names and symbols that several views share.
 
 use raft::{RoleKind, Term};
 
-/// The class that gives a term its color. Term 0 has none; after six terms the colors come again.
+/// Returns the CSS class for a term's color. Term 0 has no color, and the colors repeat after six
+/// terms.
 #[must_use]
 pub fn term_class(term: Term) -> &'static str {
     const CLASSES: [&str; 6] = ["term-1", "term-2", "term-3", "term-4", "term-5", "term-6"];
@@ -12,7 +13,7 @@ pub fn term_class(term: Term) -> &'static str {
     }
 }
 
-/// The sign of a role: a shape, so that hue says nothing alone.
+/// Returns a role's symbol, so that color is not the only cue.
 #[must_use]
 pub fn role_sign(role: RoleKind) -> &'static str {
     match role {
@@ -23,7 +24,7 @@ pub fn role_sign(role: RoleKind) -> &'static str {
     }
 }
 
-/// The name of a side: A, B, C …
+/// Returns the letter for a side of a partition: A, B, C and so on.
 #[must_use]
 pub fn side_name(side: usize) -> char {
     char::from(b'A' + (side % 26) as u8)

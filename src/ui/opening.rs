@@ -1,24 +1,24 @@
-//! The empty table that `index.html` draws before the program is there. What keeps the page from being
-//! drawn is said on it, in words that are in `index.html` already: they need no texts.
+//! Reports startup failures on the loading screen that `index.html` draws. The messages are in
+//! `index.html`, so they work even if the texts failed to load.
 
 use js_sys::{Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// Why a file that lies beside the page can't be used.
+/// The reason why one of the site's files cannot be used.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FileTrouble {
-    /// It has not come in time.
+pub enum FetchError {
+    /// The request timed out.
     Late,
-    /// The network is gone, or something holds it back.
+    /// The network is down or the request was blocked.
     Blocked,
-    /// The server answers with this status instead.
+    /// The server responded with this error status.
     Missing(u16),
-    /// It has come, and doesn't belong to this program.
+    /// The file belongs to another version of the page.
     Stale,
 }
 
-impl FileTrouble {
-    /// Its name in `index.html`.
+impl FetchError {
+    /// Returns the name that `index.html` uses for this error.
     fn name(self) -> &'static str {
         match self {
             Self::Late | Self::Blocked => "blocked",
@@ -28,17 +28,17 @@ impl FileTrouble {
     }
 }
 
-/// Says on the empty table why the page is not drawn, and what can be done.
-pub(crate) fn fail(trouble: FileTrouble, file: &str) {
+/// Shows an error and its remedy on the loading screen.
+pub(crate) fn fail(trouble: FetchError, file: &str) {
     let fail = || {
         let opening = Reflect::get(&web_sys::window()?.into(), &"opening".into()).ok()?;
         let fail: Function = Reflect::get(&opening, &"fail".into()).ok()?.dyn_into().ok()?;
         let status = match trouble {
-            FileTrouble::Missing(status) => status.into(),
+            FetchError::Missing(status) => status.into(),
             _ => JsValue::UNDEFINED,
         };
         fail.call3(&opening, &trouble.name().into(), &file.into(), &status).ok()
     };
-    // Where no index.html has drawn a table there is nobody to tell.
+    // Without `index.html` there is no loading screen to show it on.
     let _ = fail();
 }

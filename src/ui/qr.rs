@@ -1,9 +1,9 @@
-//! A link as a picture, to be scanned.
+//! QR codes for links.
 
 use layout::qr::Code;
 use yew::prelude::*;
 
-/// A QR code, dark on white in every theme: readers need it so.
+/// Renders a QR code. It is dark on white in every theme, because scanners require that.
 pub(crate) fn qr_code(code: &Code, label: AttrValue) -> Html {
     html! {
         <svg viewBox={format!("0 0 {0} {0}", code.size)} role="img" shape-rendering="crispEdges" aria-label={label}>

@@ -12,15 +12,15 @@ use yew::prelude::*;
 
 use super::draft::Draft;
 
-/// The page's state, which Yew changes by [`Action`]s.
+/// The Yew reducer around [`AppState`].
 #[derive(Clone, PartialEq)]
 pub struct Store(AppState);
 
 impl Store {
-    /// A page that begins with this state.
+    /// Creates a store with this initial state.
     #[must_use]
-    pub fn new(session: AppState) -> Self {
-        Self(session)
+    pub fn new(state: AppState) -> Self {
+        Self(state)
     }
 }
 
@@ -52,8 +52,8 @@ pub struct Shared {
 }
 
 impl Shared {
-    /// For the parts of a page that is changed by `dispatcher`, whose screen shows the virtual time
-    /// `clock`, and in which `draft` is being typed.
+    /// Creates the context. `clock` holds the virtual time on screen, and `draft` the text being
+    /// typed.
     #[must_use]
     pub fn new(
         texts: Rc<Texts>,
@@ -64,7 +64,8 @@ impl Shared {
         Self { texts, dispatcher, clock, draft }
     }
 
-    /// Does something, at the time that the screen shows and with what has been typed.
+    /// Dispatches an action, after bringing the state up to date with the time on screen and the
+    /// typed text.
     pub fn act(&self, action: impl Into<Action>) {
         self.dispatcher.dispatch(Action::Clock(ClockAction::Tick(self.clock.get() as Micros)));
         if let Some(text) = self.draft.take() {
@@ -73,42 +74,42 @@ impl Shared {
         self.dispatcher.dispatch(action.into());
     }
 
-    /// The text being typed for the next request.
+    /// Returns the text being typed for the next request.
     #[must_use]
     pub fn draft(&self) -> &Draft {
         &self.draft
     }
 
-    /// The virtual time that the screen shows.
+    /// Returns the virtual time on screen.
     #[must_use]
     pub fn now(&self) -> Micros {
         self.clock.get() as Micros
     }
 
-    /// The clock has come to a time at which something is due.
+    /// Advances the clock to a time at which an event is due.
     pub fn tick(&self, now: Micros) {
         self.dispatcher.dispatch(Action::Clock(ClockAction::Tick(now)));
     }
 
-    /// A step has been shown to its end.
+    /// Reports that a step's animation has finished.
     pub fn finish_step(&self, number: u64) {
         self.dispatcher.dispatch(Action::Clock(ClockAction::FinishStep(number)));
     }
 
-    /// A callback that does something.
+    /// Returns a callback that dispatches an action.
     #[must_use]
     pub fn acting<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
         let (shared, action) = (self.clone(), action.into());
         Callback::from(move |_| shared.act(action.clone()))
     }
 
-    /// A text that names nothing.
+    /// Returns a text that has no arguments.
     #[must_use]
     pub fn text(&self, key: Key) -> AttrValue {
         self.texts.get(key).into()
     }
 
-    /// The words on the button for a command; none if it has no button.
+    /// Returns the label of a command's button, which is empty if it has none.
     #[must_use]
     pub fn button_for(&self, command: &Command) -> AttrValue {
         let words = script::commands::button_words(command);
@@ -121,10 +122,10 @@ impl Shared {
 pub fn use_shared() -> Shared {
     #[cfg(all(test, target_arch = "wasm32"))]
     renders::count();
-    use_context::<Shared>().expect("the page provides what its parts share")
+    use_context::<Shared>().expect("the root component provides the shared context")
 }
 
-/// How often components are drawn: nearly all of them need what is shared.
+/// Render counters for tests. Almost every component calls `use_shared`, so it counts the renders.
 #[cfg(all(test, target_arch = "wasm32"))]
 pub(crate) mod renders {
     use std::cell::Cell;
@@ -138,17 +139,17 @@ pub(crate) mod renders {
         RENDERS.set(RENDERS.get() + 1);
     }
 
-    /// The stage is drawn.
+    /// Counts a render of the stage.
     pub(crate) fn count_stage() {
         OF_STAGE.set(OF_STAGE.get() + 1);
     }
 
-    /// How often components have been drawn so far.
+    /// Returns the number of component renders so far.
     pub(crate) fn so_far() -> u32 {
         RENDERS.get()
     }
 
-    /// How often the stage has been.
+    /// Returns the number of stage renders so far.
     pub(crate) fn of_stage() -> u32 {
         OF_STAGE.get()
     }

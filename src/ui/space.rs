@@ -1,4 +1,4 @@
-//! How much room there is for what lies in the middle of the page.
+//! Measures the space for the view in the middle of the page.
 
 use layout::Space;
 use wasm_bindgen::JsCast;
@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use super::browser;
 
-/// The size of what lies in the middle of the page, kept up to date.
+/// Returns an element's size and re-renders when it changes.
 #[hook]
 pub fn use_space(node: &NodeRef) -> Space {
-    // Until it is measured, the size of a stage on a projector.
+    // Assume a projector until the element has been measured.
     let space = use_state_eq(|| Space { width: 1500.0, height: 900.0, rem: 20.0, thumbs: false });
     {
         let (space, node) = (space.clone(), node.clone());
@@ -28,7 +28,7 @@ pub fn use_space(node: &NodeRef) -> Space {
                     });
                 }
             });
-            // It calls at once, and then at every change of the window or of what lies around.
+            // The observer fires once immediately and then on every resize.
             let observer = ResizeObserver::new(measure.as_ref().unchecked_ref()).ok();
             if let (Some(observer), Some(stage)) = (&observer, &stage) {
                 observer.observe(stage);

@@ -1,4 +1,4 @@
-//! A switch: a button that is on or off, and says so in a word too.
+//! An on/off switch that also shows its state as a word.
 
 use text::{Key, key};
 use yew::prelude::*;
@@ -8,20 +8,20 @@ use crate::ui::shared::use_shared;
 /// Properties of [`Toggle`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToggleProps {
-    /// Its name, for eyes and screen readers alike.
+    /// The label, which is also the accessible name.
     pub name: AttrValue,
     /// Whether it is on.
     pub on: bool,
-    /// Called on a click.
+    /// The click handler.
     pub onclick: Callback<MouseEvent>,
-    /// The keys of the words for on and off.
+    /// The text keys for on and off.
     #[prop_or((key!("switch-on"), key!("switch-off")))]
     pub words: (Key, Key),
-    /// The element that explains it.
+    /// The id of the element that describes the switch.
     pub described_by: AttrValue,
 }
 
-/// A switch.
+/// Renders a switch.
 #[component]
 pub fn Toggle(props: &ToggleProps) -> Html {
     let shared = use_shared();

@@ -1,4 +1,4 @@
-//! The whole page: the hooks and names that tests, screen readers and extensions rely on.
+//! The whole page: the attributes and names that tests, screen readers and extensions rely on.
 
 use std::collections::BTreeSet;
 
@@ -6,34 +6,34 @@ use app_state::{AppState, ClockAction, Panel, TravelAction, UiAction};
 use raft::ServerId;
 
 use super::draw::{Drawn, embedded, name, page, reason};
-use super::sessions::{does, fresh, many};
+use super::states::{does, fresh, many};
 
 fn hook<'a>(element: scraper::ElementRef<'a>, hook: &str) -> &'a str {
     element.attr(&format!("data-{hook}")).unwrap_or_else(|| panic!("data-{hook} is missing"))
 }
 
 #[test]
-fn the_root_tells_mode_clock_and_events() {
-    let root = |session: &AppState| {
-        let drawn = page(session);
+fn the_root_exposes_mode_clock_and_events() {
+    let root = |state: &AppState| {
+        let drawn = page(state);
         let root = drawn.one(".app");
         ["mode", "playing", "events"].map(|name| hook(root, name).to_owned())
     };
-    let session = fresh(5);
-    assert_eq!(root(&session), ["flow", "true", "0"]);
-    let session = does(session, [ClockAction::Step, ClockAction::Step]);
-    assert_eq!(root(&session), ["flow", "false", "2"]);
-    let session = does(session, [ClockAction::ToggleHold]);
-    assert_eq!(root(&session), ["hold", "false", "2"]);
-    let session = does(session, [TravelAction::Back]);
-    assert_eq!(root(&session), ["hold", "false", "1"]);
+    let state = fresh(5);
+    assert_eq!(root(&state), ["flow", "true", "0"]);
+    let state = does(state, [ClockAction::Step, ClockAction::Step]);
+    assert_eq!(root(&state), ["flow", "false", "2"]);
+    let state = does(state, [ClockAction::ToggleHold]);
+    assert_eq!(root(&state), ["hold", "false", "2"]);
+    let state = does(state, [TravelAction::Back]);
+    assert_eq!(root(&state), ["hold", "false", "1"]);
 }
 
 #[test]
-fn servers_notes_and_properties_are_as_the_cluster_has_them() {
-    for session in many() {
-        let drawn = page(&session);
-        let cluster = session.cluster();
+fn servers_messages_and_properties_match_the_cluster() {
+    for state in many() {
+        let drawn = page(&state);
+        let cluster = state.cluster();
         assert_eq!(drawn.all("[data-server]").len(), cluster.nodes().len());
         for (element, seat) in drawn.all("[data-server]").into_iter().zip(cluster.nodes()) {
             let sheet = seat.persistent();
@@ -68,7 +68,7 @@ fn servers_notes_and_properties_are_as_the_cluster_has_them() {
 }
 
 #[test]
-fn the_buttons_bear_the_names_of_the_contract() {
+fn the_buttons_have_their_stable_names() {
     let names =
         |drawn: &Drawn| -> BTreeSet<String> { drawn.all("button").into_iter().map(name).collect() };
     let everywhere = [
@@ -89,8 +89,8 @@ fn the_buttons_bear_the_names_of_the_contract() {
     let running = names(&page(&fresh(5)));
     assert!(everywhere.iter().all(|name| running.contains(*name)), "{running:?}");
     assert!(running.contains("Pause") && !running.contains("Play"));
-    let session = does(fresh(5), [ClockAction::ToggleHold, ClockAction::Step, ClockAction::Step]);
-    let held = names(&page(&session));
+    let state = does(fresh(5), [ClockAction::ToggleHold, ClockAction::Step, ClockAction::Step]);
+    let held = names(&page(&state));
     assert!(everywhere.iter().all(|name| held.contains(*name)), "{held:?}");
     assert!(held.contains("Play") && !held.contains("Pause"));
     assert!(["Deliver", "Drop", "Duplicate"].iter().all(|name| held.contains(*name)));
@@ -98,8 +98,8 @@ fn the_buttons_bear_the_names_of_the_contract() {
 
 #[test]
 fn every_button_has_a_name_and_every_disabled_one_says_why() {
-    for session in many() {
-        let drawn = page(&session);
+    for state in many() {
+        let drawn = page(&state);
         for button in drawn.all("button") {
             assert!(!name(button).is_empty(), "{}", button.html());
             assert_ne!(reason(button), Some(""), "{}", button.html());
@@ -119,8 +119,8 @@ fn every_field_has_a_name() {
 #[test]
 fn ids_are_unique() {
     for panel in [None, Some(Panel::Split), Some(Panel::NewCluster), Some(Panel::Keys)] {
-        let session = does(fresh(5), panel.map(UiAction::TogglePanel));
-        let drawn = page(&session);
+        let state = does(fresh(5), panel.map(UiAction::TogglePanel));
+        let drawn = page(&state);
         let ids: Vec<&str> = drawn.all("[id]").iter().filter_map(|it| it.attr("id")).collect();
         assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len(), "{ids:?}");
         for named in drawn.all("[aria-labelledby]") {
@@ -131,7 +131,7 @@ fn ids_are_unique() {
 }
 
 #[test]
-fn the_page_has_landmarks_and_one_heading_above_all() {
+fn the_page_has_landmarks_and_one_top_heading() {
     let drawn = page(&fresh(5));
     for landmark in ["header", "main", "footer", "aside"] {
         drawn.one(landmark);
@@ -139,7 +139,7 @@ fn the_page_has_landmarks_and_one_heading_above_all() {
     assert_eq!(drawn.words("h1"), "Raft Workshop");
 }
 
-/// A text that is missing would show as its key.
+/// A missing text would appear as its key.
 #[test]
 fn no_text_is_missing() {
     let is_key = |word: &str| {
@@ -147,10 +147,10 @@ fn no_text_is_missing() {
             .iter()
             .any(|family| word.starts_with(family))
     };
-    for session in many() {
+    for state in many() {
         for panel in [None, Some(Panel::Split), Some(Panel::NewCluster), Some(Panel::Keys)] {
             let drawn = page(
-                &session
+                &state
                     .clone()
                     .after(UiAction::Close)
                     .after(panel.map_or(UiAction::Close, UiAction::TogglePanel)),
@@ -163,16 +163,16 @@ fn no_text_is_missing() {
 }
 
 #[test]
-fn a_panel_stands_beside_the_table_not_on_it() {
+fn a_panel_opens_next_to_the_stage() {
     let drawn = page(&does(fresh(5), [UiAction::TogglePanel(Panel::Keys)]));
-    assert!(drawn.has("aside .panel") && !drawn.has("main .panel"));
+    assert!(drawn.has("aside .ui().panel()") && !drawn.has("main .ui().panel()"));
     assert!(drawn.has(".app.has-panel"));
     assert!(!page(&fresh(5)).has(".has-panel"));
 }
 
 #[test]
-fn while_the_clock_stands_the_page_says_what_can_be_done() {
-    let still = |session: AppState| page(&session).all_words(".why-still");
+fn a_paused_page_shows_a_hint() {
+    let still = |state: AppState| page(&state).all_words(".why-still");
     assert!(still(fresh(3)).is_empty());
     let paused = still(does(fresh(3), [ClockAction::PlayPause]));
     assert_eq!(paused, ["The clock is stopped: step, or play."]);
@@ -181,7 +181,7 @@ fn while_the_clock_stands_the_page_says_what_can_be_done() {
 }
 
 #[test]
-fn as_a_part_of_another_page_it_is_the_stage_and_the_clock() {
+fn an_embedded_page_has_only_the_stage_and_the_clock() {
     let drawn = embedded(&fresh(3));
     assert_eq!(drawn.all("[data-server]").len(), 3);
     assert!(!drawn.has("header") && !drawn.has(".side") && !drawn.has(".actions"));

@@ -5,7 +5,7 @@ use raft_workshop::ui::icon::Icon;
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name, reason, words};
-use super::sessions::fresh;
+use super::states::fresh;
 
 fn draw(button: Html) -> Drawn {
     draw::part(&fresh(3), button)
@@ -16,7 +16,7 @@ fn nothing() -> Callback<MouseEvent> {
 }
 
 #[test]
-fn its_name_is_on_it_and_its_key_beside() {
+fn a_button_shows_its_name_and_shortcut() {
     let drawn = draw(html! { <Button name="Step" key_name="→" onclick={nothing()} /> });
     let button = drawn.button("Step");
     assert_eq!(button.attr("type"), Some("button"), "it sends no form");
@@ -27,17 +27,17 @@ fn its_name_is_on_it_and_its_key_beside() {
 }
 
 #[test]
-fn a_compact_one_shows_a_sign_and_has_a_name_all_the_same() {
+fn a_compact_button_shows_an_icon_and_keeps_its_name() {
     let drawn =
         draw(html! { <Button name="Drop" sign={Icon::Cross} compact=true onclick={nothing()} /> });
     let button = drawn.one("button");
     assert_eq!((words(button).as_str(), name(button).as_str()), ("", "Drop"));
-    assert_eq!(button.attr("title"), Some("Drop"), "for those who hover");
+    assert_eq!(button.attr("title"), Some("Drop"), "the tooltip");
     assert_eq!(drawn.attr("svg", "aria-hidden"), Some("true"));
 }
 
 #[test]
-fn one_that_would_change_nothing_says_why() {
+fn a_disabled_button_says_why() {
     let reason = "There is nothing to heal.";
     for compact in [false, true] {
         let drawn = draw(html! { <Button name="Heal" {reason} {compact} onclick={nothing()} /> });
@@ -54,7 +54,7 @@ fn a_switch_says_whether_it_is_on() {
 }
 
 #[test]
-fn every_sign_is_drawn() {
+fn every_icon_has_a_path() {
     for sign in [
         Icon::Back,
         Icon::Play,

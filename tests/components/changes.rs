@@ -1,4 +1,4 @@
-//! Members, snapshots, transfers, clients, settings and rules, as the page shows them.
+//! The display of membership changes, snapshots, leadership transfers, clients, settings and rules.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, Panel, UiAction};
 use cluster::{Command, Settings};
@@ -8,17 +8,17 @@ use test_support::{s, servers};
 use text::Texts;
 
 use super::draw::{name, page, words};
-use super::sessions::{does, fresh, violated, with_leader};
+use super::states::{does, fresh, violated, with_leader};
 
-/// Three servers with a leader; one has been added, and nobody knows of it but the leader.
+/// Returns three servers whose leader has just started adding a fourth.
 fn joint() -> AppState {
-    let (session, _) = with_leader(3);
-    does(session, [ClusterAction::Do(Command::ChangeMembers(servers(&[1, 2, 3, 4])))])
+    let (state, _) = with_leader(3);
+    does(state, [ClusterAction::Do(Command::ChangeMembers(servers(&[1, 2, 3, 4])))])
 }
 
-/// So many steps further.
-fn further(session: AppState, steps: usize) -> AppState {
-    does(session, std::iter::repeat_n(ClockAction::Step, steps))
+/// Advances by `steps` steps.
+fn further(state: AppState, steps: usize) -> AppState {
+    does(state, std::iter::repeat_n(ClockAction::Step, steps))
 }
 
 #[test]
@@ -43,19 +43,19 @@ fn while_members_change_both_quorums_are_drawn_with_their_counts() {
 
 #[test]
 fn without_a_change_there_are_no_rings() {
-    let (session, _) = with_leader(5);
-    assert!(!page(&session).has("[data-ring]"));
-    let session = further(joint(), 40);
-    assert!(!page(&session).has("[data-ring]"), "all four vote");
+    let (state, _) = with_leader(5);
+    assert!(!page(&state).has("[data-ring]"));
+    let state = further(joint(), 40);
+    assert!(!page(&state).has("[data-ring]"), "all four vote");
 }
 
 #[test]
-fn who_has_no_vote_looks_different_and_says_so() {
-    let (session, leader) = with_leader(3);
+fn a_non_member_is_styled_and_labelled() {
+    let (state, leader) = with_leader(3);
     let other = s(1 + leader.number() % 3);
-    let others = session.cluster().members().without(other);
-    let session = further(does(session, [ClusterAction::Do(Command::ChangeMembers(others))]), 30);
-    let drawn = page(&session);
+    let others = state.cluster().members().without(other);
+    let state = further(does(state, [ClusterAction::Do(Command::ChangeMembers(others))]), 30);
+    let drawn = page(&state);
     let sheet = drawn.one("[data-member=none]");
     assert_eq!(sheet.attr("data-server"), Some(other.to_string().as_str()));
     assert!(name(sheet).contains("not a member"), "{}", name(sheet));
@@ -64,7 +64,7 @@ fn who_has_no_vote_looks_different_and_says_so() {
 }
 
 #[test]
-fn an_entry_with_members_can_be_read_in_the_log() {
+fn a_configuration_entry_is_readable_in_the_log() {
     let drawn = page(&joint());
     assert_eq!(drawn.words(".cell.members b"), "3›4");
     let title = drawn.attr(".cell.members", "title");
@@ -72,58 +72,57 @@ fn an_entry_with_members_can_be_read_in_the_log() {
 }
 
 #[test]
-fn members_are_chosen_one_by_one_and_refused_with_a_reason() {
-    let (session, _) = with_leader(3);
-    let session = does(session, [UiAction::TogglePanel(Panel::Members)]);
-    let drawn = page(&session);
+fn members_are_chosen_individually_and_rejected_with_a_reason() {
+    let (state, _) = with_leader(3);
+    let state = does(state, [UiAction::TogglePanel(Panel::Members)]);
+    let drawn = page(&state);
     assert_eq!(drawn.reason("Add S4"), None);
     assert_eq!(drawn.reason("Change members"), Some("These are the members already."));
     assert_eq!(drawn.button("S2").attr("aria-pressed"), Some("true"));
     assert_eq!(drawn.button("S4").attr("aria-pressed"), Some("false"));
-    let session = does(session, [UiAction::ToggleMember(s(2))]);
-    assert_eq!(page(&session).reason("Change members"), None);
-    let session = does(session, [ClusterAction::ChangeMembers]);
-    let drawn = page(&session);
-    let paragraphs = drawn.all_words("section.panel > p");
+    let state = does(state, [UiAction::ToggleMember(s(2))]);
+    assert_eq!(page(&state).reason("Change members"), None);
+    let state = does(state, [ClusterAction::ChangeMembers]);
+    let drawn = page(&state);
+    let paragraphs = drawn.all_words("section.ui().panel() > p");
     assert!(paragraphs[0].contains("both majorities"), "{paragraphs:?}");
     let reason = "One change at a time: the last one is not committed yet.";
     assert_eq!(drawn.reason("Add S4"), Some(reason));
 }
 
 #[test]
-fn a_learner_comes_gets_a_vote_and_loses_it_by_buttons() {
-    let (session, _) = with_leader(3);
-    let session = does(session, [UiAction::TogglePanel(Panel::Members)]);
-    assert_eq!(page(&session).reason("Add S4 as a learner"), None);
+fn a_learner_can_be_added_promoted_and_demoted() {
+    let (state, _) = with_leader(3);
+    let state = does(state, [UiAction::TogglePanel(Panel::Members)]);
+    assert_eq!(page(&state).reason("Add S4 as a learner"), None);
     let change = |change| ClusterAction::Do(Command::ChangeLearner(change, s(4)));
-    let part = |session: &AppState| {
-        page(session).attr("[data-server=S4]", "data-member").map(str::to_owned)
-    };
-    let session = further(does(session, [change(LearnerChange::Add)]), 40);
-    assert_eq!(part(&session).as_deref(), Some("learner"));
-    let drawn = page(&session);
+    let part =
+        |state: &AppState| page(state).attr("[data-server=S4]", "data-member").map(str::to_owned);
+    let state = further(does(state, [change(LearnerChange::Add)]), 40);
+    assert_eq!(part(&state).as_deref(), Some("learner"));
+    let drawn = page(&state);
     assert!(name(drawn.one("[data-member=learner]")).contains("learner"));
     assert_eq!(drawn.all("[data-member=voter]").len(), 3);
     assert_eq!(drawn.reason("Give S4 a vote"), None);
     assert_eq!(drawn.reason("Remove S4"), None);
-    let session = further(does(session, [change(LearnerChange::Promote)]), 40);
-    assert_eq!(part(&session).as_deref(), Some("voter"));
-    assert_eq!(page(&session).reason("Make S4 a learner"), None);
-    let session = further(does(session, [change(LearnerChange::Demote)]), 40);
-    assert_eq!(part(&session).as_deref(), Some("learner"));
+    let state = further(does(state, [change(LearnerChange::Promote)]), 40);
+    assert_eq!(part(&state).as_deref(), Some("voter"));
+    assert_eq!(page(&state).reason("Make S4 a learner"), None);
+    let state = further(does(state, [change(LearnerChange::Demote)]), 40);
+    assert_eq!(part(&state).as_deref(), Some("learner"));
 }
 
 #[test]
-fn a_snapshot_lies_where_its_entries_were() {
-    let (session, leader) = with_leader(3);
-    let session =
-        further(does(session, [ClusterAction::Request(None), ClusterAction::Request(None)]), 12);
-    let session = does(session, [UiAction::TogglePanel(Panel::Server(leader))]);
-    let drawn = page(&session);
-    assert_eq!(drawn.words("section.panel h2"), leader.to_string());
+fn a_snapshot_replaces_its_entries() {
+    let (state, leader) = with_leader(3);
+    let state =
+        further(does(state, [ClusterAction::Request(None), ClusterAction::Request(None)]), 12);
+    let state = does(state, [UiAction::TogglePanel(Panel::Server(leader))]);
+    let drawn = page(&state);
+    assert_eq!(drawn.words("section.ui().panel() h2"), leader.to_string());
     assert_eq!(drawn.reason("Take a snapshot"), None);
-    let session = does(session, [ClusterAction::Do(Command::TakeSnapshot(leader))]);
-    let drawn = page(&session);
+    let state = does(state, [ClusterAction::Do(Command::TakeSnapshot(leader))]);
+    let drawn = page(&state);
     assert_eq!(drawn.words(".snapshot"), "1–2");
     let sheet = format!("[data-server={leader}]");
     assert_eq!(drawn.attr(&sheet, "data-snapshot"), Some("2@1"));
@@ -134,71 +133,71 @@ fn a_snapshot_lies_where_its_entries_were() {
 }
 
 #[test]
-fn what_a_disk_lacks_stands_in_pencil_until_it_is_written() {
-    let (session, leader) = with_leader(3);
+fn unsynced_entries_are_marked_until_they_are_written() {
+    let (state, leader) = with_leader(3);
     let other = s(1 + leader.number() % 3);
-    let slow = Settings { disk_us: Some((5_000, 5_000)), ..*session.cluster().settings() };
-    let session = does(
-        session,
+    let slow = Settings { disk_us: Some((5_000, 5_000)), ..*state.cluster().settings() };
+    let state = does(
+        state,
         [
             ClusterAction::Do(Command::Set(slow)),
             ClusterAction::Do(Command::Hold),
             ClusterAction::Request(None),
         ],
     );
-    let session = does(session, [UiAction::TogglePanel(Panel::Server(leader))]);
+    let state = does(state, [UiAction::TogglePanel(Panel::Server(leader))]);
     let sheet = format!("[data-server={leader}]");
-    let drawn = page(&session);
+    let drawn = page(&state);
     assert_eq!(drawn.attr(&sheet, "data-unwritten"), Some("1"));
     assert!(drawn.has(".cell.pencil"));
     assert!(drawn.has(".log-cells[aria-label$='from entry 1 on not on the disk yet']"));
     assert_eq!(drawn.reason("Finish writing now"), None);
-    let session = does(session, [ClusterAction::Do(Command::FinishWrite(leader))]);
-    assert!(!page(&session).has(".cell.pencil"));
-    let session = does(session, [UiAction::TogglePanel(Panel::Server(other))]);
-    assert_eq!(page(&session).button("Its disk lies").attr("aria-pressed"), Some("false"));
+    let state = does(state, [ClusterAction::Do(Command::FinishWrite(leader))]);
+    assert!(!page(&state).has(".cell.pencil"));
+    let state = does(state, [UiAction::TogglePanel(Panel::Server(other))]);
+    assert_eq!(page(&state).button("Its disk lies").attr("aria-pressed"), Some("false"));
     let disk_lies = ServerSet::from_iter([other]);
-    let settings = Settings { disk_lies, ..*session.cluster().settings() };
-    let session = does(session, [ClusterAction::Do(Command::Set(settings))]);
-    assert_eq!(page(&session).button("Its disk lies").attr("aria-pressed"), Some("true"));
+    let settings = Settings { disk_lies, ..*state.cluster().settings() };
+    let state = does(state, [ClusterAction::Do(Command::Set(settings))]);
+    assert_eq!(page(&state).button("Its disk lies").attr("aria-pressed"), Some("true"));
     let reason = format!("The disk of {other} lies: it says of every write that it is done.");
-    assert_eq!(page(&session).reason("Let a write fail"), Some(reason.as_str()));
+    assert_eq!(page(&state).reason("Let a write fail"), Some(reason.as_str()));
 }
 
 #[test]
-fn a_leadership_can_be_handed_to_each_follower() {
-    let (session, leader) = with_leader(3);
+fn leadership_can_be_transferred_to_each_follower() {
+    let (state, leader) = with_leader(3);
     let other = s(1 + leader.number() % 3);
-    let of_leader = page(&does(session.clone(), [UiAction::TogglePanel(Panel::Server(leader))]));
+    let of_leader = page(&does(state.clone(), [UiAction::TogglePanel(Panel::Server(leader))]));
     let hand_over = format!("Hand leadership over to {other}");
     assert_eq!(of_leader.reason(&hand_over), None);
-    let of_other = page(&does(session.clone(), [UiAction::TogglePanel(Panel::Server(other))]));
+    let of_other = page(&does(state.clone(), [UiAction::TogglePanel(Panel::Server(other))]));
     assert_eq!(of_other.reason(&hand_over), None);
-    let session = does(session, [ClusterAction::Do(Command::Transfer(leader, other))]);
-    assert!(page(&session).has("[data-kind=TimeoutNow]"));
+    let state = does(state, [ClusterAction::Do(Command::Transfer(leader, other))]);
+    assert!(page(&state).has("[data-kind=TimeoutNow]"));
 }
 
 #[test]
-fn what_clients_are_told_goes_back_to_them() {
-    let (session, leader) = with_leader(3);
-    assert_eq!(page(&session).all_words("[data-client] li"), Vec::<String>::new());
-    let session = does(session, [ClusterAction::Request(None)]);
-    let drawn = page(&session);
+fn client_requests_and_replies_are_shown() {
+    let (state, leader) = with_leader(3);
+    assert_eq!(page(&state).all_words("[data-client] li"), Vec::<String>::new());
+    let state = does(state, [ClusterAction::Request(None)]);
+    let drawn = page(&state);
     assert_eq!(drawn.attr("[data-client]", "data-waiting"), Some("1"));
     assert_eq!(drawn.words("[data-said=asks]"), format!("asks {leader}: “a”"));
-    let session = further(session, 8);
-    let drawn = page(&session);
+    let state = further(state, 8);
+    let drawn = page(&state);
     assert_eq!(drawn.words("[data-said=answered]"), format!("✓ {leader}: “a” is done"));
     assert_eq!(drawn.attr("[data-client]", "data-waiting"), Some("0"));
-    let session = further(does(session, [ClusterAction::Read(None)]), 10);
-    assert_eq!(page(&session).words("[data-said=read-answered]"), format!("✓ {leader}: “a”"));
+    let state = further(does(state, [ClusterAction::Read(None)]), 10);
+    assert_eq!(page(&state).words("[data-said=read-answered]"), format!("✓ {leader}: “a”"));
 }
 
 #[test]
 fn settings_are_switches_with_a_sentence_each() {
     let texts = Texts::english();
-    let session = does(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
-    let drawn = page(&session);
+    let state = does(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
+    let drawn = page(&state);
     for (nth, switch) in Switch::ALL.into_iter().enumerate() {
         let (key, explanation) = switch.keys();
         let id = format!("explains-setting-{nth}");
@@ -209,52 +208,52 @@ fn settings_are_switches_with_a_sentence_each() {
         assert_eq!(button.attr("aria-describedby"), Some(&*id));
         assert_eq!(drawn.words(&format!("p#{id}")), texts.get(explanation));
     }
-    let session = does(session, [ClusterAction::Switch(Switch::SnapshotAt, Some(4))]);
-    assert_eq!(session.cluster().settings().raft.snapshot_at, Some(4));
-    let drawn = page(&session);
+    let state = does(state, [ClusterAction::Switch(Switch::SnapshotAt, Some(4))]);
+    assert_eq!(state.cluster().settings().raft.snapshot_at, Some(4));
+    let drawn = page(&state);
     assert_eq!(drawn.attr(".setting input", "value"), Some("4"));
     let button = drawn.button("Automatic snapshots");
     assert_eq!(button.attr("aria-checked"), Some("true"));
 }
 
 #[test]
-fn a_troublemaker_has_a_switch_and_a_dial() {
-    let session = does(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
-    assert_eq!(page(&session).button("Troublemaker").attr("aria-checked"), Some("false"));
-    let session = does(session, [ClockAction::Trouble(Some(20))]);
-    let drawn = page(&session);
+fn fault_injection_has_a_switch_and_a_slider() {
+    let state = does(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
+    assert_eq!(page(&state).button("Troublemaker").attr("aria-checked"), Some("false"));
+    let state = does(state, [ClockAction::InjectFaults(Some(20))]);
+    let drawn = page(&state);
     assert_eq!(drawn.button("Troublemaker").attr("aria-checked"), Some("true"));
     assert_eq!(drawn.attr(".setting input[type=range]", "value"), Some("20"));
 }
 
 #[test]
-fn every_rule_can_be_broken_and_the_page_says_so_until_it_is_mended() {
+fn every_disabled_rule_is_shown_in_the_banner_until_it_is_restored() {
     let texts = Texts::english();
-    let mut session = does(fresh(3), [UiAction::TogglePanel(Panel::Rules)]);
-    assert!(!page(&session).has(".banner"));
+    let mut state = does(fresh(3), [UiAction::TogglePanel(Panel::Rules)]);
+    assert!(!page(&state).has(".banner"));
     for rule in BreakableRule::ALL {
         let rule_name = explain::rule_name(&texts, rule);
-        let state = |session: &AppState| {
-            page(session).button(&rule_name).attr("aria-checked").map(str::to_owned)
+        let checked = |state: &AppState| {
+            page(state).button(&rule_name).attr("aria-checked").map(str::to_owned)
         };
-        assert_eq!(state(&session).as_deref(), Some("true"), "{rule_name}");
-        session = does(session, [ClusterAction::ToggleRule(rule)]);
-        assert_eq!(state(&session).as_deref(), Some("false"), "{rule_name}");
-        let banner = page(&session).words(".banner [role=status] p");
+        assert_eq!(checked(&state).as_deref(), Some("true"), "{rule_name}");
+        state = does(state, [ClusterAction::ToggleRule(rule)]);
+        assert_eq!(checked(&state).as_deref(), Some("false"), "{rule_name}");
+        let banner = page(&state).words(".banner [role=status] p");
         assert!(banner.contains(&rule_name), "{banner}");
     }
-    let closed = does(session.clone(), [UiAction::Close]);
+    let closed = does(state.clone(), [UiAction::Close]);
     let all_broken = format!("{} rules are broken", BreakableRule::ALL.len());
     assert!(page(&closed).words(".banner p").contains(&all_broken));
-    let session = does(session, [ClusterAction::MendAll]);
-    assert!(!page(&session).has(".banner"));
-    assert!(page(&session).all("[role=switch]").into_iter().all(|switch| {
+    let state = does(state, [ClusterAction::RestoreAllRules]);
+    assert!(!page(&state).has(".banner"));
+    assert!(page(&state).all("[role=switch]").into_iter().all(|switch| {
         switch.attr("aria-checked") == Some("true") && words(switch).ends_with("holds")
     }));
 }
 
 #[test]
-fn a_property_that_fell_is_told_and_marked() {
+fn a_violation_is_reported_and_its_servers_are_marked() {
     let drawn = page(&violated());
     let banner = drawn.words(".banner [role=alert]");
     assert!(banner.contains("S1 and S2 were both elected in term 1."), "{banner}");
@@ -264,15 +263,15 @@ fn a_property_that_fell_is_told_and_marked() {
 }
 
 #[test]
-fn whoever_asks_first_is_no_candidate_yet() {
-    let session = does(
+fn a_pre_candidate_is_distinct_from_a_candidate() {
+    let state = does(
         fresh(3),
         [
             Action::Cluster(ClusterAction::Switch(Switch::PreVote, Some(1))),
             Action::Clock(ClockAction::Step),
         ],
     );
-    let drawn = page(&session);
+    let drawn = page(&state);
     let sheet = drawn.one("[data-role=pre-candidate]");
     assert_eq!(sheet.attr("data-term"), Some("0"));
     assert!(words(sheet).contains("◇ pre-candidate"), "{}", words(sheet));

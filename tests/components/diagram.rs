@@ -1,4 +1,4 @@
-//! The diagram's rows and tools, for eyes and ears.
+//! The diagram's rows and toolbar, including their accessible names.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
 use cluster::Command;
@@ -7,17 +7,17 @@ use test_support::s;
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name};
-use super::sessions::{does, fresh, with_leader};
+use super::states::{does, fresh, with_leader};
 
-fn draw(session: &AppState) -> Drawn {
+fn draw(state: &AppState) -> Drawn {
     let inside = html! {
-        <Diagram history={session.history().clone()} place={session.place()}
-            cluster={session.cluster().clone()} />
+        <Diagram history={state.history().clone()} place={state.place()}
+            cluster={state.cluster().clone()} />
     };
-    draw::part(session, inside)
+    draw::part(state, inside)
 }
 
-/// Three servers in hold, of which one stands and crashes.
+/// Returns three servers with held messages, one of which starts an election and crashes.
 fn short() -> AppState {
     let crash = Action::Cluster(ClusterAction::Do(Command::Crash(s(1))));
     does(
@@ -40,37 +40,37 @@ fn a_short_run() {
     assert!(rows[0].contains("S1 heard no leader"), "{rows:?}");
     assert!(rows[1].contains("S1 crashed"), "{rows:?}");
     assert_eq!(drawn.all_words(".lane-head"), ["S1crashed", "S2follower", "S3follower", "Clients"]);
-    assert_eq!(drawn.all(".strip [data-arrow]").len(), 2, "the notes are arrows");
+    assert_eq!(drawn.all(".strip [data-arrow]").len(), 2, "the messages are arrows");
     assert!(!drawn.has("select"), "there is no other run to compare it with");
 }
 
 #[test]
-fn before_anything_has_happened_it_says_so() {
+fn an_empty_run_shows_a_placeholder() {
     let drawn = draw(&fresh(3));
     assert_eq!(drawn.words(".diagram-empty"), "Nothing has happened yet.");
     assert!(!drawn.has("[role=option]"));
 }
 
 #[test]
-fn the_rows_that_are_far_away_are_not_there() {
-    let (mut session, _) = with_leader(5);
+fn distant_rows_are_not_rendered() {
+    let (mut state, _) = with_leader(5);
     for _ in 0..400 {
-        session = does(session, [ClockAction::Step]);
+        state = does(state, [ClockAction::Step]);
     }
-    let drawn = draw(&session);
+    let drawn = draw(&state);
     assert!(drawn.all("[role=option]").len() <= 64, "only what is in view is drawn");
 }
 
 #[test]
 fn another_run_can_be_compared() {
-    let session = does(
+    let state = does(
         short(),
         [
             Action::Travel(TravelAction::Seek(1)),
             Action::Cluster(ClusterAction::Do(Command::Crash(s(2)))),
         ],
     );
-    let drawn = draw(&session);
+    let drawn = draw(&state);
     let options = drawn.all_words("select option");
     assert_eq!(options, ["no other run", "Run 1"]);
 }

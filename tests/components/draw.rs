@@ -1,4 +1,4 @@
-//! Drawing a component to text, and reading what was drawn.
+//! Renders a component to HTML and queries the result.
 
 use std::cell::Cell;
 use std::fmt::Write;
@@ -6,8 +6,8 @@ use std::path::Path;
 use std::rc::Rc;
 
 use app_state::AppState;
-use raft_workshop::deferred::{DEFERRED, Source};
-use raft_workshop::shell::app::{App, AppProps};
+use raft_workshop::app::deferred::{DEFERRED, Source};
+use raft_workshop::app::root::{App, AppProps};
 use raft_workshop::ui::draft::Draft;
 use raft_workshop::ui::shared::{Shared, Store};
 use scraper::{ElementRef, Node, Selector};
@@ -23,10 +23,10 @@ pub struct Drawn {
     tree: scraper::Html,
 }
 
-/// Draws the whole page.
-pub fn page(session: &AppState) -> Drawn {
+/// Renders the whole page.
+pub fn page(state: &AppState) -> Drawn {
     draw::<App>(AppProps {
-        session: session.clone(),
+        state: state.clone(),
         embedded: false,
         texts: english(),
         late: None,
@@ -34,10 +34,10 @@ pub fn page(session: &AppState) -> Drawn {
     })
 }
 
-/// Draws the page as a part of another one.
-pub fn embedded(session: &AppState) -> Drawn {
+/// Renders the page in embedded mode.
+pub fn embedded(state: &AppState) -> Drawn {
     draw::<App>(AppProps {
-        session: session.clone(),
+        state: state.clone(),
         embedded: true,
         texts: english(),
         late: None,
@@ -49,9 +49,9 @@ fn english() -> Rc<Texts> {
     Rc::new(Texts::english())
 }
 
-/// Draws something that the page has inside, on a page with this session.
-pub fn part(session: &AppState, inside: Html) -> Drawn {
-    draw::<Around>(AroundProps { session: session.clone(), inside })
+/// Renders a fragment with the shared context for this state.
+pub fn part(state: &AppState, inside: Html) -> Drawn {
+    draw::<Around>(AroundProps { state: state.clone(), inside })
 }
 
 fn draw<C: BaseComponent>(props: C::Properties) -> Drawn {
@@ -64,22 +64,22 @@ fn draw<C: BaseComponent>(props: C::Properties) -> Drawn {
 
 #[derive(Clone, PartialEq, Properties)]
 struct AroundProps {
-    session: AppState,
+    state: AppState,
     inside: Html,
 }
 
 /// Provides the context that every component of the page expects.
 #[component]
 fn Around(props: &AroundProps) -> Html {
-    let session = use_reducer(|| Store::new(props.session.clone()));
+    let state = use_reducer(|| Store::new(props.state.clone()));
     let texts = use_memo((), |()| Texts::english());
     let clock = use_memo((), |()| Cell::new(0.0));
-    let shared = Shared::new(texts, session.dispatcher(), clock, Draft::default());
+    let shared = Shared::new(texts, state.dispatcher(), clock, Draft::default());
     html! { <ContextProvider<Shared> context={shared}>{ props.inside.clone() }</ContextProvider<Shared>> }
 }
 
 impl Drawn {
-    /// As it was written.
+    /// Returns the raw HTML.
     pub fn html(&self) -> &str {
         &self.html
     }
@@ -90,7 +90,7 @@ impl Drawn {
         self.tree.select(&selector).collect()
     }
 
-    /// The only such element.
+    /// Returns the only element that matches.
     #[track_caller]
     pub fn one(&self, selector: &str) -> ElementRef<'_> {
         let all = self.all(selector);
@@ -102,13 +102,13 @@ impl Drawn {
         !self.all(selector).is_empty()
     }
 
-    /// The words of the only such element.
+    /// Returns the text of the only element that matches.
     #[track_caller]
     pub fn words(&self, selector: &str) -> String {
         words(self.one(selector))
     }
 
-    /// The words of each such element.
+    /// Returns the text of each element that matches.
     #[track_caller]
     pub fn all_words(&self, selector: &str) -> Vec<String> {
         self.all(selector).into_iter().map(words).collect()
@@ -119,7 +119,7 @@ impl Drawn {
         self.one(selector).attr(name)
     }
 
-    /// The only button with this name.
+    /// Returns the only button with this accessible name.
     #[track_caller]
     pub fn button(&self, wanted: &str) -> ElementRef<'_> {
         let mut named = self.all("button").into_iter().filter(|button| name(*button) == wanted);
@@ -128,14 +128,14 @@ impl Drawn {
         button
     }
 
-    /// Why a button can't be pressed; `None` if it can.
+    /// Returns the reason why a button is disabled, or `None` if it is enabled.
     #[track_caller]
     pub fn reason(&self, wanted: &str) -> Option<&str> {
         reason(self.button(wanted))
     }
 
-    /// Holds it against `tests/components/NAME.txt`. With the environment variable
-    /// `UPDATE_GOLDENS=1` the file is written anew; look at what changed before you keep it.
+    /// Compares the HTML with `tests/components/NAME.txt`. `UPDATE_GOLDENS=1` rewrites that file;
+    /// review the diff before committing it.
     #[track_caller]
     pub fn is_like(&self, name: &str) {
         self.part_is_like("html > *", name);
@@ -155,7 +155,8 @@ impl Drawn {
     }
 }
 
-/// Why a button can't be pressed; `None` if it can. It says so to eyes and ears alike.
+/// Returns the reason why a button is disabled, and asserts that it is both the tooltip and the
+/// accessible description.
 #[track_caller]
 pub fn reason(button: ElementRef<'_>) -> Option<&str> {
     let reason = button.attr("aria-description");
@@ -166,17 +167,17 @@ pub fn reason(button: ElementRef<'_>) -> Option<&str> {
     reason
 }
 
-/// The element's accessible name, as a screen reader announces it.
+/// Returns the element's accessible name.
 pub fn name(element: ElementRef<'_>) -> String {
     element.attr("aria-label").map_or_else(|| accessible_text(element), str::to_owned)
 }
 
-/// All words, also those that are for eyes only.
+/// Returns all text, including text that is hidden from screen readers.
 pub fn words(element: ElementRef<'_>) -> String {
     collapse(element.text().collect())
 }
 
-/// The words without those that are for eyes only.
+/// Returns the text that screen readers announce.
 fn accessible_text(element: ElementRef<'_>) -> String {
     let mut text = String::new();
     for child in element.children() {
@@ -193,8 +194,8 @@ fn collapse(text: String) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// An element a line, its attributes in order; what is inside is set in. Where things lie and what
-/// pictures look like is left out.
+/// Writes one indented line per element with sorted attributes. Inline styles and SVG contents are
+/// omitted.
 fn write_element(out: &mut String, element: ElementRef<'_>, depth: usize) {
     let mut attributes: Vec<(&str, &str)> = element.value().attrs().collect();
     attributes.sort_unstable();

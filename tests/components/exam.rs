@@ -1,14 +1,14 @@
-//! A question about logs, before it is answered.
+//! An exam question before it is answered.
 
-use raft_workshop::exam::ExamSheet;
+use raft_workshop::room::ExamSheet;
 use room::limits::MAX_CHOICES;
 use yew::prelude::*;
 
 use super::draw::{self, name};
-use super::sessions::fresh;
+use super::states::fresh;
 
 #[test]
-fn a_question_shows_its_logs_and_the_ways_to_answer() {
+fn a_question_shows_its_logs_and_choices() {
     let drawn = draw::part(&fresh(5), html! { <ExamSheet /> });
     assert_eq!(drawn.words("output"), "Question 1 · 0 of 0 right");
     assert_eq!(drawn.all_words(".exam-logs tbody tr"), ["S1112", "S2112", "S311"]);
@@ -18,7 +18,7 @@ fn a_question_shows_its_logs_and_the_ways_to_answer() {
 }
 
 #[test]
-fn every_question_can_be_put_to_a_room() {
+fn every_question_fits_a_room_poll() {
     for number in 0..exam::CHOSEN + 100 {
         let task = exam::task(number).expect("there is one for every number");
         assert!(task.choices().len() <= MAX_CHOICES.into(), "question {number}");

@@ -1,13 +1,13 @@
-//! The upper edge.
+//! The header.
 
-use raft_workshop::shell::header::Header;
+use raft_workshop::app::header::Header;
 use yew::prelude::*;
 
 use super::draw::{name, part};
-use super::sessions::fresh;
+use super::states::fresh;
 
 #[test]
-fn it_names_the_page_and_has_its_buttons() {
+fn the_header_has_the_title_and_all_buttons() {
     let drawn = part(&fresh(3), html! { <Header /> });
     assert_eq!(drawn.words("header h1"), "Raft Workshop");
     let buttons: Vec<String> = drawn.all("button").into_iter().map(name).collect();

@@ -1,4 +1,4 @@
-//! One server: what changed of it, its role, all that it holds, and what it heard.
+//! The server inspector: the last change, the role, the state and the received messages.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, UiAction};
 use cluster::Command;
@@ -8,23 +8,23 @@ use script::switches::Switch;
 use test_support::s;
 
 use super::draw::{self, Drawn, words};
-use super::sessions::{does, fresh, many, with_leader};
+use super::states::{does, fresh, many, with_leader};
 
-fn draw(session: &AppState, server: ServerId) -> Drawn {
+fn draw(state: &AppState, server: ServerId) -> Drawn {
     let open = Action::Ui(UiAction::TogglePanel(app_state::Panel::Server(server)));
-    let session = does(session.clone(), [open]);
-    draw::part(&session, panel(&session))
+    let state = does(state.clone(), [open]);
+    draw::part(&state, panel(&state))
 }
 
-/// The rows of a list of names: `name: value`.
+/// Returns the rows of a description list as `name: value`.
 fn rows(drawn: &Drawn, list: &str) -> Vec<String> {
     let names = drawn.all_words(&format!("{list} > dt"));
     let values = drawn.all_words(&format!("{list} > dd"));
     names.iter().zip(&values).map(|(name, value)| format!("{name}: {value}")).collect()
 }
 
-/// S1 stands, in hold.
-fn standing() -> AppState {
+/// Returns a cluster with held messages in which S1 is a candidate.
+fn with_candidate() -> AppState {
     does(
         fresh(3),
         [
@@ -34,14 +34,14 @@ fn standing() -> AppState {
     )
 }
 
-/// The next note is handed over, so many times.
-fn deliver(session: AppState, times: usize) -> AppState {
-    (0..times).fold(session, |session, _| does(session, [ClockAction::Step]))
+/// Delivers the next message `times` times.
+fn deliver(state: AppState, times: usize) -> AppState {
+    (0..times).fold(state, |state, _| does(state, [ClockAction::Step]))
 }
 
 #[test]
-fn a_candidate_s_whole_state() {
-    let drawn = draw(&standing(), s(1));
+fn a_candidates_whole_state_is_listed() {
+    let drawn = draw(&with_candidate(), s(1));
     let rows = rows(&drawn, ".holds");
     for row in [
         "currentTerm: 1",
@@ -63,8 +63,8 @@ fn a_candidate_s_whole_state() {
 }
 
 #[test]
-fn what_the_last_event_changed_is_told_with_before_and_after() {
-    let drawn = draw(&standing(), s(1));
+fn the_last_change_is_shown_with_before_and_after() {
+    let drawn = draw(&with_candidate(), s(1));
     let rows = rows(&drawn, ".changed-list");
     for row in [
         "currentTerm: 0 → 1",
@@ -80,24 +80,24 @@ fn what_the_last_event_changed_is_told_with_before_and_after() {
 }
 
 #[test]
-fn an_event_that_changed_nothing_here_leads_back_to_the_one_that_did() {
-    let session = standing();
-    let drawn = draw(&session, s(2));
+fn an_unaffected_server_shows_its_most_recent_change() {
+    let state = with_candidate();
+    let drawn = draw(&state, s(2));
     assert_eq!(
         drawn.words(".inspector-changes"),
         "What the last event changedNothing has changed here lately."
     );
-    let session = deliver(session, 1);
-    let drawn = draw(&session, s(1));
+    let state = deliver(state, 1);
+    let drawn = draw(&state, s(1));
     let changes = drawn.words(".inspector-changes");
     assert!(changes.contains("Nothing here. What changed it last, 1 event ago:"), "{changes}");
     assert!(changes.contains("follower → candidate"), "{changes}");
 }
 
 #[test]
-fn a_crash_changes_all_that_is_in_the_head() {
-    let session = does(standing(), [ClusterAction::Do(Command::Crash(s(1)))]);
-    let drawn = draw(&session, s(1));
+fn a_crash_clears_the_volatile_state() {
+    let state = does(with_candidate(), [ClusterAction::Do(Command::Crash(s(1)))]);
+    let drawn = draw(&state, s(1));
     let rows = rows(&drawn, ".changed-list");
     assert!(rows.contains(&"state: up → crashed".to_owned()), "{rows:#?}");
     assert!(rows.contains(&"role: candidate → none".to_owned()), "{rows:#?}");
@@ -108,11 +108,11 @@ fn a_crash_changes_all_that_is_in_the_head() {
 
 #[test]
 fn a_leader_knows_about_each_follower() {
-    let (session, leader) = with_leader(3);
-    let session = does(session, [ClusterAction::Request(None)]);
-    let drawn = draw(&session, leader);
+    let (state, leader) = with_leader(3);
+    let state = does(state, [ClusterAction::Request(None)]);
+    let drawn = draw(&state, leader);
     let rows = rows(&drawn, ".holds");
-    for follower in session.cluster().servers().without(leader).iter() {
+    for follower in state.cluster().servers().without(leader).iter() {
         assert!(rows.contains(&format!("nextIndex[{follower}]: 1")), "{rows:#?}");
         assert!(rows.contains(&format!("matchIndex[{follower}]: 0")), "{rows:#?}");
     }
@@ -120,38 +120,38 @@ fn a_leader_knows_about_each_follower() {
 }
 
 #[test]
-fn the_last_notes_and_what_they_led_to() {
-    // Two stand; the first one's RequestVote reaches the other, which has voted for itself.
-    let session = does(standing(), [ClusterAction::Do(Command::Timeout(s(2)))]);
-    let note = |from: usize, to: usize, session: &AppState| {
-        let notes = session.cluster().network().envelopes();
+fn received_messages_are_shown_with_their_outcome() {
+    // S1 and S2 are both candidates, so S2 has already voted for itself when S1's request arrives.
+    let state = does(with_candidate(), [ClusterAction::Do(Command::Timeout(s(2)))]);
+    let note = |from: usize, to: usize, state: &AppState| {
+        let notes = state.cluster().network().envelopes();
         let found = notes.iter().find(|note| (note.from, note.to) == (s(from), s(to)));
-        found.expect("it lies there").id
+        found.expect("the message is in flight").id
     };
-    let drawn = draw(&session, s(2));
+    let drawn = draw(&state, s(2));
     assert_eq!(drawn.all(".received-note").len(), 0);
     assert!(drawn.html().contains("None lately."));
-    let session = does(session.clone(), [ClusterAction::Deliver(note(1, 2, &session))]);
-    let drawn = draw(&session, s(2));
+    let state = does(state.clone(), [ClusterAction::Deliver(note(1, 2, &state))]);
+    let drawn = draw(&state, s(2));
     let received = drawn.words(".received-note");
     assert!(received.contains("from S1RequestVote · term 1 · log empty !✗ refused"), "{received}");
     assert!(received.contains("it has voted for itself in term 1"), "{received}");
-    let session = does(session.clone(), [ClusterAction::Deliver(note(1, 3, &session))]);
-    let received = draw(&session, s(3)).words(".received-note");
+    let state = does(state.clone(), [ClusterAction::Deliver(note(1, 3, &state))]);
+    let received = draw(&state, s(3)).words(".received-note");
     assert!(received.contains("✓ accepted") && received.contains("S3 votes for S1"), "{received}");
-    let session = does(session.clone(), [ClusterAction::Deliver(note(3, 1, &session))]);
-    let received = draw(&session, s(1)).words(".received-note");
+    let state = does(state.clone(), [ClusterAction::Deliver(note(3, 1, &state))]);
+    let received = draw(&state, s(1)).words(".received-note");
     assert!(received.contains("✓ vote granted") && received.contains("noted"), "{received}");
 }
 
 #[test]
-fn five_notes_are_kept_the_latest_first() {
-    let (session, leader) = with_leader(3);
-    let mut session = session;
+fn the_last_five_messages_are_listed_newest_first() {
+    let (state, leader) = with_leader(3);
+    let mut state = state;
     for _ in 0..30 {
-        session = does(session, [ClockAction::Step]);
+        state = does(state, [ClockAction::Step]);
     }
-    let drawn = draw(&session, leader);
+    let drawn = draw(&state, leader);
     let times: Vec<String> = drawn.all_words(".received-note small");
     assert_eq!(times.len(), 5);
     assert!(times.is_sorted_by(|later, earlier| later >= earlier), "{times:?}");
@@ -162,46 +162,46 @@ fn present(drawn: &Drawn) -> String {
 }
 
 #[test]
-fn the_present_role_is_lit_and_the_last_way_drawn() {
-    let session = standing();
-    let drawn = draw(&session, s(1));
+fn the_current_role_and_last_transition_are_highlighted() {
+    let state = with_candidate();
+    let drawn = draw(&state, s(1));
     assert_eq!(present(&drawn), "◆ candidate");
     assert_eq!(drawn.words(".condition.taken"), "follower → candidate: times out, starts election");
     assert_eq!(drawn.all(".way.taken").len(), 1);
     assert_eq!(drawn.all_words(".role"), ["○ follower", "◆ candidate", "★ leader"]);
-    let session = deliver(session, 4);
-    let drawn = draw(&session, s(1));
+    let state = deliver(state, 4);
+    let drawn = draw(&state, s(1));
     assert_eq!(present(&drawn), "★ leader");
     assert_eq!(
         drawn.words(".condition.taken"),
         "candidate → leader: receives votes from majority of servers"
     );
-    assert_eq!(present(&draw(&session, s(2))), "○ follower");
-    assert!(!draw(&session, s(2)).has(".way.taken"));
+    assert_eq!(present(&draw(&state, s(2))), "○ follower");
+    assert!(!draw(&state, s(2)).has(".way.taken"));
 }
 
 #[test]
 fn pre_vote_has_a_role_of_its_own() {
-    let session = does(
+    let state = does(
         fresh(3),
         [
             Action::Cluster(ClusterAction::Switch(Switch::PreVote, Some(1))),
             Action::Clock(ClockAction::Step),
         ],
     );
-    let asks = session.cluster().nodes().iter().find(|node| {
+    let asks = state.cluster().nodes().iter().find(|node| {
         node.server().is_some_and(|server| server.role().kind() == raft::RoleKind::PreCandidate)
     });
-    let drawn = draw(&session, asks.expect("somebody asks first").id());
+    let drawn = draw(&state, asks.expect("there is a pre-candidate").id());
     assert_eq!(present(&drawn), "◇ pre-candidate");
     assert_eq!(drawn.all(".role").len(), 4);
 }
 
 #[test]
-fn every_server_of_every_page_can_be_looked_into() {
-    for session in many() {
-        for server in session.cluster().servers().iter() {
-            let drawn = draw(&session, server);
+fn every_server_of_every_state_can_be_inspected() {
+    for state in many() {
+        for server in state.cluster().servers().iter() {
+            let drawn = draw(&state, server);
             assert!(!drawn.html().contains("fact-") && !drawn.html().contains("inspector-no"));
         }
     }

@@ -1,4 +1,4 @@
-//! All logs as a table: names, signs, and the window on it.
+//! The Logs view: its labels, markers and scrolling.
 
 use std::rc::Rc;
 
@@ -11,14 +11,14 @@ use test_support::{compacted, s, servers, sheet, simple, value};
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name, page, words};
-use super::sessions::{does, fresh, many, with_leader};
+use super::states::{does, fresh, many, with_leader};
 
 fn draw(table: &Table) -> Drawn {
     let cluster = Rc::new(table.cluster.clone());
     draw::part(&fresh(3), html! { <Logs {cluster} /> })
 }
 
-/// S1 leads term 1 with one follower; the others elect S3, which has committed another entry.
+/// S1 leads term 1 with one follower. The others elect S3, which commits a different entry.
 fn split() -> Table {
     let mut table = Table::held(5);
     table.elect_by_hand(1);
@@ -44,7 +44,7 @@ fn logs_that_conflict() {
 }
 
 #[test]
-fn every_cell_says_what_it_is_and_what_becomes_of_it() {
+fn every_cell_describes_its_entry_and_its_fate() {
     let drawn = draw(&split());
     let cells = |server: &str| drawn.all_words(&format!("[data-server={server}] td .only-heard"));
     assert_eq!(
@@ -63,7 +63,7 @@ fn every_cell_says_what_it_is_and_what_becomes_of_it() {
 }
 
 #[test]
-fn servers_have_their_hooks_names_and_marks() {
+fn rows_have_attributes_names_and_markers() {
     let drawn = draw(&split());
     let rows = drawn.all("tr[data-server]");
     let hooks: Vec<_> = rows.iter().map(|row| row.attr("data-role").unwrap_or_default()).collect();
@@ -89,7 +89,7 @@ fn a_crashed_server_has_no_commit_index() {
 }
 
 #[test]
-fn of_a_thousand_entries_only_what_there_is_room_for_is_drawn() {
+fn only_the_visible_part_of_a_long_log_is_rendered() {
     let table = Table::booted(&[sheet(1, None, &[1; 1_000]), sheet(1, None, &[1; 900])]);
     let drawn = draw(&table);
     let columns = drawn.all("thead th").len() - 1;
@@ -104,7 +104,7 @@ fn of_a_thousand_entries_only_what_there_is_room_for_is_drawn() {
 }
 
 #[test]
-fn a_snapshot_says_up_to_where_it_goes() {
+fn a_snapshot_shows_its_last_index() {
     let table =
         Table::booted(&[compacted(1, &[1, 1, 1], 2, simple(&[1, 2])), sheet(1, None, &[1, 1])]);
     let drawn = draw(&table);
@@ -115,21 +115,24 @@ fn a_snapshot_says_up_to_where_it_goes() {
 }
 
 #[test]
-fn the_page_shows_the_table_or_the_logs() {
-    let (session, leader) = with_leader(3);
-    assert!(page(&session).has(".stage") && !page(&session).has(".logs"));
-    let session = does(session, [UiAction::Look(View::Logs)]);
-    let drawn = page(&session);
+fn the_page_shows_the_stage_or_the_logs() {
+    let (state, leader) = with_leader(3);
+    assert!(page(&state).has(".stage") && !page(&state).has(".logs"));
+    let state = does(state, [UiAction::ToggleView(View::Logs)]);
+    let drawn = page(&state);
     assert!(drawn.has("main.logs") && !drawn.has(".stage"));
     assert_eq!(drawn.attr(&format!("[data-server={leader}]"), "data-role"), Some("leader"));
     assert_eq!(drawn.button("Logs").attr("aria-pressed"), Some("true"));
-    assert!(page(&does(session, [UiAction::Look(View::Logs)])).has(".stage"), "the key goes back");
+    assert!(
+        page(&does(state, [UiAction::ToggleView(View::Logs)])).has(".stage"),
+        "the key goes back"
+    );
 }
 
 #[test]
-fn logs_of_all_kinds_of_pages_can_be_drawn() {
-    for session in many() {
-        let drawn = page(&does(session.clone(), [UiAction::Look(View::Logs)]));
-        assert_eq!(drawn.all("tr[data-server]").len(), session.cluster().nodes().len());
+fn the_logs_of_every_state_render() {
+    for state in many() {
+        let drawn = page(&does(state.clone(), [UiAction::ToggleView(View::Logs)]));
+        assert_eq!(drawn.all("tr[data-server]").len(), state.cluster().nodes().len());
     }
 }

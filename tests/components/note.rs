@@ -1,18 +1,18 @@
-//! A note: its hooks, its words and its buttons.
+//! A message on the stage: its attributes, text and buttons.
 
 use std::rc::Rc;
 
 use cluster::{Command, Envelope, EventKind, NetworkEvent};
 use layout::NoteView;
 use raft::{Message, RequestVoteReply};
-use raft_workshop::table::note::Note;
+use raft_workshop::stage::note::Note;
 use test_support::table::Table;
 use test_support::{append_entries, at, request, s, sheet};
 use text::Texts;
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name};
-use super::sessions::fresh;
+use super::states::fresh;
 
 fn draw(note: &Rc<Envelope>) -> Drawn {
     with(note, true, false, None)
@@ -34,10 +34,10 @@ fn with(
 
 fn note(table: &Table, from: usize, to: usize) -> Rc<Envelope> {
     let id = table.envelope(from, to);
-    table.cluster.network().envelope(id).expect("it lies on the table").clone()
+    table.cluster.network().envelope(id).expect("the message is in flight").clone()
 }
 
-/// Three servers in hold, of which S1 asks for votes.
+/// Returns three servers with held messages, in which S1 is requesting votes.
 fn asking() -> Table {
     let mut table = Table::held(3);
     table.does(Command::Timeout(s(1)));
@@ -46,11 +46,11 @@ fn asking() -> Table {
 
 fn hooks(drawn: &Drawn) -> [&str; 5] {
     ["note", "kind", "from", "to", "term"]
-        .map(|hook| drawn.attr("article", &format!("data-{hook}")).expect("it is there"))
+        .map(|hook| drawn.attr("article", &format!("data-{hook}")).expect("it exists"))
 }
 
 #[test]
-fn a_call_for_votes() {
+fn a_vote_request() {
     let drawn = draw(&note(&asking(), 1, 2));
     drawn.is_like("request-vote");
     assert_eq!(hooks(&drawn), ["1", "RequestVote", "S1", "S2", "1"]);
@@ -63,7 +63,7 @@ fn a_call_for_votes() {
 }
 
 #[test]
-fn a_vote() {
+fn a_granted_vote() {
     let mut table = asking();
     table.deliver(1, 2);
     let drawn = draw(&note(&table, 2, 1));
@@ -73,9 +73,9 @@ fn a_vote() {
     assert!(drawn.words(".note-kind").contains('✓') && drawn.words(".note-gist") == "✓");
 }
 
-/// A refusal differs from a vote in sign and words, not only in color.
+/// A denied vote differs from a granted one in symbol and text, not only in color.
 #[test]
-fn a_refused_vote() {
+fn a_denied_vote() {
     let mut table = asking();
     table.does(Command::Timeout(s(2)));
     table.deliver(1, 2);
@@ -83,7 +83,7 @@ fn a_refused_vote() {
     let refusal = table.envelopes().iter().find(|note| {
         matches!(note.message, Message::RequestVoteReply(RequestVoteReply { granted: false, .. }))
     });
-    let drawn = draw(refusal.expect("S2 stands itself"));
+    let drawn = draw(refusal.expect("S2 is a candidate too"));
     drawn.is_like("refused-vote");
     assert!(drawn.has(".reply.refusal") && !drawn.has(".consent"));
     assert!(drawn.words(".note-kind").contains('✗') && drawn.words(".note-gist") == "✗");
@@ -107,7 +107,7 @@ fn entries_and_their_acceptance() {
 }
 
 #[test]
-fn entries_that_do_not_fit_are_refused() {
+fn mismatched_entries_are_rejected() {
     let mut table = Table::booted(&[sheet(2, None, &[1, 2]), sheet(1, None, &[])]);
     table.does(Command::Forge(s(1), s(2), append_entries(2, at(1, 1), &[2], 0)));
     table.deliver(1, 2);
@@ -117,21 +117,21 @@ fn entries_that_do_not_fit_are_refused() {
 }
 
 #[test]
-fn a_copy_is_told_from_the_original() {
+fn a_duplicate_is_distinct_from_the_original() {
     let mut table = asking();
     let original = table.envelope(1, 2);
     let happened = table.does(Command::Duplicate(original));
     let Some(EventKind::Network(NetworkEvent::Duplicated(_, copy))) = happened.first() else {
         panic!("{happened:?}")
     };
-    let copy = table.cluster.network().envelope(*copy).expect("it lies there").clone();
+    let copy = table.cluster.network().envelope(*copy).expect("the message is in flight").clone();
     let drawn = draw(&copy);
     assert!(drawn.has(".copy"));
     assert!(name(drawn.one("article")).contains("#1"), "of which note it is a copy");
 }
 
 #[test]
-fn its_whole_content_is_heard() {
+fn the_accessible_name_has_the_whole_content() {
     let drawn = draw(&note(&asking(), 1, 3));
     let label = name(drawn.one("article"));
     for word in ["S1", "S3", "term 1"] {
@@ -141,7 +141,7 @@ fn its_whole_content_is_heard() {
 }
 
 #[test]
-fn its_hands_bear_their_names_and_show_when_they_can_be_met() {
+fn the_buttons_are_named_and_shown_only_when_usable() {
     let it = note(&asking(), 1, 2);
     let drawn = with(&it, true, false, None);
     let buttons: Vec<String> = drawn.all("button").into_iter().map(name).collect();
@@ -150,7 +150,7 @@ fn its_hands_bear_their_names_and_show_when_they_can_be_met() {
 }
 
 #[test]
-fn one_that_waits_says_why_it_can_not_be_handed_over() {
+fn a_blocked_message_says_why_it_cannot_be_delivered() {
     let it = note(&asking(), 1, 2);
     let drawn = with(&it, true, true, Some("S2 is paused."));
     assert!(drawn.has("article.waits"));
@@ -158,9 +158,9 @@ fn one_that_waits_says_why_it_can_not_be_handed_over() {
     assert_eq!((drawn.reason("Drop"), drawn.reason("Duplicate")), (None, None));
 }
 
-/// The card is as wide as what it says, within reason.
+/// The card's width follows its content, up to a limit.
 #[test]
-fn it_is_as_wide_as_its_words() {
+fn the_width_follows_the_content() {
     let mut table = Table::held(3);
     table.elect_by_hand(1);
     let widths = ["x", "counter=42", "0123456789abcdef"].map(|text| {

@@ -1,21 +1,21 @@
-//! Tests of the panels that open beside the table.
+//! The panels that open next to the stage.
 
 use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, TravelAction, UiAction,
 };
 use cluster::{Command, Refusal, Settings};
 use raft::{Config, MAX_SERVERS};
+use raft_workshop::panels::keys::KEYS;
 use raft_workshop::panels::panel;
-use raft_workshop::shell::keys::KEYS;
 use raft_workshop::ui::names::side_name;
 use test_support::{s, servers};
 use text::Texts;
 
 use super::draw::{self, Drawn, name, words};
-use super::sessions::{does, fresh, violated, with_leader};
+use super::states::{does, fresh, violated, with_leader};
 
-fn draw(session: &AppState) -> Drawn {
-    draw::part(session, panel(session))
+fn draw(state: &AppState) -> Drawn {
+    draw::part(state, panel(state))
 }
 
 fn open(panel: app_state::Panel) -> AppState {
@@ -33,7 +33,7 @@ fn every_panel_has_a_title_and_can_be_closed() {
         (app_state::Panel::Split, "Split the network"),
         (app_state::Panel::NewCluster, "New cluster"),
         (app_state::Panel::Keys, "Keys"),
-        (app_state::Panel::Futures, "Futures"),
+        (app_state::Panel::Branches, "Futures"),
     ];
     for (panel, title) in panels {
         let drawn = draw(&open(panel));
@@ -45,13 +45,13 @@ fn every_panel_has_a_title_and_can_be_closed() {
 }
 
 #[test]
-fn a_split_is_prepared_by_name_or_server_by_server() {
-    let session = open(app_state::Panel::Split);
-    let names = |session: &AppState| -> Vec<String> {
-        draw(session).all("button").into_iter().map(name).collect()
+fn a_partition_is_set_up_by_preset_or_server_by_server() {
+    let state = open(app_state::Panel::Split);
+    let names = |state: &AppState| -> Vec<String> {
+        draw(state).all("button").into_iter().map(name).collect()
     };
     assert_eq!(
-        names(&session),
+        names(&state),
         [
             "Close",
             "Leader alone",
@@ -67,23 +67,21 @@ fn a_split_is_prepared_by_name_or_server_by_server() {
         ]
     );
     let one_side = explain::refusal(&Texts::english(), &Refusal::OneSideOnly);
-    assert_eq!(draw(&session).reason("Split"), Some(one_side.as_str()));
-    let session = does(
-        session,
-        [UiAction::NextSide(s(2)), UiAction::NextSide(s(4)), UiAction::NextSide(s(4))],
-    );
-    assert_eq!(names(&session)[5..10], ["S1: A", "S2: B", "S3: A", "S4: C", "S5: A"]);
-    assert_eq!(draw(&session).reason("Split"), None);
+    assert_eq!(draw(&state).reason("Split"), Some(one_side.as_str()));
+    let state =
+        does(state, [UiAction::NextSide(s(2)), UiAction::NextSide(s(4)), UiAction::NextSide(s(4))]);
+    assert_eq!(names(&state)[5..10], ["S1: A", "S2: B", "S3: A", "S4: C", "S5: A"]);
+    assert_eq!(draw(&state).reason("Split"), None);
 }
 
-/// While a link is cut the grid is there; where a wall stands a way says so.
+/// The grid opens if a link is cut, and it marks the links that cross a partition.
 #[test]
-fn each_way_can_be_cut_and_says_whether_it_is() {
-    let session = does(
+fn each_link_can_be_cut_and_shows_its_state() {
+    let state = does(
         open(app_state::Panel::Split),
         [Command::Cut(s(1), s(3)), Command::Split(vec![servers(&[5])])].map(ClusterAction::Do),
     );
-    let drawn = draw(&session);
+    let drawn = draw(&state);
     assert_eq!(drawn.all("[role=grid] button").len(), 20);
     assert_eq!(drawn.button("S1 → S3").attr("aria-pressed"), Some("true"));
     assert_eq!(drawn.button("S3 → S1").attr("aria-pressed"), Some("false"));
@@ -98,7 +96,7 @@ fn sides_are_letters() {
 }
 
 #[test]
-fn a_new_cluster_is_asked_for_with_the_settings_of_the_one_before() {
+fn the_new_cluster_form_starts_with_the_current_settings() {
     let settings = Settings {
         servers: 7,
         raft: Config {
@@ -112,8 +110,8 @@ fn a_new_cluster_is_asked_for_with_the_settings_of_the_one_before() {
         loss_percent: 5,
         ..Settings::default()
     };
-    let session = AppState::new(settings).expect("the settings are right");
-    let drawn = draw(&does(session, [UiAction::TogglePanel(app_state::Panel::NewCluster)]));
+    let state = AppState::new(settings).expect("the settings are valid");
+    let drawn = draw(&does(state, [UiAction::TogglePanel(app_state::Panel::NewCluster)]));
     let fields: Vec<(String, &str)> = drawn
         .all("label.field")
         .into_iter()
@@ -164,20 +162,20 @@ fn collapse(text: &str) -> String {
 }
 
 #[test]
-fn futures_are_a_tree_with_the_present_one_marked() {
-    let (session, _) = with_leader(5);
-    let place = session.place();
-    let old = session.history().branch().id();
-    let session = does(
-        session,
+fn branches_form_a_tree_with_the_current_one_marked() {
+    let (state, _) = with_leader(5);
+    let place = state.place();
+    let old = state.history().branch().id();
+    let state = does(
+        state,
         [
             Action::Cluster(ClusterAction::CrashLeader),
             Action::Travel(TravelAction::Seek(place)),
             Action::Cluster(ClusterAction::Request(None)),
         ],
     );
-    let session = does(session, [BranchAction::Rename(old, "<b>crash".to_owned())]);
-    let drawn = draw(&does(session, [UiAction::TogglePanel(app_state::Panel::Futures)]));
+    let state = does(state, [BranchAction::Rename(old, "<b>crash".to_owned())]);
+    let drawn = draw(&does(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
     let names: Vec<String> = drawn.all(".future-name").into_iter().map(name).collect();
     assert_eq!(names, ["<b>crash", "Future 2"]);
     assert_eq!(drawn.attr("li li [aria-pressed=true]", "aria-pressed"), Some("true"));
@@ -191,25 +189,25 @@ fn futures_are_a_tree_with_the_present_one_marked() {
 }
 
 #[test]
-fn a_new_cluster_can_go_on_from_here_unless_a_property_has_fallen() {
+fn a_new_cluster_can_start_from_here_unless_a_property_is_violated() {
     let name = "New cluster from here";
     assert_eq!(draw(&open(app_state::Panel::NewCluster)).reason(name), None);
-    let session = does(violated(), [UiAction::TogglePanel(app_state::Panel::NewCluster)]);
-    let drawn = draw(&session);
-    let reason = drawn.reason(name).expect("nothing goes on from here");
+    let state = does(violated(), [UiAction::TogglePanel(app_state::Panel::NewCluster)]);
+    let drawn = draw(&state);
+    let reason = drawn.reason(name).expect("the button is disabled");
     assert!(reason.contains("stopped"), "{reason}");
 }
 
 #[test]
-fn futures_tell_in_words_what_they_began_with() {
-    let mut session = does(fresh(3), [ClockAction::ToggleHold]);
-    session = does(session, [ClusterAction::Do(Command::Timeout(s(1)))]);
-    session = does(session, [ClockAction::Step, ClockAction::Step]);
-    let answer = session.cluster().network().envelopes().last().expect("S3 voted").clone();
-    session = does(session, [ClockAction::Step]);
-    session = does(session, [TravelAction::Back]);
-    session = does(session, [ClusterAction::Do(Command::Drop(answer.id))]);
-    let drawn = draw(&does(session, [UiAction::TogglePanel(app_state::Panel::Futures)]));
+fn each_branch_describes_its_first_event() {
+    let mut state = does(fresh(3), [ClockAction::ToggleHold]);
+    state = does(state, [ClusterAction::Do(Command::Timeout(s(1)))]);
+    state = does(state, [ClockAction::Step, ClockAction::Step]);
+    let answer = state.cluster().network().envelopes().last().expect("S3 voted").clone();
+    state = does(state, [ClockAction::Step]);
+    state = does(state, [TravelAction::Back]);
+    state = does(state, [ClusterAction::Do(Command::Drop(answer.id))]);
+    let drawn = draw(&does(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
     let stories = drawn.all_words(".future p");
     let lost = format!("{}’s vote for S1 was dropped.", answer.from);
     assert!(stories.iter().any(|story| story.contains(&lost)), "{stories:?}");

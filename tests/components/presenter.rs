@@ -5,23 +5,24 @@ use std::rc::Rc;
 use lesson::{Catalog, Lesson, read};
 use presenter_protocol::follow::Follower;
 use presenter_protocol::message::{
-    LessonPosition, Order, PresenterMessage, SheetReport, StageReport,
+    LessonPosition, Order, PresenterMessage, ServerReport, StageReport,
 };
 use presenter_protocol::timer::LessonTimer;
-use raft_workshop::presenter::{AudienceView, Board};
-use raft_workshop::table::paint::Painter;
+use raft_workshop::app::audience::AudienceView;
+use raft_workshop::presenter::Board;
+use raft_workshop::stage::paint::Painter;
 use text::Texts;
 use yew::prelude::*;
 
 use super::draw::{Drawn, part};
-use super::sessions::{fresh, violated};
+use super::states::{fresh, violated};
 
 fn lesson(slug: &str, order: u32) -> Lesson {
     let text = format!(
         "---\ntitle: Title {slug}\nsummary: S\nminutes: 2\norder: {order}\n---\n\nFirst page.\n\n\
          ???\n\nSay <b>this</b>.\n\n---\n\nSecond page.\n\n```raft\ncluster 3\nstep\n```\n"
     );
-    read(slug, &text).expect("it is in order")
+    read(slug, &text).expect("the lesson is valid")
 }
 
 fn board(follower: Follower) -> Drawn {
@@ -36,7 +37,7 @@ fn board(follower: Follower) -> Drawn {
 }
 
 fn following(report: StageReport) -> Follower {
-    Follower::of(None).hearing(&PresenterMessage::Report("x".into(), report.into()))
+    Follower::of(None).after_message(&PresenterMessage::Report("x".into(), report.into()))
 }
 
 fn at(slug: &str, page: usize, done: usize) -> StageReport {
@@ -47,7 +48,7 @@ fn at(slug: &str, page: usize, done: usize) -> StageReport {
 }
 
 #[test]
-fn it_shows_the_notes_the_page_and_the_next() {
+fn the_window_shows_the_notes_and_the_current_and_next_page() {
     let timer = LessonTimer { spent_ms: 0, since_ms: Some(0) };
     let drawn = board(following(StageReport { timer, is_bare: true, ..at("a", 0, 0) }));
     assert_eq!(drawn.words("h1"), "Title a");
@@ -62,7 +63,7 @@ fn it_shows_the_notes_the_page_and_the_next() {
 }
 
 #[test]
-fn its_next_lesson_is_that_of_the_plan() {
+fn the_next_lesson_follows_the_plan() {
     let drawn = board(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
     assert_eq!(drawn.words(".presenter-next"), "NextNext lesson: Title a");
     assert_eq!(drawn.words("nav h2"), "Plan");
@@ -71,14 +72,14 @@ fn its_next_lesson_is_that_of_the_plan() {
 }
 
 #[test]
-fn it_tells_how_long_the_rest_of_the_plan_takes() {
+fn the_window_shows_the_plans_remaining_time() {
     let drawn = board(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
     assert_eq!(drawn.words(".presenter-plan"), "Plan: lesson 1 of 2, 3 min left");
 }
 
 #[test]
-fn it_shows_the_table_in_small_and_what_fell() {
-    let sheet = |server: &str, is_crashed| SheetReport {
+fn the_window_shows_the_servers_and_any_violation() {
+    let sheet = |server: &str, is_crashed| ServerReport {
         server: server.into(),
         sign: "★".into(),
         state: "leader".into(),
@@ -87,9 +88,9 @@ fn it_shows_the_table_in_small_and_what_fell() {
         is_crashed,
         is_paused: false,
     };
-    let sheets = vec![sheet("S1", false), sheet("S2", true)];
+    let servers = vec![sheet("S1", false), sheet("S2", true)];
     let alarm = Some("S1 and S2 both led term 2.".into());
-    let drawn = board(following(StageReport { sheets, alarm, ..at("a", 1, 0) }));
+    let drawn = board(following(StageReport { servers, alarm, ..at("a", 1, 0) }));
     assert_eq!(drawn.words(".presenter-alarm"), "S1 and S2 both led term 2.");
     let table = drawn.all_words(".presenter-sheet");
     assert_eq!(table, ["S1★ leaderterm 2a@1", "S2★ leaderterm 2a@1"]);
@@ -98,12 +99,12 @@ fn it_shows_the_table_in_small_and_what_fell() {
     }
 }
 
-/// From the last row: what is wrong, in words and by its lamp; why; and where the run is.
+/// The back row must see the violation, its indicator, the explanation and the timeline.
 #[test]
-fn a_room_sees_what_fell_the_reason_and_the_tape() {
-    let session = violated();
-    let inside = html! { <AudienceView session={session.clone()} painter={Painter::default()} /> };
-    let drawn = part(&session, inside);
+fn the_audience_sees_the_violation_its_explanation_and_the_timeline() {
+    let state = violated();
+    let inside = html! { <AudienceView state={state.clone()} painter={Painter::default()} /> };
+    let drawn = part(&state, inside);
     assert!(drawn.words("[role=alert]").contains("S1"));
     assert_eq!(drawn.all("[data-holds=false]").len(), 1);
     assert!(!drawn.words(".room-reason").is_empty());
@@ -111,16 +112,16 @@ fn a_room_sees_what_fell_the_reason_and_the_tape() {
 }
 
 #[test]
-fn it_tells_that_somebody_plays_freely() {
+fn the_window_reports_free_play() {
     let drawn = board(following(StageReport { is_away: true, ..at("a", 1, 0) }));
     assert!(drawn.words(".presenter-aside").starts_with("You are playing freely."));
 }
 
 #[test]
-fn without_a_stage_it_says_so_and_keeps_what_it_knows() {
+fn a_disconnected_window_says_so_and_keeps_its_last_report() {
     let alone = board(Follower::of(None));
     assert!(alone.words(".presenter-alarm").starts_with("The stage is not there."));
-    let left = following(at("a", 0, 0)).hearing(&PresenterMessage::Left("x".into()));
+    let left = following(at("a", 0, 0)).after_message(&PresenterMessage::Left("x".into()));
     let drawn = board(left);
     assert!(drawn.words(".presenter-alarm").starts_with("The stage is not there."));
     assert_eq!(drawn.words("h1"), "Title a");

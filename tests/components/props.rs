@@ -8,7 +8,7 @@ use text::Texts;
 use yew::prelude::*;
 
 use super::draw::{Drawn, name, page, part, words};
-use super::sessions::{does, fresh};
+use super::states::{does, fresh};
 
 fn props(players: usize) -> Drawn {
     let texts = Rc::new(Texts::english());
@@ -16,17 +16,17 @@ fn props(players: usize) -> Drawn {
 }
 
 #[test]
-fn they_lie_over_the_page_which_stands_and_is_out_of_reach() {
+fn the_print_view_covers_the_page_and_pauses_it() {
     let closed = page(&fresh(5));
     assert!(!closed.has(".props") && closed.attr(".app", "inert").is_none());
     assert_eq!(closed.button("Print props").attr("aria-pressed"), Some("false"));
-    let session = does(fresh(5), [UiAction::TogglePanel(Panel::Props)]);
-    let open = page(&session);
+    let state = does(fresh(5), [UiAction::TogglePanel(Panel::Props)]);
+    let open = page(&state);
     assert_eq!(name(open.one(".props h2")), "Props to print");
     assert!(open.attr(".app", "inert").is_some());
-    assert!(!session.is_playing());
-    let closed = does(session.clone(), [UiAction::Close]);
-    assert_eq!(closed.cluster(), session.cluster());
+    assert!(!state.is_playing());
+    let closed = does(state.clone(), [UiAction::Close]);
+    assert_eq!(closed.cluster(), state.cluster());
     assert!(!page(&closed).has(".props"));
 }
 
@@ -56,7 +56,7 @@ fn every_control_has_a_name() {
 }
 
 #[test]
-fn one_page_is_the_least() {
+fn the_minimum_is_one_page() {
     let reason = "One page is the least: without it, take the tick away.";
     assert_eq!(props(3).reason("A page less of “Role signs”"), Some(reason));
 }
@@ -73,7 +73,7 @@ fn every_page_says_what_it_is() {
 }
 
 #[test]
-fn the_paper_is_named_to_the_printer() {
+fn the_paper_size_is_passed_to_the_printer() {
     assert_eq!(props(5).words(".props style"), "@page { size: A4; margin: 0 }");
 }
 
@@ -102,7 +102,7 @@ fn notes_have_the_arguments_of_figure_2() {
 }
 
 #[test]
-fn rules_count_with_those_who_play() {
+fn the_rules_use_the_number_of_players() {
     for (players, votes) in [(3, "2 of 3"), (4, "3 of 4"), (9, "5 of 9")] {
         let drawn = props(players);
         let steps = drawn.all_words(".props-steps");

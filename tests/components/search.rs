@@ -1,20 +1,20 @@
-//! The search before it begins, and the script that is played.
+//! The search form, and the script that a search produces.
 
-use app_state::program::Program;
+use app_state::Program;
 use app_state::{Action, AppState, ClockAction};
 use raft::{BrokenRules, EntryId, ServerId};
+use raft_workshop::app::script_bar::ScriptBar;
 use raft_workshop::search::drawing::clicked;
 use raft_workshop::search::goal::GoalField;
 use raft_workshop::search::panel::SearchPanel;
-use raft_workshop::shell::script_bar::ScriptBar;
 use search::{GoalPreset, Model, Outcome, Search, SearchGoal};
 use yew::prelude::*;
 
 use super::draw::{self, name};
-use super::sessions::{does, fresh};
+use super::states::{does, fresh};
 
 #[test]
-fn a_search_can_be_begun_at_once_for_any_property_among_three_servers() {
+fn the_default_search_is_any_violation_with_three_servers() {
     let content = html! { <SearchPanel broken={BrokenRules::default()} /> };
     let drawn = draw::part(&fresh(5), content);
     let names: Vec<String> = drawn.all("button").into_iter().map(name).collect();
@@ -35,7 +35,7 @@ fn a_preset_shows_its_conditions() {
 }
 
 #[test]
-fn what_is_wrong_with_conditions_stands_beside_them() {
+fn an_error_is_shown_next_to_the_conditions() {
     let mistake = Some("there is no server S7".to_owned());
     let onuntil = Callback::noop();
     let field = html! { <GoalField servers=3 until="S7 <b>leader</b>" {mistake} {onuntil} /> };
@@ -46,7 +46,7 @@ fn what_is_wrong_with_conditions_stands_beside_them() {
     assert!(!drawn.has("button[aria-pressed=true]"));
 }
 
-/// The field after clicks on entries, each by server and place.
+/// Returns the conditions after clicks on these cells, each given as server and position.
 fn drawn_by(clicks: &[(usize, usize)]) -> String {
     let click = |until: String, &(server, nth): &(usize, usize)| {
         clicked(&until, ServerId::new(server).expect("there is one"), nth)
@@ -55,11 +55,12 @@ fn drawn_by(clicks: &[(usize, usize)]) -> String {
 }
 
 #[test]
-fn logs_that_are_drawn_are_conditions() {
+fn drawn_logs_become_conditions() {
     assert_eq!(drawn_by(&[(1, 0), (1, 1), (1, 1), (2, 0)]), "S1 terms 1 2 and S2 terms 1");
-    // An entry that is raised takes those behind it along: terms never go down in a log.
+    // Raising an entry also raises the later ones, because terms never decrease along a log.
     assert_eq!(drawn_by(&[(1, 0), (1, 1), (1, 0)]), "S1 terms 2 2");
-    // After the highest term an entry is gone, with all behind it, and a log without any may be any.
+    // A click past the highest term removes the entry and all later ones. An empty log is
+    // unconstrained.
     assert_eq!(drawn_by(&[(1, 0), (1, 1), (1, 1), (1, 1), (1, 1), (1, 1)]), "S1 terms 1");
     assert_eq!(drawn_by(&[(1, 0); 5]), "");
     assert_eq!(drawn_by(&[(3, 2)]), "S3 terms 1 1 1");
@@ -78,29 +79,29 @@ fn the_drawing_shows_what_the_conditions_say() {
     assert_eq!(name(drawn.all(".drawing button")[4]), "S2, entry 1: none");
 }
 
-/// A schedule that was found is a run like every other.
+/// A schedule that the search finds is an ordinary run.
 #[test]
-fn what_is_found_is_played_on_the_page_and_has_a_link() {
+fn a_found_schedule_can_be_played_and_shared() {
     let goal = SearchGoal::read("overwritten-entry", 3).expect("it is a preset");
     let model = Model::for_goal(&goal, BrokenRules::default(), 3);
     let mut search = Search::until(goal, model).expect("the model is sound");
     let Some(Outcome::Found(found)) = search.advance(u64::MAX) else { panic!("it can happen") };
-    let mut session = does(fresh(5), [Action::play_script(&found.script)]);
-    while session.program().is_some_and(|program| program.next_line().is_some()) {
-        session = does(session, [ClockAction::Step]);
+    let mut state = does(fresh(5), [Action::play_script(&found.script)]);
+    while state.timeline().program().is_some_and(|program| program.next_line().is_some()) {
+        state = does(state, [ClockAction::Step]);
     }
-    let fragment = share::link::to_fragment(&session.saved()).expect("it is short");
+    let fragment = share::link::to_fragment(&state.saved()).expect("it is short");
     let opened = share::link::from_fragment(&fragment).expect("a link opens");
     let opened = AppState::opened(&opened).expect("it was played before");
-    assert_eq!(opened.cluster(), session.cluster());
+    assert_eq!(opened.cluster(), state.cluster());
     let first = opened.cluster().nodes()[0].persistent();
     assert_eq!(first.log.last(), EntryId { index: 1, term: 2 });
 }
 
 #[test]
-fn a_script_tells_its_place_and_its_next_line() {
+fn the_script_bar_shows_the_position_and_the_next_line() {
     let mut program = Program::new("cluster 3\nhold\ntimeout S1").expect("this is a script");
-    program.set_the_stage().expect("it can be set");
+    program.run_setup().expect("it can be set");
     let drawn = draw::part(&fresh(5), html! { <ScriptBar {program} /> });
     assert_eq!(drawn.words(".script-place"), "Line 2 of 3");
     assert_eq!(drawn.words(".script-next"), "next: timeout S1");
@@ -108,7 +109,7 @@ fn a_script_tells_its_place_and_its_next_line() {
 }
 
 #[test]
-fn what_strangers_write_into_a_script_stays_text() {
+fn untrusted_script_text_is_not_markup() {
     let program = Program::new("request \"<b>x</b>\"").expect("this is a script");
     let drawn = draw::part(&fresh(5), html! { <ScriptBar {program} /> });
     assert_eq!(drawn.all("b").len(), 0);

@@ -1,4 +1,4 @@
-//! The reader's seats: what is asked, and what is told after the answer.
+//! The seat panel: the prompt and the verdict.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, SeatAction};
 use cluster::Command;
@@ -8,32 +8,33 @@ use test_support::s;
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name};
-use super::sessions::{does, fresh};
+use super::states::{does, fresh};
 
-fn draw(session: &AppState) -> Drawn {
-    draw::part(session, html! { <>{ seat_bar(session) }{ seat_panel(session) }</> })
+fn draw(state: &AppState) -> Drawn {
+    draw::part(state, html! { <>{ seat_bar(state) }{ seat_panel(state) }</> })
 }
 
-/// S3's seat is taken, and S1 asks for its vote.
+/// Returns a cluster in which the user plays S3 and S1 requests its vote.
 fn asked() -> AppState {
     let stands = [
         Action::Seat(SeatAction::Take(s(3))),
         Action::Clock(ClockAction::ToggleHold),
         Action::Cluster(ClusterAction::Do(Command::Timeout(s(1)))),
     ];
-    let session = does(fresh(3), stands);
-    let note = session.cluster().network().envelopes().iter().find(|note| note.to == s(3));
-    let deliver = Action::Cluster(ClusterAction::Deliver(note.expect("it is asked").id));
-    does(session, [deliver])
+    let state = does(fresh(3), stands);
+    let note = state.cluster().network().envelopes().iter().find(|note| note.to == s(3));
+    let deliver =
+        Action::Cluster(ClusterAction::Deliver(note.expect("the prompt or message exists").id));
+    does(state, [deliver])
 }
 
 #[test]
-fn without_a_seat_there_is_nothing() {
+fn without_a_seat_nothing_is_rendered() {
     assert_eq!(draw(&fresh(3)).html(), "");
 }
 
 #[test]
-fn a_note_that_stops_is_shown_with_the_sheet_and_the_questions() {
+fn a_prompt_shows_the_message_the_server_and_the_questions() {
     let drawn = draw(&asked());
     assert_eq!(drawn.words("#seat-title"), "What does S3 do?");
     let papers = drawn.all_words(".seat-paper");
@@ -59,9 +60,9 @@ fn a_note_that_stops_is_shown_with_the_sheet_and_the_questions() {
 }
 
 #[test]
-fn after_the_answer_it_says_what_raft_does_and_why() {
+fn the_verdict_shows_what_raft_does_and_why() {
     let choose = |nth, answer| Action::Seat(SeatAction::Choose(nth, answer));
-    let session = does(
+    let state = does(
         asked(),
         [
             choose(0, Answer::Response(SeatResponse::No)),
@@ -70,7 +71,7 @@ fn after_the_answer_it_says_what_raft_does_and_why() {
             Action::Seat(SeatAction::Answer),
         ],
     );
-    let drawn = draw(&session);
+    let drawn = draw(&state);
     assert_eq!(drawn.words("#seat-title"), "S3: 2 of 3 right");
     let answers = drawn.all_words(".seat-answers > li");
     assert!(answers[0].starts_with("✗Wrong · What do you answer?You: Refuse"), "{}", answers[0]);
@@ -81,18 +82,18 @@ fn after_the_answer_it_says_what_raft_does_and_why() {
     assert_eq!(drawn.reason("Go on"), None);
 }
 
-/// S1 leads three held servers, and the reader plays S1 and S2.
+/// Returns three servers with held messages. S1 leads, and the user plays S1 and S2.
 fn led() -> AppState {
     let start = [
         Action::Clock(ClockAction::ToggleHold),
         Action::Cluster(ClusterAction::Do(Command::Timeout(s(1)))),
     ];
-    let mut session = does(fresh(3), start);
-    while let Some(note) = session.cluster().network().envelopes().first() {
+    let mut state = does(fresh(3), start);
+    while let Some(note) = state.cluster().network().envelopes().first() {
         let deliver = Action::Cluster(ClusterAction::Deliver(note.id));
-        session = does(session, [deliver]);
+        state = does(state, [deliver]);
     }
-    does(session, [SeatAction::Take(s(1)), SeatAction::Take(s(2))])
+    does(state, [SeatAction::Take(s(1)), SeatAction::Take(s(2))])
 }
 
 fn names_of(drawn: &Drawn) -> Vec<String> {
@@ -100,7 +101,7 @@ fn names_of(drawn: &Drawn) -> Vec<String> {
 }
 
 #[test]
-fn a_request_is_shown_with_what_can_be_done_with_it() {
+fn a_client_request_is_shown_with_its_choices() {
     let drawn = draw(&does(led(), [ClusterAction::Request(None)]));
     let papers = drawn.all_words(".seat-paper");
     assert_eq!(papers[0], "Client requestfrom a client to S1valuea");
@@ -135,7 +136,7 @@ fn a_request_is_shown_with_what_can_be_done_with_it() {
 }
 
 #[test]
-fn a_read_and_an_election_timeout_say_what_they_are() {
+fn a_read_and_an_election_timeout_are_labelled() {
     let read = draw(&does(led(), [ClusterAction::Read(Some(s(2)))]));
     assert!(read.all_words(".seat-paper")[0].starts_with("Client readfrom a client to S2"));
     assert_eq!(names_of(&read)[0], "Make sure first that I still lead");

@@ -1,27 +1,27 @@
-//! The panel from which a run goes to others.
+//! The Share panel.
 
 use app_state::{AppState, ClockAction, UiAction};
 use layout::qr::{Code, MAX_QR_CHARS};
 use raft_workshop::panels::panel;
 
 use super::draw::{self, Drawn, name};
-use super::sessions::{does, with_leader};
+use super::states::{does, with_leader};
 
-fn draw(session: &AppState) -> Drawn {
-    draw::part(session, panel(session))
+fn draw(state: &AppState) -> Drawn {
+    draw::part(state, panel(state))
 }
 
 fn opened() -> AppState {
-    let (session, _) = with_leader(5);
-    does(session, [UiAction::TogglePanel(app_state::Panel::Share)])
+    let (state, _) = with_leader(5);
+    does(state, [UiAction::TogglePanel(app_state::Panel::Share)])
 }
 
 #[test]
 fn a_moment_has_a_link_of_its_own() {
-    let session = opened();
-    let drawn = draw(&session);
+    let state = opened();
+    let drawn = draw(&state);
     let link = drawn.attr("[aria-label='Link to this moment']", "value").unwrap_or_default();
-    let fragment = share::link::to_fragment(&session.saved());
+    let fragment = share::link::to_fragment(&state.saved());
     assert_eq!(Ok(link.to_owned()), fragment);
     let buttons: Vec<String> = drawn.all("button").into_iter().map(name).collect();
     assert_eq!(
@@ -39,18 +39,18 @@ fn a_moment_has_a_link_of_its_own() {
     );
     assert!(!drawn.has("[role=dialog]"), "the code waits to be asked for");
     assert_eq!(drawn.words("[role=status]"), "");
-    assert_ne!(fragment, share::link::to_fragment(&does(session, [ClockAction::Step]).saved()));
+    assert_ne!(fragment, share::link::to_fragment(&does(state, [ClockAction::Step]).saved()));
 }
 
 #[test]
-fn while_the_clock_runs_there_is_no_moment() {
-    let session = does(opened(), [ClockAction::PlayPause]);
-    let drawn = draw(&session);
+fn sharing_requires_a_paused_clock() {
+    let state = does(opened(), [ClockAction::PlayPause]);
+    let drawn = draw(&state);
     assert_eq!(drawn.words("section > p"), "Pause the clock to share this moment.");
     assert!(!drawn.has("input"));
 }
 
-/// Decodes the QR code as a camera would, with each module so many pixels wide.
+/// Decodes the QR code as a camera would, with each module `pixels` wide.
 fn photographed(code: &Code, pixels: usize) -> String {
     let size = code.size as usize;
     let mut dark = vec![false; size * size];
@@ -69,7 +69,7 @@ fn photographed(code: &Code, pixels: usize) -> String {
 }
 
 #[test]
-fn others_can_read_the_code() {
+fn the_qr_code_can_be_decoded() {
     let link = |length: usize| {
         let letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
         let address = "https://example.org/raft/#r1.".to_owned();

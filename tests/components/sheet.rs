@@ -1,17 +1,17 @@
-//! A server's sheet: the hooks, what is written and what is in the head, and what can be done.
+//! A server card: its attributes, its persistent and volatile state, and its buttons.
 
 use std::rc::Rc;
 
 use cluster::{Command, Event};
 use layout::{Point, Rect};
-use raft_workshop::table::sheet::{Sheet, sign};
+use raft_workshop::stage::sheet::{Sheet, sign};
 use raft_workshop::ui::names::term_class;
 use test_support::table::Table;
 use test_support::{request, s, servers, sheet};
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name};
-use super::sessions::fresh;
+use super::states::fresh;
 
 const RECT: Rect = Rect { center: Point { x: 400.0, y: 300.0 }, width: 332.0, height: 252.0 };
 
@@ -32,7 +32,7 @@ fn after(table: &Table, number: usize, latest: &[Event]) -> Drawn {
     draw(layout::Sheet::new(&table.cluster, table.node(number), latest), false)
 }
 
-/// Three servers in hold: S1 leads, `x` is committed, and S3 lacks it.
+/// Returns three servers with held messages. S1 leads, `x` is committed, and S3 lacks it.
 fn led() -> Table {
     let mut table = Table::held(3);
     table.elect_by_hand(1);
@@ -49,7 +49,7 @@ fn a_follower() {
     drawn.is_like("follower");
     assert_eq!(name(drawn.one("section")), "S3, follower, term 1");
     assert_eq!(drawn.words(".sheet-vote"), "voted S1");
-    // The painter tells the time that is left.
+    // The frame loop fills in the remaining time.
     assert_eq!(drawn.all_words(".sheet-head > span"), ["commit 0", "timer"]);
     assert!(drawn.has(".ring-left"), "its timer is an arc");
     assert_eq!(drawn.words(".sheet-caption"), "A caption.");
@@ -81,7 +81,7 @@ fn a_candidate() {
 }
 
 #[test]
-fn a_crashed_server_keeps_what_is_written_and_nothing_else() {
+fn a_crashed_server_keeps_only_its_persistent_state() {
     let mut table = led();
     table.crash(&[1]);
     let drawn = of(&table, 1);
@@ -94,7 +94,7 @@ fn a_crashed_server_keeps_what_is_written_and_nothing_else() {
 }
 
 #[test]
-fn a_paused_server_is_as_it_was() {
+fn a_paused_server_keeps_its_state() {
     let mut table = led();
     table.does(Command::Pause(s(2)));
     let drawn = of(&table, 2);
@@ -105,12 +105,12 @@ fn a_paused_server_is_as_it_was() {
 }
 
 #[test]
-fn the_hooks_are_as_the_contract_says() {
+fn the_card_has_its_stable_attributes() {
     let hooks = |table: &Table, number: usize| -> Vec<String> {
         let names = ["server", "role", "alive", "term", "voted-for", "commit", "log"];
         let drawn = of(table, number);
         let hook = |name: &str| drawn.attr("section", &format!("data-{name}")).map(str::to_owned);
-        names.into_iter().map(|name| hook(name).expect("it is there")).collect()
+        names.into_iter().map(|name| hook(name).expect("it exists")).collect()
     };
     let mut table = led();
     assert_eq!(hooks(&table, 1), ["S1", "leader", "up", "1", "S1", "1", "x@1"]);
@@ -122,7 +122,7 @@ fn the_hooks_are_as_the_contract_says() {
 }
 
 #[test]
-fn the_hands_of_a_server_bear_their_names() {
+fn the_buttons_depend_on_the_servers_state() {
     let buttons = |table: &Table| -> Vec<String> {
         of(table, 1).all("button").into_iter().map(name).collect()
     };
@@ -145,7 +145,7 @@ fn the_hands_of_a_server_bear_their_names() {
 }
 
 #[test]
-fn buttons_that_would_change_nothing_say_why() {
+fn disabled_buttons_say_why() {
     let table = led();
     let sheet = Rc::new(layout::Sheet::new(&table.cluster, table.node(1), &[]));
     let inside = html! {
@@ -169,7 +169,7 @@ fn entries_say_what_they_are_and_whether_they_are_committed() {
 }
 
 #[test]
-fn a_long_value_is_cut_short_on_its_cell_only() {
+fn a_long_value_is_truncated_only_in_its_cell() {
     let mut table = Table::held(3);
     table.elect_by_hand(1);
     for text in ["ab", "abc", "counter=42"] {
@@ -189,15 +189,15 @@ fn a_log_longer_than_its_row_shows_how_much_is_hidden() {
         assert_eq!(drawn.all(".cell:not(.gap)").len(), cells);
         assert_eq!(drawn.all(".cell").len(), cells, "no gap is left");
     }
-    // A log that ends before the part that is shown leaves its place free.
+    // A log that ends before the visible range shows only gaps.
     let table = Table::booted(&[sheet(1, None, &[1; 9]), sheet(1, None, &[])]);
     let drawn = of(&table, 2);
     assert_eq!((drawn.words(".log-hidden").as_str(), drawn.all(".cell.gap").len()), ("", 5));
 }
 
-/// A mark stands under the index that it means, whatever this log holds.
+/// A marker is placed under its index, whatever this log contains.
 #[test]
-fn the_leader_s_marks_stand_under_their_indexes() {
+fn the_leaders_markers_are_under_their_indexes() {
     let place = |drawn: &Drawn, mark: &str| {
         let style = drawn.attr(mark, "style").expect("it has a place");
         style.trim_start_matches("--sheet--place: ").parse::<u64>().expect("a number")
@@ -211,7 +211,7 @@ fn the_leader_s_marks_stand_under_their_indexes() {
     let label = "The leader’s nextIndex for this server is 10, its matchIndex 0";
     assert_eq!(name(drawn.one(".log-marks")), label);
     assert_eq!(drawn.words(".log-marks"), "▲△");
-    // Index 5 is the first that is shown: 10 is the sixth place, and 0 lies before all.
+    // The first visible index is 5, so 10 is in the sixth column and 0 is before all of them.
     assert_eq!((place(&drawn, ".mark-next"), place(&drawn, ".mark-match")), (6, 0));
 
     let table = led();
@@ -220,7 +220,7 @@ fn the_leader_s_marks_stand_under_their_indexes() {
 }
 
 #[test]
-fn what_a_step_changed_is_marked() {
+fn changed_values_are_highlighted() {
     let mut table = Table::held(3);
     let latest = |table: &mut Table, command: Command| {
         let before = table.events.len();
@@ -243,7 +243,7 @@ fn what_a_step_changed_is_marked() {
 }
 
 #[test]
-fn the_side_of_a_split_is_told() {
+fn the_side_of_a_partition_is_shown() {
     let mut table = led();
     assert!(!of(&table, 1).has(".sheet-side"));
     table.does(Command::Split(vec![servers(&[1])]));
@@ -252,7 +252,7 @@ fn the_side_of_a_split_is_told() {
 }
 
 #[test]
-fn a_chip_has_the_hooks_of_a_sheet() {
+fn a_chip_has_the_attributes_of_a_card() {
     let table = led();
     let drawn = draw(layout::Sheet::new(&table.cluster, table.node(1), &[]), true);
     let section = drawn.one("section.chip");
@@ -264,7 +264,7 @@ fn a_chip_has_the_hooks_of_a_sheet() {
 }
 
 #[test]
-fn it_lies_where_its_rectangle_does() {
+fn the_card_is_positioned_by_its_rectangle() {
     let table = led();
     let style =
         of(&table, 1).attr("section", "style").map(str::to_owned).expect("it lies somewhere");
@@ -274,7 +274,7 @@ fn it_lies_where_its_rectangle_does() {
 }
 
 #[test]
-fn colors_of_terms_come_again_after_six() {
+fn term_colors_repeat_after_six() {
     assert_eq!(term_class(0), "term-0");
     assert_eq!(
         [1, 6, 7, 12, 27].map(term_class),
@@ -286,9 +286,9 @@ fn colors_of_terms_come_again_after_six() {
     assert_eq!(drawn.words(".sheet-term"), "term 27");
 }
 
-/// Nobody has to tell colors apart.
+/// Color is never the only cue.
 #[test]
-fn every_state_has_a_sign_of_its_own() {
+fn every_state_has_its_own_symbol() {
     let mut table = Table::held(5);
     table.elect_by_hand(1);
     table.does(Command::Timeout(s(2)));
@@ -303,7 +303,7 @@ fn every_state_has_a_sign_of_its_own() {
 }
 
 #[test]
-fn a_value_that_has_no_room_in_its_cell_is_whole_for_who_goes_to_the_log() {
+fn a_truncated_value_is_shown_in_full_on_focus() {
     let mut table = led();
     assert!(!of(&table, 1).has(".log-whole"));
     table.does(request("longest-value-16"));

@@ -1,18 +1,18 @@
-//! The table: walls, votes at a candidate's edge, notes that broke, captions.
+//! The stage: partitions, a candidate's votes, lost messages and captions.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, UiAction};
 use cluster::{Command, Settings};
 use test_support::{s, servers};
 
 use super::draw::{self, Drawn, name, words};
-use super::sessions::{does, fresh, with_leader};
+use super::states::{does, fresh, with_leader};
 
-fn draw(session: &AppState) -> Drawn {
-    draw::page(session)
+fn draw(state: &AppState) -> Drawn {
+    draw::page(state)
 }
 
 #[test]
-fn a_split_has_a_wall_between_neighbors_on_different_sides() {
+fn a_partition_is_drawn_between_neighbors_on_different_sides() {
     let walls = |sides: &[&[usize]]| {
         let sides = sides.iter().map(|side| servers(side)).collect();
         draw(&does(fresh(6), [ClusterAction::Do(Command::Split(sides))])).all("line.wall").len()
@@ -24,9 +24,8 @@ fn a_split_has_a_wall_between_neighbors_on_different_sides() {
 }
 
 #[test]
-fn a_link_that_is_cut_is_a_cut_line_with_its_direction() {
-    let label =
-        |session: &AppState| draw(session).one(".table").attr("aria-label").map(str::to_owned);
+fn a_cut_link_is_drawn_with_its_direction() {
+    let label = |state: &AppState| draw(state).one(".table").attr("aria-label").map(str::to_owned);
     let cut = does(fresh(5), [ClusterAction::Do(Command::Cut(s(2), s(1)))]);
     let drawn = draw(&cut);
     assert_eq!((drawn.all("line.wall").len(), drawn.all(".cut-head").len()), (1, 1));
@@ -41,43 +40,43 @@ fn a_link_that_is_cut_is_a_cut_line_with_its_direction() {
 }
 
 #[test]
-fn a_candidate_s_votes_stand_in_the_direction_of_each_peer() {
-    let session = does(fresh(5), [ClockAction::ToggleHold, ClockAction::Step]);
-    let drawn = draw(&session);
+fn a_candidates_votes_point_toward_each_peer() {
+    let state = does(fresh(5), [ClockAction::ToggleHold, ClockAction::Step]);
+    let drawn = draw(&state);
     assert_eq!(drawn.all(".pip").len(), 4);
     assert_eq!(drawn.all(".pip.open").len(), 4);
-    let session = does(session, [ClockAction::Step]);
-    assert_eq!(draw(&session).words(".pip.under-way text"), "…");
-    let vote = session.cluster().network().envelopes().last().expect("the vote").id;
-    let session = does(session, [ClusterAction::Deliver(vote)]);
-    assert_eq!(draw(&session).words(".pip.have text"), "✓");
+    let state = does(state, [ClockAction::Step]);
+    assert_eq!(draw(&state).words(".pip.under-way text"), "…");
+    let vote = state.cluster().network().envelopes().last().expect("the vote").id;
+    let state = does(state, [ClusterAction::Deliver(vote)]);
+    assert_eq!(draw(&state).words(".pip.have text"), "✓");
     let (led, _) = with_leader(5);
     assert!(!draw(&led).has(".pip"));
 }
 
 #[test]
-fn a_note_that_was_lost_lies_there_in_pieces_for_a_while() {
-    let session = does(
+fn a_lost_message_stays_visible_briefly() {
+    let state = does(
         fresh(3),
         [
             Action::Clock(ClockAction::PlayPause),
             Action::Cluster(ClusterAction::Do(Command::Timeout(s(1)))),
         ],
     );
-    let note = session.cluster().network().envelopes()[0].id;
-    let session = does(session, [ClusterAction::Do(Command::Drop(note))]);
-    let drawn = draw(&session);
+    let note = state.cluster().network().envelopes()[0].id;
+    let state = does(state, [ClusterAction::Do(Command::Drop(note))]);
+    let drawn = draw(&state);
     assert_eq!(drawn.words(".pieces"), "✗");
     assert!(!drawn.has(&format!("[data-note=\"{}\"]", note.0)));
-    let later = session.cluster().now() + 20_000;
-    let session = does(session, [ClockAction::PlayPause, ClockAction::Tick(later)]);
-    assert!(!draw(&session).has(".pieces"));
+    let later = state.cluster().now() + 20_000;
+    let state = does(state, [ClockAction::PlayPause, ClockAction::Tick(later)]);
+    assert!(!draw(&state).has(".pieces"));
 }
 
 #[test]
-fn a_server_s_sheet_says_what_just_happened_to_it() {
-    let session = does(fresh(5), [ClockAction::Step]);
-    let drawn = draw(&session);
+fn a_server_has_a_caption_for_its_last_event() {
+    let state = does(fresh(5), [ClockAction::Step]);
+    let drawn = draw(&state);
     let captions: Vec<String> =
         drawn.all_words(".sheet-caption").into_iter().filter(|text| !text.is_empty()).collect();
     assert_eq!(captions.len(), 1, "{captions:?}");
@@ -85,25 +84,25 @@ fn a_server_s_sheet_says_what_just_happened_to_it() {
     assert_eq!(drawn.all("[data-server] .sheet-term.changed").len(), 1);
 }
 
-/// Faster than one can read there are none.
+/// Captions are hidden when playback is too fast to read them.
 #[test]
 fn captions_do_not_flicker() {
     let running = does(fresh(5), [ClockAction::Tick(300_000)]);
-    let captions = |session: &AppState| {
-        draw(session).all_words(".sheet-caption").iter().filter(|text| !text.is_empty()).count()
+    let captions = |state: &AppState| {
+        draw(state).all_words(".sheet-caption").iter().filter(|text| !text.is_empty()).count()
     };
     assert!(captions(&running.clone().at_slowness(100)) > 0);
     assert_eq!(captions(&running.clone().at_slowness(1)), 0);
     let paused = does(running.at_slowness(1), [ClockAction::PlayPause]);
-    assert!(captions(&paused) > 0, "who pauses wants to know");
+    assert!(captions(&paused) > 0, "captions appear when paused");
 }
 
-/// Where nobody could read them, notes are patches of color, with the same hooks and the same name.
+/// At high speed, messages are colored patches with the same attributes and accessible name.
 #[test]
-fn notes_that_nobody_could_read_have_no_words() {
+fn fast_messages_have_no_text() {
     const FIRST: &str = "article[data-note=\"1\"]";
-    let session = does(fresh(3), [ClusterAction::Do(Command::Timeout(s(1)))]);
-    let moving = does(session, [ClockAction::Animate(true)]);
+    let state = does(fresh(3), [ClusterAction::Do(Command::Timeout(s(1)))]);
+    let moving = does(state, [ClockAction::Animate(true)]);
     let fast = moving.clone().at_slowness(1);
     let (slow, drawn) = (draw(&moving), draw(&fast));
     assert_eq!(drawn.all("article.patch[data-note]").len(), 2);
@@ -115,33 +114,33 @@ fn notes_that_nobody_could_read_have_no_words() {
 }
 
 #[test]
-fn a_clock_that_stands_can_be_seen_to_stand() {
-    let session = fresh(3);
-    assert!(!draw(&session).has(".still"));
-    let paused = draw(&does(session.clone(), [ClockAction::PlayPause]));
+fn a_paused_clock_is_indicated() {
+    let state = fresh(3);
+    assert!(!draw(&state).has(".still"));
+    let paused = draw(&does(state.clone(), [ClockAction::PlayPause]));
     assert_eq!(paused.attr(".still", "aria-hidden"), Some("true"));
-    assert!(draw(&does(session, [ClockAction::ToggleHold])).has(".still"));
+    assert!(draw(&does(state, [ClockAction::ToggleHold])).has(".still"));
 }
 
 #[test]
-fn notes_can_be_acted_on_where_nothing_moves() {
-    let session = does(fresh(3), [ClusterAction::Do(Command::Timeout(s(1)))]);
-    let shown = |session: &AppState| draw(session).all(".note-actions").len();
-    // Whoever prefers that nothing moves sees notes stand while the clock runs.
-    assert_eq!(shown(&session), 2);
-    let moving = does(session, [ClockAction::Animate(true)]);
+fn messages_have_buttons_while_they_are_still() {
+    let state = does(fresh(3), [ClusterAction::Do(Command::Timeout(s(1)))]);
+    let shown = |state: &AppState| draw(state).all(".note-actions").len();
+    // With reduced motion, messages stay still even while the clock is running.
+    assert_eq!(shown(&state), 2);
+    let moving = does(state, [ClockAction::Animate(true)]);
     assert_eq!(shown(&moving), 0);
     assert_eq!(shown(&does(moving.clone(), [ClockAction::PlayPause])), 2);
     let note = moving.cluster().network().envelopes()[0].id;
-    let session = does(moving, [UiAction::SelectNote(Some(note))]);
-    assert_eq!(shown(&session), 1);
-    let held_out = draw(&session).attr("article.selected", "data-note").map(str::to_owned);
+    let state = does(moving, [UiAction::SelectMessage(Some(note))]);
+    assert_eq!(shown(&state), 1);
+    let held_out = draw(&state).attr("article.selected", "data-note").map(str::to_owned);
     assert_eq!(held_out, Some(note.0.to_string()));
 }
 
 #[test]
-fn a_note_that_waits_says_for_whom() {
-    let session = does(
+fn a_blocked_message_names_its_paused_receiver() {
+    let state = does(
         fresh(3),
         [
             Action::Clock(ClockAction::ToggleHold),
@@ -149,7 +148,7 @@ fn a_note_that_waits_says_for_whom() {
             Action::Cluster(ClusterAction::Do(Command::Pause(s(2)))),
         ],
     );
-    let drawn = draw(&session);
+    let drawn = draw(&state);
     let waiting = drawn.one("article.waits");
     assert_eq!(waiting.attr("data-to"), Some("S2"));
     let deliver = drawn.one("article.waits button[aria-label=Deliver]");
@@ -159,10 +158,10 @@ fn a_note_that_waits_says_for_whom() {
 
 /// The cluster decides whether a server's buttons are available.
 #[test]
-fn a_server_s_hands_know_what_can_be_done() {
-    let (session, leader) = with_leader(3);
-    let session = does(session, [ClusterAction::Do(Command::Pause(leader))]);
-    let drawn = draw(&session);
+fn a_servers_buttons_are_disabled_when_the_cluster_would_reject_them() {
+    let (state, leader) = with_leader(3);
+    let state = does(state, [ClusterAction::Do(Command::Pause(leader))]);
+    let drawn = draw(&state);
     let button_of =
         |name: &str| drawn.one(&format!("[data-server={leader}] button[aria-label=\"{name}\"]"));
     let paused = format!("{leader} is paused.");
@@ -173,10 +172,10 @@ fn a_server_s_hands_know_what_can_be_done() {
 }
 
 #[test]
-fn the_table_has_a_name_and_every_server_a_place() {
+fn the_stage_has_a_name_and_shows_every_server() {
     for servers in 1..=9 {
-        let session = AppState::new(Settings { servers, ..Settings::default() });
-        let drawn = draw(&session.expect("the settings are right"));
+        let state = AppState::new(Settings { servers, ..Settings::default() });
+        let drawn = draw(&state.expect("the settings are valid"));
         assert_eq!(name(drawn.one("svg.table")), "The table");
         let names: Vec<String> = drawn.all("[data-server] .ring").into_iter().map(words).collect();
         assert_eq!(names, (1..=servers).map(|number| format!("S{number}")).collect::<Vec<_>>());
@@ -184,11 +183,11 @@ fn the_table_has_a_name_and_every_server_a_place() {
 }
 
 #[test]
-fn who_just_acted_is_lit_and_so_is_the_way_of_the_note() {
-    let session = does(fresh(3), [ClockAction::ToggleHold]);
-    let session = does(session, [ClusterAction::Do(Command::Timeout(s(1)))]);
-    assert!(!draw(&session).has(".route.latest"));
-    let drawn = draw(&does(session, [ClockAction::Step]));
+fn the_last_actor_and_its_message_route_are_highlighted() {
+    let state = does(fresh(3), [ClockAction::ToggleHold]);
+    let state = does(state, [ClusterAction::Do(Command::Timeout(s(1)))]);
+    assert!(!draw(&state).has(".route.latest"));
+    let drawn = draw(&does(state, [ClockAction::Step]));
     assert_eq!(drawn.one(".sheet.acted").attr("data-voted-for"), Some("S1"));
     assert_eq!(drawn.one(".sheet.acted").attr("data-role"), Some("follower"));
     assert!(drawn.has(".route.latest"));

@@ -1,29 +1,29 @@
-//! The column that says why.
+//! The Why column.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
 use cluster::Command;
 use cluster::history::MarkKind;
-use raft_workshop::shell::evidence::Evidence;
-use raft_workshop::shell::why::Why;
+use raft_workshop::why::Why;
+use raft_workshop::why::evidence::Evidence;
 use test_support::s;
 use text::Texts;
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, name, words};
-use super::sessions::{does, fresh, with_leader};
+use super::states::{does, fresh, with_leader};
 
-fn draw(session: &AppState) -> Drawn {
-    draw_still(session, None)
+fn draw(state: &AppState) -> Drawn {
+    draw_still(state, None)
 }
 
-fn draw_still(session: &AppState, still: Option<AttrValue>) -> Drawn {
-    let (branch, past) = (session.history().branch().clone(), session.past().clone());
-    let (place, readable) = (session.place(), session.is_readable());
-    draw::part(session, html! { <Why {branch} {place} {past} {readable} {still} /> })
+fn draw_still(state: &AppState, still: Option<AttrValue>) -> Drawn {
+    let (branch, past) = (state.history().branch().clone(), state.past().clone());
+    let (place, readable) = (state.place(), state.is_readable());
+    draw::part(state, html! { <Why {branch} {place} {past} {readable} {still} /> })
 }
 
 #[test]
-fn it_is_a_log_that_is_read_out() {
+fn the_column_is_a_live_log() {
     let drawn = draw(&fresh(3));
     let log = drawn.one("[role=log]");
     assert_eq!(log.attr("aria-live"), Some("polite"));
@@ -33,19 +33,19 @@ fn it_is_a_log_that_is_read_out() {
 }
 
 #[test]
-fn before_anything_has_happened_it_says_so() {
+fn an_empty_run_shows_a_placeholder() {
     let drawn = draw(&fresh(3));
     assert!(!drawn.has("li"));
     assert!(drawn.words(".why-empty").starts_with("Nothing has happened yet."));
-    let session = does(fresh(3), [ClockAction::Step]);
-    assert!(!draw(&session).has(".why-empty"));
+    let state = does(fresh(3), [ClockAction::Step]);
+    assert!(!draw(&state).has(".why-empty"));
 }
 
 #[test]
-fn the_latest_stands_at_the_top_with_its_time_and_section() {
-    let session = does(fresh(5), [ClockAction::Step, ClockAction::Step]);
-    let drawn = draw(&session);
-    let now = session.cluster().now();
+fn the_newest_line_is_first_with_its_time_and_section() {
+    let state = does(fresh(5), [ClockAction::Step, ClockAction::Step]);
+    let drawn = draw(&state);
+    let now = state.cluster().now();
     let time = format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000);
     let lines = drawn.all("li");
     assert!(words(lines[0]).starts_with(&time), "{}", words(lines[0]));
@@ -55,28 +55,28 @@ fn the_latest_stands_at_the_top_with_its_time_and_section() {
     assert_eq!(drawn.all(".why-line.now").len(), 1);
 }
 
-/// With the state before the event at hand, the text can say how long a server waited.
+/// The explanation uses the state before the event to say how long the server waited.
 #[test]
-fn it_knows_what_was_before() {
+fn explanations_use_the_state_before_the_event() {
     let drawn = draw(&does(fresh(5), [ClockAction::Step]));
     assert!(drawn.words("li span").contains(" heard no leader for 1"), "{}", drawn.words("li"));
 }
 
 #[test]
-fn heartbeats_stand_there_only_while_they_are_the_latest() {
-    let (session, _) = with_leader(3);
-    let elected = draw(&session).all("li").len();
-    let session = does(session, [ClockAction::PlayPause, ClockAction::Tick(1_000_000)]);
-    let drawn = draw(&session);
+fn heartbeats_are_listed_only_while_they_are_newest() {
+    let (state, _) = with_leader(3);
+    let elected = draw(&state).all("li").len();
+    let state = does(state, [ClockAction::PlayPause, ClockAction::Tick(1_000_000)]);
+    let drawn = draw(&state);
     let lines = drawn.all("li").len();
     assert!(lines <= elected + 2, "{lines} after {elected}: a quiet time brings no news");
-    assert!(session.past().len() > 30);
+    assert!(state.past().len() > 30);
 }
 
 #[test]
-fn heartbeats_that_nobody_could_read_of_do_not_flicker_there() {
-    let (session, _) = with_leader(3);
-    let run = does(session, [ClockAction::PlayPause]).at_slowness(1);
+fn heartbeats_do_not_flicker_at_high_speed() {
+    let (state, _) = with_leader(3);
+    let run = does(state, [ClockAction::PlayPause]).at_slowness(1);
     let elected = draw(&run).all_words("li");
     for ms in [700, 710, 730] {
         let later = does(run.clone(), [ClockAction::Tick(ms * 1_000)]);
@@ -85,36 +85,36 @@ fn heartbeats_that_nobody_could_read_of_do_not_flicker_there() {
 }
 
 #[test]
-fn it_holds_no_more_than_forty_sentences() {
-    let mut session = fresh(5);
+fn the_column_holds_at_most_forty_lines() {
+    let mut state = fresh(5);
     for _ in 0..40 {
-        session = does(
-            session,
+        state = does(
+            state,
             [ClusterAction::Do(Command::Crash(s(1))), ClusterAction::Do(Command::Restart(s(1)))],
         );
     }
-    assert_eq!(draw(&session).all("li").len(), 40);
+    assert_eq!(draw(&state).all("li").len(), 40);
 }
 
 #[test]
-fn what_was_taken_back_is_not_told_any_more() {
+fn an_undone_step_disappears() {
     let once = does(fresh(5), [ClockAction::Step]);
-    let session =
+    let state =
         does(once.clone(), [Action::Clock(ClockAction::Step), Action::Travel(TravelAction::Back)]);
-    assert_eq!(draw(&session).all_words("li"), draw(&once).all_words("li"));
+    assert_eq!(draw(&state).all_words("li"), draw(&once).all_words("li"));
 }
 
 #[test]
-fn while_the_clock_stands_it_says_what_can_be_done() {
+fn a_paused_clock_shows_a_hint() {
     let drawn = draw_still(&fresh(3), Some(AttrValue::from("The clock stands.")));
     assert_eq!(drawn.words(".why-still"), "The clock stands.");
     assert_eq!(name(drawn.one("h2")), "Why");
 }
 
 #[test]
-fn each_sentence_is_a_button_and_one_of_them_is_reached_with_tab() {
-    let (session, _) = with_leader(5);
-    let drawn = draw(&session);
+fn each_line_is_a_button_with_one_tab_stop() {
+    let (state, _) = with_leader(5);
+    let drawn = draw(&state);
     let sentences = drawn.all("li.why-line > button.why-go");
     assert_eq!(sentences.len(), drawn.all("li.why-line").len());
     let tabs: Vec<_> = sentences.iter().filter_map(|it| it.attr("tabindex")).collect();
@@ -130,21 +130,21 @@ fn one_topic_can_be_chosen() {
     assert_eq!(topics, ["Everything", "Elections", "Refusals", "Commits"]);
 }
 
-/// S3 has voted for S1 and refuses S2: what decided that, and what if it had not?
+/// S3 has voted for S1 and denies S2. The evidence shows why, and offers the alternative.
 #[test]
-fn what_decided_a_refusal_stands_out_with_its_condition_and_the_other_future() {
-    let mut session = does(fresh(3), [ClockAction::ToggleHold]);
+fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
+    let mut state = does(fresh(3), [ClockAction::ToggleHold]);
     for server in [1, 2] {
-        session = does(session, [ClusterAction::Do(Command::Timeout(s(server)))]);
+        state = does(state, [ClusterAction::Do(Command::Timeout(s(server)))]);
     }
-    session = does(session, vec![ClockAction::Step; 4]);
-    let branch = session.history().branch().clone();
+    state = does(state, vec![ClockAction::Step; 4]);
+    let branch = state.history().branch().clone();
     let place = branch.marks().find(|mark| mark.kind == MarkKind::Refused(s(3)));
     let place = place.expect("it votes once").place;
     let moment = &branch.moments(place - 1..place)[0];
     let lines = explain::tell_step_after(&Texts::english(), &moment.before, &moment.events);
     let explanation = lines[0].clone();
-    let drawn = draw::part(&session, html! { <Evidence {branch} {place} {explanation} /> });
+    let drawn = draw::part(&state, html! { <Evidence {branch} {place} {explanation} /> });
     assert!(drawn.words("style").contains("[data-server=\"S3\"] .sheet-vote"), "{}", drawn.html());
     assert_eq!(drawn.words(".why-condition"), "Figure 2votedFor = S1, not S2: refuse");
     drawn.button("What if it had?");

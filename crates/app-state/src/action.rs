@@ -1,42 +1,45 @@
-//! The actions of the page, by concern. Each concern has one function that carries its actions
-//! out, without a catch-all: a new action does not compile until it is handled.
+//! The actions that change the state, grouped by concern. Each group has one handler in `update`
+//! with an exhaustive `match`, so a new action does not compile until it is handled.
 
 use std::rc::Rc;
 
 use ::lesson::seat::Answer;
 use ::lesson::{Curriculum, Lesson};
-use ::share::{Saved, View};
 use cluster::history::BranchId;
 use cluster::{Command, EnvelopeId, Settings};
 use raft::{BreakableRule, Micros, ServerId, ServerSet};
 use script::Script;
-
-use crate::program::Program;
-use crate::{ActReader, AppState, Goal, Notice, Panel};
 use script::switches::Switch;
+use share::{Saved, View};
 
-/// An action of a person, or of the clock.
+use crate::history::{Goal, Preset, Program};
+use crate::lesson::ActReader;
+use crate::notice::Notice;
+use crate::state::AppState;
+use crate::ui::Panel;
+
+/// A request to change the state, from the user or from a timer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
-    /// The clock runs, stands, or goes on by one event.
+    /// Controls the clock.
     Clock(ClockAction),
-    /// Another moment of the run is looked at.
+    /// Moves through the history.
     Travel(TravelAction),
-    /// Another branch is looked at, or something gets a name.
+    /// Manages branches and bookmarks.
     Branch(BranchAction),
-    /// Something is done to the cluster.
+    /// Changes the cluster.
     Cluster(ClusterAction),
-    /// The reader plays a server.
+    /// Plays the role of a server.
     Seat(SeatAction),
-    /// A lesson is read.
+    /// Navigates a lesson.
     Lesson(LessonAction),
-    /// Another run is put on the table.
+    /// Replaces the run.
     Run(RunAction),
-    /// Something of the page is chosen, opened or typed.
+    /// Changes the interface only.
     Ui(UiAction),
 }
 
-/// Lets an action of one concern stand where any action is asked for.
+/// Implements `From<…> for Action` for each group of actions.
 macro_rules! from_concerns {
     ($($concern:ident($actions:ident)),* $(,)?) => {$(
         impl From<$actions> for Action {
@@ -59,47 +62,43 @@ from_concerns! {
 }
 
 impl Action {
-    /// Puts a script on the table; if there is a mistake in it, tells that.
+    /// Returns the action that starts a script, or reports its syntax error.
     #[must_use]
     pub fn play_script(text: &str) -> Self {
-        match Program::new(text) {
-            Ok(program) => Self::Run(RunAction::PlayScript(program.into())),
-            Err(error) => Self::Ui(UiAction::Tell(Notice::Script(error))),
-        }
+        Self::with_program(text, RunAction::PlayScript)
     }
 
-    /// Starts over with what a script lays on the table, and without it; if there is a mistake in it, tells
-    /// that.
+    /// Returns the action that loads a script's setup only, or reports its syntax error.
     #[must_use]
-    pub fn lay_table(text: &str) -> Self {
-        match Program::new(text) {
-            Ok(program) => Self::Run(RunAction::LayTable(program.into())),
-            Err(error) => Self::Ui(UiAction::Tell(Notice::Script(error))),
-        }
+    pub fn load_scenario(text: &str) -> Self {
+        Self::with_program(text, RunAction::LoadScenario)
     }
 
-    /// Goes to after so many moments, and from there on with a script; if there is a mistake in it, tells
-    /// that.
+    /// Returns the action that continues from `place` with a script, or reports its syntax error.
     #[must_use]
-    pub fn go_on_with_script(place: u64, text: &str) -> Self {
-        match Program::new(text) {
-            Ok(program) => Self::Run(RunAction::GoOnWithScript(place, program.into())),
-            Err(error) => Self::Ui(UiAction::Tell(Notice::Script(error))),
-        }
+    pub fn continue_with_script(place: u64, text: &str) -> Self {
+        Self::with_program(text, |program| RunAction::ContinueWithScript(place, program))
     }
 
-    /// Does what these lines of a script say to the cluster on the table; if there is a mistake in them,
-    /// tells that.
+    /// Returns the action that runs script lines on the current cluster, or reports their syntax
+    /// error.
     #[must_use]
     pub fn play_lines(text: &str) -> Self {
         match script::parse(text) {
             Ok(script) => Self::Cluster(ClusterAction::PlayLines(script.into())),
-            Err(error) => Self::Ui(UiAction::Tell(Notice::Script(error))),
+            Err(error) => Self::Ui(UiAction::Notify(Notice::Script(error))),
         }
     }
 
-    /// Whether nobody asked for it: time has passed, lessons or a presenter’s act have come, or a hand rests.
-    pub(crate) fn comes_by_itself(&self) -> bool {
+    fn with_program(text: &str, action: impl FnOnce(Box<Program>) -> RunAction) -> Self {
+        match Program::new(text) {
+            Ok(program) => Self::Run(action(program.into())),
+            Err(error) => Self::Ui(UiAction::Notify(Notice::Script(error))),
+        }
+    }
+
+    /// Returns whether this is a background update, which must not dismiss the notice.
+    pub(crate) fn is_background(&self) -> bool {
         matches!(
             self,
             Self::Clock(ClockAction::Tick(_))
@@ -108,20 +107,19 @@ impl Action {
         )
     }
 
-    /// Whether a person does something: what comes by itself, what is being shown, lessons that have come
-    /// and what the page has to tell are no acts.
-    pub(crate) fn is_an_act(&self) -> bool {
-        !self.comes_by_itself()
+    /// Returns whether the user asked for this action.
+    pub(crate) fn is_from_user(&self) -> bool {
+        !self.is_background()
             && !matches!(
                 self,
                 Self::Clock(ClockAction::FinishStep(_) | ClockAction::Animate(_))
                     | Self::Lesson(LessonAction::Translate(_) | LessonAction::Resume(_))
-                    | Self::Ui(UiAction::Tell(_) | UiAction::OfferStory)
+                    | Self::Ui(UiAction::Notify(_) | UiAction::OfferStory)
             )
     }
 
-    /// Whether the page goes its own way then, and not that of the room's presenter.
-    pub(crate) fn leads_away(&self) -> bool {
+    /// Returns whether this action makes the page stop following a room's presenter.
+    pub(crate) fn stops_following(&self) -> bool {
         use ClockAction::{Animate, FinishStep, Tick};
         match self {
             Self::Clock(action) => !matches!(action, Tick(_) | FinishStep(_) | Animate(_)),
@@ -131,245 +129,255 @@ impl Action {
         }
     }
 
-    /// Whether only the page of a presenter can do it that conducts the room.
-    pub(crate) fn is_of_conductor(&self) -> bool {
-        self.is_an_act() && !matches!(self, Self::Ui(_))
+    /// Returns whether, of the presenter's pages, only the one that conducts the room may do this.
+    pub(crate) fn needs_conductor(&self) -> bool {
+        self.is_from_user() && !matches!(self, Self::Ui(_))
     }
 
-    /// Whether this is an act if it changes where a lesson stands: not if it goes through what was
-    /// done, or takes up what was kept.
-    pub(crate) fn may_turn_a_lesson(&self) -> bool {
+    /// Returns whether lesson progress made by this action gets its own undo entry. It does not if
+    /// the action itself retraces or restores earlier progress.
+    pub(crate) fn records_lesson_progress(&self) -> bool {
         use TravelAction::{Back, Redo, Undo};
-        let goes_through = matches!(self, Self::Travel(Undo | Redo | Back));
-        !goes_through
-            && !matches!(self, Self::Lesson(LessonAction::Backward | LessonAction::Resume(_)))
+        !matches!(
+            self,
+            Self::Travel(Undo | Redo | Back)
+                | Self::Lesson(LessonAction::Backward | LessonAction::Resume(_))
+        )
+    }
+
+    /// Returns how this action can take the run off a lesson's path, if it can.
+    pub(crate) fn interference(&self) -> Option<Interference> {
+        match self {
+            Self::Cluster(_)
+            | Self::Seat(_)
+            | Self::Clock(ClockAction::FinishStep(_) | ClockAction::ToggleHold) => {
+                Some(Interference::Command)
+            }
+            Self::Travel(_) | Self::Branch(_) | Self::Run(_) => Some(Interference::Navigation),
+            Self::Clock(_) | Self::Lesson(_) | Self::Ui(_) => None,
+        }
     }
 }
 
-/// How the clock goes on.
+/// A way in which the user can take the run off a lesson's path.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Interference {
+    /// Changing the cluster.
+    Command,
+    /// Moving to another moment, branch or run.
+    Navigation,
+}
+
+/// An action on the clock.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClockAction {
-    /// The virtual clock has reached this time.
+    /// Advances the virtual clock to this time.
     Tick(Micros),
-    /// Run the clock, or stop it.
+    /// Starts or pauses the clock.
     PlayPause,
-    /// Hold the notes, or let them go.
+    /// Holds or releases the messages.
     ToggleHold,
-    /// One event on; in a lesson, its next step.
+    /// Runs the next event or, in a lesson, the next step.
     Step,
-    /// The step with this number has been shown to its end.
+    /// Reports that the animation with this number has finished.
     FinishStep(u64),
-    /// Show time slower, by one place in [`SPEEDS`](crate::SPEEDS).
+    /// Selects the next slower speed in [`SPEEDS`](crate::SPEEDS).
     Slower,
-    /// Show time faster, by one place in [`SPEEDS`](crate::SPEEDS).
+    /// Selects the next faster speed in [`SPEEDS`](crate::SPEEDS).
     Faster,
-    /// Show steps as motion, or go event by event.
+    /// Turns the animation of steps on or off.
     Animate(bool),
-    /// A troublemaker makes a fault in so many of a hundred cases, or leaves.
-    Trouble(Option<u8>),
+    /// Sets the probability of random faults in percent, or turns them off.
+    InjectFaults(Option<u8>),
 }
 
-/// Which moment of the run is looked at.
+/// A move through the history.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TravelAction {
-    /// One event back; in a lesson, to before its latest step.
+    /// Goes back one event or, in a lesson, one step.
     Back,
-    /// Take back what was done last.
+    /// Undoes the last change.
     Undo,
-    /// Do again what was taken back last.
+    /// Redoes the last undone change.
     Redo,
-    /// Go to where so many moments have been.
+    /// Goes to the state after this many moments.
     Seek(u64),
-    /// Go to this virtual time.
+    /// Goes to this virtual time.
     SeekTime(Micros),
-    /// Go to the next such moment, or, if not forward, to the one before.
+    /// Goes to the next (`true`) or previous (`false`) moment of this kind.
     Jump(Goal, bool),
-    /// Go to where so many moments have been, and let the next one happen with this rule broken; with
-    /// a rule that is broken, mended.
+    /// Goes to a place, toggles a rule, and runs the following moment again.
     WhatIf(u64, BreakableRule),
 }
 
-/// An action on the futures that there have been, or on names.
+/// An action on a branch or a bookmark. An empty name removes the name or the bookmark.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum BranchAction {
-    /// Look at another branch, from its end.
+    /// Switches to the end of another branch.
     LookAt(BranchId),
-    /// Give a branch a name; an empty one takes it away.
+    /// Renames a branch.
     Rename(BranchId, String),
-    /// Forget a branch.
+    /// Deletes a branch.
     Delete(BranchId),
-    /// Give the present place a name; an empty one takes it away.
+    /// Bookmarks the current place.
     Bookmark(String),
-    /// Give a place that has a name another one; an empty one takes it away.
+    /// Renames the bookmark at a place.
     RenameBookmark(u64, String),
-    /// Take the name of a place away.
+    /// Removes the bookmark at a place.
     RemoveBookmark(u64),
 }
 
 /// An action on the cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClusterAction {
-    /// This command.
+    /// Executes a command.
     Do(Command),
-    /// Hand this note over.
+    /// Delivers a message.
     Deliver(EnvelopeId),
-    /// Crash the leader.
+    /// Crashes the leader.
     CrashLeader,
-    /// The leader's heartbeat is due now.
+    /// Makes the leader send its heartbeat now.
     SendHeartbeat,
-    /// Ask the leader, or the server that is named, for the typed value or the next letter.
+    /// Sends the typed value, or else the next letter, to the given server or the leader.
     Request(Option<ServerId>),
-    /// Ask the leader, or the server that is named, what the state machine holds.
+    /// Sends a read to the given server or the leader.
     Read(Option<ServerId>),
-    /// Ask the leader for the members as prepared.
+    /// Asks the leader to change the membership to the one in the Members panel.
     ChangeMembers,
-    /// Switch something of the algorithm on, with a value, or off.
+    /// Enables a Raft option with a value, or disables it.
     Switch(Switch, Option<u64>),
-    /// Break a rule, or mend it.
+    /// Disables or restores a rule.
     ToggleRule(BreakableRule),
-    /// Mend all rules.
-    MendAll,
-    /// Split the network as prepared.
+    /// Restores all disabled rules.
+    RestoreAllRules,
+    /// Partitions the network as set up in the Split panel.
     SplitAsPrepared,
-    /// Split the network in a way that has a name.
+    /// Partitions the network according to a preset.
     SplitPreset(Preset),
-    /// Cut the way from one server to another, or heal it if it is cut; the way back likewise, if both
-    /// are meant.
+    /// Cuts the link from the first server to the second, or heals it if it is cut.
     ToggleLink(ServerId, ServerId, Ways),
-    /// Go on to where servers that are cut off from the leader have one of their own.
+    /// Skips ahead until the majority that is cut off from the leader elects its own.
     GoToSecondLeader,
-    /// Like `GoToSecondLeader`, then send that leader a client request.
+    /// Does `GoToSecondLeader`, then sends that leader a client request.
     AskSecondLeader,
-    /// Do what these lines of a script say, here and now.
+    /// Runs script lines on the current cluster.
     PlayLines(Rc<Script>),
 }
 
-/// An action of the reader as a server.
+/// An action in the role-play, where the user takes a server's seat and answers for it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SeatAction {
-    /// Play this server: notes to it stop, and the reader answers first.
+    /// Takes a server's seat: its messages wait until the user has answered.
     Take(ServerId),
-    /// Let this server play by itself again.
+    /// Leaves a server's seat.
     Leave(ServerId),
-    /// Play these servers, and no others.
+    /// Takes exactly these seats.
     TakeOnly(ServerSet),
-    /// Answer one of the questions about the note that has stopped.
+    /// Selects the answer to one question of the prompt.
     Choose(usize, Answer),
-    /// All is answered.
+    /// Submits the answers.
     Answer,
-    /// Like `Answer`, but the server carries out a wrong answer to a call.
+    /// Submits the answers, and makes the server send the user's reply even if it is wrong.
     AnswerFreely,
-    /// See what Raft does, without an answer; where no seat is asked, the answer to the question of the page.
+    /// Reveals what Raft does or, without a prompt, the answer to the lesson page's question.
     ShowMe,
-    /// Let the server do as the reader said, against what Raft does.
+    /// Delivers the last message again and makes the server send the user's wrong reply.
     Deviate,
-    /// Go on after what Raft did.
-    GoOn,
+    /// Dismisses the verdict and continues.
+    Continue,
 }
 
 /// An action on a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum LessonAction {
-    /// Read a lesson from this page on, from 0.
+    /// Opens a lesson at a zero-based page.
     Open(Rc<Lesson>, usize),
-    /// Read the same lesson in another language.
+    /// Switches to a translation of the current lesson.
     Translate(Rc<Lesson>),
-    /// Take up the lesson that was read before a reload; `None` if it is not to be had any more.
+    /// Resumes the lesson that was open before a reload. `None` means that it no longer exists.
     Resume(Option<Rc<Lesson>>),
-    /// Read lessons in this order.
+    /// Installs the curriculum once the lessons have loaded.
     Follow(Rc<Curriculum>, &'static ActReader),
-    /// Do what [`AppState::forward`] says: the next step of a lesson, page, lesson; without one, a step
-    /// of the run.
+    /// Does what [`AppState::forward`] returns.
     Forward,
-    /// Answer the question of the page with this one of its choices.
+    /// Picks an answer to the page's multiple-choice question.
     Choose(usize),
-    /// A presenter leads from now on, or none does any more.
+    /// Reports whether a presenter is in control.
     Present(bool),
-    /// Take back what [`Forward`](Self::Forward) did last.
+    /// Reverses the last [`Forward`](Self::Forward).
     Backward,
-    /// Lay the lesson aside.
+    /// Closes the lesson but remembers its progress.
     Leave,
-    /// Go on with the lesson where it was left.
+    /// Returns to where the lesson was left.
     Return,
-    /// Something was done from which the lesson can't go on: let it wait.
+    /// Keeps the lesson waiting while the user experiments off its path.
     PlayFreely,
-    /// Show this page of the lesson again, or, without one, what lay on the table before the lesson: where the
-    /// browser's keys lead.
+    /// Follows the browser's Back or Forward button to a page of the lesson or, with `None`, to
+    /// the run from before the lesson.
     Visit(Option<usize>),
-    /// The time has come at which a story goes on by itself.
-    TellOn,
-    /// Let a story wait, or go on by itself.
+    /// Advances the story when its delay has elapsed.
+    AdvanceStory,
+    /// Pauses or resumes the story.
     PauseStory,
 }
 
-/// Which run is on the table.
+/// An action that replaces the run or its script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RunAction {
-    /// Start over.
+    /// Starts a new cluster.
     NewCluster(Settings),
-    /// Start a run that goes on from here: what is on the table stays as it is.
+    /// Starts a new run whose initial state is the current cluster.
     FromHere,
-    /// Start over with this script: each step plays a line.
+    /// Starts a new run from a script. Each step then plays one line.
     PlayScript(Box<Program>),
-    /// Start over with what this script lays on the table, and without it.
-    LayTable(Box<Program>),
-    /// Go to after so many moments, and on from there with this script.
-    GoOnWithScript(u64, Box<Program>),
-    /// Play on without the script.
+    /// Starts a new run from a script's setup and discards the rest of the script.
+    LoadScenario(Box<Program>),
+    /// Goes to a place and continues from there with a script.
+    ContinueWithScript(u64, Box<Program>),
+    /// Continues without the script.
     LeaveScript,
-    /// Go on with a run that was saved.
+    /// Opens a run from a link or a file.
     Open(Rc<Saved>),
-    /// Go on with a session that was kept through a reload.
+    /// Switches to a state that was restored from browser storage.
     Restore(Rc<AppState>),
-    /// Show what the presenter of the room shows: the page as it is then.
+    /// Replaces the whole state with one that mirrors the room's presenter.
     Follow(Rc<AppState>),
 }
 
-/// A choice, or something opened, prepared or typed; the cluster stays as it is.
+/// An action on the interface that leaves the cluster unchanged.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum UiAction {
-    /// Tell something.
-    Tell(Notice),
-    /// Offer the story to somebody who is new here and has done nothing yet.
+    /// Shows a notice.
+    Notify(Notice),
+    /// Offers the introductory story, unless the user has already done something.
     OfferStory,
-    /// Open a panel, or close it if it is open.
+    /// Opens a panel, or closes it if it is open.
     TogglePanel(Panel),
-    /// Open a panel; one that is open stays.
+    /// Opens a panel unless it is already open.
     Open(Panel),
-    /// Close what is open.
+    /// Closes the panel and deselects the message.
     Close,
-    /// Show this in the middle of the page; the table again if it is shown already.
-    Look(View),
-    /// Look at this server.
+    /// Switches to a view, or back to the stage if that view is already shown.
+    ToggleView(View),
+    /// Selects a server.
     SelectServer(ServerId),
-    /// Look at this note; or at none.
-    SelectNote(Option<EnvelopeId>),
-    /// Type the value of the next request.
+    /// Selects a message, or clears the selection.
+    SelectMessage(Option<EnvelopeId>),
+    /// Sets the value of the next client request.
     Type(String),
-    /// Put a server among the members that a change would ask for, or take it out.
+    /// Adds a server to the proposed membership, or removes it.
     ToggleMember(ServerId),
-    /// In the split that is prepared, put a server on the next side.
+    /// Moves a server to the next side of the partition that is being set up.
     NextSide(ServerId),
-    /// A hand goes through time, or rests.
+    /// Reports that the user has started or stopped dragging along the timeline.
     Scrub(bool),
 }
 
-/// A split that has a name.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Preset {
-    /// The leader on one side, all others on the other.
-    LeaderAlone,
-    /// The leader with as many as don't make a majority.
-    LeaderInMinority,
-    /// Two sides as equal as can be.
-    Halves,
-}
-
-/// Which directions of a link are meant.
+/// The directions of a link that an action applies to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ways {
-    /// The one that is named.
+    /// The given direction only.
     One,
-    /// That one and the way back.
+    /// Both directions.
     Both,
 }

@@ -1,53 +1,36 @@
-//! The wishes in the page's address, such as `?servers=3&seed=42&speed=100`.
+//! Parses the URL parameters, such as `?servers=3&seed=42&speed=100`.
 //!
-//! Other words may stand there as well: whoever sends links adds words of their own.
+//! Unknown parameters are ignored, because sites that share links add their own.
 
 use raft::MAX_SERVERS;
-use text::{Language, shortened};
+use text::Language;
 
-use crate::SPEEDS;
+use crate::notice::AddressError;
+use crate::playback::SPEEDS;
 
-/// The most letters that are told of a value that can't be had.
-const MAX_VALUE_LETTERS: usize = 40;
-
-/// The wishes in an address that can be granted; `None` where it has none.
+/// The valid URL parameters. A field is `None` if its parameter is missing or invalid.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct AddressOptions {
-    /// How many servers the cluster has.
+    /// The number of servers.
     pub servers: Option<usize>,
-    /// The seed of the cluster.
+    /// The cluster's seed.
     pub seed: Option<u64>,
-    /// How many times slower time is shown.
+    /// The slowdown factor.
     pub slowness: Option<u32>,
 }
 
-/// Something that the address asks for and that can't be had.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct AddressMistake {
-    /// The word as it stands in the address: `speed=5000`.
-    pub asked: String,
-    /// Which values can be had: `1–1000`, or `light, dark`.
-    pub possible: String,
-}
-
-impl AddressMistake {
-    fn new(name: &str, value: &str, possible: String) -> Self {
-        Self { asked: format!("{name}={}", shortened(value, MAX_VALUE_LETTERS)), possible }
-    }
-}
-
-/// Reads the address; `value_of` has the value behind each name in it. Language and theme, which
-/// `index.html` chooses before the program is there, are checked only.
+/// Parses the parameters that `value_of` looks up by name. The language and the theme are only
+/// validated, because `index.html` applies them before the WebAssembly module has loaded.
 #[must_use]
 pub fn read_address(
     value_of: impl Fn(&str) -> Option<String>,
-) -> (AddressOptions, Vec<AddressMistake>) {
-    let mut mistakes = Vec::new();
-    let mut number = |name: &str, least: u64, most: u64| {
+) -> (AddressOptions, Vec<AddressError>) {
+    let mut errors = Vec::new();
+    let mut number = |name: &str, min: u64, max: u64| {
         let value = value_of(name)?;
-        let number = value.parse().ok().filter(|number| (least..=most).contains(number));
+        let number = value.parse().ok().filter(|number| (min..=max).contains(number));
         if number.is_none() {
-            mistakes.push(AddressMistake::new(name, &value, format!("{least}–{most}")));
+            errors.push(AddressError::new(name, &value, format!("{min}–{max}")));
         }
         number
     };
@@ -59,23 +42,21 @@ pub fn read_address(
     };
     let themes = ["light", "dark"];
     if let Some(theme) = value_of("theme").filter(|theme| !themes.contains(&theme.as_str())) {
-        mistakes.push(AddressMistake::new("theme", &theme, themes.join(", ")));
+        errors.push(AddressError::new("theme", &theme, themes.join(", ")));
     }
     let is_unknown = |tag: &String| Language::from_tag(&tag.to_ascii_lowercase()).is_none();
     if let Some(language) = value_of("lang").filter(is_unknown) {
         let codes = Language::ALL.map(Language::code).join(", ");
-        mistakes.push(AddressMistake::new("lang", &language, codes));
+        errors.push(AddressError::new("lang", &language, codes));
     }
-    (options, mistakes)
+    (options, errors)
 }
 
-/// The page at which a lesson of so many pages is opened, counted from 0, by the value of `page` in the
-/// address.
+/// Converts the `page` parameter to a zero-based index into a lesson with `pages` pages.
 ///
 /// # Errors
-/// If it has no such page.
-pub fn page_in_address(value: &str, pages: usize) -> Result<usize, AddressMistake> {
+/// Fails if the lesson has no such page.
+pub fn page_in_address(value: &str, pages: usize) -> Result<usize, AddressError> {
     let page = value.parse().ok().filter(|page| (1..=pages).contains(page));
-    page.map(|page| page - 1)
-        .ok_or_else(|| AddressMistake::new("page", value, format!("1–{pages}")))
+    page.map(|page| page - 1).ok_or_else(|| AddressError::new("page", value, format!("1–{pages}")))
 }

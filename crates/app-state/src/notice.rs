@@ -1,105 +1,124 @@
-//! Notices: a sentence about the last thing that was asked for.
+//! Notices: one-sentence feedback on the last action.
 
 use std::rc::Rc;
 
 use ::lesson::LessonError;
-use ::share::file::FileError;
-use ::share::link::LinkError;
 use cluster::Refusal;
 use cluster::history::{Branch, RunError};
 use raft::{ServerId, ServerSet};
 use script::Sentence;
-use text::Language;
+use share::file::FileError;
+use share::link::LinkError;
+use text::{Language, shortened};
 
-use crate::{AddressMistake, UndoLabel};
+use crate::undo_label::UndoLabel;
 
-/// Why something that was asked for was not done, or what was taken back.
+/// The maximum number of characters of an invalid value that a notice quotes.
+const MAX_QUOTED_CHARS: usize = 40;
+
+/// The reason why an action failed, or a side effect that the user should know about.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Notice {
-    /// The cluster refused.
+    /// The cluster rejected the command.
     Refused(Refusal),
-    /// The typed value can't be one.
+    /// The typed value is invalid.
     Value(raft::ValueError),
-    /// The lessons can't be had.
+    /// The lessons failed to load.
     NoLessons,
-    /// There is no lesson that is called so.
+    /// No lesson has this id.
     NoSuchLesson(String),
-    /// A lesson from a file has a mistake.
+    /// A lesson file is invalid.
     Lesson(LessonError),
-    /// The browser opens no window for this address.
+    /// The browser refused to open a window for this URL.
     NoWindow(String),
-    /// This was taken back.
-    TookBack(UndoLabel),
-    /// This was done again.
-    DidAgain(UndoLabel),
-    /// A new future has begun; the one that was left is kept.
-    NewFuture {
-        /// The new one.
+    /// A change was undone.
+    Undone(UndoLabel),
+    /// A change was redone.
+    Redone(UndoLabel),
+    /// The run forked.
+    NewBranch {
+        /// The new branch.
         begun: Rc<Branch>,
-        /// The one that was left.
+        /// The previous branch, which is still available.
         kept: Rc<Branch>,
     },
-    /// These servers are a majority that can't hear the first leader: they can elect a second one.
+    /// A majority is cut off from the leader and can elect a second one.
     Leaderless {
-        /// The leader on another side of the split.
+        /// The leader on the other side of the partition.
         first: ServerId,
         /// The servers without a leader.
         majority: ServerSet,
     },
     /// There is no earlier step.
     NothingBefore,
-    /// Nothing has been done that could be taken back.
+    /// There is nothing to undo.
     NothingToUndo,
-    /// Nothing has been taken back that could be done again.
+    /// There is nothing to redo.
     NothingToRedo,
-    /// There is no such moment before, or after.
+    /// There is no moment of the requested kind in that direction.
     NoSuchMoment,
-    /// A run that was made elsewhere can't be carried out.
+    /// A saved run cannot be replayed.
     Run(RunError),
-    /// The run can't take this any more.
+    /// The run has reached a limit.
     Full(Full),
-    /// A link can't be opened, or there can be none.
+    /// A link cannot be opened or created.
     Link(LinkError),
-    /// A file can't be opened, or there can be none.
+    /// A file cannot be opened or created.
     File(FileError),
-    /// A session that was kept through a reload can't be brought back, or only without so many branches.
-    Kept(KeptTrouble),
-    /// There are [`MAX_BOOKMARKS`](cluster::history::MAX_BOOKMARKS) bookmarks.
+    /// The state cannot be fully saved to, or restored from, browser storage.
+    Storage(StorageError),
+    /// The branch already has [`MAX_BOOKMARKS`](cluster::history::MAX_BOOKMARKS) bookmarks.
     TooManyBookmarks,
-    /// A line of the script can't be read, can't be carried out, or expects what is not so.
+    /// A script line has a syntax error, was rejected, or has an expectation that failed.
     Script(script::Error),
-    /// The texts of this language can't be had.
+    /// The texts for this language failed to load.
     NoTexts(Language),
-    /// The address asks for what can't be had.
-    Address(Vec<AddressMistake>),
+    /// Some URL parameters are invalid.
+    Address(Vec<AddressError>),
 }
 
 impl Notice {
-    /// Whether a new cluster that goes on from here is what helps.
+    /// Returns whether the remedy is a new run that starts from the current cluster.
     #[must_use]
     pub fn calls_for_new_run(&self) -> bool {
         matches!(self, Self::Full(_) | Self::Refused(Refusal::TimeTooLong))
     }
 }
 
-/// The limit that a run has met.
+/// A limit that a run has reached.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Full {
-    /// It has [`MAX_ACTS`](cluster::history::MAX_ACTS) acts. It goes on by itself all the same.
+    /// [`MAX_ACTS`](cluster::history::MAX_ACTS) commands. The clock can still run.
     Acts,
-    /// It has [`MAX_MOMENTS`](cluster::history::MAX_MOMENTS) events. It can be looked at and shared.
+    /// [`MAX_MOMENTS`](cluster::history::MAX_MOMENTS) moments. The run can still be viewed and
+    /// shared.
     Events,
 }
 
-/// The trouble with a session that was kept.
+/// A problem with the state in browser storage.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum KeptTrouble {
-    /// It can't be read, for this reason, and was put aside.
+pub enum StorageError {
+    /// The stored state cannot be read and was set aside.
     Unreadable(Sentence),
-    /// This many branches of it were left out.
+    /// This many branches were not restored.
     LeftOut(usize),
-    /// The browser keeps nothing, for this reason.
-    NotKept(Sentence),
-    /// The browser does not keep all of it, for this reason.
-    InPart(Sentence),
+    /// The browser saved nothing.
+    NotSaved(Sentence),
+    /// The browser saved only part of the state.
+    PartlySaved(Sentence),
+}
+
+/// An invalid URL parameter.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct AddressError {
+    /// The parameter as given, such as `speed=5000`.
+    pub asked: String,
+    /// The valid values, such as `1–1000` or `light, dark`.
+    pub possible: String,
+}
+
+impl AddressError {
+    pub(crate) fn new(name: &str, value: &str, possible: String) -> Self {
+        Self { asked: format!("{name}={}", shortened(value, MAX_QUOTED_CHARS)), possible }
+    }
 }

@@ -1,80 +1,81 @@
-//! Pairing of windows: which stage a presenter follows, and a stage's view of its presenters.
+//! Pairing between windows: the stage that a presenter follows, and a stage's view of its
+//! presenters.
 
 use super::message::{LessonPosition, PresenterMessage, StageReport};
 
-/// How often a presenter says that it is there, in milliseconds.
+/// The interval between a presenter's heartbeats, in milliseconds.
 pub const HEARTBEAT_MS: u32 = 2_000;
 
-/// After so many unanswered heartbeats a stage is gone.
-const PATIENCE: u32 = 3;
+/// The number of unanswered heartbeats after which a stage is considered gone.
+const MAX_UNANSWERED: u32 = 3;
 
 /// A presenter's view of the stage that it follows.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Follower {
-    /// The stage that is followed; at first, the one that the address names.
+    /// The name of the stage, initially from the URL.
     stage: Option<String>,
-    /// Whether it has answered, and not gone since.
-    is_there: bool,
+    /// Whether the stage has answered and not left since.
+    is_connected: bool,
     unanswered: u32,
     report: Option<StageReport>,
 }
 
 impl Follower {
-    /// Follows the stage of this name, or the first that answers.
+    /// Follows the named stage, or else the first one that answers.
     #[must_use]
     pub fn of(stage: Option<String>) -> Self {
         Self { stage, ..Self::default() }
     }
 
-    /// The stage that is followed.
+    /// Returns the name of the stage.
     #[must_use]
     pub fn stage(&self) -> Option<&String> {
         self.stage.as_ref()
     }
 
-    /// Whether the stage is there.
+    /// Returns whether the stage is connected.
     #[must_use]
-    pub fn is_there(&self) -> bool {
-        self.is_there
+    pub fn is_connected(&self) -> bool {
+        self.is_connected
     }
 
-    /// The latest report from the stage.
+    /// Returns the latest report from the stage.
     #[must_use]
     pub fn report(&self) -> Option<&StageReport> {
         self.report.as_ref()
     }
 
-    /// A heartbeat is on its way.
+    /// Returns the state after sending a heartbeat.
     #[must_use]
-    pub fn asking(mut self) -> Self {
-        self.unanswered = (self.unanswered + 1).min(PATIENCE);
-        if self.unanswered == PATIENCE {
-            self.is_there = false;
-            // Then follow any stage that answers.
+    pub fn after_heartbeat(mut self) -> Self {
+        self.unanswered = (self.unanswered + 1).min(MAX_UNANSWERED);
+        if self.unanswered == MAX_UNANSWERED {
+            self.is_connected = false;
+            // From now on, follow any stage that answers.
             self.stage = None;
         }
         self
     }
 
-    /// Something was said. Other stages are not heard while the one that is followed is there.
+    /// Returns the state after receiving a message. Messages from other stages are ignored.
     #[must_use]
-    pub fn hearing(mut self, message: &PresenterMessage) -> Self {
+    pub fn after_message(mut self, message: &PresenterMessage) -> Self {
         let is_followed = |stage: &String| self.stage.as_ref().is_none_or(|it| it == stage);
         match message {
             PresenterMessage::Report(stage, report) if is_followed(stage) => {
                 let text = self.report.and_then(|report| report.text);
                 let mut report = StageReport::clone(report);
-                // The text of a lesson is told once.
+                // The stage sends a lesson's text only once.
                 report.text = report.text.or(text);
                 Self {
                     stage: Some(stage.clone()),
-                    is_there: true,
+                    is_connected: true,
                     unanswered: 0,
                     report: report.into(),
                 }
             }
             PresenterMessage::Left(stage) if is_followed(stage) => {
-                self.is_there = false;
+                self.is_connected = false;
                 self
             }
             _ => self,
@@ -85,58 +86,58 @@ impl Follower {
 /// Whether a stage has presenters, and so whether it shows its controls.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Audience {
-    /// There are none: the page has all its controls.
+    /// There is no presenter, and the page shows all its controls.
     #[default]
     Alone,
-    /// There is one: the room sees the stage and the text.
-    Led,
-    /// There is one, but somebody wants to have the controls on this page as well.
-    LedInTheOpen,
+    /// There is a presenter, and the page shows only the stage and the lesson.
+    Presented,
+    /// There is a presenter, but the user has asked for the controls on this page too.
+    PresentedWithControls,
 }
 
 impl Audience {
-    /// After a presenter has opened its window.
+    /// Returns the mode after a presenter has opened their window.
     #[must_use]
-    pub fn greeted(self) -> Self {
-        Self::Led
+    pub fn after_hello(self) -> Self {
+        Self::Presented
     }
 
-    /// After a presenter has said that it is still there.
+    /// Returns the mode after a presenter's heartbeat.
     #[must_use]
-    pub fn reassured(self) -> Self {
-        if self == Self::Alone { Self::Led } else { self }
+    pub fn after_heartbeat(self) -> Self {
+        if self == Self::Alone { Self::Presented } else { self }
     }
 
-    /// After somebody has asked for the controls.
+    /// Returns the mode after the user has asked for the controls.
     #[must_use]
     pub fn opened(self) -> Self {
-        if self == Self::Led { Self::LedInTheOpen } else { self }
+        if self == Self::Presented { Self::PresentedWithControls } else { self }
     }
 
-    /// Whether the page shows what a room needs, without controls.
+    /// Returns whether the controls are hidden.
     #[must_use]
     pub fn is_bare(self) -> bool {
-        self == Self::Led
+        self == Self::Presented
     }
 }
 
-/// The state of the room's screen, as a presenter has set it.
+/// The state of the audience's screen, as set by the presenter.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct RoomScreen {
-    /// Whether the room sees nothing.
+    /// Whether the screen is blanked.
     pub is_blank: bool,
-    /// The page whose notes the room sees: its lesson, and the page from 0.
+    /// The lesson and zero-based page whose speaker notes are revealed.
     revealed: Option<(String, usize)>,
 }
 
 impl RoomScreen {
-    /// Blank, or with the stage again.
+    /// Toggles blanking.
     #[must_use]
     pub fn blanked(self) -> Self {
         Self { is_blank: !self.is_blank, ..self }
     }
 
-    /// With the notes of this page, or without them again.
+    /// Toggles the speaker notes of a page.
     #[must_use]
     pub fn revealed(self, place: &LessonPosition) -> Self {
         let is_revealed = self.reveals(place);
@@ -144,7 +145,7 @@ impl RoomScreen {
         Self { revealed, ..self }
     }
 
-    /// Whether the room sees the notes of this page. Another page keeps its own to itself.
+    /// Returns whether the speaker notes of this particular page are revealed.
     #[must_use]
     pub fn reveals(&self, place: &LessonPosition) -> bool {
         self.revealed

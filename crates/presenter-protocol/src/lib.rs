@@ -1,5 +1,5 @@
-//! A presenter's window and the stage, without a browser: what they say to each other ([`message`]),
-//! who speaks with whom ([`follow`]), and how long each lesson has taken ([`timer`]).
+//! The protocol between the stage and a presenter's window, without a browser: the messages
+//! ([`message`]), the pairing of windows ([`follow`]) and the lesson timers ([`timer`]).
 
 pub mod follow;
 pub mod message;

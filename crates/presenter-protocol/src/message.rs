@@ -1,52 +1,52 @@
-//! The messages between the stage and the presenter's window.
+//! The messages between the stage and the presenter's window, serialized as JSON.
 //!
-//! The stage reports its state; the presenter sends one of a few orders. Any other message is
-//! ignored: a window may be of another version of the page.
+//! The stage reports its state, and the presenter sends orders. Unknown messages are ignored,
+//! because the other window may run a different version of the page.
 
 use app_state::{
     Action, ClockAction, ClusterAction, LessonAction, Preset, SeatAction, TravelAction, UiAction,
 };
 use raft::{Micros, Term};
-use serde_json::{Value, json};
+use serde::{Deserialize, Serialize};
 use share::View;
 
 use super::timer::LessonTimer;
 
-/// Something that is said.
-#[derive(Clone, PartialEq, Eq, Debug)]
+/// A message on the channel.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PresenterMessage {
-    /// The stage of this name is like this.
+    /// The state of the named stage.
     Report(String, Box<StageReport>),
-    /// The stage of this name goes away, if only to be loaded again.
+    /// The named stage is closing or reloading.
     Left(String),
-    /// A presenter asks for something: the stage of this name, or whichever is there.
+    /// An order for the named stage, or for any stage.
     Ask(Option<String>, Order),
 }
 
 /// A request from a presenter to the stage.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[allow(missing_docs, reason = "they are called as their buttons are")]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "the variants are named after their buttons")]
 pub enum Order {
-    /// A window has been opened: the stage shows what the room sees, and says what it is like.
+    /// A window has opened. The stage hides its controls and sends a report.
     Hello,
-    /// A window is still there.
+    /// A window's heartbeat.
     Here,
-    /// A window has been closed.
+    /// A window has closed.
     Bye,
-    /// The next step of the lesson, or of the run.
+    /// The forward key.
     Forward,
-    /// To before the latest step of the lesson, or of the run.
+    /// The back key.
     Backward,
-    /// One event on, or a step of the lesson.
+    /// One event or lesson step forward.
     Step,
-    /// One event back, or a step of the lesson.
+    /// One event or lesson step back.
     Back,
     PlayPause,
     Hold,
     Slower,
     Faster,
     CrashLeader,
-    /// The leader alone, all others on the other side.
+    /// Isolates the leader.
     Split,
     Heal,
     SplitVote,
@@ -56,76 +56,32 @@ pub enum Order {
     Read,
     Undo,
     Redo,
-    /// Show this in the middle of the page; the table again if it is shown already.
-    Look(View),
-    /// Show the room nothing, or the stage again.
+    /// Switches to a view, or back to the stage if that view is already shown.
+    ToggleView(#[serde(with = "ViewDef")] View),
+    /// Toggles blanking of the audience's screen.
     Blank,
-    /// Show the room the answer: what Raft does at the seat that is asked, to the question of the page, or
-    /// its notes.
+    /// Reveals the answer to the prompt or the page's question, or else the speaker notes.
     Reveal,
-    /// Do what these lines of a script say.
+    /// Runs script lines.
     Play(String),
-    /// Open this lesson at this page, from 0.
+    /// Opens a lesson at a zero-based page.
     Open(String, usize),
-    /// Stop the timer of the lesson, or let it go on.
+    /// Pauses or resumes the lesson's timer.
     PauseTimer,
     ResetTimer,
 }
 
-/// The orders that are a word.
-const WORDS: [(&str, Order); 28] = [
-    ("hello", Order::Hello),
-    ("here", Order::Here),
-    ("bye", Order::Bye),
-    ("forward", Order::Forward),
-    ("backward", Order::Backward),
-    ("step", Order::Step),
-    ("back", Order::Back),
-    ("play-pause", Order::PlayPause),
-    ("hold", Order::Hold),
-    ("slower", Order::Slower),
-    ("faster", Order::Faster),
-    ("crash-leader", Order::CrashLeader),
-    ("split", Order::Split),
-    ("heal", Order::Heal),
-    ("split-vote", Order::SplitVote),
-    ("request", Order::Request),
-    ("return", Order::ReturnToLesson),
-    ("leave", Order::LeaveLesson),
-    ("read", Order::Read),
-    ("undo", Order::Undo),
-    ("redo", Order::Redo),
-    ("table", Order::Look(View::Table)),
-    ("diagram", Order::Look(View::Diagram)),
-    ("logs", Order::Look(View::Logs)),
-    ("blank", Order::Blank),
-    ("reveal", Order::Reveal),
-    ("pause-timer", Order::PauseTimer),
-    ("reset-timer", Order::ResetTimer),
-];
+/// The serialized form of [`View`].
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "View")]
+enum ViewDef {
+    Table,
+    Diagram,
+    Logs,
+}
 
 impl Order {
-    fn to_text(&self) -> String {
-        let word = |(word, order): &(&str, Self)| (order == self).then(|| (*word).to_owned());
-        match self {
-            Self::Open(slug, page) => format!("open {slug} {page}"),
-            Self::Play(lines) => format!("play {lines}"),
-            _ => WORDS.iter().find_map(word).expect("every other order has a word"),
-        }
-    }
-
-    fn from_text(text: &str) -> Option<Self> {
-        if let Some(rest) = text.strip_prefix("open ") {
-            let (slug, page) = rest.split_once(' ')?;
-            return Some(Self::Open(slug.to_owned(), page.parse().ok()?));
-        }
-        if let Some(lines) = text.strip_prefix("play ") {
-            return Some(Self::Play(lines.to_owned()));
-        }
-        WORDS.iter().find_map(|(word, order)| (*word == text).then(|| order.clone()))
-    }
-
-    /// The session's action for this order; `None` if the session does not carry it out.
+    /// Returns the action for this order, or `None` if it does not concern the app state.
     #[must_use]
     pub fn action(&self) -> Option<Action> {
         use cluster::Command;
@@ -146,7 +102,7 @@ impl Order {
             Self::Read => Action::Cluster(ClusterAction::Read(None)),
             Self::Undo => Action::Travel(TravelAction::Undo),
             Self::Redo => Action::Travel(TravelAction::Redo),
-            Self::Look(view) => Action::Ui(UiAction::Look(*view)),
+            Self::ToggleView(view) => Action::Ui(UiAction::ToggleView(*view)),
             Self::Reveal => Action::Seat(SeatAction::ShowMe),
             Self::Play(lines) => Action::play_lines(lines),
             Self::ReturnToLesson => Action::Lesson(LessonAction::Return),
@@ -163,62 +119,64 @@ impl Order {
 }
 
 /// The state of a stage, as reported to its presenters.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct StageReport {
-    /// The language of its page.
+    /// The page's language.
     pub lang: String,
-    /// The position in the lesson being read.
+    /// The position in the current lesson.
     pub place: Option<LessonPosition>,
-    /// The lesson, packed, where it comes from a file.
+    /// The packed lesson, if it was opened from a file.
     pub text: Option<String>,
-    /// The task that the reader is given, as a sentence.
+    /// The user's current task, as a sentence.
     pub asked: Option<String>,
-    /// The forward key's current action, as its button's name; `None` at the very end.
+    /// The label of the forward button, or `None` at the end of the course.
     pub forward: Option<String>,
-    /// Whether the table is not as the lesson left it.
+    /// Whether the run has left the lesson's path.
     pub is_away: bool,
-    /// Whether the clock runs.
+    /// Whether the clock is running.
     pub is_playing: bool,
-    /// Whether the notes are held.
+    /// Whether messages are held.
     pub is_holding: bool,
     /// The virtual time, in microseconds.
     pub time: Micros,
-    /// How many wall seconds a virtual second takes.
+    /// The number of real seconds that one virtual second takes.
     pub slowness: u32,
-    /// Why the last thing asked for was not done, as a sentence.
+    /// The text of the current notice.
     pub notice: Option<String>,
-    /// The plan that is followed, as the text of a `lesson::Plan`.
+    /// The active plan, as the text of a `lesson::Plan`.
     pub plan: String,
-    /// The time that the lesson has taken.
+    /// The time spent on the lesson.
     pub timer: LessonTimer,
-    /// Whether the page shows what a room needs, without controls.
+    /// Whether the controls are hidden.
     pub is_bare: bool,
-    /// Whether the room sees nothing.
+    /// Whether the screen is blanked.
     pub is_blank: bool,
-    /// Whether the room sees the notes of the page.
+    /// Whether the page's speaker notes are revealed.
     pub is_revealed: bool,
     /// The view in the middle of the page.
+    #[serde(with = "ViewDef")]
     pub view: View,
-    /// The property that fell, and how, as a sentence.
+    /// The description of the safety violation, if there is one.
     pub alarm: Option<String>,
     /// The servers.
-    pub sheets: Vec<SheetReport>,
-    /// The notes that lie on the table while the clock stands, each with its number: `S1→S2 AppendEntries`.
-    pub notes: Vec<(u64, String)>,
+    pub servers: Vec<ServerReport>,
+    /// The id and label of each message in flight, such as `S1→S2 AppendEntries`. It is empty while
+    /// the clock is running.
+    pub messages: Vec<(u64, String)>,
 }
 
 /// A summary of one server, for the presenter.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct SheetReport {
-    /// Its name: `S1`.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct ServerReport {
+    /// The name, such as `S1`.
     pub server: String,
-    /// The sign of its role.
+    /// The symbol of its role.
     pub sign: String,
-    /// Its role or state, in a word or two.
+    /// The label of its role or state.
     pub state: String,
-    /// Its term.
+    /// The current term.
     pub term: Term,
-    /// Its log: `a@1 b@1`.
+    /// The log, such as `a@1 b@1`.
     pub log: String,
     /// Whether it has crashed.
     pub is_crashed: bool,
@@ -226,163 +184,31 @@ pub struct SheetReport {
     pub is_paused: bool,
 }
 
-/// A place in a lesson.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+/// A position in a lesson.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct LessonPosition {
-    /// The lesson.
+    /// The lesson's id.
     pub slug: String,
-    /// The page, from 0.
+    /// The zero-based page.
     pub page: usize,
-    /// How many steps of the page have been taken.
+    /// The number of completed steps on the page.
     pub done: usize,
-    /// How many steps it has.
+    /// The total number of steps on the page.
     pub count: usize,
-    /// Whether the lesson is laid aside.
-    pub is_shut: bool,
+    /// Whether the lesson is closed.
+    pub is_closed: bool,
 }
 
 impl PresenterMessage {
-    /// As a text that [`PresenterMessage::from_text`] reads.
+    /// Serializes the message.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let json = match self {
-            Self::Report(stage, report) => json!({ "stage": stage, "report": report.to_json() }),
-            Self::Left(stage) => json!({ "left": stage }),
-            Self::Ask(stage, order) => json!({ "to": stage, "order": order.to_text() }),
-        };
-        json.to_string()
+        serde_json::to_string(self).expect("a message has only JSON-compatible fields")
     }
 
-    /// Parses a message; `None` if the text is none that windows of this page send.
+    /// Parses a message. Returns `None` if it is invalid or unknown.
     #[must_use]
     pub fn from_text(text: &str) -> Option<Self> {
-        let json: Value = serde_json::from_str(text).ok()?;
-        let word = |name: &str| json[name].as_str().map(str::to_owned);
-        if let Some(order) = json["order"].as_str() {
-            return Some(Self::Ask(word("to"), Order::from_text(order)?));
-        }
-        if let Some(stage) = word("left") {
-            return Some(Self::Left(stage));
-        }
-        Some(Self::Report(word("stage")?, StageReport::from_json(&json["report"])?.into()))
-    }
-}
-
-impl StageReport {
-    fn to_json(&self) -> Value {
-        json!({
-            "lang": self.lang,
-            "place": self.place.as_ref().map(LessonPosition::to_json),
-            "text": self.text,
-            "asked": self.asked,
-            "forward": self.forward,
-            "away": self.is_away,
-            "playing": self.is_playing,
-            "holding": self.is_holding,
-            "time": self.time,
-            "slowness": self.slowness,
-            "notice": self.notice,
-            "plan": self.plan,
-            "spent": self.timer.spent_ms,
-            "since": self.timer.since_ms,
-            "bare": self.is_bare,
-            "blank": self.is_blank,
-            "revealed": self.is_revealed,
-            "view": View::ALL.iter().position(|view| *view == self.view),
-            "alarm": self.alarm,
-            "notes": self.notes,
-            "sheets": self.sheets.iter().map(SheetReport::to_json).collect::<Vec<_>>(),
-        })
-    }
-
-    fn from_json(json: &Value) -> Option<Self> {
-        let words = |name: &str| json[name].as_str().map(str::to_owned);
-        let place = match &json["place"] {
-            Value::Null => None,
-            place => Some(LessonPosition::from_json(place)?),
-        };
-        Some(Self {
-            lang: words("lang")?,
-            place,
-            text: words("text"),
-            asked: words("asked"),
-            forward: words("forward"),
-            is_away: json["away"].as_bool()?,
-            is_playing: json["playing"].as_bool()?,
-            is_holding: json["holding"].as_bool()?,
-            time: json["time"].as_u64()?,
-            slowness: json["slowness"].as_u64()?.try_into().ok()?,
-            notice: words("notice"),
-            plan: words("plan")?,
-            timer: LessonTimer {
-                spent_ms: json["spent"].as_u64()?,
-                since_ms: json["since"].as_u64(),
-            },
-            is_bare: json["bare"].as_bool()?,
-            is_blank: json["blank"].as_bool()?,
-            is_revealed: json["revealed"].as_bool()?,
-            view: *View::ALL.get(usize::try_from(json["view"].as_u64()?).ok()?)?,
-            alarm: words("alarm"),
-            notes: json["notes"]
-                .as_array()?
-                .iter()
-                .map(|note| Some((note[0].as_u64()?, note[1].as_str()?.to_owned())))
-                .collect::<Option<_>>()?,
-            sheets: json["sheets"]
-                .as_array()?
-                .iter()
-                .map(SheetReport::from_json)
-                .collect::<Option<_>>()?,
-        })
-    }
-}
-
-impl SheetReport {
-    fn to_json(&self) -> Value {
-        json!({
-            "server": self.server,
-            "sign": self.sign,
-            "state": self.state,
-            "term": self.term,
-            "log": self.log,
-            "crashed": self.is_crashed,
-            "paused": self.is_paused,
-        })
-    }
-
-    fn from_json(json: &Value) -> Option<Self> {
-        let words = |name: &str| json[name].as_str().map(str::to_owned);
-        Some(Self {
-            server: words("server")?,
-            sign: words("sign")?,
-            state: words("state")?,
-            term: json["term"].as_u64()?,
-            log: words("log")?,
-            is_crashed: json["crashed"].as_bool()?,
-            is_paused: json["paused"].as_bool()?,
-        })
-    }
-}
-
-impl LessonPosition {
-    fn to_json(&self) -> Value {
-        json!({
-            "slug": self.slug,
-            "page": self.page,
-            "done": self.done,
-            "count": self.count,
-            "shut": self.is_shut,
-        })
-    }
-
-    fn from_json(json: &Value) -> Option<Self> {
-        let number = |name: &str| usize::try_from(json[name].as_u64()?).ok();
-        Some(Self {
-            slug: json["slug"].as_str()?.to_owned(),
-            page: number("page")?,
-            done: number("done")?,
-            count: number("count")?,
-            is_shut: json["shut"].as_bool()?,
-        })
+        serde_json::from_str(text).ok()
     }
 }

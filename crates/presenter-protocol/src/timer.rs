@@ -1,27 +1,40 @@
-//! How long each lesson has taken so far. Times are milliseconds of the wall clock.
+//! Tracks the time spent on each lesson. All times are wall-clock milliseconds.
 
 use std::collections::BTreeMap;
 
-use serde_json::{Map, Value, json};
+use serde::{Deserialize, Serialize};
 
-/// The time that a lesson has taken.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+/// The time spent on one lesson.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(from = "(u64, Option<u64>)", into = "(u64, Option<u64>)")]
 pub struct LessonTimer {
     /// The time that had elapsed when the timer was last started.
     pub spent_ms: u64,
-    /// When that was; `None` while it stands.
+    /// The time of that start, or `None` while the timer is stopped.
     pub since_ms: Option<u64>,
 }
 
+impl From<(u64, Option<u64>)> for LessonTimer {
+    fn from((spent_ms, since_ms): (u64, Option<u64>)) -> Self {
+        Self { spent_ms, since_ms }
+    }
+}
+
+impl From<LessonTimer> for (u64, Option<u64>) {
+    fn from(timer: LessonTimer) -> Self {
+        (timer.spent_ms, timer.since_ms)
+    }
+}
+
 impl LessonTimer {
-    /// The time elapsed as of `now_ms`.
+    /// Returns the time elapsed as of `now_ms`.
     #[must_use]
     pub fn elapsed_ms(self, now_ms: u64) -> u64 {
         let running = self.since_ms.map_or(0, |since| now_ms.saturating_sub(since));
         self.spent_ms.saturating_add(running)
     }
 
-    /// By how much a lesson of so many minutes is over its time.
+    /// Returns the time by which a lesson of `minutes` minutes has overrun, if it has.
     #[must_use]
     pub fn over_ms(self, now_ms: u64, minutes: u32) -> Option<u64> {
         self.elapsed_ms(now_ms).checked_sub(u64::from(minutes) * 60_000).filter(|&over| over > 0)
@@ -32,24 +45,25 @@ impl LessonTimer {
     }
 }
 
-/// The timers of all lessons; only that of the lesson which is read can run.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+/// The timers of all lessons. Only the current lesson's timer can run.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Timers {
     lesson: Option<String>,
     of: BTreeMap<String, LessonTimer>,
-    /// Whether somebody has stopped the clock.
+    /// Whether the presenter has paused the timers.
+    #[serde(rename = "paused")]
     is_paused: bool,
 }
 
 impl Timers {
-    /// The timer of the lesson that is read.
+    /// Returns the current lesson's timer.
     #[must_use]
     pub fn current(&self) -> LessonTimer {
         self.lesson.as_ref().and_then(|lesson| self.of.get(lesson)).copied().unwrap_or_default()
     }
 
-    /// From now on this lesson is read, or none.
-    pub fn turn_to(&mut self, lesson: Option<&str>, now_ms: u64) {
+    /// Switches to a lesson, or to none.
+    pub fn switch_to(&mut self, lesson: Option<&str>, now_ms: u64) {
         if self.lesson.as_deref() != lesson {
             self.stop(now_ms);
             self.lesson = lesson.map(str::to_owned);
@@ -57,7 +71,7 @@ impl Timers {
         }
     }
 
-    /// Stops the timer, or lets it go on.
+    /// Pauses or resumes the timer.
     pub fn pause_or_resume(&mut self, now_ms: u64) {
         self.is_paused = !self.is_paused;
         if self.is_paused {
@@ -67,7 +81,7 @@ impl Timers {
         }
     }
 
-    /// The timer of this lesson begins anew; it stands if it stood.
+    /// Resets the current lesson's timer. A paused timer stays paused.
     pub fn reset(&mut self, now_ms: u64) {
         if let Some(lesson) = &self.lesson {
             self.of.remove(lesson);
@@ -88,31 +102,20 @@ impl Timers {
         }
     }
 
-    /// As a text that [`Timers::from_text`] reads.
+    /// Serializes the timers for session storage.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let timer = |timer: &LessonTimer| json!([timer.spent_ms, timer.since_ms]);
-        let of: Map<_, _> = self.of.iter().map(|(slug, it)| (slug.clone(), timer(it))).collect();
-        json!({ "lesson": self.lesson, "paused": self.is_paused, "of": of }).to_string()
+        serde_json::to_string(self).expect("the timers have only JSON-compatible fields")
     }
 
-    /// The timers in a text; `None` if it holds none.
+    /// Parses the output of [`Timers::to_text`].
     #[must_use]
     pub fn from_text(text: &str) -> Option<Self> {
-        let json: Value = serde_json::from_str(text).ok()?;
-        let timer = |it: &Value| {
-            Some(LessonTimer { spent_ms: it.get(0)?.as_u64()?, since_ms: it.get(1)?.as_u64() })
-        };
-        let of = json["of"].as_object()?.iter();
-        Some(Self {
-            lesson: json["lesson"].as_str().map(str::to_owned),
-            is_paused: json["paused"].as_bool()?,
-            of: of.map(|(slug, it)| Some((slug.clone(), timer(it)?))).collect::<Option<_>>()?,
-        })
+        serde_json::from_str(text).ok()
     }
 }
 
-/// Minutes and seconds: `3:07`.
+/// Formats a duration as minutes and seconds, such as `3:07`.
 #[must_use]
 pub fn clock_face(ms: u64) -> String {
     format!("{}:{:02}", ms / 60_000, ms / 1000 % 60)

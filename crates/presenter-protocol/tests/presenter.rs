@@ -2,7 +2,7 @@
 
 use presenter_protocol::follow::{Audience, Follower, RoomScreen};
 use presenter_protocol::message::{
-    LessonPosition, Order, PresenterMessage, SheetReport, StageReport,
+    LessonPosition, Order, PresenterMessage, ServerReport, StageReport,
 };
 use presenter_protocol::timer::{LessonTimer, Timers, clock_face};
 use share::View;
@@ -28,8 +28,8 @@ fn report() -> StageReport {
         is_bare: true,
         view: View::Logs,
         alarm: Some("Два лидера".into()),
-        notes: vec![(12, "S1→S2 AppendEntries".into())],
-        sheets: vec![SheetReport {
+        messages: vec![(12, "S1→S2 AppendEntries".into())],
+        servers: vec![ServerReport {
             server: "S1".into(),
             sign: "★".into(),
             state: "лидер".into(),
@@ -42,12 +42,12 @@ fn report() -> StageReport {
     }
 }
 
-fn said(stage: &str, report: StageReport) -> PresenterMessage {
+fn report_from(stage: &str, report: StageReport) -> PresenterMessage {
     PresenterMessage::Report(stage.into(), report.into())
 }
 
 #[test]
-fn what_is_said_is_heard_as_it_was_meant() {
+fn messages_round_trip() {
     let orders = [
         Order::Hello,
         Order::Here,
@@ -68,9 +68,9 @@ fn what_is_said_is_heard_as_it_was_meant() {
         Order::Read,
         Order::Undo,
         Order::Redo,
-        Order::Look(View::Table),
-        Order::Look(View::Diagram),
-        Order::Look(View::Logs),
+        Order::ToggleView(View::Table),
+        Order::ToggleView(View::Diagram),
+        Order::ToggleView(View::Logs),
         Order::Blank,
         Order::Reveal,
         Order::Play("crash S1\nrequest \"a b\"".into()),
@@ -87,8 +87,8 @@ fn what_is_said_is_heard_as_it_was_meant() {
         ]
     });
     let from_stage = [
-        said("a\"b", report()),
-        said("a", StageReport::default()),
+        report_from("a\"b", report()),
+        report_from("a", StageReport::default()),
         PresenterMessage::Left("a".into()),
     ];
     for message in asked.chain(from_stage) {
@@ -97,76 +97,79 @@ fn what_is_said_is_heard_as_it_was_meant() {
 }
 
 #[test]
-fn whatever_else_is_said_is_not_heard() {
-    let strange = [
+fn invalid_messages_are_ignored() {
+    let invalid = [
         "",
         "null",
         "[]",
         "\"forward\"",
         "{",
-        r#"{"order":"explode"}"#,
-        r#"{"order":"open terms"}"#,
-        r#"{"order":"open terms -1"}"#,
-        r#"{"order":7}"#,
-        r#"{"stage":"a"}"#,
-        r#"{"stage":"a","report":{"lang":"en"}}"#,
-        r#"{"left":1}"#,
+        r#"{"Ask":[null,"Explode"]}"#,
+        r#"{"Ask":[null,{"Open":["terms"]}]}"#,
+        r#"{"Ask":[null,{"Open":["terms",-1]}]}"#,
+        r#"{"Ask":[null,7]}"#,
+        r#"{"Report":["a"]}"#,
+        r#"{"Report":["a",{"lang":"en"}]}"#,
+        r#"{"Left":1}"#,
+        r#"{"order":"forward"}"#,
     ];
-    for text in strange {
+    for text in invalid {
         assert_eq!(PresenterMessage::from_text(text), None, "{text}");
     }
-    let slow = said("a", report()).to_text().replace("\"slowness\":100", "\"slowness\":-1");
+    let slow = report_from("a", report()).to_text().replace("\"slowness\":100", "\"slowness\":-1");
     assert_eq!(PresenterMessage::from_text(&slow), None);
 }
 
 #[test]
 fn a_presenter_follows_one_stage_until_it_is_gone() {
-    let first = Follower::of(None).hearing(&said("a", report()));
-    assert!(first.is_there());
+    let first = Follower::of(None).after_message(&report_from("a", report()));
+    assert!(first.is_connected());
     let other = StageReport { lang: "zh".into(), ..report() };
-    let still = first.clone().hearing(&said("b", other.clone()));
+    let still = first.clone().after_message(&report_from("b", other.clone()));
     assert_eq!(still, first);
 
-    // While the stage is loaded again its presenter keeps what it knows.
-    let gone = first.hearing(&PresenterMessage::Left("a".into()));
-    assert!(!gone.is_there());
+    // The presenter keeps the last report while the stage reloads.
+    let gone = first.after_message(&PresenterMessage::Left("a".into()));
+    assert!(!gone.is_connected());
     assert_eq!(gone.report(), Some(&report()));
     assert_eq!(gone.stage().map(String::as_str), Some("a"));
     let mut silent = gone;
     for _ in 0..3 {
-        silent = silent.asking();
+        silent = silent.after_heartbeat();
     }
-    let second = silent.hearing(&said("b", other));
+    let second = silent.after_message(&report_from("b", other));
     assert_eq!(second.stage().map(String::as_str), Some("b"));
-    assert!(second.is_there());
+    assert!(second.is_connected());
 }
 
 #[test]
-fn the_stage_that_the_address_names_is_waited_for() {
+fn a_presenter_waits_for_the_stage_in_its_url() {
     let follower = Follower::of(Some("a".into()));
-    assert!(!follower.clone().hearing(&said("b", report())).is_there());
-    assert!(follower.hearing(&said("a", report())).is_there());
+    assert!(!follower.clone().after_message(&report_from("b", report())).is_connected());
+    assert!(follower.after_message(&report_from("a", report())).is_connected());
 }
 
 #[test]
-fn the_text_of_a_lesson_is_kept_though_it_is_told_once() {
+fn a_lesson_text_is_kept_across_reports() {
     let later = StageReport { text: None, ..report() };
-    let follower = Follower::of(None).hearing(&said("a", report())).hearing(&said("a", later));
+    let follower = Follower::of(None)
+        .after_message(&report_from("a", report()))
+        .after_message(&report_from("a", later));
     assert_eq!(follower.report(), Some(&report()));
 }
 
 #[test]
-fn who_wants_the_controls_keeps_them_until_a_presenter_comes_anew() {
-    let led = Audience::Alone.reassured();
+fn requested_controls_stay_until_a_new_presenter_connects() {
+    let led = Audience::Alone.after_heartbeat();
     assert!(led.is_bare());
     let open = led.opened();
-    assert!(!open.is_bare() && !open.reassured().is_bare());
-    assert!(open.greeted().is_bare());
+    assert!(!open.is_bare() && !open.after_heartbeat().is_bare());
+    assert!(open.after_hello().is_bare());
     assert_eq!(Audience::Alone.opened(), Audience::Alone);
 }
 
 #[test]
-fn the_room_sees_the_answer_of_one_page_and_nothing_while_its_screen_is_blank() {
+fn revealing_applies_to_one_page_and_is_independent_of_blanking() {
     let at = |page| LessonPosition { slug: "terms".into(), page, ..LessonPosition::default() };
     let screen = RoomScreen::default().revealed(&at(2)).blanked();
     assert!(screen.is_blank && screen.reveals(&at(2)) && !screen.reveals(&at(3)));
@@ -178,21 +181,21 @@ fn the_room_sees_the_answer_of_one_page_and_nothing_while_its_screen_is_blank() 
 #[test]
 fn a_timer_runs_while_its_lesson_is_read() {
     let mut timers = Timers::default();
-    timers.turn_to(Some("terms"), 1_000);
-    timers.turn_to(Some("terms"), 4_000);
+    timers.switch_to(Some("terms"), 1_000);
+    timers.switch_to(Some("terms"), 4_000);
     assert_eq!(timers.current().elapsed_ms(61_000), 60_000);
-    timers.turn_to(Some("game-1"), 61_000);
+    timers.switch_to(Some("game-1"), 61_000);
     assert_eq!(timers.current().elapsed_ms(62_000), 1_000);
-    timers.turn_to(None, 70_000);
+    timers.switch_to(None, 70_000);
     assert_eq!(timers.current(), LessonTimer::default());
-    timers.turn_to(Some("terms"), 100_000);
+    timers.switch_to(Some("terms"), 100_000);
     assert_eq!(timers.current().elapsed_ms(101_000), 61_000);
 
     timers.pause_or_resume(101_000);
     assert_eq!(timers.current(), LessonTimer { spent_ms: 61_000, since_ms: None });
-    // Stopped is stopped, whatever is read.
-    timers.turn_to(Some("game-1"), 200_000);
-    timers.turn_to(Some("terms"), 300_000);
+    // Pausing applies across lessons.
+    timers.switch_to(Some("game-1"), 200_000);
+    timers.switch_to(Some("terms"), 300_000);
     assert_eq!(timers.current().elapsed_ms(400_000), 61_000);
     assert_eq!(Timers::from_text(&timers.to_text()), Some(timers.clone()));
     timers.pause_or_resume(400_000);
@@ -203,11 +206,19 @@ fn a_timer_runs_while_its_lesson_is_read() {
 }
 
 #[test]
-fn a_timer_tells_by_how_much_it_is_over() {
+fn the_storage_format_of_timers_is_stable() {
+    let stored = r#"{"lesson":"terms","of":{"terms":[5,null]},"paused":true}"#;
+    let timers = Timers::from_text(stored).expect("the timers are valid");
+    assert_eq!(timers.current(), LessonTimer { spent_ms: 5, since_ms: None });
+    assert_eq!(timers.to_text(), stored);
+}
+
+#[test]
+fn a_timer_reports_its_overrun() {
     let timer = LessonTimer { spent_ms: 0, since_ms: Some(0) };
     assert_eq!(timer.over_ms(60_000, 1), None);
     assert_eq!(timer.over_ms(61_500, 1), Some(1_500));
-    // A clock that goes back takes nothing away.
+    // A clock that jumps backward does not reduce the elapsed time.
     assert_eq!(LessonTimer { spent_ms: 5, since_ms: Some(9) }.elapsed_ms(2), 5);
     assert_eq!(clock_face(187_900), "3:07");
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::server_props::ServerProps;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The last step's changes to the server; if there were none, its most recent ones.
+/// Renders the most recent change to the server.
 #[component]
 pub(super) fn LastChange(props: &ServerProps) -> Html {
     let shared = use_shared();
@@ -34,7 +34,7 @@ pub(super) fn LastChange(props: &ServerProps) -> Html {
     }
 }
 
-/// The latest step that changed the server, how many came after it, and the server as it was then.
+/// Returns the number of steps since the server last changed, that step, and the server after it.
 fn latest(ServerProps { cluster, past, server }: &ServerProps) -> Option<(usize, &Moment, &Node)> {
     let mut after = cluster.node(*server)?;
     for (ago, moment) in past.iter().rev().enumerate() {

@@ -18,7 +18,7 @@ pub(super) struct DiskProps {
     pub(super) server: ServerId,
 }
 
-/// A disk can be emptied, lie, fail; and a write can be done now, where there is one.
+/// Renders the buttons that wipe the disk, make it fail or lie, and complete a pending write.
 #[component]
 pub(super) fn DiskButtons(props: &DiskProps) -> Html {
     let shared = use_shared();

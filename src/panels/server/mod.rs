@@ -1,4 +1,4 @@
-//! One server: all that it holds, what changed of it, what it heard, and what else it can do.
+//! The server inspector: one server's commands, state, last change and received messages.
 
 mod changes;
 mod disk;
@@ -19,27 +19,27 @@ use yew::prelude::*;
 
 use self::changes::LastChange;
 use self::disk::DiskButtons;
-use self::received::ReceivedNotes;
+use self::received::ReceivedMessages;
 use self::roles::RolesDiagram;
 use self::state::WholeState;
 use super::members::reason;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Properties of [`ServerForm`]: the server to inspect and the recent moments.
+/// Properties of [`ServerForm`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ServerFormProps {
     /// The cluster.
     pub(super) cluster: Rc<Cluster>,
-    /// The latest moments, the latest last.
+    /// The recent moments, oldest first.
     pub(super) past: Rc<VecDeque<Rc<Moment>>>,
-    /// The server that the panel is about.
+    /// The server to inspect.
     pub(super) server: ServerId,
-    /// Whether the reader plays it.
+    /// Whether the user plays this server.
     pub(super) taken: bool,
 }
 
-/// A server's panel: its commands, last change, role, full state and received messages.
+/// Renders the inspector.
 #[component]
 pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
     let shared = use_shared();
@@ -87,12 +87,12 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
             <LastChange cluster={cluster.clone()} past={past.clone()} server={id} />
             <RolesDiagram cluster={cluster.clone()} past={past.clone()} server={id} />
             <WholeState cluster={cluster.clone()} server={id} />
-            <ReceivedNotes past={past.clone()} server={id} />
+            <ReceivedMessages past={past.clone()} server={id} />
         </>
     }
 }
 
-/// The server's clock can be right, or run fast or slow.
+/// Renders the buttons that make the server's clock accurate, fast or slow.
 fn clocks(shared: &Shared, cluster: &Cluster, id: ServerId) -> Html {
     let button = |percent: i8| {
         let mut settings = *cluster.settings();
@@ -112,10 +112,11 @@ fn clocks(shared: &Shared, cluster: &Cluster, id: ServerId) -> Html {
     [0, CLOCK_DRIFT, -CLOCK_DRIFT].into_iter().map(button).collect()
 }
 
-/// By how many percent a clock that is wrong runs fast or slow.
+/// The drift of a fast or slow clock, in percent.
 const CLOCK_DRIFT: i8 = 30;
 
-/// A leader can hand over to everybody else; to the others it can be handed over.
+/// Renders the leadership transfer buttons: one per other server on the leader, and otherwise one
+/// for this server.
 fn transfers(shared: &Shared, cluster: &Cluster, node: &Node) -> Html {
     let button = |to: ServerId| {
         let name = shared.texts.with(key!("server-transfer"), &[("server", to.into())]);

@@ -1,4 +1,4 @@
-//! The notes that a server got last, and what they led to.
+//! The last messages that a server received, and their outcomes.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -12,8 +12,8 @@ use yew::prelude::*;
 use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 
-/// How many notes are shown.
-const NOTES: usize = 5;
+/// The number of messages shown.
+const MAX_MESSAGES: usize = 5;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ReceivedProps {
@@ -21,24 +21,24 @@ pub(super) struct ReceivedProps {
     pub(super) server: ServerId,
 }
 
-/// The latest notes, the newest first.
+/// Renders the messages, newest first.
 #[component]
-pub(super) fn ReceivedNotes(props: &ReceivedProps) -> Html {
+pub(super) fn ReceivedMessages(props: &ReceivedProps) -> Html {
     let shared = use_shared();
     let moments = props.past.iter().rev();
-    let notes: Vec<Received> = moments
+    let messages: Vec<Received> = moments
         .flat_map(|moment| {
             explain::received(&shared.texts, &moment.before, &moment.events, props.server)
         })
-        .take(NOTES)
+        .take(MAX_MESSAGES)
         .collect();
     html! {
         <section aria-labelledby="inspector-received">
             <h3 id="inspector-received">{ shared.text(key!("inspector-received")) }</h3>
-            if notes.is_empty() {
+            if messages.is_empty() {
                 <p class="panel-reason">{ shared.text(key!("inspector-received-none")) }</p>
             }
-            <ol class="received">{ for notes.iter().map(|note| item(&shared, note)) }</ol>
+            <ol class="received">{ for messages.iter().map(|note| item(&shared, note)) }</ol>
         </section>
     }
 }
@@ -46,7 +46,7 @@ pub(super) fn ReceivedNotes(props: &ReceivedProps) -> Html {
 fn item(shared: &Shared, received: &Received) -> Html {
     let is_reply = received.note.message.kind().is_reply();
     let (class, sign, key) = match received.outcome {
-        // An answer asks for nothing that could be refused.
+        // A reply requests nothing, so it cannot be accepted or rejected.
         NoteOutcome::Accepted if is_reply => ("noted", "·", key!("inspector-noted")),
         NoteOutcome::Accepted => ("accepted", "✓", key!("inspector-accepted")),
         NoteOutcome::Refused => ("refused", "✗", key!("inspector-refused")),

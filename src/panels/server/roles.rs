@@ -1,4 +1,4 @@
-//! The roles and the ways between them, with the present role lit and the way taken last drawn.
+//! The state diagram of Figure 4, with the server's role and last transition highlighted.
 
 use layout::{ROLES_WIDTH, Rect, RoleArrow, Roles, Transition};
 use raft::RoleKind;
@@ -9,7 +9,7 @@ use super::server_props::ServerProps;
 use crate::ui::names::role_sign;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The roles of one server (Figure 4).
+/// Renders the state diagram for one server.
 #[component]
 pub(super) fn RolesDiagram(props: &ServerProps) -> Html {
     let shared = use_shared();
@@ -35,7 +35,7 @@ pub(super) fn RolesDiagram(props: &ServerProps) -> Html {
                 <ul>{ for roles.nodes.iter().map(|node| self::node(&shared, node, &roles, role)) }</ul>
                 <ul>{ for roles.ways.iter().map(|way| condition(&shared, way, &roles, last)) }</ul>
             </div>
-            <p class="panel-reason">{ in_words(&shared, last) }</p>
+            <p class="panel-reason">{ describe_transition(&shared, last) }</p>
         </section>
     }
 }
@@ -45,7 +45,7 @@ fn points(way: &RoleArrow) -> String {
     way.line.iter().map(point).collect::<Vec<_>>().join(" ")
 }
 
-/// The point of the arrow.
+/// Renders the arrowhead.
 fn head(way: &RoleArrow, last: Option<Transition>) -> Html {
     let [.., before, end] = &way.line[..] else {
         return html! {};
@@ -85,16 +85,16 @@ fn node(
     }
 }
 
-/// Under which condition a way is taken.
+/// Renders a transition's condition.
 fn condition(shared: &Shared, way: &RoleArrow, roles: &Roles, last: Option<Transition>) -> Html {
     let key = explain::way_key(way.from, way.to);
     let taken = last.is_some_and(|last| last.takes(way));
-    let way_in_words = way.from.map(|from| change(shared, from, way.to));
+    let description = way.from.map(|from| change(shared, from, way.to));
     html! {
         <li class={classes!("condition", way.is_left.then_some("left"), taken.then_some("taken"))}
             style={place(way.label, roles)}>
             <span>
-                <span class="only-heard">{ way_in_words }{ ": " }</span>{ shared.text(key) }
+                <span class="only-heard">{ description }{ ": " }</span>{ shared.text(key) }
             </span>
         </li>
     }
@@ -107,8 +107,8 @@ fn change(shared: &Shared, from: RoleKind, to: RoleKind) -> String {
         .with(key!("inspector-change"), &[("from", name(from).into()), ("to", name(to).into())])
 }
 
-/// The change of role that was last.
-fn in_words(shared: &Shared, last: Option<Transition>) -> String {
+/// Describes the last change of role.
+fn describe_transition(shared: &Shared, last: Option<Transition>) -> String {
     let Some(Transition { at, from, to, rule }) = last else {
         return shared.texts.get(key!("inspector-no-change"));
     };

@@ -8,7 +8,7 @@ use cluster::history::Moment;
 use raft::ServerId;
 use yew::prelude::*;
 
-/// A server, and the steps in which something may have happened to it.
+/// A server and the recent moments.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ServerProps {
     pub(super) cluster: Rc<Cluster>,

@@ -1,4 +1,4 @@
-//! All that a server holds: what is written on paper, and what is in its head.
+//! A server's persistent and volatile state.
 
 use std::rc::Rc;
 
@@ -16,14 +16,14 @@ pub(super) struct StateProps {
     pub(super) server: ServerId,
 }
 
-/// The whole state, name by name.
+/// Renders each variable with its value.
 #[component]
 pub(super) fn WholeState(props: &StateProps) -> Html {
     let shared = use_shared();
     let Some(node) = props.cluster.node(props.server) else {
         return html! {};
     };
-    let (written, in_head): (Vec<ServerFact>, Vec<ServerFact>) =
+    let (persistent, volatile): (Vec<ServerFact>, Vec<ServerFact>) =
         explain::facts(&shared.texts, node).into_iter().partition(|fact| fact.is_written);
     let timer = node.up().and_then(|server| server.role().election_timer());
     let left = timer.map(|timer| {
@@ -33,9 +33,9 @@ pub(super) fn WholeState(props: &StateProps) -> Html {
     html! {
         <>
             <h3>{ shared.text(key!("inspector-written")) }</h3>
-            { list(&written) }
+            { list(&persistent) }
             <h3>{ shared.text(key!("inspector-head")) }</h3>
-            { list(&in_head) }
+            { list(&volatile) }
             if node.is_crashed() {
                 <p class="panel-reason">{ shared.text(key!("inspector-forgotten")) }</p>
             }

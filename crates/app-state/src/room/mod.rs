@@ -1,14 +1,111 @@
-//! A room that looks at one run: the presenter's page tells it what is shown, the others show it.
-//!
-//! Each page repeats the run with a cluster of its own, so nothing but acts goes from one to the other.
+//! The page's role in a room. The protocol between the pages is in [`sync`](crate::sync).
 
-mod beside;
-mod conduct;
-mod follow;
-mod race;
-mod write;
+use std::rc::Rc;
 
-pub use self::conduct::{Conductor, TableStep};
-pub use self::follow::{Divergence, RunFollower, UnreadableRun};
-pub use self::race::ahead;
-pub use self::write::{RunWriter, UnwritableRun, checksum};
+use raft::Micros;
+
+/// The maximum number of queued actions, so that a disconnected presenter who keeps clicking does
+/// not flood the room on reconnecting.
+const MAX_QUEUED: usize = 50;
+
+/// Whether another page drives this one. `A` is the type of the actions queued on standby.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct RoomRole<A> {
+    shown_until: Option<Micros>,
+    standby: Option<Rc<Standby<A>>>,
+}
+
+/// The state of a presenter's page while another of the presenter's pages conducts the room.
+#[derive(Clone, Debug)]
+struct Standby<A> {
+    /// The actions to run once this page takes over, in order.
+    queue: Vec<A>,
+    /// Whether the conducting page is off its lesson's path.
+    has_left_lesson: bool,
+}
+
+/// Comparing the lengths is enough, because a queue only grows until it is emptied.
+impl<A> PartialEq for Standby<A> {
+    fn eq(&self, other: &Self) -> bool {
+        (self.queue.len(), self.has_left_lesson) == (other.queue.len(), other.has_left_lesson)
+    }
+}
+
+impl<A> Eq for Standby<A> {}
+
+impl<A> Default for RoomRole<A> {
+    fn default() -> Self {
+        Self { shown_until: None, standby: None }
+    }
+}
+
+impl<A: Clone> RoomRole<A> {
+    /// Returns the virtual time that the presenter has reached, or `None` if this page is not
+    /// following one.
+    #[must_use]
+    pub fn shown_until(&self) -> Option<Micros> {
+        self.shown_until
+    }
+
+    /// Returns whether another of the presenter's pages conducts the room.
+    #[must_use]
+    pub fn is_standby(&self) -> bool {
+        self.standby.is_some()
+    }
+
+    /// Returns whether actions are waiting for this page to take over.
+    #[must_use]
+    pub fn wants_to_conduct(&self) -> bool {
+        self.last_queued().is_some()
+    }
+
+    pub(crate) fn last_queued(&self) -> Option<&A> {
+        self.standby.as_ref()?.queue.last()
+    }
+
+    /// Returns whether the conducting page is off its lesson's path, or `None` if not on standby.
+    pub(crate) fn conductor_left_lesson(&self) -> Option<bool> {
+        self.standby.as_ref().map(|standby| standby.has_left_lesson)
+    }
+
+    /// Records how far the presenter has got. Returns whether the page was already following.
+    pub(crate) fn follow_until(&mut self, at: Micros) -> bool {
+        self.shown_until.replace(at).is_some()
+    }
+
+    pub(crate) fn stop_following(&mut self) {
+        self.shown_until = None;
+    }
+
+    pub(crate) fn enter_standby(&mut self) {
+        self.standby
+            .get_or_insert_with(|| Rc::new(Standby { queue: Vec::new(), has_left_lesson: false }));
+    }
+
+    /// Ends the standby and returns the queued actions.
+    pub(crate) fn leave_standby(&mut self) -> Vec<A> {
+        self.standby.take().map(|standby| standby.queue.clone()).unwrap_or_default()
+    }
+
+    pub(crate) fn enqueue(&mut self, action: A) {
+        if let Some(standby) = self.standby_mut().filter(|it| it.queue.len() < MAX_QUEUED) {
+            standby.queue.push(action);
+        }
+    }
+
+    pub(crate) fn clear_queue(&mut self) {
+        if let Some(standby) = self.standby_mut() {
+            standby.queue.clear();
+        }
+    }
+
+    pub(crate) fn set_conductor_left_lesson(&mut self, has_left: bool) {
+        if let Some(standby) = self.standby_mut() {
+            standby.has_left_lesson = has_left;
+        }
+    }
+
+    fn standby_mut(&mut self) -> Option<&mut Standby<A>> {
+        self.standby.as_mut().map(Rc::make_mut)
+    }
+}

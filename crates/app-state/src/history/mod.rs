@@ -1,0 +1,19 @@
+//! The history of runs, and the moment of it that is on screen.
+
+mod partition;
+mod program;
+mod time;
+mod timeline;
+mod what_if;
+
+pub(crate) use self::partition::next_election_at;
+pub use self::partition::{Preset, elects_at_once};
+pub(crate) use self::program::PlayedScript;
+pub use self::program::Program;
+pub(crate) use self::time::time_of;
+pub use self::timeline::{
+    Deviated, Goal, MAX_NAME_CHARS, MAX_RESTORED_MOMENTS, RECENT_MOMENTS, Timeline, goal_from,
+};
+pub(crate) use self::timeline::{RunPosition, clean_name};
+pub(crate) use self::what_if::toggle_command;
+pub use self::what_if::{decides, decisive_rules};

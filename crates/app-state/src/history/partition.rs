@@ -1,0 +1,78 @@
+//! Partition presets and predictions about elections.
+
+use cluster::{Cluster, Command, Settings};
+use raft::{Micros, ServerId, ServerSet};
+use script::MAX_UNTIL_US;
+
+/// A predefined network partition.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Preset {
+    /// The leader is isolated.
+    LeaderAlone,
+    /// The leader is in the largest possible minority.
+    LeaderInMinority,
+    /// The two sides are as equal as possible.
+    Halves,
+}
+
+impl Preset {
+    /// Returns the two sides. If there is no leader, the first running server takes its place.
+    #[must_use]
+    pub fn sides(self, cluster: &Cluster) -> Vec<ServerSet> {
+        let members = cluster.servers();
+        let up = cluster.nodes().iter().find(|node| node.is_up()).map(|node| node.id());
+        let first = cluster.leader().or(up).or_else(|| members.iter().next());
+        let size = match self {
+            Self::LeaderAlone => 1,
+            Self::LeaderInMinority => (members.len().saturating_sub(1) / 2).max(1),
+            Self::Halves => members.len().div_ceil(2),
+        };
+        // Pick neighbors on the stage, so that the partition can be drawn as one straight line.
+        let start = first.map_or(0, ServerId::slot);
+        let neighbor = |step: usize| ServerId::new((start + step) % members.len() + 1);
+        let side: ServerSet = (0..size).filter_map(neighbor).collect();
+        vec![side, members.iter().filter(|&server| !side.contains(server)).collect()]
+    }
+}
+
+/// Returns the side of a partition that has a quorum but not the leader.
+pub(crate) fn leaderless_majority(cluster: &Cluster) -> Option<ServerSet> {
+    let leader = cluster.leader().filter(|_| cluster.violation().is_none())?;
+    let broken = cluster.settings().raft.broken;
+    let up = cluster.nodes().iter().filter(|node| node.is_up()).map(|node| node.id());
+    let up: ServerSet = up.collect();
+    let can_elect = |side: &&ServerSet| {
+        !side.contains(leader) && cluster.configuration().has_quorum(side.intersection(up), broken)
+    };
+    cluster.network().sides().iter().find(can_elect).copied()
+}
+
+/// Returns the time at which one of `servers` will be leader if the cluster is left alone.
+pub(crate) fn next_election_at(servers: ServerSet, cluster: &Cluster) -> Option<Micros> {
+    let mut ahead = cluster.clone();
+    ahead.apply(&Command::Flow, &mut Vec::new()).ok()?;
+    let end = ahead.now() + MAX_UNTIL_US;
+    loop {
+        if ahead.leaders().any(|leader| servers.contains(leader.id())) {
+            return Some(ahead.now());
+        }
+        ahead.next().filter(|(at, _)| *at <= end)?;
+        ahead.apply(&Command::Step, &mut Vec::new()).ok()?;
+    }
+}
+
+/// Returns whether a cluster with these settings elects a leader in its first term.
+#[must_use]
+pub fn elects_at_once(settings: Settings) -> bool {
+    let Ok(mut cluster) = Cluster::new(settings) else {
+        return false;
+    };
+    let in_first_term =
+        |cluster: &Cluster| cluster.nodes().iter().all(|node| node.persistent().current_term <= 1);
+    while cluster.leader().is_none() && in_first_term(&cluster) {
+        if cluster.apply(&Command::Step, &mut Vec::new()).is_err() {
+            return false;
+        }
+    }
+    cluster.leader().is_some()
+}

@@ -1,0 +1,197 @@
+//! A script that is played one line per step.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use cluster::history::BranchId;
+use cluster::{Cluster, Command, EnvelopeId, Settings};
+use script::{Error, Instruction, NoteAct, Played, Runner, Statement};
+
+/// A script and the progress through it.
+#[derive(Clone, Debug)]
+pub struct Program {
+    lines: Rc<[Statement]>,
+    /// The number of lines played so far.
+    at: usize,
+    runner: Runner,
+}
+
+impl PartialEq for Program {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.lines, &other.lines) && self.at == other.at
+    }
+}
+
+impl Eq for Program {}
+
+impl Program {
+    /// Parses a script.
+    ///
+    /// # Errors
+    /// Returns the first syntax error.
+    pub fn new(text: &str) -> Result<Self, Error> {
+        let lines = script::parse(text)?.lines.into();
+        Ok(Self { lines, at: 0, runner: Runner::new() })
+    }
+
+    /// Returns the next line, or `None` at the end.
+    #[must_use]
+    pub fn next_line(&self) -> Option<&Statement> {
+        self.lines.get(self.at)
+    }
+
+    /// Returns the number of lines played and their total.
+    #[must_use]
+    pub fn place(&self) -> (usize, usize) {
+        (self.at, self.lines.len())
+    }
+
+    /// Runs the setup lines, which precede the first line that causes an event. Returns the new
+    /// cluster and the commands applied to it.
+    ///
+    /// # Errors
+    /// Returns the error of the first line that fails.
+    pub fn run_setup(&mut self) -> Result<Vec<Played>, Error> {
+        self.runner.record();
+        self.play_setup_lines()?;
+        self.check_table()?;
+        let played = [Played::Fresh(Settings::default(), Vec::new())];
+        Ok(played.into_iter().chain(self.runner.take_record()).collect())
+    }
+
+    /// Runs the setup lines on an existing cluster.
+    ///
+    /// # Errors
+    /// Returns the error of the first line that fails.
+    pub fn run_setup_on(&mut self, cluster: &Cluster) -> Result<Vec<Played>, Error> {
+        self.runner.adopt(cluster.clone());
+        self.runner.record();
+        self.play_setup_lines()?;
+        Ok(self.runner.take_record())
+    }
+
+    fn play_setup_lines(&mut self) -> Result<(), Error> {
+        let mut events = Vec::new();
+        while let Some(line) = self.lines.get(self.at).filter(|line| is_setup(&line.command)) {
+            self.runner.run_line(line, &mut events)?;
+            self.at += 1;
+        }
+        Ok(())
+    }
+
+    /// Rejects an unreachable cluster state before it is shown, unless more servers are still to be
+    /// set up.
+    fn check_table(&self) -> Result<(), Error> {
+        let is_ready = self.next_line().is_none_or(|line| line.command.begins());
+        let last = self.lines[..self.at].last().filter(|_| is_ready);
+        last.map_or(Ok(()), |line| line.check_table(&self.runner))
+    }
+
+    /// Plays the next line on `cluster`, together with the expectations that follow it. Returns the
+    /// resulting commands and the first error. After an error the script stays at the failed line.
+    pub fn play(&mut self, cluster: &Cluster) -> (Vec<Played>, Result<(), Error>) {
+        self.runner.adopt(cluster.clone());
+        self.runner.record();
+        let result = self.play_lines();
+        (self.runner.take_record(), result)
+    }
+
+    fn play_lines(&mut self) -> Result<(), Error> {
+        let mut events = Vec::new();
+        while let Some(line) = self.lines.get(self.at) {
+            self.runner.run_line(line, &mut events)?;
+            self.at += 1;
+            let expects = |line: &Statement| matches!(line.command, Instruction::Expect(_));
+            if !events.is_empty() && !self.next_line().is_some_and(expects) {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the message that the next line delivers, if it delivers exactly one.
+    #[must_use]
+    pub fn next_delivery(&self, cluster: &Cluster) -> Option<EnvelopeId> {
+        let Instruction::Notes(NoteAct::Deliver, selector) = &self.next_line()?.command else {
+            return None;
+        };
+        let mut runner = self.runner.clone();
+        runner.adopt(cluster.clone());
+        match runner.select(selector).ok()?[..] {
+            [message] => Some(message),
+            _ => None,
+        }
+    }
+}
+
+fn is_setup(command: &Instruction) -> bool {
+    let is_rule = |act: &Command| matches!(act, Command::Break(_) | Command::Mend(_));
+    command.sets_the_stage()
+        || matches!(command, Instruction::Apply { commands: acts, .. } if acts.iter().all(is_rule))
+}
+
+/// A line that was played: its first and last place, and the script after it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct PlayedLine {
+    from: u64,
+    to: u64,
+    program: Rc<Program>,
+}
+
+/// The played lines of one branch's script.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PlayedScript(Vec<PlayedLine>);
+
+/// The played lines of each branch's script.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Programs(Rc<BTreeMap<BranchId, Vec<PlayedLine>>>);
+
+impl Programs {
+    /// Returns a branch's script as of `place`.
+    #[must_use]
+    pub fn at(&self, branch: BranchId, place: u64) -> Option<&Rc<Program>> {
+        let done = self.0.get(&branch)?;
+        done.iter().rev().find(|done| done.to <= place).map(|done| &done.program)
+    }
+
+    /// Returns the start of the line that ended at `place`.
+    #[must_use]
+    pub fn line_start(&self, branch: BranchId, place: u64) -> Option<u64> {
+        let done = self.0.get(&branch)?;
+        done.iter().rev().find(|done| done.to == place && done.from < place).map(|done| done.from)
+    }
+
+    /// Returns the end of the line that started at `place`.
+    #[must_use]
+    pub fn line_end(&self, branch: BranchId, place: u64) -> Option<u64> {
+        let done = self.0.get(&branch)?;
+        done.iter().find(|done| done.from == place && done.to > place).map(|done| done.to)
+    }
+
+    /// Records that a line was played between two places.
+    pub fn record(&mut self, branch: BranchId, (from, to): (u64, u64), program: Program) {
+        let all = Rc::make_mut(&mut self.0).entry(branch).or_default();
+        // Replaying a line replaces its earlier record.
+        all.retain(|done| (done.from, done.to) != (from, to));
+        let at = all.partition_point(|done| done.to <= to);
+        all.insert(at, PlayedLine { from, to, program: Rc::new(program) });
+    }
+
+    /// Copies the lines up to `place` to a branch that forks there.
+    pub fn fork(&mut self, from: BranchId, to: BranchId, place: u64) {
+        if let Some(done) = self.0.get(&from).filter(|_| from != to) {
+            let shared = done.iter().filter(|done| done.to <= place).cloned().collect();
+            Rc::make_mut(&mut self.0).insert(to, shared);
+        }
+    }
+
+    /// Sets or removes a branch's script and returns the old one.
+    pub fn swap(&mut self, branch: BranchId, script: Option<PlayedScript>) -> Option<PlayedScript> {
+        let programs = Rc::make_mut(&mut self.0);
+        let before = match script {
+            Some(PlayedScript(done)) => programs.insert(branch, done),
+            None => programs.remove(&branch),
+        };
+        before.map(PlayedScript)
+    }
+}

@@ -1,0 +1,610 @@
+//! [`Timeline`]: the history and a cursor into it.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use cluster::history::{
+    Bookmark, Branch, BranchId, History, Mark, MarkKind, Moment, Run, RunError,
+};
+use cluster::{Cluster, Command, Event, Mode, Refusal, Settings, SettingsError};
+use raft::{Micros, ServerId, ServerSet};
+use share::Saved;
+use share::store::StoredBranch;
+
+use super::partition::leaderless_majority;
+use super::program::{PlayedScript, Program, Programs};
+use super::time::{at_time, in_mode, skip_to_first_event, time_of};
+use crate::notice::{Full, Notice};
+
+/// The number of recent moments that are cached together with their events.
+pub const RECENT_MOMENTS: usize = 300;
+
+/// The maximum length of the name of a branch or bookmark, in characters.
+pub const MAX_NAME_CHARS: usize = 40;
+
+/// The number of stored moments that are replayed before the page appears, which takes a second or
+/// two. Branches beyond this limit are left out, except for the current one.
+pub const MAX_RESTORED_MOMENTS: u64 = 500_000;
+
+/// The minimum replay budget for the other branches, so that short ones survive next to a long run.
+const MIN_OTHER_MOMENTS: u64 = 200_000;
+
+/// The number of moments per frame above which scrubbing never shows a message twice.
+const READABLE_LEAP: u64 = 8;
+
+/// The number of moments that each move adds to the cache during slow scrubbing.
+const MOMENTS_PER_MOVE: usize = 24;
+
+/// A kind of moment to jump to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Goal {
+    /// Any event that involves this server.
+    EventOf(ServerId),
+    /// A server starts or wins an election.
+    Election,
+    /// A leader commits an entry.
+    Commit,
+    /// A safety property is violated.
+    Violation,
+}
+
+/// A position in the history that can be returned to.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct RunPosition {
+    pub(crate) branch: BranchId,
+    pub(crate) place: u64,
+    pub(crate) at: Micros,
+    pub(crate) mode: Mode,
+}
+
+/// A reply in which a server deviated from Raft.
+#[derive(Clone, Debug)]
+pub struct Deviated {
+    /// The server that deviated.
+    pub server: ServerId,
+    /// The branch, and the place just after the reply.
+    pub place: (BranchId, u64),
+    /// The cluster just after the reply.
+    pub after: Rc<Cluster>,
+}
+
+impl PartialEq for Deviated {
+    /// Ignores `after`, which changes with every tick of the clock.
+    fn eq(&self, other: &Self) -> bool {
+        (self.server, self.place) == (other.server, other.place)
+    }
+}
+
+/// All branches, and the moment of the current branch that is on screen.
+///
+/// `cluster` is the state after `place` moments, except that its clock may have advanced and its
+/// mode may differ. `past` holds the moments just before `place`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Timeline {
+    history: Rc<History>,
+    cluster: Rc<Cluster>,
+    place: u64,
+    past: Rc<VecDeque<Rc<Moment>>>,
+    programs: Programs,
+    is_scrubbing: bool,
+    /// The distance of the last seek in moments. While scrubbing it at most halves per seek.
+    leap: u64,
+}
+
+// Queries.
+impl Timeline {
+    /// Returns the cluster on screen.
+    #[must_use]
+    pub fn cluster(&self) -> &Rc<Cluster> {
+        &self.cluster
+    }
+
+    /// Returns all branches.
+    #[must_use]
+    pub fn history(&self) -> &Rc<History> {
+        &self.history
+    }
+
+    /// Returns the number of moments that led to the cluster on screen.
+    #[must_use]
+    pub fn place(&self) -> u64 {
+        self.place
+    }
+
+    /// Returns up to [`RECENT_MOMENTS`] moments before the current place, oldest first.
+    #[must_use]
+    pub fn past(&self) -> &Rc<VecDeque<Rc<Moment>>> {
+        &self.past
+    }
+
+    /// Returns the moment just before the current place.
+    #[must_use]
+    pub fn latest(&self) -> Option<&Rc<Moment>> {
+        self.past.back()
+    }
+
+    /// Returns whether the current place is the end of its branch.
+    #[must_use]
+    pub fn is_at_end(&self) -> bool {
+        self.place >= self.history.branch().len()
+    }
+
+    /// Returns whether messages are held until the user delivers them.
+    #[must_use]
+    pub fn is_holding(&self) -> bool {
+        self.cluster.mode() == Mode::Hold
+    }
+
+    /// Returns whether the user is dragging along the timeline. Text next to the stage is not
+    /// updated meanwhile.
+    #[must_use]
+    pub fn is_scrubbing(&self) -> bool {
+        self.is_scrubbing
+    }
+
+    /// Returns the script that is being played.
+    #[must_use]
+    pub fn program(&self) -> Option<&Program> {
+        self.programs.at(self.branch_id(), self.place).map(|program| &**program)
+    }
+
+    /// Returns the virtual time of the next event, if there is one.
+    #[must_use]
+    pub fn due(&self) -> Option<Micros> {
+        match self.recorded_next() {
+            Some((ready, command)) => time_of(&ready, &command),
+            None => self.cluster.next().map(|(at, _)| at),
+        }
+    }
+
+    /// Checks that there is a next step.
+    ///
+    /// # Errors
+    /// Returns the reason why there is none.
+    pub fn check_step(&self) -> Result<(), Refusal> {
+        match self.recorded_next() {
+            Some(_) => Ok(()),
+            None => self.cluster.check(&Command::Step),
+        }
+    }
+
+    /// Returns the place that a jump would lead to.
+    #[must_use]
+    pub fn goal(&self, goal: Goal, forward: bool) -> Option<u64> {
+        goal_from(self.history.branch(), self.place, goal, forward)
+    }
+
+    /// Returns the reason why the run cannot continue, if there is one.
+    #[must_use]
+    pub fn stop_reason(&self) -> Option<Refusal> {
+        self.cluster.violation().map(|violation| Refusal::Stopped(violation.property()))
+    }
+
+    /// Returns the side of a partition that can elect a second leader.
+    #[must_use]
+    pub fn leaderless_majority(&self) -> Option<ServerSet> {
+        leaderless_majority(&self.cluster)
+    }
+
+    /// Returns the latest deviation among the cached moments. Returns `None` after a safety
+    /// violation, which already shows what the deviation led to.
+    #[must_use]
+    pub fn latest_deviation(&self) -> Option<Deviated> {
+        if self.cluster.deviators().is_empty() || self.cluster.violation().is_some() {
+            return None;
+        }
+        (0..self.past.len()).rev().find_map(|nth| {
+            let moment = &self.past[nth];
+            let after = self.past.get(nth + 1).map_or(&self.cluster, |next| &next.before);
+            let (pending, left) = (moment.before.about_to_deviate(), after.about_to_deviate());
+            let server = pending.difference(left).iter().next()?;
+            let place = (self.history.branch().id(), moment.place + 1);
+            Some(Deviated { server, place, after: after.clone() })
+        })
+    }
+
+    pub(crate) fn is_scrubbing_fast(&self) -> bool {
+        self.is_scrubbing && self.leap > READABLE_LEAP
+    }
+
+    pub(crate) fn branch_id(&self) -> BranchId {
+        self.history.branch().id()
+    }
+
+    /// Returns whether `cluster` is the very value on screen, and not merely equal to it.
+    pub(crate) fn shows(&self, cluster: &Rc<Cluster>) -> bool {
+        Rc::ptr_eq(&self.cluster, cluster)
+    }
+
+    /// Returns the current position. A fork with no moments of its own counts as its parent.
+    pub(crate) fn position(&self) -> RunPosition {
+        let branch = self.history.branch();
+        let parent = branch.fork().filter(|_| self.history.is_detached());
+        RunPosition {
+            branch: parent.map_or(branch.id(), |fork| fork.branch),
+            place: self.place,
+            at: self.cluster.now(),
+            mode: self.cluster.mode(),
+        }
+    }
+
+    /// Returns the recorded command that follows the current place, and the cluster to apply it to.
+    pub(crate) fn recorded_next(&self) -> Option<(Cluster, Command)> {
+        self.history.branch().follow(self.place, &self.cluster)
+    }
+
+    /// Returns where Back leads: the start of the script line that ends here, or one moment back.
+    pub(crate) fn previous_stop(&self) -> Option<u64> {
+        self.programs.line_start(self.branch_id(), self.place).or_else(|| self.place.checked_sub(1))
+    }
+
+    /// Returns where Step leads in the past: the end of the script line that starts here, or one
+    /// moment ahead.
+    pub(crate) fn next_stop(&self) -> u64 {
+        self.programs.line_end(self.branch_id(), self.place).unwrap_or(self.place + 1)
+    }
+
+    pub(crate) fn bookmark_at(&self, place: u64) -> Option<&Bookmark> {
+        self.history.branch().bookmarks().iter().find(|bookmark| bookmark.place == place)
+    }
+
+    /// Checks that the cluster accepts `command` and that the run has capacity for it.
+    pub(crate) fn check(&self, command: &Command) -> Result<(), Notice> {
+        self.cluster.check(command).map_err(Notice::Refused)?;
+        self.history.check_room(self.place, &self.cluster, command).map_err(limit_notice)
+    }
+
+    /// Checks that the run has capacity for another step in `mode`. A change of mode counts as a
+    /// command. Replaying the past needs no capacity.
+    pub(crate) fn check_capacity(&self, mode: Mode) -> Result<(), Notice> {
+        if !self.is_at_end() {
+            return Ok(());
+        }
+        let cluster = in_mode(&self.cluster, mode);
+        self.history.check_room(self.place, &cluster, &Command::Step).map_err(limit_notice)
+    }
+
+    fn moments_before_place(&self) -> Rc<VecDeque<Rc<Moment>>> {
+        let first = self.place.saturating_sub(RECENT_MOMENTS as u64);
+        Rc::new(self.history.branch().moments(first..self.place).into())
+    }
+}
+
+// Executing commands and moving the cursor.
+impl Timeline {
+    /// Applies a command and records it if anything happened. In the past this may fork the branch.
+    pub(crate) fn execute(&mut self, command: &Command) -> Result<(), Notice> {
+        let mut after = Cluster::clone(&self.cluster);
+        let mut events = Vec::new();
+        after.apply(command, &mut events).map_err(Notice::Refused)?;
+        let after = Rc::new(after);
+        if after.steps() > self.cluster.steps() || !events.is_empty() {
+            self.record(command, &after, events)?;
+        }
+        self.cluster = after;
+        Ok(())
+    }
+
+    fn record(
+        &mut self,
+        command: &Command,
+        after: &Rc<Cluster>,
+        events: Vec<Event>,
+    ) -> Result<(), Notice> {
+        let before = self.cluster.clone();
+        let recorded = self.change_history(|history, place| {
+            history.record(place, &before, command, after, &events)
+        });
+        let place = recorded.map_err(limit_notice)?;
+        if place > self.place {
+            let past = Rc::make_mut(&mut self.past);
+            if past.len() == RECENT_MOMENTS {
+                past.pop_front();
+            }
+            past.push_back(Rc::new(Moment { place: self.place, before, events: events.into() }));
+        }
+        self.place = place;
+        Ok(())
+    }
+
+    /// Changes the history at the current place. A resulting fork inherits the script.
+    fn change_history<T>(&mut self, change: impl FnOnce(&mut History, u64) -> T) -> T {
+        let from = self.branch_id();
+        let changed = change(Rc::make_mut(&mut self.history), self.place);
+        self.programs.fork(from, self.branch_id(), self.place);
+        changed
+    }
+
+    /// Forks at the current place, so that the recorded future is no longer replayed.
+    pub(crate) fn fork(&mut self) {
+        self.change_history(|history, place| history.fork(place));
+    }
+
+    /// Advances the clock to `now`. Fails if an event is due before.
+    pub(crate) fn run_to(&mut self, now: Micros) -> Result<(), Notice> {
+        let mut cluster = Cluster::clone(&self.cluster);
+        cluster.apply(&Command::Run(now), &mut Vec::new()).map_err(Notice::Refused)?;
+        self.cluster = Rc::new(cluster);
+        Ok(())
+    }
+
+    /// Advances the clock to `at` in either mode, unless an event is due before.
+    pub(crate) fn idle_until(&mut self, at: Micros) {
+        self.cluster = at_time(&self.cluster, at);
+    }
+
+    pub(crate) fn set_mode(&mut self, mode: Mode) {
+        self.cluster = in_mode(&self.cluster, mode);
+    }
+
+    /// Replaces the cluster with one of the same place that differs at most in clock and mode.
+    pub(crate) fn align_with(&mut self, cluster: Rc<Cluster>) {
+        self.cluster = cluster;
+    }
+
+    /// Goes back one moment, keeping the mode. Returns `false` at the start of the run.
+    pub(crate) fn step_back(&mut self) -> bool {
+        if self.past.is_empty() {
+            self.past = self.moments_before_place();
+        }
+        let Some(moment) = Rc::make_mut(&mut self.past).pop_back() else {
+            return false;
+        };
+        self.cluster = in_mode(&moment.before, self.cluster.mode());
+        self.place = moment.place;
+        // Stepping back over a user's command cancels it, so it must not be replayed.
+        if self.history.branch().is_act(self.place) {
+            self.fork();
+        }
+        if self.past.len() * 2 < RECENT_MOMENTS && self.past.len() < self.place as usize {
+            self.past = self.moments_before_place();
+        }
+        true
+    }
+
+    /// Drops the cached moments, so that the next seek replays all of them.
+    pub(crate) fn clear_cache(&mut self) {
+        self.past = Rc::default();
+    }
+
+    /// Moves to `place`, clamped to the end of the branch. Scrubbing seeks many times a second, so
+    /// cached moments are reused, which also preserves whatever the page derived from them.
+    pub(crate) fn seek(&mut self, place: u64) {
+        let branch = self.history.branch();
+        let place = place.min(branch.len());
+        // Dragging is uneven, and one short move among long ones must not flash the messages.
+        let momentum = if self.is_scrubbing { self.leap / 2 } else { 0 };
+        (self.leap, self.place) = (self.place.abs_diff(place).max(momentum), place);
+        let first = self.place.saturating_sub(self.cache_size() as u64);
+        let first_cached = self.past.front().map_or(u64::MAX, |moment| moment.place);
+        let cached = |place: u64| self.past.get(place.checked_sub(first_cached)? as usize).cloned();
+        let (past, cluster) = branch.replay(first..self.place, cached);
+        self.past = Rc::new(past.into());
+        self.cluster = cluster;
+    }
+
+    /// Returns the number of moments that a seek caches. Each costs a copy of the cluster, so fast
+    /// scrubbing gets only one and the cache refills gradually as the user slows down.
+    fn cache_size(&self) -> usize {
+        if self.is_scrubbing_fast() {
+            1
+        } else if self.is_scrubbing {
+            (self.past.len() + MOMENTS_PER_MOVE).min(RECENT_MOMENTS)
+        } else {
+            RECENT_MOMENTS
+        }
+    }
+
+    /// Starts or stops scrubbing. Stopping refills the cache.
+    pub(crate) fn set_scrubbing(&mut self, is_scrubbing: bool) {
+        if self.is_scrubbing && !is_scrubbing {
+            self.past = self.moments_before_place();
+        }
+        self.is_scrubbing = is_scrubbing;
+    }
+
+    /// Moves to the start of a run with these settings, just before its first event.
+    pub(crate) fn reset(&mut self, settings: Settings) -> Result<(), SettingsError> {
+        let fresh = Self::new(settings)?;
+        *self = Self { history: self.history.clone(), programs: self.programs.clone(), ..fresh };
+        Ok(())
+    }
+
+    /// Shows the initial state of a run that has just started, without skipping the idle time.
+    pub(crate) fn show_initial_state(&mut self) {
+        self.cluster = self.history.branch().tip().clone();
+    }
+}
+
+// Branches, bookmarks and scripts. After a change of branch the caller must `seek` or `reset`.
+impl Timeline {
+    pub(crate) fn new(settings: Settings) -> Result<Self, SettingsError> {
+        settings.validate()?;
+        let history = History::new(settings).expect("the settings are valid");
+        let mut cluster = Cluster::clone(history.branch().tip());
+        skip_to_first_event(&mut cluster);
+        Ok(Self {
+            history: Rc::new(history),
+            cluster: Rc::new(cluster),
+            place: 0,
+            past: Rc::default(),
+            programs: Programs::default(),
+            is_scrubbing: false,
+            leap: 0,
+        })
+    }
+
+    fn history_mut(&mut self) -> &mut History {
+        Rc::make_mut(&mut self.history)
+    }
+
+    /// Adds a branch with a new cluster and switches to it.
+    pub(crate) fn start_run(&mut self, settings: Settings) -> Result<(), Notice> {
+        settings.validate().map_err(|error| Notice::Refused(error.into()))?;
+        self.history_mut().start_over(settings, &[]).map(drop).map_err(Notice::Run)
+    }
+
+    /// Adds a branch that starts from the cluster on screen, and returns its settings.
+    pub(crate) fn start_run_from_here(&mut self) -> Result<Settings, Notice> {
+        let (settings, start) = self.cluster.starting_state().map_err(Notice::Refused)?;
+        self.history_mut().go_on_from(settings, start).map_err(Notice::Run)?;
+        Ok(settings)
+    }
+
+    /// Replays a run from a link or a file into a new branch and switches to it.
+    pub(crate) fn open(&mut self, saved: &Saved) -> Result<(), RunError> {
+        let Saved { run, name, bookmarks, .. } = saved;
+        self.history_mut().open(run, name.clone(), bookmarks.clone()).map(drop)
+    }
+
+    /// Replays the stored branch `here`, and as many of the others as the budget allows, newest
+    /// first. Also returns the number of branches that were left out.
+    pub(crate) fn restored(
+        here: &StoredBranch,
+        branches: &[StoredBranch],
+    ) -> Result<(Self, usize), RunError> {
+        let fresh = Self::new(here.run.settings).map_err(RunError::Settings)?;
+        let mut history = replay(here)?;
+        let budget = MAX_RESTORED_MOMENTS.saturating_sub(here.run.moments);
+        let (mut budget, mut left_out) = (budget.max(MIN_OTHER_MOMENTS), 0);
+        for branch in branches.iter().rev().filter(|branch| branch.id != here.id) {
+            // Skip a branch that is too long, because shorter ones may still fit.
+            let left = budget.checked_sub(branch.run.moments);
+            match left.map(|left| (left, replay(branch))) {
+                Some((left, Ok(other))) => {
+                    budget = left;
+                    history.take_in(&other);
+                }
+                Some((_, Err(_))) | None => left_out += 1,
+            }
+        }
+        Ok((Self { history: Rc::new(history), ..fresh }, left_out))
+    }
+
+    pub(crate) fn stored_branches(&self) -> Vec<StoredBranch> {
+        let stored = |branch: &Rc<Branch>| StoredBranch {
+            id: branch.id(),
+            name: branch.name().map(Rc::from),
+            fork: branch.fork(),
+            run: branch.run(),
+            bookmarks: branch.bookmarks().to_vec(),
+        };
+        self.history.branches().into_iter().map(stored).collect()
+    }
+
+    /// Makes the current branch match a room's run, and returns the number of moments that stayed
+    /// the same. With `keep_old`, the replaced run remains as a branch that a lesson can return to.
+    pub(crate) fn mirror(&mut self, run: &Run, keep_old: bool) -> Result<u64, RunError> {
+        let history = self.history_mut();
+        if keep_old { history.follow_beside(run) } else { history.follow(run) }
+    }
+
+    /// Adds the branches of `other`.
+    pub(crate) fn merge_branches(&mut self, other: &Self) {
+        self.history_mut().take_in(&other.history);
+    }
+
+    /// Switches to a branch. Returns `false` if it no longer exists.
+    pub(crate) fn switch_to(&mut self, branch: BranchId) -> bool {
+        self.history_mut().look_at(branch)
+    }
+
+    /// Renames a branch and returns its old name, or `None` if the branch does not exist.
+    pub(crate) fn rename(
+        &mut self,
+        branch: BranchId,
+        name: Option<Rc<str>>,
+    ) -> Option<Option<Rc<str>>> {
+        self.history_mut().rename(branch, name)
+    }
+
+    pub(crate) fn delete(&mut self, branch: BranchId) -> Option<Rc<Branch>> {
+        self.history_mut().delete(branch)
+    }
+
+    /// Deletes a branch, or restores it if it was deleted.
+    pub(crate) fn toggle_deleted(&mut self, branch: Rc<Branch>) -> Rc<Branch> {
+        self.delete(branch.id()).unwrap_or_else(|| {
+            self.history_mut().restore(branch.clone());
+            branch
+        })
+    }
+
+    /// Sets or removes a bookmark and returns the old one. Returns `None` if the branch does not
+    /// exist or has too many bookmarks.
+    pub(crate) fn set_bookmark(
+        &mut self,
+        branch: BranchId,
+        place: u64,
+        bookmark: Option<Bookmark>,
+    ) -> Option<Option<Bookmark>> {
+        self.history_mut().bookmark(branch, place, bookmark)
+    }
+
+    /// Records that a script line ran from `start` to the current place, leaving `program`.
+    pub(crate) fn record_line(&mut self, start: u64, program: Program) {
+        self.programs.record(self.branch_id(), (start, self.place), program);
+    }
+
+    /// Sets or removes a branch's script and returns the old one.
+    pub(crate) fn swap_script(
+        &mut self,
+        branch: BranchId,
+        script: Option<PlayedScript>,
+    ) -> Option<PlayedScript> {
+        self.programs.swap(branch, script)
+    }
+
+    /// Frees the caches and keyframes, so that the timeline is small enough for the undo stack.
+    pub(crate) fn suspend(&mut self) {
+        self.clear_cache();
+        self.history = Rc::new(self.history.without_keyframes());
+    }
+
+    /// Rebuilds what [`suspend`](Self::suspend) freed.
+    pub(crate) fn wake(&mut self, is_scrubbing: bool) {
+        self.switch_to(self.branch_id());
+        self.past = self.moments_before_place();
+        self.is_scrubbing = is_scrubbing;
+    }
+}
+
+fn replay(branch: &StoredBranch) -> Result<History, RunError> {
+    let StoredBranch { id, fork, run, name, bookmarks } = branch;
+    History::of_kept((*id, *fork), run, name.clone(), bookmarks.clone())
+}
+
+/// Trims a name and truncates it to [`MAX_NAME_CHARS`].
+pub(crate) fn clean_name(name: &str) -> Rc<str> {
+    name.trim().chars().take(MAX_NAME_CHARS).collect::<String>().into()
+}
+
+fn limit_notice(error: RunError) -> Notice {
+    match error {
+        RunError::TooLong => Notice::Full(Full::Events),
+        RunError::TooManyActs => Notice::Full(Full::Acts),
+        error => Notice::Run(error),
+    }
+}
+
+/// Returns the place that a jump from `place` would lead to.
+#[must_use]
+pub fn goal_from(branch: &Branch, place: u64, goal: Goal, forward: bool) -> Option<u64> {
+    let found = match goal {
+        Goal::EventOf(server) => return branch.event_of(server, place, forward),
+        _ if forward => branch.marks_after(place).find(|mark| is_of(goal, mark)),
+        _ => branch.marks_before(place).rfind(|mark| is_of(goal, mark)),
+    };
+    found.map(|mark| mark.place)
+}
+
+fn is_of(goal: Goal, mark: &Mark) -> bool {
+    match mark.kind {
+        MarkKind::Stood(..) | MarkKind::Elected(..) | MarkKind::SplittingVote(_) => {
+            goal == Goal::Election
+        }
+        MarkKind::Committed(..) => goal == Goal::Commit,
+        MarkKind::Violated(_) => goal == Goal::Violation,
+        _ => false,
+    }
+}

@@ -1,0 +1,67 @@
+//! Finds the rules that decided a moment, for the "What if?" buttons.
+
+use cluster::history::{Branch, Moment};
+use cluster::{Cluster, Command, Event, EventKind, Node, ServerEvent};
+use raft::{BreakableRule, Effect, Reason, Tallies};
+
+/// Returns the command that disables the rule, or restores it if it is disabled.
+pub(crate) fn toggle_command(rule: BreakableRule, cluster: &Cluster) -> Command {
+    let is_broken = cluster.settings().raft.broken.contains(rule);
+    if is_broken { Command::Mend(rule) } else { Command::Break(rule) }
+}
+
+/// Returns the rules that would have changed the outcome of a moment if they had been toggled.
+#[must_use]
+pub fn decisive_rules(branch: &Branch, moment: &Moment) -> Vec<BreakableRule> {
+    let Some((ready, command)) = branch.follow(moment.place, &moment.before) else {
+        return Vec::new();
+    };
+    BreakableRule::ALL.into_iter().filter(|&rule| decides(rule, &ready, &command)).collect()
+}
+
+/// Returns whether toggling the rule changes the outcome of a command. Randomized timeouts are
+/// ignored.
+#[must_use]
+pub fn decides(rule: BreakableRule, before: &Cluster, command: &Command) -> bool {
+    let mut other = before.clone();
+    let is_toggled = other.apply(&toggle_command(rule, before), &mut Vec::new()).is_ok();
+    is_toggled && outcome(before, command) != outcome(&other, command)
+}
+
+/// Returns the effects of a command and the resulting persistent state, or `None` if it is
+/// rejected.
+fn outcome(before: &Cluster, command: &Command) -> Option<(Vec<Effect>, Vec<impl PartialEq>)> {
+    let (mut after, mut events) = (before.clone(), Vec::new());
+    after.apply(command, &mut events).ok()?;
+    let persistent_state = |node: &Node| {
+        let persistent = node.persistent();
+        (persistent.current_term, persistent.voted_for, persistent.log.last())
+    };
+    let mut effects: Vec<Effect> = events.iter().filter_map(effect).collect();
+    // The order of the effects does not matter.
+    effects.sort_unstable_by_key(|effect| format!("{effect:?}"));
+    Some((effects, after.nodes().iter().map(persistent_state).collect()))
+}
+
+/// Returns the decision that an event records, without incidental details.
+fn effect(event: &Event) -> Option<Effect> {
+    let EventKind::Server(ServerEvent::Acted(_, acted)) = &event.kind else {
+        return None;
+    };
+    match acted.effect {
+        // A follower discovers a leader only once, and a withheld commit changes nothing.
+        Effect::TimerStarted { .. }
+        | Effect::Sent { .. }
+        | Effect::FoundLeader { .. }
+        | Effect::CommitHeldBack { .. } => None,
+        // A rejection is the same decision whichever reason was checked first.
+        Effect::Refused { from, kind, .. } => {
+            Some(Effect::Refused { from, kind, reason: Reason::NotAVoter })
+        }
+        // The quorum size matters only once it is reached, which is a separate effect.
+        Effect::VoteCounted { voter, votes, .. } => {
+            Some(Effect::VoteCounted { voter, votes, tallies: Tallies::default() })
+        }
+        ref effect => Some(effect.clone()),
+    }
+}

@@ -1,0 +1,341 @@
+//! [`Reading`]: the progress through one lesson.
+
+use std::rc::Rc;
+
+use lesson::{Answers, Lesson, Page, Target};
+use raft::{ServerId, ServerSet};
+use script::{
+    ActCounts, ActLimits, Conditions, Instruction, NoteAct, NoteFilter, Runner, Selector, Statement,
+};
+
+use crate::history::{RunPosition, Timeline};
+use crate::line::{LineReplay, PageProgress, steps_in};
+use crate::seat::Verdict;
+
+/// A lesson and the progress through it.
+#[derive(Clone, Debug)]
+pub struct Reading {
+    pub(super) lesson: Rc<Lesson>,
+    pub(super) at: Checkpoint,
+    /// The checkpoint before each step so far.
+    pub(super) trail: Rc<Vec<Checkpoint>>,
+    pub(super) replay: Option<Replay>,
+    detour: Detour,
+    /// The position before the lesson was opened. It is lost on reload.
+    origin: Option<RunPosition>,
+    pub(super) is_closed: bool,
+}
+
+/// A point in a lesson, and the state of the run there.
+#[derive(Clone, Debug)]
+pub(super) struct Checkpoint {
+    pub(super) page: usize,
+    pub(super) progress: PageProgress,
+    /// Whether the lesson, rather than the user, performed any step of the page.
+    pub(super) was_helped: bool,
+    pub(super) runner: Rc<Runner>,
+    pub(super) position: RunPosition,
+    pub(super) seats: ServerSet,
+    /// The verdict, if the step ended with a prompt.
+    pub(super) verdict: Option<Rc<Verdict>>,
+    pub(super) answers: Rc<Answers>,
+    /// Whether the page is shown a second time, for its question only.
+    pub(super) is_repeated: bool,
+}
+
+impl Checkpoint {
+    /// Creates the checkpoint at the start of a lesson.
+    pub(super) fn first(position: RunPosition) -> Self {
+        Self {
+            page: 0,
+            progress: PageProgress::default(),
+            was_helped: false,
+            runner: Rc::new(Runner::new()),
+            position,
+            seats: ServerSet::default(),
+            verdict: None,
+            answers: Rc::default(),
+            is_repeated: false,
+        }
+    }
+}
+
+/// The replay of a line that has already been recorded.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Replay {
+    pub(crate) end: RunPosition,
+    /// Whether the clock runs during the replay. Otherwise it proceeds event by event.
+    pub(crate) by_clock: bool,
+    /// The rest of the line, if the replay ends at a prompt.
+    pub(crate) line: Option<LineReplay>,
+}
+
+/// Whether the user has left the lesson's path.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Detour {
+    None,
+    /// A command left the path, and the page offers to undo it.
+    Undecided,
+    /// The user is experimenting.
+    Free,
+}
+
+/// The progress that undo compares to detect a lesson step.
+#[derive(PartialEq, Eq)]
+pub(crate) struct LessonPosition {
+    slug: String,
+    page: usize,
+    step: usize,
+    answers: Rc<Answers>,
+    pub(crate) is_closed: bool,
+}
+
+impl PartialEq for Reading {
+    fn eq(&self, other: &Self) -> bool {
+        let (ours, theirs) = (&self.at, &other.at);
+        Rc::ptr_eq(&self.lesson, &other.lesson)
+            && (ours.page, ours.is_repeated) == (theirs.page, theirs.is_repeated)
+            && (&ours.progress, &ours.position) == (&theirs.progress, &theirs.position)
+            && ours.answers == theirs.answers
+            && (self.trail.len(), self.is_closed) == (other.trail.len(), other.is_closed)
+            && (&self.replay, self.detour) == (&other.replay, other.detour)
+    }
+}
+
+impl Eq for Reading {}
+
+impl Reading {
+    pub(super) fn new(
+        lesson: Rc<Lesson>,
+        position: RunPosition,
+        origin: Option<RunPosition>,
+    ) -> Self {
+        Self { origin, ..Self::at(lesson, Checkpoint::first(position), Vec::new()) }
+    }
+
+    pub(super) fn at(lesson: Rc<Lesson>, at: Checkpoint, trail: Vec<Checkpoint>) -> Self {
+        let (trail, detour) = (Rc::new(trail), Detour::None);
+        Self { lesson, at, trail, replay: None, detour, origin: None, is_closed: false }
+    }
+
+    /// Returns the lesson.
+    #[must_use]
+    pub fn lesson(&self) -> &Rc<Lesson> {
+        &self.lesson
+    }
+
+    /// Returns the zero-based index of the current page.
+    #[must_use]
+    pub fn page(&self) -> usize {
+        self.at.page
+    }
+
+    /// Returns the number of completed steps on the page and their total. The lines that run when
+    /// the page opens do not count.
+    #[must_use]
+    pub fn steps(&self) -> (usize, usize) {
+        let page = self.current_page();
+        let opening = if self.at.is_repeated { page.lines.len() } else { page.opening() };
+        (self.at.progress.steps(&page.lines, opening), steps_in(&page.lines[opening..]))
+    }
+
+    /// Returns the instruction that the user is asked to perform next.
+    #[must_use]
+    pub fn requested_action(&self) -> Option<&Instruction> {
+        match &self.next_line()?.command {
+            Instruction::You(instruction) => Some(instruction),
+            _ => None,
+        }
+    }
+
+    /// Returns the page's goal until it is reached.
+    #[must_use]
+    pub fn goal(&self) -> Option<&Conditions> {
+        self.next_line()?;
+        self.current_page().goal().map(|(_, goal)| goal)
+    }
+
+    /// Returns the limits on the user's commands until the page's goal is reached.
+    #[must_use]
+    pub fn limits(&self) -> Option<&ActLimits> {
+        self.goal()?;
+        self.current_page().limits()
+    }
+
+    /// Counts the commands since the page's goal was set, excluding undone ones.
+    #[must_use]
+    pub fn commands_used(&self, timeline: &Timeline) -> ActCounts {
+        let mut used = ActCounts::default();
+        let Some(start) = self.goal_start(self.checkpoints()) else {
+            return used;
+        };
+        let since_start = start.position.place..timeline.place();
+        let acts = timeline.history().branch().acts().iter();
+        acts.filter(|act| since_start.contains(&act.after))
+            .for_each(|act| used.count(&act.command));
+        used.count_arrivals(start.runner.cluster(), timeline.cluster());
+        used
+    }
+
+    /// Returns the number of steps that it took to reach the page's goal, once it is reached.
+    #[must_use]
+    pub fn steps_taken_to_goal(&self) -> Option<u64> {
+        let start = self.goal_start(self.trail.iter()).filter(|_| self.next_line().is_none())?;
+        let steps = |checkpoint: &Checkpoint| checkpoint.runner.cluster().steps();
+        steps(&self.at).checked_sub(steps(start))
+    }
+
+    /// Returns whether the user reached the page's goal without being shown any step.
+    #[must_use]
+    pub fn is_solved_unaided(&self) -> bool {
+        self.steps_taken_to_goal().is_some() && !self.at.was_helped
+    }
+
+    /// Returns whether the lesson is closed. Its progress is kept.
+    #[must_use]
+    pub fn is_closed(&self) -> bool {
+        self.is_closed
+    }
+
+    /// Returns whether the last step is still being replayed.
+    #[must_use]
+    pub fn is_replaying(&self) -> bool {
+        self.replay.is_some()
+    }
+
+    /// Returns whether the last step dropped all messages that were in flight.
+    #[must_use]
+    pub fn has_dropped_all_messages(&self) -> bool {
+        let had_messages = |it: &&Checkpoint| !it.runner.cluster().network().envelopes().is_empty();
+        let Some(before) = self.trail.last().filter(had_messages) else {
+            return false;
+        };
+        let end = self.at.progress.next();
+        let start = if before.page == self.at.page { before.progress.next() } else { 0 };
+        let lines = self.current_page().lines.get(start..end).unwrap_or_default();
+        let drop_all = Instruction::Notes(NoteAct::Drop, Selector::Matching(NoteFilter::default()));
+        lines.iter().any(|line| line.command == drop_all)
+    }
+
+    /// Returns whether all pages have been read. Missed questions may still be repeated.
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        let is_last = self.at.page + 1 >= self.lesson.pages.len();
+        self.at.is_repeated || (self.next_line().is_none() && is_last)
+    }
+
+    /// Returns whether there is a step to go back from.
+    pub(crate) fn has_begun(&self) -> bool {
+        !self.trail.is_empty()
+    }
+
+    /// Returns the position at which the lesson left the run.
+    pub(crate) fn position(&self) -> &RunPosition {
+        &self.at.position
+    }
+
+    /// Returns the position before the lesson was opened, if it is known.
+    pub(crate) fn origin(&self) -> Option<&RunPosition> {
+        self.origin.as_ref()
+    }
+
+    /// Returns the seats that the lesson gives the user at this point.
+    pub(crate) fn seats(&self) -> ServerSet {
+        self.at.seats
+    }
+
+    /// Returns the verdict that ended the last step.
+    pub(crate) fn verdict(&self) -> Option<&Rc<Verdict>> {
+        self.at.verdict.as_ref()
+    }
+
+    pub(crate) fn replay(&self) -> Option<&Replay> {
+        self.replay.as_ref()
+    }
+
+    pub(crate) fn is_replaying_up_to_prompt(&self) -> bool {
+        self.replay().is_some_and(|replay| replay.line.is_some())
+    }
+
+    pub(crate) fn next_line(&self) -> Option<&Statement> {
+        if self.at.is_repeated {
+            return None;
+        }
+        self.current_page().lines.get(self.at.progress.next())
+    }
+
+    /// Returns the next line's instruction, whether the user or the lesson is to perform it.
+    pub(crate) fn next_instruction(&self) -> Option<&Instruction> {
+        self.next_line().map(|line| without_you(&line.command))
+    }
+
+    /// Returns the server that the user is asked to act on, or else the first one that the page
+    /// points at. Servers beyond `servers` are ignored.
+    pub(crate) fn mentioned_server(&self, servers: usize) -> Option<ServerId> {
+        let requested = self.requested_action().map(Target::of_command).unwrap_or_default();
+        let targets = requested.into_iter().chain(self.current_page().targets());
+        targets.filter_map(|target| target.on_sheet_of()).find(|server| server.slot() < servers)
+    }
+
+    pub(crate) fn lesson_position(&self) -> LessonPosition {
+        LessonPosition {
+            slug: self.lesson.slug.clone(),
+            page: self.page(),
+            step: self.steps().0,
+            answers: self.at.answers.clone(),
+            is_closed: self.is_closed,
+        }
+    }
+
+    /// Returns whether the page offers to undo the command that left the lesson's path.
+    pub(crate) fn offers_undo(&self) -> bool {
+        self.detour == Detour::Undecided
+    }
+
+    pub(crate) fn is_on_detour(&self) -> bool {
+        self.detour != Detour::None
+    }
+
+    /// Records that the run has left the path. Undo is offered only if a command caused it and the
+    /// page has no goal, since any route to a goal is valid.
+    pub(crate) fn start_detour(&mut self, by_command: bool) {
+        let offers_undo = by_command && self.goal().is_none();
+        self.detour = if offers_undo { Detour::Undecided } else { Detour::Free };
+    }
+
+    pub(crate) fn end_detour(&mut self) {
+        self.detour = Detour::None;
+    }
+
+    pub(super) fn current_page(&self) -> &Page {
+        &self.lesson.pages[self.at.page]
+    }
+
+    /// Returns all checkpoints so far, ending with the current one.
+    pub(super) fn checkpoints(&self) -> impl Iterator<Item = &Checkpoint> {
+        self.trail.iter().chain([&self.at])
+    }
+
+    /// Moves to `next` and appends the current checkpoint to the trail.
+    pub(super) fn push(&mut self, next: Checkpoint) {
+        let previous = std::mem::replace(&mut self.at, next);
+        Rc::make_mut(&mut self.trail).push(previous);
+    }
+
+    /// Returns the first of `checkpoints` at which the page's goal had been set.
+    fn goal_start<'a>(
+        &self,
+        mut checkpoints: impl Iterator<Item = &'a Checkpoint>,
+    ) -> Option<&'a Checkpoint> {
+        let (line, _) = self.current_page().goal()?;
+        checkpoints.find(|it| it.page == self.at.page && it.progress.next() > line)
+    }
+}
+
+/// Strips the `you` prefix, which marks an instruction as the user's task.
+pub(super) fn without_you(instruction: &Instruction) -> &Instruction {
+    match instruction {
+        Instruction::You(inner) => inner,
+        instruction => instruction,
+    }
+}

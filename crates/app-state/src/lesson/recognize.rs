@@ -1,0 +1,168 @@
+//! Recognizes that the user has done what a page asks for, in any order and by any means.
+
+use cluster::{Cluster, Envelope};
+use script::{Instruction, NoteAct, NoteFilter, Runner, Selector, Statement};
+
+use super::reading::{Reading, without_you};
+use crate::history::Timeline;
+use crate::line::PageProgress;
+
+/// The recognizer for steps done out of order. It is a function pointer so that its code loads with
+/// the lessons: code that runs before the first paint must not refer to [`ACT_READER`].
+#[derive(Debug)]
+pub struct ActReader(fn(&Reading, &Timeline, Option<u64>) -> Option<PageProgress>);
+
+/// The only [`ActReader`].
+pub static ACT_READER: ActReader = ActReader(|reading, timeline, acted_from| {
+    let at_goal = reading.progress_at_goal(timeline);
+    at_goal.or_else(|| reading.progress_after_commands(timeline, acted_from?))
+});
+
+impl ActReader {
+    pub(super) fn read(
+        &self,
+        reading: &Reading,
+        timeline: &Timeline,
+        acted_from: Option<u64>,
+    ) -> Option<PageProgress> {
+        (self.0)(reading, timeline, acted_from)
+    }
+}
+
+impl PartialEq for ActReader {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for ActReader {}
+
+/// The extent to which a command fulfills a line.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Coverage {
+    All,
+    /// One of several messages or links.
+    Part,
+}
+
+impl Reading {
+    /// Returns the progress after the next line, if that line would produce exactly `cluster`.
+    pub(super) fn progress_after_next_line(&self, cluster: &Cluster) -> Option<PageProgress> {
+        let next = self.next_line().filter(|line| without_you(&line.command).has_a_button())?;
+        let mut runner = Runner::clone(&self.at.runner);
+        runner.run_line(next, &mut Vec::new()).ok()?;
+        (runner.cluster() == cluster).then(|| self.at.progress.with_next())
+    }
+
+    /// Returns the end of the page, if its goal was reached within the limits.
+    fn progress_at_goal(&self, timeline: &Timeline) -> Option<PageProgress> {
+        let goal = self.goal()?;
+        let is_over_limit =
+            self.limits().is_some_and(|it| it.exceeded_by(&self.commands_used(timeline)).is_some());
+        let is_reached = !is_over_limit && goal.hold(timeline.cluster());
+        is_reached.then(|| PageProgress::up_to(self.current_page().lines.len()))
+    }
+
+    /// Returns the progress after the moments since `from`, provided that each of them matches some
+    /// remaining line of the page and the lesson can still be completed.
+    fn progress_after_commands(&self, timeline: &Timeline, from: u64) -> Option<PageProgress> {
+        // A step that was still being animated has already been recognized.
+        let (from, to) = (from.max(self.at.position.place), timeline.place());
+        let moments = timeline.past().iter().filter(|moment| (from..to).contains(&moment.place));
+        let before: Vec<_> = moments.map(|moment| &moment.before).collect();
+        if before.is_empty() || before.len() as u64 != to - from {
+            return None;
+        }
+        let (lines, cluster) = (&self.current_page().lines, timeline.cluster());
+        let mut runner = Runner::clone(&self.at.runner);
+        let mut candidates = vec![self.at.progress.clone()];
+        for (before, after) in before.iter().zip(before[1..].iter().chain([&cluster])) {
+            runner.adopt(Cluster::clone(before));
+            let covered: Vec<_> =
+                lines.iter().map(|line| coverage(&line.command, &runner, after)).collect();
+            candidates = candidates.iter().flat_map(|it| successors(it, lines, &covered)).collect();
+            if candidates.is_empty() {
+                return None;
+            }
+        }
+        candidates.into_iter().find(|progress| self.can_finish(progress, cluster))
+    }
+
+    /// Returns whether the rest of this page and all later pages run without error on `cluster`.
+    fn can_finish(&self, progress: &PageProgress, cluster: &Cluster) -> bool {
+        let mut runner = self.runner_on(cluster);
+        let (page, later) = (self.current_page(), &self.lesson.pages[self.at.page + 1..]);
+        let left = (0..page.lines.len()).filter(|nth| progress.is_left(*nth, &page.lines));
+        let rest = left.map(|nth| &page.lines[nth]);
+        let mut lines = rest.chain(later.iter().flat_map(|page| page.lines.iter()));
+        lines.all(|line| runner.run_line(line, &mut Vec::new()).is_ok())
+    }
+}
+
+/// Returns each progress that can follow a command, given how much of each line it covers.
+fn successors(
+    progress: &PageProgress,
+    lines: &[Statement],
+    covered: &[Option<Coverage>],
+) -> Vec<PageProgress> {
+    let left = (0..lines.len()).filter(|nth| progress.is_left(*nth, lines));
+    let mut successors: Vec<PageProgress> = left
+        .filter_map(|nth| {
+            Some(match covered[nth]? {
+                Coverage::All => progress.with(nth),
+                Coverage::Part => progress.out_of_order(),
+            })
+        })
+        .collect();
+    successors.dedup();
+    successors
+}
+
+/// Returns how much of an instruction the change from `before` to `after` fulfills. Any message
+/// that matches the instruction's filter counts, not only the one that the lesson would pick.
+fn coverage(instruction: &Instruction, before: &Runner, after: &Cluster) -> Option<Coverage> {
+    let instruction = without_you(instruction);
+    if instruction.has_a_button() {
+        let goal = cluster_after(instruction, before)?;
+        if goal == *after {
+            return Some(Coverage::All);
+        }
+        if let Some(coverage) = link_coverage(before.cluster(), after, &goal) {
+            return Some(coverage);
+        }
+    }
+    let (verb, filter, coverage) = match instruction {
+        Instruction::Notes(verb, Selector::Newest(filter)) => (*verb, *filter, Coverage::All),
+        Instruction::Notes(verb, Selector::Matching(filter)) => {
+            (*verb, *filter, if filter.names_one_link() { Coverage::All } else { Coverage::Part })
+        }
+        Instruction::Settle => (NoteAct::Deliver, NoteFilter::default(), Coverage::Part),
+        _ => return None,
+    };
+    let single = |message: &Envelope| Instruction::Notes(verb, Selector::Number(message.id));
+    let mut matching = before.cluster().network().envelopes().iter().filter(|it| filter.fits(it));
+    matching
+        .any(|it| cluster_after(&single(it), before).as_ref() == Some(after))
+        .then_some(coverage)
+}
+
+fn cluster_after(instruction: &Instruction, before: &Runner) -> Option<Cluster> {
+    let mut runner = before.clone();
+    runner.run(instruction, &mut Vec::new()).ok()?;
+    Some(runner.into_cluster())
+}
+
+/// Returns how many of the links that `goal` cuts or heals were changed. Cutting links one by one
+/// is equivalent to creating the partition at once.
+fn link_coverage(before: &Cluster, after: &Cluster, goal: &Cluster) -> Option<Coverage> {
+    let servers = || after.servers().iter();
+    let links: Vec<_> = servers().flat_map(|from| servers().map(move |to| (from, to))).collect();
+    let differ = |one: &Cluster, other: &Cluster, (from, to)| {
+        one.network().is_cut(from, to) != other.network().is_cut(from, to)
+    };
+    let mut changed = links.iter().filter(|link| differ(before, after, **link)).peekable();
+    changed.peek()?;
+    let is_part = changed.all(|link| !differ(after, goal, *link));
+    let is_all = !links.iter().any(|link| differ(after, goal, *link));
+    is_part.then_some(if is_all { Coverage::All } else { Coverage::Part })
+}

@@ -1,0 +1,113 @@
+//! A line of a script or lesson that is being played. It can be suspended at a prompt and resumed
+//! after the answer.
+
+mod progress;
+
+use std::rc::Rc;
+
+use raft::ServerSet;
+use script::{Played, Runner};
+
+pub(crate) use self::progress::{PageProgress, steps_in};
+use crate::history::{Program, RunPosition};
+
+/// The commands of a line, and how many of them have been executed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct LineReplay {
+    played: Rc<[Played]>,
+    done: usize,
+    /// The value of `done` and the position at each prompt that has been answered.
+    stops: Vec<(usize, RunPosition)>,
+    start: RunPosition,
+    source: LineSource,
+}
+
+/// The script or lesson that a line belongs to, in its state after the line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum LineSource {
+    /// A script, and the error that cut the line short, if any.
+    Script(Box<Program>, Result<(), script::Error>),
+    Lesson(Rc<Arrival>),
+}
+
+/// The state of a lesson after a line has been played.
+#[derive(Clone, Debug)]
+pub(crate) struct Arrival {
+    pub(crate) progress: PageProgress,
+    pub(crate) runner: Rc<Runner>,
+    pub(crate) seats: ServerSet,
+    /// Whether the line counts as a step, as opposed to setup that comes with one.
+    pub(crate) is_step: bool,
+    /// Whether the line is replayed with the clock running rather than event by event.
+    pub(crate) by_clock: bool,
+    pub(crate) result: Result<(), script::Error>,
+}
+
+impl PartialEq for Arrival {
+    fn eq(&self, other: &Self) -> bool {
+        let key = |it: &Self| (it.progress.clone(), it.seats, it.is_step, it.by_clock);
+        key(self) == key(other) && self.result == other.result
+    }
+}
+
+impl Eq for Arrival {}
+
+impl LineReplay {
+    pub(crate) fn new(played: Vec<Played>, start: RunPosition, source: LineSource) -> Self {
+        let played = since_last_reset(&played).into();
+        Self { played, done: 0, stops: Vec::new(), start, source }
+    }
+
+    /// Returns the position before the line.
+    pub(crate) fn start(&self) -> &RunPosition {
+        &self.start
+    }
+
+    pub(crate) fn source(&self) -> &LineSource {
+        &self.source
+    }
+
+    /// Returns the next command to execute.
+    pub(crate) fn peek(&self) -> Option<&Played> {
+        self.played.get(self.done)
+    }
+
+    pub(crate) fn is_over(&self) -> bool {
+        self.peek().is_none()
+    }
+
+    pub(crate) fn is_of_lesson(&self) -> bool {
+        matches!(self.source, LineSource::Lesson(_))
+    }
+
+    pub(crate) fn has_prompted(&self) -> bool {
+        !self.stops.is_empty()
+    }
+
+    pub(crate) fn starts_new_run(&self) -> bool {
+        matches!(self.played.first(), Some(Played::Fresh(..)))
+    }
+
+    pub(crate) fn advance(&mut self) {
+        self.done += 1;
+    }
+
+    /// Advances past a command for which the user answered a prompt at `position`.
+    pub(crate) fn advance_past_prompt(&mut self, position: RunPosition) {
+        self.stops.push((self.done, position));
+        self.done += 1;
+    }
+
+    /// Rewinds to the last answered prompt and returns its position.
+    pub(crate) fn rewind_to_prompt(&mut self) -> Option<RunPosition> {
+        let (done, position) = self.stops.pop()?;
+        self.done = done;
+        Some(position)
+    }
+}
+
+/// Drops the commands before the last new cluster, which would discard their effects anyway.
+pub(crate) fn since_last_reset(played: &[Played]) -> &[Played] {
+    let last = played.iter().rposition(|played| matches!(played, Played::Fresh(..)));
+    &played[last.unwrap_or(0)..]
+}

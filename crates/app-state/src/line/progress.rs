@@ -1,0 +1,80 @@
+//! Tracks which lines of a lesson's page are done, in the written order or in the user's.
+
+use std::rc::Rc;
+
+use lesson::is_step;
+use script::{Instruction, Statement};
+
+/// The progress through the lines of a page.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct PageProgress {
+    /// The number of lines done without a gap.
+    line: usize,
+    /// The lines that the user did ahead of their turn, or `None` if all were done in order.
+    ahead: Option<Rc<[usize]>>,
+}
+
+impl PageProgress {
+    /// Creates the progress after the first `line` lines.
+    pub(crate) fn up_to(line: usize) -> Self {
+        Self { line, ahead: None }
+    }
+
+    /// Returns the number of lines done, or `None` if the user changed the order.
+    pub(crate) fn as_written(&self) -> Option<usize> {
+        self.ahead.is_none().then_some(self.line)
+    }
+
+    /// Returns the index of the next line, which is the number of lines at the end of the page.
+    pub(crate) fn next(&self) -> usize {
+        self.line
+    }
+
+    /// Returns this progress with `line` done as well.
+    pub(crate) fn with(&self, line: usize) -> Self {
+        let ahead = self.ahead().iter().copied().chain([line]).collect();
+        Self { line: self.line, ahead: Some(ahead) }.skip_done_lines()
+    }
+
+    /// Returns this progress, marked as out of order.
+    pub(crate) fn out_of_order(&self) -> Self {
+        Self { line: self.line, ahead: Some(self.ahead().into()) }
+    }
+
+    /// Returns this progress with the next line done as well.
+    pub(crate) fn with_next(&self) -> Self {
+        Self { line: self.line + 1, ahead: self.ahead.clone() }.skip_done_lines()
+    }
+
+    fn skip_done_lines(mut self) -> Self {
+        while self.ahead().contains(&self.line) {
+            self.line += 1;
+        }
+        self
+    }
+
+    fn ahead(&self) -> &[usize] {
+        self.ahead.as_deref().unwrap_or_default()
+    }
+
+    /// Returns whether a line still has to run. Once the user changes the order, expectations
+    /// between steps are skipped and only those at the end of the page apply.
+    pub(crate) fn is_left(&self, nth: usize, lines: &[Statement]) -> bool {
+        let is_expected = matches!(lines[nth].command, Instruction::Expect(_));
+        let is_between = || is_expected && steps_in(&lines[nth..]) > 0;
+        let is_done = nth < self.line || self.ahead().contains(&nth);
+        !is_done && (self.ahead.is_none() || !is_between())
+    }
+
+    /// Returns the number of steps done after the opening lines.
+    pub(crate) fn steps(&self, lines: &[Statement], opening: usize) -> usize {
+        let ahead = self.ahead().iter().filter(|&&nth| nth > self.line);
+        let is_step = |nth: &&usize| is_step(&lines[**nth].command);
+        steps_in(&lines[opening.min(self.line)..self.line]) + ahead.filter(is_step).count()
+    }
+}
+
+/// Counts the lines that are steps.
+pub(crate) fn steps_in(lines: &[Statement]) -> usize {
+    lines.iter().filter(|line| is_step(&line.command)).count()
+}

@@ -1,0 +1,293 @@
+//! The clock: whether it runs, how fast, and what it is waiting for.
+
+use std::rc::Rc;
+
+use cluster::{Cluster, Command, EnvelopeId, Mode};
+use lesson::seat::Answer;
+use raft::Micros;
+
+use crate::seat::Prompt;
+
+/// The selectable slowdown factors, from fastest to slowest.
+pub const SPEEDS: [u32; 10] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
+
+/// The smallest slowdown at which events can be read as they happen. At 1:10 a message is in flight
+/// for only an eighth of a second.
+const READABLE_SLOWNESS: u32 = 20;
+
+/// The initial slowdown, at which a message is in flight for 1 to 1.5 seconds.
+const DEFAULT_SLOWNESS: u32 = 100;
+
+/// The state of the clock. Exactly one activity is in progress, and starting one ends the previous.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Playback {
+    activity: Activity,
+    slowness: u32,
+    animates: bool,
+    /// The number of animations started so far.
+    animations: u64,
+    fault_percent: Option<u8>,
+}
+
+/// `resumes` records whether the clock starts again once the activity ends.
+#[derive(Clone, PartialEq, Eq, Debug)]
+enum Activity {
+    Playing,
+    /// Waiting for the user. With `resumes`, only until the messages are released.
+    Paused {
+        resumes: bool,
+    },
+    /// Paused while the Share panel is open.
+    Sharing,
+    /// Animating a step, which is executed when the animation ends.
+    Stepping {
+        animation: StepAnimation,
+        resumes: bool,
+    },
+    /// Waiting for the user to answer for a server.
+    Prompting {
+        prompt: Rc<Prompt>,
+        resumes: bool,
+    },
+}
+
+/// The animation that precedes a step: either the clock runs up to the event, or a held message
+/// moves to its recipient.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct StepAnimation {
+    /// A number that identifies this animation.
+    pub number: u64,
+    /// The step to execute at the end.
+    pub step: PendingStep,
+    /// The virtual time at the end.
+    pub until: Micros,
+    /// The held message that is being delivered.
+    pub message: Option<EnvelopeId>,
+}
+
+/// A step that has been requested but not executed yet.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum PendingStep {
+    /// A command.
+    Command(Command),
+    /// The next line of the script.
+    Line,
+    /// The next recorded step.
+    Recorded,
+    /// The next line of the lesson.
+    Lesson,
+}
+
+impl Default for Playback {
+    fn default() -> Self {
+        Self {
+            activity: Activity::Playing,
+            slowness: DEFAULT_SLOWNESS,
+            animates: true,
+            animations: 0,
+            fault_percent: None,
+        }
+    }
+}
+
+impl Playback {
+    /// Returns the number of real seconds that one virtual second takes.
+    #[must_use]
+    pub fn slowness(&self) -> u32 {
+        self.slowness
+    }
+
+    /// Returns whether the slowest and the fastest speed, in that order, are selected.
+    #[must_use]
+    pub fn at_speed_end(&self) -> (bool, bool) {
+        (self.next_slower().is_none(), self.next_faster().is_none())
+    }
+
+    /// Returns whether steps are animated.
+    #[must_use]
+    pub fn animates(&self) -> bool {
+        self.animates
+    }
+
+    /// Returns the probability of random faults in percent, or `None` if they are off.
+    #[must_use]
+    pub fn fault_percent(&self) -> Option<u8> {
+        self.fault_percent
+    }
+
+    /// Returns the animation in progress.
+    #[must_use]
+    pub fn animation(&self) -> Option<&StepAnimation> {
+        match &self.activity {
+            Activity::Stepping { animation, .. } => Some(animation),
+            _ => None,
+        }
+    }
+
+    /// Returns the prompt that is waiting for the user's answer.
+    #[must_use]
+    pub fn prompt(&self) -> Option<&Rc<Prompt>> {
+        match &self.activity {
+            Activity::Prompting { prompt, .. } => Some(prompt),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn is_playing(&self, cluster: &Cluster) -> bool {
+        match self.activity {
+            Activity::Playing => true,
+            Activity::Stepping { resumes, .. } => resumes && cluster.mode() != Mode::Hold,
+            Activity::Paused { .. } | Activity::Sharing | Activity::Prompting { .. } => false,
+        }
+    }
+
+    /// Returns whether ticks advance the clock right now.
+    pub(crate) fn accepts_ticks(&self) -> bool {
+        matches!(self.activity, Activity::Playing)
+    }
+
+    /// Returns whether an animation or a prompt is in progress.
+    pub(crate) fn is_busy(&self) -> bool {
+        matches!(self.activity, Activity::Stepping { .. } | Activity::Prompting { .. })
+    }
+
+    pub(crate) fn is_fast(&self) -> bool {
+        self.slowness < READABLE_SLOWNESS
+    }
+
+    /// Returns whether the clock is running or will run once the current activity ends.
+    pub(crate) fn resumes(&self) -> bool {
+        match self.activity {
+            Activity::Playing => true,
+            Activity::Sharing => false,
+            Activity::Paused { resumes }
+            | Activity::Stepping { resumes, .. }
+            | Activity::Prompting { resumes, .. } => resumes,
+        }
+    }
+
+    /// Starts the clock unconditionally.
+    pub(crate) fn play(&mut self) {
+        self.activity = Activity::Playing;
+    }
+
+    /// Ends the current activity and starts the clock if `resumes` is set. While messages are held
+    /// it starts only on their release, and after a safety violation it does not start.
+    pub(crate) fn resume_if(&mut self, resumes: bool, cluster: &Cluster) {
+        let is_holding = cluster.mode() == Mode::Hold;
+        self.activity = if resumes && !is_holding && cluster.violation().is_none() {
+            Activity::Playing
+        } else {
+            Activity::Paused { resumes: resumes && is_holding }
+        };
+    }
+
+    /// Pauses the clock. An animation or prompt continues, but the clock stays paused after it.
+    pub(crate) fn pause(&mut self) {
+        match &mut self.activity {
+            Activity::Playing | Activity::Sharing => {
+                self.activity = Activity::Paused { resumes: false };
+            }
+            Activity::Paused { resumes }
+            | Activity::Stepping { resumes, .. }
+            | Activity::Prompting { resumes, .. } => *resumes = false,
+        }
+    }
+
+    /// Sets whether a paused clock starts again as soon as it can.
+    pub(crate) fn set_resumes(&mut self, value: bool) {
+        if let Activity::Paused { resumes } | Activity::Prompting { resumes, .. } =
+            &mut self.activity
+        {
+            *resumes = value;
+        }
+    }
+
+    pub(crate) fn pause_for_sharing(&mut self) {
+        if self.accepts_ticks() {
+            self.activity = Activity::Sharing;
+        }
+    }
+
+    /// Restarts the clock if it is paused only because of sharing.
+    pub(crate) fn end_sharing(&mut self, cluster: &Cluster) {
+        if matches!(self.activity, Activity::Sharing) {
+            self.resume_if(true, cluster);
+        }
+    }
+
+    pub(crate) fn start_animation(
+        &mut self,
+        step: PendingStep,
+        until: Micros,
+        message: Option<EnvelopeId>,
+    ) {
+        self.animations += 1;
+        let animation = StepAnimation { number: self.animations, step, until, message };
+        self.activity = Activity::Stepping { animation, resumes: self.resumes() };
+    }
+
+    /// Ends the animation without executing its step, and returns that step.
+    pub(crate) fn take_animation(&mut self, cluster: &Cluster) -> Option<PendingStep> {
+        let step = self.animation()?.step.clone();
+        self.resume_if(self.resumes(), cluster);
+        Some(step)
+    }
+
+    pub(crate) fn open_prompt(&mut self, prompt: Prompt) {
+        self.activity = Activity::Prompting { prompt: Rc::new(prompt), resumes: self.resumes() };
+    }
+
+    pub(crate) fn choose_answer(&mut self, question: usize, answer: Answer) {
+        if let Activity::Prompting { prompt, .. } = &mut self.activity {
+            Rc::make_mut(prompt).choose(question, answer);
+        }
+    }
+
+    /// Closes the prompt and leaves the clock paused. Also returns whether it was running before.
+    pub(crate) fn take_prompt(&mut self, cluster: &Cluster) -> Option<(Rc<Prompt>, bool)> {
+        let (prompt, resumes) = (self.prompt()?.clone(), self.resumes());
+        self.activity = Activity::Paused { resumes: resumes && cluster.mode() == Mode::Hold };
+        Some((prompt, resumes))
+    }
+
+    pub(crate) fn set_slowness(&mut self, slowness: u32) {
+        self.slowness = slowness.clamp(SPEEDS[0], SPEEDS[SPEEDS.len() - 1]);
+    }
+
+    pub(crate) fn slow_down(&mut self) {
+        self.slowness = self.next_slower().unwrap_or(self.slowness);
+    }
+
+    pub(crate) fn speed_up(&mut self) {
+        self.slowness = self.next_faster().unwrap_or(self.slowness);
+    }
+
+    fn next_slower(&self) -> Option<u32> {
+        SPEEDS.into_iter().find(|speed| *speed > self.slowness)
+    }
+
+    fn next_faster(&self) -> Option<u32> {
+        SPEEDS.into_iter().rev().find(|speed| *speed < self.slowness)
+    }
+
+    /// Turns animations on or off and returns the previous setting.
+    pub(crate) fn set_animates(&mut self, animates: bool) -> bool {
+        std::mem::replace(&mut self.animates, animates)
+    }
+
+    /// Sets the probability of random faults and returns the previous one.
+    pub(crate) fn set_fault_percent(&mut self, percent: Option<u8>) -> Option<u8> {
+        std::mem::replace(&mut self.fault_percent, percent)
+    }
+
+    /// Prepares for a new run: the clock is running and fault injection is off.
+    pub(crate) fn reset(&mut self) {
+        (self.activity, self.fault_percent) = (Activity::Playing, None);
+    }
+
+    /// Copies the speed and the animation setting.
+    pub(crate) fn copy_preferences(&mut self, other: &Self) {
+        (self.slowness, self.animates) = (other.slowness, other.animates);
+    }
+}

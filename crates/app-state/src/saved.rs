@@ -1,0 +1,95 @@
+//! Saving and restoring the state: as a link or file ([`Saved`]) and in browser storage
+//! ([`Stored`]). Every saved run is replayed by [`Timeline::open`] or [`Timeline::restored`].
+
+use std::rc::Rc;
+
+use cluster::history::{BranchId, RunError};
+use lesson::seat::Score;
+use share::store::{Stored, StoredBranch, StoredSeats};
+use share::{Saved, Shown};
+
+use crate::history::{RunPosition, Timeline};
+use crate::state::AppState;
+use crate::update::{prompt_before, set_seats, show_saved_moment};
+
+impl AppState {
+    /// Returns the current branch and the moment on screen, for a link or a file.
+    #[must_use]
+    pub fn saved(&self) -> Saved {
+        let branch = self.history().branch();
+        Saved {
+            run: branch.run(),
+            shown: self.shown_at(&self.timeline.position()),
+            bookmarks: branch.bookmarks().to_vec(),
+            name: branch.name().map(Rc::from),
+        }
+    }
+
+    /// Creates a state that contains only the saved run.
+    ///
+    /// # Errors
+    /// Fails if the run cannot be replayed.
+    pub fn opened(saved: &Saved) -> Result<Self, RunError> {
+        let Saved { run, shown, bookmarks, name } = saved.clone();
+        let id = BranchId(1);
+        let only = StoredBranch { id, name, fork: None, run, bookmarks };
+        let seats = StoredSeats::default();
+        let stored = Stored { branches: vec![only], here: id, shown, seats, reading: None };
+        Ok(Self::restored(&stored)?.0)
+    }
+
+    /// Returns everything that survives a reload: all branches, the moment on screen, the seats and
+    /// the lesson progress.
+    #[must_use]
+    pub fn stored(&self) -> Stored {
+        let (here, shown) = match self.position_after_reload() {
+            Some(position) => (position.branch, self.shown_at(position)),
+            None => (self.timeline.branch_id(), self.shown_at(&self.timeline.position())),
+        };
+        // A prompt inside a lesson's line comes back when the line is played again.
+        let prompt = self.playback.prompt().filter(|_| !self.is_within_lesson_line());
+        let seats = StoredSeats {
+            taken: self.seats.taken(),
+            score: Score::clone(self.seats.score()),
+            asked: prompt.map(|prompt| prompt.turn.command().clone()),
+        };
+        let branches = self.timeline.stored_branches();
+        Stored { branches, here, shown, seats, reading: self.lessons.stored() }
+    }
+
+    /// Restores a stored state. Also returns the number of branches that had to be left out.
+    ///
+    /// # Errors
+    /// Fails if the current branch cannot be replayed.
+    pub fn restored(stored: &Stored) -> Result<(Self, usize), RunError> {
+        let is_here = |branch: &&StoredBranch| branch.id == stored.here;
+        let here = stored.branches.iter().find(is_here).ok_or(RunError::OutOfOrder(0))?;
+        let mut state = Self::new(here.run.settings).map_err(RunError::Settings)?;
+        let (timeline, left_out) = Timeline::restored(here, &stored.branches)?;
+        state.timeline = timeline;
+        show_saved_moment(&mut state, &stored.shown);
+        set_seats(&mut state, stored.seats.taken);
+        state.seats.restore_score(stored.seats.score.clone());
+        if let Some(command) = &stored.seats.asked {
+            prompt_before(&mut state, command, false);
+        }
+        state.lessons.resume_later(stored.reading.clone());
+        Ok((state, left_out))
+    }
+
+    fn shown_at(&self, &RunPosition { place, at, mode, .. }: &RunPosition) -> Shown {
+        Shown { place, at, mode, view: self.ui.view() }
+    }
+
+    /// Returns where a reload resumes, if that is not the moment on screen. A partly played line of
+    /// a lesson starts over, and so does the review of missed questions.
+    fn position_after_reload(&self) -> Option<&RunPosition> {
+        let reading = self.lessons.reading()?;
+        let is_mid_line = reading.is_replaying_up_to_prompt() || self.is_within_lesson_line();
+        if is_mid_line && reading.position().branch == self.timeline.branch_id() {
+            return Some(reading.position());
+        }
+        let end = reading.position_before_review()?;
+        (self.history().get(end.branch).is_some() && !self.is_off_the_path()).then_some(end)
+    }
+}

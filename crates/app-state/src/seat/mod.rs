@@ -1,0 +1,118 @@
+//! The role-play: the user takes a server's seat and predicts how it handles each input.
+//!
+//! The server then handles the input as Raft prescribes, unless the user asks it to deviate.
+
+mod prompt;
+
+use std::rc::Rc;
+
+use cluster::{Cluster, Command, Mode};
+use lesson::seat::{self, Answer, Score, Turn};
+use raft::ServerSet;
+
+pub use self::prompt::{Prompt, Verdict};
+use crate::history::Timeline;
+use crate::line::LineReplay;
+
+/// The seats that the user has taken, and the results so far.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Seats {
+    taken: ServerSet,
+    verdict: Option<Rc<Verdict>>,
+    score: Rc<Score>,
+}
+
+impl Seats {
+    /// Returns the servers that the user plays.
+    #[must_use]
+    pub fn taken(&self) -> ServerSet {
+        self.taken
+    }
+
+    /// Returns the result of the last prompt, until the user continues.
+    #[must_use]
+    pub fn verdict(&self) -> Option<&Rc<Verdict>> {
+        self.verdict.as_ref()
+    }
+
+    /// Returns the user's score.
+    #[must_use]
+    pub fn score(&self) -> &Rc<Score> {
+        &self.score
+    }
+
+    /// Returns the questions to ask before `command` is executed, and the cluster they are about.
+    /// If the running clock causes the command (`is_automatic`), routine inputs raise no questions.
+    pub(crate) fn turn_before(
+        &self,
+        cluster: &Rc<Cluster>,
+        command: &Command,
+        is_automatic: bool,
+    ) -> Option<(Rc<Cluster>, Turn)> {
+        if !seat::may_reach(self.taken, cluster, command) {
+            return None;
+        }
+        let cluster = just_before(cluster, command);
+        let turn = Turn::new(self.taken, &cluster, command)?;
+        let is_skipped = turn.questions().is_empty() || (is_automatic && turn.is_routine());
+        (!is_skipped).then_some((cluster, turn))
+    }
+
+    /// Replaces the taken seats and returns the previous ones.
+    pub(crate) fn set_taken(&mut self, seats: ServerSet) -> ServerSet {
+        std::mem::replace(&mut self.taken, seats)
+    }
+
+    /// Grades the answers and adds them to the score.
+    pub(crate) fn grade(&mut self, turn: &Turn, answers: Vec<Answer>) -> Vec<(Answer, bool)> {
+        let marks = turn.marks(&answers);
+        Rc::make_mut(&mut self.score).count(turn, &marks);
+        answers.into_iter().zip(marks).collect()
+    }
+
+    pub(crate) fn restore_score(&mut self, score: Score) {
+        self.score = Rc::new(score);
+    }
+
+    pub(crate) fn show_verdict(&mut self, verdict: Rc<Verdict>) {
+        self.verdict = Some(verdict);
+    }
+
+    pub(crate) fn take_verdict(&mut self) -> Option<Rc<Verdict>> {
+        self.verdict.take()
+    }
+
+    /// Takes the verdict only if nothing has happened since it was given.
+    pub(crate) fn take_current_verdict(&mut self, timeline: &Timeline) -> Option<Rc<Verdict>> {
+        self.verdict.take_if(|verdict| verdict.is_current(timeline))
+    }
+
+    /// Drops a verdict about a moment that has been undone. If the cluster has changed since the
+    /// verdict, its suspended line cannot resume; returns that line and the mode it was left in.
+    pub(crate) fn expire_verdict(&mut self, timeline: &Timeline) -> Option<(LineReplay, Mode)> {
+        let verdict = self.verdict.as_mut()?;
+        let is_stale = !verdict.is_current(timeline) && verdict.line().is_some();
+        let abandoned = if is_stale { Rc::make_mut(verdict).take_line() } else { None };
+        self.verdict.take_if(|verdict| verdict.is_after(timeline.place()));
+        abandoned
+    }
+
+    /// Prepares for a new run. The seats stay taken.
+    pub(crate) fn reset(&mut self) {
+        *self = Self { taken: self.taken, ..Self::default() };
+    }
+}
+
+/// Advances the clock to one microsecond before the event, so that the message is drawn at the seat.
+fn just_before(cluster: &Rc<Cluster>, command: &Command) -> Rc<Cluster> {
+    let due = cluster.next().filter(|_| *command == Command::Step);
+    let last = due.map_or(0, |(at, _)| at.saturating_sub(1));
+    if last <= cluster.now() {
+        return cluster.clone();
+    }
+    let mut later = Cluster::clone(cluster);
+    match later.apply(&Command::Run(last), &mut Vec::new()) {
+        Ok(()) => Rc::new(later),
+        Err(_) => cluster.clone(),
+    }
+}

@@ -1,0 +1,139 @@
+//! The questions put to the user at a seat, and the verdict on the answers.
+
+use std::rc::Rc;
+
+use cluster::{Cluster, Deviation, EnvelopeId, Mode};
+use lesson::seat::{Answer, Question, SeatResponse, Turn};
+
+use crate::history::Timeline;
+use crate::line::LineReplay;
+
+/// An input that is waiting at a seat for the user's answers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Prompt {
+    /// The input and the questions about it.
+    pub turn: Rc<Turn>,
+    /// The answers so far, one per question.
+    pub answers: Vec<Option<Answer>>,
+    /// The script or lesson line that this prompt suspended.
+    line: Option<LineReplay>,
+}
+
+impl Prompt {
+    /// Creates a prompt. State that the input may leave unchanged is filled in already.
+    pub(crate) fn new(turn: Turn, line: Option<LineReplay>) -> Self {
+        let answers = turn.questions().iter().map(|question| question.present.clone()).collect();
+        Self { turn: Rc::new(turn), answers, line }
+    }
+
+    /// Returns the answers if every question has one.
+    #[must_use]
+    pub fn complete(&self) -> Option<Vec<Answer>> {
+        self.answers.iter().cloned().collect()
+    }
+
+    /// Returns whether every question has an answer and the user gave at least one of them.
+    #[must_use]
+    pub fn is_answered(&self) -> bool {
+        let given = |(answer, question): (&Option<Answer>, &Question)| *answer != question.present;
+        self.complete().is_some() && self.answers.iter().zip(self.turn.questions()).any(given)
+    }
+
+    pub(crate) fn line(&self) -> Option<&LineReplay> {
+        self.line.as_ref()
+    }
+
+    pub(crate) fn is_about(&self, message: EnvelopeId) -> bool {
+        self.turn.note().is_some_and(|it| it.id == message)
+    }
+
+    pub(crate) fn choose(&mut self, question: usize, answer: Answer) {
+        if let Some(slot) = self.answers.get_mut(question) {
+            *slot = Some(answer);
+        }
+    }
+
+    /// Returns the deviation that the answers amount to, if they are complete and the reply is wrong.
+    pub(crate) fn deviation(&self) -> Option<Deviation> {
+        let answers = self.complete()?;
+        let marks = self.turn.marks(&answers);
+        deviation_of(&self.turn, &answers.into_iter().zip(marks).collect::<Vec<_>>())
+    }
+}
+
+/// The result of a prompt.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Verdict {
+    /// The input and the questions about it.
+    pub turn: Rc<Turn>,
+    /// Each answer and whether it is correct, or `None` if the user asked to see the solution.
+    pub answers: Option<Vec<(Answer, bool)>>,
+    /// The place and the cluster just after the input was handled.
+    place: u64,
+    cluster: Rc<Cluster>,
+    /// Whether the clock starts again when the user continues.
+    resumes: bool,
+    /// The line that resumes when the user continues.
+    line: Option<LineReplay>,
+}
+
+impl Verdict {
+    pub(crate) fn new(
+        turn: Rc<Turn>,
+        answers: Option<Vec<(Answer, bool)>>,
+        line: Option<LineReplay>,
+        resumes: bool,
+        timeline: &Timeline,
+    ) -> Self {
+        let (place, cluster) = (timeline.place(), timeline.cluster().clone());
+        Self { turn, answers, place, cluster, resumes, line }
+    }
+
+    /// Returns the deviation that a wrong reply amounts to. It cannot be tried in the middle of a
+    /// script or lesson line.
+    #[must_use]
+    pub fn deviation(&self) -> Option<Deviation> {
+        deviation_of(&self.turn, self.answers.as_ref().filter(|_| self.line.is_none())?)
+    }
+
+    /// Returns a copy that is current on `cluster`, for showing the verdict again after going back.
+    pub(crate) fn reissued(&self, cluster: &Rc<Cluster>) -> Self {
+        Self { cluster: cluster.clone(), ..self.clone() }
+    }
+
+    /// Returns whether the cluster is unchanged since the verdict.
+    pub(crate) fn is_current(&self, timeline: &Timeline) -> bool {
+        timeline.shows(&self.cluster)
+    }
+
+    pub(crate) fn resumes(&self) -> bool {
+        self.resumes
+    }
+
+    pub(crate) fn line(&self) -> Option<&LineReplay> {
+        self.line.as_ref()
+    }
+
+    pub(crate) fn unfinished_line(&self) -> Option<&LineReplay> {
+        self.line().filter(|line| !line.is_over())
+    }
+
+    pub(super) fn is_after(&self, place: u64) -> bool {
+        self.place > place
+    }
+
+    pub(super) fn take_line(&mut self) -> Option<(LineReplay, Mode)> {
+        Some((self.line.take()?, self.cluster.mode()))
+    }
+}
+
+/// Returns the deviation that corresponds to a wrong reply to an RPC.
+fn deviation_of(turn: &Turn, answers: &[(Answer, bool)]) -> Option<Deviation> {
+    turn.note()?;
+    answers.iter().find_map(|answer| match answer {
+        (Answer::Response(SeatResponse::Yes), false) => Some(Deviation::Yes),
+        (Answer::Response(SeatResponse::No), false) => Some(Deviation::No),
+        (Answer::Response(SeatResponse::Silence), false) => Some(Deviation::Silence),
+        _ => None,
+    })
+}

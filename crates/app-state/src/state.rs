@@ -1,0 +1,258 @@
+//! [`AppState`]: its parts, and the queries that involve more than one of them.
+
+// Cycle of 2 files: an action can carry a whole state, and a page on standby queues actions.
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use cluster::history::{History, Moment};
+use cluster::{Cluster, Settings, SettingsError};
+use raft::ServerId;
+
+use crate::action::Action;
+use crate::history::Timeline;
+use crate::lesson::{Forward, Lessons, Reading};
+use crate::line::LineReplay;
+use crate::playback::Playback;
+use crate::room::RoomRole;
+use crate::seat::Seats;
+use crate::ui::{Panel, Ui};
+use crate::undo::{Choices, Snapshot, UndoStack};
+
+/// The state of the page. Cloning it is cheap, because everything large is shared.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct AppState {
+    pub(crate) generation: u32,
+    pub(crate) timeline: Timeline,
+    pub(crate) playback: Playback,
+    pub(crate) seats: Seats,
+    pub(crate) lessons: Lessons,
+    pub(crate) room: RoomRole<Action>,
+    pub(crate) ui: Ui,
+    pub(crate) undo: UndoStack<Self>,
+}
+
+impl AppState {
+    /// Creates the state for a new cluster with its clock running.
+    ///
+    /// # Errors
+    /// Fails if the settings are invalid.
+    pub fn new(settings: Settings) -> Result<Self, SettingsError> {
+        Ok(Self {
+            generation: 0,
+            timeline: Timeline::new(settings)?,
+            playback: Playback::default(),
+            seats: Seats::default(),
+            lessons: Lessons::default(),
+            room: RoomRole::default(),
+            ui: Ui::new(settings.servers),
+            undo: UndoStack::default(),
+        })
+    }
+
+    /// Returns this state with the given slowdown, clamped to [`SPEEDS`](crate::SPEEDS).
+    #[must_use]
+    pub fn at_slowness(mut self, slowness: u32) -> Self {
+        self.playback.set_slowness(slowness);
+        self
+    }
+
+    /// Returns a counter that increases when a saved state replaces the current one.
+    #[must_use]
+    pub fn generation(&self) -> u32 {
+        self.generation
+    }
+
+    /// Returns the history and the position in it.
+    #[must_use]
+    pub fn timeline(&self) -> &Timeline {
+        &self.timeline
+    }
+
+    /// Returns the state of the clock.
+    #[must_use]
+    pub fn playback(&self) -> &Playback {
+        &self.playback
+    }
+
+    /// Returns the state of the role-play.
+    #[must_use]
+    pub fn seats(&self) -> &Seats {
+        &self.seats
+    }
+
+    /// Returns the curriculum and the current lesson.
+    #[must_use]
+    pub fn lessons(&self) -> &Lessons {
+        &self.lessons
+    }
+
+    /// Returns this page's role in a room.
+    #[must_use]
+    pub fn room(&self) -> &RoomRole<Action> {
+        &self.room
+    }
+
+    /// Returns the panel, selection, inputs and notice.
+    #[must_use]
+    pub fn ui(&self) -> &Ui {
+        &self.ui
+    }
+
+    /// Returns [`Timeline::cluster`].
+    #[must_use]
+    pub fn cluster(&self) -> &Rc<Cluster> {
+        self.timeline.cluster()
+    }
+
+    /// Returns [`Timeline::history`].
+    #[must_use]
+    pub fn history(&self) -> &Rc<History> {
+        self.timeline.history()
+    }
+
+    /// Returns [`Timeline::place`].
+    #[must_use]
+    pub fn place(&self) -> u64 {
+        self.timeline.place()
+    }
+
+    /// Returns [`Timeline::past`].
+    #[must_use]
+    pub fn past(&self) -> &Rc<VecDeque<Rc<Moment>>> {
+        self.timeline.past()
+    }
+
+    /// Returns whether the clock is running, or is interrupted only by an animated step.
+    #[must_use]
+    pub fn is_playing(&self) -> bool {
+        self.playback.is_playing(self.cluster())
+    }
+
+    /// Returns whether messages move slowly enough for their labels to be read.
+    #[must_use]
+    pub fn is_readable(&self) -> bool {
+        let is_too_fast = self.is_playing() && self.playback.is_fast();
+        !is_too_fast && !self.timeline.is_scrubbing_fast()
+    }
+
+    /// Returns whether Back would do anything.
+    #[must_use]
+    pub fn can_go_back(&self) -> bool {
+        self.place() > 0 || self.has_backward() || self.playback.is_busy()
+    }
+
+    /// Returns whether Undo and Redo, in that order, would do anything.
+    #[must_use]
+    pub fn can_undo_redo(&self) -> (bool, bool) {
+        let can_undo = self.undo.can_undo()
+            || self.playback.animation().is_some()
+            || self.lesson_has_previous();
+        (can_undo, self.undo.can_redo())
+    }
+
+    /// Returns the server that the open prompt, or else the last verdict, is about.
+    #[must_use]
+    pub fn prompted_server(&self) -> Option<ServerId> {
+        let turn = self.playback.prompt().map(|prompt| &prompt.turn);
+        turn.or_else(|| Some(&self.seats.verdict()?.turn)).map(|turn| turn.server())
+    }
+
+    /// Returns whether the cluster is no longer where the lesson left it.
+    #[must_use]
+    pub fn is_off_the_path(&self) -> bool {
+        if let Some(has_left) = self.room.conductor_left_lesson() {
+            return has_left && self.lessons.is_open();
+        }
+        let is_off =
+            |it: &Reading| !it.is_replaying() && *it.position() != self.timeline.position();
+        self.lessons.reading().is_some_and(is_off) && !self.is_within_lesson_line()
+    }
+
+    /// Returns whether the lesson has a next step.
+    #[must_use]
+    pub fn lesson_has_next(&self) -> bool {
+        let has_more = |it: &Reading| it.is_replaying() || !it.is_over() || it.has_missed();
+        self.is_following_lesson()
+            && (self.lessons.reading().is_some_and(has_more) || self.lessons.must_reveal_answer())
+    }
+
+    /// Returns whether the lesson has a step to go back from.
+    #[must_use]
+    pub fn lesson_has_previous(&self) -> bool {
+        let has_previous = |it: &Reading| it.has_begun() || self.is_within_lesson_line();
+        self.is_following_lesson() && self.lessons.reading().is_some_and(has_previous)
+    }
+
+    /// Returns what the forward key does, or `None` if it steps the cluster because no lesson or
+    /// plan is open.
+    #[must_use]
+    pub fn forward(&self) -> Option<Forward> {
+        if self.ui.is_open(Panel::Plan) {
+            return Some(self.lessons.forward_from_plan());
+        }
+        let reading = self.lessons.open_reading()?;
+        Some(if let Some(prompt) = self.playback.prompt() {
+            if prompt.is_answered() { Forward::Answer } else { Forward::ShowAnswer }
+        } else if self.playback.animation().is_some() || reading.is_replaying() {
+            Forward::Skip
+        } else if self.is_off_the_path() {
+            if reading.offers_undo() { Forward::Undo } else { Forward::Return }
+        } else if self.is_within_lesson_line() {
+            Forward::Continue
+        } else {
+            self.lessons.forward_from(reading)
+        })
+    }
+
+    /// Returns whether the back key leads to an earlier step, the previous lesson or the plan.
+    #[must_use]
+    pub fn has_backward(&self) -> bool {
+        if self.ui.is_open(Panel::Plan) {
+            return self.lessons.planned_reading().is_some_and(Reading::has_begun);
+        }
+        self.is_following_lesson()
+            && (self.lesson_has_previous()
+                || self.lessons.planned_reading().is_some()
+                || self.lessons.previous().is_some())
+    }
+
+    /// Returns the delay in milliseconds before the story advances by itself, or `None` while it is
+    /// paused or waiting for the user or for an animation.
+    #[must_use]
+    pub fn story_delay_ms(&self) -> Option<u32> {
+        let delay = self.lessons.story_delay_ms()?;
+        let is_covered = self.ui.panel().is_some_and(Panel::covers_stage);
+        let must_wait = is_covered || self.playback.animation().is_some() || self.is_off_the_path();
+        (!must_wait).then_some(delay)
+    }
+
+    /// Returns whether a lesson is open and the cluster is where the lesson left it.
+    pub(crate) fn is_following_lesson(&self) -> bool {
+        self.lessons.is_open() && !self.is_off_the_path()
+    }
+
+    /// Returns whether a lesson's line has been interrupted by a prompt or by its verdict.
+    pub(crate) fn is_within_lesson_line(&self) -> bool {
+        let prompted = self.playback.prompt().and_then(|prompt| prompt.line());
+        let line = prompted.or_else(|| self.seats.verdict()?.unfinished_line());
+        line.is_some_and(LineReplay::is_of_lesson)
+    }
+
+    /// Collects the user's choices that undo restores.
+    pub(crate) fn choices(&self) -> Choices {
+        Choices {
+            inputs: self.ui.inputs().clone(),
+            seats: self.seats.taken(),
+            reading: self.lessons.shared_reading().cloned(),
+        }
+    }
+
+    /// Collects everything that undo needs to return to the current state.
+    pub(crate) fn snapshot(&self) -> Snapshot {
+        Snapshot {
+            position: self.timeline.position(),
+            is_detached: self.history().is_detached(),
+            choices: self.choices(),
+        }
+    }
+}

@@ -1,0 +1,265 @@
+//! Mirrors the run that the presenter's page publishes.
+
+use cluster::Command;
+use cluster::history::{MAX_ACTS, Run, RunError};
+use raft::{MAX_SERVERS, ServerId, ServerSet};
+use room::{Room, RoomTable, RunText, ShownTable};
+use script::Sentence;
+use share::lines::{ActLines, read_beginning};
+use share::link::LinkError;
+
+use super::mirror::{forget_run, mirror_lesson, mirror_run, mirror_seats};
+use super::writer::{STEP_WORD, checksum};
+use crate::history::MAX_RESTORED_MOMENTS;
+use crate::state::AppState;
+
+/// The receiver of the presenter's updates.
+#[derive(Clone, Debug, Default)]
+pub struct RunFollower {
+    /// The run parsed from `text`.
+    run: Option<Run>,
+    text: RunText,
+    /// The prompt that was answered here and that the conductor has not processed yet.
+    answered: Option<ShownQuestion>,
+    divergence: Option<Divergence>,
+}
+
+/// The identity of a prompt: its table, its place, and the waiting command.
+type ShownQuestion = (u8, u64, String);
+
+fn question_of(shown: &ShownTable) -> ShownQuestion {
+    (shown.table, shown.place, shown.waits.clone())
+}
+
+/// The status after a checksum mismatch with the presenter's page.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Divergence {
+    /// Replaying the run from scratch fixed the mismatch.
+    Recovered,
+    /// The mismatch remains, for example because the two pages run different versions.
+    Persistent,
+}
+
+/// The reason why a room's run cannot be shown.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum UnreadableRun {
+    /// The initial state cannot be parsed.
+    Beginning(LinkError),
+    /// A command cannot be parsed.
+    Act(Sentence),
+    /// The run cannot be replayed or is too long.
+    Run(RunError),
+}
+
+impl UnreadableRun {
+    /// Returns the error as a translatable sentence.
+    #[must_use]
+    pub fn sentence(&self) -> Sentence {
+        match self {
+            Self::Beginning(error) => error.sentence(),
+            Self::Act(sentence) => sentence.clone(),
+            Self::Run(error) => (*error).into(),
+        }
+    }
+}
+
+impl RunFollower {
+    /// Returns `page` updated to match the table, with a prompt if an input is waiting at `seat`.
+    ///
+    /// # Errors
+    /// Fails if the run cannot be parsed or replayed.
+    pub fn follow(
+        &mut self,
+        page: &AppState,
+        table: &RoomTable,
+        seat: Option<ServerId>,
+    ) -> Result<AppState, UnreadableRun> {
+        let shown = &table.shown;
+        // The answer given here is still in flight.
+        if self.answered == Some(question_of(shown)) && !shown.waits.is_empty() {
+            return Ok(page.clone());
+        }
+        self.answered = None;
+        let mut page = page.clone();
+        let run = self.mirror(&mut page, table)?;
+        let seats = seat.into_iter().collect();
+        let command = waiting_command(&run, &shown.waits, seats)?;
+        mirror_seats(&mut page, seats, command.as_ref());
+        Ok(page)
+    }
+
+    /// Returns a presenter's standby page updated to match the conducting page, including its
+    /// lesson and prompts.
+    ///
+    /// # Errors
+    /// Fails if the run cannot be parsed or replayed.
+    pub fn stand_by(
+        &mut self,
+        page: &AppState,
+        room: &Room,
+        number: u8,
+    ) -> Result<AppState, UnreadableRun> {
+        let mut page = page.clone();
+        page.room.enter_standby();
+        let Some(table @ RoomTable { shown, .. }) = room.tables.get(usize::from(number)) else {
+            return Ok(page);
+        };
+        let run = self.mirror(&mut page, table)?;
+        let waiting = shown.waits.split(' ').next().unwrap_or_default();
+        let mut servers = (1..=MAX_SERVERS).filter_map(ServerId::new);
+        let waiting = servers.find(|server| server.to_string() == waiting);
+        // A lesson can prompt at seats that no participant has.
+        let seats = waiting.into_iter().fold(seats_at(room, number), ServerSet::with);
+        let command = waiting_command(&run, &shown.waits, seats)?;
+        page.playback.set_resumes(shown.resumes);
+        mirror_lesson(&mut page, shown.lesson.as_deref());
+        mirror_seats(&mut page, seats, command.as_ref());
+        Ok(page)
+    }
+
+    /// Returns `page` as the room's conductor. It starts from the room's position, whatever its own
+    /// was, and then applies its queued actions.
+    ///
+    /// # Errors
+    /// Fails if the run cannot be parsed or replayed, in which case the page cannot conduct.
+    pub fn take_over(
+        &mut self,
+        page: &AppState,
+        room: &Room,
+        number: u8,
+    ) -> Result<AppState, UnreadableRun> {
+        let mut page = page.clone();
+        page.room.stop_following();
+        Ok(self.stand_by(&page, room, number)?.leading())
+    }
+
+    /// Marks the current prompt as answered, so that it does not reopen before the conductor has
+    /// processed the answer.
+    pub fn answered(&mut self, shown: &ShownTable) {
+        self.answered = Some(question_of(shown));
+    }
+
+    /// Forgets the answer given here, so that the prompt reopens if it is still waiting.
+    pub fn ask_again(&mut self) {
+        self.answered = None;
+    }
+
+    /// Returns the status of the last checksum mismatch, if there was one.
+    #[must_use]
+    pub fn divergence(&self) -> Option<Divergence> {
+        self.divergence
+    }
+
+    /// Mirrors the table's run. On a checksum mismatch, discards the local copy and replays it from
+    /// scratch, but only once.
+    fn mirror(&mut self, page: &mut AppState, table: &RoomTable) -> Result<Run, UnreadableRun> {
+        let run = self.read(&table.run)?;
+        mirror_run(page, &run, &table.shown).map_err(UnreadableRun::Run)?;
+        if checksum_matches(page, &table.shown) {
+            self.divergence = self.divergence.map(|_| Divergence::Recovered);
+        } else if self.divergence != Some(Divergence::Persistent) {
+            (self.run, self.divergence) = (None, Some(Divergence::Persistent));
+            forget_run(page).map_err(UnreadableRun::Run)?;
+            return self.mirror(page, table);
+        }
+        Ok(run)
+    }
+
+    /// Parses a run, reusing the part that is unchanged since the last call.
+    fn read(&mut self, text: &RunText) -> Result<Run, UnreadableRun> {
+        let is_known = self.text.beginning == text.beginning;
+        let mut run = match self.run.take().filter(|_| is_known) {
+            Some(run) => run,
+            None => read_beginning(&text.beginning).map_err(UnreadableRun::Beginning)?,
+        };
+        if text.acts.len() > MAX_ACTS || text.moments > MAX_RESTORED_MOMENTS {
+            return Err(UnreadableRun::Run(RunError::TooLong));
+        }
+        let same =
+            self.text.acts.iter().zip(&text.acts).take_while(|(ours, theirs)| ours == theirs);
+        run.acts.truncate(same.count());
+        let mut codec = ActLines::behind(run.settings, &run.acts);
+        for line in &text.acts[run.acts.len()..] {
+            run.acts.push(codec.read(line).map_err(UnreadableRun::Act)?);
+        }
+        run.moments = text.moments;
+        self.text.clone_from(text);
+        self.run = Some(run.clone());
+        Ok(run)
+    }
+}
+
+/// Returns the servers that participants play at a table.
+pub(super) fn seats_at(room: &Room, table: u8) -> ServerSet {
+    room.seats_at(table).filter_map(|seat| ServerId::new(seat.server.into())).collect()
+}
+
+/// Returns the command that is waiting for an answer, if it is waiting at one of `seats`.
+fn waiting_command(
+    run: &Run,
+    waits: &str,
+    seats: ServerSet,
+) -> Result<Option<Command>, UnreadableRun> {
+    let Some((server, call)) = waits.split_once(' ') else {
+        return Ok(None);
+    };
+    if !seats.iter().any(|seat| seat.to_string() == server) {
+        return Ok(None);
+    }
+    if call == STEP_WORD {
+        return Ok(Some(Command::Step));
+    }
+    let codec = ActLines::behind(run.settings, &run.acts);
+    codec.read_command(call).map(Some).map_err(UnreadableRun::Act)
+}
+
+/// Returns whether the local run has the presenter's checksum at the presenter's place.
+fn checksum_matches(state: &AppState, shown: &ShownTable) -> bool {
+    shown.checksum.is_empty()
+        || shown.checksum == checksum(&state.history().branch().seek(shown.place))
+}
+
+#[cfg(test)]
+mod tests {
+    use cluster::Settings;
+    use room::{RoomAct, RoomEntry};
+    use test_support::s;
+
+    use super::super::writer::RunWriter;
+    use super::*;
+    use crate::ClusterAction;
+
+    fn fresh() -> AppState {
+        AppState::new(Settings::default()).expect("the settings are valid")
+    }
+
+    /// Returns a table at which `server` has crashed.
+    fn table_without(server: usize) -> RoomTable {
+        let page = fresh().after(ClusterAction::Do(Command::Crash(s(server))));
+        let shown = RunWriter::default().update(&page, 0, (0, &RoomTable::default()), 0);
+        let act = RoomAct::Show(shown.ok().flatten().expect("there is an update"));
+        let mut room = Room::default();
+        room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, act });
+        room.tables.remove(0)
+    }
+
+    #[test]
+    fn a_checksum_mismatch_replays_the_run_from_scratch() {
+        let (mut follower, table) = (RunFollower::default(), table_without(1));
+        let page = follower.follow(&fresh(), &table_without(2), None).expect("the run is valid");
+        assert_eq!(follower.divergence(), None);
+        // Make the follower believe that it has already parsed this run.
+        follower.text = table.run.clone();
+        let page = follower.follow(&page, &table, None).expect("the run is valid");
+        assert_eq!(checksum(page.cluster()), table.shown.checksum);
+        assert_eq!(follower.divergence(), Some(Divergence::Recovered));
+    }
+
+    #[test]
+    fn a_persistent_mismatch_is_reported() {
+        let mut follower = RunFollower::default();
+        let table = RoomTable { run: table_without(2).run, ..table_without(1) };
+        follower.follow(&fresh(), &table, None).expect("the run is valid");
+        assert_eq!(follower.divergence(), Some(Divergence::Persistent));
+    }
+}

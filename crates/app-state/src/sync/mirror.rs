@@ -1,0 +1,151 @@
+//! Moves a page's run, lesson and seats to where the presenter's page has them.
+
+use std::rc::Rc;
+
+use cluster::history::{Run, RunError};
+use cluster::{Command, Mode};
+use lesson::Lesson;
+use raft::{Micros, ServerSet};
+use room::{ShownLesson, ShownTable};
+
+use crate::lesson::Reading;
+use crate::state::AppState;
+use crate::update::{
+    cancel_prompt, finish_animation, open_lesson, prompt_before, reset, seek, set_seats,
+    step_recorded,
+};
+
+/// The maximum lag behind the presenter before a page jumps ahead, in microseconds of real time.
+const MAX_LAG_US: Micros = 1_500_000;
+
+/// Discards all moments of the current run.
+pub(super) fn forget_run(state: &mut AppState) -> Result<(), RunError> {
+    let unplayed = state.history().branch().unplayed();
+    reset(state, unplayed.settings).map_err(|_| RunError::TooLong)?;
+    state.timeline.mirror(&unplayed, false).map(drop)
+}
+
+/// Adopts the presenter's run, position and clock.
+pub(super) fn mirror_run(
+    state: &mut AppState,
+    run: &Run,
+    shown: &ShownTable,
+) -> Result<(), RunError> {
+    if state.playback.animation().is_some() {
+        finish_animation(state);
+    }
+    let is_new_run = state.history().branch().unplayed() != run.unplayed();
+    // A page on standby may take over a lesson, which can lead back to earlier runs.
+    let unchanged = state.timeline.mirror(run, state.room.is_standby())?;
+    if is_new_run {
+        reset(state, run.settings).map_err(|_| RunError::TooLong)?;
+        // Retaking the seats selects each participant's own server again.
+        set_seats(state, ServerSet::default());
+    }
+    let was_following = state.room.follow_until(shown.at_us);
+    let is_on_track = was_following && !is_new_run && state.place() <= unchanged;
+    if shown.slowness > 0 {
+        mirror_playing(state, shown, is_on_track);
+    } else {
+        mirror_paused(state, shown, is_on_track);
+    }
+    Ok(())
+}
+
+/// Runs the clock at the presenter's speed, slightly behind the presenter.
+fn mirror_playing(state: &mut AppState, shown: &ShownTable, is_on_track: bool) {
+    let max_lag = MAX_LAG_US / Micros::from(shown.slowness);
+    let can_catch_up = match shown.at_us.checked_sub(state.cluster().now()) {
+        // The clock will not replay any further moments at the same instant.
+        Some(0) => state.place() == shown.place,
+        lag => lag.is_some_and(|lag| lag <= max_lag),
+    };
+    if !is_on_track || !can_catch_up {
+        jump_to(state, shown);
+    }
+    state.timeline.set_mode(Mode::Flow);
+    state.playback.set_slowness(shown.slowness);
+    state.playback.play();
+}
+
+/// Pauses at the presenter's position. A single step is animated.
+fn mirror_paused(state: &mut AppState, shown: &ShownTable, is_on_track: bool) {
+    let was_paused = !state.is_playing();
+    state.playback.pause();
+    let is_single_step = is_on_track && was_paused && state.place() + 1 == shown.place;
+    if is_single_step && state.playback.animates() && step_recorded(state).is_ok() {
+        return;
+    }
+    let mode = if shown.holds { Mode::Hold } else { Mode::Flow };
+    let here = (state.place(), state.cluster().now(), state.cluster().mode());
+    if !is_on_track || here != (shown.place, shown.at_us, mode) {
+        jump_to(state, shown);
+        state.timeline.set_mode(mode);
+    }
+}
+
+fn jump_to(state: &mut AppState, shown: &ShownTable) {
+    seek(state, shown.place);
+    state.timeline.idle_until(shown.at_us);
+}
+
+/// Takes exactly these seats, and prompts for the command that is waiting at one of them.
+pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, waiting: Option<&Command>) {
+    let seats = seats.intersection(state.cluster().servers());
+    if state.seats.taken() != seats {
+        set_seats(state, seats);
+        if let Some(first) = seats.iter().next() {
+            state.ui.focus_server(first);
+        }
+    }
+    let is_up_to_date = match (state.playback.prompt(), waiting) {
+        (Some(prompt), Some(command)) => {
+            prompt.turn.command() == command && state.timeline.shows(prompt.turn.before())
+        }
+        (prompt, command) => prompt.is_none() && command.is_none(),
+    };
+    if is_up_to_date {
+        return;
+    }
+    cancel_prompt(state);
+    if let Some(command) = waiting {
+        finish_animation(state);
+        prompt_before(state, command, false);
+    }
+}
+
+/// Opens, advances or closes the lesson to match the conducting page. The run must already match.
+pub(super) fn mirror_lesson(state: &mut AppState, shown: Option<&ShownLesson>) {
+    state.lessons.resume_later(None);
+    state.lessons.set_autoplays(false);
+    let Some(shown) = shown else {
+        return state.lessons.set_closed(true);
+    };
+    state.room.set_conductor_left_lesson(shown.is_left);
+    let current =
+        state.lessons.shared_reading().filter(|it| it.lesson().slug == shown.name).cloned();
+    // The lesson is missing from the catalog while the lessons are still loading.
+    let Some(known) = current.clone().or_else(|| {
+        let lesson = state.lessons.curriculum().catalog.get(&shown.name)?.clone();
+        read_up_to(state, &lesson, shown.page)
+    }) else {
+        return;
+    };
+    let (turns, branch) = (known.stored().turns, state.timeline.position().branch);
+    if let Some(reading) =
+        Reading::mirrored(current.as_deref(), known.lesson(), turns, shown, branch)
+    {
+        state.lessons.set_reading(Some(Rc::new(reading)));
+    }
+}
+
+/// Plays a lesson up to `page` on a copy of the state and keeps its branches, so that Back works.
+fn read_up_to(state: &mut AppState, lesson: &Rc<Lesson>, page: usize) -> Option<Rc<Reading>> {
+    let mut copy = state.clone();
+    copy.room.leave_standby();
+    copy.playback.set_animates(false);
+    // If a step fails, the steps before it are still usable.
+    let _ = open_lesson(&mut copy, lesson, page);
+    state.timeline.merge_branches(&copy.timeline);
+    copy.lessons.shared_reading().cloned()
+}

@@ -1,0 +1,22 @@
+//! Ranks the tables that play the same game side by side.
+
+use cluster::{Cluster, Safety};
+
+/// Returns the index of the cluster that has made the most progress, or `None` if there is a tie.
+///
+/// More committed entries win, and having a leader breaks a tie. A cluster that has violated a
+/// safety property counts as having made no progress.
+pub fn ahead<'a>(clusters: impl IntoIterator<Item = &'a Cluster>) -> Option<usize> {
+    let progress: Vec<(usize, bool)> = clusters.into_iter().map(progress).collect();
+    let furthest = progress.iter().max()?;
+    let mut there = progress.iter().enumerate().filter(|(_, it)| *it == furthest);
+    let (first, _) = there.next()?;
+    (there.next().is_none() && progress.len() > 1).then_some(first)
+}
+
+fn progress(cluster: &Cluster) -> (usize, bool) {
+    if cluster.violation().is_some() {
+        return (0, false);
+    }
+    (cluster.safety().map_or(0, Safety::committed_len), cluster.leader().is_some())
+}

@@ -1,0 +1,55 @@
+//! A room's other tables, which play the same game as the one on the stage.
+
+use script::{Instruction, NoteAct, Selector};
+
+use crate::action::{Action, ClusterAction, LessonAction};
+use crate::lesson::Reading;
+use crate::state::AppState;
+
+/// Returns the next action that keeps `table` in step with `stage`. Deliveries that participants can
+/// make are left to them. Outside a lesson, messages from unplayed servers are delivered
+/// automatically if `may_deliver` is set.
+#[must_use]
+pub fn next_side_table_action(
+    table: &AppState,
+    stage: &AppState,
+    may_deliver: bool,
+) -> Option<Action> {
+    let is_busy = table.playback.is_busy();
+    let (ours, theirs) = match (table.lessons.open_reading(), stage.lessons.open_reading()) {
+        (None, None) => return deliver_for_unplayed(table).filter(|_| may_deliver && !is_busy),
+        (Some(_), None) => return Some(LessonAction::Leave.into()),
+        (ours, Some(theirs)) => (ours, theirs),
+    };
+    let is_same =
+        |it: &&Reading| it.lesson().slug == theirs.lesson().slug && it.page() == theirs.page();
+    let Some(ours) = ours.filter(is_same) else {
+        return Some(LessonAction::Open(theirs.lesson().clone(), theirs.page()).into());
+    };
+    let is_behind = ours.steps().0 < theirs.steps().0;
+    // After a wrong reply, let the participants watch its consequences until the page turns.
+    let has_deviated = table.timeline.latest_deviation().is_some() && table.is_off_the_path();
+    let advances = is_behind && !has_deviated && !is_busy && !is_participants_turn(table, ours);
+    advances.then(|| LessonAction::Forward.into())
+}
+
+fn deliver_for_unplayed(table: &AppState) -> Option<Action> {
+    if !table.timeline.is_holding() {
+        return None;
+    }
+    let messages = table.cluster().network().envelopes().iter();
+    let mut unplayed = messages.filter(|message| !table.seats.taken().contains(message.from));
+    let next = unplayed.find(|message| !table.cluster().waits(message))?;
+    Some(ClusterAction::Deliver(next.id).into())
+}
+
+/// Returns whether the lesson's next line delivers a message from a participant's server.
+fn is_participants_turn(table: &AppState, reading: &Reading) -> bool {
+    let Some(Instruction::Notes(NoteAct::Deliver, selector)) = reading.next_instruction() else {
+        return false;
+    };
+    let (Selector::Matching(filter) | Selector::Newest(filter)) = selector else {
+        return false;
+    };
+    filter.from.is_some_and(|from| table.seats.taken().contains(from))
+}

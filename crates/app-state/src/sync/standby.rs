@@ -1,0 +1,46 @@
+//! Transitions of the state when a page joins a room or takes over as its conductor.
+
+use crate::state::AppState;
+use crate::undo::UndoStack;
+use crate::update::cancel_prompt;
+
+impl AppState {
+    /// Returns the state of a page that has joined a room but has not heard from it yet. Until then
+    /// a presenter's page is on standby, and a participant's page has no prompt.
+    #[must_use]
+    pub fn joining_room(mut self, is_presenter: bool) -> Self {
+        if is_presenter {
+            self.room.enter_standby();
+        } else {
+            cancel_prompt(&mut self);
+        }
+        self
+    }
+
+    /// Returns this state with the panel, view and curriculum of `page`, which are shared by all
+    /// tables of a room.
+    #[must_use]
+    pub fn on_page_of(mut self, page: &Self) -> Self {
+        self.ui.set_panel(page.ui.panel());
+        self.ui.set_view(page.ui.view());
+        self.timeline.set_scrubbing(page.timeline.is_scrubbing());
+        self.lessons.copy_library(&page.lessons);
+        self
+    }
+
+    /// Returns this state without the actions that were queued on standby.
+    #[must_use]
+    pub fn without_queued_actions(mut self) -> Self {
+        self.room.clear_queue();
+        self
+    }
+
+    /// Ends the standby and applies the queued actions. Changes made by other pages cannot be undone.
+    #[must_use]
+    pub fn leading(mut self) -> Self {
+        let queued = self.room.leave_standby();
+        self.room.stop_following();
+        self.undo = UndoStack::default();
+        queued.into_iter().fold(self, Self::after)
+    }
+}

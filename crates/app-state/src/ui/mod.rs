@@ -1,0 +1,270 @@
+//! The interface around the cluster: the open panel, the selection, form inputs and the notice.
+
+mod panel;
+
+use std::rc::Rc;
+
+use cluster::{Cluster, EnvelopeId};
+use raft::{ServerId, ServerSet, Value, ValueError};
+use share::View;
+
+pub use self::panel::Panel;
+use crate::notice::Notice;
+
+/// The state of the interface. Nothing in it affects the run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Ui {
+    panel: Option<Panel>,
+    selected_server: ServerId,
+    has_selected_server: bool,
+    selected_message: Option<EnvelopeId>,
+    inputs: Rc<Inputs>,
+    notice: Option<Notice>,
+    offers_story: bool,
+}
+
+/// The part of [`Ui`] that undo restores. It is shared, so saving it before each action is cheap.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Inputs {
+    view: View,
+    sides: Vec<usize>,
+    /// The proposed membership, or `None` if the user has not edited it.
+    members: Option<ServerSet>,
+    typed_value: String,
+    /// The number of requests that used the next letter as their value.
+    letters_used: usize,
+}
+
+impl Ui {
+    pub(crate) fn new(servers: usize) -> Self {
+        Self {
+            panel: None,
+            selected_server: first_server(),
+            has_selected_server: false,
+            selected_message: None,
+            inputs: Rc::new(Inputs { sides: vec![0; servers], ..Inputs::default() }),
+            notice: None,
+            offers_story: false,
+        }
+    }
+
+    /// Returns the open panel.
+    #[must_use]
+    pub fn panel(&self) -> Option<Panel> {
+        self.panel
+    }
+
+    /// Returns the view in the middle of the page.
+    #[must_use]
+    pub fn view(&self) -> View {
+        self.inputs.view
+    }
+
+    /// Returns the server that is shown in full on a small screen.
+    #[must_use]
+    pub fn selected_server(&self) -> ServerId {
+        self.selected_server
+    }
+
+    /// Returns whether the user has picked a server. A small screen shows its buttons from then on.
+    #[must_use]
+    pub fn has_selected_server(&self) -> bool {
+        self.has_selected_server
+    }
+
+    /// Returns the message whose details are shown.
+    #[must_use]
+    pub fn selected_message(&self) -> Option<EnvelopeId> {
+        self.selected_message
+    }
+
+    /// Returns the feedback on the last action.
+    #[must_use]
+    pub fn notice(&self) -> Option<&Notice> {
+        self.notice.as_ref()
+    }
+
+    /// Returns whether the introductory story is on offer, which lasts until the first action.
+    #[must_use]
+    pub fn offers_story(&self) -> bool {
+        self.offers_story
+    }
+
+    /// Returns the value typed for the next client request.
+    #[must_use]
+    pub fn typed_value(&self) -> &str {
+        &self.inputs.typed_value
+    }
+
+    /// Returns the value of the next client request if none is typed: a, b, c and so on.
+    #[must_use]
+    pub fn next_letter(&self) -> String {
+        char::from(b'a' + (self.inputs.letters_used % 26) as u8).to_string()
+    }
+
+    /// Returns each server's side in the partition that is being set up.
+    #[must_use]
+    pub fn sides(&self) -> &[usize] {
+        &self.inputs.sides
+    }
+
+    /// Returns the servers on each non-empty side of the partition that is being set up.
+    #[must_use]
+    pub fn prepared_sides(&self, cluster: &Cluster) -> Vec<ServerSet> {
+        let on_side = |side: usize| {
+            let is_on_it = |server: &ServerId| self.sides().get(server.slot()) == Some(&side);
+            cluster.servers().iter().filter(is_on_it).collect::<ServerSet>()
+        };
+        (0..self.sides().len()).map(on_side).filter(|side| !side.is_empty()).collect()
+    }
+
+    /// Returns the membership that a change would request.
+    #[must_use]
+    pub fn proposed_members(&self, cluster: &Cluster) -> ServerSet {
+        let current = cluster.configuration();
+        self.inputs.members.unwrap_or_else(|| current.new_members().unwrap_or(current.old()))
+    }
+
+    pub(crate) fn is_open(&self, panel: Panel) -> bool {
+        self.panel == Some(panel)
+    }
+
+    pub(crate) fn set_panel(&mut self, panel: Option<Panel>) {
+        self.panel = panel;
+    }
+
+    pub(crate) fn close_panel_if(&mut self, should_close: impl FnOnce(Panel) -> bool) {
+        self.panel.take_if(|panel| should_close(*panel));
+    }
+
+    /// Closes the panel and deselects the message.
+    pub(crate) fn close_all(&mut self) {
+        (self.panel, self.selected_message) = (None, None);
+    }
+
+    pub(crate) fn set_view(&mut self, view: View) {
+        self.inputs_mut().view = view;
+    }
+
+    /// Selects a server at the user's request.
+    pub(crate) fn pick_server(&mut self, server: ServerId) {
+        (self.selected_server, self.has_selected_server) = (server, true);
+    }
+
+    /// Selects a server on behalf of a lesson or a prompt.
+    pub(crate) fn focus_server(&mut self, server: ServerId) {
+        self.selected_server = server;
+    }
+
+    pub(crate) fn select_message(&mut self, message: Option<EnvelopeId>) {
+        self.selected_message = message;
+    }
+
+    /// Deselects the message if it is no longer in flight.
+    pub(crate) fn deselect_missing_message(&mut self, cluster: &Cluster) {
+        self.selected_message.take_if(|id| cluster.network().envelope(*id).is_none());
+    }
+
+    pub(crate) fn notify(&mut self, notice: Notice) {
+        self.notice = Some(notice);
+    }
+
+    pub(crate) fn take_notice(&mut self) -> Option<Notice> {
+        self.notice.take()
+    }
+
+    pub(crate) fn set_offers_story(&mut self, offers: bool) {
+        self.offers_story = offers;
+    }
+
+    pub(crate) fn set_typed_value(&mut self, value: String) {
+        self.inputs_mut().typed_value = value;
+    }
+
+    /// Returns the value of the next client request.
+    pub(crate) fn request_value(&self) -> Result<Value, ValueError> {
+        // Values cannot contain spaces, so accept `x = 3` as `x=3`.
+        let typed = self.typed_value().split('=').map(str::trim).collect::<Vec<_>>().join("=");
+        Value::new(&if typed.is_empty() { self.next_letter() } else { typed })
+    }
+
+    /// Clears the typed value, or moves on to the next letter, after a request was sent.
+    pub(crate) fn consume_request_value(&mut self) {
+        let inputs = self.inputs_mut();
+        if inputs.typed_value.trim().is_empty() {
+            inputs.letters_used += 1;
+        }
+        inputs.typed_value.clear();
+    }
+
+    pub(crate) fn toggle_member(&mut self, server: ServerId, cluster: &Cluster) {
+        let members = self.proposed_members(cluster);
+        let toggled =
+            if members.contains(server) { members.without(server) } else { members.with(server) };
+        self.inputs_mut().members = Some(toggled);
+    }
+
+    pub(crate) fn clear_proposed_members(&mut self) {
+        self.inputs_mut().members = None;
+    }
+
+    /// Moves a server to the next occupied side or to a new one, so any number of sides is possible.
+    pub(crate) fn move_to_next_side(&mut self, server: ServerId) {
+        let slot = server.slot();
+        let Some(&side) = self.sides().get(slot) else {
+            return;
+        };
+        let mut sides = self.inputs.sides.clone();
+        sides.remove(slot);
+        let unused = (0..).find(|side| !sides.contains(side));
+        sides.extend(unused);
+        let next = sides.iter().filter(|&&other| other > side).min().or(sides.iter().min());
+        self.inputs_mut().sides[slot] = next.copied().unwrap_or(side);
+    }
+
+    /// Drops references to servers that no longer exist and adds sides for new ones. A server
+    /// disappears when the user goes back to before it was added.
+    pub(crate) fn fit_to_servers(&mut self, servers: usize) {
+        if self.sides().len() != servers {
+            self.inputs_mut().sides.resize(servers, 0);
+        }
+        if self.selected_server.slot() >= servers {
+            self.selected_server = first_server();
+        }
+        self.close_panel_if(|panel| matches!(panel, Panel::Server(id) if id.slot() >= servers));
+    }
+
+    /// Prepares for a new run. Only the view is kept.
+    pub(crate) fn reset(&mut self, servers: usize) {
+        let view = self.view();
+        *self = Self::new(servers);
+        self.set_view(view);
+    }
+
+    pub(crate) fn inputs(&self) -> &Rc<Inputs> {
+        &self.inputs
+    }
+
+    /// Reverts the inputs that differ between `before` and `after`, and keeps later edits to the rest.
+    pub(crate) fn revert_inputs(&mut self, before: &Inputs, after: &Inputs) {
+        fn revert<T: Clone + PartialEq>(now: &mut T, before: &T, after: &T) {
+            if before != after {
+                now.clone_from(before);
+            }
+        }
+        let Inputs { view, sides, members, typed_value, letters_used } = self.inputs_mut();
+        revert(view, &before.view, &after.view);
+        revert(sides, &before.sides, &after.sides);
+        revert(members, &before.members, &after.members);
+        revert(typed_value, &before.typed_value, &after.typed_value);
+        revert(letters_used, &before.letters_used, &after.letters_used);
+    }
+
+    fn inputs_mut(&mut self) -> &mut Inputs {
+        Rc::make_mut(&mut self.inputs)
+    }
+}
+
+fn first_server() -> ServerId {
+    ServerId::new(1).expect("1 is a valid server number")
+}

@@ -1,0 +1,199 @@
+//! The undo and redo stacks.
+//!
+//! An entry holds only the data that reverses a change, never a copy of the history, and branches
+//! in it have no keyframes. Memory is therefore bounded by [`MAX_UNDO`] and the history's own
+//! limits. The events that followed an undone command remain available as a branch.
+
+use std::rc::Rc;
+
+use cluster::history::{Bookmark, Branch, BranchId};
+use raft::ServerSet;
+
+use crate::history::{PlayedScript, RunPosition, Timeline};
+use crate::lesson::{LessonPosition, Reading};
+use crate::ui::Inputs;
+use crate::undo_label::UndoLabel;
+
+/// The maximum number of changes that can be undone.
+pub const MAX_UNDO: usize = 1_000;
+
+/// The operation that undoes or redoes a change. Applying one yields its inverse. `S` is the type of
+/// the whole state.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Change<S> {
+    Move(Box<UndoPoint>),
+    /// Deletes the branch, or restores it if it is deleted.
+    Delete(Rc<Branch>),
+    Rename(BranchId, Option<Rc<str>>),
+    Bookmark(BranchId, u64, Option<Bookmark>),
+    Script(BranchId, Option<PlayedScript>),
+    /// Swaps in another state.
+    Replace(Rc<S>),
+}
+
+/// A position to return to, and the choices to revert there.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct UndoPoint {
+    pub(crate) position: RunPosition,
+    /// Whether to fork at the position, so that the undone command is not replayed.
+    pub(crate) forks: bool,
+    pub(crate) before: Choices,
+    pub(crate) after: Choices,
+}
+
+/// The user's choices that are reverted along with a move.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Choices {
+    pub(crate) inputs: Rc<Inputs>,
+    pub(crate) seats: ServerSet,
+    pub(crate) reading: Option<Rc<Reading>>,
+}
+
+impl Choices {
+    pub(crate) fn lesson_position(&self) -> Option<LessonPosition> {
+        self.reading.as_deref().map(Reading::lesson_position)
+    }
+}
+
+/// The undoable part of the state before an action.
+pub(crate) struct Snapshot {
+    pub(crate) position: RunPosition,
+    pub(crate) is_detached: bool,
+    pub(crate) choices: Choices,
+}
+
+/// An undoable change.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Entry<S> {
+    pub(crate) label: UndoLabel,
+    pub(crate) change: Change<S>,
+}
+
+/// One of the two stacks.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Direction {
+    Undo,
+    Redo,
+}
+
+/// The changes that can be undone and redone. An action adds at most one entry: it is collected in
+/// `pending` while the action runs and pushed by [`commit`](Self::commit).
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct UndoStack<S> {
+    done: Rc<Vec<Entry<S>>>,
+    undone: Rc<Vec<Entry<S>>>,
+    pending: Option<Box<Entry<S>>>,
+}
+
+impl<S> Default for UndoStack<S> {
+    fn default() -> Self {
+        Self { done: Rc::default(), undone: Rc::default(), pending: None }
+    }
+}
+
+impl<S: Clone> UndoStack<S> {
+    pub(crate) fn can_undo(&self) -> bool {
+        !self.done.is_empty()
+    }
+
+    pub(crate) fn can_redo(&self) -> bool {
+        !self.undone.is_empty()
+    }
+
+    /// Returns whether the current action has recorded a change.
+    pub(crate) fn has_pending(&self) -> bool {
+        self.pending.is_some()
+    }
+
+    /// Records a change of the current action. The first change and the last label are kept.
+    pub(crate) fn record(&mut self, label: UndoLabel, change: Change<S>) {
+        let first = self.pending.take().map(|entry| entry.change);
+        self.pending = Some(Box::new(Entry { label, change: first.unwrap_or(change) }));
+    }
+
+    /// Records that the current action is undone by returning to `position`.
+    pub(crate) fn record_move(&mut self, position: RunPosition, label: UndoLabel) {
+        // `commit` fills in the rest.
+        let (before, after) = (Choices::default(), Choices::default());
+        let point = UndoPoint { position, forks: false, before, after };
+        self.record(label, Change::Move(Box::new(point)));
+    }
+
+    /// Changes the label of the current action, if it has recorded a change.
+    pub(crate) fn relabel(&mut self, label: UndoLabel) {
+        if let Some(entry) = &mut self.pending {
+            entry.label = label;
+        }
+    }
+
+    /// Resets the current action's record to that of an earlier copy of the stack.
+    pub(crate) fn restore_pending(&mut self, earlier: &Self) {
+        self.pending.clone_from(&earlier.pending);
+    }
+
+    /// Records advancing, closing or resuming a lesson, unless the action recorded something else.
+    pub(crate) fn record_lesson_progress(&mut self, before: &Snapshot, now: &Choices) {
+        let (then, now) = (before.choices.lesson_position(), now.lesson_position());
+        if self.has_pending() || then == now {
+            return;
+        }
+        let is_closed = |at: &Option<LessonPosition>| at.as_ref().is_some_and(|it| it.is_closed);
+        let label = match (is_closed(&then), is_closed(&now)) {
+            (_, true) => UndoLabel::LeftLesson,
+            (true, false) => UndoLabel::Return,
+            (false, false) => UndoLabel::Step,
+        };
+        self.record_move(before.position.clone(), label);
+    }
+
+    /// Ends an action. If it recorded a change, pushes it and clears the redo stack.
+    pub(crate) fn commit(&mut self, before: Snapshot, now: Choices, timeline: &Timeline) {
+        let Some(mut entry) = self.pending.take() else {
+            return;
+        };
+        if let Change::Move(point) = &mut entry.change {
+            let is_command = matches!(
+                entry.label,
+                UndoLabel::Command(_)
+                    | UndoLabel::RestoredAllRules
+                    | UndoLabel::Line
+                    | UndoLabel::SecondLeader
+            );
+            let extended_branch = timeline.branch_id() == point.position.branch
+                && (timeline.place() > point.position.place || timeline.is_at_end());
+            point.forks = before.is_detached || (is_command && extended_branch);
+            (point.before, point.after) = (before.choices, now);
+        }
+        self.push(Direction::Undo, *entry);
+        self.undone = Rc::default();
+    }
+
+    /// Returns the lesson position that undoing the last change leads to, if it changes the lesson.
+    pub(crate) fn lesson_position_after_undo(&self) -> Option<LessonPosition> {
+        match &self.done.last()?.change {
+            Change::Move(point) if point.before.reading != point.after.reading => {
+                point.before.lesson_position()
+            }
+            _ => None,
+        }
+    }
+
+    pub(crate) fn pop(&mut self, stack: Direction) -> Option<Entry<S>> {
+        self.stack_mut(stack).pop()
+    }
+
+    pub(crate) fn push(&mut self, stack: Direction, entry: Entry<S>) {
+        let entries = self.stack_mut(stack);
+        entries.push(entry);
+        if stack == Direction::Undo && entries.len() > MAX_UNDO {
+            entries.remove(0);
+        }
+    }
+
+    fn stack_mut(&mut self, stack: Direction) -> &mut Vec<Entry<S>> {
+        Rc::make_mut(match stack {
+            Direction::Undo => &mut self.done,
+            Direction::Redo => &mut self.undone,
+        })
+    }
+}

@@ -1,0 +1,49 @@
+//! Descriptions of undoable changes.
+
+use std::rc::Rc;
+
+use cluster::Command;
+use cluster::history::Branch;
+
+/// The description of a change, shown when it is undone or redone.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum UndoLabel {
+    /// A command was executed.
+    Command(Box<Command>),
+    /// All rules were restored.
+    RestoredAllRules,
+    /// A script line was played.
+    Line,
+    /// The run skipped ahead to an election.
+    SecondLeader,
+    /// A lesson advanced by one step.
+    Step,
+    /// A new cluster was started.
+    NewCluster,
+    /// A new run was started from the current cluster.
+    FromHere,
+    /// A script was loaded.
+    Script,
+    /// A script was closed.
+    LeftScript,
+    /// A run was opened from a link or a file.
+    Run,
+    /// The previous visit's state was restored.
+    Restored,
+    /// The lesson with this title was opened.
+    Lesson(String),
+    /// A lesson was closed.
+    LeftLesson,
+    /// A lesson was resumed.
+    Return,
+    /// Another branch was selected.
+    LookedAt,
+    /// A branch was deleted.
+    Deleted(Rc<Branch>),
+    /// A branch was renamed. The name is empty if it was removed.
+    Named(Rc<str>),
+    /// A bookmark was added or renamed.
+    Bookmarked(Rc<str>),
+    /// A bookmark was removed.
+    Unmarked(Rc<str>),
+}

@@ -1,0 +1,74 @@
+//! Handles [`BranchAction`]. Every change to a branch or bookmark can be undone.
+
+use cluster::history::{Bookmark, BranchId};
+use raft::Micros;
+
+use super::base::{Outcome, seek};
+use super::step::finish_animation;
+use crate::action::BranchAction;
+use crate::history::clean_name;
+use crate::notice::Notice;
+use crate::state::AppState;
+use crate::undo::Change;
+use crate::undo_label::UndoLabel;
+
+pub(super) fn handle(state: &mut AppState, action: BranchAction) -> Outcome {
+    match action {
+        BranchAction::LookAt(branch) => switch_to(state, branch),
+        BranchAction::Rename(branch, name) => rename(state, branch, &name),
+        BranchAction::Delete(branch) => {
+            if let Some(deleted) = state.timeline.delete(branch) {
+                state.undo.record(UndoLabel::Deleted(deleted.clone()), Change::Delete(deleted));
+            }
+        }
+        BranchAction::Bookmark(name) => {
+            return set_bookmark(state, state.place(), state.cluster().now(), &name);
+        }
+        BranchAction::RenameBookmark(place, name) => return rename_bookmark(state, place, &name),
+        BranchAction::RemoveBookmark(place) => return rename_bookmark(state, place, ""),
+    }
+    Ok(())
+}
+
+fn switch_to(state: &mut AppState, branch: BranchId) {
+    if branch == state.timeline.branch_id() {
+        return;
+    }
+    finish_animation(state);
+    let position = state.timeline.position();
+    if state.timeline.switch_to(branch) {
+        state.undo.record_move(position, UndoLabel::LookedAt);
+        seek(state, u64::MAX);
+    }
+}
+
+fn rename(state: &mut AppState, branch: BranchId, name: &str) {
+    let name = clean_name(name);
+    let new = Some(name.clone()).filter(|name| !name.is_empty());
+    if state.history().get(branch).is_some_and(|branch| branch.name() != new.as_deref())
+        && let Some(old) = state.timeline.rename(branch, new)
+    {
+        state.undo.record(UndoLabel::Named(name), Change::Rename(branch, old));
+    }
+}
+
+fn rename_bookmark(state: &mut AppState, place: u64, name: &str) -> Outcome {
+    let at = state.timeline.bookmark_at(place).map(|bookmark| bookmark.at);
+    at.map_or(Ok(()), |at| set_bookmark(state, place, at, name))
+}
+
+fn set_bookmark(state: &mut AppState, place: u64, at: Micros, name: &str) -> Outcome {
+    let name = clean_name(name);
+    let old_name = state.timeline.bookmark_at(place).map(|it| it.name.clone()).unwrap_or_default();
+    if name == old_name {
+        return Ok(());
+    }
+    let bookmark = (!name.is_empty()).then(|| Bookmark { place, at, name: name.clone() });
+    let branch = state.timeline.branch_id();
+    let old =
+        state.timeline.set_bookmark(branch, place, bookmark).ok_or(Notice::TooManyBookmarks)?;
+    let label =
+        if name.is_empty() { UndoLabel::Unmarked(old_name) } else { UndoLabel::Bookmarked(name) };
+    state.undo.record(label, Change::Bookmark(branch, place, old));
+    Ok(())
+}

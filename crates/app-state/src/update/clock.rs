@@ -1,0 +1,143 @@
+//! Handles [`ClockAction`]: ticks, play and pause, holding messages, and fault injection.
+
+use cluster::{Command, Mode, next_trouble_at};
+use raft::Micros;
+
+use super::base::{Outcome, advance, execute, execute_undoable, resume_if};
+use super::step::{self, finish_animation};
+use super::{lesson, line, navigation, seat};
+use crate::action::ClockAction;
+use crate::lesson::Reading;
+use crate::notice::{Full, Notice};
+use crate::state::AppState;
+use crate::ui::Panel;
+
+/// The maximum number of events in one frame. The rest wait for the next frame.
+const MAX_EVENTS_PER_FRAME: usize = 500;
+
+pub(super) fn handle(state: &mut AppState, action: ClockAction) -> Outcome {
+    match action {
+        ClockAction::Tick(now) => return tick(state, now),
+        ClockAction::PlayPause => return play_pause(state),
+        ClockAction::ToggleHold => return toggle_hold(state),
+        ClockAction::Step => return navigation::step(state),
+        ClockAction::FinishStep(number) => return step::animation_ended(state, number),
+        ClockAction::Slower => state.playback.slow_down(),
+        ClockAction::Faster => state.playback.speed_up(),
+        ClockAction::Animate(animates) => {
+            state.playback.set_animates(animates);
+        }
+        ClockAction::InjectFaults(percent) => return set_fault_percent(state, percent),
+    }
+    Ok(())
+}
+
+/// Advances the clock to `now` and runs every event on the way. An error pauses the clock.
+fn tick(state: &mut AppState, now: Micros) -> Outcome {
+    if !state.playback.accepts_ticks() || now <= state.cluster().now() {
+        return Ok(());
+    }
+    if state.lessons.is_replaying() {
+        line::tick_replay(state, now);
+        return Ok(());
+    }
+    catch_up(state, now).inspect_err(|_| state.playback.pause())
+}
+
+fn catch_up(state: &mut AppState, now: Micros) -> Outcome {
+    for _ in 0..MAX_EVENTS_PER_FRAME {
+        let due = state.timeline.due();
+        let fault = next_fault_at(state).filter(|at| due.is_none_or(|due| due > *at));
+        if let Some(at) = fault.filter(|at| *at <= now) {
+            inject_fault(state, at)?;
+        } else if due.is_none_or(|at| at > now) {
+            return state.timeline.run_to(now);
+        } else {
+            advance(state)?;
+        }
+        if !state.is_playing() {
+            break;
+        }
+    }
+    Ok(())
+}
+
+fn play_pause(state: &mut AppState) -> Outcome {
+    if state.ui.is_open(Panel::Plan) {
+        return navigation::forward(state);
+    }
+    if lesson::toggle_story(state) {
+        return Ok(());
+    }
+    if lesson::is_replaying_by_clock(state) {
+        resume_if(state, !state.is_playing());
+        return Ok(());
+    }
+    // If the lesson's next step only lets time pass, Play takes that step.
+    let waits = |it: &Reading| it.waits_next() && !it.is_replaying();
+    if state.is_following_lesson()
+        && state.lessons.reading().is_some_and(waits)
+        && !state.is_playing()
+    {
+        return navigation::forward(state);
+    }
+    seat::finish_prompt(state)?;
+    finish_animation(state);
+    if state.playback.prompt().is_some() {
+        return Ok(());
+    }
+    if let Some(reason) = state.timeline.stop_reason() {
+        return Err(Notice::Refused(reason));
+    }
+    let is_holding = state.timeline.is_holding();
+    let starts = is_holding || !state.is_playing();
+    if starts {
+        state.timeline.check_capacity(Mode::Flow)?;
+    }
+    if is_holding {
+        execute_undoable(state, &Command::Flow)?;
+    }
+    resume_if(state, starts);
+    Ok(())
+}
+
+fn toggle_hold(state: &mut AppState) -> Outcome {
+    finish_animation(state);
+    let (mode, command, resumes) = if state.timeline.is_holding() {
+        (Mode::Flow, Command::Flow, state.playback.resumes())
+    } else {
+        (Mode::Hold, Command::Hold, state.is_playing())
+    };
+    match state.timeline.check_capacity(mode) {
+        // A run that is full of events cannot grow in either mode, so both remain selectable.
+        Ok(()) | Err(Notice::Full(Full::Events)) => {}
+        Err(notice) => return Err(notice),
+    }
+    execute_undoable(state, &command)?;
+    resume_if(state, resumes);
+    Ok(())
+}
+
+/// Returns the time of the next possible fault. None are injected in the past or during a lesson.
+fn next_fault_at(state: &AppState) -> Option<Micros> {
+    let is_enabled = state.playback.fault_percent().is_some()
+        && state.timeline.is_at_end()
+        && state.lessons.reading().is_none();
+    is_enabled.then(|| next_trouble_at(state.cluster().now()))
+}
+
+fn inject_fault(state: &mut AppState, at: Micros) -> Outcome {
+    state.timeline.run_to(at)?;
+    let fault = state.playback.fault_percent().and_then(|percent| state.cluster().trouble(percent));
+    fault.map_or(Ok(()), |command| execute(state, &command))
+}
+
+/// Sets the fault rate. Turning fault injection off repairs all outstanding faults.
+fn set_fault_percent(state: &mut AppState, percent: Option<u8>) -> Outcome {
+    let was_on = state.playback.set_fault_percent(percent).is_some();
+    let repairs = was_on && percent.is_none() && state.timeline.is_at_end();
+    while repairs && let Some(repair) = state.cluster().mending() {
+        step::submit(state, &repair)?;
+    }
+    Ok(())
+}

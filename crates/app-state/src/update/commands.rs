@@ -1,0 +1,158 @@
+//! Handles [`ClusterAction`] by translating each action into cluster commands.
+
+use cluster::{Cluster, Command, EnvelopeId, Mode, Refusal};
+use raft::{Micros, ServerId, ServerSet};
+use script::{Runner, Script};
+
+use super::base::{Outcome, execute, execute_all, execute_undoable};
+use super::step::{self, finish_animation, submit};
+use crate::action::{ClusterAction, Ways};
+use crate::history::{Preset, next_election_at, toggle_command};
+use crate::notice::Notice;
+use crate::playback::PendingStep;
+use crate::state::AppState;
+use crate::undo_label::UndoLabel;
+
+pub(super) fn handle(state: &mut AppState, action: ClusterAction) -> Outcome {
+    match action {
+        ClusterAction::Do(command) => submit(state, &command),
+        ClusterAction::Deliver(message) => deliver(state, message),
+        ClusterAction::CrashLeader => {
+            let leader = leader_after_animation(state)?;
+            execute_undoable(state, &Command::Crash(leader))
+        }
+        ClusterAction::SendHeartbeat => {
+            let leader = leader_after_animation(state)?;
+            submit(state, &Command::Heartbeat(leader))
+        }
+        ClusterAction::Request(server) => request(state, server),
+        ClusterAction::Read(server) => submit(state, &Command::Read(server)),
+        ClusterAction::ChangeMembers => {
+            submit(state, &Command::ChangeMembers(state.ui.proposed_members(state.cluster())))?;
+            state.ui.clear_proposed_members();
+            Ok(())
+        }
+        ClusterAction::Switch(switch, value) => {
+            submit(state, &Command::Set(switch.set(state.cluster().settings(), value)))
+        }
+        ClusterAction::ToggleRule(rule) => submit(state, &toggle_command(rule, state.cluster())),
+        ClusterAction::RestoreAllRules => {
+            let disabled = state.cluster().settings().raft.broken;
+            disabled.iter().try_for_each(|rule| submit(state, &Command::Mend(rule)))?;
+            state.undo.relabel(UndoLabel::RestoredAllRules);
+            Ok(())
+        }
+        ClusterAction::SplitAsPrepared => split(state, state.ui.prepared_sides(state.cluster())),
+        ClusterAction::SplitPreset(preset) => split_preset(state, preset),
+        ClusterAction::ToggleLink(from, to, ways) => toggle_link(state, (from, to), ways),
+        ClusterAction::GoToSecondLeader => skip_to_second_leader(state),
+        ClusterAction::AskSecondLeader => {
+            skip_to_second_leader(state)?;
+            request(state, state.cluster().leader())
+        }
+        ClusterAction::PlayLines(script) => run_lines(state, &script),
+    }
+}
+
+fn leader_after_animation(state: &mut AppState) -> Result<ServerId, Notice> {
+    finish_animation(state);
+    state.cluster().leader().ok_or(Notice::Refused(Refusal::NoLeader))
+}
+
+fn deliver(state: &mut AppState, message: EnvelopeId) -> Outcome {
+    finish_animation(state);
+    if state.playback.prompt().is_some_and(|prompt| prompt.is_about(message)) {
+        return Ok(());
+    }
+    let command = Command::Deliver(message);
+    state.timeline.check(&command)?;
+    step::start(state, &PendingStep::Command(command), state.cluster().now(), Some(message))
+}
+
+fn request(state: &mut AppState, server: Option<ServerId>) -> Outcome {
+    let value = state.ui.request_value().map_err(Notice::Value)?;
+    submit(state, &Command::Request(server, value))?;
+    state.ui.consume_request_value();
+    Ok(())
+}
+
+/// Runs script lines on the current cluster, up to the first one that fails.
+fn run_lines(state: &mut AppState, script: &Script) -> Outcome {
+    finish_animation(state);
+    let position = state.timeline.position();
+    let mut runner = Runner::new();
+    runner.adopt(Cluster::clone(state.cluster()));
+    runner.record();
+    let result = script.lines.iter().try_for_each(|line| runner.run_line(line, &mut Vec::new()));
+    let played = runner.take_record();
+    if !played.is_empty() {
+        execute_all(state, &played)?;
+        state.undo.record_move(position, UndoLabel::Line);
+    }
+    result.map_err(Notice::Script)
+}
+
+/// Partitions the network and, outside a lesson, points out a side that can elect a second leader.
+fn split(state: &mut AppState, sides: Vec<ServerSet>) -> Outcome {
+    submit(state, &Command::Split(sides))?;
+    state.ui.set_panel(None);
+    if !state.lessons.is_open() {
+        state.ui.take_notice();
+        let found = state.cluster().leader().zip(state.timeline.leaderless_majority());
+        if let Some((first, majority)) = found {
+            state.ui.notify(Notice::Leaderless { first, majority });
+        }
+    }
+    Ok(())
+}
+
+/// Applies a preset. Outside a lesson, putting the leader in the minority first skips ahead to an
+/// election if there is no leader yet.
+fn split_preset(state: &mut AppState, preset: Preset) -> Outcome {
+    let can_split = state.cluster().check(&Command::Split(preset.sides(state.cluster()))).is_ok();
+    if preset == Preset::LeaderInMinority && can_split && !state.lessons.is_open() {
+        finish_animation(state);
+        let cluster = state.cluster();
+        if cluster.leader().is_none()
+            && let Some(at) = next_election_at(cluster.servers(), cluster)
+        {
+            skip_to_election(state, at)?;
+        }
+    }
+    split(state, preset.sides(state.cluster()))
+}
+
+/// Cuts or heals a link. With [`Ways::Both`], the reverse link ends up in the same state.
+fn toggle_link(state: &mut AppState, (from, to): (ServerId, ServerId), ways: Ways) -> Outcome {
+    let is_cut = |state: &AppState, (from, to)| state.cluster().network().is_link_cut(from, to);
+    let heals = is_cut(state, (from, to));
+    // The reverse link goes first, because the last command labels the undo entry.
+    let reverse = (ways == Ways::Both).then_some((to, from));
+    for link in reverse.into_iter().chain([(from, to)]) {
+        if is_cut(state, link) == heals {
+            let command = if heals { Command::HealLink } else { Command::Cut };
+            submit(state, &command(link.0, link.1))?;
+        }
+    }
+    Ok(())
+}
+
+fn skip_to_second_leader(state: &mut AppState) -> Outcome {
+    finish_animation(state);
+    let majority = state.timeline.leaderless_majority().ok_or(Notice::NoSuchMoment)?;
+    let at = next_election_at(majority, state.cluster()).ok_or(Notice::NoSuchMoment)?;
+    skip_to_election(state, at)
+}
+
+fn skip_to_election(state: &mut AppState, at: Micros) -> Outcome {
+    let position = state.timeline.position();
+    state.timeline.set_mode(Mode::Flow);
+    // The history needs one moment per event. It could not replay a single long `Run`.
+    while state.cluster().next().is_some_and(|(due, _)| due <= at) {
+        execute(state, &Command::Step)?;
+    }
+    state.timeline.run_to(at)?;
+    state.timeline.set_mode(position.mode);
+    state.undo.record_move(position, UndoLabel::SecondLeader);
+    Ok(())
+}

@@ -1,0 +1,139 @@
+//! The entry point for all changes: [`AppState::after`].
+
+use super::base::{abandon_line, cancel_prompt, resume_if};
+use super::ui::end_sharing;
+use super::{branches, clock, commands, lesson_steps, navigation, runs, seat, ui};
+use crate::action::{Action, Interference, LessonAction, RunAction};
+use crate::notice::Notice;
+use crate::state::AppState;
+use crate::undo::Snapshot;
+
+impl AppState {
+    /// Returns the state after an action. A failure is reported in
+    /// [`Ui::notice`](crate::Ui::notice).
+    #[must_use]
+    pub fn after(mut self, action: impl Into<Action>) -> Self {
+        match action.into() {
+            Action::Run(RunAction::Follow(mirrored)) => return Self::clone(&mirrored),
+            action if self.room.is_standby() && action.needs_conductor() => {
+                queue(&mut self, action)
+            }
+            action => apply(&mut self, action),
+        }
+        self
+    }
+}
+
+/// Queues an action until this page conducts the room.
+fn queue(state: &mut AppState, action: Action) {
+    // A presenter who sees no response to the forward key presses it again.
+    let is_forward = |it: &Action| matches!(it, Action::Lesson(LessonAction::Forward));
+    if !(is_forward(&action) && state.room.last_queued().is_some_and(is_forward)) {
+        state.room.enqueue(action);
+    }
+}
+
+/// Runs an action's handler, updates the notice, pushes the undo entry and reconciles the parts.
+fn apply(state: &mut AppState, action: Action) {
+    // The offer to skip to a second leader survives the user's actions until there is one.
+    let keeps_notice = action.is_background() || (offers_election(state) && action.is_from_user());
+    if !keeps_notice {
+        state.ui.take_notice();
+    }
+    if action.stops_following() {
+        state.room.stop_following();
+    }
+    if action.is_from_user() {
+        state.ui.set_offers_story(false);
+    }
+    let before = state.snapshot();
+    // Selecting or opening a branch is deliberate and needs no notice.
+    let announces_fork = !matches!(action, Action::Branch(_) | Action::Run(_));
+    let records_progress = action.records_lesson_progress();
+
+    let was_command = handle(state, action);
+
+    if announces_fork && (keeps_notice || state.ui.notice().is_none()) {
+        announce_fork(state, &before);
+    }
+    let choices = state.choices();
+    if records_progress {
+        state.undo.record_lesson_progress(&before, &choices);
+    }
+    state.undo.commit(before, choices, &state.timeline);
+    reconcile(state, was_command);
+}
+
+/// Routes an action to its handler and lets the lesson react. Returns whether the user changed the
+/// cluster with a command.
+fn handle(state: &mut AppState, action: Action) -> bool {
+    let (cluster, place) = (state.cluster().clone(), state.place());
+    let interference = action.interference();
+    let handled = match action {
+        Action::Clock(action) => clock::handle(state, action),
+        Action::Travel(action) => navigation::handle_travel(state, action),
+        Action::Branch(action) => branches::handle(state, action),
+        Action::Cluster(action) => commands::handle(state, action),
+        Action::Seat(action) => seat::handle(state, action),
+        Action::Lesson(action) => navigation::handle_lesson(state, action),
+        Action::Run(action) => runs::handle(state, action),
+        Action::Ui(action) => ui::handle(state, action),
+    };
+    let changed = !state.timeline.shows(&cluster);
+    let was_command = changed && interference == Some(Interference::Command);
+    let recognized =
+        if changed { lesson_steps::recognize(state, was_command.then_some(place)) } else { Ok(()) };
+    if let Err(notice) = handled.and(recognized) {
+        state.ui.notify(notice);
+    }
+    // A story closes as soon as the user does something else.
+    if interference.is_some() && state.lessons.story().is_some() && state.is_off_the_path() {
+        state.lessons.set_closed(true);
+        if interference == Some(Interference::Command) {
+            resume_if(state, true);
+        }
+    }
+    was_command
+}
+
+fn offers_election(state: &AppState) -> bool {
+    matches!(state.ui.notice(), Some(Notice::Leaderless { .. }))
+}
+
+/// Shows a notice if the run has forked since `before`. Lessons fork routinely and need none.
+fn announce_fork(state: &mut AppState, before: &Snapshot) {
+    let history = state.history();
+    let begun = history.branch();
+    let Some(fork) = begun.fork().filter(|fork| fork.branch == before.position.branch) else {
+        return;
+    };
+    let is_by_lesson = state.lessons.reading().is_some() && !state.is_off_the_path();
+    if let Some(kept) = history.get(fork.branch).filter(|_| !history.is_detached() && !is_by_lesson)
+    {
+        let notice = Notice::NewBranch { begun: begun.clone(), kept: kept.clone() };
+        state.ui.notify(notice);
+    }
+}
+
+/// Invalidates whatever the other parts hold about a cluster or panel that is no longer on screen.
+///
+/// Almost any action can replace the cluster or close a panel, so this runs once after each action
+/// rather than in every handler. It never changes the history.
+fn reconcile(state: &mut AppState, was_command: bool) {
+    lesson_steps::track_detour(state, was_command);
+
+    if offers_election(state) && state.timeline.leaderless_majority().is_none() {
+        state.ui.take_notice();
+    }
+    state.ui.fit_to_servers(state.timeline.cluster().nodes().len());
+    end_sharing(state);
+
+    state.seats.set_taken(state.seats.taken().intersection(state.cluster().servers()));
+    // The prompt opens again if its message is delivered later.
+    if state.playback.prompt().is_some_and(|prompt| !state.timeline.shows(prompt.turn.before())) {
+        cancel_prompt(state);
+    }
+    if let Some((line, mode)) = state.seats.expire_verdict(&state.timeline) {
+        abandon_line(state, Some(&line), mode);
+    }
+}

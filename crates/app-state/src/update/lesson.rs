@@ -1,0 +1,216 @@
+//! Opens, closes and resumes lessons, and steps through them.
+
+use std::rc::Rc;
+
+use lesson::Lesson;
+use raft::ServerSet;
+
+use super::base::{Outcome, cancel_animation, resume_if, return_to, without_animation};
+use super::lesson_steps::{open_page, play_next, skip_to_page};
+use super::line::{self, focus_mentioned_server, prepare_for_user, set_seats};
+use super::seat;
+use super::step::{self, finish_animation};
+use crate::lesson::Reading;
+use crate::notice::Notice;
+use crate::playback::PendingStep;
+use crate::state::AppState;
+use crate::ui::Panel;
+use crate::undo_label::UndoLabel;
+
+/// Opens a lesson at `page`, or at its end if it has fewer pages. Existing branches are kept.
+pub(crate) fn open_lesson(state: &mut AppState, lesson: &Rc<Lesson>, page: usize) -> Outcome {
+    finish_animation(state);
+    state.playback.pause();
+    state.lessons.start(lesson, &state.timeline);
+    // With these panels open, the lesson can only have come from the URL and finished loading late.
+    let panel = state.ui.panel().filter(|panel| matches!(panel, Panel::Room | Panel::Share));
+    state.undo.record_move(state.timeline.position(), UndoLabel::Lesson(lesson.title.clone()));
+    state.seats.set_taken(ServerSet::default());
+    let outcome =
+        without_animation(state, |state| open_page(state).and_then(|()| skip_to_page(state, page)));
+    state.ui.set_panel(panel);
+    take_lesson_seats(state);
+    outcome
+}
+
+/// Resumes the lesson from before a reload, unless its pages have changed since.
+pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesson>>) -> Outcome {
+    let Some(stored) = state.lessons.take_progress_to_resume() else {
+        return Ok(());
+    };
+    let lesson = lesson.ok_or_else(|| Notice::NoSuchLesson(stored.slug.to_string()))?;
+    if let Some(reading) = Reading::restored(lesson, &stored) {
+        if !reading.is_closed() {
+            // Seats are restored with the rest of the state, but older formats did not store them.
+            set_seats(state, state.seats.taken().union(reading.seats()));
+        }
+        state.lessons.set_reading(Some(Rc::new(reading)));
+        prepare_for_user(state);
+    }
+    Ok(())
+}
+
+/// Closes the lesson. After a story the clock runs, and an unfinished story restores the previous
+/// run.
+pub(super) fn leave(state: &mut AppState) {
+    finish_animation(state);
+    let is_story = state.lessons.story().is_some();
+    state.lessons.set_closed(true);
+    set_seats(state, ServerSet::default());
+    if is_story {
+        let unfinished = state.lessons.reading().filter(|reading| !reading.is_over());
+        if let Some(origin) = unfinished.and_then(Reading::origin).cloned() {
+            return_to(state, &origin);
+        }
+        resume_if(state, true);
+    }
+}
+
+/// Reopens the lesson and returns the run to where the lesson left it.
+pub(super) fn return_to_path(state: &mut AppState) {
+    state.lessons.set_closed(false);
+    if state.is_off_the_path() {
+        let here = state.timeline.position();
+        cancel_animation(state);
+        go_to_checkpoint(state);
+        state.undo.record_move(here, UndoLabel::Return);
+    }
+    take_lesson_seats(state);
+}
+
+/// Takes the lesson's next step, or finishes the current one if a prompt interrupted it.
+pub(super) fn step_forward(state: &mut AppState) -> Outcome {
+    if seat::step(state)? {
+        return Ok(());
+    }
+    state.playback.pause();
+    match state.lessons.reading().and_then(|reading| reading.next_delivery(state.cluster())) {
+        Some(id) => step::start(state, &PendingStep::Lesson, state.cluster().now(), Some(id)),
+        None => play_next(state),
+    }
+}
+
+/// Reverts the lesson's last step. From the first step, goes to the end of the previous lesson.
+pub(super) fn step_back(state: &mut AppState) -> Outcome {
+    state.playback.pause();
+    if cancel_animation(state).is_some() && !state.lessons.is_replaying() {
+        return Ok(());
+    }
+    if back_within_step(state) {
+        if state.is_within_lesson_line() {
+            return Ok(());
+        }
+    } else if let Some(reading) = state.lessons.reading_mut().filter(|it| it.has_begun()) {
+        reading.step_back();
+        let seats = reading.seats();
+        go_to_checkpoint(state);
+        set_seats(state, seats);
+        state.ui.select_message(None);
+    } else {
+        let previous = state.lessons.previous().cloned().ok_or(Notice::NothingBefore)?;
+        return open_lesson(state, &previous, usize::MAX);
+    }
+    prepare_for_user(state);
+    show_saved_verdict(state);
+    Ok(())
+}
+
+/// Goes back within a step that involves prompts. Returns `false` if no such step is in progress.
+fn back_within_step(state: &mut AppState) -> bool {
+    let Some(suspended) = state.lessons.take_replay().and_then(|replay| replay.line) else {
+        return seat::back(state);
+    };
+    line::rewind(state, suspended);
+    true
+}
+
+/// Shows the verdict that ended the current step, if there was one.
+pub(super) fn show_saved_verdict(state: &mut AppState) {
+    if let Some(verdict) = state.lessons.reading().and_then(Reading::verdict) {
+        state.seats.show_verdict(Rc::new(verdict.reissued(state.timeline.cluster())));
+    }
+}
+
+/// Asks the next missed question again, with the cluster as it was on that page.
+pub(super) fn repeat_missed(state: &mut AppState) {
+    let Some(position) = state.lessons.reading_mut().and_then(Reading::repeat_missed) else {
+        return;
+    };
+    state.playback.pause();
+    set_seats(state, ServerSet::default());
+    return_to(state, &position);
+    state.ui.select_message(None);
+    focus_mentioned_server(state);
+}
+
+/// Shows an earlier page as it was left, or a later page from its start.
+pub(super) fn visit_page(state: &mut AppState, page: usize) -> Outcome {
+    finish_animation(state);
+    state.ui.close_all();
+    // The skipped steps must not open prompts.
+    set_seats(state, ServerSet::default());
+    state.lessons.set_closed(false);
+    if let Some(reading) = state.lessons.reading_mut() {
+        reading.rewind_to_page(page);
+    }
+    go_to_checkpoint(state);
+    let outcome = without_animation(state, |state| skip_to_page(state, page));
+    take_lesson_seats(state);
+    prepare_for_user(state);
+    show_saved_verdict(state);
+    outcome
+}
+
+/// Closes the lesson and restores the run from before it, unless the user has left its path.
+pub(super) fn visit_free_play(state: &mut AppState) {
+    let on_path = state.lessons.reading().filter(|_| !state.is_off_the_path());
+    let origin = on_path.and_then(Reading::origin).cloned();
+    leave(state);
+    state.ui.set_panel(None);
+    if let Some(origin) = origin {
+        return_to(state, &origin);
+    }
+}
+
+/// Advances the story if it is ready, and closes it after its last page.
+pub(super) fn advance_story(state: &mut AppState) -> Outcome {
+    match state.lessons.story().filter(|_| state.story_delay_ms().is_some()) {
+        Some(story) if story.is_over() => leave(state),
+        Some(_) => return step_forward(state),
+        None => {}
+    }
+    Ok(())
+}
+
+/// Pauses or resumes the story, or closes it if it is over. Returns whether a story was open.
+pub(super) fn toggle_story(state: &mut AppState) -> bool {
+    let Some(story) = state.lessons.story() else {
+        return false;
+    };
+    if story.is_over() && !story.is_replaying() {
+        leave(state);
+        return true;
+    }
+    let autoplays = state.lessons.story_autoplays() == Some(false);
+    state.lessons.set_autoplays(autoplays);
+    if is_replaying_by_clock(state) {
+        resume_if(state, autoplays);
+    }
+    true
+}
+
+pub(super) fn is_replaying_by_clock(state: &AppState) -> bool {
+    state.lessons.is_replaying() && state.playback.animation().is_none()
+}
+
+fn go_to_checkpoint(state: &mut AppState) {
+    if let Some(position) = state.lessons.reading().map(|reading| reading.position().clone()) {
+        return_to(state, &position);
+    }
+}
+
+fn take_lesson_seats(state: &mut AppState) {
+    if let Some(seats) = state.lessons.reading().map(Reading::seats) {
+        set_seats(state, seats);
+    }
+}

@@ -1,0 +1,246 @@
+//! Plays a line of a script or lesson: executes its commands, suspends it at each prompt, and
+//! replays what a lesson's line did.
+
+use std::rc::Rc;
+use std::slice;
+
+use cluster::{Cluster, Command, Mode};
+use lesson::seat::Turn;
+use raft::{Micros, ServerSet};
+use script::Played;
+
+use super::base::{
+    Outcome, abandon_line, advance, execute_all, open_prompt, resume_if, return_to, seek,
+    step_recorded, take_prompt,
+};
+use crate::history::RunPosition;
+use crate::lesson::{Reading, Replay};
+use crate::line::{Arrival, LineReplay, LineSource};
+use crate::notice::Notice;
+use crate::state::AppState;
+use crate::undo_label::UndoLabel;
+
+/// Plays the rest of a line, up to the next prompt.
+pub(super) fn play(state: &mut AppState, mut line: LineReplay) -> Outcome {
+    let from = state.timeline.position();
+    while let Some(next) = line.peek() {
+        if let Some((cluster, turn)) = next_turn(state, &line) {
+            suspend(state, cluster, turn, line, from);
+            return Ok(());
+        }
+        execute_all(state, slice::from_ref(next))?;
+        line.advance();
+    }
+    match line.source().clone() {
+        LineSource::Script(program, result) => {
+            let start = if line.starts_new_run() { 0 } else { line.start().place };
+            state.timeline.record_line(start, *program);
+            state.undo.record_move(from, UndoLabel::Line);
+            result.map_err(Notice::Script)
+        }
+        LineSource::Lesson(arrival) => {
+            let from = replay_start(state, &line, from);
+            arrive(state, &arrival, &from)
+        }
+    }
+}
+
+fn play_or_notify(state: &mut AppState, line: LineReplay) {
+    if let Err(notice) = play(state, line) {
+        state.ui.notify(notice);
+    }
+}
+
+/// Returns the questions that the user must answer before the line's next command.
+fn next_turn(state: &AppState, line: &LineReplay) -> Option<(Rc<Cluster>, Turn)> {
+    let Some(Played::Command(command)) = line.peek() else {
+        return None;
+    };
+    let is_automatic = *command == Command::Step && state.cluster().mode() == Mode::Flow;
+    state.seats.turn_before(state.cluster(), command, is_automatic)
+}
+
+/// Suspends a line at a prompt. A lesson first replays what happened up to that point.
+fn suspend(
+    state: &mut AppState,
+    cluster: Rc<Cluster>,
+    turn: Turn,
+    line: LineReplay,
+    from: RunPosition,
+) {
+    if !line.is_of_lesson() && state.timeline.position() != from {
+        state.undo.record_move(from.clone(), UndoLabel::Line);
+    }
+    state.timeline.align_with(cluster);
+    match line.source() {
+        LineSource::Lesson(arrival)
+            if state.playback.animates() && state.timeline.position() != from =>
+        {
+            let (from, by_clock) = (replay_start(state, &line, from), arrival.by_clock);
+            start_replay(state, &from, by_clock, Some(line));
+        }
+        _ => open_prompt(state, turn, Some(line)),
+    }
+}
+
+/// Advances the lesson past a completed line, and replays the line from `from`.
+fn arrive(state: &mut AppState, arrival: &Arrival, from: &RunPosition) -> Outcome {
+    state.playback.pause();
+    let old_seats = state.lessons.reading().map(Reading::seats);
+    if let Some(reading) = state.lessons.reading_mut() {
+        reading.arrive(arrival, state.timeline.position());
+    }
+    if old_seats != Some(arrival.seats) {
+        set_seats(state, arrival.seats);
+    }
+    prepare_for_user(state);
+    if arrival.is_step && state.playback.animates() {
+        start_replay(state, from, arrival.by_clock, None);
+    }
+    arrival.result.clone().map_err(Notice::Script)
+}
+
+/// Reverts the lesson's last step if the run is back at the position before it.
+pub(super) fn revert_arrival(state: &mut AppState) {
+    let here = state.timeline.position();
+    let reading = state.lessons.reading_mut();
+    let Some(reading) = reading.filter(|it| it.previous_position() == Some(&here)) else {
+        return;
+    };
+    let old_seats = reading.seats();
+    reading.step_back();
+    let seats = reading.seats();
+    if seats != old_seats {
+        set_seats(state, seats);
+    }
+}
+
+/// Goes back to the line's previous prompt or, from its first prompt, to before the line.
+pub(super) fn rewind(state: &mut AppState, mut line: LineReplay) {
+    if line.is_of_lesson() && line.is_over() {
+        return_to(state, line.start());
+        revert_arrival(state);
+    }
+    if let Some(position) = line.rewind_to_prompt() {
+        return_to(state, &position);
+        // The user may have left that seat in the meantime.
+        if let Some((cluster, turn)) = next_turn(state, &line) {
+            state.timeline.align_with(cluster);
+            return open_prompt(state, turn, Some(line));
+        }
+    }
+    return_to(state, line.start());
+}
+
+/// Gives the user exactly these seats. A prompt at a vacated seat closes and its line resumes.
+pub(crate) fn set_seats(state: &mut AppState, seats: ServerSet) {
+    let seats = seats.intersection(state.cluster().servers());
+    state.seats.set_taken(seats);
+    if state.playback.prompt().is_none_or(|prompt| seats.contains(prompt.turn.server())) {
+        return;
+    }
+    let Some((prompt, resumes)) = take_prompt(state) else {
+        return;
+    };
+    resume_if(state, resumes);
+    match prompt.line() {
+        Some(line) if state.timeline.shows(prompt.turn.before()) && can_resume(state, line) => {
+            play_or_notify(state, line.clone());
+        }
+        line => abandon_line(state, line, prompt.turn.before().mode()),
+    }
+}
+
+/// Returns `false` for a line of a lesson that has been closed.
+pub(super) fn can_resume(state: &AppState, line: &LineReplay) -> bool {
+    !line.is_of_lesson() || state.lessons.is_open()
+}
+
+/// Fills in the request value and selects the server that the user needs for the next step.
+pub(super) fn prepare_for_user(state: &mut AppState) {
+    if let Some(value) = state.lessons.reading().and_then(Reading::requested_value) {
+        state.ui.set_typed_value(value);
+    }
+    focus_mentioned_server(state);
+}
+
+/// Selects the server that the page is about, because a small screen shows only one in full.
+pub(super) fn focus_mentioned_server(state: &mut AppState) {
+    let servers = state.cluster().nodes().len();
+    if let Some(server) = state.lessons.reading().and_then(|it| it.mentioned_server(servers)) {
+        state.ui.focus_server(server);
+    }
+}
+
+/// Returns where a line's replay starts: at `from`, or at time 0 if the line created the cluster.
+fn replay_start(state: &AppState, line: &LineReplay, from: RunPosition) -> RunPosition {
+    let is_new_run = line.starts_new_run() && !line.has_prompted();
+    if is_new_run { RunPosition { place: 0, at: 0, ..state.timeline.position() } } else { from }
+}
+
+/// Replays the run from `from` to the current position, and then resumes `line`, if any.
+fn start_replay(
+    state: &mut AppState,
+    from: &RunPosition,
+    by_clock: bool,
+    line: Option<LineReplay>,
+) {
+    let end = state.timeline.position();
+    if end.place == from.place && end.at == from.at {
+        if let Some(line) = line {
+            play_or_notify(state, line);
+        }
+        return;
+    }
+    seek(state, from.place);
+    state.timeline.idle_until(from.at);
+    if let Some(reading) = state.lessons.reading_mut() {
+        reading.start_replay(Replay { end, by_clock, line });
+    }
+    if by_clock {
+        state.timeline.set_mode(Mode::Flow);
+        resume_if(state, true);
+    } else {
+        continue_replay(state);
+    }
+}
+
+/// Continues an event-by-event replay until an event needs an animation.
+pub(super) fn continue_replay(state: &mut AppState) {
+    while state.playback.animation().is_none() {
+        let replay = state.lessons.reading().and_then(Reading::replay);
+        let Some(end) = replay.filter(|it| !it.by_clock).map(|it| it.end.place) else {
+            return;
+        };
+        if state.place() >= end || step_recorded(state).is_err() {
+            return finish_replay(state);
+        }
+    }
+}
+
+/// Advances a replay that follows the clock to `now`.
+pub(super) fn tick_replay(state: &mut AppState, now: Micros) {
+    let replay = state.lessons.reading().and_then(Reading::replay);
+    let Some(end) = replay.filter(|it| it.by_clock).map(|it| it.end.clone()) else {
+        return;
+    };
+    while state.place() < end.place && state.timeline.due().is_some_and(|at| at <= now) {
+        if advance(state).is_err() || !state.is_playing() {
+            return finish_replay(state);
+        }
+    }
+    let is_over = state.place() >= end.place && now >= end.at;
+    if is_over || state.timeline.run_to(now).is_err() {
+        finish_replay(state);
+    }
+}
+
+/// Skips to the end of the replay, which may open a prompt.
+pub(super) fn finish_replay(state: &mut AppState) {
+    if let Some(replay) = state.lessons.take_replay() {
+        return_to(state, &replay.end);
+        if let Some(line) = replay.line {
+            play_or_notify(state, line);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+//! Applies an action to the state.
+//!
+//! These functions coordinate the parts through their methods. They are layered, and each module
+//! calls only those before it: `base`, `line`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`,
+//! `undo`, `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
+
+mod base;
+mod branches;
+mod clock;
+mod commands;
+mod dispatch;
+mod lesson;
+mod lesson_steps;
+mod line;
+mod navigation;
+mod runs;
+mod seat;
+mod step;
+mod travel;
+mod ui;
+mod undo;
+
+pub(crate) use self::base::{cancel_prompt, prompt_before, reset, seek, step_recorded};
+pub(crate) use self::lesson::open_lesson;
+pub(crate) use self::line::set_seats;
+pub(crate) use self::runs::show_saved_moment;
+pub(crate) use self::step::finish_animation;

@@ -1,0 +1,114 @@
+//! Handles [`TravelAction`] and [`LessonAction`], and decides whether forward and back move through
+//! the plan, the lesson or the run.
+
+use super::base::{Outcome, seek_in_branch};
+use super::lesson::{self, open_lesson};
+use super::step::finish_animation;
+use super::{seat, travel, undo};
+use crate::action::{LessonAction, TravelAction};
+use crate::lesson::Forward;
+use crate::notice::Notice;
+use crate::state::AppState;
+use crate::ui::Panel;
+
+pub(super) fn handle_travel(state: &mut AppState, action: TravelAction) -> Outcome {
+    match action {
+        TravelAction::Back if state.is_following_lesson() || state.ui.is_open(Panel::Plan) => {
+            return backward(state);
+        }
+        TravelAction::Back => return travel::step_back(state),
+        TravelAction::Undo => return undo::undo(state),
+        TravelAction::Redo => return undo::redo(state),
+        TravelAction::Seek(place) => seek_in_branch(state, place),
+        TravelAction::SeekTime(time) => travel::seek_time(state, time),
+        TravelAction::Jump(goal, forward) => {
+            let place = state.timeline.goal(goal, forward).ok_or(Notice::NoSuchMoment)?;
+            seek_in_branch(state, place);
+        }
+        TravelAction::WhatIf(place, rule) => return travel::what_if(state, place, rule),
+    }
+    Ok(())
+}
+
+pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outcome {
+    match action {
+        LessonAction::Open(lesson, page) => {
+            let outcome = open_lesson(state, &lesson, page);
+            // A user who prefers reduced motion turns a story's pages manually.
+            state.lessons.set_autoplays(page == 0 && state.playback.animates());
+            return outcome;
+        }
+        LessonAction::Translate(lesson) => state.lessons.translate(&lesson),
+        LessonAction::Resume(found) => return lesson::resume_after_reload(state, found.as_ref()),
+        LessonAction::Follow(curriculum, reader) => state.lessons.install(curriculum, reader),
+        LessonAction::Choose(choice) => state.lessons.choose_answer(choice),
+        LessonAction::Present(is_presented) => state.lessons.set_presented(is_presented),
+        LessonAction::Forward => return forward(state),
+        LessonAction::Backward => return backward(state),
+        LessonAction::Leave => lesson::leave(state),
+        LessonAction::Visit(Some(page)) => return lesson::visit_page(state, page),
+        LessonAction::Visit(None) => lesson::visit_free_play(state),
+        LessonAction::Return => lesson::return_to_path(state),
+        LessonAction::PlayFreely => {
+            if let Some(reading) = state.lessons.reading_mut() {
+                reading.start_detour(false);
+            }
+        }
+        LessonAction::AdvanceStory => return lesson::advance_story(state),
+        LessonAction::PauseStory => {
+            lesson::toggle_story(state);
+        }
+    }
+    Ok(())
+}
+
+/// Handles Step. It advances the run in free play and after the last lesson.
+pub(super) fn step(state: &mut AppState) -> Outcome {
+    let is_guided = state.ui.is_open(Panel::Plan)
+        || (state.is_following_lesson() && state.forward() != Some(Forward::End));
+    if is_guided { forward(state) } else { travel::step_forward(state) }
+}
+
+/// Does what [`AppState::forward`] returns.
+pub(super) fn forward(state: &mut AppState) -> Outcome {
+    let Some(forward) = state.forward() else {
+        return travel::step_forward(state);
+    };
+    match forward {
+        Forward::StartPlan(next) | Forward::NextLesson(next) => {
+            return open_lesson(state, &next, 0);
+        }
+        Forward::Answer | Forward::ShowAnswer => return seat::finish_prompt(state),
+        Forward::Continue | Forward::Step | Forward::Turn => return lesson::step_forward(state),
+        Forward::Undo | Forward::Return => {
+            state.ui.close_panel_if(|panel| panel == Panel::Plan);
+            lesson::return_to_path(state);
+        }
+        Forward::Skip => finish_animation(state),
+        Forward::Reveal => state.lessons.reveal_answer(),
+        Forward::Repeat => lesson::repeat_missed(state),
+        Forward::EndPlan => state.ui.set_panel(Some(Panel::Plan)),
+        Forward::End => {}
+    }
+    Ok(())
+}
+
+/// Reverses the last [`forward`].
+fn backward(state: &mut AppState) -> Outcome {
+    if state.ui.is_open(Panel::Plan) {
+        if state.has_backward() {
+            state.ui.set_panel(None);
+        }
+    } else if !state.lessons.is_open() {
+        return travel::step_back(state);
+    } else if state.is_off_the_path() {
+        lesson::return_to_path(state);
+    } else if state.lesson_has_previous() || state.lessons.previous().is_some() {
+        return undo::undo_lesson_step(state);
+    } else if state.has_backward() {
+        state.ui.set_panel(Some(Panel::Plan));
+    } else {
+        return Err(Notice::NothingBefore);
+    }
+    Ok(())
+}

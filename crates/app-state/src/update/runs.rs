@@ -1,0 +1,109 @@
+//! Handles [`RunAction`]. A new run is a new branch, so the earlier runs remain available.
+
+use share::{Saved, Shown};
+
+use super::base::{Outcome, cancel_animation, execute_all, reset, resume_if, seek, start_run};
+use super::step::finish_animation;
+use super::undo::swap_state;
+use crate::action::RunAction;
+use crate::history::Program;
+use crate::notice::Notice;
+use crate::playback::PendingStep;
+use crate::state::AppState;
+use crate::undo::Change;
+use crate::undo_label::UndoLabel;
+
+pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
+    match action {
+        RunAction::NewCluster(settings) => {
+            let position = state.timeline.position();
+            start_run(state, settings)?;
+            state.undo.record_move(position, UndoLabel::NewCluster);
+        }
+        RunAction::FromHere => start_from_here(state)?,
+        RunAction::PlayScript(program) => load_script(state, *program)?,
+        RunAction::ContinueWithScript(place, program) => continue_with(state, place, *program)?,
+        RunAction::LoadScenario(program) => {
+            load_script(state, *program)?;
+            leave_script(state);
+        }
+        RunAction::LeaveScript => leave_script(state),
+        RunAction::Open(saved) => open_saved(state, &saved)?,
+        RunAction::Restore(other) => restore(state, &other)?,
+        RunAction::Follow(mirrored) => *state = AppState::clone(&mirrored),
+    }
+    Ok(())
+}
+
+/// Runs a script's setup and pauses, so that the user can step through the rest.
+fn load_script(state: &mut AppState, mut program: Program) -> Outcome {
+    let setup = program.run_setup().map_err(Notice::Script)?;
+    let position = state.timeline.position();
+    execute_all(state, &setup)?;
+    state.timeline.record_line(0, program);
+    state.undo.record_move(position, UndoLabel::Script);
+    state.playback.pause();
+    Ok(())
+}
+
+fn continue_with(state: &mut AppState, place: u64, mut program: Program) -> Outcome {
+    finish_animation(state);
+    let position = state.timeline.position();
+    seek(state, place);
+    state.timeline.fork();
+    let setup = program.run_setup_on(state.cluster()).map_err(Notice::Script)?;
+    execute_all(state, &setup)?;
+    state.timeline.record_line(state.place(), program);
+    state.undo.record_move(position, UndoLabel::Script);
+    Ok(())
+}
+
+fn leave_script(state: &mut AppState) {
+    // A line that is still being animated must not run after the script is gone.
+    if state.playback.animation().is_some_and(|it| matches!(it.step, PendingStep::Line)) {
+        cancel_animation(state);
+    }
+    let branch = state.timeline.branch_id();
+    if let Some(script) = state.timeline.swap_script(branch, None) {
+        state.undo.record(UndoLabel::LeftScript, Change::Script(branch, Some(script)));
+    }
+}
+
+/// Starts a run from the current cluster. A running clock keeps running, and a script stays with
+/// the old run.
+fn start_from_here(state: &mut AppState) -> Outcome {
+    finish_animation(state);
+    let position = state.timeline.position();
+    let settings = state.timeline.start_run_from_here()?;
+    let resumes = state.is_playing();
+    reset(state, settings)?;
+    state.timeline.show_initial_state();
+    resume_if(state, resumes);
+    state.undo.record_move(position, UndoLabel::FromHere);
+    Ok(())
+}
+
+/// Opens a run from a link or a file at the moment where it was saved.
+fn open_saved(state: &mut AppState, saved: &Saved) -> Outcome {
+    let position = state.timeline.position();
+    state.timeline.open(saved).map_err(Notice::Run)?;
+    reset(state, saved.run.settings)?;
+    show_saved_moment(state, &saved.shown);
+    state.undo.record_move(position, UndoLabel::Run);
+    Ok(())
+}
+
+pub(crate) fn show_saved_moment(state: &mut AppState, shown: &Shown) {
+    seek(state, shown.place);
+    state.timeline.idle_until(shown.at);
+    state.timeline.set_mode(shown.mode);
+    state.ui.set_view(shown.view);
+}
+
+/// Switches to a state restored from browser storage, and shows its notice.
+fn restore(state: &mut AppState, other: &AppState) -> Outcome {
+    let previous = swap_state(state, other);
+    state.generation = previous.generation + 1;
+    state.undo.record(UndoLabel::Restored, Change::Replace(previous));
+    state.ui.take_notice().map_or(Ok(()), Err)
+}

@@ -1,0 +1,192 @@
+//! Handles [`SeatAction`]: answering prompts and continuing after a verdict.
+
+use std::rc::Rc;
+
+use cluster::{Command, Deviation};
+use lesson::seat::{Answer, Turn};
+
+use super::base::{Outcome, abandon_line, execute, open_prompt, resume_if, take_prompt};
+use super::line::{self, set_seats};
+use super::step::finish_animation;
+use crate::action::SeatAction;
+use crate::line::LineReplay;
+use crate::notice::Notice;
+use crate::seat::{Prompt, Verdict};
+use crate::state::AppState;
+use crate::undo_label::UndoLabel;
+
+pub(super) fn handle(state: &mut AppState, action: SeatAction) -> Outcome {
+    let taken = state.seats.taken();
+    match action {
+        SeatAction::Take(server) => set_seats(state, taken.with(server)),
+        SeatAction::Leave(server) => set_seats(state, taken.without(server)),
+        SeatAction::TakeOnly(servers) => set_seats(state, servers),
+        SeatAction::Choose(question, answer) => state.playback.choose_answer(question, answer),
+        SeatAction::Answer => return answer(state),
+        SeatAction::AnswerFreely => return answer_freely(state),
+        SeatAction::ShowMe => return reveal(state),
+        SeatAction::Deviate => return deviate(state),
+        SeatAction::Continue => return dismiss_verdict(state),
+    }
+    Ok(())
+}
+
+/// Grades the answers and delivers the input, provided that every question is answered.
+fn answer(state: &mut AppState) -> Outcome {
+    let Some(answers) = state.playback.prompt().and_then(|prompt| prompt.complete()) else {
+        return Ok(());
+    };
+    let Some((prompt, resumes)) = take_prompt(state) else {
+        return Ok(());
+    };
+    let graded = state.seats.grade(&prompt.turn, answers);
+    let is_correct = graded.iter().all(|(_, is_correct)| *is_correct);
+    deliver(state, &prompt, resumes, Some(graded))?;
+    if resumes && is_correct {
+        resume_if(state, true);
+    }
+    Ok(())
+}
+
+/// Submits the answers if they are complete, and otherwise reveals them.
+pub(super) fn finish_prompt(state: &mut AppState) -> Outcome {
+    let is_answered = state.playback.prompt().is_some_and(|prompt| prompt.is_answered());
+    if is_answered { answer(state) } else { reveal(state) }
+}
+
+fn reveal(state: &mut AppState) -> Outcome {
+    let Some((prompt, resumes)) = take_prompt(state) else {
+        state.lessons.reveal_answer();
+        return Ok(());
+    };
+    deliver(state, &prompt, resumes, None)
+}
+
+/// Delivers the prompt's input to the server and shows the verdict.
+fn deliver(
+    state: &mut AppState,
+    prompt: &Prompt,
+    resumes: bool,
+    answers: Option<Vec<(Answer, bool)>>,
+) -> Outcome {
+    let (command, mut line) = (prompt.turn.command(), prompt.line().cloned());
+    let is_of_lesson = line.as_ref().is_some_and(LineReplay::is_of_lesson);
+    let position = state.timeline.position();
+    execute(state, command)?;
+    if *command != Command::Step && !is_of_lesson {
+        state.undo.record_move(position.clone(), UndoLabel::Command(command.clone().into()));
+    }
+    if let Some(line) = &mut line {
+        line.advance_past_prompt(position);
+        if line.is_over() {
+            line::play(state, line.clone())?;
+        }
+    }
+    let ends_lesson_step = is_of_lesson && line.as_ref().is_some_and(LineReplay::is_over);
+    let verdict =
+        Rc::new(Verdict::new(prompt.turn.clone(), answers, line, resumes, &state.timeline));
+    if ends_lesson_step && let Some(reading) = state.lessons.reading_mut() {
+        reading.save_verdict(verdict.clone());
+    }
+    state.seats.show_verdict(verdict);
+    Ok(())
+}
+
+fn dismiss_verdict(state: &mut AppState) -> Outcome {
+    let Some(verdict) = state.seats.take_verdict() else {
+        return Ok(());
+    };
+    if verdict.resumes() && verdict.is_current(&state.timeline) {
+        resume_if(state, true);
+    }
+    resume_line(state, &verdict).map(drop)
+}
+
+/// Resumes the line that the verdict suspended. Returns whether there was one.
+fn resume_line(state: &mut AppState, verdict: &Verdict) -> Result<bool, Notice> {
+    match verdict.unfinished_line().filter(|it| line::can_resume(state, it)) {
+        Some(rest) => line::play(state, rest.clone()).map(|()| true),
+        None => Ok(false),
+    }
+}
+
+/// Delivers the last message again, this time with the user's wrong reply.
+fn deviate(state: &mut AppState) -> Outcome {
+    let verdict = state.seats.take_current_verdict(&state.timeline);
+    let Some((deviation, verdict)) = verdict.and_then(|it| Some((it.deviation()?, it))) else {
+        return Ok(());
+    };
+    undeliver(state, &verdict.turn);
+    deliver_deviating(state, &verdict.turn, deviation)
+}
+
+/// Makes the server send the user's reply even if it is wrong. A wrong reply ends the current line.
+fn answer_freely(state: &mut AppState) -> Outcome {
+    let Some(deviation) = state.playback.prompt().and_then(|prompt| prompt.deviation()) else {
+        return answer(state);
+    };
+    let Some((prompt, resumes)) = take_prompt(state) else {
+        return Ok(());
+    };
+    deliver_deviating(state, &prompt.turn, deviation)?;
+    abandon_line(state, prompt.line(), prompt.turn.before().mode());
+    resume_if(state, resumes);
+    Ok(())
+}
+
+fn deliver_deviating(state: &mut AppState, turn: &Turn, deviation: Deviation) -> Outcome {
+    let position = state.timeline.position();
+    let command = Command::Deviate(turn.server(), deviation);
+    execute(state, &command)?;
+    execute(state, turn.command())?;
+    state.undo.record_move(position, UndoLabel::Command(command.into()));
+    Ok(())
+}
+
+/// Goes back to just before the input of `turn` was delivered.
+fn undeliver(state: &mut AppState, turn: &Turn) {
+    state.timeline.step_back();
+    state.timeline.align_with(turn.before().clone());
+}
+
+/// Handles Step at a prompt or verdict. Returns `false` if the step is left to the caller.
+pub(super) fn step(state: &mut AppState) -> Result<bool, Notice> {
+    if state.playback.prompt().is_some() {
+        return finish_prompt(state).map(|()| true);
+    }
+    finish_animation(state);
+    if state.playback.prompt().is_some() {
+        return Ok(true);
+    }
+    state.seats.take_verdict().map_or(Ok(false), |verdict| resume_line(state, &verdict))
+}
+
+/// Handles Back at a prompt or verdict: a verdict leads to its prompt, and a prompt to the previous
+/// one in its line or to before the delivery. Returns `false` if the step is left to the caller.
+pub(super) fn back(state: &mut AppState) -> bool {
+    if let Some((prompt, _)) = take_prompt(state) {
+        if let Some(suspended) = prompt.line() {
+            line::rewind(state, suspended.clone());
+        }
+        return true;
+    }
+    let Some(verdict) = state.seats.take_current_verdict(&state.timeline) else {
+        return false;
+    };
+    match verdict.line() {
+        Some(suspended) => line::rewind(state, suspended.clone()),
+        None => prompt_again(state, &verdict.turn),
+    }
+    true
+}
+
+fn prompt_again(state: &mut AppState, turn: &Turn) {
+    let was_on_path = !state.is_off_the_path();
+    undeliver(state, turn);
+    if was_on_path {
+        line::revert_arrival(state);
+    }
+    if state.seats.taken().contains(turn.server()) {
+        open_prompt(state, turn.clone(), None);
+    }
+}

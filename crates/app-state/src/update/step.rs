@@ -1,0 +1,75 @@
+//! Animated steps: a step is animated first and executed when the animation ends.
+
+use cluster::{Command, EnvelopeId};
+use raft::Micros;
+
+use super::base::{
+    Outcome, animate, cancel_animation, execute, execute_undoable, prompt_before, replay_step,
+    without_animation,
+};
+use super::{lesson_steps, line};
+use crate::line::{LineReplay, LineSource};
+use crate::playback::PendingStep;
+use crate::state::AppState;
+
+/// Animates a step, or executes it at once if there is nothing to animate.
+pub(super) fn start(
+    state: &mut AppState,
+    step: &PendingStep,
+    until: Micros,
+    message: Option<EnvelopeId>,
+) -> Outcome {
+    if animate(state, step, until, message) { Ok(()) } else { perform(state, step) }
+}
+
+fn perform(state: &mut AppState, step: &PendingStep) -> Outcome {
+    match step {
+        PendingStep::Command(command) if prompt_before(state, command, false) => Ok(()),
+        PendingStep::Command(Command::Step) => execute(state, &Command::Step),
+        PendingStep::Command(command) => execute_undoable(state, command),
+        PendingStep::Line => play_script_line(state),
+        PendingStep::Recorded => replay_step(state),
+        // The delivery has just been animated and needs no replay.
+        PendingStep::Lesson => without_animation(state, lesson_steps::play_next),
+    }
+}
+
+/// Plays the script's next line. If it fails, the commands before the failure stay executed.
+fn play_script_line(state: &mut AppState) -> Outcome {
+    let Some(mut program) = state.timeline.program().cloned() else {
+        return Ok(());
+    };
+    let (played, result) = program.play(state.cluster());
+    let source = LineSource::Script(Box::new(program), result);
+    line::play(state, LineReplay::new(played, state.timeline.position(), source))
+}
+
+/// Executes the step whose animation has ended. A stale `number` is ignored.
+pub(super) fn animation_ended(state: &mut AppState, number: u64) -> Outcome {
+    if state.playback.animation().is_none_or(|animation| animation.number != number) {
+        return Ok(());
+    }
+    let outcome = cancel_animation(state).map_or(Ok(()), |step| perform(state, &step));
+    line::continue_replay(state);
+    outcome
+}
+
+/// Skips to the end of any animation or replay in progress.
+pub(crate) fn finish_animation(state: &mut AppState) {
+    if let Some(step) = cancel_animation(state) {
+        let place = state.place();
+        // The step was valid when its animation started, and nothing has happened since.
+        let _ = perform(state, &step);
+        if matches!(step, PendingStep::Command(_)) {
+            // If the lesson cannot continue, its next step reports that.
+            let _ = lesson_steps::recognize(state, Some(place));
+        }
+    }
+    line::finish_replay(state);
+}
+
+/// Executes a user's command after finishing any animation, unless it opens a prompt.
+pub(super) fn submit(state: &mut AppState, command: &Command) -> Outcome {
+    finish_animation(state);
+    if prompt_before(state, command, false) { Ok(()) } else { execute_undoable(state, command) }
+}

@@ -1,0 +1,67 @@
+//! Moves through the run outside a lesson.
+
+use std::rc::Rc;
+
+use cluster::{Command, Refusal};
+use raft::{BreakableRule, Micros};
+
+use super::base::{
+    Outcome, cancel_animation, execute, next_held_message, seek, seek_in_branch, step_recorded,
+};
+use super::{seat, step};
+use crate::history::toggle_command;
+use crate::notice::Notice;
+use crate::playback::PendingStep;
+use crate::state::AppState;
+use crate::undo_label::UndoLabel;
+
+/// Pauses and takes one step: the next recorded one, the script's next line, or the next event.
+pub(super) fn step_forward(state: &mut AppState) -> Outcome {
+    if seat::step(state)? {
+        return Ok(());
+    }
+    state.playback.pause();
+    if state.timeline.recorded_next().is_some() {
+        return step_recorded(state);
+    }
+    let cluster = state.cluster();
+    if let Some(program) = state.timeline.program().filter(|it| it.next_line().is_some()) {
+        let (now, message) = (cluster.now(), program.next_delivery(cluster));
+        return step::start(state, &PendingStep::Line, now, message);
+    }
+    state.timeline.check(&Command::Step)?;
+    let (until, _) = cluster.next().ok_or(Notice::Refused(Refusal::NothingCanHappen))?;
+    let message = next_held_message(cluster);
+    step::start(state, &PendingStep::Command(Command::Step), until, message)
+}
+
+/// Pauses and goes back by one moment or one script line, keeping the current mode.
+pub(super) fn step_back(state: &mut AppState) -> Outcome {
+    state.playback.pause();
+    if cancel_animation(state).is_some() || seat::back(state) {
+        return Ok(());
+    }
+    let target = state.timeline.previous_stop().ok_or(Notice::NothingBefore)?;
+    while state.place() > target && state.timeline.step_back() {}
+    state.ui.select_message(None);
+    Ok(())
+}
+
+pub(super) fn seek_time(state: &mut AppState, time: Micros) {
+    seek_in_branch(state, state.history().branch().place_at(time));
+    if !state.timeline.is_at_end() {
+        state.timeline.idle_until(time);
+    }
+}
+
+/// Goes to `place`, toggles the rule, and executes the command that was recorded there.
+pub(super) fn what_if(state: &mut AppState, place: u64, rule: BreakableRule) -> Outcome {
+    let position = state.timeline.position();
+    seek(state, place);
+    let (ready, command) = state.timeline.recorded_next().ok_or(Notice::NoSuchMoment)?;
+    let toggle = toggle_command(rule, &ready);
+    state.timeline.align_with(Rc::new(ready));
+    execute(state, &toggle)?;
+    state.undo.record_move(position, UndoLabel::Command(toggle.into()));
+    execute(state, &command)
+}

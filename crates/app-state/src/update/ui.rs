@@ -1,0 +1,53 @@
+//! Handles [`UiAction`].
+
+use share::View;
+
+use super::base::Outcome;
+use super::step::finish_animation;
+use crate::action::UiAction;
+use crate::state::AppState;
+use crate::ui::Panel;
+
+pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
+    match action {
+        UiAction::Notify(notice) => return Err(notice),
+        UiAction::OfferStory => state.ui.set_offers_story(!state.can_undo_redo().0),
+        UiAction::Open(panel) if state.ui.is_open(panel) => {}
+        UiAction::TogglePanel(panel) | UiAction::Open(panel) => toggle_panel(state, panel),
+        UiAction::Close => state.ui.close_all(),
+        UiAction::ToggleView(view) => {
+            state.ui.set_view(if state.ui.view() == view { View::Table } else { view });
+        }
+        UiAction::SelectServer(server) => state.ui.pick_server(server),
+        UiAction::SelectMessage(message) => state.ui.select_message(message),
+        UiAction::Type(value) => state.ui.set_typed_value(value),
+        UiAction::ToggleMember(server) => state.ui.toggle_member(server, state.timeline.cluster()),
+        UiAction::NextSide(server) => state.ui.move_to_next_side(server),
+        UiAction::Scrub(is_scrubbing) => state.timeline.set_scrubbing(is_scrubbing),
+    }
+    Ok(())
+}
+
+fn toggle_panel(state: &mut AppState, panel: Panel) {
+    state.ui.set_panel((!state.ui.is_open(panel)).then_some(panel));
+    end_sharing(state);
+    match state.ui.panel() {
+        Some(Panel::Share) if state.is_playing() => {
+            // The shared moment includes the step that is being animated.
+            if state.playback.animation().is_some() {
+                finish_animation(state);
+            }
+            state.playback.pause_for_sharing();
+        }
+        // After printing or taking the quiz, the user should find the cluster unchanged.
+        Some(Panel::Props | Panel::Exam) if state.is_playing() => state.playback.pause(),
+        _ => {}
+    }
+}
+
+/// Restarts a clock that was paused for the Share panel, once that panel is closed.
+pub(super) fn end_sharing(state: &mut AppState) {
+    if !state.ui.is_open(Panel::Share) {
+        state.playback.end_sharing(state.timeline.cluster());
+    }
+}

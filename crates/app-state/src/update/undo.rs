@@ -1,0 +1,158 @@
+//! Applies the entries of the undo stack.
+
+use std::mem;
+use std::rc::Rc;
+
+use cluster::Command;
+
+use super::base::{Outcome, cancel_animation, return_to};
+use super::lesson;
+use super::line::focus_mentioned_server;
+use super::step::finish_animation;
+use crate::lesson::Reading;
+use crate::notice::Notice;
+use crate::playback::PendingStep;
+use crate::state::AppState;
+use crate::undo::{Change, Direction, Entry, Snapshot, UndoPoint};
+use crate::undo_label::UndoLabel;
+
+pub(super) fn undo(state: &mut AppState) -> Outcome {
+    if !state.lessons.is_replaying()
+        && let Some(step) = cancel_animation(state)
+    {
+        state.playback.pause();
+        state.ui.take_notice();
+        if let PendingStep::Command(command) = step
+            && command != Command::Step
+        {
+            state.ui.notify(Notice::Undone(UndoLabel::Command(command.into())));
+        }
+        return Ok(());
+    }
+    if state.lesson_has_previous() && (!state.undo.can_undo() || state.playback.prompt().is_some())
+    {
+        return undo_lesson_step(state);
+    }
+    finish_animation(state);
+    let label = apply_next(state, Direction::Undo).ok_or(Notice::NothingToUndo)?;
+    state.ui.notify(Notice::Undone(label));
+    Ok(())
+}
+
+pub(super) fn redo(state: &mut AppState) -> Outcome {
+    finish_animation(state);
+    // Finishing the animation may have made a new change, which invalidates the redo stack.
+    let label = if state.undo.has_pending() { None } else { apply_next(state, Direction::Redo) };
+    state.ui.notify(Notice::Redone(label.ok_or(Notice::NothingToRedo)?));
+    Ok(())
+}
+
+/// Goes back one lesson step and keeps the stacks consistent: if that step was the last change, it
+/// is undone.
+pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
+    if state.lessons.is_replaying() {
+        finish_animation(state);
+    }
+    let here = state.snapshot();
+    let mut earlier = state.clone();
+    lesson::step_back(&mut earlier)?;
+    // Going back into the previous lesson opens it, but that is not a change of its own.
+    earlier.undo.restore_pending(&state.undo);
+    let target = earlier.lessons.reading().map(Reading::lesson_position);
+    let moves = here.choices.lesson_position() != target;
+    let was_last_change = moves && state.undo.lesson_position_after_undo() == target;
+    if was_last_change && earlier.playback.prompt().is_none() {
+        apply_next(state, Direction::Undo);
+        focus_mentioned_server(state);
+        lesson::show_saved_verdict(state);
+        return Ok(());
+    }
+    *state = earlier;
+    if was_last_change {
+        // The prompt is open again, so its answer can no longer be undone.
+        state.undo.pop(Direction::Undo);
+    } else if moves {
+        let change = Change::Move(point_back_to(state, here));
+        state.undo.push(Direction::Redo, Entry { label: UndoLabel::Step, change });
+    }
+    Ok(())
+}
+
+/// Applies the top entry of one stack and pushes its inverse onto the other. Entries that refer to
+/// a deleted branch are skipped.
+fn apply_next(state: &mut AppState, from: Direction) -> Option<UndoLabel> {
+    let to = if from == Direction::Undo { Direction::Redo } else { Direction::Undo };
+    loop {
+        let Entry { label, change } = state.undo.pop(from)?;
+        if let Some(change) = apply(state, change) {
+            state.undo.push(to, Entry { label: label.clone(), change });
+            return Some(label);
+        }
+    }
+}
+
+/// Applies a change and returns its inverse, or `None` if its branch is gone.
+fn apply(state: &mut AppState, change: Change<AppState>) -> Option<Change<AppState>> {
+    let timeline = &mut state.timeline;
+    Some(match change {
+        Change::Move(point) => Change::Move(move_to(state, &point)?),
+        Change::Delete(branch) => Change::Delete(timeline.toggle_deleted(branch)),
+        Change::Rename(branch, name) => Change::Rename(branch, timeline.rename(branch, name)?),
+        Change::Bookmark(branch, place, bookmark) => {
+            Change::Bookmark(branch, place, timeline.set_bookmark(branch, place, bookmark)?)
+        }
+        Change::Script(branch, script) => {
+            Change::Script(branch, timeline.swap_script(branch, script))
+        }
+        Change::Replace(other) => Change::Replace(swap_state(state, &other)),
+    })
+}
+
+fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<UndoPoint>> {
+    let UndoPoint { position, forks, before, after } = point;
+    let (left, is_detached) = (state.timeline.position(), state.history().is_detached());
+    if !return_to(state, position) {
+        return None;
+    }
+    if *forks && !state.timeline.is_at_end() {
+        state.timeline.fork();
+    }
+    let choices = state.choices();
+    let lesson = choices.reading.as_ref().map(|reading| reading.lesson().clone());
+    // Revert only what the change touched, so that later choices survive.
+    state.ui.revert_inputs(&before.inputs, &after.inputs);
+    if before.seats != after.seats {
+        state.seats.set_taken(before.seats);
+    }
+    if before.reading != after.reading {
+        state.lessons.set_reading(before.reading.clone());
+    }
+    let inverse = point_back_to(state, Snapshot { position: left, is_detached, choices });
+    // The restored lesson may be in another language or in the middle of a replay.
+    if let Some(lesson) = lesson {
+        state.lessons.translate(&lesson);
+    }
+    state.lessons.take_replay();
+    Some(inverse)
+}
+
+/// Returns the point that leads from the current state back to `earlier`.
+fn point_back_to(state: &AppState, earlier: Snapshot) -> Box<UndoPoint> {
+    let Snapshot { position, is_detached: forks, choices: before } = earlier;
+    Box::new(UndoPoint { position, forks, before, after: state.choices() })
+}
+
+/// Switches to `other`, keeping the preferences, the curriculum and the undo stack. Returns the
+/// previous state, paused and stripped of its caches.
+pub(super) fn swap_state(state: &mut AppState, other: &AppState) -> Rc<AppState> {
+    let mut previous = mem::replace(state, other.clone());
+    state.undo = mem::take(&mut previous.undo);
+    state.playback.copy_preferences(&previous.playback);
+    state.lessons.copy_library(&previous.lessons);
+    state.timeline.wake(previous.timeline.is_scrubbing());
+    previous.playback.pause();
+    cancel_animation(&mut previous);
+    previous.lessons.take_replay();
+    previous.timeline.suspend();
+    Rc::new(previous)
+}

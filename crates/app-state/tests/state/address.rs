@@ -1,0 +1,65 @@
+//! URL parameters are either applied or reported as errors.
+
+use app_state::{AddressError, AddressOptions, page_in_address, read_address};
+
+/// Parses a query such as `servers=3&lang=ru`. Each error is formatted as `parameter: valid
+/// values`.
+fn read(address: &str) -> (AddressOptions, Vec<String>) {
+    let (options, errors) = read_address(|name| {
+        let words = address.split('&').filter_map(|word| word.split_once('='));
+        words.into_iter().find(|(it, _)| *it == name).map(|(_, value)| value.to_owned())
+    });
+    (options, errors.iter().map(describe).collect())
+}
+
+fn describe(error: &AddressError) -> String {
+    format!("{}: {}", error.asked, error.possible)
+}
+
+#[test]
+fn valid_parameters_are_applied() {
+    let all = AddressOptions { servers: Some(9), seed: Some(42), slowness: Some(1) };
+    let nothing = AddressOptions::default();
+    for (address, options) in [
+        ("servers=9&seed=42&speed=1&theme=dark&lang=ru", all),
+        ("lang=zh-Hans&theme=light", nothing.clone()),
+        ("lang=EN-us", nothing.clone()),
+        ("utm_source=mail&embed=&x=y", nothing),
+    ] {
+        assert_eq!(read(address), (options, Vec::new()), "{address}");
+    }
+    let speed = AddressOptions { slowness: Some(30), ..AddressOptions::default() };
+    assert_eq!(read("speed=30"), (speed, Vec::new()), "between two steps of the buttons");
+}
+
+#[test]
+fn an_invalid_value_is_reported_with_the_valid_ones() {
+    for (word, possible) in [
+        ("servers=12", "1–9"),
+        ("servers=0", "1–9"),
+        ("seed=x", "0–18446744073709551615"),
+        ("speed=5000", "1–1000"),
+        ("speed=0", "1–1000"),
+        ("speed=1.5", "1–1000"),
+        ("speed=", "1–1000"),
+        ("theme=blue", "light, dark"),
+        ("lang=fr", "en, ru, zh"),
+    ] {
+        let expected = (AddressOptions::default(), vec![format!("{word}: {possible}")]);
+        assert_eq!(read(word), expected, "{word}");
+    }
+    let (options, errors) = read("servers=12&seed=7&theme=blue");
+    assert_eq!((options.servers, options.seed, errors.len()), (None, Some(7), 2));
+    let (_, errors) = read(&format!("lang={}", "x".repeat(500)));
+    assert!(errors[0].len() < 80, "a long value is cut: {errors:?}");
+}
+
+#[test]
+fn the_page_must_exist_in_the_lesson() {
+    assert_eq!(page_in_address("1", 8), Ok(0));
+    assert_eq!(page_in_address("8", 8), Ok(7));
+    for value in ["999", "9", "0", "-1", "three", ""] {
+        let error = page_in_address(value, 8).expect_err(value);
+        assert_eq!(describe(&error), format!("page={value}: 1–8"));
+    }
+}

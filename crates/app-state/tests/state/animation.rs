@@ -1,0 +1,167 @@
+//! Steps that are animated before they are executed.
+
+use app_state::{
+    Action, ClockAction, ClusterAction, PendingStep, RunAction, StepAnimation, TravelAction,
+    UiAction,
+};
+use cluster::{Command, Next};
+
+use super::page::Page;
+
+fn animation(page: &Page) -> &StepAnimation {
+    page.0.playback().animation().expect("a step is shown")
+}
+
+#[test]
+fn a_step_is_executed_when_its_animation_ends() {
+    let mut page = Page::animated(5);
+    let (at, _) = page.cluster().next().expect("timers run");
+    let before = page.cluster().clone();
+    page.does(ClockAction::Step);
+    assert_eq!((page.cluster(), page.depth()), (&before, 0));
+    assert_eq!((animation(&page).until, animation(&page).message), (at, None));
+    page.does(ClockAction::FinishStep(animation(&page).number));
+    assert_eq!((page.0.playback().animation(), page.depth(), page.cluster().now()), (None, 1, at));
+}
+
+#[test]
+fn a_held_delivery_is_animated() {
+    let mut page = Page::held_election();
+    page.does(ClockAction::Animate(true));
+    let (now, notes) = (page.cluster().now(), page.notes());
+    page.does(ClockAction::Step);
+    let StepAnimation { step, until, message: note, .. } = animation(&page);
+    assert_eq!((step, *until, *note), (&PendingStep::Command(Command::Step), now, Some(notes[0])));
+    page.does(ClusterAction::Deliver(notes[3]));
+    assert_eq!(page.cluster().network().envelope(notes[0]), None, "the step before is taken");
+    let StepAnimation { step, message: note, .. } = animation(&page);
+    let deliver = PendingStep::Command(Command::Deliver(notes[3]));
+    assert_eq!((step, *note), (&deliver, Some(notes[3])));
+}
+
+/// A message can also be delivered early while the clock is running, which pauses it meanwhile.
+#[test]
+fn the_clock_pauses_during_a_manual_delivery() {
+    let mut page = Page::animated(5);
+    while page.notes().is_empty() {
+        page.waits(1_000);
+    }
+    let last = *page.notes().last().expect("a candidate asks");
+    page.does(ClusterAction::Deliver(last));
+    let shown = page.0.clone();
+    page.waits(500_000);
+    assert_eq!(page.0, shown);
+    page.does(ClockAction::FinishStep(animation(&page).number));
+    assert_eq!(page.cluster().network().envelope(last), None);
+    assert!(page.0.is_playing(), "and then it runs on");
+}
+
+#[test]
+fn a_second_step_finishes_the_animation_first() {
+    let mut page = Page::animated(5);
+    for steps in 0..20 {
+        assert_eq!(page.depth(), steps);
+        page.does(ClockAction::Step);
+        page.does(ClockAction::Step);
+        assert_eq!(page.depth(), steps + 1);
+        page.does(ClockAction::FinishStep(animation(&page).number));
+        page.does(TravelAction::Back);
+    }
+}
+
+#[test]
+fn back_only_cancels_the_animation() {
+    let mut page = Page::animated(5);
+    page.does(ClockAction::Step);
+    page.does(ClockAction::FinishStep(animation(&page).number));
+    let before = page.cluster().clone();
+    page.does(ClockAction::Step);
+    page.does(TravelAction::Back);
+    assert_eq!((page.0.playback().animation(), page.cluster(), page.depth()), (None, &before, 1));
+    page.does(TravelAction::Back);
+    assert_eq!(page.depth(), 0);
+}
+
+#[test]
+fn back_can_cancel_the_very_first_animation() {
+    let mut page = Page::animated(5);
+    page.does(ClockAction::Step);
+    page.does(TravelAction::Back);
+    assert_eq!(page.0.playback().animation(), None);
+}
+
+#[test]
+fn the_end_of_a_stale_animation_is_ignored() {
+    let mut page = Page::animated(5);
+    page.does(ClockAction::Step);
+    let first = animation(&page).number;
+    page.does(ClockAction::Step);
+    let shown = page.0.clone();
+    for number in [0, first, first + 2, u64::MAX] {
+        page.does(ClockAction::FinishStep(number));
+        assert_eq!(page.0, shown);
+    }
+    // A stale number is also ignored after a new cluster has started.
+    let number = animation(&page).number;
+    page.does(RunAction::NewCluster(*page.cluster().settings()));
+    page.does(ClockAction::Step);
+    assert!(animation(&page).number > number);
+    page.does(ClockAction::FinishStep(number));
+    assert_eq!(page.depth(), 0);
+}
+
+#[test]
+fn a_user_action_finishes_the_animation_first() {
+    let actions = [
+        Action::Clock(ClockAction::PlayPause),
+        Action::Clock(ClockAction::ToggleHold),
+        Action::Cluster(ClusterAction::Do(Command::SplitVote)),
+        Action::Cluster(ClusterAction::CrashLeader),
+        Action::Cluster(ClusterAction::Request(None)),
+    ];
+    for action in actions {
+        let (mut page, _) = Page::with_leader(5);
+        page.does(ClockAction::Animate(true));
+        page.does(ClockAction::Step);
+        let (number, until) = (animation(&page).number, animation(&page).until);
+        let depth = page.depth();
+        page.does(action.clone());
+        assert_eq!(page.0.playback().animation(), None, "{action:?}");
+        assert!(page.depth() > depth, "{action:?}");
+        assert_eq!(page.cluster().now(), until, "{action:?}");
+        page.does(ClockAction::FinishStep(number));
+    }
+}
+
+#[test]
+fn a_step_without_motion_is_executed_at_once() {
+    let mut page = Page::held_election();
+    // The message is delivered at once, because animations are off.
+    page.does(ClockAction::Step);
+    assert_eq!(page.0.playback().animation(), None);
+
+    let mut page = Page::animated(5);
+    let (at, next) = page.cluster().next().expect("timers run");
+    assert!(matches!(next, Next::Timer(..)));
+    page.does(ClockAction::Tick(at - 1));
+    page.does(ClockAction::PlayPause);
+    page.does(ClusterAction::Do(Command::Run(at - 1)));
+    page.does(ClockAction::Step);
+    assert_eq!(animation(&page).until, at);
+}
+
+#[test]
+fn interface_actions_leave_the_animation_running() {
+    let mut page = Page::animated(5);
+    page.does(ClockAction::Step);
+    let shown = animation(&page).clone();
+    for action in [
+        Action::Clock(ClockAction::Slower),
+        Action::Clock(ClockAction::Faster),
+        Action::Ui(UiAction::Close),
+        Action::Ui(UiAction::Type("x".to_owned())),
+    ] {
+        page.does(action);
+        assert_eq!(animation(&page), &shown);
+    }
+}

@@ -1,0 +1,94 @@
+//! Interface state that does not affect the cluster.
+
+use app_state::{Action, ClockAction, ClusterAction, Panel, SPEEDS, TravelAction, UiAction};
+use cluster::Command;
+use test_support::s;
+
+use super::page::Page;
+
+#[test]
+fn speeds_end_at_real_time_and_a_thousand_times_slower() {
+    let mut page = Page::of(3);
+    let mut seen = vec![page.0.playback().slowness()];
+    assert_eq!(page.0.playback().at_speed_end(), (false, false));
+    for _ in 0..SPEEDS.len() {
+        page.does(ClockAction::Slower);
+        seen.push(page.0.playback().slowness());
+    }
+    assert_eq!(
+        (page.0.playback().slowness(), page.0.playback().at_speed_end()),
+        (1_000, (true, false))
+    );
+    assert!(seen.is_sorted());
+    for _ in 0..SPEEDS.len() {
+        page.does(ClockAction::Faster);
+    }
+    assert_eq!(
+        (page.0.playback().slowness(), page.0.playback().at_speed_end()),
+        (1, (false, true))
+    );
+    page.does(ClockAction::Slower);
+    assert_eq!(page.0.playback().slowness(), 2);
+}
+
+#[test]
+fn one_panel_is_open_at_a_time() {
+    let mut page = Page::of(3);
+    page.does(UiAction::TogglePanel(Panel::Split));
+    assert_eq!(page.0.ui().panel(), Some(Panel::Split));
+    page.does(UiAction::TogglePanel(Panel::Keys));
+    assert_eq!(page.0.ui().panel(), Some(Panel::Keys));
+    page.does(UiAction::TogglePanel(Panel::Keys));
+    assert_eq!(page.0.ui().panel(), None);
+    page.does(UiAction::TogglePanel(Panel::NewCluster));
+    page.does(UiAction::Close);
+    assert_eq!(page.0.ui().panel(), None);
+}
+
+#[test]
+fn a_selected_message_is_deselected_when_it_disappears() {
+    let mut page = Page::held_election();
+    let notes = page.notes();
+    page.does(UiAction::SelectMessage(Some(notes[1])));
+    page.does(ClusterAction::Do(Command::Drop(notes[0])));
+    assert_eq!(page.0.ui().selected_message(), Some(notes[1]), "it is still there");
+    page.does(ClusterAction::Do(Command::Drop(notes[1])));
+    assert_eq!(page.0.ui().selected_message(), None);
+
+    page.does(UiAction::SelectMessage(Some(notes[2])));
+    page.does(UiAction::Close);
+    assert_eq!(page.0.ui().selected_message(), None);
+    page.does(UiAction::SelectMessage(Some(notes[2])));
+    page.does(UiAction::SelectMessage(None));
+    assert_eq!(page.0.ui().selected_message(), None);
+    page.does(UiAction::SelectMessage(Some(notes[2])));
+    page.does(TravelAction::Back);
+    assert_eq!(page.0.ui().selected_message(), None);
+}
+
+#[test]
+fn a_server_can_be_selected() {
+    let mut page = Page::of(5);
+    page.does(UiAction::SelectServer(s(4)));
+    assert_eq!(page.0.ui().selected_server(), s(4));
+}
+
+#[test]
+fn interface_actions_are_not_steps() {
+    let mut page = Page::held_election();
+    let (before, depth) = (page.cluster().clone(), page.depth());
+    for action in [
+        Action::Clock(ClockAction::Slower),
+        Action::Clock(ClockAction::Faster),
+        Action::Ui(UiAction::TogglePanel(Panel::Keys)),
+        Action::Ui(UiAction::Close),
+        Action::Ui(UiAction::SelectServer(s(2))),
+        Action::Ui(UiAction::SelectMessage(page.notes().first().copied())),
+        Action::Ui(UiAction::NextSide(s(1))),
+        Action::Ui(UiAction::Type("x".to_owned())),
+        Action::Clock(ClockAction::Animate(true)),
+    ] {
+        page.does(action);
+    }
+    assert_eq!((page.cluster(), page.depth()), (&before, depth));
+}

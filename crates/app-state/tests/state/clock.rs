@@ -1,0 +1,268 @@
+//! The clock runs due events in order, one frame at a time, until something stops it.
+
+use app_state::{Action, ClockAction, ClusterAction, Notice, Panel, TravelAction, UiAction};
+use cluster::{Command, MAX_TIME_US, Property, Refusal, Settings};
+use raft::{Config, Message, RequestVoteReply};
+use test_support::s;
+
+use super::page::Page;
+
+#[test]
+fn due_events_run_in_order() {
+    let mut page = Page::of(5);
+    let start = page.cluster().now();
+    page.does(ClockAction::Tick(start + 300_000));
+    let moments = page.0.past();
+    assert!(moments.len() > 10);
+    let steps: Vec<u64> = moments.iter().map(|moment| moment.events[0].step).collect();
+    assert_eq!(steps, (1..=moments.len() as u64).collect::<Vec<_>>(), "one event a moment");
+    let times = moments.iter().flat_map(|moment| moment.events.iter().map(|event| event.at));
+    assert!(times.is_sorted());
+    assert_eq!(page.cluster().now(), start + 300_000);
+    assert!(page.0.is_playing());
+}
+
+/// The run does not depend on how time is divided into frames.
+#[test]
+fn frames_do_not_matter() {
+    let mut coarse = Page::of(5);
+    let mut fine = Page::of(5);
+    let start = coarse.cluster().now();
+    coarse.does(ClockAction::Tick(start + 200_000));
+    for frame in 1..=2_000 {
+        fine.does(ClockAction::Tick(start + frame * 100));
+    }
+    assert_eq!(coarse.cluster(), fine.cluster());
+    assert_eq!(coarse.depth(), fine.depth());
+}
+
+#[test]
+fn the_clock_stops_while_paused_or_held_and_never_goes_back() {
+    let mut page = Page::of(5);
+    page.waits(30_000);
+    let before = page.0.clone();
+    page.does(ClockAction::Tick(before.cluster().now()));
+    page.does(ClockAction::Tick(0));
+    assert_eq!(page.0, before);
+
+    page.does(ClockAction::PlayPause);
+    let paused = page.0.clone();
+    page.waits(1_000_000);
+    assert_eq!(page.0, paused);
+
+    page.does(ClockAction::PlayPause);
+    page.does(ClockAction::ToggleHold);
+    let held = page.0.clone();
+    page.waits(1_000_000);
+    assert_eq!(page.0, held);
+}
+
+#[test]
+fn play_and_pause() {
+    let mut page = Page::of(3);
+    page.does(ClockAction::PlayPause);
+    assert!(!page.0.is_playing());
+    page.does(ClockAction::PlayPause);
+    assert!(page.0.is_playing());
+    assert_eq!(page.depth(), 0, "neither is a step");
+}
+
+/// Sharing pauses the run only while the panel is open.
+#[test]
+fn the_clock_resumes_after_sharing() {
+    let closings = [
+        UiAction::TogglePanel(Panel::Share),
+        UiAction::Close,
+        UiAction::TogglePanel(Panel::Settings),
+    ];
+    for close in closings {
+        let mut page = Page::of(5);
+        page.waits(30_000);
+        page.does(UiAction::TogglePanel(Panel::Share));
+        let shared = page.cluster().clone();
+        page.waits(50_000);
+        assert_eq!((page.cluster(), page.0.is_playing()), (&shared, false));
+        page.does(ClusterAction::Do(Command::Crash(s(1))));
+        page.does(close);
+        assert!(page.0.is_playing());
+        page.waits(50_000);
+        assert_eq!(page.cluster().now(), shared.now() + 50_000);
+    }
+}
+
+#[test]
+fn sharing_does_not_resume_a_paused_clock() {
+    let share = UiAction::TogglePanel(Panel::Share);
+    let mut page = Page::of(5);
+    page.does(ClockAction::PlayPause);
+    page.does(share.clone());
+    page.does(share.clone());
+    assert!(!page.0.is_playing(), "it was paused before");
+    page.does(ClockAction::PlayPause);
+    page.does(share.clone());
+    page.does(ClockAction::Step);
+    page.does(share.clone());
+    assert!(!page.0.is_playing(), "a step stops the clock");
+    page.does(ClockAction::PlayPause);
+    page.does(share.clone());
+    page.does(ClockAction::PlayPause);
+    assert!(page.0.is_playing(), "it can run beside the panel");
+    page.does(ClockAction::PlayPause);
+    page.does(share);
+    assert!(!page.0.is_playing());
+    page.does(ClockAction::PlayPause);
+    page.does(UiAction::TogglePanel(Panel::Share));
+    page.does(UiAction::TogglePanel(Panel::Props));
+    page.does(UiAction::Close);
+    assert!(!page.0.is_playing(), "the print view pauses the clock");
+}
+
+/// A frame runs a limited number of events, and the next frame continues from there.
+#[test]
+fn a_frame_has_a_limit() {
+    let raft = Config {
+        election_timeout_min_us: 1_000,
+        election_timeout_max_us: 2_000,
+        ..Config::default()
+    };
+    let mut page = Page::with(Settings { raft, ..Settings::default() });
+    let until = page.cluster().now() + 200_000;
+    let mut frames = 0;
+    while page.cluster().now() < until {
+        let before = page.depth();
+        page.does(ClockAction::Tick(until));
+        assert!(page.depth() - before <= 500, "{} events in one frame", page.depth() - before);
+        frames += 1;
+        assert!(frames < 100, "the clock advances");
+    }
+    assert!(frames > 2, "that was too much for one frame");
+    assert_eq!(page.cluster().now(), until);
+}
+
+#[test]
+fn the_clock_stops_at_a_safety_violation() {
+    let mut page = Page::of(3);
+    page.does(ClockAction::PlayPause);
+    // S1 and S2 start an election in the same term, and forged votes elect both.
+    for server in [1, 2] {
+        page.does(ClusterAction::Do(Command::Timeout(s(server))));
+    }
+    let granted = Message::RequestVoteReply(RequestVoteReply { term: 1, granted: true });
+    for server in [1, 2] {
+        page.does(ClusterAction::Do(Command::Forge(s(3), s(server), granted.clone())));
+    }
+    page.does(ClockAction::PlayPause);
+    let start = page.cluster().now();
+    page.waits(500_000);
+    assert!(!page.0.is_playing());
+    let violation = page.cluster().violation().expect("two leaders in one term");
+    assert_eq!(violation.property(), Property::ElectionSafety);
+    assert!(page.cluster().now() <= start + 15_000, "it stopped there");
+    let events = &page.0.timeline().latest().expect("something happened").events;
+    assert_eq!(page.cluster().steps(), events[0].step, "nothing happened after it");
+
+    let stopped = Notice::Refused(Refusal::Stopped(Property::ElectionSafety));
+    for action in [
+        Action::Clock(ClockAction::PlayPause),
+        Action::Clock(ClockAction::Step),
+        Action::Cluster(ClusterAction::Request(Some(s(1)))),
+    ] {
+        page.refuses(action, stopped.clone());
+    }
+    // Releasing the messages does not start the clock.
+    page.does(ClockAction::ToggleHold);
+    page.does(ClockAction::ToggleHold);
+    assert!(!page.0.is_playing());
+    // The run can continue from before the violation.
+    page.does(TravelAction::Back);
+    assert_eq!(page.cluster().violation(), None);
+    page.does(ClockAction::PlayPause);
+    assert!(page.0.is_playing());
+}
+
+#[test]
+fn a_violation_caused_by_the_user_stops_the_clock_at_once() {
+    let mut page = Page::of(3);
+    for server in [1, 2] {
+        page.does(ClusterAction::Do(Command::Timeout(s(server))));
+    }
+    let granted = Message::RequestVoteReply(RequestVoteReply { term: 1, granted: true });
+    for server in [1, 2] {
+        page.does(ClusterAction::Do(Command::Forge(s(3), s(server), granted.clone())));
+        let forged = *page.notes().last().expect("the message is in flight");
+        page.does(ClusterAction::Deliver(forged));
+    }
+    assert!(page.cluster().violation().is_some() && !page.0.is_playing());
+}
+
+#[test]
+fn reaching_the_time_limit_is_reported() {
+    let mut page = Page::of(3);
+    for server in 1..=3 {
+        page.does(ClusterAction::Do(Command::Crash(s(server))));
+    }
+    page.does(ClockAction::Tick(MAX_TIME_US));
+    assert!(page.0.is_playing());
+    page.tries(ClockAction::Tick(MAX_TIME_US + 1));
+    assert_eq!(page.0.ui().notice(), Some(&Notice::Refused(Refusal::TimeTooLong)));
+    assert!(!page.0.is_playing());
+    assert_eq!(page.cluster().now(), MAX_TIME_US);
+}
+
+#[test]
+fn the_clock_runs_where_nothing_can_happen() {
+    let mut page = Page::of(3);
+    for server in 1..=3 {
+        page.does(ClusterAction::Do(Command::Crash(s(server))));
+    }
+    let now = page.cluster().now();
+    page.waits(500_000);
+    assert_eq!((page.cluster().now(), page.depth()), (now + 500_000, 3));
+}
+
+#[test]
+fn a_notice_stays_while_the_clock_runs() {
+    let mut page = Page::of(3);
+    page.tries(ClusterAction::Do(Command::Heal));
+    let notice = page.0.ui().notice().cloned();
+    assert!(notice.is_some());
+    page.waits(50_000);
+    assert_eq!(page.0.ui().notice(), notice.as_ref());
+    page.does(ClockAction::Slower);
+}
+
+/// A slowdown of 30 is applied exactly, not rounded to a preset.
+#[test]
+fn any_slowness_can_be_set_and_the_buttons_move_to_the_next_preset() {
+    let page = Page::of(3);
+    let at = |slowness| page.0.clone().at_slowness(slowness);
+    assert_eq!(at(30).playback().slowness(), 30);
+    assert_eq!(at(30).after(ClockAction::Slower).playback().slowness(), 50);
+    assert_eq!(at(30).after(ClockAction::Faster).playback().slowness(), 20);
+    assert_eq!((at(0).playback().slowness(), at(5_000).playback().slowness()), (1, 1_000));
+    assert_eq!(at(5_000).after(ClockAction::Slower).playback().slowness(), 1_000);
+    assert_eq!(at(1).after(ClockAction::Faster).playback().slowness(), 1);
+    assert_eq!(
+        (at(1).playback().at_speed_end(), at(1_000).playback().at_speed_end()),
+        ((false, true), (true, false))
+    );
+}
+
+/// Injected faults are recorded like any other command, so a replay needs no randomness.
+#[test]
+fn fault_injection_runs_with_the_clock_and_repairs_when_turned_off() {
+    let mut page = Page::of(5);
+    page.does(ClockAction::InjectFaults(Some(100)));
+    for _ in 0..50 {
+        page.waits(50_000);
+    }
+    let run = page.0.history().branch().run();
+    assert!(run.acts.len() > 10, "{:?}", run.acts);
+    assert!(run.acts.iter().all(|act| !matches!(act.command, Command::Set(_))));
+    page.does(ClockAction::InjectFaults(None));
+    assert!(page.cluster().network().is_whole());
+    assert!(page.cluster().nodes().iter().all(cluster::Node::is_up));
+    let acts = page.0.history().branch().acts().len();
+    page.waits(500_000);
+    assert_eq!(page.0.history().branch().acts().len(), acts, "no more faults are injected");
+}

@@ -1,0 +1,99 @@
+//! Holding and releasing messages.
+
+use app_state::{Action, ClockAction, ClusterAction, Notice, TravelAction};
+use cluster::{Command, Next, Refusal};
+use test_support::s;
+
+use super::page::Page;
+
+#[test]
+fn holding_stops_the_clock_and_releasing_restarts_it() {
+    let mut page = Page::of(5);
+    page.does(ClockAction::ToggleHold);
+    assert!(page.0.timeline().is_holding() && !page.0.is_playing());
+    page.does(ClockAction::ToggleHold);
+    assert!(!page.0.timeline().is_holding() && page.0.is_playing());
+    assert_eq!(page.depth(), 0, "neither is a step");
+}
+
+#[test]
+fn releasing_leaves_a_paused_clock_paused() {
+    let mut page = Page::of(5);
+    page.does(ClockAction::PlayPause);
+    page.does(ClockAction::ToggleHold);
+    page.does(ClockAction::ToggleHold);
+    assert!(!page.0.timeline().is_holding() && !page.0.is_playing());
+}
+
+/// A user who stepped during the hold keeps stepping after it.
+#[test]
+fn releasing_after_a_step_leaves_the_clock_paused() {
+    for action in [Action::Clock(ClockAction::Step), Action::Travel(TravelAction::Back)] {
+        let mut page = Page::of(5);
+        page.waits(20_000);
+        page.does(ClockAction::ToggleHold);
+        page.does(action);
+        page.does(ClockAction::ToggleHold);
+        assert!(!page.0.timeline().is_holding() && !page.0.is_playing());
+    }
+}
+
+#[test]
+fn play_releases_the_messages() {
+    let mut page = Page::of(5);
+    page.does(ClockAction::PlayPause);
+    page.does(ClockAction::ToggleHold);
+    page.does(ClockAction::PlayPause);
+    assert!(!page.0.timeline().is_holding() && page.0.is_playing());
+}
+
+#[test]
+fn a_step_in_hold_delivers_the_oldest_message_without_advancing_time() {
+    let mut page = Page::held_election();
+    let now = page.cluster().now();
+    let notes = page.notes();
+    assert_eq!(notes.len(), 4, "the candidate asks all others");
+    for note in notes {
+        assert_eq!(page.cluster().next(), Some((now, Next::Envelope(note))));
+        page.does(ClockAction::Step);
+        assert_eq!(page.cluster().network().envelope(note), None);
+    }
+    assert_eq!(page.cluster().now(), now);
+}
+
+#[test]
+fn any_message_can_be_delivered_dropped_or_duplicated() {
+    let mut page = Page::held_election();
+    let notes = page.notes();
+    page.does(ClusterAction::Deliver(notes[2]));
+    page.does(ClusterAction::Do(Command::Drop(notes[0])));
+    page.does(ClusterAction::Do(Command::Duplicate(notes[3])));
+    let left = page.notes();
+    assert_eq!(&left[..2], &[notes[1], notes[3]]);
+    assert_eq!(left.len(), 4, "an answer and a copy");
+    page.refuses(
+        ClusterAction::Deliver(notes[0]),
+        Notice::Refused(Refusal::NoSuchEnvelope(notes[0])),
+    );
+}
+
+#[test]
+fn a_message_to_a_paused_server_cannot_be_delivered() {
+    let mut page = Page::held_election();
+    let note = page.cluster().network().envelopes()[0].clone();
+    page.does(ClusterAction::Do(Command::Pause(note.to)));
+    page.refuses(
+        ClusterAction::Deliver(note.id),
+        Notice::Refused(Refusal::ReceiverPaused(note.id, note.to)),
+    );
+}
+
+#[test]
+fn timeouts_can_be_triggered_manually() {
+    let mut page = Page::of(5);
+    page.does(ClockAction::ToggleHold);
+    let now = page.cluster().now();
+    page.does(ClusterAction::Do(Command::Timeout(s(3))));
+    page.does(ClusterAction::Do(Command::Timeout(s(5))));
+    assert_eq!((page.cluster().now(), page.notes().len()), (now, 8));
+}

@@ -1,0 +1,689 @@
+//! A lesson plays its steps, lets the user act or experiment, and goes back exactly.
+
+use std::rc::Rc;
+
+use app_state::{
+    ACT_READER, Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Panel,
+    RunAction, SeatAction, TravelAction, UiAction,
+};
+use cluster::{Command, Event, Settings};
+use lesson::Lesson;
+use lesson::seat::Answer;
+use raft::{MessageKind, ServerId, ServerSet};
+
+pub(super) const TEXT: &str = "---
+title: T
+summary: S
+minutes: 2
+order: 1
+---
+
+One.
+
+```raft
+cluster 3
+seed 7
+hold
+you timeout S1
+deliver S1->S2 RequestVote
+```
+
+---
+
+Two.
+
+```raft
+you deliver S2->S1
+expect leader S1
+you crash S1
+```
+
+---
+
+Three.
+
+```raft
+until leader
+expect not S1 leader
+```
+";
+
+pub(super) fn reader() -> AppState {
+    let state = AppState::new(Settings::default()).expect("the settings are valid");
+    let follow = LessonAction::Follow(Rc::default(), &ACT_READER);
+    state.after(ClockAction::Animate(false)).after(follow).after(LessonAction::Open(lesson(), 0))
+}
+
+fn lesson() -> Rc<Lesson> {
+    Rc::new(lesson::read("t", TEXT).expect("the lesson is valid"))
+}
+
+fn server(number: usize) -> ServerId {
+    ServerId::new(number).expect("a server's number")
+}
+
+/// Returns the visible state that a step back has to restore.
+fn seen(state: &AppState) -> impl PartialEq + std::fmt::Debug + use<> {
+    let reading = state.lessons().reading().expect("a lesson is open");
+    (reading.page(), reading.steps(), state.place(), state.cluster().clone())
+}
+
+fn page(state: &AppState) -> (usize, (usize, usize)) {
+    let reading = state.lessons().reading().expect("a lesson is open");
+    (reading.page(), reading.steps())
+}
+
+#[test]
+fn a_lesson_starts_with_the_cluster_of_its_first_page() {
+    let state = reader();
+    assert_eq!(state.cluster().nodes().len(), 3);
+    assert!(state.timeline().is_holding() && !state.is_playing());
+    assert_eq!(page(&state), (0, (0, 2)));
+}
+
+/// The page's text describes their result.
+#[test]
+fn the_lines_before_the_first_task_run_when_a_page_opens() {
+    let text = TEXT.replace("you deliver S2->S1", "deliver S2->S1");
+    let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
+    let state = reader().after(LessonAction::Open(lesson, 0));
+    let before = state.after(LessonAction::Forward).after(LessonAction::Forward);
+    let opened = before.clone().after(LessonAction::Forward);
+    assert_eq!(opened.cluster().leader(), Some(server(1)));
+    assert_eq!(page(&opened), (1, (0, 1)));
+    assert!(seen(&opened.after(LessonAction::Backward)) == seen(&before));
+}
+
+#[test]
+fn back_exactly_reverses_forward_through_a_whole_lesson() {
+    let mut state = reader();
+    let mut trail = vec![seen(&state)];
+    while state.lesson_has_next() {
+        state = state.after(LessonAction::Forward);
+        assert_eq!(state.ui().notice(), None);
+        trail.push(seen(&state));
+    }
+    assert_eq!(page(&state), (2, (1, 1)));
+    // The start, two steps, a page turn, two steps, a page turn and one step.
+    assert_eq!(trail.len(), 8);
+    for before in trail.iter().rev().skip(1) {
+        state = state.after(LessonAction::Backward);
+        assert!(seen(&state) == *before, "{:?} is not {before:?}", seen(&state));
+    }
+    assert!(!state.lesson_has_previous());
+}
+
+#[test]
+fn forward_after_back_does_the_same_again() {
+    let mut state = reader();
+    for _ in 0..4 {
+        state = state.after(LessonAction::Forward);
+    }
+    let there = seen(&state);
+    for round in 0..3 {
+        for _ in 0..=round {
+            state = state.after(LessonAction::Backward);
+        }
+        for _ in 0..=round {
+            state = state.after(LessonAction::Forward);
+        }
+        assert!(seen(&state) == there, "round {round}");
+    }
+}
+
+#[test]
+fn a_task_is_recognized_however_it_is_done() {
+    let acts = [
+        Action::Cluster(ClusterAction::CrashLeader),
+        Action::Cluster(ClusterAction::Do(Command::Crash(server(1)))),
+        Action::Lesson(LessonAction::Forward),
+        Action::Clock(ClockAction::Step),
+    ];
+    for act in acts {
+        let mut state = reader();
+        for _ in 0..4 {
+            state = state.after(LessonAction::Forward);
+        }
+        let asked = state
+            .lessons()
+            .reading()
+            .and_then(|reading| reading.requested_action())
+            .expect("it asks");
+        assert_eq!(asked.to_string(), "crash S1");
+        state = state.after(act.clone());
+        assert_eq!(page(&state), (1, (2, 2)), "{act:?}");
+        assert!(!state.is_off_the_path());
+    }
+}
+
+#[test]
+fn another_command_leaves_the_path_and_forward_returns_to_it() {
+    let mut state = reader();
+    for _ in 0..4 {
+        state = state.after(LessonAction::Forward);
+    }
+    let there = seen(&state);
+    state = state.after(ClusterAction::Do(Command::Crash(server(2))));
+    assert!(state.is_off_the_path() && !state.lesson_has_next());
+    assert!(!state.cluster().nodes()[1].is_up());
+    assert_eq!(page(&state), (1, (1, 2)));
+    let returned = state.clone().after(LessonAction::Forward);
+    assert!(seen(&returned) == there && !returned.is_off_the_path());
+    assert_eq!(state.forward(), Some(Forward::Undo));
+    // Undo is not offered to a user who had already left the path.
+    let away = returned.after(TravelAction::Seek(0));
+    let away = away.after(ClusterAction::Do(Command::Crash(server(2))));
+    assert_eq!(away.forward(), Some(Forward::Return));
+    // Undoing the command also returns to the path.
+    let undone = state.after(TravelAction::Undo);
+    assert!(seen(&undone) == there && !undone.is_off_the_path());
+}
+
+#[test]
+fn doing_the_next_step_manually_stays_on_the_path() {
+    let led = reader().after(LessonAction::Forward).after(LessonAction::Forward);
+    let state = reader().after(ClusterAction::Do(Command::Timeout(server(1))));
+    assert!(!state.is_off_the_path());
+    assert_eq!(page(&state), (0, (1, 2)));
+    let notes = state.cluster().network().envelopes();
+    let note = notes.iter().find(|note| note.to == server(2)).expect("S2 is asked").id;
+    let state = state.after(ClusterAction::Deliver(note));
+    assert!(seen(&state) == seen(&led) && !state.is_off_the_path());
+    let back = state.after(LessonAction::Backward);
+    assert_eq!(page(&back), (0, (1, 2)));
+}
+
+#[test]
+fn a_closed_lesson_can_be_resumed() {
+    let state = reader().after(LessonAction::Forward);
+    let there = seen(&state);
+    let left = state.after(LessonAction::Leave).after(RunAction::NewCluster(Settings::default()));
+    assert!(
+        left.lessons().reading().is_some_and(|reading| reading.is_closed())
+            && !left.lesson_has_next()
+    );
+    let back = left.after(LessonAction::Return);
+    assert!(seen(&back) == there && back.lesson_has_next());
+}
+
+#[test]
+fn a_lesson_that_loads_late_keeps_the_room_panel_open() {
+    let opened = |panel| {
+        let state = reader().after(UiAction::Open(panel));
+        state.after(LessonAction::Open(lesson(), 0)).ui().panel()
+    };
+    assert_eq!(opened(Panel::Room), Some(Panel::Room));
+    assert_eq!(opened(Panel::Lessons), None);
+}
+
+#[test]
+fn a_lesson_can_open_at_a_page_and_resume_after_a_reload() {
+    let state = reader().after(LessonAction::Open(lesson(), 2));
+    assert_eq!(page(&state), (2, (0, 1)));
+    let (restored, left_out) = AppState::restored(&state.stored()).expect("the input is valid");
+    assert_eq!(left_out, 0);
+    // A second reload before the lesson has loaded loses nothing.
+    let (restored, _) = AppState::restored(&restored.stored()).expect("the input is valid");
+    assert_eq!(restored.lessons().lesson_to_resume().map(|slug| &**slug), Some(&*lesson().slug));
+    let restored = restored.after(LessonAction::Resume(Some(lesson())));
+    assert_eq!(restored.lessons().lesson_to_resume(), None);
+    assert_eq!(seen(&restored), seen(&state));
+    let ends = [state, restored].map(|state| {
+        let state = state.after(ClockAction::Animate(false)).after(LessonAction::Forward);
+        assert_eq!(state.ui().notice(), None);
+        seen(&state)
+    });
+    assert!(ends[0] == ends[1]);
+}
+
+#[test]
+fn tasks_can_be_done_out_of_order_and_survive_a_reload() {
+    let text = TEXT.replace("deliver S1->S2 RequestVote", "you deliver S1->S2\nyou deliver S1->S3");
+    let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
+    let asks = reader().after(LessonAction::Open(lesson.clone(), 0)).after(LessonAction::Forward);
+    let to = |state: &AppState, number| {
+        let mut notes = state.cluster().network().envelopes().iter();
+        notes.find(|note| note.to == server(number)).expect("the prompt or message exists").id
+    };
+    let later = asks.clone().after(ClusterAction::Deliver(to(&asks, 3)));
+    assert_eq!((page(&later), later.is_off_the_path()), ((0, (2, 3)), false));
+    let done = later.clone().after(ClusterAction::Deliver(to(&later, 2)));
+    assert_eq!((page(&done), done.is_off_the_path()), ((0, (3, 3)), false));
+    // The out-of-order step stays in the run, and the lesson resumes just before it.
+    let (restored, _) = AppState::restored(&later.stored()).expect("the input is valid");
+    let restored = restored.after(LessonAction::Resume(Some(lesson)));
+    assert_eq!(restored.cluster(), later.cluster());
+    assert!(seen(&restored.after(LessonAction::Forward)) == seen(&asks));
+}
+
+/// The second command finishes the animation, and both count.
+#[test]
+fn a_command_during_an_animation_is_recognized() {
+    let text = TEXT.replace(
+        "deliver S1->S2 RequestVote",
+        "you deliver S1->S2\nyou deliver S1->S3\nyou timeout S3",
+    );
+    let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
+    let asks = reader().after(LessonAction::Open(lesson, 0)).after(LessonAction::Forward);
+    let note = asks.cluster().network().envelopes().iter().find(|note| note.to == server(3));
+    let deliver = ClusterAction::Deliver(note.expect("S3 is asked").id);
+    let shown = asks.after(ClockAction::Animate(true)).after(deliver);
+    assert!(shown.playback().animation().is_some());
+    let done = shown.after(ClusterAction::Do(Command::Timeout(server(3))));
+    assert_eq!((page(&done), done.is_off_the_path()), ((0, (3, 4)), false));
+}
+
+#[test]
+fn a_step_is_replayed_and_can_be_skipped() {
+    let mut state = reader();
+    for _ in 0..6 {
+        state = state.after(LessonAction::Forward);
+    }
+    let skipped = state.clone().after(LessonAction::Forward);
+    let shown = state.after(ClockAction::Animate(true)).after(LessonAction::Forward);
+    assert!(
+        shown.is_playing()
+            && shown.lessons().reading().is_some_and(|reading| reading.is_replaying())
+    );
+    assert!(!shown.is_off_the_path());
+    // Another step skips the replay, and letting the clock run ends in the same state.
+    assert!(seen(&shown.clone().after(LessonAction::Forward)) == seen(&skipped));
+    let mut watched = shown.clone();
+    let mut now = watched.cluster().now();
+    while watched.lessons().reading().is_some_and(|reading| reading.is_replaying()) {
+        now += 1_000;
+        watched = watched.after(ClockAction::Tick(now));
+        assert!(now < 10_000_000, "it never ends");
+    }
+    assert!(seen(&watched) == seen(&skipped) && !watched.is_playing());
+    assert!(watched.timeline().is_holding());
+    // Going back during the replay reverts the step.
+    let back = shown.after(ClockAction::Tick(50_000)).after(LessonAction::Backward);
+    assert_eq!(page(&back), (2, (0, 1)));
+    assert!(!back.is_off_the_path());
+}
+
+/// The replay belongs to the old run.
+#[test]
+fn a_new_run_ends_the_replay() {
+    let mut state = reader();
+    for _ in 0..6 {
+        state = state.after(LessonAction::Forward);
+    }
+    let shown = state.after(ClockAction::Animate(true)).after(LessonAction::Forward);
+    assert!(shown.lessons().reading().is_some_and(|reading| reading.is_replaying()));
+    let others: [Action; 3] = [
+        RunAction::NewCluster(Settings { servers: 7, ..Settings::default() }).into(),
+        Action::play_script("cluster 7\nflow\nuntil leader\n"),
+        RunAction::Open(Rc::new(AppState::saved(
+            &AppState::new(Settings { servers: 7, ..Settings::default() })
+                .expect("the settings are valid"),
+        )))
+        .into(),
+    ];
+    for other in others {
+        let state = shown.clone().after(other);
+        assert!(!state.lessons().reading().is_some_and(|reading| reading.is_replaying()));
+        let later = state.cluster().now() + 100_000;
+        let state = state.after(ClockAction::Tick(later)).after(ClockAction::Step);
+        assert_eq!(state.cluster().nodes().len(), 7, "the new run stays");
+    }
+}
+
+#[test]
+fn a_delivery_step_is_animated_first() {
+    let state = reader().after(LessonAction::Forward).after(ClockAction::Animate(true));
+    let handing = state.clone().after(LessonAction::Forward);
+    let animation = handing.playback().animation().expect("the delivery is animated");
+    assert!(animation.message.is_some());
+    let done = handing.clone().after(ClockAction::FinishStep(animation.number));
+    assert_eq!(page(&done), (0, (2, 2)));
+    assert_eq!(page(&handing.after(LessonAction::Backward)), (0, (1, 2)));
+}
+
+#[test]
+fn a_failing_line_is_reported_with_its_number() {
+    let text = TEXT.replace("expect leader S1", "expect leader S2");
+    let broken = Rc::new(lesson::read("t", &text).expect("the input is valid"));
+    let mut state = reader().after(LessonAction::Open(broken, 0));
+    for _ in 0..4 {
+        state = state.after(LessonAction::Forward);
+    }
+    let notice = format!("{:?}", state.ui().notice());
+    assert!(notice.contains("line: 24"), "{notice}");
+}
+
+/// Opens the test lesson with the user in S2's seat from the first page on.
+fn seated() -> AppState {
+    let text = TEXT.replace("timeout S1\n", "timeout S1\nask S2\n");
+    let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
+    reader().after(LessonAction::Open(lesson, 0))
+}
+
+#[test]
+fn a_lesson_pauses_at_a_prompt_and_continues_after_the_answer() {
+    let at_seat = seated().after(LessonAction::Forward).after(LessonAction::Forward);
+    let asked = at_seat.playback().prompt().expect("the prompt or message exists");
+    assert_eq!(asked.turn.server(), server(2));
+    assert_eq!(page(&at_seat), (0, (1, 2)));
+    // The lesson continues as written whatever the answer is, even if the prompt is skipped.
+    let unseated = reader().after(LessonAction::Forward).after(LessonAction::Forward);
+    for act in [
+        Action::Seat(SeatAction::Answer),
+        Action::Lesson(LessonAction::Forward),
+        Action::Seat(SeatAction::ShowMe),
+    ] {
+        let mut answered = at_seat.clone();
+        for (nth, question) in asked.turn.questions().iter().enumerate() {
+            let wrong = question.choices.last().cloned().or(question.present.clone());
+            if let Some(wrong) = wrong {
+                answered = answered.after(SeatAction::Choose(nth, wrong));
+            }
+        }
+        let done = answered.after(act.clone());
+        assert_eq!((page(&done), done.place()), ((0, (2, 2)), unseated.place()), "{act:?}");
+        assert!(done.cluster() == unseated.cluster() && !done.is_off_the_path(), "{act:?}");
+        let question = done.after(LessonAction::Backward);
+        assert!(question.playback().prompt().is_some_and(|it| it.turn == asked.turn), "{act:?}");
+        let back = question.after(LessonAction::Backward);
+        assert_eq!(page(&back), (0, (1, 2)));
+        assert!(back.playback().prompt().is_none() && !back.is_off_the_path());
+        assert!(back.after(LessonAction::Forward).playback().prompt().is_some());
+    }
+    let back = at_seat.after(LessonAction::Backward);
+    assert!(back.playback().prompt().is_none() && page(&back) == (0, (1, 2)));
+}
+
+#[test]
+fn a_manual_delivery_prompts_and_back_returns_to_the_prompt() {
+    let state = seated().after(LessonAction::Forward);
+    let notes = state.cluster().network().envelopes();
+    let note = notes.iter().find(|note| note.to == server(2)).expect("S2 is asked").id;
+    let at_seat = state.clone().after(ClusterAction::Deliver(note));
+    let asked = at_seat.playback().prompt().expect("the prompt or message exists").clone();
+    let done = at_seat.after(SeatAction::ShowMe);
+    assert_eq!((page(&done), done.is_off_the_path()), ((0, (2, 2)), false));
+    let question = done.after(LessonAction::Backward);
+    assert!(question.playback().prompt().is_some_and(|it| it.turn == asked.turn));
+    assert_eq!((page(&question), question.is_off_the_path()), ((0, (1, 2)), false));
+    let back = question.after(LessonAction::Backward);
+    assert!(seen(&back) == seen(&state) && back.playback().prompt().is_none());
+}
+
+/// Opens a lesson whose lines run several commands each, with the user in these seats.
+fn busy(seats: &str) -> AppState {
+    let text = TEXT
+        .replace(
+            "timeout S1\ndeliver S1->S2 RequestVote\n",
+            "timeout S1\nASK\nsettle\nexpect leader S1\n",
+        )
+        .replace("deliver S2->S1\nexpect leader S1\nyou crash S1\n", "crash S1\n")
+        .replace("ASK", seats);
+    let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
+    reader().after(LessonAction::Open(lesson, 0))
+}
+
+/// Returns all events up to the current place.
+fn events(state: &AppState) -> Vec<Event> {
+    let moments = state.history().branch().moments(0..state.place());
+    moments.iter().flat_map(|moment| moment.events.to_vec()).collect()
+}
+
+/// Answers the prompt correctly or incorrectly, and continues.
+fn answer(mut state: AppState, right: bool) -> AppState {
+    let asked = state.playback().prompt().expect("the prompt or message exists").clone();
+    for (nth, question) in asked.turn.questions().iter().enumerate() {
+        let other = question.choices.iter().find(|choice| **choice != question.right);
+        let wrong = other.cloned().unwrap_or(Answer::Number(1_000));
+        let answer = if right { question.right.clone() } else { wrong };
+        state = state.after(SeatAction::Choose(nth, answer));
+    }
+    state = state.after(SeatAction::Answer);
+    assert!(state.seats().verdict().is_some());
+    state.after(SeatAction::Continue)
+}
+
+#[test]
+fn a_long_line_prompts_for_each_message_to_the_seat() {
+    let (mut alone, mut state) = (busy("ask nobody"), busy("ask S1 S3"));
+    let mut asked = Vec::new();
+    for right in [true, false].into_iter().cycle().take(4) {
+        alone = alone.after(LessonAction::Forward);
+        state = state.after(LessonAction::Forward);
+        while let Some(it) = state.playback().prompt() {
+            assert!(
+                !state.is_off_the_path() && state.lesson_has_next() && state.lesson_has_previous()
+            );
+            asked.push((it.turn.server(), it.turn.note().map(|note| note.message.kind())));
+            state = answer(state, right);
+            assert_eq!(state.ui().notice(), None);
+        }
+        assert!(seen(&state) == seen(&alone), "{:?} is not {:?}", seen(&state), seen(&alone));
+        assert_eq!(events(&state), events(&alone));
+    }
+    assert_eq!(page(&state), (1, (1, 1)));
+    let all = |server, kind| asked.iter().filter(|it| **it == (server, kind)).count();
+    assert_eq!(all(server(3), Some(MessageKind::RequestVote)), 1);
+    assert_eq!(all(server(1), Some(MessageKind::RequestVoteReply)), 2);
+    assert_eq!(all(server(3), Some(MessageKind::AppendEntries)), 1);
+}
+
+#[test]
+fn back_in_a_long_line_visits_each_prompt() {
+    let before = busy("ask S1 S3").after(LessonAction::Forward);
+    let mut state = before.clone().after(LessonAction::Forward);
+    let mut questions = Vec::new();
+    while let Some(it) = state.playback().prompt() {
+        questions.push((it.turn.clone(), state.cluster().clone()));
+        state = state.after(SeatAction::ShowMe);
+        if state.lessons().reading().is_some_and(|reading| reading.steps() != (2, 2)) {
+            state = state.after(SeatAction::Continue);
+        }
+    }
+    assert!(questions.len() > 3);
+    // The last verdict is still shown, so Back leads to its prompt first.
+    for (turn, cluster) in questions.iter().rev() {
+        state = state.after(LessonAction::Backward);
+        assert!(state.playback().prompt().is_some_and(|it| it.turn == *turn));
+        assert_eq!((state.cluster(), page(&state)), (cluster, (0, (1, 2))));
+        assert!(!state.is_off_the_path());
+    }
+    state = state.after(LessonAction::Backward);
+    assert!(seen(&state) == seen(&before) && state.playback().prompt().is_none());
+    // The same holds for a verdict in the middle of the line.
+    let shown = state.after(LessonAction::Forward).after(SeatAction::ShowMe);
+    let question = shown.after(TravelAction::Back);
+    assert!(question.playback().prompt().is_some_and(|it| it.turn == questions[0].0));
+}
+
+/// Advances to the last page, which runs the clock while messages are held.
+fn at_the_clock(animate: bool) -> AppState {
+    let mut state = busy("ask nobody");
+    while page(&state) != (2, (0, 1)) {
+        state = state.after(LessonAction::Forward);
+    }
+    state.after(SeatAction::TakeOnly(ServerSet::first(3))).after(ClockAction::Animate(animate))
+}
+
+/// Runs the clock until the replay has finished.
+fn watched(mut state: AppState) -> AppState {
+    let mut now = state.cluster().now();
+    while state.lessons().reading().is_some_and(|reading| reading.is_replaying()) {
+        assert!(state.is_playing() && !state.is_off_the_path());
+        now += 1_000;
+        state = state.after(ClockAction::Tick(now));
+        assert!(now < 10_000_000, "it never ends");
+    }
+    state
+}
+
+#[test]
+fn a_clock_replay_stops_at_each_prompt() {
+    let alone = at_the_clock(false).after(SeatAction::TakeOnly(ServerSet::default()));
+    let alone = alone.after(LessonAction::Forward);
+    for skips in [false, true] {
+        let mut state = at_the_clock(true).after(LessonAction::Forward);
+        let mut asked = 0;
+        loop {
+            let is_shown = state.lessons().reading().is_some_and(|reading| reading.is_replaying());
+            state = match skips && is_shown {
+                true => state.after(LessonAction::Forward),
+                false => watched(state),
+            };
+            let Some(it) = state.playback().prompt() else {
+                break;
+            };
+            assert_eq!(state.cluster().now() + 1, it.turn.events()[0].at, "just before it");
+            asked += 1;
+            state = answer(state, asked % 2 == 0);
+        }
+        assert!(asked > 1, "{asked}");
+        assert!(seen(&state) == seen(&alone) && state.timeline().is_holding());
+        assert_eq!(events(&state), events(&alone));
+    }
+}
+
+#[test]
+fn back_during_a_replay_returns_to_the_previous_prompt_or_step() {
+    let before = at_the_clock(true);
+    let shown = before.clone().after(LessonAction::Forward);
+    assert!(seen(&shown.clone().after(LessonAction::Backward)) == seen(&before));
+    let first = watched(shown);
+    let turn = first.playback().prompt().expect("the prompt or message exists").turn.clone();
+    let shown = answer(first, true);
+    assert!(shown.lessons().reading().is_some_and(|reading| reading.is_replaying()));
+    let question = shown.after(LessonAction::Backward);
+    assert!(question.playback().prompt().is_some_and(|it| it.turn == turn));
+    assert!(!question.lessons().reading().is_some_and(|reading| reading.is_replaying()));
+}
+
+#[test]
+fn leaving_the_seat_plays_the_rest_of_the_line() {
+    let alone = busy("ask nobody").after(LessonAction::Forward).after(LessonAction::Forward);
+    let state = busy("ask S3").after(LessonAction::Forward).after(LessonAction::Forward);
+    assert!(state.playback().prompt().is_some());
+    let left = state.clone().after(SeatAction::Leave(server(3)));
+    assert!(left.playback().prompt().is_none() && seen(&left) == seen(&alone));
+    // Closing the lesson or issuing another command leaves the path at this point.
+    for act in [
+        Action::Lesson(LessonAction::Leave),
+        Action::Cluster(ClusterAction::Do(Command::Crash(server(2)))),
+    ] {
+        let away = state.clone().after(act);
+        assert!(away.playback().prompt().is_none() && away.is_off_the_path());
+        let back = away.after(LessonAction::Return);
+        assert!(!back.is_off_the_path() && page(&back) == (0, (1, 2)));
+    }
+}
+
+#[test]
+fn a_reload_restarts_an_interrupted_line() {
+    let before = busy("ask S3").after(LessonAction::Forward);
+    let state = before.clone().after(LessonAction::Forward).after(SeatAction::ShowMe);
+    assert!(state.seats().verdict().is_some());
+    let reading = state.lessons().reading().expect("the lesson is open");
+    let lesson = reading.lesson().clone();
+    let (restored, _) = AppState::restored(&state.stored()).expect("the input is valid");
+    let restored = restored.after(LessonAction::Resume(Some(lesson)));
+    assert!(seen(&restored) == seen(&before) && !restored.is_off_the_path());
+    assert_eq!(restored.seats().taken(), before.seats().taken());
+    let again = restored.after(ClockAction::Animate(false)).after(LessonAction::Forward);
+    assert!(again.playback().prompt().is_some());
+}
+
+/// Returns all English lessons. Their commands are the same in every language.
+pub(super) fn lessons() -> Vec<Rc<Lesson>> {
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/lessons/en"));
+    let paths = files.expect("there are lessons").map(|file| file.expect("it exists").path());
+    let lesson = |path: &std::path::PathBuf| {
+        let slug = path.file_stem().and_then(|stem| stem.to_str()).expect("it has a name");
+        let text = std::fs::read_to_string(path).expect("the input is valid");
+        Rc::new(lesson::read(slug, &text).expect("the lesson is valid"))
+    };
+    let is_lesson = |path: &std::path::PathBuf| path.extension().is_some_and(|it| it == "md");
+    paths.filter(is_lesson).map(|path| lesson(&path)).collect()
+}
+
+/// Answers cannot derail a lesson: it runs as it would without seats.
+#[test]
+fn every_lesson_runs_as_written_with_the_user_in_all_seats() {
+    let mut asked = 0;
+    for lesson in lessons() {
+        let mut alone = reader().after(LessonAction::Open(lesson.clone(), 0));
+        let mut state = alone.clone();
+        while alone.lesson_has_next() {
+            alone = alone
+                .after(LessonAction::Forward)
+                .after(SeatAction::TakeOnly(ServerSet::default()));
+            state =
+                state.after(SeatAction::TakeOnly(ServerSet::first(9))).after(LessonAction::Forward);
+            while state.playback().prompt().is_some() {
+                asked += 1;
+                state = answer(state, asked % 3 > 0);
+            }
+            assert_eq!((state.ui().notice(), alone.ui().notice()), (None, None), "{}", lesson.slug);
+            assert!(seen(&state) == seen(&alone), "{} {:?}", lesson.slug, page(&alone));
+            assert!(!state.is_off_the_path(), "{} {:?}", lesson.slug, page(&alone));
+        }
+        assert_eq!(events(&state), events(&alone), "{}", lesson.slug);
+    }
+    assert!(asked > 500, "{asked}");
+}
+
+/// A small screen shows only one server in full, which must be the one that the page is about.
+#[test]
+fn a_page_selects_the_server_that_it_is_about() {
+    let text =
+        TEXT.replace("Two.", "Two: [look](#S2-log).").replace("you crash S1", "you timeout S3");
+    let text = text.replace("expect not S1 leader\n", "");
+    let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
+    let state = AppState::new(Settings::default()).expect("the settings are valid");
+    let state = state.after(ClockAction::Animate(false)).after(LessonAction::Open(lesson, 1));
+    assert_eq!(state.ui().selected_server(), server(2));
+    let asked = state.after(LessonAction::Forward);
+    assert_eq!(asked.ui().selected_server(), server(3));
+    assert_eq!(asked.after(LessonAction::Backward).ui().selected_server(), server(2));
+}
+
+/// An earlier page appears as it was left, and a later one at its start. Both can be undone.
+#[test]
+fn a_revisited_page_is_as_it_was_left() {
+    let mut state = reader();
+    let mut left = Vec::new();
+    while state.lesson_has_next() {
+        let before = state.clone();
+        state = state.after(LessonAction::Forward);
+        if page(&state).0 > page(&before).0 {
+            left.push(before);
+        }
+    }
+    let end = state.clone();
+    for number in [1, 0] {
+        let back = end.clone().after(LessonAction::Visit(Some(number)));
+        assert!(seen(&back) == seen(&left[number]), "{:?}", seen(&back));
+        assert!(seen(&back.after(TravelAction::Undo)) == seen(&end));
+    }
+    let first = end.after(LessonAction::Visit(Some(0)));
+    let second = first.clone().after(LessonAction::Visit(Some(1)));
+    assert!(seen(&second) == seen(&first.after(LessonAction::Forward)));
+    let third = second.after(LessonAction::Visit(Some(2)));
+    assert!(seen(&third) == seen(&left[1].clone().after(LessonAction::Forward)));
+    assert_eq!(third.ui().notice(), None);
+}
+
+#[test]
+fn leaving_the_lessons_restores_the_earlier_run() {
+    let state = AppState::new(Settings::default()).expect("the settings are valid");
+    let played = state.after(ClockAction::Animate(false)).after(ClockAction::Step);
+    let lesson = played.clone().after(LessonAction::Open(lesson(), 1));
+    let another = lesson::read("u", TEXT).expect("the lesson is valid");
+    let another = lesson.after(LessonAction::Open(another.into(), 0));
+    let back = another.clone().after(LessonAction::Visit(None));
+    assert_eq!((back.cluster(), back.lessons().is_open()), (played.cluster(), false));
+    let again = back.after(LessonAction::Visit(Some(0)));
+    assert!(again.lessons().is_open() && seen(&again) == seen(&another));
+    // A user who has left the path keeps the resulting run.
+    let free = again.after(ClusterAction::Do(Command::Crash(server(2))));
+    let left = free.clone().after(LessonAction::Visit(None));
+    assert_eq!((left.cluster(), left.lessons().is_open()), (free.cluster(), false));
+}

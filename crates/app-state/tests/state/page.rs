@@ -1,0 +1,122 @@
+//! A test wrapper around the app state.
+
+use app_state::{Action, AppState, ClockAction, Notice};
+use cluster::{Cluster, Command, EnvelopeId, Mode, Settings};
+use raft::{Micros, ServerId};
+
+/// A page without a browser.
+pub struct Page(pub AppState);
+
+impl Page {
+    /// Creates a new cluster with the clock running and animations off.
+    pub fn of(servers: usize) -> Self {
+        Self::with(Settings { servers, ..Settings::default() })
+    }
+
+    pub fn with(settings: Settings) -> Self {
+        let state = AppState::new(settings).expect("the settings are valid");
+        Self(state.after(ClockAction::Animate(false)))
+    }
+
+    /// Like `of`, with animated steps.
+    pub fn animated(servers: usize) -> Self {
+        let mut page = Self::of(servers);
+        page.does(ClockAction::Animate(true));
+        page
+    }
+
+    /// Creates five servers with held messages, just after the first election has started.
+    pub fn held_election() -> Self {
+        let mut page = Self::of(5);
+        page.does(ClockAction::ToggleHold);
+        page.does(ClockAction::Step);
+        page
+    }
+
+    /// Creates a paused cluster that has a leader.
+    pub fn with_leader(servers: usize) -> (Self, ServerId) {
+        let mut page = Self::of(servers);
+        let agreed = |page: &Self| {
+            let mut up = page.cluster().nodes().iter().filter_map(|node| node.up());
+            page.cluster().leader().is_some() && up.all(|server| server.current_term() > 0)
+        };
+        page.until(agreed);
+        let leader = page.cluster().leader().expect("there is a leader");
+        (page, leader)
+    }
+
+    /// Applies an action that must succeed.
+    #[track_caller]
+    pub fn does(&mut self, action: impl Into<Action>) {
+        let action = action.into();
+        self.tries(action.clone());
+        let is_informational = matches!(
+            self.0.ui().notice(),
+            Some(
+                Notice::Undone(_)
+                    | Notice::Redone(_)
+                    | Notice::NewBranch { .. }
+                    | Notice::Leaderless { .. }
+            )
+        );
+        assert!(
+            self.0.ui().notice().is_none() || is_informational,
+            "{action:?}: {:?}",
+            self.0.ui().notice()
+        );
+    }
+
+    /// Applies an action that may fail.
+    pub fn tries(&mut self, action: impl Into<Action>) {
+        self.0 = self.0.clone().after(action);
+    }
+
+    /// Applies an action that must fail with this notice and leave the cluster unchanged.
+    #[track_caller]
+    pub fn refuses(&mut self, action: impl Into<Action>, notice: Notice) {
+        let before = self.cluster().clone();
+        let depth = self.depth();
+        self.tries(action);
+        assert_eq!(self.0.ui().notice(), Some(&notice));
+        assert_eq!((self.cluster(), self.depth()), (&before, depth), "a refusal changes nothing");
+    }
+
+    /// Steps until a condition holds.
+    #[track_caller]
+    pub fn until(&mut self, holds: impl Fn(&Self) -> bool) {
+        for _ in 0..10_000 {
+            if holds(self) {
+                return;
+            }
+            self.does(ClockAction::Step);
+        }
+        panic!("the condition never held");
+    }
+
+    /// Advances the clock by `span_us`.
+    pub fn waits(&mut self, span_us: Micros) {
+        self.tries(ClockAction::Tick(self.cluster().now() + span_us));
+    }
+
+    pub fn cluster(&self) -> &Cluster {
+        self.0.cluster()
+    }
+
+    /// Returns the number of moments so far.
+    pub fn depth(&self) -> usize {
+        usize::try_from(self.0.place()).expect("a test is short")
+    }
+
+    /// Returns the messages in flight, oldest first.
+    pub fn notes(&self) -> Vec<EnvelopeId> {
+        self.cluster().network().envelopes().iter().map(|note| note.id).collect()
+    }
+}
+
+/// Returns a copy of the cluster in this mode.
+pub fn in_mode(cluster: &Cluster, mode: Mode) -> Cluster {
+    let mut cluster = cluster.clone();
+    let command = if mode == Mode::Hold { Command::Hold } else { Command::Flow };
+    cluster.apply(&command, &mut Vec::new()).expect("the mode can always change");
+    cluster
+}

@@ -1,0 +1,234 @@
+//! Two keys navigate plans and the whole curriculum: one forward, and one exactly back.
+
+use std::rc::Rc;
+
+use app_state::{
+    Action, AppState, ClockAction, Forward, LessonAction, MAX_UNDO, Panel, SeatAction,
+    TravelAction, UiAction,
+};
+use cluster::{Cluster, Settings};
+use lesson::{Catalog, Curriculum, Plan};
+
+/// The plan for the paper role-play.
+const ROLE_PLAY: &str = "game-0,your-sheet,game-1,game-2,game-3,game-4,game-5";
+
+/// The lessons on the five safety properties, each of which ends in a violation.
+const PROPERTIES: &str =
+    "election-safety,leader-append-only,log-matching,leader-completeness,state-machine-safety";
+
+const PLANS: [&str; 4] = [ROLE_PLAY, PROPERTIES, "terms,game-1", "old-term"];
+
+const LANGUAGES: [&str; 3] = ["en", "ru", "zh"];
+
+/// Loads the lessons of a language.
+pub(super) fn catalog(lang: &str) -> Rc<Catalog> {
+    let folder = format!("{}/../../static/lessons/{lang}", env!("CARGO_MANIFEST_DIR"));
+    let files = std::fs::read_dir(folder).expect("there are lessons");
+    let paths = files.map(|file| file.expect("it exists").path());
+    let lesson = |path: std::path::PathBuf| {
+        let slug = path.file_stem().and_then(|stem| stem.to_str()).expect("it has a name");
+        let text = std::fs::read_to_string(&path).expect("the input is valid");
+        lesson::read(slug, &text).expect("the lesson is valid")
+    };
+    Rc::new(Catalog::new(paths.map(lesson)))
+}
+
+/// Returns a state that follows this plan or, if it is empty, the whole course.
+pub(super) fn following(catalog: &Rc<Catalog>, plan: &str) -> AppState {
+    let (plan, left_out) = Plan::read(plan, catalog);
+    assert!(left_out.unknown.is_empty(), "{left_out:?}");
+    let state = AppState::new(Settings::default()).expect("the settings are valid");
+    let curriculum = Curriculum { catalog: catalog.clone(), plan };
+    state
+        .after(ClockAction::Animate(false))
+        .after(LessonAction::Follow(curriculum.into(), &app_state::ACT_READER))
+}
+
+/// The position in a lesson, the place in the run, and the cluster.
+type Read = ((String, usize, (usize, usize)), u64, Rc<Cluster>);
+
+/// Returns what the presenter sees: the forward action and, unless the plan covers them, the lesson
+/// and the cluster.
+fn seen(state: &AppState) -> (Option<Forward>, Option<Read>) {
+    let read = state.lessons().reading().filter(|_| state.ui().panel() != Some(Panel::Plan)).map(
+        |reading| {
+            let place = (reading.lesson().slug.clone(), reading.page(), reading.steps());
+            (place, state.place(), state.cluster().clone())
+        },
+    );
+    (state.forward(), read)
+}
+
+/// Describes the current position for an assertion message.
+fn place(state: &AppState) -> String {
+    let (forward, read) = seen(state);
+    format!("{:?} before {forward:?}", read.map(|(place, ..)| place))
+}
+
+/// Goes forward to the end and all the way back, and returns the number of lessons opened. Steps
+/// beyond the undo limit are replayed without their prompts, so they are not compared.
+fn forward_and_back(mut state: AppState) -> usize {
+    let mut trail = vec![(seen(&state), place(&state))];
+    let mut lessons = 0;
+    while state.forward() != Some(Forward::End) {
+        let next = state.forward();
+        let opens = matches!(next, Some(Forward::NextLesson(_) | Forward::StartPlan(_)));
+        lessons += usize::from(opens);
+        state = state.after(LessonAction::Forward);
+        assert_eq!(state.ui().notice(), None);
+        trail.push((seen(&state), place(&state)));
+    }
+    trail.pop();
+    for (before, words) in trail.iter().rev().take(MAX_UNDO) {
+        state = state.after(LessonAction::Backward);
+        assert_eq!(state.ui().notice(), None);
+        assert!(seen(&state) == *before, "{} is not {words}", place(&state));
+    }
+    while trail.len() > MAX_UNDO && state.has_backward() {
+        state = state.after(LessonAction::Backward);
+        assert_eq!(state.ui().notice(), None);
+    }
+    assert!(!state.has_backward());
+    lessons
+}
+
+/// Goes forward to the end. Checking for a notice prevents an endless loop on a stuck lesson.
+fn forward_to_end(mut state: AppState) -> AppState {
+    while state.forward() != Some(Forward::End) {
+        state = state.after(LessonAction::Forward);
+        assert_eq!(state.ui().notice(), None);
+    }
+    state
+}
+
+fn on_the_plan(catalog: &Rc<Catalog>, plan: &str) -> AppState {
+    following(catalog, plan).after(UiAction::TogglePanel(Panel::Plan))
+}
+
+#[test]
+fn back_exactly_reverses_forward_through_a_plan() {
+    for lang in LANGUAGES {
+        let catalog = catalog(lang);
+        for plan in PLANS {
+            let lessons = forward_and_back(on_the_plan(&catalog, plan));
+            assert_eq!(lessons, plan.split(',').count(), "{lang} {plan}");
+        }
+    }
+}
+
+#[test]
+fn forward_leads_through_the_whole_course_and_back() {
+    for lang in LANGUAGES {
+        let catalog = catalog(lang);
+        let first = catalog.lessons()[0].clone();
+        let state = following(&catalog, "").after(LessonAction::Open(first, 0));
+        assert_eq!(forward_and_back(state) + 1, catalog.lessons().len());
+    }
+}
+
+/// Figure 8 must be short enough to hold an audience's attention.
+#[test]
+fn figure_8_takes_at_most_25_presses() {
+    let catalog = catalog("en");
+    let lesson = catalog.get("old-term").expect("it exists").clone();
+    let mut state = following(&catalog, "").after(LessonAction::Open(lesson, 0));
+    let mut presses = 0;
+    while !matches!(state.forward(), Some(Forward::NextLesson(_))) {
+        state = state.after(LessonAction::Forward);
+        assert_eq!(state.ui().notice(), None);
+        presses += 1;
+    }
+    assert!(presses <= 25, "{presses}");
+}
+
+/// This holds even if an animation is still running when the key is pressed.
+#[test]
+fn navigation_works_the_same_with_animations() {
+    let start = on_the_plan(&catalog("en"), ROLE_PLAY).after(ClockAction::Animate(true));
+    let mut state = forward_to_end(start.clone());
+    let last = state.lessons().reading().map(|reading| reading.lesson().slug.clone());
+    assert_eq!(last.as_deref(), Some("game-5"));
+    while state.has_backward() {
+        state = state.after(LessonAction::Backward);
+    }
+    assert!(seen(&state) == seen(&start));
+}
+
+/// Some clickers send arrow keys.
+#[test]
+fn the_arrow_keys_navigate_like_a_clicker() {
+    let mut state = on_the_plan(&catalog("en"), ROLE_PLAY);
+    while state.forward() != Some(Forward::End) {
+        let arrow = state.clone().after(ClockAction::Step);
+        let back = arrow.clone().after(TravelAction::Back);
+        assert!(seen(&back) == seen(&state), "{} is not {}", place(&back), place(&state));
+        state = state.after(LessonAction::Forward);
+        assert!(seen(&arrow) == seen(&state), "{} is not {}", place(&arrow), place(&state));
+    }
+}
+
+#[test]
+fn forward_continues_after_a_violation() {
+    let catalog = catalog("en");
+    let mut state = on_the_plan(&catalog, PROPERTIES);
+    let mut stopped = 0;
+    while state.forward() != Some(Forward::End) {
+        stopped += usize::from(state.cluster().violation().is_some());
+        state = state.after(LessonAction::Forward);
+        assert_eq!(state.ui().notice(), None);
+    }
+    assert!(stopped > 5, "{stopped}");
+}
+
+/// The plan hides the run.
+#[test]
+fn no_key_steps_the_run_while_the_plan_is_open() {
+    let state = on_the_plan(&catalog("en"), "terms,game-1").after(ClockAction::ToggleHold);
+    for start in [
+        Action::Lesson(LessonAction::Forward),
+        Action::Clock(ClockAction::Step),
+        Action::Clock(ClockAction::PlayPause),
+    ] {
+        let started = state.clone().after(start);
+        assert_eq!(started.ui().panel(), None);
+        assert_eq!(started.lessons().reading().map(|it| it.lesson().slug.as_str()), Some("terms"));
+    }
+    for back in [Action::Lesson(LessonAction::Backward), Action::Travel(TravelAction::Back)] {
+        assert!(state.clone().after(back) == state);
+    }
+    let over = forward_to_end(on_the_plan(&catalog("en"), "terms"));
+    assert!(over.clone().after(ClockAction::Step) == over);
+}
+
+#[test]
+fn back_from_a_directly_opened_lesson_leads_to_the_end_of_the_previous_one() {
+    let catalog = catalog("en");
+    let terms = catalog.get("terms").expect("there is such a lesson");
+    let game = catalog.get("game-1").expect("there is such a lesson");
+    let mut led = following(&catalog, "terms,game-1").after(LessonAction::Open(terms.clone(), 0));
+    while led.forward() != Some(Forward::NextLesson(game.clone())) {
+        led = led.after(LessonAction::Forward);
+    }
+    let opened = following(&catalog, "terms,game-1").after(LessonAction::Open(game.clone(), 0));
+    let back = opened.clone().after(LessonAction::Backward);
+    assert!(seen(&back) == seen(&led), "{} is not {}", place(&back), place(&led));
+    assert!(seen(&back.after(TravelAction::Redo)) == seen(&opened));
+}
+
+/// The forward key also submits the answers to a prompt, once the user has chosen them.
+#[test]
+fn forward_submits_the_chosen_answers() {
+    let mut state = on_the_plan(&catalog("en"), "game-1");
+    while state.playback().prompt().is_none() {
+        state = state.after(LessonAction::Forward);
+    }
+    assert_eq!(state.forward(), Some(Forward::ShowAnswer));
+    let turn = state.playback().prompt().expect("the prompt or message exists").turn.clone();
+    for (nth, question) in turn.questions().iter().enumerate() {
+        let answer = question.choices.last().cloned().or(question.present.clone());
+        state = state.after(SeatAction::Choose(nth, answer.expect("it can be answered")));
+    }
+    assert_eq!(state.forward(), Some(Forward::Answer));
+    let answered = state.after(LessonAction::Forward);
+    assert!(answered.seats().verdict().is_some_and(|verdict| verdict.answers.is_some()));
+}

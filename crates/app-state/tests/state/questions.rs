@@ -1,0 +1,169 @@
+//! Multiple-choice questions: second tries, and the repetition of missed questions at the end.
+
+use std::rc::Rc;
+
+use app_state::{
+    ACT_READER, AppState, ClockAction, ClusterAction, Forward, LessonAction, SeatAction,
+    TravelAction,
+};
+use cluster::{Cluster, Settings};
+use lesson::{Curriculum, Lesson};
+use raft::ServerId;
+use test_support::lessons::{QUESTIONS, lesson_file};
+
+fn lesson() -> Rc<Lesson> {
+    Rc::new(lesson::read("t", &lesson_file(&QUESTIONS)).expect("the lesson is valid"))
+}
+
+fn reader() -> AppState {
+    let state = AppState::new(Settings::default()).expect("the settings are valid");
+    let follow = LessonAction::Follow(Rc::default(), &ACT_READER);
+    state.after(ClockAction::Animate(false)).after(follow).after(LessonAction::Open(lesson(), 0))
+}
+
+fn chosen(state: &AppState, choices: &[usize]) -> AppState {
+    choices.iter().fold(state.clone(), |state, nth| state.after(LessonAction::Choose(*nth)))
+}
+
+fn forward(state: &AppState) -> AppState {
+    state.clone().after(LessonAction::Forward)
+}
+
+/// Returns the page, whether its question is open, the forward action and the cluster.
+fn seen(state: &AppState) -> (usize, bool, Option<Forward>, Rc<Cluster>) {
+    let reading = state.lessons().reading().expect("a lesson is open");
+    let (page, asks) = (reading.page(), reading.has_open_question());
+    (page, asks, state.forward(), state.cluster().clone())
+}
+
+fn first_tries(state: &AppState) -> (usize, usize) {
+    state.lessons().reading().expect("a lesson is open").first_tries()
+}
+
+#[test]
+fn a_wrong_answer_allows_another_try() {
+    let start = reader();
+    let wrong = chosen(&start, &[0]);
+    let right = chosen(&wrong, &[1]);
+    let asks = [&start, &wrong, &right].map(|state| seen(state).1);
+    assert_eq!(asks, [true, true, false]);
+    assert_eq!((first_tries(&right), first_tries(&chosen(&start, &[1]))), ((0, 1), (1, 1)));
+    assert!(chosen(&right, &[0]) == right, "a question that is settled is not asked any more");
+    assert!(chosen(&start, &[7]) == start, "there is no such answer");
+    assert!(seen(&right.after(TravelAction::Undo)) == seen(&wrong), "one undo is enough");
+}
+
+#[test]
+fn a_solo_reader_may_skip_a_question() {
+    let mut state = reader();
+    while state.forward() != Some(Forward::End) {
+        assert_ne!(state.forward(), Some(Forward::Reveal));
+        state = forward(&state);
+    }
+    assert_eq!((seen(&state).0, first_tries(&state)), (2, (0, 0)));
+}
+
+/// A presenter is never stuck, and a revealed answer does not score.
+#[test]
+fn with_an_audience_forward_reveals_the_answer_first_and_back_hides_it() {
+    let mut state = reader().after(LessonAction::Present(true));
+    let mut trail = vec![seen(&state)];
+    while state.forward() != Some(Forward::End) {
+        state = forward(&state);
+        trail.push(seen(&state));
+    }
+    let asked = trail.iter().filter(|place| place.2 == Some(Forward::Reveal)).count();
+    assert_eq!((asked, first_tries(&state)), (3, (0, 0)));
+    trail.pop();
+    for before in trail.iter().rev() {
+        state = state.after(LessonAction::Backward);
+        assert!(seen(&state) == *before);
+    }
+}
+
+#[test]
+fn an_audience_choice_is_graded_when_the_answer_is_revealed() {
+    let marked = chosen(&reader().after(LessonAction::Present(true)), &[0, 1]);
+    let answer = |state: &AppState| state.lessons().reading().expect("a lesson is open").answer();
+    assert_eq!((answer(&marked).marked, answer(&marked).judged), (Some(1), 0));
+    assert_eq!(marked.forward(), Some(Forward::Reveal));
+    // The button in the presenter's window does the same as the key.
+    let shown = marked.after(SeatAction::ShowMe);
+    assert_eq!((shown.forward(), first_tries(&shown)), (Some(Forward::Turn), (1, 1)));
+}
+
+/// Reads all pages, answering wrongly at first on the second and third.
+fn at_the_end() -> AppState {
+    let first = forward(&chosen(&reader(), &[1]));
+    let second = forward(&forward(&forward(&chosen(&first, &[0, 1]))));
+    chosen(&second, &[0, 2])
+}
+
+#[test]
+fn a_missed_question_is_repeated_with_its_cluster() {
+    let end = at_the_end();
+    assert_eq!((end.forward(), first_tries(&end)), (Some(Forward::Repeat), (1, 3)));
+    let again = forward(&end);
+    assert_eq!((seen(&again).0, again.forward()), (1, Some(Forward::Reveal)));
+    assert_eq!(again.cluster().leader(), None, "as it was when the page asked");
+    let last = forward(&chosen(&again, &[1]));
+    assert_eq!((seen(&last).0, last.cluster().leader()), (2, ServerId::new(1)));
+    let over = forward(&last);
+    assert_eq!((over.forward(), first_tries(&over)), (Some(Forward::End), (1, 3)));
+    let back = [LessonAction::Backward, LessonAction::Backward, LessonAction::Backward];
+    let back = back.into_iter().fold(over, AppState::after);
+    assert!(seen(&back) == seen(&end));
+    let visited = last.after(LessonAction::Visit(Some(2)));
+    assert!(seen(&visited) == seen(&end), "the browser's keys lead to the page itself");
+}
+
+#[test]
+fn a_command_during_a_repeated_question_can_be_undone() {
+    let again = forward(&at_the_end());
+    let timeout = cluster::Command::Timeout(ServerId::new(1).expect("a number"));
+    let acted = again.clone().after(ClusterAction::Do(timeout));
+    assert_eq!(acted.forward(), Some(Forward::Undo));
+    assert!(seen(&forward(&acted)) == seen(&again));
+}
+
+#[test]
+fn answers_survive_a_reload() {
+    let end = at_the_end();
+    let restored = |state: &AppState| {
+        let (restored, _) = AppState::restored(&state.stored()).expect("the input is valid");
+        let restored = restored.after(ClockAction::Animate(false));
+        restored.after(LessonAction::Resume(Some(lesson())))
+    };
+    let kept = restored(&end);
+    assert!((seen(&kept), first_tries(&kept)) == (seen(&end), (1, 3)));
+    // A question that was being repeated is repeated again after the reload.
+    let again = forward(&end);
+    assert!(seen(&forward(&restored(&again))) == seen(&again));
+}
+
+#[test]
+fn back_into_the_previous_lesson_repeats_no_questions() {
+    let next = Rc::new(Lesson { slug: "u".into(), order: 2, ..Lesson::clone(&lesson()) });
+    let catalog = lesson::Catalog::new([Lesson::clone(&lesson()), Lesson::clone(&next)]);
+    let curriculum = Curriculum { catalog: catalog.into(), plan: lesson::Plan::default() };
+    let follow = LessonAction::Follow(curriculum.into(), &ACT_READER);
+    let opened = reader().after(follow).after(LessonAction::Open(next.clone(), 0));
+    let back = opened.after(LessonAction::Backward);
+    assert_eq!((seen(&back).0, back.forward()), (2, Some(Forward::NextLesson(next))));
+}
+
+/// A repeated question shows an earlier cluster, so a reload resumes from the end of the lesson.
+#[test]
+fn a_reload_during_a_repeated_question_keeps_the_lesson_open() {
+    let mut state = chosen(&reader(), &[0, 1]);
+    while !state.lessons().reading().expect("the lesson is open").is_repeated() {
+        state = forward(&state);
+    }
+    let (restored, left_out) =
+        AppState::restored(&state.stored()).expect("the run can be replayed");
+    let follow = LessonAction::Follow(Rc::default(), &ACT_READER);
+    let restored = restored.after(follow).after(LessonAction::Resume(Some(lesson())));
+    assert_eq!((left_out, restored.is_off_the_path()), (0, false));
+    assert_eq!(restored.forward(), Some(Forward::Repeat));
+    assert!(seen(&forward(&restored)) == seen(&state));
+}

@@ -1,0 +1,294 @@
+//! Random sequences of actions keep the state consistent, and every step can be reversed.
+
+use app_state::{
+    Action, AppState, BranchAction, ClockAction, ClusterAction, Goal, Panel, Preset,
+    RECENT_MOMENTS, RunAction, SeatAction, TravelAction, UiAction, Ways,
+};
+use cluster::{Cluster, Command, EnvelopeId, Mode, Settings};
+use lesson::seat::{Answer, SeatResponse};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+use raft::{MAX_SERVERS, ServerId};
+use test_support::{granted, s, servers, value};
+
+use super::page::in_mode;
+
+/// A random action: its kind, and two numbers that select its arguments from those available.
+pub type Choice = (u8, u8, u8);
+
+const KINDS: u8 = 54;
+
+pub fn choices(most: usize) -> impl Strategy<Value = Vec<Choice>> {
+    vec((0..KINDS, any::<u8>(), any::<u8>()), 0..most)
+}
+
+#[expect(clippy::too_many_lines, reason = "one arm per kind")]
+pub fn action(state: &AppState, (kind, a, b): Choice) -> Action {
+    let cluster = state.cluster();
+    let server = s(usize::from(a) % MAX_SERVERS + 1);
+    let other = s(usize::from(b) % MAX_SERVERS + 1);
+    let notes = cluster.network().envelopes();
+    // Occasionally pick a message that does not exist.
+    let note =
+        notes.get(usize::from(a) % (notes.len() + 1)).map_or(EnvelopeId(u64::from(b)), |n| n.id);
+    let panel = [Panel::Split, Panel::NewCluster, Panel::Keys][usize::from(a) % 3];
+    let preset =
+        [Preset::LeaderAlone, Preset::LeaderInMinority, Preset::Halves][usize::from(a) % 3];
+    let span_us = u64::from(a) * u64::from(b);
+    match kind {
+        0..=4 => Action::Clock(ClockAction::Tick(cluster.now() + span_us)),
+        5 => Action::Clock(ClockAction::Tick(span_us)),
+        6 => Action::Clock(ClockAction::PlayPause),
+        7..=10 => Action::Clock(ClockAction::Step),
+        11 => Action::Travel(TravelAction::Back),
+        12 => Action::Clock(ClockAction::ToggleHold),
+        13 | 14 => Action::Clock(ClockAction::FinishStep(
+            state.playback().animation().map_or(u64::from(a), |animation| animation.number),
+        )),
+        15 => Action::Clock(ClockAction::FinishStep(u64::from(a))),
+        16 | 17 => Action::Cluster(ClusterAction::Deliver(note)),
+        18 => Action::Cluster(ClusterAction::Do(Command::Drop(note))),
+        19 => Action::Cluster(ClusterAction::Do(Command::Duplicate(note))),
+        20 => Action::Cluster(ClusterAction::CrashLeader),
+        21 => Action::Cluster(ClusterAction::Request((a % 2 == 0).then_some(other))),
+        22 => Action::Ui(UiAction::Type(
+            ["", "x", "no-op", "a b", "<b>&"][usize::from(a) % 5].to_owned(),
+        )),
+        23 => Action::Cluster(ClusterAction::SplitAsPrepared),
+        24 => Action::Cluster(ClusterAction::SplitPreset(preset)),
+        25 => Action::Ui(UiAction::NextSide(server)),
+        26 => Action::Cluster(ClusterAction::Do(Command::Heal)),
+        27 => Action::Cluster(ClusterAction::Do(Command::SplitVote)),
+        28 => Action::Cluster(ClusterAction::Do(Command::Crash(server))),
+        29 => Action::Cluster(ClusterAction::Do(Command::Restart(server))),
+        30 => Action::Cluster(ClusterAction::Do(if b % 2 == 0 {
+            Command::Pause(server)
+        } else {
+            Command::Resume(server)
+        })),
+        31 => Action::Cluster(ClusterAction::Do(Command::Timeout(server))),
+        32 => Action::Cluster(match a % 4 {
+            0 => ClusterAction::SendHeartbeat,
+            1 => ClusterAction::GoToSecondLeader,
+            2 => ClusterAction::ToggleLink(server, other, Ways::Both),
+            _ => ClusterAction::ToggleLink(server, other, Ways::One),
+        }),
+        33 => Action::Cluster(ClusterAction::Do(Command::Forge(
+            server,
+            other,
+            granted(u64::from(a) % 4),
+        ))),
+        34 => Action::Ui(UiAction::TogglePanel(panel)),
+        35 => choice(server, note, a),
+        36 | 37 => Action::Travel(TravelAction::Undo),
+        38 => Action::Travel(TravelAction::Redo),
+        39 => {
+            Action::Travel(TravelAction::Seek(u64::from(a) * state.history().branch().len() / 256))
+        }
+        40 => Action::Travel(TravelAction::SeekTime(span_us * 8)),
+        41 => {
+            let goals = [Goal::EventOf(server), Goal::Election, Goal::Commit, Goal::Violation];
+            Action::Travel(TravelAction::Jump(goals[usize::from(a) % 4], b % 2 == 0))
+        }
+        42 => {
+            let branches = state.history().branches();
+            Action::Branch(BranchAction::LookAt(branches[usize::from(a) % branches.len()].id()))
+        }
+        43 => {
+            let branches = state.history().branches();
+            Action::Branch(BranchAction::Delete(branches[usize::from(a) % branches.len()].id()))
+        }
+        44 => Action::Seat(SeatAction::Take(server)),
+        45 => Action::Seat(SeatAction::Leave(server)),
+        46 => Action::Seat(SeatAction::Choose(
+            usize::from(b) % 4,
+            Answer::Response(SeatResponse::Yes),
+        )),
+        47 => Action::Seat(SeatAction::Answer),
+        48 => {
+            if a % 2 == 0 {
+                Action::Seat(SeatAction::ShowMe)
+            } else {
+                Action::Seat(SeatAction::Continue)
+            }
+        }
+        49 => Action::Run(RunAction::NewCluster(Settings {
+            servers: server.slot() + 1,
+            ..*cluster.settings()
+        })),
+        50 | 51 => {
+            Action::Branch(BranchAction::Bookmark(["", "x", "y"][usize::from(a) % 3].to_owned()))
+        }
+        52 => {
+            let branches = state.history().branches();
+            let name = ["", "x"][usize::from(b) % 2].to_owned();
+            Action::Branch(BranchAction::Rename(
+                branches[usize::from(a) % branches.len()].id(),
+                name,
+            ))
+        }
+        _ => Action::Cluster(ClusterAction::Do(Command::Request(Some(server), value("r")))),
+    }
+}
+
+fn choice(server: ServerId, note: EnvelopeId, which: u8) -> Action {
+    match which % 6 {
+        0 => Action::Clock(ClockAction::Slower),
+        1 => Action::Clock(ClockAction::Faster),
+        2 => Action::Ui(UiAction::Close),
+        3 => Action::Ui(UiAction::SelectServer(server)),
+        4 => Action::Ui(UiAction::SelectMessage(Some(note))),
+        _ => Action::Clock(ClockAction::Animate(which < 128)),
+    }
+}
+
+fn any_state() -> impl Strategy<Value = AppState> {
+    (1..=MAX_SERVERS, any::<u64>(), 0..=20_u8, any::<bool>()).prop_map(
+        |(servers, seed, loss_percent, animate)| {
+            let settings = Settings { servers, seed, loss_percent, ..Settings::default() };
+            let state = AppState::new(settings).expect("the settings are valid");
+            state.after(ClockAction::Animate(animate))
+        },
+    )
+}
+
+/// Uses a fixed seed unless the environment sets one, so that test runs are reproducible.
+fn config() -> ProptestConfig {
+    let config = ProptestConfig::default();
+    let rng_seed = match config.rng_seed {
+        RngSeed::Random => RngSeed::Fixed(20_141_010),
+        fixed => fixed,
+    };
+    ProptestConfig { rng_seed, failure_persistence: None, ..config }
+}
+
+/// Asserts that the cached moments are consecutive steps.
+fn assert_past_is_a_chain(state: &AppState) {
+    let starts: Vec<u64> = state.past().iter().map(|moment| moment.before.steps()).collect();
+    assert!(state.past().len() <= RECENT_MOMENTS);
+    assert!(starts.windows(2).all(|pair| pair[1] == pair[0] + 1), "{starts:?}");
+    for moment in state.past().iter() {
+        let step = moment.before.steps() + 1;
+        assert!(moment.events.iter().all(|event| event.step == step), "{moment:?}");
+    }
+}
+
+/// Asserts that the cached recent moments match a replay of the current branch.
+fn assert_past_is_of_the_run(state: &AppState) {
+    let past = state.past();
+    let first = state.place() - past.len() as u64;
+    let known = past.iter().map(|moment| (moment.place, moment.events.clone()));
+    let replayed = state.history().branch().moments(first..state.place());
+    let replayed = replayed.iter().map(|moment| (moment.place, moment.events.clone()));
+    assert_eq!(known.collect::<Vec<_>>(), replayed.collect::<Vec<_>>());
+}
+
+/// Asserts that the cluster equals a fresh replay of the current branch up to this place.
+fn assert_is_what_a_fresh_run_gives(state: &AppState) {
+    let run = state.history().branch().run();
+    let mut place = 0;
+    let mut shown = Cluster::new(run.settings).expect("the settings are valid");
+    let end = run.play(|cluster, _| {
+        place += 1;
+        if place == state.place() {
+            shown = cluster.clone();
+        }
+    });
+    end.expect("a run can be carried out again");
+    let now = state.cluster().now();
+    if shown.now() < now {
+        shown = in_mode(&shown, Mode::Flow);
+        let mut events = Vec::new();
+        shown.apply(&Command::Run(now), &mut events).expect("the clock can go on");
+        assert_eq!(events, [], "between two moments nothing happens");
+    }
+    assert_eq!(&in_mode(&shown, state.cluster().mode()), &**state.cluster());
+}
+
+/// Returns whether Back would only cancel a step that has not been executed yet.
+fn is_only_shown(state: &AppState) -> bool {
+    state.playback().animation().is_some() || state.playback().prompt().is_some()
+}
+
+fn assert_sound(state: &AppState) {
+    let cluster = state.cluster();
+    let selected_is_there = |note| cluster.network().envelope(note).is_some();
+    assert!(!(state.is_playing() && state.timeline().is_holding()));
+    assert!(!(state.is_playing() && cluster.violation().is_some()));
+    assert_eq!(state.ui().sides().len(), cluster.nodes().len());
+    if let Some(asked) = state.playback().prompt() {
+        assert!(!state.is_playing() && state.seats().taken().contains(asked.turn.server()));
+        let lies_there = asked.turn.note().is_none_or(|note| selected_is_there(note.id));
+        assert!(lies_there, "the message is still in flight");
+    }
+    if let Some(note) = state.playback().animation().and_then(|animation| animation.message) {
+        assert!(selected_is_there(note), "the message is still in flight");
+    }
+}
+
+proptest! {
+    #![proptest_config(config())]
+
+    #[test]
+    fn every_step_can_be_reversed(state in any_state(), choices in choices(80)) {
+        let mut state = state;
+        for choice_made in choices {
+            let before = state.clone();
+            state = state.clone().after(action(&state, choice_made));
+            assert_sound(&state);
+            let is_first_of_its_own = state.place() == before.place() + 1
+                && state.timeline().latest().is_some_and(|moment| moment.before == *before.cluster());
+            if is_first_of_its_own {
+                let mut back = state.clone().after(TravelAction::Back);
+                if is_only_shown(&state) {
+                    back = back.after(TravelAction::Back);
+                }
+                let mode = back.cluster().mode();
+                prop_assert_eq!(&**back.cluster(), &in_mode(before.cluster(), mode));
+            }
+        }
+        assert_past_is_a_chain(&state);
+        assert_past_is_of_the_run(&state);
+        assert_is_what_a_fresh_run_gives(&state);
+        for _ in 0..state.place() {
+            // Back first leads from a verdict to its prompt.
+            if is_only_shown(&state) {
+                state = state.after(TravelAction::Back);
+            }
+            let before = state.timeline().latest().expect("there are as many moments").before.clone();
+            state = state.after(TravelAction::Back);
+            let mode = state.cluster().mode();
+            prop_assert_eq!(&**state.cluster(), &in_mode(&before, mode));
+            prop_assert_eq!(state.ui().notice(), None);
+        }
+        prop_assert_eq!((state.place(), state.cluster().steps()), (0, 0));
+    }
+
+    /// The state is deterministic.
+    #[test]
+    fn the_same_actions_produce_the_same_state(state in any_state(), choices in choices(40)) {
+        let run = |mut state: AppState| {
+            for &choice_made in &choices {
+                state = state.clone().after(action(&state, choice_made));
+            }
+            state
+        };
+        prop_assert_eq!(run(state.clone()), run(state));
+    }
+}
+
+/// The state is a value: an action never changes an earlier clone.
+#[test]
+fn an_action_does_not_change_an_earlier_clone() {
+    let state = AppState::new(Settings::default()).expect("the settings are valid");
+    let kept = state.clone();
+    let cluster = Cluster::clone(state.cluster());
+    let mut changed = state;
+    for _ in 0..50 {
+        changed = changed.after(ClockAction::Tick(u64::MAX / 2));
+        changed = changed.after(ClusterAction::Do(Command::Split(vec![servers(&[1, 2])])));
+    }
+    assert_ne!(changed, kept);
+    assert_eq!(**kept.cluster(), cluster);
+}

@@ -1,0 +1,186 @@
+//! On every page of every lesson, the user does what the page asks for, and also every other
+//! available command. Either the lesson continues or the page offers to undo the command.
+
+use std::rc::Rc;
+
+use app_state::{Action, AppState, ClusterAction, Forward, LessonAction, SeatAction, Ways};
+use cluster::{Cluster, Command};
+use lesson::Lesson;
+use script::{Instruction, Played, Runner};
+
+use super::lesson::{lessons, reader};
+
+/// Returns the commands that perform an instruction, or `None` if it cannot be performed now.
+fn acts_of(command: &Instruction, cluster: &Cluster) -> Option<Vec<Command>> {
+    let mut runner = Runner::new();
+    runner.adopt(cluster.clone());
+    runner.record();
+    runner.run(command, &mut Vec::new()).ok()?;
+    let played = runner.take_record().into_iter().map(|played| match played {
+        Played::Command(command) => Some(command),
+        Played::Fresh(..) => None,
+    });
+    played.collect()
+}
+
+/// Issues the commands as a user would, revealing the answer at every prompt.
+fn by_hand(state: AppState, acts: &[Command]) -> AppState {
+    acts.iter().fold(state, |state, act| {
+        let mut state = match act {
+            Command::Deliver(note) => state.after(ClusterAction::Deliver(*note)),
+            act => state.after(ClusterAction::Do(act.clone())),
+        };
+        while state.playback().prompt().is_some() {
+            state = state.after(SeatAction::ShowMe).after(SeatAction::Continue);
+        }
+        state
+    })
+}
+
+fn place(state: &AppState) -> (usize, (usize, usize)) {
+    let reading = state.lessons().reading().expect("a lesson is open");
+    (reading.page(), reading.steps())
+}
+
+/// Returns the state at the start of each page.
+fn pages(lesson: &Rc<Lesson>) -> Vec<AppState> {
+    let mut state = reader().after(LessonAction::Open(lesson.clone(), 0));
+    let mut pages = vec![state.clone()];
+    while state.lesson_has_next() {
+        let page = place(&state).0;
+        state = state.after(LessonAction::Forward);
+        if place(&state).0 > page {
+            pages.push(state.clone());
+        }
+    }
+    assert_eq!(pages.len(), lesson.pages.len(), "{}", lesson.slug);
+    pages
+}
+
+/// Returns the reason why the lesson cannot be finished from here, if there is one.
+fn failure(mut state: AppState) -> Option<String> {
+    while state.ui().notice().is_none() && state.lesson_has_next() {
+        state = state.after(LessonAction::Forward);
+    }
+    let is_over = state.lessons().reading().is_some_and(|reading| reading.is_over());
+    (state.ui().notice().is_some() || !is_over)
+        .then(|| format!("at {:?}: {:?}", place(&state), state.ui().notice()))
+}
+
+/// Performs an instruction by typing it as a script line.
+fn typed(state: AppState, act: &Instruction) -> AppState {
+    state.after(Action::play_lines(&act.to_string()))
+}
+
+/// Performs a command through its alternative control, if it has one: a partition link by link, a
+/// request on the leader's card, or a crash with the Crash leader button.
+fn by_other_control(state: AppState, act: &Command) -> AppState {
+    let leader = state.cluster().leader();
+    match act {
+        Command::Split(sides) => {
+            let parted =
+                |from, to| sides.iter().any(|side| side.contains(from) != side.contains(to));
+            let servers = state.cluster().servers();
+            let links = servers.iter().flat_map(|from| servers.iter().map(move |to| (from, to)));
+            let links = links.filter(|(from, to)| from < to && parted(*from, *to));
+            links.fold(state, |state, (from, to)| {
+                state.after(ClusterAction::ToggleLink(from, to, Ways::Both))
+            })
+        }
+        Command::Request(None, _) => state.after(ClusterAction::Request(leader)),
+        Command::Crash(server) if leader == Some(*server) => {
+            state.after(ClusterAction::CrashLeader)
+        }
+        act => by_hand(state, std::slice::from_ref(act)),
+    }
+}
+
+#[test]
+fn every_task_can_be_done_at_once_with_any_control() {
+    let mut failures = Vec::new();
+    for lesson in lessons() {
+        for mut state in pages(&lesson) {
+            let page = place(&state).0;
+            while place(&state).0 == page && state.lesson_has_next() {
+                let asked = state
+                    .lessons()
+                    .reading()
+                    .and_then(|reading| reading.requested_action())
+                    .cloned();
+                let Some(asked) = asked.filter(|_| state.playback().prompt().is_none()) else {
+                    state = state.after(LessonAction::Forward);
+                    continue;
+                };
+                let acts = acts_of(&asked, state.cluster()).unwrap_or_default();
+                let done = by_hand(state.clone(), &acts);
+                let otherwise = acts.iter().fold(state.clone(), by_other_control);
+                let ways = [&done, &otherwise, &typed(state.clone(), &asked)];
+                let counts = ways.map(|it| !it.is_off_the_path() && place(it) != place(&state));
+                if counts != [true; 3] {
+                    failures.push(format!("{} {}: {asked}: {counts:?}", lesson.slug, page + 1));
+                    break;
+                }
+                state = done;
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+/// Returns all available commands that need no further input.
+fn available_commands(state: &AppState) -> Vec<Command> {
+    let cluster = state.cluster();
+    let notes = cluster.network().envelopes().iter().map(|note| note.id);
+    let notes = notes.flat_map(|note| [Command::Deliver(note), Command::Drop(note)]);
+    let to_server = [
+        Command::Timeout,
+        Command::Heartbeat,
+        Command::Crash,
+        Command::Restart,
+        Command::Pause,
+        Command::Resume,
+    ];
+    let servers = cluster.servers().iter().flat_map(|server| to_server.map(|act| act(server)));
+    let possible = |act: &Command| cluster.check(act).is_ok();
+    notes.chain(servers).chain([Command::Heal, Command::Read(None)]).filter(possible).collect()
+}
+
+#[test]
+fn any_other_command_counts_or_can_be_undone() {
+    let (mut failures, mut counted) = (Vec::new(), 0);
+    // A story closes instead.
+    for lesson in lessons().into_iter().filter(|lesson| !lesson.is_story) {
+        for state in pages(&lesson) {
+            let page = place(&state).0;
+            let lines = lesson.pages[page].lines.iter();
+            let asked = lines.filter_map(|line| match &line.command {
+                Instruction::You(act) => acts_of(act, state.cluster()),
+                _ => None,
+            });
+            for acts in asked.chain(available_commands(&state).into_iter().map(|act| vec![act])) {
+                let done = by_hand(state.clone(), &acts);
+                let failure = if !done.is_off_the_path() {
+                    counted += 1;
+                    failure(done)
+                } else if state.lessons().reading().is_some_and(|it| it.goal().is_some()) {
+                    // Any route to a goal is allowed, and Forward returns to the start of the task.
+                    let back = done.after(LessonAction::Forward);
+                    let is_back = back.cluster() == state.cluster() && !back.is_off_the_path();
+                    (!is_back).then(|| "it can't be begun again".to_owned())
+                } else if done.forward() != Some(Forward::Undo) {
+                    Some(format!("{:?} leads on", done.forward()))
+                } else {
+                    let free = done.clone().after(LessonAction::PlayFreely);
+                    let back = done.after(LessonAction::Forward);
+                    let is_back = back.cluster() == state.cluster() && !back.is_off_the_path();
+                    let is_right = is_back && free.forward() == Some(Forward::Return);
+                    (!is_right).then(|| "it cannot be undone".to_owned())
+                };
+                let with_place = |why| format!("{} {}: {acts:?}: {why}", lesson.slug, page + 1);
+                failures.extend(failure.map(with_place));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    assert!(counted > 500, "{counted}");
+}

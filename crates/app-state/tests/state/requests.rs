@@ -1,0 +1,90 @@
+//! Client requests: the typed value, or the next letter.
+
+use app_state::{ClusterAction, Notice, UiAction};
+use cluster::{ClientEvent, EventKind, Refusal};
+use raft::{MAX_VALUE_BYTES, ValueError};
+use test_support::value;
+
+use super::page::Page;
+
+/// Returns the value of the last client request.
+fn asked(page: &Page) -> String {
+    let events = &page.0.timeline().latest().expect("something happened").events;
+    let asked = events.iter().find_map(|event| match event.kind {
+        EventKind::Client(ClientEvent::Prompt(_, value)) => Some(value.to_string()),
+        _ => None,
+    });
+    asked.expect("a client asked")
+}
+
+#[test]
+fn letters_cycle_through_the_alphabet() {
+    let (mut page, _) = Page::with_leader(3);
+    let mut all = String::new();
+    for _ in 0..28 {
+        let next = page.0.ui().next_letter();
+        page.does(ClusterAction::Request(None));
+        assert_eq!(asked(&page), next);
+        all += &next;
+    }
+    assert_eq!(all, "abcdefghijklmnopqrstuvwxyzab");
+}
+
+#[test]
+fn a_typed_value_is_sent_once_and_uses_no_letter() {
+    let (mut page, leader) = Page::with_leader(3);
+    page.does(UiAction::Type("  x=5 ".to_owned()));
+    page.does(ClusterAction::Request(None));
+    assert_eq!((asked(&page).as_str(), page.0.ui().typed_value()), ("x=5", ""));
+    page.does(UiAction::Type("  ".to_owned()));
+    page.does(ClusterAction::Request(Some(leader)));
+    assert_eq!((asked(&page).as_str(), page.0.ui().next_letter().as_str()), ("a", "b"));
+}
+
+#[test]
+fn a_request_to_a_follower_is_redirected() {
+    let (mut page, leader) = Page::with_leader(3);
+    let other = page.cluster().members().without(leader).iter().next().expect("two others");
+    page.until(|page| {
+        page.cluster().nodes().iter().all(|node| node.persistent().voted_for.is_some())
+    });
+    page.until(|page| page.notes().is_empty());
+    page.does(ClusterAction::Request(Some(other)));
+    let events = &page.0.timeline().latest().expect("something happened").events;
+    let sent_on = EventKind::Client(ClientEvent::SentOn(other, leader, value("a")));
+    assert!(events.iter().any(|event| event.kind == sent_on), "{events:?}");
+}
+
+#[test]
+fn an_invalid_value_is_reported_and_stays_in_the_field() {
+    let (mut page, _) = Page::with_leader(3);
+    let wrong = [
+        ("a b".to_owned(), ValueError::Forbidden(' ')),
+        ("say\"".to_owned(), ValueError::Forbidden('"')),
+        ("a@1".to_owned(), ValueError::Forbidden('@')),
+        ("x".repeat(MAX_VALUE_BYTES + 1), ValueError::TooLong),
+        ("no-op".to_owned(), ValueError::Reserved),
+    ];
+    for (typed, error) in wrong {
+        page.does(UiAction::Type(typed.clone()));
+        page.refuses(ClusterAction::Request(None), Notice::Value(error));
+        assert_eq!(
+            (page.0.ui().typed_value(), page.0.ui().next_letter().as_str()),
+            (typed.as_str(), "a")
+        );
+    }
+    page.does(UiAction::Type("<b>&amp;".to_owned()));
+    page.does(ClusterAction::Request(None));
+    assert_eq!(asked(&page), "<b>&amp;");
+}
+
+#[test]
+fn a_rejected_request_keeps_its_value() {
+    let mut page = Page::of(3);
+    page.does(UiAction::Type("x".to_owned()));
+    page.refuses(ClusterAction::Request(None), Notice::Refused(Refusal::NoLeader));
+    assert_eq!((page.0.ui().typed_value(), page.0.ui().next_letter().as_str()), ("x", "a"));
+    page.does(UiAction::Type(String::new()));
+    page.refuses(ClusterAction::Request(None), Notice::Refused(Refusal::NoLeader));
+    assert_eq!(page.0.ui().next_letter(), "a");
+}

@@ -1,0 +1,530 @@
+//! Rooms: the other pages mirror whatever the presenter does.
+
+use std::rc::Rc;
+
+use app_state::sync::{Conductor, RunFollower, RunWriter, ahead, next_side_table_action};
+use app_state::{
+    Action, AppState, ClockAction, ClusterAction, LessonAction, Panel, RunAction, SeatAction,
+    TravelAction, UiAction,
+};
+use cluster::{Command, Settings};
+use lesson::Lesson;
+use lesson::seat::Points;
+use proptest::prelude::*;
+use raft::{ServerId, ServerSet};
+use room::{
+    Answering, ParticipantId, Room, RoomAct, RoomEntry, RoomSeat, RoomTable, SeatedTogether,
+    ShownTable,
+};
+use test_support::cases::cases;
+use test_support::s;
+
+use super::page::Page;
+use super::random::{action, choices};
+
+/// A presenter's page, a participant's, and the room between them.
+struct Together {
+    presenter: Page,
+    writer: RunWriter,
+    room: Room,
+    page: Page,
+    follower: RunFollower,
+    seat: Option<ServerId>,
+}
+
+impl Together {
+    fn of(servers: usize) -> Self {
+        let fresh = || Page::of(servers);
+        Self {
+            presenter: fresh(),
+            writer: RunWriter::default(),
+            room: Room::default(),
+            page: Page::with(Settings { seed: 99, ..Settings::default() }),
+            follower: RunFollower::default(),
+            seat: None,
+        }
+    }
+
+    /// Applies a presenter's action and publishes the result.
+    fn does(&mut self, action: impl Into<Action>) {
+        self.presenter.tries(action);
+        while let Some(shown) = self.publish() {
+            let act = RoomAct::Show(shown);
+            assert_eq!(self.room.check(None, &act), Ok(()));
+            let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by: None, act };
+            self.room.apply(&entry);
+            self.follow();
+        }
+    }
+
+    fn publish(&mut self) -> Option<ShownTable> {
+        let unknown = RoomTable::default();
+        let known = self.room.tables.first().unwrap_or(&unknown);
+        let page = &self.presenter.0;
+        let written = self.writer.publish(page, page.cluster().now(), (0, known), 0);
+        written.expect("the run can be serialized")
+    }
+
+    fn follow(&mut self) {
+        let page = self.follower.follow(&self.page.0, &self.room.tables[0], self.seat);
+        let page = page.expect("the published run is valid");
+        assert_eq!(self.follower.divergence(), None);
+        self.page.tries(RunAction::Follow(page.into()));
+        // A follower's running clock never passes the presenter's.
+        if let Some(until) = self.page.0.room().shown_until() {
+            self.page.tries(ClockAction::Tick(until));
+        }
+    }
+
+    #[track_caller]
+    fn shows_the_same(&self) {
+        let [one, other] = [&self.presenter, &self.page].map(|page| &page.0);
+        assert_eq!(one.place(), other.place());
+        assert_eq!(one.cluster().checksum(), other.cluster().checksum());
+        assert_eq!(one.cluster().nodes(), other.cluster().nodes());
+        assert_eq!(one.history().branch().run(), other.history().branch().run());
+    }
+}
+
+proptest! {
+    #![proptest_config(cases(60))]
+
+    #[test]
+    fn followers_mirror_any_presenter_action(choices in choices(60)) {
+        let mut room = Together::of(5);
+        for choice in choices {
+            let action = action(&room.presenter.0, choice);
+            room.does(action);
+            room.shows_the_same();
+        }
+    }
+}
+
+#[test]
+fn a_page_that_navigates_stops_following_until_it_rejoins() {
+    let mut room = Together::of(3);
+    room.does(ClockAction::PlayPause);
+    room.does(ClockAction::Step);
+    assert!(room.page.0.room().shown_until().is_some());
+    room.page.does(TravelAction::Back);
+    assert_eq!(room.page.0.room().shown_until(), None);
+    room.follow();
+    room.shows_the_same();
+    assert!(room.page.0.room().shown_until().is_some());
+}
+
+/// Returns a room in which a participant plays S3, which S1 has asked for its vote.
+fn asked() -> Together {
+    let mut room = Together::of(3);
+    room.seat = Some(s(3));
+    room.does(SeatAction::Take(s(3)));
+    room.does(ClockAction::ToggleHold);
+    room.does(ClusterAction::Do(Command::Timeout(s(1))));
+    let notes = room.presenter.cluster().network().envelopes();
+    let note = notes.iter().find(|note| note.to == s(3)).expect("the prompt or message exists").id;
+    room.does(ClusterAction::Deliver(note));
+    room
+}
+
+#[test]
+fn a_prompt_appears_on_the_page_of_the_seats_player() {
+    let mut room = asked();
+    let [one, other] =
+        [&room.presenter, &room.page].map(|page| page.0.playback().prompt().cloned());
+    let (one, other) = (one.expect("the prompt or message exists"), other.expect("here too"));
+    assert_eq!(one.turn.questions(), other.turn.questions());
+
+    // The prompt does not reopen while the answer is in flight.
+    for (nth, question) in other.turn.questions().iter().enumerate() {
+        let text = question.write_answer(&question.right).expect("it can be given");
+        assert_eq!(question.read_answer(&text).as_ref(), Some(&question.right));
+        room.page.does(SeatAction::Choose(nth, question.right.clone()));
+    }
+    room.page.does(SeatAction::Answer);
+    room.follower.answered(&room.room.tables[0].shown);
+    room.follow();
+    assert!(room.page.0.playback().prompt().is_none() && room.page.0.seats().verdict().is_some());
+    // If the answer is rejected, the prompt opens again.
+    let (page, follower) = (room.page.0.clone(), room.follower.clone());
+    room.follower.ask_again();
+    room.follow();
+    assert!(room.page.0.playback().prompt().is_some());
+    (room.page.0, room.follower) = (page, follower);
+
+    for (nth, question) in one.turn.questions().iter().enumerate() {
+        room.does(SeatAction::Choose(nth, question.right.clone()));
+    }
+    room.does(SeatAction::Answer);
+    room.shows_the_same();
+    assert!(room.page.0.seats().verdict().is_some(), "it can still be read");
+    assert_eq!(room.page.0.seats().score().of(s(3)), Points { right: 3, asked: 3 });
+}
+
+#[test]
+fn a_reload_keeps_the_prompt_open() {
+    let mut room = asked();
+    let (restored, _) = AppState::restored(&room.page.0.stored()).expect("the input is valid");
+    (room.page.0, room.follower) = (restored, RunFollower::default());
+    room.follow();
+    let question =
+        room.page.0.playback().prompt().expect("the prompt or message exists").turn.questions()[0]
+            .clone();
+    room.page.does(SeatAction::Choose(0, question.right));
+    assert!(room.page.0.playback().prompt().is_some(), "it can be answered");
+}
+
+#[test]
+fn a_participant_without_a_seat_is_not_prompted() {
+    let mut room = asked();
+    room.seat = None;
+    room.follow();
+    assert!(room.page.0.playback().prompt().is_none());
+    assert!(room.presenter.0.playback().prompt().is_some());
+}
+
+/// A presenter's page whose conductor runs until it has nothing left to do.
+struct Conducted {
+    page: Page,
+    conductor: Conductor,
+    room: Room,
+    here: Vec<ParticipantId>,
+    now_ms: u64,
+}
+
+impl Conducted {
+    /// Creates a room in which `people` participants play S3, which S1 has asked for its vote.
+    fn asked(people: u32, answering: Answering) -> Self {
+        let mut page = Page::of(3);
+        page.does(ClockAction::ToggleHold);
+        let here = (1..=people).map(ParticipantId).collect();
+        let room = Room::default();
+        let mut it = Self { page, conductor: Conductor::of(0), room, here, now_ms: 1_000 };
+        let seat = Some(RoomSeat { table: 0, server: 3 });
+        for id in it.here.clone() {
+            it.receives(Some(id), RoomAct::Come { name: String::new() });
+        }
+        it.receives(None, RoomAct::Seat(it.here.iter().map(|id| (*id, seat)).collect()));
+        it.receives(None, RoomAct::Answering(answering));
+        it.page.does(ClusterAction::Do(Command::Timeout(s(1))));
+        let notes = it.page.cluster().network().envelopes();
+        let note =
+            notes.iter().find(|note| note.to == s(3)).expect("the prompt or message exists").id;
+        it.page.does(ClusterAction::Deliver(note));
+        it.settle();
+        it
+    }
+
+    fn receives(&mut self, by: Option<ParticipantId>, act: RoomAct) {
+        assert_eq!(self.room.check(by, &act), Ok(()), "{act:?}");
+        let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by, act };
+        self.room.apply(&entry);
+        self.settle();
+    }
+
+    /// Runs the conductor until it has nothing left to do.
+    fn settle(&mut self) {
+        let now = self.page.cluster().now();
+        while let Some(step) =
+            self.conductor.next(&self.page.0, &self.room, &self.here, (now, self.now_ms))
+        {
+            for action in step.actions {
+                self.page.tries(action);
+            }
+            if let Some(act) = step.act {
+                assert_eq!(self.room.check(None, &act), Ok(()), "{act:?}");
+                let number = self.room.number + 1;
+                self.room.apply(&RoomEntry { number, at_ms: 0, by: None, act });
+            }
+        }
+    }
+
+    /// Submits the correct answer, or else a wrong one that denies the vote.
+    fn answers(&mut self, by: u32, right: bool) {
+        let asked = self.page.0.playback().prompt().expect("the prompt or message exists").clone();
+        let text = |(nth, question): (usize, &lesson::seat::Question)| {
+            let other = || question.choices.iter().find(|it| **it != question.right);
+            let answer = if right || nth > 0 { Some(&question.right) } else { other() };
+            question.write_answer(answer.expect("there is another one")).expect("it can be given")
+        };
+        let answers: Vec<String> = asked.turn.questions().iter().enumerate().map(text).collect();
+        let place = self.page.0.place();
+        self.receives(
+            Some(ParticipantId(by)),
+            RoomAct::Answer { place, answers: answers.join(",") },
+        );
+    }
+
+    /// Hands the room to another of the presenter's pages, which knows only the room's state.
+    fn hand_over(&mut self) {
+        let taken = RunFollower::default().take_over(&Page::of(5).0, &self.room, 0);
+        self.page = Page(taken.expect("the published run is valid"));
+        self.conductor = Conductor::of(0);
+        self.settle();
+    }
+
+    fn points(&self) -> Vec<(u32, u32)> {
+        self.room.participants.values().map(|it| (it.right, it.answered)).collect()
+    }
+
+    /// Returns the candidate that S3 has voted for.
+    fn vote(&self) -> Option<ServerId> {
+        self.page.cluster().nodes()[2].persistent().voted_for
+    }
+}
+
+#[test]
+fn the_first_answer_is_scored_and_the_server_follows_raft() {
+    let mut room = Conducted::asked(2, Answering::default());
+    room.answers(2, false);
+    assert!(room.page.0.playback().prompt().is_none());
+    assert_eq!((room.vote(), room.points()), (Some(s(1)), vec![(0, 0), (0, 1)]));
+}
+
+#[test]
+fn a_wrong_answer_can_be_executed() {
+    let mut room = Conducted::asked(1, Answering { happens: true, ..Answering::default() });
+    room.answers(1, false);
+    assert_eq!((room.vote(), room.points()), (None, vec![(0, 1)]));
+}
+
+#[test]
+fn the_majority_answer_counts_once_all_have_answered() {
+    let together = SeatedTogether::Majority;
+    let mut room =
+        Conducted::asked(3, Answering { happens: true, together, ..Answering::default() });
+    room.answers(1, false);
+    room.answers(2, true);
+    assert!(room.page.0.playback().prompt().is_some(), "one has not answered");
+    room.answers(3, true);
+    assert_eq!((room.vote(), room.points()), (Some(s(1)), vec![(0, 1), (1, 1), (1, 1)]));
+}
+
+#[test]
+fn raft_answers_after_the_time_limit() {
+    let mut room = Conducted::asked(1, Answering { limit_s: 30, ..Answering::default() });
+    room.now_ms += 29_999;
+    room.settle();
+    assert!(room.page.0.playback().prompt().is_some());
+    room.now_ms += 1;
+    room.settle();
+    assert_eq!((room.vote(), room.points()), (Some(s(1)), vec![(0, 0)]));
+}
+
+#[test]
+fn a_delivery_requested_during_a_prompt_waits_for_the_answer() {
+    let mut room = Conducted::asked(2, Answering::default());
+    let seat = Some(RoomSeat { table: 0, server: 1 });
+    room.receives(None, RoomAct::Seat(vec![(ParticipantId(2), seat)]));
+    let notes = room.page.cluster().network().envelopes();
+    let note = notes.iter().find(|note| note.to == s(2)).expect("S2 is asked for its vote").id.0;
+    room.receives(Some(ParticipantId(2)), RoomAct::Hand { note });
+    let vote = |room: &Conducted| room.page.cluster().nodes()[1].persistent().voted_for;
+    assert_eq!((room.page.0.playback().prompt().is_some(), vote(&room)), (true, None));
+    room.answers(1, true);
+    assert_eq!((room.vote(), vote(&room)), (Some(s(1)), Some(s(1))));
+}
+
+#[test]
+fn answers_and_deliveries_survive_a_change_of_conductor() {
+    let together = SeatedTogether::Majority;
+    let mut room = Conducted::asked(3, Answering { together, ..Answering::default() });
+    let seat = Some(RoomSeat { table: 0, server: 1 });
+    room.receives(None, RoomAct::Seat(vec![(ParticipantId(3), seat)]));
+    let notes = room.page.cluster().network().envelopes();
+    let note = notes.iter().find(|note| note.to == s(2)).expect("S2 is asked for its vote").id.0;
+    room.receives(Some(ParticipantId(3)), RoomAct::Hand { note });
+    room.answers(1, true);
+    room.hand_over();
+    assert!(room.page.0.playback().prompt().is_some(), "one has not answered");
+    room.answers(2, true);
+    let votes = || room.page.cluster().nodes()[1..].iter().map(|it| it.persistent().voted_for);
+    assert!(votes().all(|vote| vote == Some(s(1))));
+    assert_eq!(room.points(), [(1, 1), (1, 1), (0, 0)]);
+}
+
+#[test]
+fn repeated_answers_count_once() {
+    let together = SeatedTogether::Majority;
+    let mut room =
+        Conducted::asked(3, Answering { happens: true, together, ..Answering::default() });
+    for _ in 0..3 {
+        room.answers(1, false);
+    }
+    assert!(room.page.0.playback().prompt().is_some(), "two have not answered");
+}
+
+#[test]
+fn a_table_with_a_leader_is_ahead_of_one_without() {
+    let (fresh, (led, _)) = (Page::of(3), Page::with_leader(3));
+    assert_eq!(ahead([fresh.cluster(), led.cluster()]), Some(1));
+    assert_eq!(ahead([led.cluster(), fresh.cluster(), led.cluster()]), None, "two are as far");
+    assert_eq!(ahead([led.cluster()]), None, "there is nobody to be ahead of");
+}
+
+#[test]
+fn a_table_that_has_committed_more_is_ahead() {
+    let (led, mut busy) = (Page::with_leader(3).0, Page::with_leader(3).0);
+    busy.does(ClusterAction::Request(None));
+    busy.until(|page| page.cluster().safety().is_some_and(|it| it.committed_len() > 0));
+    assert_eq!(ahead([led.cluster(), busy.cluster()]), Some(1));
+}
+
+#[test]
+fn a_delivery_that_would_derail_the_lesson_waits() {
+    let mut room = Conducted::asked(2, Answering::default());
+    room.page = Page(super::lesson::reader());
+    room.conductor = Conductor::of(0);
+    room.receives(
+        None,
+        RoomAct::Seat(vec![(ParticipantId(1), Some(RoomSeat { table: 0, server: 1 }))]),
+    );
+    room.receives(None, RoomAct::Seat(vec![(ParticipantId(2), None)]));
+    room.page.does(LessonAction::Forward);
+    room.settle();
+    room.answers(1, true);
+    let note = |room: &Conducted, to| {
+        let notes = room.page.cluster().network().envelopes();
+        notes.iter().find(|note| (note.from, note.to) == (s(1), s(to))).map(|note| note.id.0)
+    };
+    let early = note(&room, 3).expect("S1 asks S3");
+    room.receives(Some(ParticipantId(1)), RoomAct::Hand { note: early });
+    assert_eq!(note(&room, 3), Some(early), "the lesson goes on with S2");
+    assert_eq!(room.room.tables[0].wishes.len(), 1, "it is not forgotten");
+    let right = note(&room, 2).expect("S1 asks S2");
+    room.receives(Some(ParticipantId(1)), RoomAct::Hand { note: right });
+    assert_eq!(note(&room, 2), None);
+    assert!(!room.page.0.is_off_the_path());
+    // Once the lesson is closed, the message no longer has to wait.
+    room.page.does(LessonAction::Leave);
+    room.settle();
+    assert_eq!(note(&room, 3), None);
+}
+
+#[test]
+fn side_tables_follow_the_stages_lesson() {
+    let stage = super::lesson::reader();
+    let mut beside = Page::of(3).0;
+    let along = |stage: &AppState, beside: &mut AppState| {
+        while let Some(action) = next_side_table_action(beside, stage, true) {
+            *beside = beside.clone().after(action);
+        }
+    };
+    along(&stage, &mut beside);
+    assert_eq!(beside.cluster().checksum(), stage.cluster().checksum());
+    let stage = stage.after(LessonAction::Forward);
+    along(&stage, &mut beside);
+    assert_eq!(
+        beside.cluster().checksum(),
+        stage.cluster().checksum(),
+        "S1 is a candidate here too"
+    );
+    // A participant plays S1 at this table, so the delivery is left to them.
+    beside = beside.after(SeatAction::TakeOnly(ServerSet::default().with(s(1))));
+    let stage = stage.after(LessonAction::Forward);
+    let before = beside.place();
+    along(&stage, &mut beside);
+    assert_eq!(beside.place(), before);
+    // A new page starts the same way at every table.
+    let stage = stage.after(LessonAction::Forward);
+    along(&stage, &mut beside);
+    assert_eq!(beside.lessons().reading().map(|it| it.page()), Some(1));
+    assert_eq!(beside.cluster().checksum(), stage.cluster().checksum());
+}
+
+#[test]
+fn an_unplayed_server_delivers_its_messages_at_a_side_table() {
+    let hold =
+        |page: Page| page.0.after(ClockAction::Animate(false)).after(ClockAction::ToggleHold);
+    let stage = hold(Page::of(3));
+    let mut beside = stage.clone().after(ClusterAction::Do(Command::Timeout(s(1))));
+    beside = beside.after(SeatAction::TakeOnly(ServerSet::default().with(s(2))));
+    assert_eq!(next_side_table_action(&beside, &stage, false), None, "it is not its turn");
+    let action = next_side_table_action(&beside, &stage, true).expect("S1 has asked");
+    assert!(beside.after(action).playback().prompt().is_some(), "S2 is asked");
+}
+
+#[test]
+fn a_new_run_selects_the_participants_own_server() {
+    let mut room = asked();
+    room.presenter = Page::of(5);
+    room.does(ClockAction::ToggleHold);
+    assert_eq!(room.page.0.ui().selected_server(), s(3));
+}
+
+#[test]
+fn a_prompt_keeps_a_covering_panel_open() {
+    let mut page = Page::of(1);
+    page.does(SeatAction::Take(s(1)));
+    page.does(UiAction::Open(Panel::Plan));
+    page.does(ClockAction::Tick(1_000_000));
+    assert!(page.0.playback().prompt().is_some());
+    assert_eq!(page.0.ui().panel(), Some(Panel::Plan));
+}
+
+/// Returns a game with one line, in which S3 receives a vote request and a heartbeat.
+fn game(answering: Answering) -> (Conducted, Rc<Lesson>) {
+    let text = super::lesson::TEXT.replace("deliver S1->S2 RequestVote", "settle");
+    let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
+    let mut room = Conducted::asked(1, answering);
+    let reader = super::lesson::reader().after(LessonAction::Present(true));
+    room.page = Page(reader.after(LessonAction::Open(lesson.clone(), 0)));
+    for _ in 0..2 {
+        room.settle();
+        room.page.does(LessonAction::Forward);
+    }
+    room.settle();
+    (room, lesson)
+}
+
+#[test]
+fn a_presenter_who_reloads_mid_line_resumes_at_the_open_prompt() {
+    let (mut room, lesson) = game(Answering::default());
+    room.answers(1, true);
+    while room.page.0.playback().prompt().is_none() {
+        room.page.does(LessonAction::Forward);
+    }
+    room.settle();
+    let shown = room.room.tables[0].shown.clone();
+    let (restored, _) = AppState::restored(&room.page.0.stored()).expect("the input is valid");
+    (room.page.0, room.conductor) = (restored, Conductor::of(0));
+    room.settle();
+    room.page.does(LessonAction::Resume(Some(lesson)));
+    room.settle();
+    assert_eq!(room.room.tables[0].shown, shown);
+    room.answers(1, true);
+    assert_eq!(room.points(), [(2, 2)]);
+}
+
+#[test]
+fn a_wrong_answer_can_be_executed_during_a_lesson() {
+    let (mut room, _) = game(Answering { happens: true, ..Answering::default() });
+    room.answers(1, false);
+    assert_eq!(room.vote(), None);
+    assert!(room.page.0.is_off_the_path());
+    room.page.does(LessonAction::Forward);
+    assert!(!room.page.0.is_off_the_path(), "one key leads back to the game");
+}
+
+#[test]
+fn a_side_table_keeps_an_executed_wrong_answer() {
+    let (mut room, lesson) = game(Answering { happens: true, ..Answering::default() });
+    room.answers(1, false);
+    let stage = super::lesson::reader().after(LessonAction::Open(lesson, 0));
+    let stage = stage.after(LessonAction::Forward).after(LessonAction::Forward);
+    assert_eq!(next_side_table_action(&room.page.0, &stage, true), None);
+}
+
+#[test]
+fn a_table_waits_for_a_connected_participant_but_not_for_a_disconnected_one() {
+    let mut room = Conducted::asked(1, Answering::default());
+    let is_asked_after = |room: &mut Conducted, ms| {
+        room.now_ms += ms;
+        room.settle();
+        room.page.0.playback().prompt().is_some()
+    };
+    assert!(is_asked_after(&mut room, 600_000));
+    room.here.clear();
+    assert!(is_asked_after(&mut room, 0) && is_asked_after(&mut room, 29_000));
+    assert!(!is_asked_after(&mut room, 1_000));
+    assert_eq!(room.vote(), Some(s(1)));
+}

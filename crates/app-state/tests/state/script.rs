@@ -1,0 +1,177 @@
+//! Scripts on the stage, where each step plays one line.
+
+use app_state::{Action, AppState, ClockAction, ClusterAction, Notice, RunAction, TravelAction};
+use cluster::Mode;
+use expect_test::expect;
+
+use super::page::Page;
+
+const ELECTION: &str = "cluster 3\nhold\n\ntimeout S1 # a comment\ndeliver S1->S2\ndeliver S2->S1\n\
+                        expect leader S1\nexpect S1 term 1\ncrash S1\nexpect leader S1\n";
+
+fn playing(script: &str) -> Page {
+    let mut page = Page::of(5);
+    page.does(Action::play_script(script));
+    page
+}
+
+fn place(page: &Page) -> Option<(usize, usize)> {
+    page.0.timeline().program().map(|program| program.place())
+}
+
+fn next(page: &Page) -> Option<String> {
+    page.0.timeline().program()?.next_line().map(|line| line.command.to_string())
+}
+
+#[test]
+fn the_setup_runs_at_once_and_the_rest_step_by_step() {
+    let mut page = playing(ELECTION);
+    assert_eq!((page.cluster().nodes().len(), page.cluster().mode()), (3, Mode::Hold));
+    assert_eq!((page.cluster().steps(), page.0.is_playing()), (0, false));
+    assert_eq!((place(&page), next(&page).as_deref()), (Some((2, 9)), Some("timeout S1")));
+    page.does(ClockAction::Step);
+    assert_eq!((page.notes().len(), next(&page).as_deref()), (2, Some("deliver S1->S2")));
+}
+
+#[test]
+fn an_unreachable_cluster_state_is_rejected_before_it_is_shown() {
+    let script = "cluster 3\nboot S1 term 2 log a@2\nboot S2 term 2 log a@1 b@2\ntimeout S3\n";
+    for puts in [Action::play_script, Action::load_scenario] {
+        let mut page = Page::of(5);
+        page.tries(puts(script));
+        let Some(Notice::Script(error)) = page.0.ui().notice() else {
+            panic!("term 2 had one leader: {:?}", page.0.ui().notice());
+        };
+        assert_eq!(error.line, 3);
+        expect![[r#""#]].assert_eq(&error.to_string());
+        assert_eq!((page.cluster().nodes().len(), page.0.timeline().program()), (5, None));
+    }
+    assert_eq!(playing(&script.replace("boot S1", "boot! S1")).cluster().nodes().len(), 3);
+}
+
+#[test]
+fn a_scenario_loads_without_its_script() {
+    let mut page = Page::of(5);
+    page.does(Action::load_scenario("cluster 3\nboot S1 term 2 log a@2\n"));
+    assert_eq!((page.cluster().nodes().len(), page.0.timeline().program()), (3, None));
+}
+
+#[test]
+fn expectations_are_checked_with_the_preceding_line() {
+    let mut page = playing(ELECTION);
+    (0..3).for_each(|_| page.does(ClockAction::Step));
+    assert_eq!((page.0.ui().notice(), next(&page).as_deref()), (None, Some("crash S1")));
+    page.tries(ClockAction::Step);
+    let Some(Notice::Script(error)) = page.0.ui().notice() else {
+        panic!("the last line expects what is not so: {:?}", page.0.ui().notice());
+    };
+    expect!["10: expected leader S1, but nobody leads"].assert_eq(&error.to_string());
+}
+
+#[test]
+fn back_goes_back_in_the_script_too() {
+    let mut page = playing(ELECTION);
+    let start = page.cluster().clone();
+    page.does(ClockAction::Step);
+    page.does(ClockAction::Step);
+    page.does(TravelAction::Back);
+    assert_eq!(next(&page).as_deref(), Some("deliver S1->S2"));
+    page.does(TravelAction::Back);
+    assert_eq!((next(&page).as_deref(), page.cluster()), (Some("timeout S1"), &start));
+}
+
+#[test]
+fn the_user_can_intervene_between_lines() {
+    let mut page = playing(ELECTION);
+    page.does(ClockAction::Step);
+    page.does(ClockAction::Step);
+    let vote = page.notes()[1];
+    page.does(ClusterAction::Do(cluster::Command::Drop(vote)));
+    page.does(ClusterAction::Do(cluster::Command::Drop(page.notes()[0])));
+    page.tries(ClockAction::Step);
+    assert!(
+        matches!(page.0.ui().notice(), Some(Notice::Script(_))),
+        "there is no such note any more"
+    );
+    page.does(TravelAction::Back);
+    page.does(TravelAction::Back);
+    page.does(ClockAction::Step);
+    let goes_on = matches!(page.0.ui().notice(), Some(Notice::NewBranch { .. }));
+    assert_eq!((goes_on, next(&page).as_deref()), (true, Some("crash S1")));
+}
+
+#[test]
+fn a_lines_delivery_is_animated() {
+    let mut page = playing(ELECTION);
+    page.does(ClockAction::Animate(true));
+    page.does(ClockAction::Step);
+    let (notes, before) = (page.notes(), place(&page));
+    page.does(ClockAction::Step);
+    let animation = page.0.playback().animation().expect("the delivery is animated").clone();
+    assert_eq!((animation.message, place(&page)), (Some(notes[0]), before));
+    page.does(ClockAction::FinishStep(animation.number));
+    assert_eq!(next(&page).as_deref(), Some("deliver S2->S1"));
+}
+
+#[test]
+fn step_runs_events_again_after_the_script_ends_or_is_left() {
+    let mut page = playing("cluster 3\nhold\ntimeout S1");
+    page.does(ClockAction::Step);
+    assert_eq!(next(&page), None);
+    let notes = page.notes().len();
+    page.does(ClockAction::Step);
+    assert_ne!(page.notes().len(), notes + 2, "no timer runs out again: a note is handed over");
+    let mut page = playing(ELECTION);
+    page.does(RunAction::LeaveScript);
+    assert_eq!(place(&page), None);
+}
+
+#[test]
+fn an_invalid_script_changes_nothing() {
+    for (script, line) in
+        [("cluster 3\nfly", 2), ("cluster 30", 1), ("cluster 3\nboot S9 term 1", 2)]
+    {
+        let mut page = Page::of(5);
+        let before: AppState = page.0.clone();
+        page.tries(Action::play_script(script));
+        let Some(Notice::Script(error)) = page.0.ui().notice().cloned() else {
+            panic!("{script} is wrong");
+        };
+        assert_eq!(error.line, line);
+        assert_eq!((page.cluster(), place(&page)), (before.cluster().as_ref(), None));
+    }
+}
+
+/// This lets a presenter type commands that have no button.
+#[test]
+fn script_lines_run_on_the_current_cluster() {
+    let state = Page::of(5).0;
+    let led = state.clone().after(Action::play_lines("until leader\ncrash S1"));
+    assert_eq!(led.ui().notice(), None);
+    assert!(led.cluster().steps() > 4 && !led.cluster().nodes()[0].is_up());
+    assert_eq!(led.clone().after(TravelAction::Undo).cluster(), state.cluster());
+    // The valid lines run, and then the error is reported with its line number.
+    let refused = led.clone().after(Action::play_lines("restart S1\nrestart S1"));
+    assert!(refused.cluster().nodes()[0].is_up());
+    assert!(matches!(refused.ui().notice(), Some(&Notice::Script(error)) if error.line == 2));
+    let unread = led.clone().after(Action::play_lines("explode"));
+    assert!(
+        matches!(unread.ui().notice(), Some(Notice::Script(_)))
+            && unread.cluster() == led.cluster()
+    );
+}
+
+/// The search generates such scripts when leases are on.
+#[test]
+fn a_line_can_advance_time_while_messages_are_held() {
+    let mut page = playing(
+        "cluster 3\nset latency 10s..10s\nhold\ntimer S1 0ms\nrun 0ms\ndeliver S1->S2\n\
+         deliver S2->S1\nrun 136363us\ntimer S2 0ms\nrun 0ms\nexpect S1 leader and S2 term 2\n",
+    );
+    while next(&page).is_some() {
+        page.does(ClockAction::Step);
+    }
+    assert_eq!(page.cluster().now(), 136_363);
+    let again = page.0.history().branch().run().play(|_, _| {}).expect("it is a run");
+    assert_eq!(again.nodes(), page.cluster().nodes());
+}

@@ -1,0 +1,172 @@
+//! Startup: whatever the settings, something happens soon.
+
+use app_state::{
+    Action, AppState, BranchAction, ClockAction, ClusterAction, Notice, Panel, RunAction, SPEEDS,
+    UiAction, elects_at_once,
+};
+use cluster::{Command, EventKind, Refusal, ServerEvent, Settings, SettingsError};
+use raft::{Config, Effect, MAX_SERVERS, Micros};
+use share::View;
+use test_support::s;
+
+use super::page::Page;
+
+/// The virtual time that passes in five wall-clock seconds at the default speed.
+const FIVE_SECONDS_AT_1_100_US: Micros = 50_000;
+
+#[test]
+fn the_clock_runs_and_nothing_has_happened() {
+    let page = Page::of(5);
+    assert!(page.0.is_playing() && !page.0.timeline().is_holding());
+    assert_eq!((page.0.playback().slowness(), page.depth()), (100, 0));
+    assert_eq!(page.cluster().steps(), 0);
+    assert_eq!(
+        (page.0.timeline().latest(), page.0.playback().animation(), page.0.ui().notice()),
+        (None, None, None)
+    );
+    assert_eq!(
+        (page.0.ui().panel(), page.0.ui().selected_message(), page.0.ui().selected_server()),
+        (None, None, s(1))
+    );
+    assert_eq!(page.0.ui().sides(), [0; 5]);
+}
+
+#[test]
+fn the_first_event_is_ten_milliseconds_away() {
+    for servers in 1..=MAX_SERVERS {
+        for seed in 0..50 {
+            let page = Page::with(Settings { servers, seed, ..Settings::default() });
+            let (at, _) = page.cluster().next().expect("timers run");
+            assert_eq!(at - page.cluster().now(), 10_000, "{servers} servers, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_first_event_that_comes_sooner_is_not_missed() {
+    let raft = Config {
+        election_timeout_min_us: 1_000,
+        election_timeout_max_us: 1_000,
+        ..Config::default()
+    };
+    let page = Page::with(Settings { raft, ..Settings::default() });
+    assert_eq!((page.cluster().now(), page.cluster().steps()), (0, 0));
+}
+
+#[test]
+fn an_election_starts_within_five_seconds_of_real_time() {
+    for seed in 0..200 {
+        let mut page = Page::with(Settings { seed, ..Settings::default() });
+        page.waits(FIVE_SECONDS_AT_1_100_US);
+        let stood = |what: &EventKind| matches!(what, EventKind::Server(ServerEvent::Acted(_, acted)) if matches!(acted.effect, Effect::BecameCandidate { .. }));
+        let mut events = page.0.past().iter().flat_map(|moment| moment.events.iter());
+        assert!(events.any(|event| stood(&event.kind)), "seed {seed}");
+    }
+}
+
+/// Occasionally the first election is a split vote.
+#[test]
+fn there_is_nearly_always_a_leader_within_five_seconds() {
+    let leads = |seed: &u64| {
+        let mut page = Page::with(Settings { seed: *seed, ..Settings::default() });
+        page.waits(FIVE_SECONDS_AT_1_100_US);
+        page.cluster().leader().is_some()
+    };
+    let led = (0..200).filter(leads).count();
+    assert!(led >= 190, "in {led} of 200 runs");
+}
+
+#[test]
+fn invalid_settings_are_rejected() {
+    let settings = Settings { servers: 0, ..Settings::default() };
+    assert_eq!(AppState::new(settings).err(), Some(SettingsError::Servers));
+}
+
+#[test]
+fn a_new_cluster_keeps_only_the_speed_and_the_history() {
+    let (mut page, leader) = Page::with_leader(5);
+    for action in [
+        Action::Clock(ClockAction::Slower),
+        Action::Cluster(ClusterAction::Request(None)),
+        Action::Ui(UiAction::Type("typed".to_owned())),
+        Action::Ui(UiAction::SelectServer(s(4))),
+        Action::Ui(UiAction::NextSide(s(2))),
+        Action::Cluster(ClusterAction::Do(Command::Crash(leader))),
+        Action::Clock(ClockAction::ToggleHold),
+        Action::Ui(UiAction::TogglePanel(Panel::NewCluster)),
+    ] {
+        page.does(action);
+    }
+    let settings = Settings { servers: 7, seed: 3, ..Settings::default() };
+    page.does(RunAction::NewCluster(settings));
+    let mut fresh = Page::with(settings);
+    fresh.does(ClockAction::Slower);
+    let old = page.0.history().branches()[0].id();
+    assert_eq!((page.cluster(), page.0.place()), (fresh.cluster(), 0));
+    assert_eq!(
+        (page.0.ui().typed_value(), page.0.ui().panel(), page.0.is_playing()),
+        ("", None, true)
+    );
+    assert_eq!((page.0.ui().sides(), page.0.ui().selected_server()), (fresh.0.ui().sides(), s(1)));
+    assert_eq!((page.0.playback().slowness(), page.0.ui().next_letter().as_str()), (200, "a"));
+    page.does(BranchAction::LookAt(old));
+    assert!(page.cluster().node(leader).is_some_and(|node| node.is_crashed()));
+}
+
+#[test]
+fn invalid_settings_for_a_new_cluster_are_reported() {
+    let mut page = Page::of(5);
+    let wrong = [
+        (Settings { servers: 10, ..Settings::default() }, SettingsError::Servers),
+        (Settings { loss_percent: 101, ..Settings::default() }, SettingsError::Percent),
+        (
+            Settings { latency_min_us: 20_000, ..Settings::default() },
+            SettingsError::LatencyReversed,
+        ),
+    ];
+    for (settings, error) in wrong {
+        page.refuses(RunAction::NewCluster(settings), Notice::Refused(Refusal::Settings(error)));
+    }
+}
+
+#[test]
+fn a_requested_slowness_is_clamped() {
+    for (asked, met) in [(0, 1), (1, 1), (3, 3), (30, 30), (99, 99), (700, 700), (u32::MAX, 1000)] {
+        assert_eq!(Page::of(3).0.at_slowness(asked).playback().slowness(), met, "1:{asked}");
+    }
+    for speed in SPEEDS {
+        assert_eq!(Page::of(3).0.at_slowness(speed).playback().slowness(), speed);
+    }
+}
+
+/// With a seed that the page would choose, there is a leader within five seconds.
+#[test]
+fn an_election_that_has_a_winner_is_over_in_five_seconds() {
+    let mut splits = 0;
+    for servers in 3..=MAX_SERVERS {
+        for seed in 0..200 {
+            let settings = Settings { servers, seed, ..Settings::default() };
+            let page = Page::with(settings);
+            let mut cluster = page.cluster().clone();
+            let start = cluster.now();
+            let until = Command::Run(start + FIVE_SECONDS_AT_1_100_US);
+            cluster.apply(&until, &mut Vec::new()).expect("the clock runs");
+            let elects = elects_at_once(settings);
+            assert_eq!(cluster.leader().is_some(), elects, "{servers} servers, seed {seed}");
+            splits += usize::from(!elects);
+        }
+    }
+    assert!((1..100).contains(&splits), "a first vote splits now and then: {splits} of 1400");
+}
+
+#[test]
+fn the_view_survives_a_new_cluster() {
+    let state = Page::of(3).0.after(UiAction::ToggleView(View::Logs));
+    let state = state.after(RunAction::NewCluster(Settings::default()));
+    assert_eq!(state.ui().view(), View::Logs);
+    assert_eq!(
+        state.after(UiAction::ToggleView(View::Logs)).ui().view(),
+        View::Table,
+        "twice is back"
+    );
+}

@@ -1,0 +1,168 @@
+//! Stepping forward and back by one event.
+
+use app_state::{Action, ClockAction, ClusterAction, Notice, RECENT_MOMENTS, TravelAction};
+use cluster::{Command, Next, Refusal};
+use raft::ServerSet;
+use test_support::s;
+
+use super::page::{Page, in_mode};
+
+#[test]
+fn a_step_is_one_event_and_stops_the_clock() {
+    let mut page = Page::of(5);
+    for step in 1..=200 {
+        let (at, next) = page.cluster().next().expect("timers run");
+        page.does(ClockAction::Step);
+        assert_eq!((page.cluster().steps(), page.depth()), (step, step as usize));
+        assert_eq!(page.cluster().now(), at);
+        assert!(!page.0.is_playing());
+        if let Next::Envelope(note) = next {
+            assert_eq!(page.cluster().network().envelope(note), None);
+        }
+    }
+}
+
+/// A step while the clock is running executes the next event from the current time.
+#[test]
+fn a_step_continues_from_the_current_time() {
+    let mut page = Page::of(5);
+    page.waits(60_000);
+    let (at, _) = page.cluster().next().expect("an event is due");
+    page.does(ClockAction::Step);
+    assert_eq!(page.cluster().now(), at);
+}
+
+#[test]
+fn a_step_with_no_next_event_is_reported() {
+    let mut page = Page::of(3);
+    for server in 1..=3 {
+        page.does(ClusterAction::Do(Command::Crash(s(server))));
+    }
+    page.refuses(ClockAction::Step, Notice::Refused(Refusal::NothingCanHappen));
+}
+
+#[test]
+fn back_is_one_event_back_and_stops_the_clock() {
+    let mut page = Page::of(5);
+    page.waits(200_000);
+    let before = page.0.timeline().latest().expect("something happened").before.clone();
+    let depth = page.depth();
+    assert!(page.0.is_playing());
+    page.does(TravelAction::Back);
+    assert_eq!((page.cluster(), page.depth()), (&*before, depth - 1));
+    assert!(!page.0.is_playing());
+}
+
+#[test]
+fn ten_steps_forward_and_back_restore_the_state() {
+    let (mut page, _) = Page::with_leader(5);
+    page.does(ClusterAction::Do(Command::Split(vec![ServerSet::first(2)])));
+    let before = page.0.clone();
+    for _ in 0..10 {
+        page.does(ClockAction::Step);
+    }
+    assert_ne!(page.cluster(), &**before.cluster());
+    for _ in 0..10 {
+        page.does(TravelAction::Back);
+    }
+    assert_eq!((page.cluster(), page.0.place()), (&**before.cluster(), before.place()));
+    assert_eq!(page.0.past(), before.past());
+}
+
+/// Going back also restores the random number generators, so the same events happen again.
+#[test]
+fn stepping_forward_after_back_repeats_the_same_events() {
+    let mut page = Page::of(5);
+    for _ in 0..30 {
+        page.does(ClockAction::Step);
+    }
+    let ahead = page.0.clone();
+    for _ in 0..20 {
+        page.does(TravelAction::Back);
+    }
+    for _ in 0..20 {
+        page.does(ClockAction::Step);
+    }
+    assert_eq!(page.0, ahead);
+}
+
+#[test]
+fn back_at_the_start_is_reported() {
+    let mut page = Page::of(5);
+    page.refuses(TravelAction::Back, Notice::NothingBefore);
+    page.does(ClockAction::Step);
+    page.does(TravelAction::Back);
+    page.refuses(TravelAction::Back, Notice::NothingBefore);
+}
+
+#[test]
+fn back_also_reverses_commands() {
+    let (mut page, leader) = Page::with_leader(5);
+    let note = |page: &Page| page.notes()[0];
+    page.until(|page| !page.notes().is_empty());
+    let interventions = [
+        Action::Cluster(ClusterAction::CrashLeader),
+        Action::Cluster(ClusterAction::Do(Command::Restart(leader))),
+        Action::Cluster(ClusterAction::Do(Command::Pause(s(5)))),
+        Action::Cluster(ClusterAction::Do(Command::Split(vec![ServerSet::first(2)]))),
+        Action::Cluster(ClusterAction::Do(Command::Heal)),
+        Action::Cluster(ClusterAction::Do(Command::Drop(note(&page)))),
+        Action::Cluster(ClusterAction::Do(Command::SplitVote)),
+        Action::Cluster(ClusterAction::Do(Command::Timeout(s(4)))),
+        Action::Cluster(ClusterAction::Request(Some(s(3)))),
+    ];
+    for action in interventions {
+        let (before, depth) = (page.cluster().clone(), page.depth());
+        page.does(action.clone());
+        assert_eq!(page.depth(), depth + 1, "{action:?} is one step");
+        page.does(TravelAction::Back);
+        assert_eq!(page.cluster(), &before, "{action:?}");
+        page.does(action);
+    }
+}
+
+#[test]
+fn a_rejected_command_is_not_a_step() {
+    let mut page = Page::of(5);
+    page.refuses(ClusterAction::Do(Command::Heal), Notice::Refused(Refusal::NothingToHeal));
+    page.refuses(ClusterAction::CrashLeader, Notice::Refused(Refusal::NoLeader));
+    page.refuses(ClusterAction::Request(None), Notice::Refused(Refusal::NoLeader));
+    assert!(page.0.is_playing(), "the clock runs on");
+}
+
+#[test]
+fn back_keeps_the_current_mode() {
+    let mut page = Page::of(5);
+    for _ in 0..8 {
+        page.does(ClockAction::Step);
+    }
+    page.does(ClockAction::ToggleHold);
+    let before = page.0.timeline().latest().expect("eight steps").before.clone();
+    page.does(TravelAction::Back);
+    assert!(page.0.timeline().is_holding());
+    assert_eq!(page.cluster(), &in_mode(&before, page.cluster().mode()));
+    page.does(ClockAction::ToggleHold);
+    page.does(TravelAction::Back);
+    assert!(!page.0.timeline().is_holding());
+}
+
+/// Only recent moments are cached, and older ones are replayed.
+#[test]
+fn back_works_beyond_the_cached_moments() {
+    let mut page = Page::of(3);
+    let start = page.cluster().clone();
+    let steps = 5 * RECENT_MOMENTS;
+    for _ in 0..steps {
+        page.does(ClockAction::Step);
+        assert!(page.0.past().len() <= RECENT_MOMENTS);
+    }
+    let end = page.cluster().clone();
+    for _ in 0..steps {
+        page.does(TravelAction::Back);
+    }
+    assert_eq!(page.cluster().steps(), 0);
+    assert_eq!(page.cluster().nodes(), start.nodes());
+    page.refuses(TravelAction::Back, Notice::NothingBefore);
+    page.does(TravelAction::Seek(steps as u64));
+    assert_eq!(page.cluster(), &end);
+}

@@ -1,0 +1,170 @@
+//! The introductory story is offered until the first action, advances by itself, and closes when
+//! the user intervenes.
+
+use std::rc::Rc;
+
+use app_state::{
+    Action, AppState, ClockAction, ClusterAction, LessonAction, Panel, RunAction, TravelAction,
+    UiAction,
+};
+use cluster::{Command, Settings};
+use lesson::Lesson;
+use raft::ServerId;
+
+fn story(lang: &str) -> Rc<Lesson> {
+    let file = format!("static/lessons/{lang}/first-minute.md");
+    let text = std::fs::read_to_string(format!("{}/../../{file}", env!("CARGO_MANIFEST_DIR")));
+    lesson::read("first-minute", &text.expect("there is a story"))
+        .expect("the lesson is valid")
+        .into()
+}
+
+fn fresh() -> AppState {
+    AppState::new(Settings::default()).expect("the settings are valid")
+}
+
+fn story_opened(lang: &str) -> AppState {
+    fresh().after(LessonAction::Open(story(lang), 0))
+}
+
+/// Advances the story once without user input. Also returns the real time that this takes in
+/// milliseconds, or `None` if it is waiting for the user.
+fn advance(state: AppState) -> (AppState, Option<u64>) {
+    if let Some(pause) = state.story_delay_ms() {
+        return (state.after(LessonAction::AdvanceStory), Some(pause.into()));
+    }
+    if let Some(step) = state.playback().animation() {
+        let (number, ms) = (step.number, (step.until - state.cluster().now()) / 10);
+        return (state.after(ClockAction::FinishStep(number)), Some(ms));
+    }
+    if !state.is_playing() {
+        return (state, None);
+    }
+    let frame_us = 1_000;
+    let now = state.cluster().now() + frame_us;
+    let slowness = u64::from(state.playback().slowness());
+    (state.after(ClockAction::Tick(now)), Some(frame_us * slowness / 1_000))
+}
+
+/// Advances the story until it waits for the user or closes.
+fn advance_unattended(mut state: AppState) -> (AppState, u64) {
+    let mut all = 0;
+    while state.lessons().story_autoplays().is_some() {
+        let (next, ms) = advance(state);
+        state = next;
+        assert_eq!(state.ui().notice(), None);
+        match ms {
+            Some(ms) => all += ms,
+            None => break,
+        }
+    }
+    (state, all)
+}
+
+#[test]
+fn the_story_takes_about_a_minute_and_leaves_a_running_cluster() {
+    for lang in ["en", "ru", "zh"] {
+        let (state, before) = advance_unattended(story_opened(lang));
+        let asked = state
+            .lessons()
+            .reading()
+            .and_then(|reading| reading.requested_action())
+            .expect("it asks");
+        assert_eq!(asked.to_string(), "crash S4");
+        let (state, after_crash) = advance_unattended(state.after(ClusterAction::CrashLeader));
+        let seconds = (before + after_crash) / 1_000;
+        assert!((45..=75).contains(&seconds), "{lang}: {before} ms + {after_crash} ms");
+        assert_eq!(state.lessons().story_autoplays(), None);
+        assert!(state.is_playing() && !state.lessons().is_open());
+        let cluster = state.cluster();
+        assert_eq!(cluster.nodes().iter().filter(|node| node.is_up()).count(), 5);
+        assert!(cluster.leader().is_some());
+    }
+}
+
+#[test]
+fn skipping_the_story_restores_the_previous_cluster() {
+    let before = fresh();
+    for steps in 0..8 {
+        let mut state = before.clone().after(LessonAction::Open(story("en"), 0));
+        for _ in 0..steps {
+            state = state.after(LessonAction::Forward);
+        }
+        let skipped = state.after(LessonAction::Leave);
+        assert!(skipped.is_playing() && !skipped.lessons().is_open(), "{steps}");
+        assert!(skipped.cluster() == before.cluster(), "{steps}");
+        let later = skipped.after(ClockAction::Tick(before.cluster().now() + 400_000));
+        assert!(later.place() > 0, "{steps}");
+        assert_eq!(later.ui().notice(), None);
+    }
+}
+
+#[test]
+fn a_user_action_closes_the_story_and_keeps_its_cluster() {
+    let s3 = ServerId::new(3).expect("a server's number");
+    for act in [
+        Action::Cluster(ClusterAction::Do(Command::Crash(s3))),
+        Action::Cluster(ClusterAction::Request(None)),
+        Action::Clock(ClockAction::ToggleHold),
+        Action::Run(RunAction::NewCluster(Settings::default())),
+    ] {
+        let mut state = story_opened("en");
+        while state.lessons().reading().is_some_and(|reading| reading.page() < 3) {
+            state = state.after(LessonAction::Forward);
+        }
+        let leader = state.cluster().leader();
+        assert!(leader.is_some());
+        let acted = state.after(act.clone());
+        assert!(!acted.lessons().is_open(), "{act:?}");
+        assert!(acted.is_playing() != acted.timeline().is_holding(), "{act:?}");
+        let back = acted.after(TravelAction::Undo);
+        assert_eq!(back.lessons().story_autoplays(), Some(true), "one undo is enough: {act:?}");
+    }
+}
+
+#[test]
+fn the_story_can_pause_and_is_manual_with_reduced_motion() {
+    for pause in [Action::Lesson(LessonAction::PauseStory), Action::Clock(ClockAction::PlayPause)] {
+        let paused = story_opened("en").after(pause.clone());
+        assert_eq!(
+            (paused.lessons().story_autoplays(), paused.story_delay_ms()),
+            (Some(false), None)
+        );
+        assert!(paused.clone().after(LessonAction::AdvanceStory) == paused);
+        assert!(paused.after(pause).story_delay_ms().is_some());
+    }
+    let mut running = story_opened("en");
+    while !running.is_playing() {
+        running = advance(running).0;
+    }
+    let paused = running.after(ClockAction::PlayPause);
+    assert!(!paused.is_playing());
+    assert!(paused.after(ClockAction::PlayPause).is_playing());
+
+    let still = fresh().after(ClockAction::Animate(false));
+    let still = still.after(LessonAction::Open(story("en"), 0));
+    assert_eq!(still.lessons().story_autoplays(), Some(false));
+}
+
+#[test]
+fn the_story_waits_while_the_lesson_list_is_open() {
+    let covered = story_opened("en").after(UiAction::TogglePanel(Panel::Lessons));
+    assert_eq!(covered.story_delay_ms(), None);
+    assert!(covered.after(UiAction::Close).story_delay_ms().is_some());
+}
+
+#[test]
+fn the_story_is_offered_until_the_first_action() {
+    let offered = fresh().after(UiAction::OfferStory);
+    let later = offered.clone().after(ClockAction::Tick(500_000));
+    assert!(later.ui().offers_story() && later.place() > 0);
+    for act in [
+        Action::Cluster(ClusterAction::CrashLeader),
+        Action::Clock(ClockAction::PlayPause),
+        Action::Ui(UiAction::Close),
+        Action::Ui(UiAction::TogglePanel(Panel::Lessons)),
+        Action::Lesson(LessonAction::Open(story("en"), 0)),
+    ] {
+        assert!(!offered.clone().after(act.clone()).ui().offers_story(), "{act:?}");
+    }
+}

@@ -1,0 +1,156 @@
+//! A presenter with two pages: either one can act, and both show the same run.
+
+use app_state::sync::{RunFollower, RunWriter};
+use app_state::{Action, AppState, ClockAction, Forward, LessonAction, RunAction, TravelAction};
+use proptest::prelude::*;
+use room::{Room, RoomAct, RoomEntry, RoomTable};
+use test_support::cases::cases;
+
+use super::page::Page;
+use super::plan::{catalog, following};
+use super::random::{action, choices};
+
+/// A laptop and a tablet, and the room between them.
+struct TwoPages {
+    pages: [AppState; 2],
+    followers: [RunFollower; 2],
+    writer: RunWriter,
+    room: Room,
+    /// The index of the page that conducts.
+    conductor: usize,
+}
+
+impl TwoPages {
+    fn of(pages: [AppState; 2]) -> Self {
+        let (followers, writer, room) = (Default::default(), RunWriter::default(), Room::default());
+        let mut it = Self { pages, followers, writer, room, conductor: 0 };
+        it.publish();
+        it
+    }
+
+    /// Applies an action on one page, which takes over if it is not the conductor.
+    fn does(&mut self, who: usize, action: impl Into<Action>) {
+        let page = self.pages[who].clone().after(action);
+        self.pages[who] = if page.room().wants_to_conduct() {
+            (self.conductor, self.writer) = (who, RunWriter::default());
+            self.followers[who].take_over(&page, &self.room, 0).expect("the published run is valid")
+        } else {
+            page
+        };
+        self.publish();
+    }
+
+    fn publish(&mut self) {
+        let page = &self.pages[self.conductor];
+        let unknown = RoomTable::default();
+        loop {
+            let known = self.room.tables.first().unwrap_or(&unknown);
+            let written = self.writer.publish(page, page.cluster().now(), (0, known), 0);
+            let Some(shown) = written.expect("the run can be serialized") else {
+                break;
+            };
+            let (number, act) = (self.room.number + 1, RoomAct::Show(shown));
+            self.room.apply(&RoomEntry { number, at_ms: 0, by: None, act });
+        }
+        let other = 1 - self.conductor;
+        let page = self.followers[other].stand_by(&self.pages[other], &self.room, 0);
+        let page = self.pages[other]
+            .clone()
+            .after(RunAction::Follow(page.expect("the published run is valid").into()));
+        // A follower's running clock never passes the conductor's.
+        let until = page.room().shown_until().expect("it is led");
+        self.pages[other] = page.after(ClockAction::Tick(until));
+    }
+
+    #[track_caller]
+    fn show_the_same(&self) {
+        let [one, other] = &self.pages;
+        assert_eq!(one.place(), other.place());
+        assert_eq!(one.cluster().checksum(), other.cluster().checksum());
+        assert_eq!(one.history().branch().run(), other.history().branch().run());
+    }
+}
+
+proptest! {
+    #![proptest_config(cases(60))]
+
+    #[test]
+    fn both_pages_mirror_any_action_on_either(
+        done in prop::collection::vec((0..2_usize, choices(2)), 1..40)
+    ) {
+        let mut both = TwoPages::of([Page::of(5).0, Page::of(3).0]);
+        for (who, choices) in done {
+            for choice in choices {
+                let action = action(&both.pages[who], choice);
+                let is_time = matches!(action, Action::Clock(ClockAction::Tick(_)));
+                both.does(if is_time { both.conductor } else { who }, action);
+                both.show_the_same();
+            }
+        }
+    }
+}
+
+#[test]
+fn a_lesson_can_be_navigated_from_either_page() {
+    let catalog = catalog("en");
+    let page = || following(&catalog, "terms,game-1").after(LessonAction::Present(true));
+    let mut both = TwoPages::of([page(), page()]);
+    let first = catalog.get("terms").expect("there is such a lesson").clone();
+    both.does(0, LessonAction::Open(first, 0));
+    let mut trail = vec![place(&both)];
+    for turn in 0..500 {
+        if both.pages[0].forward() == Some(Forward::EndPlan) {
+            break;
+        }
+        // Alternate between the pages every three steps.
+        both.does(turn / 3 % 2, LessonAction::Forward);
+        trail.push(place(&both));
+    }
+    assert!((20..500).contains(&trail.len()));
+    // A page that has taken over does not hide answers again when going back.
+    trail.dedup();
+    let mut back = vec![place(&both)];
+    for turn in 0..500 {
+        if back.last() == trail.first() {
+            break;
+        }
+        both.does(turn / 4 % 2, TravelAction::Back);
+        back.push(place(&both));
+    }
+    back.dedup();
+    back.reverse();
+    assert_eq!(back, trail);
+}
+
+#[test]
+fn repeated_forward_presses_on_standby_count_once() {
+    let page = || following(&catalog("en"), "terms,game-1").after(LessonAction::Present(true));
+    let mut both = TwoPages::of([page(), page()]);
+    let first = catalog("en").get("terms").expect("there is such a lesson").clone();
+    both.does(0, LessonAction::Open(first, 0));
+    let mut impatient = both.pages[1].clone();
+    for _ in 0..5 {
+        impatient = impatient.after(LessonAction::Forward);
+    }
+    let impatient =
+        both.followers[1].take_over(&impatient, &both.room, 0).expect("the published run is valid");
+    both.does(0, LessonAction::Forward);
+    assert_eq!(impatient.place(), both.pages[0].place());
+    let steps =
+        |page: &AppState| page.lessons().reading().map(|reading| (reading.page(), reading.steps()));
+    assert_eq!(steps(&impatient), steps(&both.pages[0]));
+}
+
+/// Asserts that both pages are at the same point of the lesson, and returns it.
+#[track_caller]
+fn place(both: &TwoPages) -> (String, usize, (usize, usize), u64) {
+    both.show_the_same();
+    let place = |page: &AppState| {
+        let reading = page.lessons().reading().expect("the lesson is open");
+        let steps = (reading.lesson().slug.clone(), reading.page(), reading.steps(), page.place());
+        (steps, page.forward())
+    };
+    let [one, other] = &both.pages;
+    assert_eq!(place(one), place(other));
+    place(one).0
+}

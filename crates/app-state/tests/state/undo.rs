@@ -1,0 +1,406 @@
+//! Every change to the run, its branches or their names can be undone and redone with one key.
+
+use std::rc::Rc;
+
+use app_state::{
+    Action, BranchAction, ClockAction, ClusterAction, LessonAction, Notice, Preset, RunAction,
+    TravelAction, UiAction, UndoLabel,
+};
+use cluster::{Command, Settings};
+use lesson::Lesson;
+use raft::BreakableRule;
+use share::View;
+use test_support::{s, servers};
+
+use super::lesson::TEXT;
+use super::page::Page;
+
+/// Describes the user's work: the branches with their names and bookmarks, the script, the lesson
+/// and the inputs.
+fn made(page: &Page) -> String {
+    let state = &page.0;
+    let branches = state.history().branches().into_iter();
+    let branches: Vec<_> = branches
+        .map(|it| (it.id(), it.name().map(str::to_owned), it.bookmarks().to_vec(), it.len()))
+        .collect();
+    let reading = state.lessons().reading().map(|it| {
+        (it.lesson().slug.clone(), it.page(), it.steps(), it.is_closed(), state.lesson_has_next())
+    });
+    let program = state.timeline().program().map(|program| program.place());
+    let chosen = (
+        state.ui().view(),
+        state.seats().taken(),
+        state.ui().sides(),
+        state.ui().proposed_members(state.cluster()),
+    );
+    let typed = (state.ui().typed_value(), state.ui().next_letter());
+    format!("{branches:?} {reading:?} {program:?} {chosen:?} {typed:?}")
+}
+
+/// Like `made`, plus the cluster and the place, but without the branches, which undo keeps.
+fn table(page: &Page) -> (String, u64) {
+    let made = made(page);
+    let after_branches = made.rsplit_once("] ").map_or(made.as_str(), |(_, rest)| rest);
+    (format!("{after_branches} {:?}", page.cluster()), page.0.place())
+}
+
+/// Asserts that one undo reverts the action and one redo repeats it, twice over.
+#[track_caller]
+fn assert_undoable(page: &mut Page, action: impl Into<Action>) {
+    let action = action.into();
+    let before = (made(page), table(page));
+    page.does(action.clone());
+    let after = (made(page), table(page));
+    assert_ne!(after, before, "{action:?} changes something");
+    for _ in 0..2 {
+        page.does(TravelAction::Undo);
+        assert_eq!(table(page), before.1, "{action:?} is undone");
+        page.does(TravelAction::Redo);
+        assert_eq!(table(page), after.1, "{action:?} is redone");
+        assert_eq!(made(page), after.0, "{action:?} is redone");
+    }
+}
+
+/// Also asserts that undoing a change of name leaves a run that has continued since untouched.
+#[track_caller]
+fn assert_undoable_later(page: &mut Page, action: impl Into<Action>) {
+    let action = action.into();
+    assert_undoable(page, action.clone());
+    page.does(TravelAction::Undo);
+    let before = made(page);
+    page.does(TravelAction::Redo);
+    if !page.0.is_playing() {
+        page.does(ClockAction::PlayPause);
+    }
+    page.waits(100_000);
+    let (cluster, place) = (page.cluster().clone(), page.0.place());
+    page.does(TravelAction::Undo);
+    assert_eq!((page.cluster(), page.0.place()), (&cluster, place), "the cluster is unchanged");
+    assert!(page.0.is_playing(), "and the clock runs on");
+    let names = |made: &str| made.matches("name: \"").count();
+    assert_eq!(names(&made(page)), names(&before), "{action:?}");
+}
+
+fn lesson(slug: &str) -> Rc<Lesson> {
+    let text = TEXT.replace("title: T\n", "title: Terms\n");
+    Rc::new(lesson::read(slug, &text).expect("the lesson is valid"))
+}
+
+#[test]
+fn cluster_commands_can_be_undone() {
+    let (mut page, leader) = Page::with_leader(5);
+    for action in [
+        Action::Cluster(ClusterAction::Request(None)),
+        Action::Cluster(ClusterAction::SplitPreset(Preset::Halves)),
+        Action::Cluster(ClusterAction::Do(Command::Heal)),
+        Action::Cluster(ClusterAction::CrashLeader),
+        Action::Cluster(ClusterAction::Do(Command::Restart(leader))),
+        Action::Cluster(ClusterAction::ToggleRule(BreakableRule::VoteOnce)),
+        Action::Cluster(ClusterAction::RestoreAllRules),
+        Action::Clock(ClockAction::ToggleHold),
+    ] {
+        assert_undoable(&mut page, action);
+    }
+}
+
+#[test]
+fn bookmarks_can_be_undone() {
+    let (mut page, _) = Page::with_leader(5);
+    let place = page.0.place();
+    assert_undoable_later(&mut page, Action::Branch(BranchAction::Bookmark("a leader".to_owned())));
+    page.does(TravelAction::Redo);
+    page.does(BranchAction::RenameBookmark(place, "first leader".to_owned()));
+    page.does(TravelAction::Undo);
+    assert_eq!(&*page.0.history().branch().bookmarks()[0].name, "a leader");
+    page.does(TravelAction::Redo);
+    assert_eq!(&*page.0.history().branch().bookmarks()[0].name, "first leader");
+    assert_undoable_later(&mut page, Action::Branch(BranchAction::RemoveBookmark(place)));
+}
+
+/// Giving a branch or a bookmark the name that it already has adds no undo entry.
+#[test]
+fn an_unchanged_name_adds_no_undo_entry() {
+    let (mut page, _) = Page::with_leader(5);
+    let here = page.0.history().branch().id();
+    page.does(BranchAction::Bookmark("a leader".to_owned()));
+    page.does(BranchAction::Rename(here, "mine".to_owned()));
+    page.does(BranchAction::Bookmark(" a leader ".to_owned()));
+    page.does(BranchAction::Rename(here, "mine".to_owned()));
+    page.does(BranchAction::RemoveBookmark(0));
+    page.does(TravelAction::Undo);
+    page.does(TravelAction::Undo);
+    assert_eq!((page.0.history().branch().name(), page.0.can_undo_redo()), (None, (false, true)));
+}
+
+#[test]
+fn renaming_a_branch_can_be_undone() {
+    let (mut page, _) = Page::with_leader(5);
+    let here = page.0.history().branch().id();
+    assert_undoable(&mut page, Action::Branch(BranchAction::Rename(here, "mine".to_owned())));
+    assert_undoable(&mut page, Action::Branch(BranchAction::Rename(here, "yours".to_owned())));
+    assert_undoable(&mut page, Action::Branch(BranchAction::Rename(here, String::new())));
+}
+
+#[test]
+fn a_deleted_branch_is_restored_with_its_name_and_bookmarks() {
+    let (mut page, _) = Page::with_leader(5);
+    page.does(ClusterAction::CrashLeader);
+    let old = page.0.history().branch().id();
+    page.does(BranchAction::Bookmark("the crash".to_owned()));
+    page.does(BranchAction::Rename(old, "crash".to_owned()));
+    page.does(RunAction::NewCluster(Settings::default()));
+    let before = made(&page);
+    assert_undoable(&mut page, Action::Branch(BranchAction::Delete(old)));
+    page.does(TravelAction::Undo);
+    assert_eq!(made(&page), before);
+    page.does(BranchAction::LookAt(old));
+    assert_eq!(page.0.history().branch().name(), Some("crash"));
+    assert_eq!(&*page.0.history().branch().bookmarks()[0].name, "the crash");
+}
+
+/// Undo also restores the inputs that were prepared for the old cluster.
+#[test]
+fn a_new_cluster_can_be_undone() {
+    let (mut page, _) = Page::with_leader(5);
+    for action in [
+        Action::Cluster(ClusterAction::Request(None)),
+        Action::Ui(UiAction::NextSide(s(2))),
+        Action::Ui(UiAction::ToggleMember(s(4))),
+        Action::Ui(UiAction::Type("typed".to_owned())),
+    ] {
+        page.does(action);
+    }
+    assert_undoable(
+        &mut page,
+        Action::Run(RunAction::NewCluster(Settings { servers: 3, ..Settings::default() })),
+    );
+}
+
+#[test]
+fn opening_a_run_or_script_can_be_undone() {
+    let (mut other, _) = Page::with_leader(3);
+    other.does(UiAction::ToggleView(View::Diagram));
+    other.does(BranchAction::Bookmark("there".to_owned()));
+    let (mut page, _) = Page::with_leader(5);
+    page.does(UiAction::Type("typed".to_owned()));
+    assert_undoable(&mut page, Action::Run(RunAction::Open(Rc::new(other.0.saved()))));
+    page.does(TravelAction::Undo);
+    let script = "cluster 3\nseed 1\nhold\ntimeout S1\n";
+    assert_undoable(&mut page, Action::play_script(script));
+    page.does(ClockAction::Step);
+    assert_undoable(&mut page, Action::Run(RunAction::LeaveScript));
+    assert_undoable(&mut page, Action::Run(RunAction::Open(Rc::new(other.0.saved()))));
+}
+
+/// The restored state replaces the current one entirely.
+#[test]
+fn restoring_a_saved_state_can_be_undone() {
+    let (mut other, _) = Page::with_leader(3);
+    other.does(BranchAction::Rename(other.0.history().branch().id(), "last week".to_owned()));
+    let (mut page, _) = Page::with_leader(5);
+    page.does(ClusterAction::CrashLeader);
+    let crashed = table(&page);
+    page.does(BranchAction::Bookmark("the crash".to_owned()));
+    assert_undoable(&mut page, Action::Run(RunAction::Restore(Rc::new(other.0))));
+    page.does(TravelAction::Undo);
+    page.does(TravelAction::Undo);
+    assert_eq!(table(&page), crashed, "and what was done before it can still be taken back");
+    page.does(TravelAction::Redo);
+    page.does(TravelAction::Redo);
+    assert_eq!(page.0.history().branch().name(), Some("last week"));
+}
+
+/// Opening is a single undo entry whatever the page, and undoing it restores the previous lesson.
+#[test]
+fn opening_a_lesson_can_be_undone() {
+    let (mut page, _) = Page::with_leader(5);
+    assert_undoable(&mut page, Action::Lesson(LessonAction::Open(lesson("terms"), 1)));
+    page.does(LessonAction::Forward);
+    assert_undoable(&mut page, Action::Lesson(LessonAction::Open(lesson("votes"), 2)));
+    page.does(LessonAction::Forward);
+    assert_undoable(&mut page, Action::Lesson(LessonAction::Open(lesson("votes"), 0)));
+}
+
+#[test]
+fn lesson_steps_can_be_undone_and_redone() {
+    let mut page = Page(Page::of(5).0.after(LessonAction::Open(lesson("terms"), 0)));
+    let mut seen = vec![table(&page)];
+    while page.0.lesson_has_next() {
+        page.does(LessonAction::Forward);
+        seen.push(table(&page));
+    }
+    assert!(seen.len() > 4);
+    for back in [
+        Action::Travel(TravelAction::Undo),
+        Action::Travel(TravelAction::Back),
+        Action::Lesson(LessonAction::Backward),
+    ] {
+        for state in seen.iter().rev().skip(1) {
+            page.does(back.clone());
+            assert_eq!(&table(&page), state);
+        }
+        for state in &seen[1..] {
+            page.does(TravelAction::Redo);
+            assert_eq!(&table(&page), state);
+        }
+        page.refuses(TravelAction::Redo, Notice::NothingToRedo);
+    }
+}
+
+/// A command that a lesson asks for is also a lesson step, and one undo reverts both.
+#[test]
+fn a_lesson_task_can_be_undone() {
+    let mut page = Page(Page::of(5).0.after(LessonAction::Open(lesson("terms"), 1)));
+    page.does(LessonAction::Forward);
+    assert_undoable(&mut page, Action::Cluster(ClusterAction::Do(Command::Crash(s(1)))));
+    for _ in 0..3 {
+        page.does(TravelAction::Undo);
+    }
+    assert_eq!(page.0.lessons().reading(), None, "then the lesson itself is undone");
+}
+
+#[test]
+fn leaving_a_lesson_can_be_undone() {
+    let mut page = Page(Page::of(5).0.after(LessonAction::Open(lesson("terms"), 1)));
+    assert_undoable(&mut page, Action::Lesson(LessonAction::Leave));
+    page.does(ClusterAction::Do(Command::Crash(s(2))));
+    assert_undoable(&mut page, Action::Lesson(LessonAction::Return));
+}
+
+/// Undo does not switch the lesson back to an earlier language.
+#[test]
+fn undo_keeps_the_current_language() {
+    let mut page = Page(Page::of(5).0.after(LessonAction::Open(lesson("terms"), 1)));
+    page.does(LessonAction::Forward);
+    let translated = Lesson { title: "Термы".to_owned(), ..Lesson::clone(&lesson("terms")) };
+    page.does(LessonAction::Translate(Rc::new(translated)));
+    page.does(TravelAction::Undo);
+    assert_eq!(page.0.lessons().reading().map(|it| it.lesson().title.as_str()), Some("Термы"));
+    page.does(TravelAction::Redo);
+    assert_eq!(page.0.lessons().reading().map(|it| it.lesson().title.as_str()), Some("Термы"));
+}
+
+#[test]
+fn switching_branches_can_be_undone() {
+    let (mut page, _) = Page::with_leader(5);
+    page.does(ClusterAction::CrashLeader);
+    let old = page.0.history().branch().id();
+    page.does(TravelAction::Back);
+    page.does(ClusterAction::Request(None));
+    assert_undoable(&mut page, Action::Branch(BranchAction::LookAt(old)));
+}
+
+/// Undoing a command in the past restores the branch with all its later moments.
+#[test]
+fn undoing_a_command_in_the_past_restores_its_branch() {
+    let (mut page, _) = Page::with_leader(5);
+    page.does(ClusterAction::CrashLeader);
+    let (here, end) = (page.0.history().branch().id(), page.0.place());
+    for slip in [
+        Action::Run(RunAction::NewCluster(Settings::default())),
+        Action::Cluster(ClusterAction::Do(Command::Pause(s(1)))),
+        Action::Clock(ClockAction::ToggleHold),
+    ] {
+        page.does(TravelAction::Seek(end - 3));
+        assert_undoable(&mut page, slip);
+        page.does(TravelAction::Undo);
+        let branch = page.0.history().branch();
+        assert_eq!((branch.id(), branch.len(), page.0.place()), (here, end, end - 3));
+    }
+}
+
+/// The clock does not replay an undone command, even if earlier ones are redone.
+#[test]
+fn an_undone_command_is_not_replayed() {
+    let (mut page, leader) = Page::with_leader(5);
+    page.does(ClusterAction::Request(None));
+    page.does(ClusterAction::CrashLeader);
+    for action in [
+        Action::Travel(TravelAction::Undo),
+        Action::Travel(TravelAction::Undo),
+        Action::Travel(TravelAction::Redo),
+        Action::Clock(ClockAction::PlayPause),
+    ] {
+        page.does(action);
+    }
+    page.waits(100_000);
+    assert!(page.cluster().node(leader).is_some_and(|node| node.is_up()));
+}
+
+/// A branch with no moments of its own is dropped on leaving it, unless it has a name or a
+/// bookmark.
+#[test]
+fn a_named_branch_is_kept_when_it_is_left() {
+    let names = |page: &Page| {
+        let branches = page.0.history().branches().into_iter();
+        let names = branches.map(|it| {
+            let bookmarks = it.bookmarks().iter().map(|it| it.name.to_string());
+            (it.name().map(str::to_owned), bookmarks.collect::<Vec<_>>())
+        });
+        names.collect::<Vec<_>>()
+    };
+    let on_a_new_future = || {
+        let (mut page, _) = Page::with_leader(5);
+        let first = page.0.history().branch().id();
+        page.does(ClusterAction::CrashLeader);
+        page.does(TravelAction::Undo);
+        (page, first)
+    };
+    let (mut page, first) = on_a_new_future();
+    page.does(BranchAction::LookAt(first));
+    assert_eq!(names(&page).len(), 1);
+
+    let (mut page, first) = on_a_new_future();
+    page.does(BranchAction::Bookmark("before".to_owned()));
+    page.does(BranchAction::LookAt(first));
+    assert_eq!(names(&page), [(None, vec![]), (None, vec!["before".to_owned()])]);
+    page.does(TravelAction::Undo);
+    assert_eq!(page.0.history().branch().bookmarks().len(), 1);
+
+    let (mut page, first) = on_a_new_future();
+    page.does(BranchAction::Rename(page.0.history().branch().id(), "calm".to_owned()));
+    page.does(TravelAction::Back);
+    page.does(BranchAction::LookAt(first));
+    assert_eq!(names(&page), [(None, vec![]), (Some("calm".to_owned()), vec![])]);
+}
+
+/// Undo can return to the past of a branch that had no moments of its own.
+#[test]
+fn undo_returns_to_the_past_of_an_empty_branch() {
+    let (mut page, _) = Page::with_leader(5);
+    let first = page.0.history().branch().id();
+    page.does(ClusterAction::CrashLeader);
+    page.does(TravelAction::Undo);
+    page.does(TravelAction::Seek(page.0.place() - 3));
+    assert_undoable(&mut page, Action::Branch(BranchAction::LookAt(first)));
+}
+
+/// A delivery that is still being animated has not happened yet, but undo reports it all the same.
+#[test]
+fn undo_cancels_an_animated_delivery() {
+    let mut page = Page::held_election();
+    page.does(ClockAction::Animate(true));
+    let (note, before) = (page.notes()[0], page.cluster().clone());
+    page.does(ClusterAction::Deliver(note));
+    page.does(TravelAction::Undo);
+    let handed_over = UndoLabel::Command(Command::Deliver(note).into());
+    assert_eq!(page.0.ui().notice(), Some(&Notice::Undone(handed_over)));
+    assert_eq!((page.0.playback().animation(), page.cluster()), (None, &before));
+}
+
+/// Undo reverts only the inputs that the undone action changed.
+#[test]
+fn undo_keeps_later_inputs() {
+    let (mut page, _) = Page::with_leader(3);
+    page.does(UiAction::Type("x".to_owned()));
+    page.does(ClusterAction::Request(None));
+    page.does(UiAction::ToggleView(View::Logs));
+    page.does(UiAction::ToggleMember(s(3)));
+    let chosen = (View::Logs, servers(&[1, 2]));
+    for (action, typed) in [(TravelAction::Undo, "x"), (TravelAction::Redo, "")] {
+        page.does(action);
+        let ui = page.0.ui();
+        assert_eq!(ui.typed_value(), typed);
+        assert_eq!((ui.view(), ui.proposed_members(page.cluster())), chosen);
+    }
+}

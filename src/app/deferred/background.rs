@@ -1,0 +1,90 @@
+//! Background tasks: autosave, opening links and files, loading lessons, and the connections to a
+//! presenter and a room.
+
+use app_state::AppState;
+use web_sys::File;
+use yew::prelude::*;
+
+use crate::lesson::course::open_course;
+use crate::lesson::library::use_library;
+use crate::lesson::planning::use_plan;
+use crate::lesson::url::use_lesson_url;
+use crate::lesson::{Library, Planning};
+use crate::presenter::use_stage;
+use crate::room::{RoomState, use_room};
+use crate::storage::autosave::{use_autosave, use_story_offer};
+use crate::storage::files;
+use crate::storage::links::use_links;
+use crate::trace::open::PARAM;
+use crate::ui::browser::query_param;
+use crate::ui::presenter::PresenterState;
+use crate::ui::shared::use_shared;
+
+/// The state and callbacks that [`Background`] provides to the rest of the page.
+#[derive(Clone, PartialEq, Default)]
+pub struct Provided {
+    /// The lessons.
+    pub library: Library,
+    /// The lesson plan.
+    pub planning: Planning,
+    /// The connection to a presenter.
+    pub presenter: PresenterState,
+    /// The connection to a room.
+    pub room: RoomState,
+    /// The callback that opens a file.
+    pub open_file: Callback<File>,
+}
+
+/// Properties of [`Background`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct BackgroundProps {
+    /// The app state.
+    pub state: AppState,
+    /// Whether the page is embedded in another one.
+    pub embedded: bool,
+    /// The callback that receives the contexts.
+    pub onprovide: Callback<Provided>,
+}
+
+/// The styles for everything that the deferred code renders.
+const STYLE: &str = concat!(
+    include_str!("../../../static/style/diagram.css"),
+    include_str!("../../../static/style/logs.css"),
+    include_str!("../../../static/style/inspector.css"),
+    include_str!("../../../static/style/lesson.css"),
+    include_str!("../../../static/style/seat.css"),
+    include_str!("../../../static/style/props.css"),
+    include_str!("../../../static/style/presenter.css"),
+    include_str!("../../../static/style/room.css"),
+);
+
+/// Runs the background tasks. It renders only the deferred styles.
+#[component]
+pub fn Background(props: &BackgroundProps) -> Html {
+    let shared = use_shared();
+    let (state, embedded) = (&props.state, props.embedded);
+    use_story_offer(&shared, embedded);
+    use_autosave(state, &shared, embedded);
+    use_links(&shared);
+    let room = use_room(&shared, state, embedded);
+    let library = use_library(&shared, state, room.has_active_lesson());
+    use_lesson_url(&shared, state, &library, embedded);
+    let planning = use_plan(&shared, state, &library, embedded);
+    let presenter = use_stage(&shared, state, &library, embedded, room.is_presented());
+    let open_file = {
+        let shared = shared.clone();
+        use_callback((), move |file, ()| files::open(&shared, file))
+    };
+    {
+        let shared = shared.clone();
+        use_effect_with((), move |()| {
+            if let Some(name) = query_param(PARAM) {
+                open_course(&shared, name);
+            }
+        });
+    }
+    let provided = Provided { library, planning, presenter, room, open_file };
+    let onprovide = props.onprovide.clone();
+    use_effect_with(provided, move |provided| onprovide.emit(provided.clone()));
+    html! { <style>{ STYLE }</style> }
+}

@@ -1,0 +1,95 @@
+//! Downloads the deferred code.
+
+use std::pin::Pin;
+use std::rc::Rc;
+
+use futures_util::future::join;
+use text::Texts;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::part::DeferredPart;
+use crate::ui::language;
+
+/// The pending download. It resolves to `None` on failure.
+pub type Fetch = Pin<Box<dyn Future<Output = Option<&'static DeferredPart>>>>;
+
+/// Fetches the deferred code and its texts. Returns `None` if either fails.
+pub async fn fetch_with_texts(
+    fetch: fn() -> Fetch,
+    texts: &Texts,
+) -> Option<&'static DeferredPart> {
+    let (part, texts) = join(fetch(), language::complete(texts)).await;
+    part.filter(|_| texts.is_ok())
+}
+
+/// The source of the deferred code.
+#[derive(Clone, Copy)]
+pub enum Source {
+    /// It is already loaded.
+    Here(&'static DeferredPart),
+    /// It has to be fetched with this function.
+    Elsewhere(fn() -> Fetch),
+}
+
+impl PartialEq for Source {
+    /// Returns `true`, because a page's source never changes.
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+/// The download status of the deferred code.
+#[derive(Clone, Copy)]
+pub enum DeferredState {
+    /// The download is in progress.
+    Loading,
+    /// The code is loaded.
+    Here(&'static DeferredPart),
+    /// The download failed.
+    Missing,
+}
+
+impl DeferredState {
+    /// Returns the value of the `data-deferred` attribute.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Loading => "coming",
+            Self::Here(_) => "here",
+            Self::Missing => "missing",
+        }
+    }
+}
+
+impl PartialEq for DeferredState {
+    fn eq(&self, other: &Self) -> bool {
+        std::mem::discriminant(self) == std::mem::discriminant(other)
+    }
+}
+
+/// Starts the download after the first render. Returns its status and a callback that retries it.
+#[hook]
+pub fn use_deferred(source: Source, texts: &Rc<Texts>) -> (DeferredState, Callback<MouseEvent>) {
+    let state = use_state_eq(|| match source {
+        Source::Here(deferred) => DeferredState::Here(deferred),
+        Source::Elsewhere(_) => DeferredState::Loading,
+    });
+    let fetch = {
+        let (state, texts) = (state.setter(), texts.clone());
+        use_callback((), move |(), ()| {
+            if let Source::Elsewhere(fetch) = source {
+                let (state, texts) = (state.clone(), texts.clone());
+                state.set(DeferredState::Loading);
+                spawn_local(async move {
+                    let deferred = fetch_with_texts(fetch, &texts).await;
+                    state.set(deferred.map_or(DeferredState::Missing, DeferredState::Here));
+                });
+            }
+        })
+    };
+    {
+        let fetch = fetch.clone();
+        use_effect_with((), move |()| fetch.emit(()));
+    }
+    (*state, fetch.reform(|_| ()))
+}

@@ -1,0 +1,66 @@
+//! The code that the first paint does not need: the other views, the panels, lessons, seats, props
+//! and background tasks. It is fetched as soon as the stage is on screen.
+//!
+//! In a release build, everything reachable only from [`DEFERRED`] goes into a separate file. Code
+//! on the path to the first paint therefore passes a [`Part`] to [`Deferred`] and never refers to
+//! the components themselves.
+
+mod background;
+mod fetch;
+mod part;
+
+use text::key;
+use yew::prelude::*;
+
+pub use self::background::{BackgroundProps, Provided};
+pub use self::fetch::{DeferredState, Fetch, Source, fetch_with_texts, use_deferred};
+pub use self::part::{DEFERRED, DeferredPart, Part};
+use crate::ui::button::Button;
+use crate::ui::shared::use_shared;
+
+/// Properties of [`Deferred`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct DeferredProps {
+    /// The part to render.
+    pub part: Part,
+}
+
+/// Renders a part of the page once its code has loaded.
+#[component]
+pub fn Deferred(props: &DeferredProps) -> Html {
+    match use_context::<DeferredState>() {
+        Some(DeferredState::Here(deferred)) => (deferred.draw)(props.part.clone()),
+        Some(DeferredState::Loading) if props.part.is_awaited() => html! { <Loading /> },
+        // A failed download is reported once for all parts, by `MissingPart`.
+        _ => props.part.placeholder(),
+    }
+}
+
+/// Renders a loading message.
+#[component]
+fn Loading() -> Html {
+    let shared = use_shared();
+    html! { <p class="deferred" role="status">{ shared.text(key!("deferred-coming")) }</p> }
+}
+
+/// Properties of [`MissingPart`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct MissingPartProps {
+    /// The callback that retries the download.
+    pub fetch: Callback<MouseEvent>,
+}
+
+/// Renders an error with a retry button if the deferred code failed to load.
+#[component]
+pub fn MissingPart(props: &MissingPartProps) -> Html {
+    let shared = use_shared();
+    if use_context::<DeferredState>() != Some(DeferredState::Missing) {
+        return html! {};
+    }
+    html! {
+        <div class="deferred" role="alert">
+            <p>{ shared.text(key!("deferred-missing")) }</p>
+            <Button class="main" name={shared.text(key!("deferred-again"))} onclick={props.fetch.clone()} />
+        </div>
+    }
+}

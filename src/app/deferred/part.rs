@@ -1,0 +1,139 @@
+//! The list of everything that the deferred code can render.
+
+use app_state::{AppState, Notice};
+use yew::prelude::*;
+
+use super::background::{Background, BackgroundProps};
+use crate::app::audience::AudienceView;
+use crate::app::script_bar::{ScriptBar, ScriptBarProps};
+use crate::app::start;
+use crate::diagram::{Diagram, DiagramProps};
+use crate::lesson::{LessonList, LessonListProps, StoryOffer, lesson_page, plan_sheet, role_strip};
+use crate::logs::{Logs, LogsProps};
+use crate::panels::panel;
+use crate::props::{PrintView, PrintViewProps};
+use crate::room::{
+    ExamSheet, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, poll_slots,
+};
+use crate::seat::{seat_bar, seat_panel};
+use crate::stage::paint::Painter;
+use crate::timeline::tape;
+use crate::why::{Why, WhyProps};
+
+/// The entry points of the deferred code.
+pub struct DeferredPart {
+    /// The function that renders a part.
+    pub(super) draw: fn(Part) -> Html,
+    /// The function that restores the run from before a reload, or else from the URL.
+    pub(crate) requested_run: fn() -> Option<Result<AppState, Notice>>,
+}
+
+/// The root of the deferred code. If anything on the path to the first paint refers to it, all of
+/// that code ends up in the first file.
+pub static DEFERRED: DeferredPart =
+    DeferredPart { draw: Part::draw, requested_run: start::requested_run };
+
+/// A part of the page that the deferred code renders.
+#[derive(Clone, PartialEq)]
+pub enum Part {
+    /// The background tasks.
+    Background(BackgroundProps),
+    /// The space-time diagram.
+    Diagram(DiagramProps),
+    /// The Logs view.
+    Logs(LogsProps),
+    /// The audience's view while there is a presenter.
+    Audience(AppState, Painter),
+    /// The list of lessons.
+    LessonList(LessonListProps),
+    /// The exam.
+    Exam,
+    /// The presenter's lobby for a room.
+    Lobby(LobbyProps),
+    /// A participant's view of a room.
+    Participant(Box<ParticipantViewProps>),
+    /// The overview of the active plan.
+    PlanSheet(AppState),
+    /// The offer to play the introductory story.
+    StoryOffer,
+    /// The current page of a lesson.
+    Lesson(AppState),
+    /// The state diagram above the stage.
+    Roles(AppState),
+    /// The taken seats and the score.
+    SeatBar(AppState),
+    /// The prompt or verdict at a seat.
+    SeatPanel(AppState),
+    /// The panel next to the stage.
+    Panel(AppState),
+    /// The Why column.
+    Why(WhyProps),
+    /// The timeline, and the painter that moves its cursor.
+    Tape(AppState, Painter),
+    /// The progress of a script.
+    ScriptBar(Box<ScriptBarProps>),
+    /// The print view for the paper game.
+    PrintView(PrintViewProps),
+}
+
+impl Part {
+    fn draw(self) -> Html {
+        match self {
+            Self::Background(props) => html! { <Background ..props /> },
+            Self::Diagram(props) => html! { <Diagram ..props /> },
+            Self::Logs(props) => html! { <Logs ..props /> },
+            Self::Audience(state, painter) => html! { <AudienceView {state} {painter} /> },
+            Self::LessonList(props) => html! { <LessonList ..props /> },
+            Self::Exam => html! { <ExamSheet /> },
+            Self::Lobby(props) => html! { <Lobby ..props /> },
+            Self::Participant(props) => html! { <ParticipantView ..*props /> },
+            Self::PlanSheet(state) => plan_sheet(&state),
+            Self::StoryOffer => html! { <StoryOffer /> },
+            Self::Lesson(state) => lesson_page(&state, poll_slots()),
+            Self::Roles(state) => role_strip(&state),
+            Self::SeatBar(state) => seat_bar(&state),
+            Self::SeatPanel(state) => seat_panel(&state),
+            Self::Panel(state) => panel(&state),
+            Self::Why(props) => html! { <Why ..props /> },
+            Self::Tape(state, painter) => tape(&state, &painter),
+            Self::ScriptBar(props) => html! { <ScriptBar ..*props /> },
+            Self::PrintView(props) => html! { <PrintView ..props /> },
+        }
+    }
+
+    /// Returns markup that reserves the part's space until it has loaded, so that the layout does
+    /// not jump.
+    pub(super) fn placeholder(&self) -> Html {
+        match self {
+            Self::Tape(..) => html! { <div class="tape"><div class="tape-strip"></div></div> },
+            _ => html! {},
+        }
+    }
+
+    /// Returns whether the user is waiting for this part, so that it needs a loading message.
+    pub(super) fn is_awaited(&self) -> bool {
+        match self {
+            Self::Diagram(_)
+            | Self::Logs(_)
+            | Self::LessonList(_)
+            | Self::Exam
+            | Self::Lobby(_)
+            | Self::PlanSheet(_)
+            | Self::PrintView(_) => true,
+            Self::Panel(state) => state.ui().panel().is_some_and(|panel| !panel.covers_stage()),
+            // The timeline has a placeholder, and no lesson, seat or script can be active before
+            // the deferred code has loaded.
+            Self::Audience(..)
+            | Self::Participant(_)
+            | Self::Background(_)
+            | Self::StoryOffer
+            | Self::Lesson(_)
+            | Self::Roles(_)
+            | Self::SeatBar(_)
+            | Self::SeatPanel(_)
+            | Self::Why(_)
+            | Self::Tape(..)
+            | Self::ScriptBar(_) => false,
+        }
+    }
+}

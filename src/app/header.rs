@@ -1,0 +1,81 @@
+//! The header: the title, the view selector and the page-level buttons.
+
+use app_state::{Panel, UiAction};
+use share::View;
+use text::{Key, Language, key};
+use yew::prelude::*;
+
+use crate::ui::browser;
+use crate::ui::button::Button;
+use crate::ui::icon::Icon;
+use crate::ui::language_picker::Languages;
+use crate::ui::shared::{Shared, use_shared};
+use crate::ui::view_picker::Views;
+
+/// Properties of [`Header`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct HeaderProps {
+    /// The open panel.
+    #[prop_or_default]
+    pub panel: Option<Panel>,
+    /// The view in the middle of the page.
+    #[prop_or_default]
+    pub view: View,
+    /// The callback that switches the language.
+    #[prop_or_default]
+    pub onlanguage: Callback<Language>,
+}
+
+/// The id of the menu.
+const MENU: &str = "menu";
+
+/// Renders the header.
+#[component]
+pub fn Header(props: &HeaderProps) -> Html {
+    let shared = use_shared();
+    html! {
+        <header class="header">
+            <h1>{ shared.text(key!("app-title")) }</h1>
+            <div class="header-buttons">
+                <Button name={shared.text(key!("button-lessons"))} key_name="E"
+                    pressed={props.panel == Some(Panel::Lessons)}
+                    onclick={shared.acting(UiAction::TogglePanel(Panel::Lessons))} />
+                <Button name={shared.text(key!("button-new"))} key_name="W" action="new"
+                    onclick={shared.acting(UiAction::TogglePanel(Panel::NewCluster))} />
+                <Views view={props.view} />
+                <Button name={shared.text(key!("button-room"))} key_name="J"
+                    pressed={props.panel == Some(Panel::Room)}
+                    onclick={shared.acting(UiAction::TogglePanel(Panel::Room))} />
+                <Button name={shared.text(key!("button-share"))} key_name="U" action="share"
+                    pressed={props.panel == Some(Panel::Share)}
+                    onclick={shared.acting(UiAction::TogglePanel(Panel::Share))} />
+                <Button name={shared.text(key!("button-menu"))} sign={Icon::More} compact=true popover={MENU}
+                    onclick={Callback::noop()} />
+            </div>
+            { menu(&shared, props) }
+        </header>
+    }
+}
+
+/// Renders the menu of less frequently used controls.
+fn menu(shared: &Shared, props: &HeaderProps) -> Html {
+    let panel = |panel: Panel, key: Key, key_name: &'static str, action: Option<&'static str>| {
+        html! {
+            <Button name={shared.text(key)} {key_name} {action} popover={MENU}
+                pressed={props.panel == Some(panel)}
+                onclick={shared.acting(UiAction::TogglePanel(panel))} />
+        }
+    };
+    html! {
+        <div id={MENU} class="menu" popover="auto">
+            { panel(Panel::Members, key!("button-members"), "G", Some("members")) }
+            { panel(Panel::Rules, key!("button-rules"), "X", Some("rules")) }
+            { panel(Panel::Settings, key!("button-settings"), "S", Some("settings")) }
+            { panel(Panel::Branches, key!("button-futures"), "F", Some("futures")) }
+            { panel(Panel::Props, key!("props-button"), "P", None) }
+            { panel(Panel::Keys, key!("button-keys"), "?", None) }
+            <Button name={shared.text(key!("button-theme"))} key_name="T" onclick={|_| browser::toggle_theme()} />
+            <Languages onchoose={props.onlanguage.clone()} />
+        </div>
+    }
+}

@@ -1,0 +1,153 @@
+//! Browser tests that count re-renders during typing, and during actions that don't concern the stage.
+
+use app_state::{AppState, ClockAction, ClusterAction, SeatAction};
+use cluster::{Command, Settings};
+use gloo_timers::callback::Timeout;
+use js_sys::Promise;
+use raft::ServerId;
+use text::Texts;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
+use web_sys::{
+    Element, Event, EventInit, HtmlElement, HtmlInputElement, KeyboardEvent, KeyboardEventInit,
+    window,
+};
+
+use super::root::{App, AppProps};
+use crate::app::deferred::{DEFERRED, Source};
+use crate::ui::shared::renders;
+
+wasm_bindgen_test_configure!(run_in_browser);
+
+/// Without these styles the stage grows with its content and re-renders forever.
+const STYLE: &str = concat!(
+    include_str!("../../static/style/page.css"),
+    include_str!("../../static/style/shell.css"),
+    include_str!("../../static/style/stage.css"),
+    include_str!("../../static/style/side.css"),
+    include_str!("../../static/style/tape.css"),
+);
+
+/// The polling interval for renders, which is a few frames.
+const PERIOD_MS: u32 = 100;
+
+/// The number of intervals after which a paused page must have settled, even on a slow machine.
+const MAX_PERIODS: u32 = 100;
+
+async fn wait() {
+    let frames = Promise::new(&mut |resolve, _| {
+        let resolved = move || drop(resolve.call0(&JsValue::NULL));
+        Timeout::new(PERIOD_MS, resolved).forget();
+    });
+    JsFuture::from(frames).await.expect("time passes");
+}
+
+/// Waits until rendering has settled. The page measures itself and renders more than once.
+async fn drawn() {
+    for _ in 0..MAX_PERIODS {
+        let before = renders::so_far();
+        wait().await;
+        wait().await;
+        if renders::so_far() == before {
+            return;
+        }
+    }
+    panic!("a page whose clock stands is drawn for ever");
+}
+
+/// Mounts a paused page whose state has been modified by `prepare`.
+async fn page(prepare: fn(AppState) -> AppState) -> Element {
+    let document = window().and_then(|window| window.document()).expect("there is a document");
+    let style = document.create_element("style").expect("a style can be made");
+    style.set_text_content(Some(STYLE));
+    document.body().expect("there is a body").append_child(&style).expect("it takes a style");
+    let root = document.create_element("div").expect("a div can be made");
+    document.body().expect("there is a body").append_child(&root).expect("it takes a div");
+    let state = AppState::new(Settings::default()).expect("the defaults are right");
+    let state = prepare(state.after(ClockAction::PlayPause).after(ClockAction::Animate(false)));
+    let texts = Texts::english().into();
+    let props =
+        AppProps { state, embedded: false, texts, late: None, deferred: Source::Here(&DEFERRED) };
+    yew::Renderer::<App>::with_root_and_props(root.clone(), props).render();
+    drawn().await;
+    root
+}
+
+fn find<T: JsCast>(root: &Element, selector: &str) -> T {
+    let found = root.query_selector(selector).expect("the selector is right");
+    found.expect("it is on the page").dyn_into().expect("it is of that kind")
+}
+
+async fn types(field: &HtmlInputElement, text: &str) {
+    field.set_value(text);
+    let bubbles = EventInit::new();
+    bubbles.set_bubbles(true);
+    let event = Event::new_with_event_init_dict("input", &bubbles).expect("there are such events");
+    field.dispatch_event(&event).expect("it can be typed into");
+    drawn().await;
+}
+
+/// This is a single test because tests run concurrently and share the render counters.
+#[wasm_bindgen_test]
+async fn an_action_rerenders_only_what_it_affects() {
+    typing_a_value_rerenders_only_its_field().await;
+    typing_an_answer_does_not_rerender_the_stage().await;
+}
+
+/// The typed number is part of the state, because the buttons around it depend on it.
+async fn typing_an_answer_does_not_rerender_the_stage() {
+    let root = page(|state| {
+        let server = ServerId::new(3).expect("there are five");
+        state.after(SeatAction::Take(server)).after(ClusterAction::Do(Command::Timeout(server)))
+    })
+    .await;
+    let field: HtmlInputElement = find(&root, ".seat-stepper input");
+    let (before, of_stage) = (renders::so_far(), renders::of_stage());
+    types(&field, "7").await;
+    assert!(renders::so_far() > before, "the answer is taken");
+    assert_eq!((field.value().as_str(), renders::of_stage()), ("7", of_stage));
+}
+
+async fn typing_a_value_rerenders_only_its_field() {
+    let root = page(|state| state).await;
+    let field: HtmlInputElement = find(&root, ".request-value");
+    let notice = || find::<HtmlElement>(&root, ".notice").inner_text();
+    assert_eq!(notice(), "");
+    for typed in ["x", "xy", "xyz"] {
+        let before = renders::so_far();
+        types(&field, typed).await;
+        assert_eq!(field.value(), typed);
+        assert_eq!(renders::so_far() - before, 1, "the field alone is drawn");
+    }
+    let before = renders::so_far();
+    find::<HtmlElement>(&root, "[data-server=S2]").click();
+    drawn().await;
+    assert!(renders::so_far() - before > 1, "an act draws more than the field");
+    assert_eq!(field.value(), "xyz", "what was typed stays");
+
+    let (before, of_stage) = (renders::so_far(), renders::of_stage());
+    let last_second: HtmlElement = find(&root, ".tape-zoom button:nth-child(3)");
+    last_second.click();
+    drawn().await;
+    assert!(renders::so_far() > before, "the tape shows another part of the run");
+    assert_eq!(renders::of_stage(), of_stage, "which is nothing to the stage");
+
+    types(&field, "two words").await;
+    press_enter(&field);
+    drawn().await;
+    assert_eq!(renders::of_stage(), of_stage, "nor is what is said of a value");
+    assert_ne!(notice(), "", "what was typed goes along with the next act");
+    assert_eq!(field.value(), "two words", "a value that is refused can be mended");
+    types(&field, "two").await;
+    assert_eq!(notice(), "", "who mends it need not be told");
+    assert_eq!(field.value(), "two");
+}
+
+fn press_enter(field: &HtmlInputElement) {
+    let enter = KeyboardEventInit::new();
+    enter.set_bubbles(true);
+    enter.set_key("Enter");
+    let enter = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &enter);
+    field.dispatch_event(&enter.expect("there are such events")).expect("it can be pressed");
+}

@@ -1,0 +1,40 @@
+//! The bar that shows a script's progress and its next line.
+
+use app_state::Program;
+use app_state::RunAction;
+use text::key;
+use yew::prelude::*;
+
+use crate::ui::button::Button;
+use crate::ui::icon::Icon;
+use crate::ui::shared::use_shared;
+
+/// Properties of [`ScriptBar`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ScriptBarProps {
+    /// The script and the progress through it.
+    pub program: Program,
+}
+
+/// Renders the script bar.
+#[component]
+pub fn ScriptBar(props: &ScriptBarProps) -> Html {
+    let shared = use_shared();
+    let (at, count) = props.program.place();
+    let args = [("at", at.into()), ("count", count.into())];
+    html! {
+        <section class="script-bar" aria-label={shared.text(key!("script-title"))}>
+            <span class="script-place">{ shared.texts.with(key!("script-place"), &args) }</span>
+            <span class="script-next">
+                if let Some(line) = props.program.next_line() {
+                    { shared.text(key!("script-next")) }{ " " }
+                    <code class="script-line">{ line.command.to_string() }</code>
+                } else {
+                    { shared.text(key!("script-end")) }
+                }
+            </span>
+            <Button name={shared.text(key!("script-leave"))} sign={Icon::Cross} compact=true
+                onclick={shared.acting(RunAction::LeaveScript)} />
+        </section>
+    }
+}

@@ -1,0 +1,180 @@
+//! Keyboard shortcuts. Each one does the same as a visible button.
+
+use app_state::{Action, ClockAction, ClusterAction, LessonAction, Panel, TravelAction, UiAction};
+use cluster::Command;
+use gloo_events::{EventListener, EventListenerOptions};
+use share::View;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, KeyboardEvent};
+use yew::prelude::*;
+
+use crate::ui::browser;
+use crate::ui::keyboard::{belongs_to_target, latin_key};
+use crate::ui::shared::Shared;
+
+/// The effect of a key press.
+#[derive(Clone, PartialEq, Debug)]
+enum Shortcut {
+    Act(Action),
+    Theme,
+    Focus(char),
+    /// Focuses the language selector.
+    Language,
+    /// Clicks the button that matches this selector.
+    Press(&'static str),
+}
+
+fn shortcut(key: &str) -> Option<Shortcut> {
+    let action = match key {
+        " " => Action::Clock(ClockAction::PlayPause),
+        "ArrowRight" | "." => Action::Clock(ClockAction::Step),
+        "ArrowLeft" => Action::Travel(TravelAction::Back),
+        "PageDown" => Action::Lesson(LessonAction::Forward),
+        "PageUp" => Action::Lesson(LessonAction::Backward),
+        "e" | "E" => Action::Ui(UiAction::TogglePanel(Panel::Lessons)),
+        "o" | "O" => Action::Ui(UiAction::TogglePanel(Panel::Exam)),
+        "h" | "H" => Action::Clock(ClockAction::ToggleHold),
+        "-" | "_" => Action::Clock(ClockAction::Slower),
+        "+" | "=" => Action::Clock(ClockAction::Faster),
+        "c" | "C" => Action::Cluster(ClusterAction::CrashLeader),
+        "n" | "N" => Action::Ui(UiAction::TogglePanel(Panel::Split)),
+        "m" | "M" => Action::Cluster(ClusterAction::Do(Command::Heal)),
+        "v" | "V" => Action::Cluster(ClusterAction::Do(Command::SplitVote)),
+        "k" | "K" => Action::Cluster(ClusterAction::SendHeartbeat),
+        "r" | "R" => Action::Cluster(ClusterAction::Request(None)),
+        "q" | "Q" => Action::Cluster(ClusterAction::Read(None)),
+        "g" | "G" => Action::Ui(UiAction::TogglePanel(Panel::Members)),
+        "x" | "X" => Action::Ui(UiAction::TogglePanel(Panel::Rules)),
+        "s" | "S" => Action::Ui(UiAction::TogglePanel(Panel::Settings)),
+        "f" | "F" => Action::Ui(UiAction::TogglePanel(Panel::Branches)),
+        "j" | "J" => Action::Ui(UiAction::TogglePanel(Panel::Room)),
+        "u" | "U" => Action::Ui(UiAction::TogglePanel(Panel::Share)),
+        "p" | "P" => Action::Ui(UiAction::TogglePanel(Panel::Props)),
+        "w" | "W" => Action::Ui(UiAction::TogglePanel(Panel::NewCluster)),
+        "d" | "D" => Action::Ui(UiAction::ToggleView(View::Diagram)),
+        "l" | "L" => Action::Ui(UiAction::ToggleView(View::Logs)),
+        "?" => Action::Ui(UiAction::TogglePanel(Panel::Keys)),
+        "Escape" => Action::Ui(UiAction::Close),
+        "b" | "B" => Action::Ui(UiAction::TogglePanel(Panel::Bookmarks)),
+        "[" => return Some(Shortcut::Press(".jump-previous")),
+        "]" => return Some(Shortcut::Press(".jump-next")),
+        "i" | "I" => return Some(Shortcut::Press(".sheet:focus-within .seat-toggle, .seat-take")),
+        "a" | "A" => return Some(Shortcut::Press(".seat-main")),
+        "t" | "T" => return Some(Shortcut::Theme),
+        "y" | "Y" => return Some(Shortcut::Language),
+        _ => {
+            let digit = key.chars().next().filter(|c| key.len() == 1 && ('1'..='9').contains(c));
+            return digit.map(Shortcut::Focus);
+        }
+    };
+    Some(Shortcut::Act(action))
+}
+
+/// Returns the effect of a key pressed with Control, or with Command on a Mac.
+fn shortcut_with_control(key: &str, shift: bool) -> Option<Shortcut> {
+    match (key, shift) {
+        ("z", false) => Some(Shortcut::Act(Action::Travel(TravelAction::Undo))),
+        ("z" | "Z", true) | ("y", false) => Some(Shortcut::Act(Action::Travel(TravelAction::Redo))),
+        _ => None,
+    }
+}
+
+/// Installs the shortcuts. On an embedded page they open no panels, and while `cover` hides the
+/// stage they leave the stage alone.
+#[hook]
+pub fn use_keys(shared: &Shared, embedded: bool, cover: Option<Panel>) {
+    let shared = shared.clone();
+    use_effect_with((embedded, cover), move |&(embedded, cover)| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let window = web_sys::window();
+        let listener = window.map(|window| {
+            EventListener::new_with_options(&window, "keydown", options, move |event| {
+                if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+                    handle(&shared, event, embedded, cover);
+                }
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, cover: Option<Panel>) {
+    let key = latin_key(event);
+    if belongs_to_target(event, &key) {
+        return;
+    }
+    let shortcut = match (event.ctrl_key() || event.meta_key(), event.alt_key()) {
+        (false, false) => shortcut(&key),
+        (true, false) => shortcut_with_control(&key, event.shift_key()),
+        (_, true) => None,
+    };
+    // An embedded page has no room for panels.
+    let opens = |shortcut: &Shortcut| {
+        matches!(shortcut, Shortcut::Act(Action::Ui(UiAction::TogglePanel(_))))
+    };
+    let applies = |shortcut: &Shortcut| {
+        !(embedded && opens(shortcut)) && cover.is_none_or(|cover| applies_under(cover, shortcut))
+    };
+    let Some(shortcut) = shortcut.filter(applies) else {
+        return;
+    };
+    event.prevent_default();
+    match shortcut {
+        Shortcut::Act(Action::Lesson(LessonAction::Forward)) if cover == Some(Panel::Exam) => {
+            press(".exam .main");
+        }
+        Shortcut::Act(action) => shared.act(action),
+        Shortcut::Theme => browser::toggle_theme(),
+        // A digit picks that answer or, without a question, focuses that server's first enabled
+        // button.
+        Shortcut::Focus(digit) => {
+            let answer = format!(".choice[aria-keyshortcuts=\"{digit}\"]:not([aria-disabled])");
+            if !press(&answer) {
+                focus(&format!("[data-server=S{digit}] button:not([disabled])"));
+            }
+        }
+        Shortcut::Language => {
+            // The language selector is inside the menu.
+            press(".header:not(:has(#menu:popover-open)) .header-buttons > [popovertarget]");
+            focus(".language select");
+        }
+        Shortcut::Press(button) => {
+            press(button);
+        }
+    }
+}
+
+/// Returns whether a shortcut applies while `cover` hides the stage. The props accept only closing,
+/// the plan accepts lesson navigation, and the exam accepts the forward key. In the list of
+/// lessons, the browser uses the paging keys to scroll.
+fn applies_under(cover: Panel, shortcut: &Shortcut) -> bool {
+    let closes = [Action::Ui(UiAction::Close), Action::Ui(UiAction::TogglePanel(Panel::Props))];
+    match shortcut {
+        Shortcut::Act(action) if cover == Panel::Props => closes.contains(action),
+        Shortcut::Act(Action::Ui(_)) | Shortcut::Theme | Shortcut::Language => true,
+        Shortcut::Act(Action::Lesson(LessonAction::Forward)) if cover == Panel::Exam => true,
+        Shortcut::Act(
+            Action::Lesson(_)
+            | Action::Clock(ClockAction::Step | ClockAction::PlayPause)
+            | Action::Travel(TravelAction::Back),
+        ) => cover == Panel::Plan,
+        Shortcut::Act(_) | Shortcut::Focus(_) | Shortcut::Press(_) => false,
+    }
+}
+
+/// Clicks a button and returns whether it exists.
+fn press(selector: &str) -> bool {
+    let document = web_sys::window().and_then(|window| window.document());
+    let button = document.and_then(|document| document.query_selector(selector).ok().flatten());
+    let button = button.and_then(|button| button.dyn_into::<HtmlElement>().ok());
+    button.inspect(HtmlElement::click).is_some()
+}
+
+fn focus(selector: &str) {
+    let document = web_sys::window().and_then(|window| window.document());
+    let element = document.and_then(|document| document.query_selector(selector).ok().flatten());
+    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+        // A failure to take the focus is harmless.
+        let _ = element.focus();
+    }
+}

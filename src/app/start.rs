@@ -1,0 +1,86 @@
+//! Builds the initial state from the tab's saved state or from the URL.
+
+use app_state::{AddressOptions, AppState, ClockAction, Notice, Panel, UiAction, read_address};
+use cluster::Settings;
+use text::Language;
+
+use crate::storage::{autosave, links};
+use crate::ui::browser::{fresh_seed, is_embedded, media, query, query_param};
+
+/// The number of seeds to try for a new cluster. About two or three in a hundred are unsuitable.
+const OPENING_TRIES: usize = 20;
+
+/// Returns whether [`requested_run`] has a run. An embedded page ignores saved state, because it
+/// shares its storage with other frames in the tab.
+pub(crate) fn requests_run() -> bool {
+    (!is_embedded() && autosave::has_run_of_this_tab()) || links::has_run()
+}
+
+/// Returns the tab's run from before a reload, or else the run in the URL's fragment.
+pub(crate) fn requested_run() -> Option<Result<AppState, Notice>> {
+    let kept = if is_embedded() { None } else { autosave::of_this_tab() };
+    kept.or_else(|| links::linked().map(|saved| AppState::opened(&saved?).map_err(Notice::Run)))
+}
+
+/// Returns the requested run, or else a new cluster configured by the URL. A missing language is
+/// reported unless there is a more important notice.
+#[must_use]
+pub fn initial_state(
+    requested: Option<Result<AppState, Notice>>,
+    missing: Option<Language>,
+) -> AppState {
+    let is_top_level = !is_embedded();
+    if is_top_level && !autosave::has_run_of_this_tab() {
+        autosave::save_as_previous();
+    }
+    let (options, errors) = read_address(query_param);
+    let (state, notice) = match requested {
+        None => (fresh_state(&options), None),
+        Some(Ok(state)) => (state, None),
+        Some(Err(notice)) => (fresh_state(&options), Some(notice)),
+    };
+    let state = match options.slowness {
+        Some(slowness) => state.at_slowness(slowness),
+        None => state,
+    };
+    // Do not report the same errors again after a reload.
+    let errors = (!errors.is_empty() && !autosave::is_reload()).then_some(errors);
+    let notice = notice
+        .or_else(|| state.ui().notice().cloned())
+        .or(missing.map(Notice::NoTexts))
+        .or(errors.map(Notice::Address));
+    let state = state.after(ClockAction::Animate(!prefers_reduced_motion()));
+    let panel = requested_panel().filter(|_| is_top_level);
+    let state =
+        panel.into_iter().fold(state, |state, panel| state.after(UiAction::TogglePanel(panel)));
+    notice.into_iter().fold(state, |state, notice| state.after(UiAction::Notify(notice)))
+}
+
+/// Creates a cluster from the URL's options.
+fn fresh_state(options: &AddressOptions) -> AppState {
+    let servers = options.servers.unwrap_or(Settings::default().servers);
+    let settings = Settings { servers, ..Settings::default() };
+    let seed = options.seed.unwrap_or_else(|| opening_seed(settings));
+    AppState::new(Settings { seed, ..settings }).expect("the settings are valid")
+}
+
+/// Returns the panel that the URL requests: `?props` for the paper props, or `?exam=17` for a
+/// question.
+fn requested_panel() -> Option<Panel> {
+    let query = query()?;
+    let panels = [("props", Panel::Props), ("exam", Panel::Exam)];
+    panels.into_iter().find(|(name, _)| query.has(name)).map(|(_, panel)| panel)
+}
+
+/// Returns a seed whose first election has a winner, so that a workshop does not start with a split
+/// vote.
+fn opening_seed(settings: Settings) -> u64 {
+    let mut seeds = (0..OPENING_TRIES).map(|_| fresh_seed());
+    let elects = |&seed: &u64| app_state::elects_at_once(Settings { seed, ..settings });
+    seeds.find(elects).unwrap_or_else(fresh_seed)
+}
+
+/// Returns whether the user prefers reduced motion.
+fn prefers_reduced_motion() -> bool {
+    media("(prefers-reduced-motion: reduce)")
+}

@@ -1,0 +1,80 @@
+//! Renders a page's parsed Markdown. All text becomes text nodes, so a lesson cannot inject markup.
+
+use lesson::{Block, Inline, Link, PageChoice};
+use yew::prelude::*;
+
+use super::Library;
+
+/// Renders blocks of text.
+pub fn blocks(blocks: &[Block]) -> Html {
+    blocks.iter().map(block).collect()
+}
+
+fn block(it: &Block) -> Html {
+    match it {
+        Block::Heading(text) => html! { <h3>{ line(text) }</h3> },
+        Block::Paragraph(text) => html! { <p>{ line(text) }</p> },
+        Block::List(true, items) => {
+            html! { <ol>{ for items.iter().map(|inner| item(inner)) }</ol> }
+        }
+        Block::List(false, items) => {
+            html! { <ul>{ for items.iter().map(|inner| item(inner)) }</ul> }
+        }
+        Block::Code(code) => html! { <pre>{ code }</pre> },
+        Block::Quote(inner) => html! { <blockquote>{ blocks(inner) }</blockquote> },
+        Block::Choices(choices) => html! { <ol>{ for choices.iter().map(answered) }</ol> },
+    }
+}
+
+fn item(inner: &[Block]) -> Html {
+    match inner {
+        [Block::Paragraph(text)] => html! { <li>{ line(text) }</li> },
+        _ => html! { <li>{ blocks(inner) }</li> },
+    }
+}
+
+/// Renders a choice together with its verdict, for the presenter.
+fn answered(choice: &PageChoice) -> Html {
+    let sign = if choice.is_right { "✓ " } else { "✗ " };
+    html! { <li><b>{ sign }{ line(&choice.answer) }</b>{ " " }{ line(&choice.why) }</li> }
+}
+
+pub(crate) fn line(text: &[Inline]) -> Html {
+    text.iter().map(part).collect()
+}
+
+fn part(it: &Inline) -> Html {
+    match it {
+        Inline::Text(text) => html! { text },
+        Inline::Code(code) => html! { <code>{ code }</code> },
+        Inline::Strong(text) => html! { <strong>{ line(text) }</strong> },
+        Inline::Emphasis(text) => html! { <em>{ line(text) }</em> },
+        Inline::Link(Link::Web(to), text) => html! {
+            <a href={to.clone()} target="_blank" rel="noopener noreferrer">{ line(text) }</a>
+        },
+        Inline::Link(Link::Lesson(slug), text) => html! {
+            <LessonLink slug={slug.clone()}>{ line(text) }</LessonLink>
+        },
+        Inline::Link(Link::Stage(_), text) => html! { <mark>{ line(text) }</mark> },
+        Inline::Break => html! { <br /> },
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct LessonLinkProps {
+    slug: String,
+    children: Html,
+}
+
+/// Renders a link to another lesson.
+#[component]
+fn LessonLink(props: &LessonLinkProps) -> Html {
+    let library = use_context::<Library>();
+    let slug = props.slug.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        if let Some(library) = &library {
+            library.open.emit((slug.clone(), 0));
+        }
+    });
+    html! { <button type="button" class="lesson-link" {onclick}>{ props.children.clone() }</button> }
+}

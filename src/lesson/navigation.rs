@@ -1,0 +1,137 @@
+//! A lesson's navigation buttons. The main button is labelled with the effect of the forward key.
+
+use app_state::{Forward, LessonAction};
+use text::{Key, key};
+use yew::prelude::*;
+
+use crate::ui::button::Button;
+use crate::ui::icon::Icon;
+use crate::ui::shared::use_shared;
+
+/// Returns the label of the forward button, or `None` at the end of the course.
+pub(crate) fn forward_name(forward: &Forward) -> Option<Key> {
+    Some(match forward {
+        Forward::StartPlan(_) => key!("plan-start"),
+        Forward::Answer => key!("seat-answer"),
+        Forward::ShowAnswer => key!("seat-show"),
+        Forward::Continue => key!("seat-go-on"),
+        Forward::Reveal => key!("presenter-reveal"),
+        Forward::Repeat => key!("lesson-repeat"),
+        Forward::Skip => key!("lesson-skip"),
+        Forward::Undo => key!("lesson-take-back"),
+        Forward::Return => key!("lesson-return"),
+        Forward::Step => key!("lesson-step"),
+        Forward::Turn => key!("lesson-turn"),
+        Forward::NextLesson(_) => key!("lesson-open-next"),
+        Forward::EndPlan => key!("plan-finish"),
+        Forward::End => return None,
+    })
+}
+
+/// Properties of [`ForwardButton`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct ForwardProps {
+    /// The effect of the button.
+    pub(super) forward: Option<Forward>,
+    /// Whether this is a story, in which every step is labelled "Next".
+    #[prop_or_default]
+    pub(super) is_story: bool,
+}
+
+/// Renders the forward button, or a closing message at the end of the course.
+#[component]
+pub(super) fn ForwardButton(props: &ForwardProps) -> Html {
+    let shared = use_shared();
+    let shows_key =
+        matches!(props.forward, Some(Forward::Undo | Forward::Return | Forward::StartPlan(_)));
+    let name = match &props.forward {
+        Some(Forward::Skip | Forward::Step | Forward::Turn) if props.is_story => {
+            Some(key!("story-next"))
+        }
+        forward => forward.as_ref().and_then(forward_name),
+    };
+    match name {
+        Some(name) => html! {
+            <Button class="main" name={shared.text(name)} sign={Icon::Step}
+                key_name={shows_key.then_some("PageDown")}
+                onclick={shared.acting(LessonAction::Forward)} />
+        },
+        None => html! { <span>{ shared.text(key!("lesson-end")) }</span> },
+    }
+}
+
+/// Properties of [`Navigation`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct NavigationProps {
+    /// The effect of the forward button.
+    pub(super) forward: Option<Forward>,
+    /// Whether the back button is enabled.
+    pub(super) has_backward: bool,
+    /// The number of completed steps on the page and their total.
+    pub(super) steps: (usize, usize),
+    /// Whether the story advances by itself, or `None` if this is not a story.
+    pub(super) autoplays: Option<bool>,
+}
+
+/// Renders the page's progress and the back and forward buttons.
+#[component]
+pub(super) fn Navigation(props: &NavigationProps) -> Html {
+    let shared = use_shared();
+    let NavigationProps { forward, has_backward, steps: (done, count), autoplays } = props.clone();
+    if let Some(Forward::Undo | Forward::Return) = forward {
+        return html! {
+            <div class="lesson-way">
+                if forward == Some(Forward::Undo) {
+                    <Button name={shared.text(key!("story-free"))}
+                        onclick={shared.acting(LessonAction::PlayFreely)} />
+                }
+                <ForwardButton {forward} />
+            </div>
+        };
+    }
+    let nothing_before = shared.text(key!("notice-nothing-before"));
+    let steps = [("done", done.into()), ("count", count.into())];
+    let dot = |nth: usize| html! { <i class={classes!((nth < done).then_some("done"))}></i> };
+    let next = match &forward {
+        Some(Forward::NextLesson(next)) => Some(next.title.clone()),
+        _ => None,
+    };
+    html! {
+        <div class="lesson-way">
+            <Button name={shared.text(key!("lesson-back"))} sign={Icon::Back} compact=true
+                reason={(!has_backward).then_some(nothing_before)}
+                onclick={shared.acting(LessonAction::Backward)} />
+            if let Some(autoplays) = autoplays {
+                <PauseButton {autoplays} />
+            }
+            if let Some(title) = next {
+                <span class="lesson-next">{ title }</span>
+            } else {
+                <span class="lesson-steps" role="img"
+                    aria-label={shared.texts.with(key!("lesson-steps"), &steps)}>
+                    { for (0..count).map(dot) }
+                </span>
+            }
+            <ForwardButton {forward} is_story={autoplays.is_some()} />
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct PauseButtonProps {
+    autoplays: bool,
+}
+
+/// Renders the button that pauses or resumes a story.
+#[component]
+fn PauseButton(props: &PauseButtonProps) -> Html {
+    let shared = use_shared();
+    let (name, sign) = match props.autoplays {
+        true => (key!("button-pause"), Icon::Pause),
+        false => (key!("button-play"), Icon::Play),
+    };
+    html! {
+        <Button name={shared.text(name)} {sign} compact=true
+            onclick={shared.acting(LessonAction::PauseStory)} />
+    }
+}

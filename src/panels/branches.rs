@@ -1,0 +1,205 @@
+//! The Branches panel: a tree of all branches, which can be selected, renamed and deleted.
+
+use std::rc::Rc;
+
+use app_state::{BranchAction, MAX_NAME_CHARS, TravelAction};
+use cluster::history::{Branch, BranchId, History};
+use text::{Key, key};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::storage::autosave;
+use crate::ui::button::Button;
+use crate::ui::icon::Icon;
+use crate::ui::shared::{Shared, use_shared};
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct BranchesProps {
+    pub(super) history: Rc<History>,
+    /// Whether undo and redo are available.
+    pub(super) undo_redo: (bool, bool),
+}
+
+/// Renders the undo and redo buttons and the tree of branches.
+#[component]
+pub(super) fn Branches(props: &BranchesProps) -> Html {
+    let shared = use_shared();
+    let renamed = use_state_eq(|| None::<BranchId>);
+    let has_previous = use_state_eq(|| false);
+    {
+        let has_previous = has_previous.setter();
+        use_effect_with((), move |()| has_previous.set(autosave::has_previous()));
+    }
+    let bring_back = {
+        let shared = shared.clone();
+        Callback::from(move |_| autosave::restore_previous(&shared))
+    };
+    let (can_undo, can_redo) = props.undo_redo;
+    let unless = |can: bool, key: Key| (!can).then(|| shared.text(key));
+    html! {
+        <>
+            <p>{ shared.text(key!("futures-help")) }</p>
+            <div class="panel-row">
+                <Button name={shared.text(key!("button-undo"))} sign={Icon::Undo} action="undo"
+                    reason={unless(can_undo, key!("notice-nothing-to-undo"))}
+                    onclick={shared.acting(TravelAction::Undo)} />
+                <Button name={shared.text(key!("button-redo"))} sign={Icon::Redo}
+                    reason={unless(can_redo, key!("notice-nothing-to-redo"))}
+                    onclick={shared.acting(TravelAction::Redo)} />
+            </div>
+            { tree(&shared, &props.history, &renamed, None) }
+            if *has_previous {
+                <div class="panel-row">
+                    <Button name={shared.text(key!("futures-last"))} onclick={bring_back} />
+                </div>
+            }
+        </>
+    }
+}
+
+/// Renders the branches that fork from `parent`, or the roots, with their descendants.
+fn tree(
+    shared: &Shared,
+    history: &History,
+    renamed: &UseStateHandle<Option<BranchId>>,
+    parent: Option<BranchId>,
+) -> Html {
+    // A branch whose parent was deleted becomes a root.
+    let origin = |branch: &Branch| {
+        branch.fork().map(|fork| fork.branch).filter(|&branch| history.get(branch).is_some())
+    };
+    let mut branches = history.branches();
+    branches.retain(|branch| origin(branch) == parent);
+    if branches.is_empty() {
+        return html! {};
+    }
+    let item = |branch: &Rc<Branch>| {
+        html! {
+            <li key={branch.id().0}>
+                { row(shared, history, renamed, branch) }
+                { tree(shared, history, renamed, Some(branch.id())) }
+            </li>
+        }
+    };
+    let label = parent.is_none().then(|| shared.text(key!("futures-title")));
+    html! { <ul class="futures" aria-label={label}>{ for branches.into_iter().map(item) }</ul> }
+}
+
+fn row(
+    shared: &Shared,
+    history: &History,
+    renamed: &UseStateHandle<Option<BranchId>>,
+    branch: &Rc<Branch>,
+) -> Html {
+    let id = branch.id();
+    let is_here = history.branch().id() == id;
+    let name = AttrValue::from(explain::branch_name(&shared.texts, branch));
+    let called = |key: Key| shared.texts.with(key, &[("name", name.to_string().into())]);
+    let kept = is_here.then(|| shared.text(key!("futures-here")));
+    let onrename = {
+        let renamed = renamed.clone();
+        Callback::from(move |_| renamed.set(Some(id)))
+    };
+    html! {
+        <div class="future" data-branch={id.0.to_string()}>
+            if **renamed == Some(id) {
+                <NameField {id} name={branch.name().unwrap_or_default().to_owned()}
+                    label={called(key!("futures-name"))} done={done(renamed)} />
+            } else {
+                <Button class="future-name" name={name.clone()} pressed={is_here}
+                    onclick={shared.acting(BranchAction::LookAt(id))} />
+                <Button name={called(key!("futures-rename"))} sign={Icon::Pencil} compact=true
+                    onclick={onrename} />
+                <Button name={called(key!("futures-delete"))} sign={Icon::Cross} compact=true
+                    reason={kept} onclick={shared.acting(BranchAction::Delete(id))} />
+            }
+            <p>{ describe(shared, history, branch) }</p>
+        </div>
+    }
+}
+
+fn done(renamed: &UseStateHandle<Option<BranchId>>) -> Callback<()> {
+    let renamed = renamed.clone();
+    Callback::from(move |()| renamed.set(None))
+}
+
+/// Describes the first thing that happened after `place`.
+fn first_event(shared: &Shared, branch: &Branch, place: u64) -> Option<String> {
+    let moment = branch.moments(place..place + 1).pop()?;
+    let lines = explain::tell_step_after(&shared.texts, &moment.before, &moment.events);
+    lines.into_iter().next().map(|line| line.text)
+}
+
+/// Describes a branch's fork point, its first event and its length.
+fn describe(shared: &Shared, history: &History, branch: &Branch) -> String {
+    let events = ("events", branch.len().into());
+    let until = ("until", explain::time(&shared.texts, branch.tip().now()).into());
+    let Some(fork) = branch.fork() else {
+        let goes_on = branch.goes_on().then(|| shared.texts.get(key!("futures-goes-on")) + " ");
+        return goes_on.unwrap_or_default()
+            + &shared.texts.with(key!("futures-run"), &[events, until]);
+    };
+    let from = match history.get(fork.branch) {
+        Some(origin) => explain::branch_name(&shared.texts, origin),
+        None => shared.texts.get(key!("futures-gone")),
+    };
+    let first = first_event(shared, branch, fork.place);
+    let first = first.unwrap_or_else(|| shared.texts.get(key!("futures-nothing-done")));
+    let at = ("at", explain::time(&shared.texts, fork.at).into());
+    let args = [("from", from.into()), at, ("first", first.into()), events, until];
+    shared.texts.with(key!("futures-branch"), &args)
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct NameFieldProps {
+    id: BranchId,
+    name: String,
+    label: String,
+    done: Callback<()>,
+}
+
+/// Renders the field for a branch's name. Enter saves it and Escape cancels.
+#[component]
+fn NameField(props: &NameFieldProps) -> Html {
+    let shared = use_shared();
+    let node = use_node_ref();
+    {
+        // Set the value only once. As an attribute, it would overwrite the user's typing on every
+        // render.
+        let (node, name) = (node.clone(), props.name.clone());
+        use_effect_with((), move |()| {
+            if let Some(field) = node.cast::<HtmlInputElement>() {
+                field.set_value(&name);
+                // A failure to take the focus is harmless.
+                let _ = field.focus();
+                field.select();
+            }
+        });
+    }
+    let keep = {
+        let (node, id, done) = (node.clone(), props.id, props.done.clone());
+        move || {
+            if let Some(field) = node.cast::<HtmlInputElement>() {
+                shared.act(BranchAction::Rename(id, field.value()));
+            }
+            done.emit(());
+        }
+    };
+    let onkeydown = {
+        let (keep, done) = (keep.clone(), props.done.clone());
+        Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
+            "Enter" => keep(),
+            "Escape" => {
+                event.stop_propagation();
+                done.emit(());
+            }
+            _ => {}
+        })
+    };
+    html! {
+        <input ref={node} class="future-field" type="text" autocomplete="off" spellcheck="false"
+            aria-label={props.label.clone()}
+            maxlength={MAX_NAME_CHARS.to_string()} {onkeydown}
+            onblur={Callback::from(move |_| keep())} />
+    }
+}

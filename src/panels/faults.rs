@@ -1,0 +1,42 @@
+//! The switch and the rate slider for fault injection.
+
+use app_state::ClockAction;
+use cluster::USUAL_TROUBLE;
+use text::key;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::ui::shared::use_shared;
+use crate::ui::toggle::Toggle;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct FaultProps {
+    /// The probability of random faults in percent, if they are on.
+    pub(super) percent: Option<u8>,
+}
+
+#[component]
+pub(super) fn FaultSwitch(props: &FaultProps) -> Html {
+    let shared = use_shared();
+    let next = if props.percent.is_some() { None } else { Some(USUAL_TROUBLE) };
+    let oninput = {
+        let shared = shared.clone();
+        Callback::from(move |event: InputEvent| {
+            let dial: HtmlInputElement = event.target_unchecked_into();
+            shared.act(ClockAction::InjectFaults(dial.value().parse().ok()));
+        })
+    };
+    html! {
+        <div class="setting">
+            <Toggle name={shared.text(key!("setting-trouble"))} on={props.percent.is_some()}
+                described_by="explains-trouble" onclick={shared.acting(ClockAction::InjectFaults(next))} />
+            <p id="explains-trouble">{ shared.text(key!("explain-trouble")) }</p>
+            if let Some(percent) = props.percent {
+                <label class="field">
+                    <span>{ shared.texts.with(key!("setting-trouble-rate"), &[("percent", u64::from(percent).into())]) }</span>
+                    <input type="range" min="5" max="100" step="5" value={percent.to_string()} {oninput} />
+                </label>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,61 @@
+//! The Keys panel, which lists the keyboard shortcuts.
+
+use text::{Key, key};
+use yew::prelude::*;
+
+use crate::ui::shared::use_shared;
+
+/// The shortcuts, with the text key of each description.
+pub const KEYS: [(&str, Key); 37] = [
+    ("Space", key!("keys-play")),
+    ("→ .", key!("keys-step")),
+    ("←", key!("keys-back")),
+    ("PageDown PageUp", key!("keys-lesson")),
+    ("E", key!("button-lessons")),
+    ("O", key!("exam-button")),
+    ("Ctrl+Z", key!("button-undo")),
+    ("Ctrl+Shift+Z", key!("button-redo")),
+    ("[ ]", key!("keys-jump")),
+    ("B", key!("bookmark-button")),
+    ("H", key!("button-hold")),
+    ("− +", key!("keys-speed")),
+    ("C", key!("button-crash-leader")),
+    ("N", key!("button-split")),
+    ("M", key!("button-heal")),
+    ("V", key!("button-split-vote")),
+    ("K", key!("keys-heartbeat")),
+    ("R", key!("button-request")),
+    ("Q", key!("button-read")),
+    ("G", key!("button-members")),
+    ("X", key!("button-rules")),
+    ("S", key!("button-settings")),
+    ("F", key!("button-futures")),
+    ("J", key!("button-room")),
+    ("U", key!("button-share")),
+    ("W", key!("button-new")),
+    ("D", key!("keys-diagram")),
+    ("L", key!("keys-logs")),
+    ("1 … 9", key!("keys-server")),
+    ("I", key!("keys-seat")),
+    ("A", key!("keys-seat-answer")),
+    ("Tab", key!("keys-tab")),
+    ("P", key!("props-button")),
+    ("T", key!("button-theme")),
+    ("Y", key!("language-label")),
+    ("?", key!("button-keys")),
+    ("Esc", key!("keys-close")),
+];
+
+#[component]
+pub(super) fn KeyList() -> Html {
+    let shared = use_shared();
+    let row = |(keys, text): (&str, Key)| {
+        html! {
+            <tr>
+                <th scope="row">{ for keys.split(' ').map(|key| html! { <><kbd>{ key }</kbd>{ " " }</> }) }</th>
+                <td>{ shared.text(text) }</td>
+            </tr>
+        }
+    };
+    html! { <table class="key-list"><tbody>{ for KEYS.into_iter().map(row) }</tbody></table> }
+}

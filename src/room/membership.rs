@@ -1,0 +1,115 @@
+//! Stores a tab's membership in a room, and reads invitations from the URL.
+
+use room::{Client, ParticipantId, RoomToken};
+
+use crate::storage::links::PRESENTER_FRAGMENT;
+use crate::ui::browser::{
+    address, has_thumbs, local_storage, query_param, session_storage, set_fragment, set_query_param,
+};
+
+/// The session storage key of the tab's membership.
+const TAB_KEY: &str = "raft-workshop-room";
+
+/// The local storage key of a closed tab's membership, so that reopening the room resumes the same
+/// identity.
+const CLOSED_TAB_KEY: &str = "raft-workshop-room-left";
+
+/// The query parameter that holds a room's code: `?room=KFRM4T`.
+pub(super) const ROOM_PARAM: &str = "room";
+
+/// The other query parameters that are copied into the link for the presenter's other device.
+const SHARED: [&str; 2] = ["lang", "plan"];
+
+/// The room's code, the page's token and participant id, whether it is the presenter's, and the
+/// table on its stage if it conducts. In that case the tab's saved runs are the room's.
+type Membership = (String, RoomToken, Option<ParticipantId>, bool, Option<usize>);
+
+/// Saves or clears the membership for a reload.
+pub(super) fn keep(place: Option<(&Client, Option<usize>)>) {
+    let Some(storage) = session_storage() else {
+        return;
+    };
+    let text = place.and_then(|(client, table)| {
+        let code = client.code().to_owned();
+        let place: Membership = (code, client.token(), client.you(), client.is_presenter(), table);
+        serde_json::to_string(&place).ok()
+    });
+    // Without storage, a reload leaves the room.
+    let _ = match text {
+        Some(text) => storage.set_item(TAB_KEY, &text),
+        None => storage.remove_item(TAB_KEY),
+    };
+}
+
+/// Offers this tab's membership to the next tab when it closes. On a phone this also happens when
+/// it is hidden, because phones discard hidden tabs without an event; on a desktop, a user may have
+/// two tabs in the room.
+pub(super) fn offer_membership(is_closed: bool) {
+    let kept = session_storage().and_then(|storage| storage.get_item(TAB_KEY).ok()?);
+    if let (Some(storage), Some(text)) = (local_storage(), kept)
+        && (is_closed || has_thumbs())
+    {
+        // Without storage, the user rejoins as a new participant.
+        let _ = storage.set_item(CLOSED_TAB_KEY, &text);
+    }
+}
+
+/// Withdraws the offer when the tab becomes visible again.
+pub(super) fn withdraw_offer() {
+    if session_storage().is_some_and(|storage| storage.get_item(TAB_KEY) != Ok(None)) {
+        clear_offer();
+    }
+}
+
+fn clear_offer() {
+    if let Some(storage) = local_storage() {
+        // If this fails, the next tab takes over this one's membership.
+        let _ = storage.remove_item(CLOSED_TAB_KEY);
+    }
+}
+
+/// Takes the membership that a closed tab left for this room.
+pub(super) fn left(code: &str) -> Option<Client> {
+    let left = local_storage()?.get_item(CLOSED_TAB_KEY).ok()??;
+    let (known, token, you, is_presenter, _): Membership = serde_json::from_str(&left).ok()?;
+    let is_it = known.eq_ignore_ascii_case(code);
+    is_it.then(|| {
+        clear_offer();
+        Client::returning(token, &known, you, is_presenter)
+    })
+}
+
+/// Returns the membership from before a reload, and the table on the stage if the page conducted.
+pub(super) fn kept() -> Option<(Client, Option<usize>)> {
+    let asked = query_param(ROOM_PARAM);
+    let Some(kept) = session_storage()?.get_item(TAB_KEY).ok()? else {
+        return Some((left(&asked?)?, None));
+    };
+    let (code, token, you, is_presenter, table): Membership = serde_json::from_str(&kept).ok()?;
+    let is_it = asked.is_none_or(|asked| asked.eq_ignore_ascii_case(&code));
+    is_it.then(|| (Client::returning(token, &code, you, is_presenter), table))
+}
+
+/// Returns the link that admits another of the presenter's pages. The secret is in the fragment,
+/// which browsers do not send to servers.
+pub(super) fn presenter_link(client: &Client, secret: RoomToken) -> String {
+    let own = address();
+    let address = if client.address().is_empty() { &own } else { client.address() };
+    let shared = SHARED.iter().filter_map(|name| Some(format!("&{name}={}", query_param(name)?)));
+    let (code, secret) = (client.code(), String::from(secret));
+    format!(
+        "{address}?{ROOM_PARAM}={code}{}{PRESENTER_FRAGMENT}{secret}",
+        shared.collect::<String>()
+    )
+}
+
+/// Returns a presenter's client if the URL has such a link, and removes the secret from the URL,
+/// because anyone who sees it could control the room.
+pub(super) fn client_from_presenter_link(token: RoomToken) -> Option<Client> {
+    let hash = web_sys::window()?.location().hash().ok()?;
+    let secret = RoomToken::try_from(hash.strip_prefix(PRESENTER_FRAGMENT)?.to_owned());
+    set_fragment("");
+    let code = query_param(ROOM_PARAM)?;
+    set_query_param(ROOM_PARAM, None);
+    Some(Client::invited(token, &code, secret.ok()?))
+}

@@ -1,0 +1,93 @@
+//! The page's handle on the search worker.
+
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
+use yew::prelude::*;
+
+use super::protocol::{SearchExtent, SearchReport, SearchRequest, decode, encode};
+use crate::ui::entry::SEARCH_WORKER;
+
+/// A component's handle on its search.
+pub(super) struct SearchHandle {
+    /// The latest report, or `None` before the search starts.
+    pub(super) report: Option<SearchReport>,
+    pub(super) start: Callback<()>,
+    pub(super) cancel: Callback<MouseEvent>,
+}
+
+/// Returns a handle for searching `request`. Changing the request cancels the search and clears its
+/// report.
+#[hook]
+pub(super) fn use_search(request: &SearchRequest) -> SearchHandle {
+    let report = use_state_eq(|| None::<SearchReport>);
+    let running = use_mut_ref(|| None::<RunningSearch>);
+    let cancel = {
+        let (report, running) = (report.setter(), running.clone());
+        move || {
+            running.take();
+            report.set(None);
+        }
+    };
+    {
+        let cancel = cancel.clone();
+        use_effect_with(request.clone(), move |_| cancel());
+    }
+    let start = {
+        let (request, report) = (request.clone(), report.setter());
+        Callback::from(move |()| {
+            let on_report = {
+                let report = report.clone();
+                Callback::from(move |next| report.set(Some(next)))
+            };
+            let started = RunningSearch::start(request.clone(), on_report);
+            report.set(Some(match started {
+                Some(_) => SearchReport::Searching(SearchExtent::default()),
+                None => SearchReport::Failed,
+            }));
+            *running.borrow_mut() = started;
+        })
+    };
+    SearchHandle { report: (*report).clone(), start, cancel: Callback::from(move |_| cancel()) }
+}
+
+/// A running search. Dropping it terminates the worker.
+#[derive(Debug)]
+struct RunningSearch {
+    worker: Worker,
+    _listeners: [EventListener; 2],
+}
+
+impl RunningSearch {
+    /// Starts a search that sends its progress and result to `on_report`. Returns `None` if the
+    /// browser has no workers.
+    fn start(request: SearchRequest, on_report: Callback<SearchReport>) -> Option<Self> {
+        let worker = start_worker()?;
+        let on_message = {
+            let (worker, on_report) = (worker.clone(), on_report.clone());
+            EventListener::new(&worker.clone(), "message", move |event| {
+                let event: &MessageEvent = event.unchecked_ref();
+                match event.data() {
+                    // The worker is ready for the request.
+                    data if data.is_null() => drop(worker.post_message(&encode(&request))),
+                    data => on_report.emit(decode(&data).unwrap_or(SearchReport::Failed)),
+                }
+            })
+        };
+        let on_error =
+            EventListener::new(&worker, "error", move |_| on_report.emit(SearchReport::Failed));
+        Some(Self { worker, _listeners: [on_message, on_error] })
+    }
+}
+
+impl Drop for RunningSearch {
+    fn drop(&mut self) {
+        self.worker.terminate();
+    }
+}
+
+fn start_worker() -> Option<Worker> {
+    let options = WorkerOptions::new();
+    options.set_type(WorkerType::Module);
+    Worker::new_with_options(SEARCH_WORKER, &options).ok()
+}

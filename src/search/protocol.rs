@@ -1,0 +1,208 @@
+//! The messages between the page and its search worker.
+
+use cluster::history::Run;
+use cluster::{Cluster, Property};
+use js_sys::Uint8Array;
+use raft::{BreakableRule, BrokenRules};
+use script::Sentence;
+use search::{LeaseClocks, Limit, Model, Outcome, Search, SearchGoal, SearchProgress};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use share::{Saved, Shown, View, link};
+use wasm_bindgen::{JsCast, JsValue};
+
+/// A search request.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct SearchRequest {
+    /// The disabled rules.
+    #[serde(with = "rules")]
+    pub broken: BrokenRules,
+    /// The clock drift, if leaders serve reads from leases.
+    #[serde(with = "leases")]
+    pub leases: Option<LeaseClocks>,
+    /// The number of servers.
+    pub servers: usize,
+    /// The conditions for [`SearchGoal::read`], or empty to search for any safety violation.
+    pub until: String,
+    /// The initial state as a share link, or empty for a new cluster. It overrides all other
+    /// fields.
+    pub start: String,
+}
+
+impl SearchRequest {
+    /// Returns whether the goal is any safety violation.
+    #[must_use]
+    pub fn seeks_any_violation(&self) -> bool {
+        self.until.trim().is_empty()
+    }
+
+    /// Parses the goal.
+    ///
+    /// # Errors
+    /// Returns the reason why the conditions are invalid.
+    pub fn goal(&self) -> Result<SearchGoal, Sentence> {
+        if self.seeks_any_violation() {
+            Ok(SearchGoal::default())
+        } else {
+            SearchGoal::read(&self.until, self.servers)
+        }
+    }
+
+    /// Returns the model to search.
+    #[must_use]
+    pub fn model(&self) -> Model {
+        let goal = self.goal().unwrap_or_default();
+        match self.leases.filter(|_| goal.depends_on_leases(self.broken)) {
+            Some(clocks) => Model::for_leases(&goal, self.broken, self.servers, clocks),
+            None => Model::for_goal(&goal, self.broken, self.servers),
+        }
+    }
+
+    /// Returns a request for any violation reachable from `cluster`, or `None` if it cannot be
+    /// searched.
+    #[must_use]
+    pub fn from_cluster(cluster: &Cluster) -> Option<Self> {
+        let (settings, start) = search::written_out(cluster).0.starting_state().ok()?;
+        let shown = Shown { place: 0, at: start.now, mode: start.mode, view: View::default() };
+        let run = Run { settings, start: Some(start.into()), acts: Vec::new(), moments: 0 };
+        let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };
+        Some(Self { start: link::to_fragment(&saved).ok()?, ..Self::default() })
+    }
+
+    /// Returns the searches to run in turn until one succeeds, or `None` if the request is invalid.
+    pub(super) fn searches(&self) -> Option<Vec<Search>> {
+        if self.start.is_empty() {
+            return Search::until(self.goal().ok()?, self.model()).ok().map(|search| vec![search]);
+        }
+        let run = link::from_fragment(&self.start).ok()?.run;
+        Search::from_table(&run.play(|_, _| {}).ok()?)
+    }
+}
+
+/// The progress or result of a search.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum SearchReport {
+    /// The search is still running.
+    Searching(SearchExtent),
+    /// A schedule was found.
+    Found {
+        /// The violated property, if any.
+        #[serde(with = "property")]
+        property: Option<Property>,
+        /// The schedule as a script.
+        script: String,
+        /// The number of events in the schedule.
+        events: usize,
+        /// The effort that the search took.
+        extent: SearchExtent,
+    },
+    /// No schedule within the bounds reaches the goal.
+    Nothing(SearchExtent),
+    /// The search hit its limit on states or memory.
+    GaveUp(Ceiling, SearchExtent),
+    /// The browser could not run the search.
+    Failed,
+}
+
+/// The effort of a search.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct SearchExtent {
+    /// The number of distinct states.
+    pub states: usize,
+    /// The length of the longest schedule.
+    pub depth: usize,
+    /// The approximate memory use, in megabytes.
+    pub megabytes: usize,
+}
+
+/// The limit that ended a search early.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Ceiling {
+    /// The maximum number of states.
+    States(usize),
+    /// The maximum memory use, in megabytes.
+    Megabytes(usize),
+}
+
+impl From<SearchProgress> for SearchExtent {
+    fn from(progress: SearchProgress) -> Self {
+        Self {
+            states: progress.states,
+            depth: progress.depth as usize,
+            megabytes: progress.bytes >> 20,
+        }
+    }
+}
+
+impl From<Limit> for Ceiling {
+    fn from(limit: Limit) -> Self {
+        match limit {
+            Limit::States(states) => Self::States(states),
+            Limit::Bytes(bytes) => Self::Megabytes(bytes >> 20),
+        }
+    }
+}
+
+impl From<&Outcome> for SearchReport {
+    fn from(outcome: &Outcome) -> Self {
+        match outcome {
+            Outcome::Found(found) => Self::Found {
+                property: found.violation.map(|violation| violation.property()),
+                script: found.script.clone(),
+                events: found.events.len(),
+                extent: SearchExtent { depth: found.acts.len(), ..found.progress.into() },
+            },
+            Outcome::Nothing(progress) => Self::Nothing((*progress).into()),
+            Outcome::GaveUp(limit, progress) => Self::GaveUp((*limit).into(), (*progress).into()),
+        }
+    }
+}
+
+/// Serializes a message for `postMessage`.
+pub(super) fn encode(message: &impl Serialize) -> JsValue {
+    let bytes = postcard::to_extend(message, Vec::new()).expect("a Vec accepts any message");
+    Uint8Array::from(&bytes[..]).into()
+}
+
+/// Parses the output of [`encode`].
+pub(super) fn decode<T: DeserializeOwned>(data: &JsValue) -> Option<T> {
+    postcard::from_bytes(&data.dyn_ref::<Uint8Array>()?.to_vec()).ok()
+}
+
+/// Defines a `#[serde(with)]` module that serializes a type from another crate as a simpler type.
+macro_rules! serialize_as {
+    ($module:ident: $type:ty as $wire:ty, $to_wire:expr, $from_wire:expr) => {
+        mod $module {
+            use serde::{Deserializer, Serializer};
+
+            use super::*;
+
+            pub(super) fn serialize<S: Serializer>(
+                value: &$type,
+                to: S,
+            ) -> Result<S::Ok, S::Error> {
+                <$wire>::serialize(&$to_wire(*value), to)
+            }
+
+            pub(super) fn deserialize<'a, D: Deserializer<'a>>(from: D) -> Result<$type, D::Error> {
+                <$wire>::deserialize(from).map($from_wire)
+            }
+        }
+    };
+}
+
+serialize_as!(
+    rules: BrokenRules as Vec<bool>,
+    |broken: BrokenRules| BreakableRule::ALL.map(|rule| broken.contains(rule)).to_vec(),
+    |flags| BreakableRule::ALL.into_iter().zip(flags).filter(|it| it.1).map(|it| it.0).collect()
+);
+serialize_as!(
+    leases: Option<LeaseClocks> as Option<(i8, i8)>,
+    |clocks: Option<LeaseClocks>| clocks.map(|it| (it.first, it.others)),
+    |clocks| clocks.map(|(first, others)| LeaseClocks { first, others })
+);
+serialize_as!(
+    property: Option<Property> as Option<usize>,
+    |property| Property::ALL.iter().position(|it| Some(*it) == property),
+    |index| Property::ALL.get(index?).copied()
+);

@@ -1,0 +1,83 @@
+//! The wording of a seat's questions and answers.
+
+use lesson::seat::{Answer, Call, Points, Receivers, SeatResponse, Service, Topic, Turn};
+use raft::{Log, ServerId};
+use text::{Key, key};
+
+use crate::ui::shared::Shared;
+
+pub(super) fn asks(shared: &Shared, topic: Topic) -> String {
+    let about = |key: Key, server: ServerId| shared.texts.with(key, &[("server", server.into())]);
+    match topic {
+        Topic::Response => shared.texts.get(key!("seat-ask-response")),
+        Topic::Term => shared.texts.get(key!("seat-ask-term")),
+        Topic::Vote => shared.texts.get(key!("seat-ask-vote")),
+        Topic::Role => shared.texts.get(key!("seat-ask-role")),
+        Topic::Log => shared.texts.get(key!("seat-ask-log")),
+        Topic::Commit => shared.texts.get(key!("seat-ask-commit")),
+        Topic::Match(server) => about(key!("seat-ask-match"), server),
+        Topic::Next(server) => about(key!("seat-ask-next"), server),
+        Topic::Sends => shared.texts.get(key!("seat-ask-sends")),
+        Topic::Message => shared.texts.get(key!("seat-ask-message")),
+        Topic::Client => shared.texts.get(key!("seat-ask-client")),
+    }
+}
+
+pub(super) fn in_words(shared: &Shared, turn: &Turn, answer: &Answer) -> String {
+    let texts = &shared.texts;
+    let kind = turn.note().map_or("", |note| note.message.kind().name());
+    let kind = [("kind", kind.into())];
+    match answer {
+        Answer::Response(SeatResponse::Yes) => texts.with(key!("seat-yes"), &kind),
+        Answer::Response(SeatResponse::No) => texts.with(key!("seat-no"), &kind),
+        Answer::Response(SeatResponse::Silence) => texts.get(key!("seat-silence")),
+        Answer::Number(number) => number.to_string(),
+        Answer::Server(None) => texts.get(key!("seat-nobody")),
+        Answer::Server(Some(server)) => server.to_string(),
+        Answer::Role(role) => texts.get(explain::role_key(*role)),
+        Answer::Log(log) => log_in_words(shared, log),
+        Answer::Sends(Receivers::Nobody) => texts.get(key!("seat-sends-nobody")),
+        Answer::Sends(Receivers::Sender) => {
+            turn.note().map(|note| note.from.to_string()).unwrap_or_default()
+        }
+        Answer::Sends(Receivers::Others) => texts.get(key!("seat-sends-others")),
+        Answer::Message(None) => texts.get(key!("seat-message-none")),
+        Answer::Message(Some(kind)) => kind.name().to_owned(),
+        Answer::Client(service) => served(shared, turn, *service),
+    }
+}
+
+fn served(shared: &Shared, turn: &Turn, service: Service) -> String {
+    let texts = &shared.texts;
+    match (service, turn.call()) {
+        (Service::Take, Call::Read) => texts.get(key!("seat-client-make-sure")),
+        (Service::Take, _) => texts.get(key!("seat-client-append")),
+        (Service::AtOnce, _) => texts.get(key!("seat-client-at-once")),
+        (Service::SendOn(Some(leader)), _) => {
+            texts.with(key!("seat-client-send-on"), &[("leader", leader.into())])
+        }
+        (Service::SendOn(None), _) => texts.get(key!("seat-client-no-leader")),
+    }
+}
+
+fn log_in_words(shared: &Shared, log: &Log) -> String {
+    let entries: Vec<String> = log.entries().map(ToString::to_string).collect();
+    let start = log.start();
+    let snapshot = (start.index > 0)
+        .then(|| format!("{} {start}", shared.texts.get(key!("seat-field-snapshot"))));
+    let parts: Vec<String> = snapshot.into_iter().chain(entries).collect();
+    if parts.is_empty() { shared.texts.get(key!("seat-log-empty")) } else { parts.join(" ") }
+}
+
+/// Describes a score.
+pub(super) fn points(
+    shared: &Shared,
+    key: Key,
+    server: Option<ServerId>,
+    points: Points,
+) -> String {
+    let name = server.map(|server| server.to_string()).unwrap_or_default();
+    let args =
+        [("server", name.into()), ("right", points.right.into()), ("asked", points.asked.into())];
+    shared.texts.with(key, &args)
+}

@@ -1,0 +1,53 @@
+//! The banner that warns of disabled rules and safety violations.
+
+use std::rc::Rc;
+
+use app_state::{ClusterAction, Panel, UiAction};
+use cluster::Cluster;
+use text::key;
+use yew::prelude::*;
+
+use crate::ui::button::Button;
+use crate::ui::shared::use_shared;
+
+/// Properties of [`Banner`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct BannerProps {
+    /// The cluster.
+    pub cluster: Rc<Cluster>,
+}
+
+/// Renders the banner if there is anything to warn about.
+#[component]
+pub fn Banner(props: &BannerProps) -> Html {
+    let shared = use_shared();
+    let broken = props.cluster.settings().raft.broken;
+    let violation = props.cluster.violation();
+    if broken.is_empty() && violation.is_none() {
+        return html! {};
+    }
+    let names: Vec<String> =
+        broken.iter().map(|rule| explain::rule_name(&shared.texts, rule)).collect();
+    let rules = [("rules", names.join("; ").into()), ("count", names.len().into())];
+    html! {
+        <div class="banner">
+            if let Some(violation) = violation {
+                <p class="banner-violation" role="alert">
+                    <b aria-hidden="true">{ "✗ " }</b>
+                    <b>{ explain::property(&shared.texts, violation.property()).0 }{ ": " }</b>
+                    { explain::violation(&shared.texts, violation) }{ " " }
+                    { shared.text(key!("banner-stopped")) }
+                </p>
+            }
+            if !broken.is_empty() {
+                <div class="banner-rules" role="status">
+                    <p>{ shared.texts.with(key!("banner-broken"), &rules) }</p>
+                    <Button name={shared.text(key!("banner-show"))}
+                        onclick={shared.acting(UiAction::TogglePanel(Panel::Rules))} />
+                    <Button name={shared.text(key!("banner-mend"))}
+                        onclick={shared.acting(ClusterAction::RestoreAllRules)} />
+                </div>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,6 @@
+//! Status displays: the notice, the warning banner and the safety properties.
+
+pub mod banner;
+pub mod notice;
+pub mod safety;
+mod undo_label;

@@ -1,0 +1,140 @@
+//! The notice about the user's last action, and the remedies for a run that is full.
+
+use app_state::{AddressError, ClusterAction, Full, Notice, RunAction, StorageError};
+use cluster::Refusal;
+use cluster::history::{Branch, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS};
+use text::{Texts, key};
+use yew::prelude::*;
+
+use crate::ui::button::Button;
+use crate::ui::shared::use_shared;
+
+/// The DOM id of the notice, which an invalid field refers to.
+pub(crate) const NOTICE: &str = "notice";
+
+/// Properties of [`NoticeLine`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct NoticeProps {
+    /// The notice to show, if any.
+    pub notice: Option<Notice>,
+    /// The reason why a new run cannot start from the current state, if there is one.
+    pub stop_reason: Option<Refusal>,
+    /// Additional CSS classes.
+    #[prop_or_default]
+    pub class: Classes,
+}
+
+/// Renders the notice with any buttons that it offers. The element stays in the DOM while empty, so
+/// that screen readers announce changes.
+#[component]
+pub fn NoticeLine(props: &NoticeProps) -> Html {
+    let shared = use_shared();
+    let reason = props.stop_reason.as_ref();
+    let reason = reason.map(|why| AttrValue::from(explain::refusal(&shared.texts, why)));
+    let line = |notice: &Notice| {
+        html! {
+            <>
+                { notice_text(&shared.texts, notice) }
+                if notice.calls_for_new_run() {
+                    <Button name={shared.text(key!("new-from-here"))} {reason}
+                        onclick={shared.acting(RunAction::FromHere)} />
+                }
+                if matches!(notice, Notice::Leaderless { .. }) {
+                    <Button name={shared.text(key!("second-leader-go"))}
+                        onclick={shared.acting(ClusterAction::GoToSecondLeader)} />
+                    <Button name={shared.text(key!("second-leader-ask"))}
+                        onclick={shared.acting(ClusterAction::AskSecondLeader)} />
+                }
+            </>
+        }
+    };
+    let is_of_value = matches!(props.notice, Some(Notice::Value(_)));
+    html! {
+        <p id={NOTICE} class={classes!("notice", is_of_value.then_some("of-value"), props.class.clone())} role="status">
+            { props.notice.as_ref().map(line) }
+        </p>
+    }
+}
+
+/// Returns a notice's text.
+#[expect(clippy::too_many_lines, reason = "one arm per notice")]
+pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
+    let undo_text = |key, label| {
+        texts.with(key, &[("what", super::undo_label::undo_label(texts, label).into())])
+    };
+    let framed = |key, sentence: String| texts.with(key, &[("sentence", sentence.into())]);
+    match notice {
+        Notice::Refused(refusal) => explain::refusal(texts, refusal),
+        Notice::Script(error) => {
+            let sentence = explain::sentence(texts, &error.sentence);
+            let args = [("line", error.line.into()), ("sentence", sentence.into())];
+            texts.with(key!("notice-script"), &args)
+        }
+        Notice::NoLessons => texts.get(key!("notice-no-lessons")),
+        Notice::NoSuchLesson(slug) => {
+            texts.with(key!("notice-no-such-lesson"), &[("slug", slug.clone().into())])
+        }
+        Notice::Lesson(error) => {
+            let sentence = explain::sentence(texts, &error.mistake.sentence());
+            let args = [("line", error.line.into()), ("sentence", sentence.into())];
+            texts.with(key!("notice-lesson"), &args)
+        }
+        Notice::NoWindow(address) => {
+            texts.with(key!("presenter-blocked"), &[("address", address.clone().into())])
+        }
+        Notice::Undone(label) => undo_text(key!("notice-took-back"), label),
+        Notice::Redone(label) => undo_text(key!("notice-did-again"), label),
+        Notice::NewBranch { begun, kept } => {
+            let name = |branch: &Branch| explain::branch_name(texts, branch).into();
+            texts.with(key!("notice-new-future"), &[("begun", name(begun)), ("kept", name(kept))])
+        }
+        Notice::Leaderless { first, majority } => {
+            let servers = explain::servers(texts, *majority);
+            let args = [("servers", servers.into()), ("leader", (*first).into())];
+            texts.with(key!("notice-second-leader"), &args)
+        }
+        Notice::NothingBefore => texts.get(key!("notice-nothing-before")),
+        Notice::NothingToUndo => texts.get(key!("notice-nothing-to-undo")),
+        Notice::NothingToRedo => texts.get(key!("notice-nothing-to-redo")),
+        Notice::NoSuchMoment => texts.get(key!("notice-no-such-moment")),
+        Notice::Run(error) => {
+            framed(key!("notice-run"), explain::sentence(texts, &(*error).into()))
+        }
+        Notice::Link(error) => {
+            framed(key!("notice-link"), explain::sentence(texts, &error.sentence()))
+        }
+        Notice::File(error) => framed(key!("notice-file"), explain::file_error(texts, error)),
+        Notice::Storage(StorageError::Unreadable(why)) => {
+            framed(key!("notice-kept-unreadable"), explain::sentence(texts, why))
+        }
+        Notice::Storage(StorageError::NotSaved(why)) => {
+            framed(key!("notice-not-kept"), explain::sentence(texts, why))
+        }
+        Notice::Storage(StorageError::PartlySaved(why)) => {
+            framed(key!("notice-kept-in-part"), explain::sentence(texts, why))
+        }
+        Notice::Storage(StorageError::LeftOut(count)) => {
+            texts.with(key!("notice-kept-left-out"), &[("count", (*count).into())])
+        }
+        Notice::TooManyBookmarks => {
+            texts.with(key!("notice-bookmarks"), &[("most", MAX_BOOKMARKS.into())])
+        }
+        Notice::Full(Full::Acts) => {
+            texts.with(key!("notice-full-acts"), &[("most", MAX_ACTS.into())])
+        }
+        Notice::Full(Full::Events) => {
+            texts.with(key!("notice-full-events"), &[("most", MAX_MOMENTS.into())])
+        }
+        Notice::Value(error) => explain::value_error(texts, *error),
+        Notice::NoTexts(language) => {
+            texts.with(key!("notice-no-texts"), &[("language", language.name().into())])
+        }
+        Notice::Address(errors) => {
+            let sentence = |AddressError { asked, possible }: &AddressError| {
+                let args = [("asked", asked.clone().into()), ("possible", possible.clone().into())];
+                texts.with(key!("notice-address"), &args)
+            };
+            errors.iter().map(sentence).collect::<Vec<_>>().join(" ")
+        }
+    }
+}

@@ -1,0 +1,35 @@
+//! Labels for changes that are undone or redone.
+
+use app_state::UndoLabel;
+use script::commands::undo_words;
+use text::{Texts, key};
+
+use explain::{branch_name, sentence};
+
+/// Describes a change as a phrase that can follow a colon.
+#[must_use]
+pub fn undo_label(texts: &Texts, label: &UndoLabel) -> String {
+    let called = |key, name: &str| texts.with(key, &[("name", name.to_owned().into())]);
+    match label {
+        UndoLabel::Command(command) => sentence(texts, &undo_words(command)),
+        UndoLabel::RestoredAllRules => texts.get(key!("did-mend-all")),
+        UndoLabel::Line => texts.get(key!("did-line")),
+        UndoLabel::SecondLeader => texts.get(key!("did-second-leader")),
+        UndoLabel::Step => texts.get(key!("did-step")),
+        UndoLabel::NewCluster => texts.get(key!("did-new-cluster")),
+        UndoLabel::FromHere => texts.get(key!("did-from-here")),
+        UndoLabel::Script => texts.get(key!("did-script")),
+        UndoLabel::LeftScript => texts.get(key!("did-left-script")),
+        UndoLabel::Run => texts.get(key!("did-run")),
+        UndoLabel::Restored => texts.get(key!("did-session")),
+        UndoLabel::Lesson(title) => called(key!("did-lesson"), title),
+        UndoLabel::LeftLesson => texts.get(key!("did-left-lesson")),
+        UndoLabel::Return => texts.get(key!("did-return")),
+        UndoLabel::LookedAt => texts.get(key!("did-looked-at")),
+        UndoLabel::Deleted(branch) => called(key!("did-deleted"), &branch_name(texts, branch)),
+        UndoLabel::Named(name) if name.is_empty() => texts.get(key!("did-unnamed")),
+        UndoLabel::Named(name) => called(key!("did-named"), name),
+        UndoLabel::Bookmarked(name) => called(key!("did-bookmarked"), name),
+        UndoLabel::Unmarked(name) => called(key!("did-unmarked"), name),
+    }
+}

@@ -1,0 +1,215 @@
+//! Autosave, which lets the state survive a reload or a crash of the tab.
+//!
+//! Each tab saves its own state. The last state of any tab is saved too, so that it can be restored
+//! in a later visit.
+
+use std::cell::RefCell;
+
+use app_state::{Action, AppState, Notice, RunAction, StorageError, UiAction};
+use gloo_events::EventListener;
+use script::Sentence;
+use share::store::{StoreError, Stored};
+use text::key;
+use wasm_bindgen::JsCast;
+use web_sys::{NavigationType, PerformanceNavigationTiming, Storage};
+use yew::prelude::*;
+
+use crate::ui::browser::{local_storage, session_storage};
+use crate::ui::shared::Shared;
+
+/// The storage key of the current state.
+const SESSION: &str = "raft-workshop-session";
+
+/// The storage key of the previous visit's state.
+const BEFORE: &str = "raft-workshop-session-before";
+
+/// The storage key under which an unreadable state is set aside.
+const ASIDE: &str = "raft-workshop-session-aside";
+
+/// The storage key that records that the story has been offered.
+const OFFERED: &str = "raft-workshop-story-offered";
+
+/// The autosave interval while the clock is running, in milliseconds. User actions are saved at
+/// once.
+const INTERVAL_MS: f64 = 2_000.0;
+
+/// Returns whether this tab has a saved state.
+pub(crate) fn has_run_of_this_tab() -> bool {
+    text_of_this_tab().is_some()
+}
+
+fn text_of_this_tab() -> Option<String> {
+    is_reload().then(|| read(session_storage(), SESSION)).flatten()
+}
+
+/// Returns this tab's state after a reload, or a notice if it cannot be restored.
+#[must_use]
+pub fn of_this_tab() -> Option<Result<AppState, Notice>> {
+    Some(restore(&text_of_this_tab()?))
+}
+
+/// Copies the last state of any tab to where [`restore_previous`] finds it, before it is
+/// overwritten.
+pub fn save_as_previous() {
+    if let (Some(text), Some(storage)) = (read(local_storage(), SESSION), local_storage()) {
+        // If storage is full, the previous state cannot be restored later.
+        let _ = storage.set_item(BEFORE, &text);
+    }
+}
+
+/// Returns whether there is a previous state to restore.
+#[must_use]
+pub fn has_previous() -> bool {
+    read(local_storage(), BEFORE).is_some()
+}
+
+fn restore(text: &str) -> Result<AppState, Notice> {
+    let unreadable = |sentence: Sentence| {
+        if let Some(storage) = local_storage() {
+            // Keep the text for debugging, if storage has room.
+            let _ = storage.set_item(ASIDE, text);
+        }
+        Notice::Storage(StorageError::Unreadable(sentence))
+    };
+    let stored = Stored::from_text(text).map_err(|error| unreadable(error.sentence()))?;
+    let restored = AppState::restored(&stored).map_err(|error| unreadable(error.into()))?;
+    let (state, left_out) = restored;
+    let notice = Notice::Storage(StorageError::LeftOut(left_out));
+    Ok(if left_out > 0 { state.after(UiAction::Notify(notice)) } else { state })
+}
+
+/// Restores the previous state, and makes the current one the previous. Undo swaps them back.
+pub fn restore_previous(shared: &Shared) {
+    if let Some(text) = read(local_storage(), BEFORE) {
+        shared.act(match restore(&text) {
+            Ok(state) => Action::Run(RunAction::Restore(state.into())),
+            Err(notice) => Action::Ui(UiAction::Notify(notice)),
+        });
+    }
+}
+
+/// The latest state, and when it was last saved.
+#[derive(Default)]
+struct Autosave {
+    latest: Option<AppState>,
+    /// Whether `latest` has unsaved changes.
+    is_dirty: bool,
+    saved_at_ms: f64,
+    has_warned: bool,
+}
+
+impl Autosave {
+    /// Saves the state. Returns an error if any part of it could not be saved.
+    fn save(&mut self) -> Result<(), StorageError> {
+        let Some(state) = self.latest.as_ref().filter(|_| self.is_dirty) else {
+            return Ok(());
+        };
+        self.is_dirty = false;
+        self.saved_at_ms = now_ms();
+        let stored = state.stored();
+        let not_saved = |error: StoreError| StorageError::NotSaved(error.sentence());
+        let kept = stored.to_text().map_err(not_saved)?;
+        let (text, trouble) = (&kept.text, kept.trouble(stored.here));
+        let write = |storage: Option<Storage>| {
+            storage.is_some_and(|storage| storage.set_item(SESSION, text).is_ok())
+        };
+        // Either storage is enough to restore from.
+        let kept = [write(session_storage()), write(local_storage())];
+        if !kept.contains(&true) {
+            return Err(StorageError::NotSaved(Sentence::of(key!("store-no-room"))));
+        }
+        trouble.map_or(Ok(()), |sentence| Err(StorageError::PartlySaved(sentence)))
+    }
+}
+
+/// Offers the story once, on a first visit without URL parameters. Must be called before
+/// [`use_autosave`], which makes the visit no longer look like the first.
+#[hook]
+pub fn use_story_offer(shared: &Shared, embedded: bool) {
+    let shared = shared.clone();
+    use_effect_with((), move |()| {
+        if !embedded && is_first_visit() && record_offer() {
+            shared.act(UiAction::OfferStory);
+        }
+    });
+}
+
+/// Returns whether the URL has no parameters and the browser has no saved state.
+fn is_first_visit() -> bool {
+    let location = web_sys::window().map(|window| window.location());
+    let is_bare = |location: web_sys::Location| {
+        [location.search(), location.hash()].iter().all(|part| part.as_deref() == Ok(""))
+    };
+    let has_nothing = |name| local_storage().is_some_and(|it| it.get_item(name) == Ok(None));
+    location.is_some_and(is_bare) && [SESSION, OFFERED].into_iter().all(has_nothing)
+}
+
+/// Records that the story was offered. Returns `false` without storage, where it would be offered
+/// on every visit.
+fn record_offer() -> bool {
+    local_storage().is_some_and(|storage| storage.set_item(OFFERED, "1").is_ok())
+}
+
+/// Saves the state as it changes. An embedded page does not, so that slides never overwrite the
+/// user's own work.
+#[hook]
+pub fn use_autosave(state: &AppState, shared: &Shared, embedded: bool) {
+    let autosave = use_memo((), |()| RefCell::new(Autosave::default()));
+    {
+        let (autosave, shared) = (autosave.clone(), shared.clone());
+        use_effect_with(state.clone(), move |state| {
+            let mut autosave = autosave.borrow_mut();
+            let is_another = |latest: &AppState| latest.generation() != state.generation();
+            if autosave.latest.as_ref().is_some_and(is_another) && autosave.save().is_ok() {
+                save_as_previous();
+            }
+            let before = autosave.latest.replace(state.clone());
+            autosave.is_dirty = !embedded;
+            if state.timeline().is_scrubbing() {
+                return;
+            }
+            let is_due = !state.is_playing()
+                || before.is_none_or(|before| user_acted(&before, state))
+                || now_ms() - autosave.saved_at_ms > INTERVAL_MS;
+            if let Err(trouble) = if is_due { autosave.save() } else { Ok(()) }
+                && !std::mem::replace(&mut autosave.has_warned, true)
+            {
+                shared.act(UiAction::Notify(Notice::Storage(trouble)));
+            }
+        });
+    }
+    use_effect_with((), move |()| {
+        let listener = web_sys::window().map(|window| {
+            EventListener::new(&window, "pagehide", move |_| {
+                // The page is unloading, so an error cannot be shown.
+                let _ = autosave.borrow_mut().save();
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+fn user_acted(before: &AppState, now: &AppState) -> bool {
+    let done = |state: &AppState| {
+        let branch = state.history().branch();
+        (branch.id(), branch.acts().len(), state.is_playing(), state.seats().taken())
+    };
+    done(before) != done(now)
+}
+
+fn read(storage: Option<Storage>, name: &str) -> Option<String> {
+    storage?.get_item(name).ok()?.filter(|text| !text.is_empty())
+}
+
+fn now_ms() -> f64 {
+    web_sys::window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
+}
+
+/// Returns whether this page was reloaded, restored after a crash, or reached with Back or Forward.
+pub(crate) fn is_reload() -> bool {
+    let navigation = || {
+        let entries = web_sys::window()?.performance()?.get_entries_by_type("navigation");
+        entries.get(0).dyn_into::<PerformanceNavigationTiming>().ok()
+    };
+    navigation().is_some_and(|navigation| navigation.type_() != NavigationType::Navigate)
+}

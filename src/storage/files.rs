@@ -1,0 +1,71 @@
+//! Opens files that the user picks or drops.
+
+use app_state::{Action, Notice, RunAction, UiAction};
+use lesson::{LessonError, Mistake};
+use script::Sentence;
+use share::file::{FileError, MAX_FILE_BYTES, from_json, reason_to_refuse};
+use text::key;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::File;
+
+use crate::lesson::course::load_scenario;
+use crate::lesson::library::{FROM_A_FILE, opened_from_a_file};
+use crate::lesson::reader;
+use crate::trace::open as trace;
+use crate::ui::shared::Shared;
+
+/// Opens a file: a saved run, a script, a lesson, or a trace.
+pub fn open(shared: &Shared, file: File) {
+    let shared = shared.clone();
+    spawn_local(async move {
+        let name = file.name();
+        let read = if trace::is_trace(&file).await {
+            trace::open(&file, load_scenario(&shared)).await.map(|()| UiAction::Close.into())
+        } else {
+            read(file).await
+        };
+        shared.act(read.unwrap_or_else(|(place, sentence)| {
+            let place = if place.is_empty() { name } else { format!("{name}: {place}") };
+            Action::Ui(UiAction::Notify(Notice::File(FileError { place, sentence })))
+        }));
+    });
+}
+
+/// Returns the action that opens a file, or an error with its location in the file.
+async fn read(file: File) -> Result<Action, (String, Sentence)> {
+    if file.size() > MAX_FILE_BYTES as f64 {
+        let most = (MAX_FILE_BYTES >> 20).into();
+        return Err((
+            String::new(),
+            Sentence::with(key!("file-too-many-megabytes"), [("most", most)]),
+        ));
+    }
+    let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
+    let text = text.ok_or_else(|| (String::new(), Sentence::of(key!("file-unreadable"))))?;
+    if let Some(reason) = reason_to_refuse(&text) {
+        return Err((String::new(), reason));
+    }
+    if lesson::is_lesson(&text) {
+        return Ok(open_lesson(&text).await);
+    }
+    if !text.trim_start().starts_with('{') {
+        return Ok(Action::play_script(&text));
+    }
+    let saved = from_json(text.as_bytes()).map_err(|error| (error.place, error.sentence))?;
+    Ok(Action::Run(RunAction::Open(saved.into())))
+}
+
+/// Returns the action that opens a lesson, provided that its script runs from start to finish.
+async fn open_lesson(text: &str) -> Action {
+    let checked = reader::read(FROM_A_FILE, text).await.and_then(|lesson| {
+        let failed = |error: script::Error| LessonError {
+            line: error.line,
+            mistake: Mistake::Script(error.sentence),
+        };
+        lesson.check().map_err(failed).map(|()| lesson)
+    });
+    match checked {
+        Ok(lesson) => opened_from_a_file(lesson),
+        Err(error) => Action::Ui(UiAction::Notify(Notice::Lesson(error))),
+    }
+}

@@ -1,0 +1,46 @@
+//! Opens the run in the URL's fragment.
+
+use app_state::{Notice, RunAction, UiAction};
+use gloo_events::EventListener;
+use share::Saved;
+use share::link;
+use yew::prelude::*;
+
+use crate::ui::shared::Shared;
+
+/// The prefix of a fragment that admits a presenter's page to a room and contains no run.
+pub(crate) const PRESENTER_FRAGMENT: &str = "#lead=";
+
+/// Returns whether the URL may contain a run.
+pub(crate) fn has_run() -> bool {
+    fragment().is_some()
+}
+
+fn fragment() -> Option<String> {
+    let is_run = |hash: &String| hash.len() > 1 && !hash.starts_with(PRESENTER_FRAGMENT);
+    web_sys::window()?.location().hash().ok().filter(is_run)
+}
+
+/// Returns the run in the URL, if there is one.
+///
+/// # Errors
+/// Returns a notice that explains why the link is invalid.
+pub fn linked() -> Option<Result<Saved, Notice>> {
+    Some(link::from_fragment(&fragment()?).map_err(Notice::Link))
+}
+
+/// Opens links that are pasted into the address bar while the page is running.
+#[hook]
+pub fn use_links(shared: &Shared) {
+    let shared = shared.clone();
+    use_effect_with((), move |()| {
+        let listener = web_sys::window().map(|window| {
+            EventListener::new(&window, "hashchange", move |_| match linked() {
+                Some(Ok(saved)) => shared.act(RunAction::Open(saved.into())),
+                Some(Err(notice)) => shared.act(UiAction::Notify(notice)),
+                None => {}
+            })
+        });
+        move || drop(listener)
+    });
+}

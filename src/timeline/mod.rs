@@ -1,0 +1,358 @@
+//! The timeline at the bottom of the page, which shows the terms and seeks to any moment of the
+//! run.
+//!
+//! Visually it is a strip of bands and markers. For assistive technology it is a slider with a row
+//! of event buttons. The frame loop positions its cursor.
+
+mod face;
+mod gestures;
+mod jumps;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use app_state::{Action, AppState, Panel, TravelAction, UiAction};
+use cluster::Cluster;
+use cluster::history::{Branch, History};
+use layout::tape::{
+    EVENT_US, MIN_SPAN_US, Parting, Strip, Tape as Shapes, TapeRun, TapeUnit, TapeView, TapeWindow,
+};
+use raft::{Micros, ServerId, Term};
+use text::{Texts, key};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::Closure;
+use web_sys::{HtmlElement, ResizeObserver};
+use yew::prelude::*;
+
+use self::face::{Marks, TapeAxis};
+use self::gestures::{ShownSpan, use_gestures};
+use self::jumps::Jumps;
+use crate::stage::paint::{Painter, TapeScale, use_tape_scale};
+use crate::ui::browser;
+use crate::ui::button::Button;
+use crate::ui::icon::Icon;
+use crate::ui::latest::use_followed;
+use crate::ui::shared::{Shared, use_shared};
+
+/// How far the keys for a second go.
+const SECOND_US: Micros = 1_000_000;
+
+/// The span shown by the button for the latest part: a second, or a hundred events.
+const LAST_US: Micros = 100 * EVENT_US;
+
+/// How much one press of a zoom button changes the span that is shown.
+const ZOOM: f64 = 2.0;
+
+/// How much room a sign takes, and how large the letters are, in multiples of the font size.
+const SIGN_REM: f64 = 1.9;
+const FONT_REM: f64 = 0.8;
+
+/// Letters are never smaller, in pixels.
+const LEAST_FONT_PX: f64 = 12.0;
+
+/// A thumb needs so much room, in pixels.
+const THUMB_PX: f64 = 44.0;
+
+/// Properties of [`Tape`].
+#[derive(Clone, Properties)]
+pub struct TapeProps {
+    /// The run.
+    pub branch: Rc<Branch>,
+    /// All runs.
+    pub history: Rc<History>,
+    /// How many moments have been.
+    pub place: u64,
+    /// The cluster there.
+    pub cluster: Rc<Cluster>,
+    /// Whether the clock runs.
+    pub playing: bool,
+    /// Whether a hand goes through time: the buttons wait until it rests.
+    pub scrubbing: bool,
+    /// Whether events are counted, if nobody chooses: where the clock stands, all that is done would
+    /// lie at one place.
+    pub by_events: bool,
+    /// The server whose events can be jumped to.
+    pub server: ServerId,
+    /// Whether the bookmarks are open.
+    pub bookmarks_open: bool,
+    /// The painter that moves the cursor.
+    pub painter: Painter,
+}
+
+impl PartialEq for TapeProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.branch, &other.branch)
+            && Rc::ptr_eq(&self.history, &other.history)
+            && self.by_events == other.by_events
+            && Rc::ptr_eq(&self.cluster, &other.cluster)
+            && self.place == other.place
+            && self.playing == other.playing
+            && self.scrubbing == other.scrubbing
+            && self.server == other.server
+            && self.bookmarks_open == other.bookmarks_open
+    }
+}
+
+impl TapeProps {
+    /// Whether nothing has happened after what is shown.
+    fn is_live(&self) -> bool {
+        self.place == self.branch.len()
+    }
+
+    /// Where on the axis the run ends, as far as it is known.
+    fn end(&self, unit: TapeUnit) -> Micros {
+        unit.position(self.branch.len(), self.branch.tip().now().max(self.cluster.now()))
+    }
+
+    /// Where on the axis the page is.
+    fn now(&self, unit: TapeUnit, shared: &Shared) -> Micros {
+        let now = self.cluster.now();
+        unit.position(self.place, if self.playing { shared.now().max(now) } else { now })
+    }
+}
+
+/// The tape of a page in this state.
+pub fn tape(state: &AppState, painter: &Painter) -> Html {
+    html! {
+        <Tape branch={state.history().branch().clone()} place={state.place()}
+            history={state.history().clone()}
+            by_events={state.timeline().is_holding() || state.lessons().is_open()}
+            cluster={state.cluster().clone()} playing={state.is_playing()}
+            scrubbing={state.timeline().is_scrubbing()} server={state.ui().selected_server()}
+            bookmarks_open={state.ui().panel() == Some(Panel::Bookmarks)}
+            painter={painter.clone()} />
+    }
+}
+
+/// The tape and what acts on it.
+#[component]
+pub fn Tape(props: &TapeProps) -> Html {
+    let shared = use_shared();
+    let node = use_node_ref();
+    let strip = use_strip(&node);
+    let opened = use_state(|| false);
+    let chosen = use_state_eq(|| None::<bool>);
+    let by_events = chosen.unwrap_or(props.by_events);
+    let unit = if by_events { TapeUnit::Events } else { TapeUnit::Time };
+    let now = props.now(unit, &shared);
+    let end = props.end(unit).max(now);
+    let zoom = use_zoom(unit, now, end, props.playing);
+    let window = zoom.window;
+    let width = strip.width;
+    let shapes = use_shapes(&shared.texts, props, (unit, window), strip);
+    let cursor = by_events.then(|| window.x(now, width));
+    use_tape_scale(&props.painter, TapeScale { window, width, cursor, left: zoom.redraw.clone() });
+    let shown = ShownSpan { unit, window, width, now, end };
+    let gestures = use_gestures(&node, &zoom.view, &zoom.redraw, shown);
+    let onkeydown = use_slider_keys(props, &shared);
+    let toggle = {
+        let opened = opened.clone();
+        Callback::from(move |_: MouseEvent| opened.set(!*opened))
+    };
+    let is_live = props.is_live();
+    let written = if is_live { width } else { window.x(props.end(unit), width) };
+    let switch = Callback::from(move |_: MouseEvent| chosen.set(Some(!by_events)));
+    let buttons = use_followed(!props.scrubbing, || {
+        html! { <>
+            <span class="tape-more">
+                <Button class={classes!("main", is_live.then_some("tape-at-end"))}
+                    name={shared.text(key!("tape-live"))}
+                    onclick={shared.acting(TravelAction::Seek(props.branch.len()))} />
+                <Button name={shared.text(key!("tape-more"))} sign={Icon::More} compact=true
+                    pressed={*opened} onclick={toggle} />
+            </span>
+            <div class="tape-actions">
+                <Jumps branch={props.branch.clone()} place={props.place} server={props.server} />
+                <Button class="tape-bookmark" name={shared.text(key!("bookmark-button"))}
+                    sign={Icon::Flag} key_name="B" pressed={props.bookmarks_open}
+                    onclick={shared.acting(UiAction::TogglePanel(Panel::Bookmarks))} />
+                { zoom.buttons(&shared) }
+                <Button class="tape-unit" name={shared.text(key!("tape-by-events"))} pressed={by_events}
+                    onclick={switch} />
+            </div>
+        </> }
+    });
+    html! {
+        <section class={classes!("tape", opened.then_some("opened"))}
+            aria-label={shared.text(key!("tape-title"))}>
+            <div class="tape-strip" ref={node} onpointerdown={gestures.down} onpointermove={gestures.moved}
+                onpointerup={gestures.up.clone()} onpointercancel={gestures.up} onwheel={gestures.wheel}>
+                <div class="tape-axis" role="slider" tabindex="0"
+                    aria-label={shared.text(key!("tape-time"))} aria-orientation="horizontal"
+                    aria-valuemin="0" aria-valuemax={(end / 1_000).to_string()}
+                    aria-valuenow={(props.cluster.now() / 1_000).to_string()}
+                    aria-valuetext={value_text(props, &shared)} {onkeydown}>
+                    <TapeAxis shapes={shapes.clone()} {strip}
+                        end={window.x(end, strip.width) as i32} />
+                    <div class={classes!("tape-cursor", is_live.then_some("live"))}>
+                        <span class="tape-ahead"></span>
+                    </div>
+                    if !is_live {
+                        <span class="tape-unwritten" style={format!("left: {written:.0}px")}></span>
+                    }
+                </div>
+                <Marks {shapes} {strip} past={(!is_live).then_some(props.place)} />
+            </div>
+            { buttons }
+        </section>
+    }
+}
+
+/// Which part of the run is shown, and the way to another one.
+struct Zoom {
+    unit: TapeUnit,
+    view: Rc<RefCell<TapeView>>,
+    window: TapeWindow,
+    now: Micros,
+    end: Micros,
+    /// Draws the tape with the view as it is then.
+    redraw: Callback<()>,
+}
+
+/// The part of a run up to `end` that is shown while the screen shows `now`.
+#[hook]
+fn use_zoom(unit: TapeUnit, now: Micros, end: Micros, playing: bool) -> Zoom {
+    let view = use_memo((), |()| RefCell::new(TapeView::default()));
+    let again = use_force_update();
+    let redraw = use_callback((), move |(), ()| again.force_update());
+    let shown = view.borrow().on_axis(unit).following(now, playing);
+    {
+        let view = view.clone();
+        use_effect(move || *view.borrow_mut() = shown);
+    }
+    Zoom { unit, view, window: shown.window(end), now, end, redraw }
+}
+
+impl Zoom {
+    fn buttons(&self, shared: &Shared) -> Html {
+        let is_whole = self.window == TapeWindow::whole(self.end);
+        let is_closest = self.window.span() <= MIN_SPAN_US;
+        let last = match self.unit {
+            TapeUnit::Time => key!("tape-last-second"),
+            TapeUnit::Events => key!("tape-last-events"),
+        };
+        let widest = is_whole.then(|| shared.text(key!("tape-widest")));
+        html! {
+            <span class="tape-zoom">
+                <Button name={shared.text(key!("tape-zoom-out"))} sign={Icon::Minus} compact=true
+                    reason={widest.clone()}
+                    onclick={self.changing(|view, now, end| view.zoom(ZOOM, now, now, end))} />
+                <Button name={shared.text(key!("tape-zoom-in"))} sign={Icon::Plus} compact=true
+                    reason={is_closest.then(|| shared.text(key!("tape-closest")))}
+                    onclick={self.changing(|view, now, end| view.zoom(1.0 / ZOOM, now, now, end))} />
+                <Button name={shared.text(last)}
+                    onclick={self.changing(|view, now, _| view.show_last(LAST_US, now))} />
+                <Button name={shared.text(key!("tape-whole-run"))} reason={widest}
+                    onclick={self.changing(|view, _, _| view.show_whole())} />
+            </span>
+        }
+    }
+
+    /// Shows another part once somebody asks for it.
+    fn changing(&self, change: fn(&mut TapeView, Micros, Micros)) -> Callback<MouseEvent> {
+        let Self { now, end, .. } = *self;
+        let (view, redraw) = (self.view.clone(), self.redraw.clone());
+        Callback::from(move |_| {
+            change(&mut view.borrow_mut(), now, end);
+            redraw.emit(());
+        })
+    }
+}
+
+/// Describes the cursor's position: time, term, leader and place.
+fn value_text(props: &TapeProps, shared: &Shared) -> String {
+    let cluster = &props.cluster;
+    let leader = cluster.leader();
+    let args = [
+        ("time", explain::time(&shared.texts, cluster.now()).into()),
+        ("term", highest_term(cluster).into()),
+        ("leads", if leader.is_some() { "yes" } else { "no" }.to_owned().into()),
+        ("leader", leader.map_or_else(String::new, |leader| leader.to_string()).into()),
+        ("place", props.place.into()),
+        ("all", props.branch.len().into()),
+    ];
+    shared.texts.with(key!("tape-now"), &args)
+}
+
+fn highest_term(cluster: &Cluster) -> Term {
+    cluster.nodes().iter().map(|node| node.persistent().current_term).max().unwrap_or(0)
+}
+
+/// The keys of a slider: an event, ten events, a second, all.
+#[hook]
+fn use_slider_keys(props: &TapeProps, shared: &Shared) -> Callback<KeyboardEvent> {
+    let (place, len, now) = (props.place, props.branch.len(), props.cluster.now());
+    let shared = shared.clone();
+    use_callback((place, len, now), move |event: KeyboardEvent, &(place, len, now)| {
+        let events = if event.shift_key() { 10 } else { 1 };
+        let action = match event.key().as_str() {
+            "ArrowLeft" | "ArrowDown" => {
+                Action::Travel(TravelAction::Seek(place.saturating_sub(events)))
+            }
+            "ArrowRight" | "ArrowUp" => {
+                Action::Travel(TravelAction::Seek((place + events).min(len)))
+            }
+            "PageUp" => Action::Travel(TravelAction::SeekTime(now.saturating_sub(SECOND_US))),
+            "PageDown" => Action::Travel(TravelAction::SeekTime(now + SECOND_US)),
+            "Home" => Action::Travel(TravelAction::Seek(0)),
+            "End" => Action::Travel(TravelAction::Seek(len)),
+            _ => return,
+        };
+        event.prevent_default();
+        shared.act(action);
+    })
+}
+
+/// The shapes on the strip; they are laid out anew only when there is a new mark or another window.
+#[hook]
+fn use_shapes(
+    texts: &Rc<Texts>,
+    props: &TapeProps,
+    shown: (TapeUnit, TapeWindow),
+    strip: Strip,
+) -> Rc<Shapes> {
+    let branch = props.branch.clone();
+    let newest = branch.marks().next_back().copied();
+    let partings = Parting::all(texts, &props.history);
+    let known = (branch.id(), branch.fork(), newest, branch.bookmarks().to_vec(), partings);
+    use_memo((texts.clone(), known, shown, strip), move |(texts, known, (unit, window), strip)| {
+        let run = TapeRun { branch: &branch, partings: &known.4, unit: *unit };
+        Shapes::new(texts, run, *window, *strip)
+    })
+}
+
+/// The size of the strip, kept up to date.
+#[hook]
+fn use_strip(node: &NodeRef) -> Strip {
+    // Until it is measured, the size on a projector.
+    let strip = use_state_eq(|| strip_of(1500.0, 20.0, false));
+    {
+        let (strip, node) = (strip.clone(), node.clone());
+        use_effect_with((), move |()| {
+            let element = node.cast::<HtmlElement>();
+            let measured = element.clone();
+            let measure = Closure::<dyn Fn()>::new(move || {
+                if let Some(element) = &measured {
+                    let width = f64::from(element.client_width());
+                    strip.set(strip_of(width, browser::rem(), browser::has_thumbs()));
+                }
+            });
+            let observer = ResizeObserver::new(measure.as_ref().unchecked_ref()).ok();
+            if let (Some(observer), Some(element)) = (&observer, &element) {
+                observer.observe(element);
+            }
+            move || {
+                if let Some(observer) = observer {
+                    observer.disconnect();
+                }
+                drop(measure);
+            }
+        });
+    }
+    *strip
+}
+
+fn strip_of(width: f64, rem: f64, has_thumbs: bool) -> Strip {
+    let sign = if has_thumbs { THUMB_PX } else { SIGN_REM * rem };
+    Strip { width: width.max(1.0), sign, font: (FONT_REM * rem).max(LEAST_FONT_PX) }
+}

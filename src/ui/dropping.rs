@@ -1,0 +1,53 @@
+//! Drag and drop of files onto the page.
+
+use wasm_bindgen::JsValue;
+use web_sys::{DragEvent, File};
+use yew::prelude::*;
+
+/// The handlers for dropping a file, and whether one is being dragged over the page.
+pub struct Dropping {
+    /// Whether a file is being dragged over the page.
+    pub is_near: bool,
+    /// The `dragover` handler.
+    pub ondragover: Callback<DragEvent>,
+    /// The `dragleave` handler.
+    pub ondragleave: Callback<DragEvent>,
+    /// The `drop` handler.
+    pub ondrop: Callback<DragEvent>,
+}
+
+/// Returns handlers that pass a dropped file to `open`.
+#[hook]
+pub fn use_dropping(open: &Callback<File>) -> Dropping {
+    let near = use_state_eq(|| false);
+    let (over, left, dropped) = (near.setter(), near.setter(), near.setter());
+    let open = open.clone();
+    Dropping {
+        is_near: *near,
+        ondragover: Callback::from(move |event: DragEvent| {
+            if carries_files(&event) {
+                event.prevent_default();
+                over.set(true);
+            }
+        }),
+        ondragleave: Callback::from(move |event: DragEvent| {
+            // The event also fires when the pointer moves between elements of the page.
+            if event.related_target().is_none() {
+                left.set(false);
+            }
+        }),
+        ondrop: Callback::from(move |event: DragEvent| {
+            dropped.set(false);
+            let files = event.data_transfer().and_then(|data| data.files());
+            if let Some(file) = files.and_then(|files| files.get(0)) {
+                event.prevent_default();
+                open.emit(file);
+            }
+        }),
+    }
+}
+
+fn carries_files(event: &DragEvent) -> bool {
+    let types = event.data_transfer().map(|data| data.types());
+    types.is_some_and(|types| types.includes(&JsValue::from_str("Files"), 0))
+}

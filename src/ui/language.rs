@@ -1,0 +1,222 @@
+//! Loads the texts and switches the page's language.
+//!
+//! `index.html` chooses the language before the first paint and preloads its texts alongside the
+//! WebAssembly module, which contains none. Each language's texts are a table generated from its
+//! Fluent files at build time.
+
+use std::rc::Rc;
+
+use app_state::{Notice, UiAction};
+use futures_util::future::join;
+use gloo_timers::callback::Timeout;
+use js_sys::Promise;
+use text::{Language, Texts, key};
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{AbortController, RequestInit, Response, Url};
+use yew::prelude::*;
+
+use crate::ui::browser;
+use crate::ui::opening::{self, FetchError};
+use crate::ui::shared::Shared;
+
+/// The storage key of the chosen language, which `index.html` reads.
+const CHOICE: &str = "raft-workshop-language";
+
+/// The time to wait for the chosen language before the first render, in milliseconds. After that
+/// the page starts in English and switches when the texts arrive.
+const FIRST_TIMEOUT_MS: u32 = 4_000;
+
+/// The timeout for fetching a file, in milliseconds.
+const TIMEOUT_MS: u32 = 60_000;
+
+/// The texts that the page starts with.
+pub struct FirstTexts {
+    /// The texts in the requested language, or in English as a fallback.
+    pub texts: Texts,
+    /// The requested language, if it failed to load.
+    pub missing: Option<Language>,
+    /// The requested language, if it is still loading.
+    pub late: Option<Language>,
+}
+
+/// Loads the texts for the first paint. If even English fails, shows the error on the loading
+/// screen and returns `None`.
+pub async fn first_texts() -> Option<FirstTexts> {
+    let root = web_sys::window().and_then(|window| window.document()?.document_element());
+    let tag = root.and_then(|root| root.get_attribute("lang")).unwrap_or_default();
+    let language = Language::from_tag(&tag).unwrap_or(Language::English);
+    let (mut missing, mut late) = (None, None);
+    if language != Language::English {
+        match texts_within(language, FIRST_TIMEOUT_MS).await {
+            Ok(texts) => return Some(FirstTexts { texts, missing, late }),
+            Err(FetchError::Late) => late = Some(language),
+            Err(_) => missing = Some(language),
+        }
+    }
+    match texts_within(Language::English, TIMEOUT_MS).await {
+        Ok(texts) => Some(FirstTexts { texts, missing, late }),
+        Err(trouble) => {
+            opening::fail(trouble, &file(Language::English));
+            None
+        }
+    }
+}
+
+/// Loads all texts, for a binary without deferred code. Fails like [`first_texts`].
+pub async fn whole_texts() -> Option<FirstTexts> {
+    let first = first_texts().await?;
+    if let Err(trouble) = complete(&first.texts).await {
+        opening::fail(trouble, &later_file(Language::of(&first.texts)));
+        return None;
+    }
+    Some(first)
+}
+
+/// Loads all texts of a language.
+pub(crate) async fn texts(language: Language) -> Result<Texts, FetchError> {
+    let later = later_file(language);
+    let (texts, later) = join(texts_within(language, TIMEOUT_MS), fetch(&later)).await;
+    let texts = texts?;
+    texts.complete(later?).map_err(|_| FetchError::Stale)?;
+    Ok(texts)
+}
+
+/// Adds the texts that the first paint does not need.
+pub(crate) async fn complete(texts: &Texts) -> Result<(), FetchError> {
+    let table = fetch(&later_file(Language::of(texts))).await?;
+    texts.complete(table).map_err(|_| FetchError::Stale)
+}
+
+/// Loads a language's texts for the first paint, with a timeout.
+async fn texts_within(language: Language, timeout_ms: u32) -> Result<Texts, FetchError> {
+    let table = fetch_within(&file(language), timeout_ms).await?;
+    Texts::from_table(table).map_err(|_| FetchError::Stale)
+}
+
+/// Returns the path of a language's texts for the first paint.
+fn file(language: Language) -> String {
+    format!("texts/{}.txt", language.code())
+}
+
+/// Returns the path of a language's remaining texts.
+fn later_file(language: Language) -> String {
+    format!("texts/{}-later.txt", language.code())
+}
+
+/// Fetches a file relative to the page.
+pub(crate) async fn fetch(path: &str) -> Result<String, FetchError> {
+    fetch_within(path, TIMEOUT_MS).await
+}
+
+/// Fetches a file relative to the page, with a timeout.
+async fn fetch_within(path: &str, timeout_ms: u32) -> Result<String, FetchError> {
+    fn trouble(error: JsValue) -> FetchError {
+        let error = error.dyn_ref::<js_sys::Error>();
+        let is_late = error.is_some_and(|error| error.name() == "AbortError");
+        if is_late { FetchError::Late } else { FetchError::Blocked }
+    }
+    let controller = AbortController::new().map_err(trouble)?;
+    let request = RequestInit::new();
+    request.set_signal(Some(&controller.signal()));
+    let _timeout = Timeout::new(timeout_ms, move || controller.abort());
+    let response = JsFuture::from(fetch_patiently(path, &request).map_err(trouble)?);
+    let response: Response = response.await.and_then(JsCast::dyn_into).map_err(trouble)?;
+    if !response.ok() {
+        return Err(FetchError::Missing(response.status()));
+    }
+    let text = JsFuture::from(response.text().map_err(trouble)?).await.map_err(trouble)?;
+    text.as_string().ok_or(FetchError::Blocked)
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// Fetches a file and retries after a network error. It is defined in `index.html`.
+    #[wasm_bindgen(catch, js_name = fetchPatiently)]
+    fn fetch_patiently(path: &str, how: &RequestInit) -> Result<Promise, JsValue>;
+}
+
+/// Returns a callback that changes the page's language, for this visit and the next. Texts that
+/// load late are applied when they arrive, unless another language has been chosen meanwhile.
+#[hook]
+pub fn use_choice(
+    shared: &Shared,
+    set_texts: UseStateSetter<Rc<Texts>>,
+    late: Option<Language>,
+) -> Callback<Language> {
+    let wanted = use_mut_ref(|| None::<Language>);
+    let switch_to = {
+        let shared = shared.clone();
+        use_callback((), move |(language, is_choice), ()| {
+            let (wanted, shared, set_texts) = (wanted.clone(), shared.clone(), set_texts.clone());
+            *wanted.borrow_mut() = Some(language);
+            spawn_local(async move {
+                let texts = texts(language).await;
+                // The user has chosen yet another language in the meantime.
+                if *wanted.borrow() != Some(language) {
+                    return;
+                }
+                match texts {
+                    Ok(texts) => {
+                        if is_choice {
+                            save_choice(language);
+                        }
+                        set_texts.set(Rc::new(texts));
+                    }
+                    Err(_) => shared.act(UiAction::Notify(Notice::NoTexts(language))),
+                }
+            });
+        })
+    };
+    {
+        let switch_to = switch_to.clone();
+        use_effect_with((), move |()| {
+            if let Some(late) = late {
+                switch_to.emit((late, false));
+            }
+        });
+    }
+    switch_to.reform(|language| (language, true))
+}
+
+/// Saves the choice for the next visit and updates the URL's `lang` parameter, if it has one.
+fn save_choice(language: Language) {
+    let Some(window) = web_sys::window() else {
+        return;
+    };
+    // Without storage, the choice lasts for this visit only.
+    if let Some(storage) = browser::local_storage() {
+        let _ = storage.set_item(CHOICE, language.code());
+    }
+    let rewrite = || {
+        let address = Url::new(&window.location().href()?)?;
+        if address.search_params().has("lang") {
+            address.search_params().set("lang", language.code());
+            let history = window.history()?;
+            history.replace_state_with_url(&history.state()?, "", Some(&address.href()))?;
+        }
+        Ok::<(), JsValue>(())
+    };
+    // An embedded page may not be allowed to change its URL.
+    let _ = rewrite();
+}
+
+/// Sets the document's language, title and description.
+#[hook]
+pub fn use_document_language(texts: &Rc<Texts>) {
+    use_effect_with(texts.clone(), |texts| {
+        let Some(document) = web_sys::window().and_then(|window| window.document()) else {
+            return;
+        };
+        document.set_title(&texts.get(key!("app-title")));
+        let set = |selector: &str, name: &str, value: &str| {
+            if let Ok(Some(element)) = document.query_selector(selector) {
+                // This cannot fail, because both attribute names are valid.
+                let _ = element.set_attribute(name, value);
+            }
+        };
+        set("html", "lang", Language::of(texts).tag());
+        set("meta[name=description]", "content", &texts.get(key!("page-description")));
+    });
+}

@@ -1,0 +1,46 @@
+//! The language selector.
+
+use text::{Language, key};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use crate::ui::choice::use_choice;
+use crate::ui::icon::Icon;
+use crate::ui::shared::use_shared;
+
+/// Properties of [`Languages`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct LanguagesProps {
+    /// The callback that receives the chosen language.
+    pub onchoose: Callback<Language>,
+}
+
+/// Renders the selector, with each language under its own name.
+#[component]
+pub fn Languages(props: &LanguagesProps) -> Html {
+    let shared = use_shared();
+    let current = Language::of(&shared.texts);
+    let field = use_choice(current.code());
+    let onchange = props.onchoose.reform(move |event: Event| {
+        let field: HtmlSelectElement = event.target_unchecked_into();
+        let chosen = Language::from_tag(&field.value()).unwrap_or(current);
+        // Keep showing the current language until the new texts have loaded.
+        field.set_value(current.code());
+        chosen
+    });
+    let option = |language: Language| {
+        html! {
+            <option value={language.code()} lang={language.tag()}
+                selected={language == current}>{ language.name() }</option>
+        }
+    };
+    html! {
+        <label class="language">
+            { Icon::Language.draw() }
+            <select ref={field} aria-label={shared.text(key!("language-label"))} aria-keyshortcuts="Y"
+                title={shared.text(key!("language-label"))} {onchange}>
+                { for Language::ALL.into_iter().map(option) }
+            </select>
+        </label>
+    }
+}

@@ -1,0 +1,44 @@
+//! The presenter's status as other views see it, and the button that opens the presenter's window.
+
+use text::key;
+use yew::prelude::*;
+
+use crate::ui::button::Button;
+use crate::ui::icon::Icon;
+use crate::ui::shared::use_shared;
+
+/// The context that describes the page's presenter.
+#[derive(Clone, PartialEq, Default)]
+pub struct PresenterState {
+    /// Whether the controls are hidden for the audience.
+    pub is_bare: bool,
+    /// Whether the screen is blanked.
+    pub is_blank: bool,
+    /// Whether the current page's speaker notes are revealed.
+    pub is_revealed: bool,
+    /// The callback that opens the presenter's window.
+    pub open: Callback<MouseEvent>,
+    /// The callback that shows the controls again.
+    pub show_controls: Callback<MouseEvent>,
+}
+
+/// Properties of [`PresenterButton`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct PresenterButtonProps {
+    /// Whether to show only the icon.
+    #[prop_or_default]
+    pub compact: bool,
+}
+
+/// Renders the button, unless the page is embedded or already has a presenter.
+#[component]
+pub fn PresenterButton(props: &PresenterButtonProps) -> Html {
+    let shared = use_shared();
+    match use_context::<Option<PresenterState>>().flatten().filter(|presenter| !presenter.is_bare) {
+        Some(presenter) => html! {
+            <Button name={shared.text(key!("presenter-open"))} sign={Icon::Presenter}
+                compact={props.compact} onclick={presenter.open} />
+        },
+        None => html! {},
+    }
+}

@@ -1,0 +1,52 @@
+//! The switch between the views in the middle of the page.
+
+use app_state::UiAction;
+use share::View;
+use text::{Key, key};
+use yew::prelude::*;
+
+use crate::ui::button::Button;
+use crate::ui::icon::Icon;
+use crate::ui::shared::use_shared;
+
+/// Properties of [`Views`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ViewsProps {
+    /// The current view.
+    pub view: View,
+}
+
+/// The id of the list of views.
+const VIEWS: &str = "views";
+
+/// Renders a menu with one button per view.
+#[component]
+pub fn Views(props: &ViewsProps) -> Html {
+    let shared = use_shared();
+    let button = |(view, key, key_name): (View, Key, Option<AttrValue>)| {
+        let chosen = props.view == view;
+        // Choosing the current view must not toggle back to the stage.
+        let onclick =
+            if chosen { Callback::noop() } else { shared.acting(UiAction::ToggleView(view)) };
+        let action = match view {
+            View::Table => None,
+            View::Diagram => Some("diagram"),
+            View::Logs => Some("logs"),
+        };
+        html! { <Button name={shared.text(key)} {key_name} {action} pressed={chosen} popover={VIEWS} {onclick} /> }
+    };
+    let views = [
+        (View::Table, key!("view-table"), None),
+        (View::Diagram, key!("view-diagram"), Some("D".into())),
+        (View::Logs, key!("view-logs"), Some("L".into())),
+    ];
+    html! {
+        <div class="views">
+            <Button name={shared.text(key!("views-button"))} sign={Icon::Down} popover={VIEWS}
+                onclick={Callback::noop()} />
+            <div id={VIEWS} class="menu" popover="auto" role="group" aria-label={shared.text(key!("views-label"))}>
+                { for views.into_iter().map(button) }
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,79 @@
+//! The evidence for a sentence in the Why column. It highlights the deciding values on the stage,
+//! fills in the condition from Figure 2, and offers a branch with the deciding rule toggled.
+
+use std::rc::Rc;
+
+use app_state::TravelAction;
+use cluster::history::Branch;
+use explain::{Evidence as Found, Explanation};
+use raft::BreakableRule;
+use text::key;
+use yew::prelude::*;
+
+use crate::lesson::points::Points;
+use crate::ui::button::Button;
+use crate::ui::shared::{Shared, use_shared};
+
+/// Properties of [`Evidence`].
+#[derive(Clone, Properties)]
+pub struct EvidenceProps {
+    /// The run.
+    pub branch: Rc<Branch>,
+    /// The place just after the moment that the sentence describes.
+    pub place: u64,
+    /// The sentence.
+    pub explanation: Explanation,
+}
+
+impl PartialEq for EvidenceProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.branch, &other.branch)
+            && self.place == other.place
+            && self.explanation == other.explanation
+    }
+}
+
+/// Renders the values and the condition that decided a moment.
+#[component]
+pub fn Evidence(props: &EvidenceProps) -> Html {
+    let shared = use_shared();
+    let before = props.place.saturating_sub(1);
+    let moments = props.branch.moments(before..props.place);
+    let [moment] = &moments[..] else {
+        return html! {};
+    };
+    let Found { deciding, condition } =
+        explain::evidence(&shared.texts, moment, &props.explanation);
+    let broken = moment.before.settings().raft.broken;
+    let rules = app_state::decisive_rules(&props.branch, moment);
+    html! {
+        <div class="why-evidence">
+            <Points targets={deciding} />
+            if let Some(condition) = condition {
+                <p class="why-condition">
+                    <small>{ shared.text(key!("why-figure")) }</small>
+                    { condition }
+                </p>
+            }
+            { for rules.into_iter().map(|rule| {
+                what_if(&shared, before, rule, broken.contains(rule))
+            }) }
+        </div>
+    }
+}
+
+/// Renders the button that starts a branch with the rule toggled.
+fn what_if(shared: &Shared, place: u64, rule: BreakableRule, is_broken: bool) -> Html {
+    // Most rules forbid something, but these two require something.
+    let demands =
+        matches!(rule, BreakableRule::StepDownOnNewerTerm | BreakableRule::JointConsensus);
+    let question = if demands == is_broken { key!("what-if-had") } else { key!("what-if-had-not") };
+    let future = if is_broken { key!("what-if-with") } else { key!("what-if-without") };
+    let name = explain::rule_name(&shared.texts, rule);
+    html! {
+        <p class="why-what-if">
+            <Button name={shared.text(question)} onclick={shared.acting(TravelAction::WhatIf(place, rule))} />
+            <small>{ shared.texts.with(future, &[("rule", name.into())]) }</small>
+        </p>
+    }
+}

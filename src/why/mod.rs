@@ -1,0 +1,195 @@
+//! The Why column, which explains each event and cites the rule behind it.
+
+pub mod evidence;
+
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use app_state::TravelAction;
+use cluster::history::{Branch, Moment};
+use explain::{GivenReason, ReasonLine, ReasonTopic, Reasons, ReasonsOf, Tense};
+use text::{Key, key};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use self::evidence::Evidence;
+use crate::ui::shared::{Shared, use_shared};
+
+/// The topics by which the column can be filtered, each with its label.
+const TOPICS: [(Option<ReasonTopic>, Key); 4] = [
+    (None, key!("why-topic-all")),
+    (Some(ReasonTopic::Election), key!("why-topic-elections")),
+    (Some(ReasonTopic::Refusal), key!("why-topic-refusals")),
+    (Some(ReasonTopic::Commit), key!("why-topic-commits")),
+];
+
+/// Properties of [`Why`].
+#[derive(Clone, Properties)]
+pub struct WhyProps {
+    /// The run.
+    pub branch: Rc<Branch>,
+    /// The current place in the run, as a number of moments.
+    pub place: u64,
+    /// The recent moments, oldest first.
+    pub past: Rc<VecDeque<Rc<Moment>>>,
+    /// Whether playback is slow enough to explain every step.
+    pub readable: bool,
+    /// A hint on what to do while the clock is stopped; `None` while it runs.
+    pub still: Option<AttrValue>,
+}
+
+impl PartialEq for WhyProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.branch, &other.branch)
+            && Rc::ptr_eq(&self.past, &other.past)
+            && self.place == other.place
+            && self.readable == other.readable
+            && self.still == other.still
+    }
+}
+
+/// Renders the explanations, newest first. Routine heartbeats between them are collapsed into a
+/// count.
+#[component]
+pub fn Why(props: &WhyProps) -> Html {
+    let shared = use_shared();
+    let reasons = use_memo(shared.texts.clone(), |_| RefCell::new(Reasons::default()));
+    let topic = use_state_eq(|| 0_usize);
+    let chosen = use_state_eq(|| None::<(u64, usize)>);
+    // Moving to another place clears the selection.
+    let selected = chosen.filter(|(place, _)| *place == props.place);
+    let of = ReasonsOf {
+        branch: &props.branch,
+        place: props.place,
+        past: &props.past,
+        topic: TOPICS[*topic].0,
+        readable: props.readable,
+        with_later: selected.is_some() && props.place < props.branch.len(),
+    };
+    let lines = reasons.borrow_mut().lines(&shared.texts, &of);
+    html! {
+        <section class="why" aria-labelledby="why-title">
+            <div class="why-top">
+                <h2 id="why-title">{ shared.text(key!("why-title")) }</h2>
+                { topics(&shared, &topic) }
+            </div>
+            if let Some(still) = &props.still {
+                <p class="why-still">{ still }</p>
+            }
+            <div class="why-lines" role="log" aria-live="polite" aria-labelledby="why-title"
+                tabindex="0">
+                <ol onkeydown={Callback::from(move_focus)}>{ for lines.iter().enumerate().map(|(nth, line)| match line {
+                    ReasonLine::Said(reason) => explanation_item(&shared, props, reason, nth == 0, &chosen),
+                    folded => fold(&shared, folded, lines[..nth].last()),
+                }) }</ol>
+                if lines.is_empty() {
+                    <p class="why-empty">{ shared.text(key!("why-empty")) }</p>
+                }
+            </div>
+        </section>
+    }
+}
+
+/// Renders the drop-down that filters the column by topic.
+fn topics(shared: &Shared, chosen: &UseStateHandle<usize>) -> Html {
+    let onchange = {
+        let chosen = chosen.clone();
+        Callback::from(move |event: Event| {
+            let select: HtmlSelectElement = event.target_unchecked_into();
+            chosen.set((select.selected_index().max(0) as usize).min(TOPICS.len() - 1));
+        })
+    };
+    let option = |(nth, (_, name)): (usize, (_, Key))| {
+        html! { <option selected={nth == **chosen}>{ shared.text(name) }</option> }
+    };
+    html! {
+        <select class="why-topic" aria-label={shared.text(key!("why-topic"))} {onchange}>
+            { for TOPICS.into_iter().enumerate().map(option) }
+        </select>
+    }
+}
+
+/// Renders an explanation that links to its moment. Only the first is a tab stop, and the arrow
+/// keys reach the others.
+fn explanation_item(
+    shared: &Shared,
+    props: &WhyProps,
+    reason: &GivenReason,
+    is_first: bool,
+    chosen: &UseStateHandle<Option<(u64, usize)>>,
+) -> Html {
+    let line = &reason.explanation;
+    let this = (reason.place, reason.nth);
+    let is_selected = **chosen == Some(this) && reason.place == props.place;
+    let onclick = {
+        let (shared, chosen) = (shared.clone(), chosen.clone());
+        Callback::from(move |_: MouseEvent| {
+            shared.act(TravelAction::Seek(this.0));
+            chosen.set((!is_selected).then_some(this));
+        })
+    };
+    let tense = match reason.tense {
+        Tense::Now => Some("now"),
+        Tense::Earlier => None,
+        Tense::Later => Some("later"),
+    };
+    html! {
+        <li key={format!("{}-{}", reason.place, reason.nth)} class={classes!("why-line", tense)}>
+            <button type="button" class="why-go" tabindex={if is_first { "0" } else { "-1" }}
+                aria-expanded={is_selected.to_string()} {onclick}>
+                <small>{ explain::time(&shared.texts, line.at) }{ if line.section.is_empty() { "" } else { " · " } }
+                    { line.section }</small>
+                <span>{ &line.text }</span>
+            </button>
+            if is_selected {
+                <Evidence branch={props.branch.clone()} place={reason.place}
+                    explanation={line.clone()} />
+            }
+        </li>
+    }
+}
+
+/// Moves the focus between explanations with the arrow keys.
+fn move_focus(event: KeyboardEvent) {
+    let down = match event.key().as_str() {
+        "ArrowDown" => true,
+        "ArrowUp" => false,
+        _ => return,
+    };
+    event.prevent_default();
+    let element = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+    let mut line = element.and_then(|it| it.closest("li").ok().flatten());
+    while let Some(from) = line {
+        let next = if down { from.next_element_sibling() } else { from.previous_element_sibling() };
+        let button = next.as_ref().and_then(|it| it.query_selector(".why-go").ok().flatten());
+        if let Some(button) = button.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+            // A failure to take the focus is harmless.
+            let _ = button.focus();
+            return;
+        }
+        line = next;
+    }
+}
+
+/// Renders a summary of the steps between two explanations. It changes constantly, so screen
+/// readers do not announce it.
+fn fold(shared: &Shared, line: &ReasonLine, above: Option<&ReasonLine>) -> Html {
+    let &ReasonLine::Folded { heartbeats, committed, is_quiet } = line else {
+        return html! {};
+    };
+    let below = match above {
+        Some(ReasonLine::Said(reason)) => format!("before-{}", reason.place),
+        _ => "first".to_owned(),
+    };
+    let key = match committed {
+        0 if is_quiet => key!("why-quiet"),
+        0 => key!("why-heartbeats"),
+        _ => key!("why-folded"),
+    };
+    let args = [("heartbeats", heartbeats.into()), ("committed", committed.into())];
+    html! {
+        <li key={below} class="why-fold" aria-live="off">{ shared.texts.with(key, &args) }</li>
+    }
+}

@@ -1,0 +1,56 @@
+//! The indicators of the safety properties.
+
+use app_state::{AppState, ClusterAction};
+use cluster::Property;
+use raft_workshop::status::safety;
+use script::switches::Switch;
+
+use super::draw::{self, Drawn, name, words};
+use super::states::{does, fresh, violated};
+
+fn draw(state: &AppState) -> Drawn {
+    draw::part(state, safety::lamps(state.cluster()))
+}
+
+#[test]
+fn all_properties_hold_at_first() {
+    let drawn = draw(&fresh(5));
+    let lamps = drawn.all("li.lamp");
+    let properties: Vec<_> = lamps.iter().filter_map(|lamp| lamp.attr("data-property")).collect();
+    assert_eq!(
+        properties,
+        [
+            "election-safety",
+            "leader-append-only",
+            "log-matching",
+            "leader-completeness",
+            "state-machine-safety",
+            "linearizability"
+        ]
+    );
+    for lamp in lamps {
+        assert_eq!(lamp.attr("data-holds"), Some("true"));
+        assert!(words(lamp).starts_with('✓') && words(lamp).ends_with("holds"), "{}", words(lamp));
+        assert!(lamp.attr("title").is_some_and(|sentence| sentence.contains('§')));
+    }
+    assert_eq!(name(drawn.one("ul")), "The properties that always hold");
+}
+
+#[test]
+fn a_violation_is_shown_by_symbol_and_text() {
+    let state = violated();
+    let drawn = draw(&state);
+    let fallen = drawn.one("[data-holds=false]");
+    assert_eq!(fallen.attr("data-property"), Some(Property::ElectionSafety.name()));
+    assert!(words(fallen).starts_with('✗') && words(fallen).ends_with("does not hold any more"));
+    assert_eq!(drawn.all("[data-holds=true]").len(), 5);
+}
+
+#[test]
+fn exactly_once_is_listed_while_clients_retry() {
+    let state = does(fresh(3), [ClusterAction::Switch(Switch::ClientRetry, Some(200))]);
+    let lamp = draw(&state).attr("[data-property=exactly-once]", "data-holds").map(str::to_owned);
+    assert_eq!(lamp.as_deref(), Some("true"));
+    let state = does(state, [ClusterAction::Switch(Switch::ClientRetry, None)]);
+    assert!(!draw(&state).has("[data-property=exactly-once]"));
+}

@@ -1,0 +1,103 @@
+//! App states for the tests.
+
+use app_state::{Action, AppState, ClockAction, ClusterAction, Notice};
+use cluster::{Command, Settings};
+use raft::ServerId;
+use test_support::{granted, s};
+
+/// Returns a new cluster with the clock running and animations off.
+pub fn fresh(servers: usize) -> AppState {
+    let settings = Settings { servers, ..Settings::default() };
+    let state = AppState::new(settings).expect("the settings are valid");
+    state.after(ClockAction::Animate(false))
+}
+
+pub fn does(state: AppState, actions: impl IntoIterator<Item = impl Into<Action>>) -> AppState {
+    actions.into_iter().map(Into::into).fold(state, |state, action: Action| {
+        let state = state.after(action.clone());
+        let notice = state.ui().notice();
+        assert!(matches!(notice, None | Some(Notice::NewBranch { .. })), "{action:?}: {notice:?}");
+        state
+    })
+}
+
+/// Returns a paused cluster whose servers all follow one leader.
+pub fn with_leader(servers: usize) -> (AppState, ServerId) {
+    let mut state = fresh(servers);
+    let follows = |state: &AppState| {
+        let mut up = state.cluster().nodes().iter().filter_map(|node| node.up());
+        let notes = state.cluster().network().envelopes();
+        state.cluster().leader().is_some()
+            && notes.is_empty()
+            && up.all(|server| server.current_term() > 0)
+    };
+    while !follows(&state) {
+        state = does(state, [ClockAction::Step]);
+    }
+    let leader = state.cluster().leader().expect("there is a leader");
+    (state, leader)
+}
+
+/// Returns three servers, two of which were elected in the same term by forged votes.
+pub fn violated() -> AppState {
+    let mut state = does(fresh(3), [ClockAction::ToggleHold]);
+    for server in [1, 2] {
+        state = does(state, [ClusterAction::Do(Command::Timeout(s(server)))]);
+    }
+    for server in [1, 2] {
+        let forge = Command::Forge(s(3), s(server), granted(1));
+        state = does(state, [ClusterAction::Do(forge)]);
+        let forged =
+            state.cluster().network().envelopes().last().expect("the message is in flight").id;
+        state = does(state, [ClusterAction::Deliver(forged)]);
+    }
+    assert!(state.cluster().violation().is_some());
+    state
+}
+
+/// Returns a variety of states.
+pub fn many() -> Vec<AppState> {
+    let (led, leader) = with_leader(5);
+    let requested = does(
+        led.clone(),
+        [
+            Action::Cluster(ClusterAction::Request(None)),
+            Action::Clock(ClockAction::Step),
+            Action::Clock(ClockAction::Step),
+        ],
+    );
+    let crashed = does(requested.clone(), [ClusterAction::CrashLeader]);
+    let split = does(
+        led.clone(),
+        [ClusterAction::Do(Command::Split(vec![[s(1), s(2)].into_iter().collect()]))],
+    );
+    let paused = does(
+        led.clone(),
+        [
+            Action::Cluster(ClusterAction::Do(Command::Pause(leader))),
+            Action::Clock(ClockAction::ToggleHold),
+        ],
+    );
+    let voting = does(
+        fresh(5),
+        [ClockAction::ToggleHold, ClockAction::Step, ClockAction::Step, ClockAction::Step],
+    );
+    let running = does(fresh(9), [ClockAction::Tick(400_000)]);
+    let split_vote = does(
+        led.clone(),
+        [Action::Cluster(ClusterAction::Do(Command::SplitVote)), Action::Clock(ClockAction::Step)],
+    );
+    vec![
+        fresh(1),
+        fresh(3),
+        led,
+        requested,
+        crashed,
+        split,
+        paused,
+        voting,
+        running,
+        split_vote,
+        violated(),
+    ]
+}
