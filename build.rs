@@ -1,4 +1,4 @@
-//! Lets the release of the page be parted, see `xtask/src/split.rs`.
+//! Prepares release builds of the page for code splitting; see `xtask/src/split.rs`.
 
 use std::env;
 
@@ -6,7 +6,7 @@ fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     let is = |name, value| env::var(name).is_ok_and(|is| is == value);
     if is("PROFILE", "release") && is("CARGO_CFG_TARGET_FAMILY", "wasm") {
-        // Otherwise only the linker knows what needs what.
+        // The splitter derives the call graph from the relocations.
         println!("cargo::rustc-link-arg-bin=page=--emit-relocs");
     }
 }

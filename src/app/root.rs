@@ -23,7 +23,7 @@ use crate::props::PrintViewProps;
 use crate::room::{LobbyProps, ParticipantViewProps, RoomRole, RoomState};
 use crate::stage::legend::Legend;
 use crate::stage::paint::{self, Painter};
-use crate::stage::stage::{Players, stage};
+use crate::stage::view::{Players, stage};
 use crate::status::banner::Banner;
 use crate::status::safety::lamps;
 use crate::ui::browser;

@@ -12,7 +12,7 @@ use super::Library;
 use super::minutes::sum;
 use crate::ui::browser;
 use crate::ui::button::Button;
-use crate::ui::copy_link::copy;
+use crate::ui::copying::copy;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 

@@ -109,7 +109,7 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
     let go = {
         let (window, go) = (window.clone(), props.go.clone());
         move |first: Option<Index>| {
-            let latest = window.borrow().timeline().latest();
+            let latest = window.borrow().latest();
             window.borrow_mut().first = first.unwrap_or(latest);
             go.emit(first);
         }

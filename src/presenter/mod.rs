@@ -80,7 +80,7 @@ impl Reducible for FollowerStore {
         let follower = self.0.clone();
         Rc::new(Self(match action {
             FollowerAction::Beat => follower.after_heartbeat(),
-            FollowerAction::Received(message) => follower.receiver(&message),
+            FollowerAction::Received(message) => follower.after_message(&message),
         }))
     }
 }

@@ -401,7 +401,7 @@ fn receive(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
             return;
         }
         LineEvent::Message(text) => match serde_json::from_str(&text) {
-            Ok(message) => client.receive(message),
+            Ok(message) => client.hear(message),
             // An unknown message means that the host runs another version.
             Err(_) => Reception::Trouble(HostTrouble::Version),
         },

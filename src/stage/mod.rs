@@ -7,4 +7,4 @@ pub mod legend;
 pub mod note;
 pub mod paint;
 pub mod sheet;
-pub mod stage;
+pub mod view;

@@ -231,7 +231,7 @@ fn icon(kind: MarkKind) -> Icon {
         MarkKind::Members(_) => Icon::Person,
         MarkKind::Transfer(..) => Icon::Transfer,
         MarkKind::Settings => Icon::Switches,
-        MarkKind::Prompt(_) => Icon::Request,
+        MarkKind::Asked(_) => Icon::Request,
         MarkKind::Committed(..) => Icon::Check,
         MarkKind::Term(_) | MarkKind::Stood(..) => Icon::Timeout,
     }

@@ -2,11 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use app_state::{AppState, ClockAction, Panel, TravelAction, UiAction};
+use app_state::{AppState, ClockAction, ClusterAction, Panel, TravelAction, UiAction};
+use cluster::Command;
+use expect_test::expect;
+use lesson::{Control, Target};
 use raft::ServerId;
+use raft_workshop::lesson::points::selector;
 
-use super::draw::{Drawn, embedded, name, page, reason};
-use super::states::{does, fresh, many};
+use super::draw::{Drawn, embedded, en, name, page, reason};
+use super::states::{does, fresh, many, with_leader};
 
 fn hook<'a>(element: scraper::ElementRef<'a>, hook: &str) -> &'a str {
     element.attr(&format!("data-{hook}")).unwrap_or_else(|| panic!("data-{hook} is missing"))
@@ -72,28 +76,32 @@ fn the_buttons_have_their_stable_names() {
     let names =
         |drawn: &Drawn| -> BTreeSet<String> { drawn.all("button").into_iter().map(name).collect() };
     let everywhere = [
-        "Step",
-        "Back",
-        "Hold notes",
-        "Crash leader",
-        "Split network",
-        "Heal network",
-        "Force split vote",
-        "Client request",
-        "New cluster",
-        "Crash",
-        "Pause server",
-        "Time out",
-        "Request",
+        en!("button-step"),
+        en!("button-back"),
+        en!("button-hold"),
+        en!("button-crash-leader"),
+        en!("button-split"),
+        en!("button-heal"),
+        en!("button-split-vote"),
+        en!("button-request"),
+        en!("button-new"),
+        en!("server-crash"),
+        en!("server-pause"),
+        en!("server-timeout"),
+        en!("server-request"),
     ];
     let running = names(&page(&fresh(5)));
     assert!(everywhere.iter().all(|name| running.contains(*name)), "{running:?}");
-    assert!(running.contains("Pause") && !running.contains("Play"));
+    assert!(running.contains(en!("button-pause")) && !running.contains(en!("button-play")));
     let state = does(fresh(5), [ClockAction::ToggleHold, ClockAction::Step, ClockAction::Step]);
     let held = names(&page(&state));
     assert!(everywhere.iter().all(|name| held.contains(*name)), "{held:?}");
-    assert!(held.contains("Play") && !held.contains("Pause"));
-    assert!(["Deliver", "Drop", "Duplicate"].iter().all(|name| held.contains(*name)));
+    assert!(held.contains(en!("button-play")) && !held.contains(en!("button-pause")));
+    assert!(
+        [en!("note-deliver"), en!("note-drop"), en!("note-duplicate")]
+            .iter()
+            .all(|name| held.contains(*name))
+    );
 }
 
 #[test]
@@ -136,7 +144,7 @@ fn the_page_has_landmarks_and_one_top_heading() {
     for landmark in ["header", "main", "footer", "aside"] {
         drawn.one(landmark);
     }
-    assert_eq!(drawn.words("h1"), "Raft Workshop");
+    assert_eq!(drawn.words("h1"), en!("app-title"));
 }
 
 /// A missing text would appear as its key.
@@ -165,7 +173,7 @@ fn no_text_is_missing() {
 #[test]
 fn a_panel_opens_next_to_the_stage() {
     let drawn = page(&does(fresh(5), [UiAction::TogglePanel(Panel::Keys)]));
-    assert!(drawn.has("aside .ui().panel()") && !drawn.has("main .ui().panel()"));
+    assert!(drawn.has("aside .panel") && !drawn.has("main .panel"));
     assert!(drawn.has(".app.has-panel"));
     assert!(!page(&fresh(5)).has(".has-panel"));
 }
@@ -175,9 +183,9 @@ fn a_paused_page_shows_a_hint() {
     let still = |state: AppState| page(&state).all_words(".why-still");
     assert!(still(fresh(3)).is_empty());
     let paused = still(does(fresh(3), [ClockAction::PlayPause]));
-    assert_eq!(paused, ["The clock is stopped: step, or play."]);
+    assert_eq!(paused, [en!("still-paused")]);
     let held = still(does(fresh(3), [ClockAction::ToggleHold]));
-    assert!(held[0].contains("choose which note"), "{held:?}");
+    expect![[r#""#]].assert_eq(&held[0]);
 }
 
 #[test]
@@ -186,5 +194,28 @@ fn an_embedded_page_has_only_the_stage_and_the_clock() {
     assert_eq!(drawn.all("[data-server]").len(), 3);
     assert!(!drawn.has("header") && !drawn.has(".side") && !drawn.has(".actions"));
     let buttons = drawn.all("footer button").into_iter().map(name);
-    assert_eq!(buttons.collect::<Vec<_>>(), ["Back", "Pause", "Step"]);
+    assert_eq!(
+        buttons.collect::<Vec<_>>(),
+        [en!("button-back"), en!("button-pause"), en!("button-step")]
+    );
+}
+
+#[test]
+fn every_button_that_a_lesson_can_point_at_has_a_data_action() {
+    let state = does(with_leader(3).0, [UiAction::TogglePanel(Panel::Branches)]);
+    let drawn = page(&state);
+    for (action, control) in Control::ALL {
+        let button = drawn.one(&format!("button[data-action='{action}']"));
+        assert!(drawn.all(&selector(&Target::Button(control))).contains(&button), "{action}");
+    }
+    let leader = state.cluster().leader().expect("there is a leader");
+    let paused = page(&does(state.clone(), [ClusterAction::Do(Command::Pause(leader))]));
+    let crashed = page(&does(state, [ClusterAction::CrashLeader]));
+    let running =
+        ["crash", "pause", "timeout", "heartbeat", "request", "more"].map(|it| (&drawn, it));
+    for (drawn, part) in running.into_iter().chain([(&paused, "resume"), (&crashed, "restart")]) {
+        let name = format!("{leader}-{part}");
+        let target = Target::from_name(&name).expect("it is a target");
+        assert_eq!(drawn.attr(&selector(&target), "data-action"), Some(name.as_str()));
+    }
 }

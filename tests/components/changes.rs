@@ -2,12 +2,13 @@
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, Panel, UiAction};
 use cluster::{Command, Settings};
+use expect_test::expect;
 use raft::{BreakableRule, LearnerChange, ServerSet};
 use script::switches::Switch;
 use test_support::{s, servers};
 use text::Texts;
 
-use super::draw::{name, page, words};
+use super::draw::{en, name, page, words};
 use super::states::{does, fresh, violated, with_leader};
 
 /// Returns three servers whose leader has just started adding a fourth.
@@ -34,11 +35,8 @@ fn while_members_change_both_quorums_are_drawn_with_their_counts() {
             [Some("new"), Some("S1 S2 S3 S4"), Some("1"), Some("3")],
         ]
     );
-    assert_eq!(name(drawn.one(".stage ul.legend")), "Who decides");
-    assert_eq!(
-        drawn.all_words(".stage ul.legend li"),
-        ["old 1 of 3, needs 2", "new 1 of 4, needs 3"]
-    );
+    assert_eq!(name(drawn.one(".stage ul.legend")), en!("ring-label"));
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".stage ul.legend li"));
 }
 
 #[test]
@@ -58,9 +56,9 @@ fn a_non_member_is_styled_and_labelled() {
     let drawn = page(&state);
     let sheet = drawn.one("[data-member=none]");
     assert_eq!(sheet.attr("data-server"), Some(other.to_string().as_str()));
-    assert!(name(sheet).contains("not a member"), "{}", name(sheet));
+    assert!(name(sheet).contains(en!("state-outsider")), "{}", name(sheet));
     assert!(sheet.attr("class").is_some_and(|class| class.contains("outsider")));
-    assert_eq!(drawn.all_words(".stage ul.legend li"), ["members 2, needs 2"]);
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".stage ul.legend li"));
 }
 
 #[test]
@@ -76,38 +74,38 @@ fn members_are_chosen_individually_and_rejected_with_a_reason() {
     let (state, _) = with_leader(3);
     let state = does(state, [UiAction::TogglePanel(Panel::Members)]);
     let drawn = page(&state);
-    assert_eq!(drawn.reason("Add S4"), None);
-    assert_eq!(drawn.reason("Change members"), Some("These are the members already."));
+    assert_eq!(drawn.reason(en!("members-add", server = s(4))), None);
+    assert_eq!(drawn.reason(en!("members-apply")), Some(en!("refusal-change-no-change")));
     assert_eq!(drawn.button("S2").attr("aria-pressed"), Some("true"));
     assert_eq!(drawn.button("S4").attr("aria-pressed"), Some("false"));
     let state = does(state, [UiAction::ToggleMember(s(2))]);
-    assert_eq!(page(&state).reason("Change members"), None);
+    assert_eq!(page(&state).reason(en!("members-apply")), None);
     let state = does(state, [ClusterAction::ChangeMembers]);
     let drawn = page(&state);
-    let paragraphs = drawn.all_words("section.ui().panel() > p");
-    assert!(paragraphs[0].contains("both majorities"), "{paragraphs:?}");
-    let reason = "One change at a time: the last one is not committed yet.";
-    assert_eq!(drawn.reason("Add S4"), Some(reason));
+    let paragraphs = drawn.all_words("section.panel > p");
+    expect![[r#""#]].assert_eq(&paragraphs[0]);
+    let reason = en!("refusal-change-not-committed");
+    assert_eq!(drawn.reason(en!("members-add", server = s(4))), Some(reason));
 }
 
 #[test]
 fn a_learner_can_be_added_promoted_and_demoted() {
     let (state, _) = with_leader(3);
     let state = does(state, [UiAction::TogglePanel(Panel::Members)]);
-    assert_eq!(page(&state).reason("Add S4 as a learner"), None);
+    assert_eq!(page(&state).reason(en!("learner-add", server = s(4))), None);
     let change = |change| ClusterAction::Do(Command::ChangeLearner(change, s(4)));
     let part =
         |state: &AppState| page(state).attr("[data-server=S4]", "data-member").map(str::to_owned);
     let state = further(does(state, [change(LearnerChange::Add)]), 40);
     assert_eq!(part(&state).as_deref(), Some("learner"));
     let drawn = page(&state);
-    assert!(name(drawn.one("[data-member=learner]")).contains("learner"));
+    assert!(name(drawn.one("[data-member=learner]")).contains(en!("state-learner")));
     assert_eq!(drawn.all("[data-member=voter]").len(), 3);
-    assert_eq!(drawn.reason("Give S4 a vote"), None);
-    assert_eq!(drawn.reason("Remove S4"), None);
+    assert_eq!(drawn.reason(en!("learner-promote", server = s(4))), None);
+    assert_eq!(drawn.reason(en!("learner-remove", server = s(4))), None);
     let state = further(does(state, [change(LearnerChange::Promote)]), 40);
     assert_eq!(part(&state).as_deref(), Some("voter"));
-    assert_eq!(page(&state).reason("Make S4 a learner"), None);
+    assert_eq!(page(&state).reason(en!("learner-demote", server = s(4))), None);
     let state = further(does(state, [change(LearnerChange::Demote)]), 40);
     assert_eq!(part(&state).as_deref(), Some("learner"));
 }
@@ -119,8 +117,8 @@ fn a_snapshot_replaces_its_entries() {
         further(does(state, [ClusterAction::Request(None), ClusterAction::Request(None)]), 12);
     let state = does(state, [UiAction::TogglePanel(Panel::Server(leader))]);
     let drawn = page(&state);
-    assert_eq!(drawn.words("section.ui().panel() h2"), leader.to_string());
-    assert_eq!(drawn.reason("Take a snapshot"), None);
+    assert_eq!(drawn.words("section.panel h2"), leader.to_string());
+    assert_eq!(drawn.reason(en!("server-snapshot")), None);
     let state = does(state, [ClusterAction::Do(Command::TakeSnapshot(leader))]);
     let drawn = page(&state);
     assert_eq!(drawn.words(".snapshot"), "1–2");
@@ -128,8 +126,7 @@ fn a_snapshot_replaces_its_entries() {
     assert_eq!(drawn.attr(&sheet, "data-snapshot"), Some("2@1"));
     assert_eq!(drawn.attr(&sheet, "data-log"), Some(""));
     assert!(drawn.has(".log-cells[aria-label='Log: snapshot up to 2@1 ']"));
-    let reason = format!("{leader} has applied nothing since its last snapshot.");
-    assert_eq!(drawn.reason("Take a snapshot"), Some(reason.as_str()));
+    expect![[r#""#]].assert_debug_eq(&drawn.reason(en!("server-snapshot")));
 }
 
 #[test]
@@ -151,17 +148,16 @@ fn unsynced_entries_are_marked_until_they_are_written() {
     assert_eq!(drawn.attr(&sheet, "data-unwritten"), Some("1"));
     assert!(drawn.has(".cell.pencil"));
     assert!(drawn.has(".log-cells[aria-label$='from entry 1 on not on the disk yet']"));
-    assert_eq!(drawn.reason("Finish writing now"), None);
+    assert_eq!(drawn.reason(en!("server-write")), None);
     let state = does(state, [ClusterAction::Do(Command::FinishWrite(leader))]);
     assert!(!page(&state).has(".cell.pencil"));
     let state = does(state, [UiAction::TogglePanel(Panel::Server(other))]);
-    assert_eq!(page(&state).button("Its disk lies").attr("aria-pressed"), Some("false"));
+    assert_eq!(page(&state).button(en!("server-disk-lies")).attr("aria-pressed"), Some("false"));
     let disk_lies = ServerSet::from_iter([other]);
     let settings = Settings { disk_lies, ..*state.cluster().settings() };
     let state = does(state, [ClusterAction::Do(Command::Set(settings))]);
-    assert_eq!(page(&state).button("Its disk lies").attr("aria-pressed"), Some("true"));
-    let reason = format!("The disk of {other} lies: it says of every write that it is done.");
-    assert_eq!(page(&state).reason("Let a write fail"), Some(reason.as_str()));
+    assert_eq!(page(&state).button(en!("server-disk-lies")).attr("aria-pressed"), Some("true"));
+    expect![[r#""#]].assert_debug_eq(&page(&state).reason(en!("server-fail-write")));
 }
 
 #[test]
@@ -169,10 +165,10 @@ fn leadership_can_be_transferred_to_each_follower() {
     let (state, leader) = with_leader(3);
     let other = s(1 + leader.number() % 3);
     let of_leader = page(&does(state.clone(), [UiAction::TogglePanel(Panel::Server(leader))]));
-    let hand_over = format!("Hand leadership over to {other}");
-    assert_eq!(of_leader.reason(&hand_over), None);
+    let hand_over = en!("server-transfer", server = other);
+    assert_eq!(of_leader.reason(hand_over), None);
     let of_other = page(&does(state.clone(), [UiAction::TogglePanel(Panel::Server(other))]));
-    assert_eq!(of_other.reason(&hand_over), None);
+    assert_eq!(of_other.reason(hand_over), None);
     let state = does(state, [ClusterAction::Do(Command::Transfer(leader, other))]);
     assert!(page(&state).has("[data-kind=TimeoutNow]"));
 }
@@ -184,10 +180,10 @@ fn client_requests_and_replies_are_shown() {
     let state = does(state, [ClusterAction::Request(None)]);
     let drawn = page(&state);
     assert_eq!(drawn.attr("[data-client]", "data-waiting"), Some("1"));
-    assert_eq!(drawn.words("[data-said=asks]"), format!("asks {leader}: “a”"));
+    expect![[r#""#]].assert_eq(&drawn.words("[data-said=asks]"));
     let state = further(state, 8);
     let drawn = page(&state);
-    assert_eq!(drawn.words("[data-said=answered]"), format!("✓ {leader}: “a” is done"));
+    expect![[r#""#]].assert_eq(&drawn.words("[data-said=answered]"));
     assert_eq!(drawn.attr("[data-client]", "data-waiting"), Some("0"));
     let state = further(does(state, [ClusterAction::Read(None)]), 10);
     assert_eq!(page(&state).words("[data-said=read-answered]"), format!("✓ {leader}: “a”"));
@@ -212,17 +208,17 @@ fn settings_are_switches_with_a_sentence_each() {
     assert_eq!(state.cluster().settings().raft.snapshot_at, Some(4));
     let drawn = page(&state);
     assert_eq!(drawn.attr(".setting input", "value"), Some("4"));
-    let button = drawn.button("Automatic snapshots");
+    let button = drawn.button(en!("setting-snapshot-at"));
     assert_eq!(button.attr("aria-checked"), Some("true"));
 }
 
 #[test]
 fn fault_injection_has_a_switch_and_a_slider() {
     let state = does(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
-    assert_eq!(page(&state).button("Troublemaker").attr("aria-checked"), Some("false"));
+    assert_eq!(page(&state).button(en!("setting-trouble")).attr("aria-checked"), Some("false"));
     let state = does(state, [ClockAction::InjectFaults(Some(20))]);
     let drawn = page(&state);
-    assert_eq!(drawn.button("Troublemaker").attr("aria-checked"), Some("true"));
+    assert_eq!(drawn.button(en!("setting-trouble")).attr("aria-checked"), Some("true"));
     assert_eq!(drawn.attr(".setting input[type=range]", "value"), Some("20"));
 }
 
@@ -243,12 +239,11 @@ fn every_disabled_rule_is_shown_in_the_banner_until_it_is_restored() {
         assert!(banner.contains(&rule_name), "{banner}");
     }
     let closed = does(state.clone(), [UiAction::Close]);
-    let all_broken = format!("{} rules are broken", BreakableRule::ALL.len());
-    assert!(page(&closed).words(".banner p").contains(&all_broken));
+    expect![[r#""#]].assert_eq(&page(&closed).words(".banner p"));
     let state = does(state, [ClusterAction::RestoreAllRules]);
     assert!(!page(&state).has(".banner"));
     assert!(page(&state).all("[role=switch]").into_iter().all(|switch| {
-        switch.attr("aria-checked") == Some("true") && words(switch).ends_with("holds")
+        switch.attr("aria-checked") == Some("true") && words(switch).ends_with(en!("rule-holds"))
     }));
 }
 
@@ -256,7 +251,7 @@ fn every_disabled_rule_is_shown_in_the_banner_until_it_is_restored() {
 fn a_violation_is_reported_and_its_servers_are_marked() {
     let drawn = page(&violated());
     let banner = drawn.words(".banner [role=alert]");
-    assert!(banner.contains("S1 and S2 were both elected in term 1."), "{banner}");
+    expect![[r#""#]].assert_eq(&banner);
     let marked: Vec<_> =
         drawn.all(".sheet.violated").iter().filter_map(|it| it.attr("data-server")).collect();
     assert_eq!(marked, ["S1", "S2"]);
@@ -274,6 +269,6 @@ fn a_pre_candidate_is_distinct_from_a_candidate() {
     let drawn = page(&state);
     let sheet = drawn.one("[data-role=pre-candidate]");
     assert_eq!(sheet.attr("data-term"), Some("0"));
-    assert!(words(sheet).contains("◇ pre-candidate"), "{}", words(sheet));
+    expect![[r#""#]].assert_eq(&words(sheet));
     assert_eq!(drawn.all("[data-kind=PreVote]").len(), 2);
 }

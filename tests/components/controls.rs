@@ -4,13 +4,12 @@ use app_state::{
     Action, AppState, ClockAction, ClusterAction, Full, Notice, TravelAction, UiAction,
 };
 use cluster::{Command, Refusal};
+use expect_test::expect;
 use raft_workshop::app::controls::actions;
 use test_support::{s, servers};
 
-use super::draw::{self, Drawn, name};
+use super::draw::{self, Drawn, en, name};
 use super::states::{does, fresh, violated, with_leader};
-
-const NO_LEADER: &str = "There is no leader at the moment.";
 
 fn draw(state: &AppState) -> Drawn {
     draw::part(state, actions(state))
@@ -23,34 +22,40 @@ fn the_buttons_form_two_named_groups() {
     assert_eq!(
         names,
         [
-            "Back",
-            "Pause",
-            "Step",
-            "Hold notes",
-            "Slower",
-            "Faster",
-            "Crash leader",
-            "Split network",
-            "Heal network",
-            "Force split vote",
-            "Read",
-            "Client request",
+            en!("button-back"),
+            en!("button-pause"),
+            en!("button-step"),
+            en!("button-hold"),
+            en!("button-slower"),
+            en!("button-faster"),
+            en!("button-crash-leader"),
+            en!("button-split"),
+            en!("button-heal"),
+            en!("button-split-vote"),
+            en!("button-read"),
+            en!("button-request"),
         ]
     );
     let groups: Vec<String> = drawn.all("[role=group]").into_iter().map(name).collect();
-    assert_eq!(groups, ["The clock", "Interventions"]);
+    assert_eq!(groups, [en!("actions-clock"), en!("actions-world")]);
 }
 
 #[test]
 fn back_crash_and_heal_start_out_disabled() {
     let drawn = draw(&fresh(5));
-    let back = "This is where the run began: there is nothing to go back to.";
-    assert_eq!(drawn.reason("Back"), Some(back));
-    assert_eq!(drawn.reason("Crash leader"), Some(NO_LEADER));
-    assert_eq!(drawn.reason("Client request"), Some(NO_LEADER));
-    let whole = "The network is whole: there is nothing to heal.";
-    assert_eq!(drawn.reason("Heal network"), Some(whole));
-    for button in ["Pause", "Step", "Hold notes", "Split network", "Force split vote"] {
+    let back = en!("notice-nothing-before");
+    assert_eq!(drawn.reason(en!("button-back")), Some(back));
+    assert_eq!(drawn.reason(en!("button-crash-leader")), Some(en!("refusal-no-leader")));
+    assert_eq!(drawn.reason(en!("button-request")), Some(en!("refusal-no-leader")));
+    let whole = en!("refusal-nothing-to-heal");
+    assert_eq!(drawn.reason(en!("button-heal")), Some(whole));
+    for button in [
+        en!("button-pause"),
+        en!("button-step"),
+        en!("button-hold"),
+        en!("button-split"),
+        en!("button-split-vote"),
+    ] {
         assert_eq!(drawn.reason(button), None, "{button}");
     }
 }
@@ -69,24 +74,25 @@ fn with_a_leader_all_buttons_are_enabled() {
 fn back_is_enabled_during_the_first_animation() {
     let state = does(fresh(5), [ClockAction::Animate(true), ClockAction::Step]);
     assert!(state.past().is_empty());
-    assert_eq!(draw(&state).reason("Back"), None);
+    assert_eq!(draw(&state).reason(en!("button-back")), None);
 }
 
 #[test]
 fn the_main_button_toggles_between_play_and_pause() {
     let state = fresh(3);
     let drawn = draw(&state);
-    assert!(drawn.all("button").into_iter().all(|button| name(button) != "Play"));
-    drawn.button("Pause");
+    assert!(drawn.all("button").into_iter().all(|button| name(button) != en!("button-play")));
+    drawn.button(en!("button-pause"));
     let drawn = draw(&does(state, [ClockAction::PlayPause]));
-    assert!(drawn.all("button").into_iter().all(|button| name(button) != "Pause"));
-    drawn.button("Play");
+    assert!(drawn.all("button").into_iter().all(|button| name(button) != en!("button-pause")));
+    drawn.button(en!("button-play"));
 }
 
 #[test]
 fn hold_is_a_switch() {
-    let pressed =
-        |state: &AppState| draw(state).button("Hold notes").attr("aria-pressed").map(str::to_owned);
+    let pressed = |state: &AppState| {
+        draw(state).button(en!("button-hold")).attr("aria-pressed").map(str::to_owned)
+    };
     let state = fresh(3);
     assert_eq!(pressed(&state).as_deref(), Some("false"));
     assert_eq!(pressed(&does(state, [ClockAction::ToggleHold])).as_deref(), Some("true"));
@@ -96,25 +102,28 @@ fn hold_is_a_switch() {
 fn the_speed_is_shown_and_its_limits_disable_the_buttons() {
     let drawn = draw(&fresh(3));
     assert_eq!(drawn.words("output"), "1 : 100");
-    assert_eq!((drawn.reason("Slower"), drawn.reason("Faster")), (None, None));
+    assert_eq!(
+        (drawn.reason(en!("button-slower")), drawn.reason(en!("button-faster"))),
+        (None, None)
+    );
     let drawn = draw(&fresh(3).at_slowness(1_000));
     assert_eq!(drawn.words("output"), "1 : 1000");
-    assert_eq!(drawn.reason("Slower"), Some("This is the slowest."));
+    assert_eq!(drawn.reason(en!("button-slower")), Some(en!("speed-slowest")));
     let drawn = draw(&fresh(3).at_slowness(1));
     assert_eq!(drawn.words("output"), "1 : 1");
-    assert!(drawn.reason("Faster").is_some_and(|reason| reason.contains("real time")));
+    assert_eq!(drawn.reason(en!("button-faster")), Some(en!("speed-fastest")));
 }
 
 #[test]
 fn split_vote_explains_why_it_is_disabled() {
-    let alone = "With one server no vote can be split: its own vote is a majority.";
-    assert_eq!(draw(&fresh(1)).reason("Force split vote"), Some(alone));
+    let alone = en!("refusal-split-vote-alone");
+    assert_eq!(draw(&fresh(1)).reason(en!("button-split-vote")), Some(alone));
     let state = does(
         fresh(3),
         [ClusterAction::Do(Command::Crash(s(1))), ClusterAction::Do(Command::Crash(s(2)))],
     );
-    let reason = draw(&state).reason("Force split vote").map(str::to_owned);
-    assert!(reason.is_some_and(|reason| reason.contains("No majority")));
+    let reason = draw(&state).reason(en!("button-split-vote")).map(str::to_owned);
+    expect![[r#""#]].assert_debug_eq(&reason);
 }
 
 #[test]
@@ -122,18 +131,22 @@ fn step_explains_that_nothing_can_happen() {
     let crashes =
         (1..=3).map(|server| Action::Cluster(ClusterAction::Do(Command::Crash(s(server)))));
     let drawn = draw(&does(fresh(3), crashes));
-    let reason = "Nothing can happen: no note is under way and no timer is running.";
-    assert_eq!(drawn.reason("Step"), Some(reason));
+    let reason = en!("refusal-nothing-can-happen");
+    assert_eq!(drawn.reason(en!("button-step")), Some(reason));
 }
 
 #[test]
 fn a_violation_disables_every_button_that_would_continue() {
     let drawn = draw(&violated());
-    for button in ["Play", "Step", "Force split vote", "Client request"] {
+    let refusal = Refusal::Stopped(cluster::Property::ElectionSafety);
+    let stopped = explain::refusal(&text::Texts::english(), &refusal);
+    for button in
+        [en!("button-play"), en!("button-step"), en!("button-split-vote"), en!("button-request")]
+    {
         let reason = drawn.reason(button).unwrap_or_else(|| panic!("{button} can be pressed"));
-        assert!(reason.starts_with("The run has stopped"), "{button}: {reason}");
+        assert_eq!(reason, stopped, "{button}");
     }
-    assert_eq!(drawn.reason("Back"), None, "one can go back before it");
+    assert_eq!(drawn.reason(en!("button-back")), None, "one can go back before it");
 }
 
 #[test]
@@ -142,7 +155,7 @@ fn the_value_of_a_request_can_be_typed_or_is_the_next_letter() {
     let drawn = draw(&state);
     let field = drawn.one("input");
     assert_eq!((field.attr("value"), field.attr("placeholder")), (Some(""), Some("a")));
-    assert_eq!(name(field), "Value of the next client request");
+    assert_eq!(name(field), en!("request-value"));
     let state = does(
         state,
         [
@@ -163,11 +176,11 @@ fn a_failed_action_is_reported_in_the_status_line() {
         draw(&state).words("[role=status]")
     };
     assert_eq!(draw(&fresh(3)).words("[role=status]"), "");
-    assert_eq!(notice(fresh(3), Action::Cluster(ClusterAction::CrashLeader)), NO_LEADER);
-    assert!(
-        notice(fresh(3), Action::Travel(TravelAction::Back))
-            .starts_with("This is where the run began")
+    assert_eq!(
+        notice(fresh(3), Action::Cluster(ClusterAction::CrashLeader)),
+        en!("refusal-no-leader")
     );
+    expect![[r#""#]].assert_eq(&notice(fresh(3), Action::Travel(TravelAction::Back)));
     let type_and_ask = |text: &str| {
         let (state, _) = with_leader(3);
         notice(
@@ -175,23 +188,22 @@ fn a_failed_action_is_reported_in_the_status_line() {
             Action::Cluster(ClusterAction::Request(None)),
         )
     };
-    assert!(type_and_ask("a b").starts_with("A value can’t contain “ ”"));
-    assert!(type_and_ask(&"x".repeat(40)).starts_with("A value has at most 16 bytes"));
-    assert!(type_and_ask("no-op").starts_with("This value stands for"));
+    expect![[r#""#]].assert_eq(&type_and_ask("a b"));
+    expect![[r#""#]].assert_eq(&type_and_ask(&"x".repeat(40)));
+    expect![[r#""#]].assert_eq(&type_and_ask("no-op"));
 }
 
 #[test]
 fn a_full_run_offers_a_new_cluster_from_here() {
     let with_notice = |notice: Notice| draw(&fresh(3).after(UiAction::Notify(notice)));
     let acts = with_notice(Notice::Full(Full::Acts));
-    assert!(acts.words("[role=status]").contains("This run has 10000 acts"));
-    assert!(acts.words("[role=status]").contains("It plays on"));
-    assert_eq!(acts.reason("New cluster from here"), None);
+    expect![[r#""#]].assert_eq(&acts.words("[role=status]"));
+    assert_eq!(acts.reason(en!("new-from-here")), None);
     let events = with_notice(Notice::Full(Full::Events));
-    assert!(events.words("[role=status]").contains("This run has 2000000 events"));
-    assert_eq!(events.reason("New cluster from here"), None);
+    expect![[r#""#]].assert_eq(&events.words("[role=status]"));
+    assert_eq!(events.reason(en!("new-from-here")), None);
     let time = with_notice(Notice::Refused(Refusal::TimeTooLong));
-    assert_eq!(time.reason("New cluster from here"), None);
+    assert_eq!(time.reason(en!("new-from-here")), None);
     let other = with_notice(Notice::Refused(Refusal::NoLeader));
-    assert!(!other.html().contains("New cluster from here"));
+    assert!(!other.html().contains(en!("new-from-here")));
 }

@@ -2,11 +2,12 @@
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
 use cluster::Command;
+use expect_test::expect;
 use raft_workshop::diagram::Diagram;
 use test_support::s;
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, name};
+use super::draw::{self, Drawn, en, name};
 use super::states::{does, fresh, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
@@ -34,12 +35,15 @@ fn short() -> AppState {
 fn a_short_run() {
     let drawn = draw(&short());
     drawn.is_like("diagram");
-    assert_eq!(name(drawn.one("section")), "Space-time diagram");
+    assert_eq!(name(drawn.one("section")), en!("diagram-title"));
     let rows: Vec<String> = drawn.all("[role=option]").into_iter().map(name).collect();
     assert_eq!(rows.len(), 2);
-    assert!(rows[0].contains("S1 heard no leader"), "{rows:?}");
-    assert!(rows[1].contains("S1 crashed"), "{rows:?}");
-    assert_eq!(drawn.all_words(".lane-head"), ["S1crashed", "S2follower", "S3follower", "Clients"]);
+    expect![[r#""#]].assert_eq(&rows[0]);
+    expect![[r#""#]].assert_eq(&rows[1]);
+    assert_eq!(
+        drawn.all_words(".lane-head"),
+        ["S1crashed", "S2follower", "S3follower", en!("client-label")]
+    );
     assert_eq!(drawn.all(".strip [data-arrow]").len(), 2, "the messages are arrows");
     assert!(!drawn.has("select"), "there is no other run to compare it with");
 }
@@ -47,7 +51,7 @@ fn a_short_run() {
 #[test]
 fn an_empty_run_shows_a_placeholder() {
     let drawn = draw(&fresh(3));
-    assert_eq!(drawn.words(".diagram-empty"), "Nothing has happened yet.");
+    assert_eq!(drawn.words(".diagram-empty"), en!("diagram-empty"));
     assert!(!drawn.has("[role=option]"));
 }
 
@@ -72,5 +76,5 @@ fn another_run_can_be_compared() {
     );
     let drawn = draw(&state);
     let options = drawn.all_words("select option");
-    assert_eq!(options, ["no other run", "Run 1"]);
+    assert_eq!(options, [en!("diagram-no-run"), "Run 1"]);
 }

@@ -17,6 +17,15 @@ use tokio::task::LocalSet;
 use yew::html::BaseComponent;
 use yew::prelude::*;
 
+/// Returns the English text for a catalog key and optional arguments, as a `&'static str`.
+macro_rules! en {
+    ($key:literal $(, $name:tt = $value:expr)*) => {{
+        let args = [$((stringify!($name), $value.into())),*];
+        &*text::Texts::english().with(text::key!($key), &args).leak()
+    }};
+}
+pub(super) use en;
+
 /// The rendered HTML of a component.
 pub struct Drawn {
     html: String,

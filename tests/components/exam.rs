@@ -1,19 +1,20 @@
 //! An exam question before it is answered.
 
+use expect_test::expect;
 use raft_workshop::room::ExamSheet;
 use room::limits::MAX_CHOICES;
 use yew::prelude::*;
 
-use super::draw::{self, name};
+use super::draw::{self, en, name};
 use super::states::fresh;
 
 #[test]
 fn a_question_shows_its_logs_and_choices() {
     let drawn = draw::part(&fresh(5), html! { <ExamSheet /> });
-    assert_eq!(drawn.words("output"), "Question 1 · 0 of 0 right");
+    expect![[r#""#]].assert_eq(&drawn.words("output"));
     assert_eq!(drawn.all_words(".exam-logs tbody tr"), ["S1112", "S2112", "S311"]);
     let names: Vec<String> = drawn.all(".exam-answers button").into_iter().map(name).collect();
-    assert_eq!(names, ["S1", "S2", "S3", "That’s my answer"]);
+    assert_eq!(names, ["S1", "S2", "S3", en!("exam-answer")]);
     assert!(!drawn.has(".exam-verdict"), "no answer is given away");
 }
 

@@ -3,31 +3,31 @@
 use raft_workshop::app::header::Header;
 use yew::prelude::*;
 
-use super::draw::{name, part};
+use super::draw::{en, name, part};
 use super::states::fresh;
 
 #[test]
 fn the_header_has_the_title_and_all_buttons() {
     let drawn = part(&fresh(3), html! { <Header /> });
-    assert_eq!(drawn.words("header h1"), "Raft Workshop");
+    assert_eq!(drawn.words("header h1"), en!("app-title"));
     let buttons: Vec<String> = drawn.all("button").into_iter().map(name).collect();
     let all = [
-        "Lessons",
-        "New cluster",
-        "View",
-        "Table",
-        "Diagram",
-        "Logs",
-        "Room",
-        "Share",
-        "Menu",
-        "Members",
-        "Rules",
-        "Settings",
-        "Futures",
-        "Print props",
-        "Keys",
-        "Light or dark",
+        en!("button-lessons"),
+        en!("button-new"),
+        en!("views-button"),
+        en!("view-table"),
+        en!("view-diagram"),
+        en!("view-logs"),
+        en!("button-room"),
+        en!("button-share"),
+        en!("button-menu"),
+        en!("button-members"),
+        en!("button-rules"),
+        en!("button-settings"),
+        en!("button-futures"),
+        en!("props-button"),
+        en!("button-keys"),
+        en!("button-theme"),
     ];
     assert_eq!(buttons, all);
 }

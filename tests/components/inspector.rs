@@ -2,12 +2,13 @@
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, UiAction};
 use cluster::Command;
+use expect_test::expect;
 use raft::ServerId;
 use raft_workshop::panels::panel;
 use script::switches::Switch;
 use test_support::s;
 
-use super::draw::{self, Drawn, words};
+use super::draw::{self, Drawn, en, words};
 use super::states::{does, fresh, many, with_leader};
 
 fn draw(state: &AppState, server: ServerId) -> Drawn {
@@ -43,55 +44,28 @@ fn deliver(state: AppState, times: usize) -> AppState {
 fn a_candidates_whole_state_is_listed() {
     let drawn = draw(&with_candidate(), s(1));
     let rows = rows(&drawn, ".holds");
-    for row in [
-        "currentTerm: 1",
-        "votedFor: S1",
-        "log[]: empty",
-        "snapshot: none",
-        "members: S1 S2 S3",
-        "state: up",
-        "role: candidate",
-        "commitIndex: 0",
-        "lastApplied: 0",
-        "state machine: nothing yet",
-        "votes of: S1",
-        "refused by: nobody",
-    ] {
-        assert!(rows.iter().any(|it| it == row), "no {row} in {rows:#?}");
-    }
-    assert!(rows.iter().any(|row| row.starts_with("election timer ends: at 0.")), "{rows:#?}");
+    expect![[r#""#]].assert_eq(&rows.join("\n"));
 }
 
 #[test]
 fn the_last_change_is_shown_with_before_and_after() {
     let drawn = draw(&with_candidate(), s(1));
     let rows = rows(&drawn, ".changed-list");
-    for row in [
-        "currentTerm: 0 → 1",
-        "votedFor: nobody → S1",
-        "role: follower → candidate",
-        "votes of: none → S1",
-    ] {
-        assert!(rows.iter().any(|it| it == row), "no {row} in {rows:#?}");
-    }
+    expect![[r#""#]].assert_eq(&rows.join("\n"));
     assert!(!rows.iter().any(|row| row.starts_with("log[]")), "{rows:#?}");
     let why = drawn.words(".changed-why");
-    assert!(why.contains("§5.2") && why.contains("becomes a candidate in term 1"), "{why}");
+    expect![[r#""#]].assert_eq(&why);
 }
 
 #[test]
 fn an_unaffected_server_shows_its_most_recent_change() {
     let state = with_candidate();
     let drawn = draw(&state, s(2));
-    assert_eq!(
-        drawn.words(".inspector-changes"),
-        "What the last event changedNothing has changed here lately."
-    );
+    expect![[r#""#]].assert_eq(&drawn.words(".inspector-changes"));
     let state = deliver(state, 1);
     let drawn = draw(&state, s(1));
     let changes = drawn.words(".inspector-changes");
-    assert!(changes.contains("Nothing here. What changed it last, 1 event ago:"), "{changes}");
-    assert!(changes.contains("follower → candidate"), "{changes}");
+    expect![[r#""#]].assert_eq(&changes);
 }
 
 #[test]
@@ -99,10 +73,9 @@ fn a_crash_clears_the_volatile_state() {
     let state = does(with_candidate(), [ClusterAction::Do(Command::Crash(s(1)))]);
     let drawn = draw(&state, s(1));
     let rows = rows(&drawn, ".changed-list");
-    assert!(rows.contains(&"state: up → crashed".to_owned()), "{rows:#?}");
-    assert!(rows.contains(&"role: candidate → none".to_owned()), "{rows:#?}");
+    expect![[r#""#]].assert_eq(&rows.join("\n"));
     assert!(!rows.iter().any(|row| row.starts_with("currentTerm")), "{rows:#?}");
-    assert!(drawn.html().contains("All else is forgotten."));
+    assert!(drawn.html().contains(en!("inspector-forgotten")));
     assert!(!drawn.has("[aria-current]"), "it has no role");
 }
 
@@ -116,7 +89,7 @@ fn a_leader_knows_about_each_follower() {
         assert!(rows.contains(&format!("nextIndex[{follower}]: 1")), "{rows:#?}");
         assert!(rows.contains(&format!("matchIndex[{follower}]: 0")), "{rows:#?}");
     }
-    assert!(rows.contains(&"log[]: 1 to 1: a@1".to_owned()), "{rows:#?}");
+    expect![[r#""#]].assert_debug_eq(&rows.iter().find(|row| row.starts_with("log[]")));
 }
 
 #[test]
@@ -130,18 +103,17 @@ fn received_messages_are_shown_with_their_outcome() {
     };
     let drawn = draw(&state, s(2));
     assert_eq!(drawn.all(".received-note").len(), 0);
-    assert!(drawn.html().contains("None lately."));
+    assert!(drawn.html().contains(en!("inspector-received-none")));
     let state = does(state.clone(), [ClusterAction::Deliver(note(1, 2, &state))]);
     let drawn = draw(&state, s(2));
     let received = drawn.words(".received-note");
-    assert!(received.contains("from S1RequestVote · term 1 · log empty !✗ refused"), "{received}");
-    assert!(received.contains("it has voted for itself in term 1"), "{received}");
+    expect![[r#""#]].assert_eq(&received);
     let state = does(state.clone(), [ClusterAction::Deliver(note(1, 3, &state))]);
     let received = draw(&state, s(3)).words(".received-note");
-    assert!(received.contains("✓ accepted") && received.contains("S3 votes for S1"), "{received}");
+    expect![[r#""#]].assert_eq(&received);
     let state = does(state.clone(), [ClusterAction::Deliver(note(3, 1, &state))]);
     let received = draw(&state, s(1)).words(".received-note");
-    assert!(received.contains("✓ vote granted") && received.contains("noted"), "{received}");
+    expect![[r#""#]].assert_eq(&received);
 }
 
 #[test]
@@ -165,18 +137,15 @@ fn present(drawn: &Drawn) -> String {
 fn the_current_role_and_last_transition_are_highlighted() {
     let state = with_candidate();
     let drawn = draw(&state, s(1));
-    assert_eq!(present(&drawn), "◆ candidate");
-    assert_eq!(drawn.words(".condition.taken"), "follower → candidate: times out, starts election");
+    expect![[r#""#]].assert_eq(&present(&drawn));
+    expect![[r#""#]].assert_eq(&drawn.words(".condition.taken"));
     assert_eq!(drawn.all(".way.taken").len(), 1);
-    assert_eq!(drawn.all_words(".role"), ["○ follower", "◆ candidate", "★ leader"]);
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".role"));
     let state = deliver(state, 4);
     let drawn = draw(&state, s(1));
-    assert_eq!(present(&drawn), "★ leader");
-    assert_eq!(
-        drawn.words(".condition.taken"),
-        "candidate → leader: receives votes from majority of servers"
-    );
-    assert_eq!(present(&draw(&state, s(2))), "○ follower");
+    expect![[r#""#]].assert_eq(&present(&drawn));
+    expect![[r#""#]].assert_eq(&drawn.words(".condition.taken"));
+    expect![[r#""#]].assert_eq(&present(&draw(&state, s(2))));
     assert!(!draw(&state, s(2)).has(".way.taken"));
 }
 
@@ -193,7 +162,7 @@ fn pre_vote_has_a_role_of_its_own() {
         node.server().is_some_and(|server| server.role().kind() == raft::RoleKind::PreCandidate)
     });
     let drawn = draw(&state, asks.expect("there is a pre-candidate").id());
-    assert_eq!(present(&drawn), "◇ pre-candidate");
+    expect![[r#""#]].assert_eq(&present(&drawn));
     assert_eq!(drawn.all(".role").len(), 4);
 }
 

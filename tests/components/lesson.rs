@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, LessonAction};
 use cluster::Command;
+use expect_test::expect;
 use raft_workshop::lesson::{PollSlots, lesson_page};
 use test_support::lessons::{QUESTIONS, lesson_file};
 use test_support::s;
 
-use super::draw::{self, Drawn, name};
+use super::draw::{self, Drawn, en, name};
 use super::states::{does, fresh};
 
 const PAGES: [&str; 2] = [
@@ -47,8 +48,8 @@ fn navigation_buttons(drawn: &Drawn) -> Vec<String> {
 #[test]
 fn a_page_shows_its_task_and_reports_dropped_messages() {
     let drawn = draw(&reads());
-    assert_eq!(drawn.words(".lesson-task"), "Your turn: Let the election timer of S2 run out.");
-    assert!(drawn.words(".lesson-cleared").starts_with("We clear the table"));
+    expect![[r#""#]].assert_eq(&drawn.words(".lesson-task"));
+    expect![[r#""#]].assert_eq(&drawn.words(".lesson-cleared"));
     assert!(!drawn.has(".lesson-away"));
 }
 
@@ -57,13 +58,13 @@ fn leaving_the_path_offers_to_undo() {
     let crash = Action::Cluster(ClusterAction::Do(Command::Crash(s(2))));
     let crashed = does(reads(), [crash]);
     let drawn = draw(&crashed);
-    assert!(drawn.words(".lesson-away").ends_with("Play freely, or take it back?"));
-    assert_eq!(navigation_buttons(&drawn), ["Play freely", "Take it back"]);
+    expect![[r#""#]].assert_eq(&drawn.words(".lesson-away"));
+    assert_eq!(navigation_buttons(&drawn), [en!("story-free"), en!("lesson-take-back")]);
     assert!(!drawn.has(".lesson-task"));
 
     let drawn = draw(&does(crashed, [Action::Lesson(LessonAction::PlayFreely)]));
-    assert!(drawn.words(".lesson-away").starts_with("You are playing freely."));
-    assert_eq!(navigation_buttons(&drawn), ["Back to the lesson"]);
+    expect![[r#""#]].assert_eq(&drawn.words(".lesson-away"));
+    assert_eq!(navigation_buttons(&drawn), [en!("lesson-return")]);
 }
 
 /// Renders a page with a question after these actions.
@@ -81,16 +82,19 @@ fn a_question_reveals_nothing_before_it_is_answered() {
     assert!(!drawn.has(".choices p"));
     let drawn = asks(&[LessonAction::Present(true), LessonAction::Choose(1)]);
     assert!(!drawn.has(".choices p"), "a room talks about it first");
-    assert_eq!(navigation_buttons(&drawn).last().map(String::as_str), Some("Reveal answer"));
+    assert_eq!(
+        navigation_buttons(&drawn).last().map(String::as_str),
+        Some(en!("presenter-reveal"))
+    );
 }
 
 #[test]
 fn answers_are_explained_and_first_tries_are_counted() {
     let wrong = asks(&[LessonAction::Choose(0)]);
-    assert_eq!(wrong.words(".choices .wrong p"), "No. Not yet.");
+    expect![[r#""#]].assert_eq(&wrong.words(".choices .wrong p"));
     assert!(!wrong.has(".choices .right"));
     let right = asks(&[LessonAction::Choose(0), LessonAction::Choose(1)]);
-    assert_eq!(right.words(".choices .right p"), "Right. Nobody has asked for votes.");
-    assert_eq!(right.words(".lesson-cleared"), "0 of 1 at the first try");
-    assert_eq!(navigation_buttons(&right).last().map(String::as_str), Some("What you missed"));
+    expect![[r#""#]].assert_eq(&right.words(".choices .right p"));
+    expect![[r#""#]].assert_eq(&right.words(".lesson-cleared"));
+    assert_eq!(navigation_buttons(&right).last().map(String::as_str), Some(en!("lesson-repeat")));
 }

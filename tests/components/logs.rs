@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use app_state::UiAction;
 use cluster::Command;
+use expect_test::expect;
 use raft_workshop::logs::Logs;
 use share::View;
 use test_support::table::Table;
 use test_support::{compacted, s, servers, sheet, simple, value};
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, name, page, words};
+use super::draw::{self, Drawn, en, name, page, words};
 use super::states::{does, fresh, many, with_leader};
 
 fn draw(table: &Table) -> Drawn {
@@ -39,22 +40,16 @@ fn logs_that_conflict() {
     drawn.part_is_like("[data-server=S1]", "logs-old-leader");
     drawn.part_is_like("[data-server=S3]", "logs-new-leader");
     drawn.part_is_like("[data-server=S4]", "logs-follower");
-    assert_eq!(words(drawn.one("th.conflict")), "1 conflict≠ conflict");
-    assert_eq!(drawn.reason("≠ Conflict at 1"), None);
+    expect![[r#""#]].assert_eq(&words(drawn.one("th.conflict")));
+    assert_eq!(drawn.reason(en!("logs-to-conflict", index = 1_u64)), None);
 }
 
 #[test]
 fn every_cell_describes_its_entry_and_its_fate() {
     let drawn = draw(&split());
     let cells = |server: &str| drawn.all_words(&format!("[data-server={server}] td .only-heard"));
-    assert_eq!(
-        cells("S1"),
-        ["a, term 1, not known to be committed. Conflict: it gives way to the leader’s log."]
-    );
-    assert_eq!(
-        cells("S3"),
-        ["longest-value-16, term 2, committed and applied. Conflict: it stays."]
-    );
+    expect![[r#""#]].assert_debug_eq(&cells("S1"));
+    expect![[r#""#]].assert_debug_eq(&cells("S3"));
     assert_eq!(drawn.words("[data-server=S3] td b"), "lon…");
     assert_eq!(drawn.words("[data-server=S1] td small"), "@1 ✗");
     assert_eq!(drawn.words("[data-server=S3] td small"), "@2 ✓");
@@ -70,11 +65,11 @@ fn rows_have_attributes_names_and_markers() {
     assert_eq!(hooks, ["leader", "follower", "leader", "follower", "follower"]);
     let headers = drawn.all("th[scope=row]");
     let names: Vec<String> = headers.iter().map(|header| name(*header)).collect();
-    assert_eq!(names[..2], ["S1, leader, term 1", "S2, follower, term 1"]);
+    expect![[r#""#]].assert_debug_eq(&&names[..2]);
     assert!(words(headers[0]).starts_with("★S1leader"), "{}", words(headers[0]));
-    assert_eq!(drawn.words("[data-server=S3] .logs-known"), "commit 1 · applied 1");
+    expect![[r#""#]].assert_eq(&drawn.words("[data-server=S3] .logs-known"));
     let marks: Vec<String> = drawn.all(".logs-marks").into_iter().map(name).collect();
-    assert_eq!(marks[0], "The leader’s nextIndex for this server is 1, its matchIndex 0");
+    expect![[r#""#]].assert_eq(&marks[0]);
     assert_eq!(drawn.all_words("[data-server=S4] .logs-places").concat(), "▲△");
 }
 
@@ -83,8 +78,8 @@ fn a_crashed_server_has_no_commit_index() {
     let mut table = split();
     table.crash(&[4]);
     let drawn = draw(&table);
-    assert_eq!(name(drawn.one("[data-server=S4] th")), "S4, crashed, term 2");
-    assert_eq!(drawn.words("[data-server=S4] .logs-known"), "forgotten");
+    expect![[r#""#]].assert_eq(&name(drawn.one("[data-server=S4] th")));
+    assert_eq!(drawn.words("[data-server=S4] .logs-known"), en!("sheet-forgotten"));
     assert!(drawn.has("[data-server=S4] td .uncommitted"), "the entry is still written");
 }
 
@@ -95,12 +90,12 @@ fn only_the_visible_part_of_a_long_log_is_rendered() {
     let columns = drawn.all("thead th").len() - 1;
     assert!((10..30).contains(&columns), "{columns}");
     assert_eq!(drawn.all("td").len(), 2 * columns);
-    assert_eq!(drawn.reason(&format!("+{} earlier", 1_001 - columns)), None);
-    assert_eq!(drawn.reason("+0 later"), Some("The last entries are shown."));
-    assert_eq!(drawn.button("Latest").attr("aria-pressed"), Some("true"));
+    assert_eq!(drawn.reason(en!("logs-earlier", count = 1_001 - columns)), None);
+    assert_eq!(drawn.reason(en!("logs-later", count = 0_u64)), Some(en!("logs-none-later")));
+    assert_eq!(drawn.button(en!("logs-latest")).attr("aria-pressed"), Some("true"));
     let slider = drawn.one("input[type=range]");
-    let part = format!("entries {} to 1000 of 1000", 1_002 - columns);
-    assert_eq!(slider.attr("aria-valuetext"), Some(part.as_str()));
+    let part = en!("logs-part", first = 1_002 - columns, last = 1_000_u64, count = 1_000_u64);
+    assert_eq!(slider.attr("aria-valuetext"), Some(part));
 }
 
 #[test]
@@ -108,10 +103,7 @@ fn a_snapshot_shows_its_last_index() {
     let table =
         Table::booted(&[compacted(1, &[1, 1, 1], 2, simple(&[1, 2])), sheet(1, None, &[1, 1])]);
     let drawn = draw(&table);
-    assert_eq!(
-        drawn.all_words("[data-server=S1] .in-snapshot .only-heard"),
-        ["In the snapshot", "Snapshot of all entries up to 2@1"]
-    );
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words("[data-server=S1] .in-snapshot .only-heard"));
 }
 
 #[test]
@@ -122,7 +114,7 @@ fn the_page_shows_the_stage_or_the_logs() {
     let drawn = page(&state);
     assert!(drawn.has("main.logs") && !drawn.has(".stage"));
     assert_eq!(drawn.attr(&format!("[data-server={leader}]"), "data-role"), Some("leader"));
-    assert_eq!(drawn.button("Logs").attr("aria-pressed"), Some("true"));
+    assert_eq!(drawn.button(en!("view-logs")).attr("aria-pressed"), Some("true"));
     assert!(
         page(&does(state, [UiAction::ToggleView(View::Logs)])).has(".stage"),
         "the key goes back"

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use cluster::{Command, Envelope, EventKind, NetworkEvent};
+use expect_test::expect;
 use layout::NoteView;
 use raft::{Message, RequestVoteReply};
 use raft_workshop::stage::note::Note;
@@ -11,7 +12,7 @@ use test_support::{append_entries, at, request, s, sheet};
 use text::Texts;
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, name};
+use super::draw::{self, Drawn, en, name};
 use super::states::fresh;
 
 fn draw(note: &Rc<Envelope>) -> Drawn {
@@ -57,7 +58,7 @@ fn a_vote_request() {
     assert_eq!(drawn.words(".note-way"), "S1→S2");
     assert_eq!(
         (drawn.words(".note-kind"), drawn.words(".note-gist")),
-        ("RequestVote".into(), "vote?".into())
+        ("RequestVote".into(), en!("note-short-vote").into())
     );
     assert!(!drawn.has(".reply, .consent, .refusal, .copy, .waits"));
 }
@@ -134,9 +135,7 @@ fn a_duplicate_is_distinct_from_the_original() {
 fn the_accessible_name_has_the_whole_content() {
     let drawn = draw(&note(&asking(), 1, 3));
     let label = name(drawn.one("article"));
-    for word in ["S1", "S3", "term 1"] {
-        assert!(label.contains(word), "{label}");
-    }
+    expect![[r#""#]].assert_eq(&label);
     assert_eq!(drawn.attr("article", "tabindex"), Some("0"), "the keyboard gets there");
 }
 
@@ -145,7 +144,7 @@ fn the_buttons_are_named_and_shown_only_when_usable() {
     let it = note(&asking(), 1, 2);
     let drawn = with(&it, true, false, None);
     let buttons: Vec<String> = drawn.all("button").into_iter().map(name).collect();
-    assert_eq!(buttons, ["Deliver", "Drop", "Duplicate"]);
+    assert_eq!(buttons, [en!("note-deliver"), en!("note-drop"), en!("note-duplicate")]);
     assert!(!with(&it, false, false, None).has("button"));
 }
 
@@ -154,8 +153,8 @@ fn a_blocked_message_says_why_it_cannot_be_delivered() {
     let it = note(&asking(), 1, 2);
     let drawn = with(&it, true, true, Some("S2 is paused."));
     assert!(drawn.has("article.waits"));
-    assert_eq!(drawn.reason("Deliver"), Some("S2 is paused."));
-    assert_eq!((drawn.reason("Drop"), drawn.reason("Duplicate")), (None, None));
+    assert_eq!(drawn.reason(en!("note-deliver")), Some("S2 is paused."));
+    assert_eq!((drawn.reason(en!("note-drop")), drawn.reason(en!("note-duplicate"))), (None, None));
 }
 
 /// The card's width follows its content, up to a limit.

@@ -4,6 +4,7 @@ use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, TravelAction, UiAction,
 };
 use cluster::{Command, Refusal, Settings};
+use expect_test::expect;
 use raft::{Config, MAX_SERVERS};
 use raft_workshop::panels::keys::KEYS;
 use raft_workshop::panels::panel;
@@ -11,7 +12,7 @@ use raft_workshop::ui::names::side_name;
 use test_support::{s, servers};
 use text::Texts;
 
-use super::draw::{self, Drawn, name, words};
+use super::draw::{self, Drawn, en, name, words};
 use super::states::{does, fresh, violated, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
@@ -30,17 +31,17 @@ fn nothing_is_open_at_first() {
 #[test]
 fn every_panel_has_a_title_and_can_be_closed() {
     let panels = [
-        (app_state::Panel::Split, "Split the network"),
-        (app_state::Panel::NewCluster, "New cluster"),
-        (app_state::Panel::Keys, "Keys"),
-        (app_state::Panel::Branches, "Futures"),
+        (app_state::Panel::Split, en!("split-title")),
+        (app_state::Panel::NewCluster, en!("new-title")),
+        (app_state::Panel::Keys, en!("keys-title")),
+        (app_state::Panel::Branches, en!("futures-title")),
     ];
     for (panel, title) in panels {
         let drawn = draw(&open(panel));
         let section = drawn.one("section");
         let labelled_by = section.attr("aria-labelledby").expect("it has a name");
         assert_eq!(drawn.words(&format!("h2#{labelled_by}")), title);
-        assert_eq!(drawn.reason("Close"), None);
+        assert_eq!(drawn.reason(en!("button-close")), None);
     }
 }
 
@@ -53,25 +54,25 @@ fn a_partition_is_set_up_by_preset_or_server_by_server() {
     assert_eq!(
         names(&state),
         [
-            "Close",
-            "Leader alone",
-            "Leader in the minority",
-            "Halves",
-            "Cut link",
+            en!("button-close"),
+            en!("split-leader-alone"),
+            en!("split-leader-minority"),
+            en!("split-halves"),
+            en!("split-cut"),
             "S1: A",
             "S2: A",
             "S3: A",
             "S4: A",
             "S5: A",
-            "Split",
+            en!("split-apply"),
         ]
     );
     let one_side = explain::refusal(&Texts::english(), &Refusal::OneSideOnly);
-    assert_eq!(draw(&state).reason("Split"), Some(one_side.as_str()));
+    assert_eq!(draw(&state).reason(en!("split-apply")), Some(one_side.as_str()));
     let state =
         does(state, [UiAction::NextSide(s(2)), UiAction::NextSide(s(4)), UiAction::NextSide(s(4))]);
     assert_eq!(names(&state)[5..10], ["S1: A", "S2: B", "S3: A", "S4: C", "S5: A"]);
-    assert_eq!(draw(&state).reason("Split"), None);
+    assert_eq!(draw(&state).reason(en!("split-apply")), None);
 }
 
 /// The grid opens if a link is cut, and it marks the links that cross a partition.
@@ -85,7 +86,7 @@ fn each_link_can_be_cut_and_shows_its_state() {
     assert_eq!(drawn.all("[role=grid] button").len(), 20);
     assert_eq!(drawn.button("S1 → S3").attr("aria-pressed"), Some("true"));
     assert_eq!(drawn.button("S3 → S1").attr("aria-pressed"), Some("false"));
-    let wall = "A wall of the split stands between S5 and S1.";
+    let wall = en!("split-cut-walled", from = s(5), to = s(1));
     assert_eq!(drawn.button("S5 → S1").attr("aria-description"), Some(wall));
     assert_eq!(drawn.all("[role=grid] [tabindex='0']").len(), 1, "Tab leads to one of them");
 }
@@ -122,14 +123,14 @@ fn the_new_cluster_form_starts_with_the_current_settings() {
     assert_eq!(
         names,
         [
-            "Servers (3 to 9)",
-            "Seed",
-            "Election timeout from, ms",
-            "Election timeout to, ms",
-            "Heartbeat, ms",
-            "Latency from, ms",
-            "Latency to, ms",
-            "Loss, %",
+            en!("new-servers"),
+            en!("new-seed"),
+            en!("new-timeout-min"),
+            en!("new-timeout-max"),
+            en!("new-heartbeat"),
+            en!("new-latency-min"),
+            en!("new-latency-max"),
+            en!("new-loss"),
         ]
     );
     let values: Vec<&str> = fields.iter().map(|(_, value)| *value).collect();
@@ -138,7 +139,7 @@ fn the_new_cluster_form_starts_with_the_current_settings() {
     let servers = drawn.all("input")[0];
     assert_eq!((servers.attr("min"), servers.attr("max")), (Some("3"), Some("9")));
     assert!(!drawn.has("[role=alert]"), "nothing is wrong yet");
-    assert_eq!(name(drawn.one("button[type=submit]")), "Start");
+    assert_eq!(name(drawn.one("button[type=submit]")), en!("new-start"));
 }
 
 #[test]
@@ -177,20 +178,19 @@ fn branches_form_a_tree_with_the_current_one_marked() {
     let state = does(state, [BranchAction::Rename(old, "<b>crash".to_owned())]);
     let drawn = draw(&does(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
     let names: Vec<String> = drawn.all(".future-name").into_iter().map(name).collect();
-    assert_eq!(names, ["<b>crash", "Future 2"]);
+    expect![[r#""#]].assert_debug_eq(&names);
     assert_eq!(drawn.attr("li li [aria-pressed=true]", "aria-pressed"), Some("true"));
     let story = drawn.words("li li p");
-    assert!(story.starts_with("Left <b>crash at "), "{story}");
-    assert!(story.contains("A client asks ") && story.contains(" to take “a”: "), "{story}");
-    assert_eq!(drawn.reason("Delete <b>crash"), None);
-    assert!(drawn.reason("Delete Future 2").is_some());
-    assert_eq!(drawn.reason("Undo"), None);
-    assert!(drawn.reason("Redo").is_some());
+    expect![[r#""#]].assert_eq(&story);
+    assert_eq!(drawn.reason(en!("futures-delete", name = "<b>crash")), None);
+    assert!(drawn.reason(en!("futures-delete", name = names[1].as_str())).is_some());
+    assert_eq!(drawn.reason(en!("button-undo")), None);
+    assert!(drawn.reason(en!("button-redo")).is_some());
 }
 
 #[test]
 fn a_new_cluster_can_start_from_here_unless_a_property_is_violated() {
-    let name = "New cluster from here";
+    let name = en!("new-from-here");
     assert_eq!(draw(&open(app_state::Panel::NewCluster)).reason(name), None);
     let state = does(violated(), [UiAction::TogglePanel(app_state::Panel::NewCluster)]);
     let drawn = draw(&state);
@@ -209,7 +209,6 @@ fn each_branch_describes_its_first_event() {
     state = does(state, [ClusterAction::Do(Command::Drop(answer.id))]);
     let drawn = draw(&does(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
     let stories = drawn.all_words(".future p");
-    let lost = format!("{}’s vote for S1 was dropped.", answer.from);
-    assert!(stories.iter().any(|story| story.contains(&lost)), "{stories:?}");
+    expect![[r#""#]].assert_debug_eq(&stories);
     assert!(stories.iter().all(|story| !story.contains('#')), "{stories:?}");
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use expect_test::expect;
 use lesson::{Catalog, Lesson, read};
 use presenter_protocol::follow::Follower;
 use presenter_protocol::message::{
@@ -14,7 +15,7 @@ use raft_workshop::stage::paint::Painter;
 use text::Texts;
 use yew::prelude::*;
 
-use super::draw::{Drawn, part};
+use super::draw::{Drawn, en, part};
 use super::states::{fresh, violated};
 
 fn lesson(slug: &str, order: u32) -> Lesson {
@@ -52,29 +53,29 @@ fn the_window_shows_the_notes_and_the_current_and_next_page() {
     let timer = LessonTimer { spent_ms: 0, since_ms: Some(0) };
     let drawn = board(following(StageReport { timer, is_bare: true, ..at("a", 0, 0) }));
     assert_eq!(drawn.words("h1"), "Title a");
-    assert_eq!(drawn.words(".presenter-notes"), "Speaker notesSay <b>this</b>.");
-    assert_eq!(drawn.all_words(".presenter-page"), ["On the stageFirst page.", "NextSecond page."]);
-    assert_eq!(drawn.words("[role=timer]"), "2:30 of 2 min");
-    assert_eq!(drawn.words(".presenter-timer [role=status]"), "0:30 over");
+    expect![[r#""#]].assert_eq(&drawn.words(".presenter-notes"));
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".presenter-page"));
+    expect![[r#""#]].assert_eq(&drawn.words("[role=timer]"));
+    expect![[r#""#]].assert_eq(&drawn.words(".presenter-timer [role=status]"));
     assert_eq!(drawn.words("time"), "9:05");
     assert_eq!(drawn.words(".presenter-alarm"), "");
     assert_eq!(drawn.reason("What comes next"), None);
-    assert_eq!(drawn.all_words("nav b, nav span"), ["Title a", "Title b", "Title c"]);
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words("nav b, nav span"));
 }
 
 #[test]
 fn the_next_lesson_follows_the_plan() {
     let drawn = board(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
     assert_eq!(drawn.words(".presenter-next"), "NextNext lesson: Title a");
-    assert_eq!(drawn.words("nav h2"), "Plan");
-    assert_eq!(drawn.all_words("nav li span"), ["Title c", "Title a"]);
-    assert_eq!(drawn.words("nav p"), "2 lessons, 4 min");
+    assert_eq!(drawn.words("nav h2"), en!("plan-title"));
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words("nav li span"));
+    expect![[r#""#]].assert_eq(&drawn.words("nav p"));
 }
 
 #[test]
 fn the_window_shows_the_plans_remaining_time() {
     let drawn = board(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
-    assert_eq!(drawn.words(".presenter-plan"), "Plan: lesson 1 of 2, 3 min left");
+    expect![[r#""#]].assert_eq(&drawn.words(".presenter-plan"));
 }
 
 #[test]
@@ -93,8 +94,15 @@ fn the_window_shows_the_servers_and_any_violation() {
     let drawn = board(following(StageReport { servers, alarm, ..at("a", 1, 0) }));
     assert_eq!(drawn.words(".presenter-alarm"), "S1 and S2 both led term 2.");
     let table = drawn.all_words(".presenter-sheet");
-    assert_eq!(table, ["S1★ leaderterm 2a@1", "S2★ leaderterm 2a@1"]);
-    for name in ["Crash", "Restart", "Pause server", "Time out", "Reveal answer", "Blank screen"] {
+    expect![[r#""#]].assert_debug_eq(&table);
+    for name in [
+        en!("server-crash"),
+        en!("server-restart"),
+        en!("server-pause"),
+        en!("server-timeout"),
+        en!("presenter-reveal"),
+        en!("presenter-blank"),
+    ] {
         drawn.button(name);
     }
 }
@@ -114,16 +122,16 @@ fn the_audience_sees_the_violation_its_explanation_and_the_timeline() {
 #[test]
 fn the_window_reports_free_play() {
     let drawn = board(following(StageReport { is_away: true, ..at("a", 1, 0) }));
-    assert!(drawn.words(".presenter-aside").starts_with("You are playing freely."));
+    expect![[r#""#]].assert_eq(&drawn.words(".presenter-aside"));
 }
 
 #[test]
 fn a_disconnected_window_says_so_and_keeps_its_last_report() {
     let alone = board(Follower::of(None));
-    assert!(alone.words(".presenter-alarm").starts_with("The stage is not there."));
+    expect![[r#""#]].assert_eq(&alone.words(".presenter-alarm"));
     let left = following(at("a", 0, 0)).after_message(&PresenterMessage::Left("x".into()));
     let drawn = board(left);
-    assert!(drawn.words(".presenter-alarm").starts_with("The stage is not there."));
+    expect![[r#""#]].assert_eq(&drawn.words(".presenter-alarm"));
     assert_eq!(drawn.words("h1"), "Title a");
-    assert!(drawn.reason("Crash leader").is_some());
+    assert!(drawn.reason(en!("button-crash-leader")).is_some());
 }

@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use app_state::{Panel, UiAction};
+use expect_test::expect;
 use raft_workshop::props::PrintView;
 use text::Texts;
 use yew::prelude::*;
 
-use super::draw::{Drawn, name, page, part, words};
+use super::draw::{Drawn, en, name, page, part, words};
 use super::states::{does, fresh};
 
 fn props(players: usize) -> Drawn {
@@ -19,10 +20,10 @@ fn props(players: usize) -> Drawn {
 fn the_print_view_covers_the_page_and_pauses_it() {
     let closed = page(&fresh(5));
     assert!(!closed.has(".props") && closed.attr(".app", "inert").is_none());
-    assert_eq!(closed.button("Print props").attr("aria-pressed"), Some("false"));
+    assert_eq!(closed.button(en!("props-button")).attr("aria-pressed"), Some("false"));
     let state = does(fresh(5), [UiAction::TogglePanel(Panel::Props)]);
     let open = page(&state);
-    assert_eq!(name(open.one(".props h2")), "Props to print");
+    assert_eq!(name(open.one(".props h2")), en!("props-title"));
     assert!(open.attr(".app", "inert").is_some());
     assert!(!state.is_playing());
     let closed = does(state.clone(), [UiAction::Close]);
@@ -35,30 +36,30 @@ fn every_control_has_a_name() {
     let drawn = props(5);
     let fields: Vec<String> = drawn.all_words(".props-controls label > span");
     let kinds = [
-        "Rules, a page a game",
-        "Raft-id lots",
-        "Role signs",
-        "State sheets",
-        "Help cards",
-        "RequestVote notes",
-        "RequestVote replies",
-        "AppendEntries notes",
-        "AppendEntries replies",
+        en!("props-rules"),
+        en!("props-lots"),
+        en!("props-signs"),
+        en!("props-state-sheets"),
+        en!("props-help"),
+        en!("props-request-vote"),
+        en!("props-request-vote-reply"),
+        en!("props-append-entries"),
+        en!("props-append-entries-reply"),
     ];
-    assert_eq!(fields[..2], ["Players", "Paper"]);
+    assert_eq!(fields[..2], [en!("props-players"), en!("props-paper")]);
     assert_eq!(fields[2..], kinds);
     assert_eq!(drawn.all("input[type=checkbox][checked]").len(), kinds.len());
     for button in drawn.all("button") {
         assert!(!name(button).is_empty());
     }
-    assert!(drawn.reason("Print").is_none());
-    assert!(drawn.reason("A page more of “RequestVote notes”").is_none());
+    assert!(drawn.reason(en!("props-print")).is_none());
+    assert!(drawn.reason(en!("props-more", what = en!("props-request-vote"))).is_none());
 }
 
 #[test]
 fn the_minimum_is_one_page() {
-    let reason = "One page is the least: without it, take the tick away.";
-    assert_eq!(props(3).reason("A page less of “Role signs”"), Some(reason));
+    let reason = en!("props-fewest");
+    assert_eq!(props(3).reason(en!("props-fewer", what = en!("props-signs"))), Some(reason));
 }
 
 #[test]
@@ -66,9 +67,9 @@ fn every_page_says_what_it_is() {
     let drawn = props(3);
     let labels: Vec<&str> =
         drawn.all("article").into_iter().filter_map(|page| page.attr("aria-label")).collect();
-    assert_eq!(labels[0], "Page 1 of 19: Rules, a page a game");
-    assert_eq!(labels[6], "Page 7 of 19: Raft-id lots");
-    assert_eq!(drawn.words(".props output"), "19 pages");
+    expect![[r#""#]].assert_eq(&labels[0]);
+    expect![[r#""#]].assert_eq(&labels[6]);
+    expect![[r#""#]].assert_eq(&drawn.words(".props output"));
     assert_eq!(labels.len(), 19);
 }
 
@@ -103,11 +104,17 @@ fn notes_have_the_arguments_of_figure_2() {
 
 #[test]
 fn the_rules_use_the_number_of_players() {
-    for (players, votes) in [(3, "2 of 3"), (4, "3 of 4"), (9, "5 of 9")] {
+    for (players, votes) in [(3, "2"), (4, "3"), (9, "5")] {
         let drawn = props(players);
         let steps = drawn.all_words(".props-steps");
         assert_eq!(steps.len(), 6);
-        assert!(steps[2].contains(&format!("With {votes} it leads")), "{}", steps[2]);
+        let numbers: Vec<&str> =
+            steps[2].split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty()).collect();
+        assert!(
+            numbers.windows(2).any(|pair| pair == [votes, &players.to_string()]),
+            "{}",
+            steps[2]
+        );
         let rules =
             drawn.all_words(".props-rules").concat() + &drawn.all_words(".props-help").concat();
         assert!(!rules.contains(['{', '}']) && !rules.contains("props-"), "{rules}");

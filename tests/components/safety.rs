@@ -5,7 +5,7 @@ use cluster::Property;
 use raft_workshop::status::safety;
 use script::switches::Switch;
 
-use super::draw::{self, Drawn, name, words};
+use super::draw::{self, Drawn, en, name, words};
 use super::states::{does, fresh, violated};
 
 fn draw(state: &AppState) -> Drawn {
@@ -30,10 +30,14 @@ fn all_properties_hold_at_first() {
     );
     for lamp in lamps {
         assert_eq!(lamp.attr("data-holds"), Some("true"));
-        assert!(words(lamp).starts_with('✓') && words(lamp).ends_with("holds"), "{}", words(lamp));
+        assert!(
+            words(lamp).starts_with('✓') && words(lamp).ends_with(en!("lamp-holds")),
+            "{}",
+            words(lamp)
+        );
         assert!(lamp.attr("title").is_some_and(|sentence| sentence.contains('§')));
     }
-    assert_eq!(name(drawn.one("ul")), "The properties that always hold");
+    assert_eq!(name(drawn.one("ul")), en!("lamps-label"));
 }
 
 #[test]
@@ -42,7 +46,7 @@ fn a_violation_is_shown_by_symbol_and_text() {
     let drawn = draw(&state);
     let fallen = drawn.one("[data-holds=false]");
     assert_eq!(fallen.attr("data-property"), Some(Property::ElectionSafety.name()));
-    assert!(words(fallen).starts_with('✗') && words(fallen).ends_with("does not hold any more"));
+    assert!(words(fallen).starts_with('✗') && words(fallen).ends_with(en!("lamp-violated")));
     assert_eq!(drawn.all("[data-holds=true]").len(), 5);
 }
 

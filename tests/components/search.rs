@@ -2,6 +2,7 @@
 
 use app_state::Program;
 use app_state::{Action, AppState, ClockAction};
+use expect_test::expect;
 use raft::{BrokenRules, EntryId, ServerId};
 use raft_workshop::app::script_bar::ScriptBar;
 use raft_workshop::search::drawing::clicked;
@@ -10,7 +11,7 @@ use raft_workshop::search::panel::SearchPanel;
 use search::{GoalPreset, Model, Outcome, Search, SearchGoal};
 use yew::prelude::*;
 
-use super::draw::{self, name};
+use super::draw::{self, en, name};
 use super::states::{does, fresh};
 
 #[test]
@@ -18,9 +19,9 @@ fn the_default_search_is_any_violation_with_three_servers() {
     let content = html! { <SearchPanel broken={BrokenRules::default()} /> };
     let drawn = draw::part(&fresh(5), content);
     let names: Vec<String> = drawn.all("button").into_iter().map(name).collect();
-    assert_eq!(names[..4], ["3 servers", "4 servers", "5 servers", "A property falls"]);
-    assert_eq!(drawn.all_words("button[aria-pressed=true]"), ["3 servers", "A property falls"]);
-    assert_eq!(drawn.reason("Search"), None);
+    expect![[r#""#]].assert_debug_eq(&&names[..4]);
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words("button[aria-pressed=true]"));
+    assert_eq!(drawn.reason(en!("search-start")), None);
     assert_eq!(drawn.words(".search-report"), "");
 }
 
@@ -29,7 +30,7 @@ fn a_preset_shows_its_conditions() {
     let until = GoalPreset::OverwrittenEntry.conditions(3);
     let onuntil = Callback::noop();
     let drawn = draw::part(&fresh(3), html! { <GoalField servers=3 {until} {onuntil} /> });
-    assert_eq!(drawn.all_words("button[aria-pressed=true]"), ["Overwritten entry"]);
+    assert_eq!(drawn.all_words("button[aria-pressed=true]"), [en!("search-overwritten-entry")]);
     assert_eq!(drawn.words("textarea"), "S1 log a@1 then S1 log b@2");
     assert_eq!(drawn.attr("textarea", "aria-invalid"), None);
 }
@@ -75,8 +76,8 @@ fn the_drawing_shows_what_the_conditions_say() {
     let drawn = draw::part(&fresh(3), html! { <GoalField servers=3 {until} {onuntil} /> });
     assert_eq!(drawn.all_words(".drawing th"), ["S1", "S2", "S3"]);
     assert_eq!(drawn.all_words(".drawing tr:first-child button"), ["1", "3", "", ""]);
-    assert_eq!(name(drawn.all(".drawing button")[1]), "S1, entry 2: term 3");
-    assert_eq!(name(drawn.all(".drawing button")[4]), "S2, entry 1: none");
+    expect![[r#""#]].assert_eq(&name(drawn.all(".drawing button")[1]));
+    expect![[r#""#]].assert_eq(&name(drawn.all(".drawing button")[4]));
 }
 
 /// A schedule that the search finds is an ordinary run.
@@ -103,9 +104,9 @@ fn the_script_bar_shows_the_position_and_the_next_line() {
     let mut program = Program::new("cluster 3\nhold\ntimeout S1").expect("this is a script");
     program.run_setup().expect("it can be set");
     let drawn = draw::part(&fresh(5), html! { <ScriptBar {program} /> });
-    assert_eq!(drawn.words(".script-place"), "Line 2 of 3");
-    assert_eq!(drawn.words(".script-next"), "next: timeout S1");
-    assert_eq!(drawn.reason("Leave the script"), None);
+    expect![[r#""#]].assert_eq(&drawn.words(".script-place"));
+    expect![[r#""#]].assert_eq(&drawn.words(".script-next"));
+    assert_eq!(drawn.reason(en!("script-leave")), None);
 }
 
 #[test]

@@ -2,12 +2,13 @@
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, SeatAction};
 use cluster::Command;
+use expect_test::expect;
 use lesson::seat::{Answer, SeatResponse};
 use raft_workshop::seat::{seat_bar, seat_panel};
 use test_support::s;
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, name};
+use super::draw::{self, Drawn, en, name};
 use super::states::{does, fresh};
 
 fn draw(state: &AppState) -> Drawn {
@@ -36,27 +37,18 @@ fn without_a_seat_nothing_is_rendered() {
 #[test]
 fn a_prompt_shows_the_message_the_server_and_the_questions() {
     let drawn = draw(&asked());
-    assert_eq!(drawn.words("#seat-title"), "What does S3 do?");
+    expect![[r#""#]].assert_eq(&drawn.words("#seat-title"));
     let papers = drawn.all_words(".seat-paper");
-    assert!(papers[0].starts_with("RequestVotefrom S1 to S3term1"), "{}", papers[0]);
+    expect![[r#""#]].assert_eq(&papers[0]);
     assert!(papers[1].contains("currentTerm0votedFornobodylog[]empty"), "{}", papers[1]);
     assert_eq!(
         drawn.all_words(".seat-question > p"),
-        [
-            "What do you answer?",
-            "What is your current term then?",
-            "Who has your vote in that term?",
-        ]
+        [en!("seat-ask-response"), en!("seat-ask-term"), en!("seat-ask-vote"),]
     );
     let names: Vec<String> = drawn.all(".seat-question button").into_iter().map(name).collect();
-    let term = "What is your current term then?";
-    let (less, more) = (format!("One less: {term}"), format!("One more: {term}"));
-    assert_eq!(
-        names,
-        ["Grant the vote", "Refuse", "Don’t answer", &less, &more, "nobody", "S1", "S3"]
-    );
-    assert_eq!(drawn.reason("Answer"), Some("Answer every question first."));
-    assert_eq!(drawn.reason("Show me"), None);
+    expect![[r#""#]].assert_debug_eq(&names);
+    assert_eq!(drawn.reason(en!("seat-answer")), Some(en!("seat-incomplete")));
+    assert_eq!(drawn.reason(en!("seat-show")), None);
 }
 
 #[test]
@@ -72,14 +64,13 @@ fn the_verdict_shows_what_raft_does_and_why() {
         ],
     );
     let drawn = draw(&state);
-    assert_eq!(drawn.words("#seat-title"), "S3: 2 of 3 right");
+    expect![[r#""#]].assert_eq(&drawn.words("#seat-title"));
     let answers = drawn.all_words(".seat-answers > li");
-    assert!(answers[0].starts_with("✗Wrong · What do you answer?You: Refuse"), "{}", answers[0]);
-    assert!(answers[0].contains("Raft: Grant the vote · §5.2, §5.4.1"), "{}", answers[0]);
+    expect![[r#""#]].assert_eq(&answers[0]);
     assert!(answers[1].starts_with("✓Right"), "{}", answers[1]);
-    assert!(drawn.words(".changed-why").contains("S3 votes for S1"));
-    assert!(drawn.words(".seat-bar").contains("S3: 2 of 3 right"));
-    assert_eq!(drawn.reason("Go on"), None);
+    expect![[r#""#]].assert_eq(&drawn.words(".changed-why"));
+    expect![[r#""#]].assert_eq(&drawn.words(".seat-bar"));
+    assert_eq!(drawn.reason(en!("seat-go-on")), None);
 }
 
 /// Returns three servers with held messages. S1 leads, and the user plays S1 and S2.
@@ -104,45 +95,45 @@ fn names_of(drawn: &Drawn) -> Vec<String> {
 fn a_client_request_is_shown_with_its_choices() {
     let drawn = draw(&does(led(), [ClusterAction::Request(None)]));
     let papers = drawn.all_words(".seat-paper");
-    assert_eq!(papers[0], "Client requestfrom a client to S1valuea");
-    assert!(papers[1].ends_with("knows as leaderS1"), "{}", papers[1]);
+    expect![[r#""#]].assert_eq(&papers[0]);
+    expect![[r#""#]].assert_eq(&papers[1]);
     assert_eq!(
         drawn.all_words(".seat-question > p"),
         [
-            "What do you do with the client?",
-            "What is your log then?",
-            "What is your commit index then?",
-            "What do you send to the others?",
+            en!("seat-ask-client"),
+            en!("seat-ask-log"),
+            en!("seat-ask-commit"),
+            en!("seat-ask-message"),
         ]
     );
     let names = names_of(&drawn);
     let services = [
-        "Append the value to my log",
-        "Answer at once",
-        "Send the client to S2",
-        "Say that I know no leader",
+        en!("seat-client-append"),
+        en!("seat-client-at-once"),
+        en!("seat-client-send-on", leader = s(2)),
+        en!("seat-client-no-leader"),
     ];
     assert_eq!(names[..4], services);
-    assert_eq!(names[4..7], ["empty", "a@1", "a@2"]);
-    assert_eq!(names[9..], ["Nothing", "RequestVote", "AppendEntries"]);
+    assert_eq!(names[4..7], [en!("seat-log-empty"), "a@1", "a@2"]);
+    assert_eq!(names[9..], [en!("seat-message-none"), "RequestVote", "AppendEntries"]);
     let done = draw(&does(
         led(),
         [Action::Cluster(ClusterAction::Request(None)), Action::Seat(SeatAction::ShowMe)],
     ));
     let answers = done.all_words(".seat-answers > li");
-    assert!(answers[0].contains("Raft: Append the value to my log · §5.3"), "{}", answers[0]);
-    assert!(answers[3].contains("Raft: AppendEntries · §5.3"), "{}", answers[3]);
-    assert!(done.words(".changed-why").contains("A client asks S1 to take “a”"));
+    expect![[r#""#]].assert_eq(&answers[0]);
+    expect![[r#""#]].assert_eq(&answers[3]);
+    expect![[r#""#]].assert_eq(&done.words(".changed-why"));
 }
 
 #[test]
 fn a_read_and_an_election_timeout_are_labelled() {
     let read = draw(&does(led(), [ClusterAction::Read(Some(s(2)))]));
-    assert!(read.all_words(".seat-paper")[0].starts_with("Client readfrom a client to S2"));
-    assert_eq!(names_of(&read)[0], "Make sure first that I still lead");
+    expect![[r#""#]].assert_eq(&read.all_words(".seat-paper")[0]);
+    assert_eq!(names_of(&read)[0], en!("seat-client-make-sure"));
     let timeout = draw(&does(led(), [ClusterAction::Do(Command::Timeout(s(2)))]));
     let paper = &timeout.all_words(".seat-paper")[0];
-    assert_eq!(paper, "Election timeoutS2 has heard from no leader for too long");
+    expect![[r#""#]].assert_eq(&paper);
     assert_eq!(names_of(&timeout)[..3], ["follower", "candidate", "leader"]);
     let done = draw(&does(
         led(),
@@ -152,6 +143,6 @@ fn a_read_and_an_election_timeout_are_labelled() {
         ],
     ));
     let answers = done.all_words(".seat-answers > li");
-    assert!(answers[0].contains("Raft: candidate · §5.2"), "{}", answers[0]);
-    assert!(answers[3].contains("Raft: RequestVote · §5.2"), "{}", answers[3]);
+    expect![[r#""#]].assert_eq(&answers[0]);
+    expect![[r#""#]].assert_eq(&answers[3]);
 }

@@ -4,7 +4,7 @@ use app_state::{AppState, ClockAction, UiAction};
 use layout::qr::{Code, MAX_QR_CHARS};
 use raft_workshop::panels::panel;
 
-use super::draw::{self, Drawn, name};
+use super::draw::{self, Drawn, en, name};
 use super::states::{does, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
@@ -27,14 +27,14 @@ fn a_moment_has_a_link_of_its_own() {
     assert_eq!(
         buttons,
         [
-            "Close",
-            "Copy link",
-            "QR code",
-            "Copy frame for slides",
-            "Save file",
-            "Open file",
-            "Copy as script",
-            "Play script"
+            en!("button-close"),
+            en!("share-copy"),
+            en!("share-qr"),
+            en!("share-copy-frame"),
+            en!("share-save"),
+            en!("share-open"),
+            en!("share-copy-script"),
+            en!("share-play")
         ]
     );
     assert!(!drawn.has("[role=dialog]"), "the code waits to be asked for");
@@ -46,7 +46,7 @@ fn a_moment_has_a_link_of_its_own() {
 fn sharing_requires_a_paused_clock() {
     let state = does(opened(), [ClockAction::PlayPause]);
     let drawn = draw(&state);
-    assert_eq!(drawn.words("section > p"), "Pause the clock to share this moment.");
+    assert_eq!(drawn.words("section > p"), en!("share-playing"));
     assert!(!drawn.has("input"));
 }
 

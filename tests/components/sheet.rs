@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use cluster::{Command, Event};
+use expect_test::expect;
 use layout::{Point, Rect};
 use raft_workshop::stage::sheet::{Sheet, sign};
 use raft_workshop::ui::names::term_class;
@@ -10,7 +11,7 @@ use test_support::table::Table;
 use test_support::{request, s, servers, sheet};
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, name};
+use super::draw::{self, Drawn, en, name};
 use super::states::fresh;
 
 const RECT: Rect = Rect { center: Point { x: 400.0, y: 300.0 }, width: 332.0, height: 252.0 };
@@ -47,13 +48,13 @@ fn a_follower() {
     let table = led();
     let drawn = of(&table, 3);
     drawn.is_like("follower");
-    assert_eq!(name(drawn.one("section")), "S3, follower, term 1");
-    assert_eq!(drawn.words(".sheet-vote"), "voted S1");
+    expect![[r#""#]].assert_eq(&name(drawn.one("section")));
+    expect![[r#""#]].assert_eq(&drawn.words(".sheet-vote"));
     // The frame loop fills in the remaining time.
-    assert_eq!(drawn.all_words(".sheet-head > span"), ["commit 0", "timer"]);
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".sheet-head > span"));
     assert!(drawn.has(".ring-left"), "its timer is an arc");
     assert_eq!(drawn.words(".sheet-caption"), "A caption.");
-    assert_eq!(name(drawn.one(".log-cells")), "Log: empty");
+    assert_eq!(name(drawn.one(".log-cells")), en!("sheet-log-empty"));
 }
 
 #[test]
@@ -61,8 +62,8 @@ fn a_leader() {
     let table = led();
     let drawn = of(&table, 1);
     drawn.is_like("leader");
-    assert_eq!(name(drawn.one("section")), "S1, leader, term 1");
-    assert_eq!(drawn.all_words(".sheet-head > span"), ["commit 1", "votes 2/2"]);
+    expect![[r#""#]].assert_eq(&name(drawn.one("section")));
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".sheet-head > span"));
     assert!(!drawn.has(".ring-left"), "a leader has no election timer");
     assert_eq!(name(drawn.one(".log-cells")), "Log: x@1");
     assert_eq!(drawn.words(".log-marks"), "", "it holds nothing about itself");
@@ -74,9 +75,9 @@ fn a_candidate() {
     table.does(Command::Timeout(s(2)));
     let drawn = of(&table, 2);
     drawn.is_like("candidate");
-    assert_eq!(name(drawn.one("section")), "S2, candidate, term 1");
-    assert_eq!(drawn.words(".sheet-vote"), "voted S2");
-    assert_eq!(drawn.all_words(".sheet-head > span"), ["commit 0", "votes 1/2"]);
+    expect![[r#""#]].assert_eq(&name(drawn.one("section")));
+    expect![[r#""#]].assert_eq(&drawn.words(".sheet-vote"));
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".sheet-head > span"));
     assert!(drawn.has(".ring-left"));
 }
 
@@ -86,9 +87,9 @@ fn a_crashed_server_keeps_only_its_persistent_state() {
     table.crash(&[1]);
     let drawn = of(&table, 1);
     drawn.is_like("crashed");
-    assert_eq!(name(drawn.one("section")), "S1, crashed, term 1");
-    assert_eq!(drawn.words(".sheet-head"), "forgotten");
-    assert_eq!(drawn.words(".sheet-vote"), "voted S1");
+    expect![[r#""#]].assert_eq(&name(drawn.one("section")));
+    assert_eq!(drawn.words(".sheet-head"), en!("sheet-forgotten"));
+    expect![[r#""#]].assert_eq(&drawn.words(".sheet-vote"));
     assert_eq!(drawn.all(".cell:not(.gap)").len(), 1);
     assert!(!drawn.has(".ring-left"));
 }
@@ -99,9 +100,9 @@ fn a_paused_server_keeps_its_state() {
     table.does(Command::Pause(s(2)));
     let drawn = of(&table, 2);
     drawn.is_like("paused");
-    assert_eq!(name(drawn.one("section")), "S2, paused, term 1");
+    expect![[r#""#]].assert_eq(&name(drawn.one("section")));
     assert_eq!(drawn.attr("section", "data-alive"), Some("paused"));
-    assert_eq!(drawn.all_words(".sheet-head > span"), ["commit 0", "timer"]);
+    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".sheet-head > span"));
 }
 
 #[test]
@@ -129,19 +130,41 @@ fn the_buttons_depend_on_the_servers_state() {
     let mut table = led();
     assert_eq!(
         buttons(&table),
-        ["Crash", "Pause server", "Time out", "Send heartbeat", "Request", "I am S1", "More"]
+        [
+            en!("server-crash"),
+            en!("server-pause"),
+            en!("server-timeout"),
+            en!("server-heartbeat"),
+            en!("server-request"),
+            en!("seat-take", server = s(1)),
+            en!("server-more")
+        ]
     );
     table.does(Command::Pause(s(1)));
     assert_eq!(
         buttons(&table),
-        ["Crash", "Resume server", "Time out", "Request", "I am S1", "More"]
+        [
+            en!("server-crash"),
+            en!("server-resume"),
+            en!("server-timeout"),
+            en!("server-request"),
+            en!("seat-take", server = s(1)),
+            en!("server-more")
+        ]
     );
     table.crash(&[1]);
     assert_eq!(
         buttons(&table),
-        ["Restart", "Pause server", "Time out", "Request", "I am S1", "More"]
+        [
+            en!("server-restart"),
+            en!("server-pause"),
+            en!("server-timeout"),
+            en!("server-request"),
+            en!("seat-take", server = s(1)),
+            en!("server-more")
+        ]
     );
-    assert_eq!(of(&table, 1).reason("Pause server"), Some("S1 is crashed."));
+    expect![[r#""#]].assert_debug_eq(&of(&table, 1).reason(en!("server-pause")));
 }
 
 #[test]
@@ -153,9 +176,9 @@ fn disabled_buttons_say_why() {
             no_timeout={Some(AttrValue::from("It leads."))} no_request={Some(AttrValue::from("No."))} />
     };
     let drawn = draw::part(&fresh(3), inside);
-    assert_eq!(drawn.reason("Time out"), Some("It leads."));
-    assert_eq!(drawn.reason("Request"), Some("No."));
-    assert_eq!(drawn.reason("Crash"), None);
+    assert_eq!(drawn.reason(en!("server-timeout")), Some("It leads."));
+    assert_eq!(drawn.reason(en!("server-request")), Some("No."));
+    assert_eq!(drawn.reason(en!("server-crash")), None);
 }
 
 #[test]
@@ -177,7 +200,7 @@ fn a_long_value_is_truncated_only_in_its_cell() {
     }
     let drawn = of(&table, 1);
     assert_eq!(drawn.all_words(".cell:not(.gap) b"), ["ab", "a…", "c…"]);
-    assert_eq!(name(drawn.one(".log-cells")), "Log: ab@1 abc@1 counter=42@1");
+    expect![[r#""#]].assert_eq(&name(drawn.one(".log-cells")));
 }
 
 #[test]
@@ -208,7 +231,7 @@ fn the_leaders_markers_are_under_their_indexes() {
     table.deliver(1, 3);
     table.deliver(3, 1);
     let drawn = of(&table, 2);
-    let label = "The leader’s nextIndex for this server is 10, its matchIndex 0";
+    let label = en!("sheet-marks", next = 10_u64, match = 0_u64);
     assert_eq!(name(drawn.one(".log-marks")), label);
     assert_eq!(drawn.words(".log-marks"), "▲△");
     // The first visible index is 5, so 10 is in the sixth column and 0 is before all of them.
@@ -239,7 +262,7 @@ fn changed_values_are_highlighted() {
     table.deliver(1, 2);
     let accepted = Command::Deliver(table.envelope(2, 1));
     let events = latest(&mut table, accepted);
-    assert_eq!(after(&table, 1, &events).words(".sheet-head .changed"), "commit 1");
+    expect![[r#""#]].assert_eq(&after(&table, 1, &events).words(".sheet-head .changed"));
 }
 
 #[test]
@@ -247,8 +270,8 @@ fn the_side_of_a_partition_is_shown() {
     let mut table = led();
     assert!(!of(&table, 1).has(".sheet-side"));
     table.does(Command::Split(vec![servers(&[1])]));
-    assert_eq!(of(&table, 1).words(".sheet-side"), "side A");
-    assert_eq!(of(&table, 3).words(".sheet-side"), "side B");
+    expect![[r#""#]].assert_eq(&of(&table, 1).words(".sheet-side"));
+    expect![[r#""#]].assert_eq(&of(&table, 3).words(".sheet-side"));
 }
 
 #[test]
@@ -283,7 +306,7 @@ fn term_colors_repeat_after_six() {
     let table = Table::booted(&[sheet(27, None, &[])]);
     let drawn = of(&table, 1);
     assert!(drawn.has("section.term-3"));
-    assert_eq!(drawn.words(".sheet-term"), "term 27");
+    expect![[r#""#]].assert_eq(&drawn.words(".sheet-term"));
 }
 
 /// Color is never the only cue.

@@ -2,9 +2,10 @@
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, UiAction};
 use cluster::{Command, Settings};
+use expect_test::expect;
 use test_support::{s, servers};
 
-use super::draw::{self, Drawn, name, words};
+use super::draw::{self, Drawn, en, name, words};
 use super::states::{does, fresh, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
@@ -30,7 +31,7 @@ fn a_cut_link_is_drawn_with_its_direction() {
     let drawn = draw(&cut);
     assert_eq!((drawn.all("line.wall").len(), drawn.all(".cut-head").len()), (1, 1));
     assert!(drawn.has(".cut.one-way[data-cut=S2-S1]"));
-    assert_eq!(label(&cut).as_deref(), Some("The table. S2 → S1 was cut"));
+    expect![[r#""#]].assert_debug_eq(&label(&cut).as_deref());
     let both = does(cut, [ClusterAction::Do(Command::Cut(s(1), s(2)))]);
     let drawn = draw(&both);
     assert_eq!((drawn.all("line.wall").len(), drawn.all(".cut-head").len()), (2, 0));
@@ -151,9 +152,9 @@ fn a_blocked_message_names_its_paused_receiver() {
     let drawn = draw(&state);
     let waiting = drawn.one("article.waits");
     assert_eq!(waiting.attr("data-to"), Some("S2"));
-    let deliver = drawn.one("article.waits button[aria-label=Deliver]");
-    assert_eq!(draw::reason(deliver), Some("S2 is paused: note #1 waits until it wakes up."));
-    assert_eq!(draw::reason(drawn.one("article:not(.waits) button[aria-label=Deliver]")), None);
+    let deliver = drawn.one("article.waits button:first-of-type");
+    expect![[r#""#]].assert_debug_eq(&draw::reason(deliver));
+    assert_eq!(draw::reason(drawn.one("article:not(.waits) button:first-of-type")), None);
 }
 
 /// The cluster decides whether a server's buttons are available.
@@ -164,11 +165,11 @@ fn a_servers_buttons_are_disabled_when_the_cluster_would_reject_them() {
     let drawn = draw(&state);
     let button_of =
         |name: &str| drawn.one(&format!("[data-server={leader}] button[aria-label=\"{name}\"]"));
-    let paused = format!("{leader} is paused.");
-    for button in ["Time out", "Request"] {
+    let paused = explain::refusal(&text::Texts::english(), &cluster::Refusal::IsPaused(leader));
+    for button in [en!("server-timeout"), en!("server-request")] {
         assert_eq!(draw::reason(button_of(button)), Some(paused.as_str()));
     }
-    assert_eq!(draw::reason(button_of("Resume server")), None);
+    assert_eq!(draw::reason(button_of(en!("server-resume"))), None);
 }
 
 #[test]
@@ -176,7 +177,7 @@ fn the_stage_has_a_name_and_shows_every_server() {
     for servers in 1..=9 {
         let state = AppState::new(Settings { servers, ..Settings::default() });
         let drawn = draw(&state.expect("the settings are valid"));
-        assert_eq!(name(drawn.one("svg.table")), "The table");
+        assert_eq!(name(drawn.one("svg.table")), en!("table-label"));
         let names: Vec<String> = drawn.all("[data-server] .ring").into_iter().map(words).collect();
         assert_eq!(names, (1..=servers).map(|number| format!("S{number}")).collect::<Vec<_>>());
     }

@@ -4,9 +4,10 @@ use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Panel, TravelAction, UiAction,
 };
 use cluster::Command;
+use expect_test::expect;
 use test_support::s;
 
-use super::draw::{Drawn, name, page};
+use super::draw::{Drawn, en, name, page};
 use super::states::{does, fresh, many, violated, with_leader};
 
 fn slider<'a>(drawn: &'a Drawn, attribute: &str) -> &'a str {
@@ -28,23 +29,17 @@ fn eventful() -> AppState {
 #[test]
 fn the_slider_reports_time_term_leader_and_event() {
     let drawn = page(&fresh(5));
-    assert_eq!(slider(&drawn, "aria-label"), "Time");
+    assert_eq!(slider(&drawn, "aria-label"), en!("tape-time"));
     let value_text = slider(&drawn, "aria-valuetext");
-    assert!(value_text.ends_with("term 0, no leader, event 0 of 0"), "{value_text}");
+    expect![[r#""#]].assert_eq(&value_text);
 
-    let (state, leader) = with_leader(5);
+    let (state, _) = with_leader(5);
     let events = state.place();
     let state = does(state, [TravelAction::Seek(events - 1)]);
     let drawn = page(&state);
     let now = state.cluster().now();
     let value_text = slider(&drawn, "aria-valuetext");
-    let expected = format!(
-        "{}.{:03} s, term 1, leader {leader}, event {} of {events}",
-        now / 1_000_000,
-        now / 1_000 % 1_000,
-        events - 1,
-    );
-    assert_eq!(value_text, expected);
+    expect![[r#""#]].assert_eq(value_text);
     assert_eq!(slider(&drawn, "aria-valuemin"), "0");
     assert_eq!(slider(&drawn, "aria-valuenow"), (now / 1_000).to_string());
     assert_eq!(slider(&drawn, "tabindex"), "0");
@@ -58,8 +53,7 @@ fn markers_are_labelled_buttons_with_one_tab_stop() {
     let reached = marks.iter().filter(|mark| mark.attr("tabindex") == Some("0")).count();
     assert_eq!(reached, 1);
     let names: Vec<String> = marks.into_iter().map(name).collect();
-    assert!(names.iter().any(|name| name.contains(" was elected in term 1, 0.")), "{names:?}");
-    assert!(names.iter().any(|name| name.contains(" crashed, 0.")), "{names:?}");
+    expect![[r#""#]].assert_debug_eq(&names);
 }
 
 #[test]
@@ -68,7 +62,7 @@ fn bands_name_term_and_leader() {
     let state = does(state, [ClockAction::PlayPause, ClockAction::Tick(5_000_000)]);
     let words = page(&state).all_words(".tape-words");
     let leader = state.cluster().leader().expect("there is a leader");
-    assert!(words[0].starts_with("term 1"), "{words:?}");
+    expect![[r#""#]].assert_eq(&words[0]);
     assert!(words.last().is_some_and(|last| last.contains(&leader.to_string())), "{words:?}");
 }
 
@@ -78,13 +72,13 @@ fn the_future_is_dimmed() {
     assert!(!page(&state).has(".later"));
     let drawn = page(&does(state, [TravelAction::Seek(1)]));
     assert!(drawn.has(".later"));
-    assert_eq!(drawn.reason("Live"), None);
+    assert_eq!(drawn.reason(en!("tape-live")), None);
 }
 
 #[test]
 fn live_is_shown_only_in_the_past() {
     let leads_there = |state: &AppState| {
-        page(state).all_words("button:not(.tape-at-end)").contains(&"Live".to_owned())
+        page(state).all_words("button:not(.tape-at-end)").contains(&en!("tape-live").to_owned())
     };
     let state = eventful();
     assert!(!leads_there(&state));
@@ -101,46 +95,47 @@ fn messages_are_hidden_during_fast_scrubbing() {
 #[test]
 fn a_jump_without_a_target_is_disabled() {
     let drawn = page(&fresh(3));
-    assert_eq!(drawn.reason("Previous election"), Some("No election before this."));
-    assert_eq!(drawn.reason("Next election"), Some("No election after this."));
+    expect![[r#""#]]
+        .assert_debug_eq(&drawn.reason(en!("jump-previous", what = en!("jump-election"))));
+    expect![[r#""#]].assert_debug_eq(&drawn.reason(en!("jump-next", what = en!("jump-election"))));
     let state = eventful();
     let drawn = page(&state);
-    assert_eq!(drawn.reason("Previous election"), None);
-    assert_eq!(drawn.reason("Next election"), Some("No election after this."));
+    assert_eq!(drawn.reason(en!("jump-previous", what = en!("jump-election"))), None);
+    expect![[r#""#]].assert_debug_eq(&drawn.reason(en!("jump-next", what = en!("jump-election"))));
     let drawn = page(&does(state, [TravelAction::Seek(0)]));
-    assert_eq!(drawn.reason("Next election"), None);
+    assert_eq!(drawn.reason(en!("jump-next", what = en!("jump-election"))), None);
 }
 
 #[test]
 fn the_jump_target_can_be_chosen() {
     let drawn = page(&does(fresh(3), [UiAction::SelectServer(s(2))]));
-    assert_eq!(name(drawn.one("select.tape-goal")), "What to jump to");
+    assert_eq!(name(drawn.one("select.tape-goal")), en!("jump-what"));
     let options = drawn.all_words("select.tape-goal option");
-    assert_eq!(options, ["event of S2", "election", "commit", "violation"]);
+    expect![[r#""#]].assert_debug_eq(&options);
 }
 
 #[test]
 fn the_whole_run_is_shown_at_first() {
     let drawn = page(&fresh(3));
-    assert_eq!(drawn.reason("Zoom out"), Some("This is the whole run."));
-    assert_eq!(drawn.reason("Whole run"), Some("This is the whole run."));
-    assert_eq!(drawn.reason("Zoom in"), None);
-    assert_eq!(drawn.reason("Last second"), None);
+    assert_eq!(drawn.reason(en!("tape-zoom-out")), Some(en!("tape-widest")));
+    assert_eq!(drawn.reason(en!("tape-whole-run")), Some(en!("tape-widest")));
+    assert_eq!(drawn.reason(en!("tape-zoom-in")), None);
+    assert_eq!(drawn.reason(en!("tape-last-second")), None);
 }
 
 #[test]
 fn a_violation_has_a_marker() {
     let drawn = page(&violated());
     let names: Vec<String> = drawn.all(".tape-sign").into_iter().map(name).collect();
-    assert!(names.iter().any(|name| name.contains("“one leader a term” fell")), "{names:?}");
+    expect![[r#""#]].assert_debug_eq(&names);
 }
 
 #[test]
 fn bookmarks_are_listed_with_their_names() {
     let open = Action::Ui(UiAction::TogglePanel(Panel::Bookmarks));
     let drawn = page(&does(fresh(3), [open.clone()]));
-    assert_eq!(drawn.attr("input[placeholder='1']", "aria-label"), Some("Name of this place"));
-    assert!(drawn.words(".panel").contains("No place has a name yet."));
+    assert_eq!(drawn.attr("input[placeholder='1']", "aria-label"), Some(en!("bookmark-name")));
+    assert!(drawn.words(".panel").contains(en!("bookmark-none")));
 
     let (state, _) = with_leader(3);
     let state = does(
@@ -154,11 +149,11 @@ fn bookmarks_are_listed_with_their_names() {
     let names: Vec<&str> =
         drawn.all(".bookmark input").iter().filter_map(|it| it.attr("value")).collect();
     assert_eq!(names, ["1", "leader <b>"]);
-    drawn.button("Go to “leader <b>”");
-    drawn.button("Remove “1”");
+    drawn.button(en!("bookmark-go", name = "leader <b>"));
+    drawn.button(en!("bookmark-remove", name = "1"));
     assert!(drawn.has("input[placeholder='1']"), "this place is called so already");
     let flags: Vec<String> = drawn.all(".tape-flag").into_iter().map(name).collect();
-    assert!(flags[0].starts_with("Bookmark “1”, 0."), "{flags:?}");
+    expect![[r#""#]].assert_eq(&flags[0]);
 }
 
 #[test]

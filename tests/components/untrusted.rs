@@ -1,6 +1,7 @@
 //! Untrusted text is displayed literally and never becomes markup.
 
 use app_state::{Action, AppState, ClusterAction, UiAction};
+use expect_test::expect;
 
 use super::draw::{Drawn, name, page, words};
 use super::states::{does, with_leader};
@@ -52,5 +53,5 @@ fn typed_text_stays_in_its_field() {
 fn a_notice_quotes_the_invalid_character() {
     let (state, _) = with_leader(3);
     let state = does(state, [UiAction::Type("<\"".to_owned())]).after(ClusterAction::Request(None));
-    assert!(page(&state).words("[role=status]").starts_with("A value can’t contain “\"”"));
+    expect![[r#""#]].assert_eq(&page(&state).words("[role=status]"));
 }

@@ -3,13 +3,14 @@
 use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
 use cluster::Command;
 use cluster::history::MarkKind;
+use expect_test::expect;
 use raft_workshop::why::Why;
 use raft_workshop::why::evidence::Evidence;
 use test_support::s;
 use text::Texts;
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, name, words};
+use super::draw::{self, Drawn, en, name, words};
 use super::states::{does, fresh, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
@@ -29,14 +30,14 @@ fn the_column_is_a_live_log() {
     assert_eq!(log.attr("aria-live"), Some("polite"));
     assert_eq!(log.attr("tabindex"), Some("0"), "the keyboard can scroll it");
     assert_eq!(log.attr("aria-labelledby"), Some("why-title"));
-    assert_eq!(drawn.words("h2#why-title"), "Why");
+    assert_eq!(drawn.words("h2#why-title"), en!("why-title"));
 }
 
 #[test]
 fn an_empty_run_shows_a_placeholder() {
     let drawn = draw(&fresh(3));
     assert!(!drawn.has("li"));
-    assert!(drawn.words(".why-empty").starts_with("Nothing has happened yet."));
+    assert!(drawn.words(".why-empty").starts_with(en!("diagram-empty")));
     let state = does(fresh(3), [ClockAction::Step]);
     assert!(!draw(&state).has(".why-empty"));
 }
@@ -49,8 +50,8 @@ fn the_newest_line_is_first_with_its_time_and_section() {
     let time = format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000);
     let lines = drawn.all("li");
     assert!(words(lines[0]).starts_with(&time), "{}", words(lines[0]));
-    assert!(words(lines[0]).contains("votes for") && words(lines[0]).contains("§5."));
-    assert!(words(lines[lines.len() - 1]).contains("becomes a candidate"));
+    expect![[r#""#]].assert_eq(&words(lines[0]));
+    expect![[r#""#]].assert_eq(&words(lines[lines.len() - 1]));
     assert_eq!(lines[0].attr("class"), Some("why-line now"));
     assert_eq!(drawn.all(".why-line.now").len(), 1);
 }
@@ -59,7 +60,7 @@ fn the_newest_line_is_first_with_its_time_and_section() {
 #[test]
 fn explanations_use_the_state_before_the_event() {
     let drawn = draw(&does(fresh(5), [ClockAction::Step]));
-    assert!(drawn.words("li span").contains(" heard no leader for 1"), "{}", drawn.words("li"));
+    expect![[r#""#]].assert_eq(&drawn.words("li span"));
 }
 
 #[test]
@@ -108,7 +109,7 @@ fn an_undone_step_disappears() {
 fn a_paused_clock_shows_a_hint() {
     let drawn = draw_still(&fresh(3), Some(AttrValue::from("The clock stands.")));
     assert_eq!(drawn.words(".why-still"), "The clock stands.");
-    assert_eq!(name(drawn.one("h2")), "Why");
+    assert_eq!(name(drawn.one("h2")), en!("why-title"));
 }
 
 #[test]
@@ -125,9 +126,17 @@ fn each_line_is_a_button_with_one_tab_stop() {
 #[test]
 fn one_topic_can_be_chosen() {
     let drawn = draw(&fresh(3));
-    assert_eq!(name(drawn.one("select.why-topic")), "What to tell of");
+    assert_eq!(name(drawn.one("select.why-topic")), en!("why-topic"));
     let topics = drawn.all_words("select.why-topic option");
-    assert_eq!(topics, ["Everything", "Elections", "Refusals", "Commits"]);
+    assert_eq!(
+        topics,
+        [
+            en!("why-topic-all"),
+            en!("why-topic-elections"),
+            en!("why-topic-refusals"),
+            en!("why-topic-commits")
+        ]
+    );
 }
 
 /// S3 has voted for S1 and denies S2. The evidence shows why, and offers the alternative.
@@ -146,7 +155,7 @@ fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
     let explanation = lines[0].clone();
     let drawn = draw::part(&state, html! { <Evidence {branch} {place} {explanation} /> });
     assert!(drawn.words("style").contains("[data-server=\"S3\"] .sheet-vote"), "{}", drawn.html());
-    assert_eq!(drawn.words(".why-condition"), "Figure 2votedFor = S1, not S2: refuse");
-    drawn.button("What if it had?");
-    assert_eq!(drawn.words(".why-what-if small"), "Another future, without “One vote a term”");
+    expect![[r#""#]].assert_eq(&drawn.words(".why-condition"));
+    drawn.button(en!("what-if-had"));
+    expect![[r#""#]].assert_eq(&drawn.words(".why-what-if small"));
 }

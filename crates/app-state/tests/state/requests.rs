@@ -11,7 +11,7 @@ use super::page::Page;
 fn asked(page: &Page) -> String {
     let events = &page.0.timeline().latest().expect("something happened").events;
     let asked = events.iter().find_map(|event| match event.kind {
-        EventKind::Client(ClientEvent::Prompt(_, value)) => Some(value.to_string()),
+        EventKind::Client(ClientEvent::Asked(_, value)) => Some(value.to_string()),
         _ => None,
     });
     asked.expect("a client asked")

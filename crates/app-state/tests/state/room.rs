@@ -61,7 +61,7 @@ impl Together {
         let unknown = RoomTable::default();
         let known = self.room.tables.first().unwrap_or(&unknown);
         let page = &self.presenter.0;
-        let written = self.writer.publish(page, page.cluster().now(), (0, known), 0);
+        let written = self.writer.update(page, page.cluster().now(), (0, known), 0);
         written.expect("the run can be serialized")
     }
 

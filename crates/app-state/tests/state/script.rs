@@ -153,7 +153,7 @@ fn script_lines_run_on_the_current_cluster() {
     // The valid lines run, and then the error is reported with its line number.
     let refused = led.clone().after(Action::play_lines("restart S1\nrestart S1"));
     assert!(refused.cluster().nodes()[0].is_up());
-    assert!(matches!(refused.ui().notice(), Some(&Notice::Script(error)) if error.line == 2));
+    assert!(matches!(refused.ui().notice(), Some(Notice::Script(error)) if error.line == 2));
     let unread = led.clone().after(Action::play_lines("explode"));
     assert!(
         matches!(unread.ui().notice(), Some(Notice::Script(_)))

@@ -45,7 +45,7 @@ impl TwoPages {
         let unknown = RoomTable::default();
         loop {
             let known = self.room.tables.first().unwrap_or(&unknown);
-            let written = self.writer.publish(page, page.cluster().now(), (0, known), 0);
+            let written = self.writer.update(page, page.cluster().now(), (0, known), 0);
             let Some(shown) = written.expect("the run can be serialized") else {
                 break;
             };
