@@ -53,7 +53,7 @@ async fn drawn() {
             return;
         }
     }
-    panic!("a page whose clock stands is drawn for ever");
+    panic!("a paused page keeps re-rendering");
 }
 
 /// Mounts a paused page whose state has been modified by `prepare`.
@@ -64,7 +64,7 @@ async fn page(prepare: fn(AppState) -> AppState) -> Element {
     document.body().expect("there is a body").append_child(&style).expect("it takes a style");
     let root = document.create_element("div").expect("a div can be made");
     document.body().expect("there is a body").append_child(&root).expect("it takes a div");
-    let state = AppState::new(Settings::default()).expect("the defaults are right");
+    let state = AppState::new(Settings::default()).expect("the settings are valid");
     let state = prepare(state.after(ClockAction::PlayPause).after(ClockAction::Animate(false)));
     let texts = Texts::english().into();
     let props =
@@ -76,7 +76,7 @@ async fn page(prepare: fn(AppState) -> AppState) -> Element {
 
 fn find<T: JsCast>(root: &Element, selector: &str) -> T {
     let found = root.query_selector(selector).expect("the selector is right");
-    found.expect("it is on the page").dyn_into().expect("it is of that kind")
+    found.expect("it is on the page").dyn_into().expect("the element has that type")
 }
 
 async fn types(field: &HtmlInputElement, text: &str) {
@@ -105,7 +105,7 @@ async fn typing_an_answer_does_not_rerender_the_stage() {
     let field: HtmlInputElement = find(&root, ".seat-stepper input");
     let (before, of_stage) = (renders::so_far(), renders::of_stage());
     types(&field, "7").await;
-    assert!(renders::so_far() > before, "the answer is taken");
+    assert!(renders::so_far() > before, "the answer is rendered");
     assert_eq!((field.value().as_str(), renders::of_stage()), ("7", of_stage));
 }
 
@@ -118,29 +118,29 @@ async fn typing_a_value_rerenders_only_its_field() {
         let before = renders::so_far();
         types(&field, typed).await;
         assert_eq!(field.value(), typed);
-        assert_eq!(renders::so_far() - before, 1, "the field alone is drawn");
+        assert_eq!(renders::so_far() - before, 1, "only the field re-renders");
     }
     let before = renders::so_far();
     find::<HtmlElement>(&root, "[data-server=S2]").click();
     drawn().await;
-    assert!(renders::so_far() - before > 1, "an act draws more than the field");
+    assert!(renders::so_far() - before > 1, "an action re-renders more than the field");
     assert_eq!(field.value(), "xyz", "what was typed stays");
 
     let (before, of_stage) = (renders::so_far(), renders::of_stage());
     let last_second: HtmlElement = find(&root, ".tape-zoom button:nth-child(3)");
     last_second.click();
     drawn().await;
-    assert!(renders::so_far() > before, "the tape shows another part of the run");
-    assert_eq!(renders::of_stage(), of_stage, "which is nothing to the stage");
+    assert!(renders::so_far() > before, "the timeline shows another part of the run");
+    assert_eq!(renders::of_stage(), of_stage, "zooming does not re-render the stage");
 
     types(&field, "two words").await;
     press_enter(&field);
     drawn().await;
-    assert_eq!(renders::of_stage(), of_stage, "nor is what is said of a value");
-    assert_ne!(notice(), "", "what was typed goes along with the next act");
-    assert_eq!(field.value(), "two words", "a value that is refused can be mended");
+    assert_eq!(renders::of_stage(), of_stage, "a notice does not re-render the stage");
+    assert_ne!(notice(), "", "the draft is submitted with the action");
+    assert_eq!(field.value(), "two words", "an invalid value stays in the field");
     types(&field, "two").await;
-    assert_eq!(notice(), "", "who mends it need not be told");
+    assert_eq!(notice(), "", "typing dismisses the notice");
     assert_eq!(field.value(), "two");
 }
 

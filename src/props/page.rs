@@ -51,7 +51,7 @@ fn draw(texts: &Texts, kind: PropKind, number: usize, cast: Cast) -> Html {
         PropKind::Rules => rules::rules(texts, number, cast),
         PropKind::Help => rules::help(texts),
         PropKind::Lots => {
-            let server = ServerId::new(number + 1).expect("there is a lot a player only");
+            let server = ServerId::new(number + 1).expect("there is one lot per player");
             sign::lot(texts, server)
         }
         PropKind::Signs => sign::sign(texts),

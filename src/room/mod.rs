@@ -1,5 +1,6 @@
 //! Rooms, in which many people share one run. The presenter's page opens the room and conducts it,
-//! and participants watch or play the servers.
+//! and participants watch or play the servers. A large group is divided into tables, each with
+//! its own cluster.
 //!
 //! `desk` holds the membership and the connection. `presenting` and `following` synchronize the app
 //! state with the room. The other modules are views.

@@ -9,7 +9,7 @@ pub mod drawing;
 pub mod goal;
 pub mod outlook;
 pub mod panel;
-mod protocol;
+pub mod protocol;
 mod worker;
 
 pub use worker::run;

@@ -185,7 +185,8 @@ fn a_paused_page_shows_a_hint() {
     let paused = still(does(fresh(3), [ClockAction::PlayPause]));
     assert_eq!(paused, [en!("still-paused")]);
     let held = still(does(fresh(3), [ClockAction::ToggleHold]));
-    expect![[r#""#]].assert_eq(&held[0]);
+    expect!["The clock is stopped: choose which note is handed over, or whose timer runs out."]
+        .assert_eq(&held[0]);
 }
 
 #[test]

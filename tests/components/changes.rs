@@ -36,7 +36,13 @@ fn while_members_change_both_quorums_are_drawn_with_their_counts() {
         ]
     );
     assert_eq!(name(drawn.one(".stage ul.legend")), en!("ring-label"));
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".stage ul.legend li"));
+    expect![[r#"
+        [
+            "old 1 of 3, needs 2",
+            "new 1 of 4, needs 3",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".stage ul.legend li"));
 }
 
 #[test]
@@ -58,7 +64,12 @@ fn a_non_member_is_styled_and_labelled() {
     assert_eq!(sheet.attr("data-server"), Some(other.to_string().as_str()));
     assert!(name(sheet).contains(en!("state-outsider")), "{}", name(sheet));
     assert!(sheet.attr("class").is_some_and(|class| class.contains("outsider")));
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".stage ul.legend li"));
+    expect![[r#"
+        [
+            "members 2, needs 2",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".stage ul.legend li"));
 }
 
 #[test]
@@ -83,7 +94,8 @@ fn members_are_chosen_individually_and_rejected_with_a_reason() {
     let state = does(state, [ClusterAction::ChangeMembers]);
     let drawn = page(&state);
     let paragraphs = drawn.all_words("section.panel > p");
-    expect![[r#""#]].assert_eq(&paragraphs[0]);
+    expect!["On the way from S1 S2 S3 to S1 S3: every decision needs both majorities."]
+        .assert_eq(&paragraphs[0]);
     let reason = en!("refusal-change-not-committed");
     assert_eq!(drawn.reason(en!("members-add", server = s(4))), Some(reason));
 }
@@ -126,7 +138,12 @@ fn a_snapshot_replaces_its_entries() {
     assert_eq!(drawn.attr(&sheet, "data-snapshot"), Some("2@1"));
     assert_eq!(drawn.attr(&sheet, "data-log"), Some(""));
     assert!(drawn.has(".log-cells[aria-label='Log: snapshot up to 2@1 ']"));
-    expect![[r#""#]].assert_debug_eq(&drawn.reason(en!("server-snapshot")));
+    expect![[r#"
+        Some(
+            "S2 has applied nothing since its last snapshot.",
+        )
+    "#]]
+    .assert_debug_eq(&drawn.reason(en!("server-snapshot")));
 }
 
 #[test]
@@ -157,7 +174,12 @@ fn unsynced_entries_are_marked_until_they_are_written() {
     let settings = Settings { disk_lies, ..*state.cluster().settings() };
     let state = does(state, [ClusterAction::Do(Command::Set(settings))]);
     assert_eq!(page(&state).button(en!("server-disk-lies")).attr("aria-pressed"), Some("true"));
-    expect![[r#""#]].assert_debug_eq(&page(&state).reason(en!("server-fail-write")));
+    expect![[r#"
+        Some(
+            "The disk of S3 lies: it says of every write that it is done.",
+        )
+    "#]]
+    .assert_debug_eq(&page(&state).reason(en!("server-fail-write")));
 }
 
 #[test]
@@ -180,10 +202,10 @@ fn client_requests_and_replies_are_shown() {
     let state = does(state, [ClusterAction::Request(None)]);
     let drawn = page(&state);
     assert_eq!(drawn.attr("[data-client]", "data-waiting"), Some("1"));
-    expect![[r#""#]].assert_eq(&drawn.words("[data-said=asks]"));
+    expect!["asks S2: “a”"].assert_eq(&drawn.words("[data-said=asks]"));
     let state = further(state, 8);
     let drawn = page(&state);
-    expect![[r#""#]].assert_eq(&drawn.words("[data-said=answered]"));
+    expect!["✓ S2: “a” is done"].assert_eq(&drawn.words("[data-said=answered]"));
     assert_eq!(drawn.attr("[data-client]", "data-waiting"), Some("0"));
     let state = further(does(state, [ClusterAction::Read(None)]), 10);
     assert_eq!(page(&state).words("[data-said=read-answered]"), format!("✓ {leader}: “a”"));
@@ -239,7 +261,7 @@ fn every_disabled_rule_is_shown_in_the_banner_until_it_is_restored() {
         assert!(banner.contains(&rule_name), "{banner}");
     }
     let closed = does(state.clone(), [UiAction::Close]);
-    expect![[r#""#]].assert_eq(&page(&closed).words(".banner p"));
+    expect!["This is not Raft: 15 rules are broken. Newer term: step down; One vote a term; Term and vote are written down; Decisions need a majority; Random election timeouts; Entries go only where logs agree; Only a conflict removes entries; Only a log that is as new gets a vote; Only the own term is counted; Two majorities during a change; A repeated command is applied once; Reads are confirmed by a majority; No reads before a commit in the own term; The log is written down; Commit in the own term, then change members."].assert_eq(&page(&closed).words(".banner p"));
     let state = does(state, [ClusterAction::RestoreAllRules]);
     assert!(!page(&state).has(".banner"));
     assert!(page(&state).all("[role=switch]").into_iter().all(|switch| {
@@ -251,7 +273,7 @@ fn every_disabled_rule_is_shown_in_the_banner_until_it_is_restored() {
 fn a_violation_is_reported_and_its_servers_are_marked() {
     let drawn = page(&violated());
     let banner = drawn.words(".banner [role=alert]");
-    expect![[r#""#]].assert_eq(&banner);
+    expect!["✗ one leader a term: S1 and S2 were both elected in term 1. The run has stopped here: go back, or start a new cluster."].assert_eq(&banner);
     let marked: Vec<_> =
         drawn.all(".sheet.violated").iter().filter_map(|it| it.attr("data-server")).collect();
     assert_eq!(marked, ["S1", "S2"]);
@@ -269,6 +291,6 @@ fn a_pre_candidate_is_distinct_from_a_candidate() {
     let drawn = page(&state);
     let sheet = drawn.one("[data-role=pre-candidate]");
     assert_eq!(sheet.attr("data-term"), Some("0"));
-    expect![[r#""#]].assert_eq(&words(sheet));
+    expect!["S2◇ pre-candidateterm 0voted nobodycommit 0votes 1/2asks whether it would win term 1 (diss. §9.6)"].assert_eq(&words(sheet));
     assert_eq!(drawn.all("[data-kind=PreVote]").len(), 2);
 }

@@ -123,7 +123,12 @@ fn split_vote_explains_why_it_is_disabled() {
         [ClusterAction::Do(Command::Crash(s(1))), ClusterAction::Do(Command::Crash(s(2)))],
     );
     let reason = draw(&state).reason(en!("button-split-vote")).map(str::to_owned);
-    expect![[r#""#]].assert_debug_eq(&reason);
+    expect![[r#"
+        Some(
+            "No majority is up and connected: no election can have a winner anyway.",
+        )
+    "#]]
+    .assert_debug_eq(&reason);
 }
 
 #[test]
@@ -180,7 +185,8 @@ fn a_failed_action_is_reported_in_the_status_line() {
         notice(fresh(3), Action::Cluster(ClusterAction::CrashLeader)),
         en!("refusal-no-leader")
     );
-    expect![[r#""#]].assert_eq(&notice(fresh(3), Action::Travel(TravelAction::Back)));
+    expect!["This is where the run began: there is nothing to go back to."]
+        .assert_eq(&notice(fresh(3), Action::Travel(TravelAction::Back)));
     let type_and_ask = |text: &str| {
         let (state, _) = with_leader(3);
         notice(
@@ -188,19 +194,22 @@ fn a_failed_action_is_reported_in_the_status_line() {
             Action::Cluster(ClusterAction::Request(None)),
         )
     };
-    expect![[r#""#]].assert_eq(&type_and_ask("a b"));
-    expect![[r#""#]].assert_eq(&type_and_ask(&"x".repeat(40)));
-    expect![[r#""#]].assert_eq(&type_and_ask("no-op"));
+    expect![[
+        r#"A value can’t contain “ ”: only characters that can be seen, other than ", @ and #."#
+    ]]
+    .assert_eq(&type_and_ask("a b"));
+    expect!["A value has at most 16 bytes."].assert_eq(&type_and_ask(&"x".repeat(40)));
+    expect!["This value stands for a leader’s own empty entry."].assert_eq(&type_and_ask("no-op"));
 }
 
 #[test]
 fn a_full_run_offers_a_new_cluster_from_here() {
     let with_notice = |notice: Notice| draw(&fresh(3).after(UiAction::Notify(notice)));
     let acts = with_notice(Notice::Full(Full::Acts));
-    expect![[r#""#]].assert_eq(&acts.words("[role=status]"));
+    expect!["This run has 10000 acts, all that a run can have. It plays on, and in the past there is room for other futures; for more acts start a new cluster from here.New cluster from here"].assert_eq(&acts.words("[role=status]"));
     assert_eq!(acts.reason(en!("new-from-here")), None);
     let events = with_notice(Notice::Full(Full::Events));
-    expect![[r#""#]].assert_eq(&events.words("[role=status]"));
+    expect!["This run has 2000000 events, all that a run can have: the clock stops. You can look back and share it; to go on, start a new cluster from here.New cluster from here"].assert_eq(&events.words("[role=status]"));
     assert_eq!(events.reason(en!("new-from-here")), None);
     let time = with_notice(Notice::Refused(Refusal::TimeTooLong));
     assert_eq!(time.reason(en!("new-from-here")), None);

@@ -38,8 +38,9 @@ fn a_short_run() {
     assert_eq!(name(drawn.one("section")), en!("diagram-title"));
     let rows: Vec<String> = drawn.all("[role=option]").into_iter().map(name).collect();
     assert_eq!(rows.len(), 2);
-    expect![[r#""#]].assert_eq(&rows[0]);
-    expect![[r#""#]].assert_eq(&rows[1]);
+    expect!["0.239 s: S1 heard no leader for 239 ms: it becomes a candidate in term 1, votes for itself and asks all others."].assert_eq(&rows[0]);
+    expect!["0.239 s: S1 crashed. What was in its head is gone; its sheet stays."]
+        .assert_eq(&rows[1]);
     assert_eq!(
         drawn.all_words(".lane-head"),
         ["S1crashed", "S2follower", "S3follower", en!("client-label")]

@@ -44,28 +44,53 @@ fn deliver(state: AppState, times: usize) -> AppState {
 fn a_candidates_whole_state_is_listed() {
     let drawn = draw(&with_candidate(), s(1));
     let rows = rows(&drawn, ".holds");
-    expect![[r#""#]].assert_eq(&rows.join("\n"));
+    expect![[r#"
+        currentTerm: 1
+        votedFor: S1
+        log[]: empty
+        snapshot: none
+        members: S1 S2 S3
+        state: up
+        role: candidate
+        commitIndex: 0
+        lastApplied: 0
+        state machine: nothing yet
+        votes of: S1
+        refused by: nobody
+        election timer ends: at 0.502 s
+        asks again: at 0.289 s"#]]
+    .assert_eq(&rows.join("\n"));
 }
 
 #[test]
 fn the_last_change_is_shown_with_before_and_after() {
     let drawn = draw(&with_candidate(), s(1));
     let rows = rows(&drawn, ".changed-list");
-    expect![[r#""#]].assert_eq(&rows.join("\n"));
+    expect![[r#"
+        currentTerm: 0 → 1
+        votedFor: nobody → S1
+        role: follower → candidate
+        votes of: none → S1
+        refused by: none → nobody
+        election timer ends: at 0.259 s → at 0.502 s
+        asks again: none → at 0.289 s
+        knows as leader: nobody → none"#]]
+    .assert_eq(&rows.join("\n"));
     assert!(!rows.iter().any(|row| row.starts_with("log[]")), "{rows:#?}");
     let why = drawn.words(".changed-why");
-    expect![[r#""#]].assert_eq(&why);
+    expect!["0.239 s · §5.2S1 heard no leader for 239 ms: it becomes a candidate in term 1, votes for itself and asks all others."].assert_eq(&why);
 }
 
 #[test]
 fn an_unaffected_server_shows_its_most_recent_change() {
     let state = with_candidate();
     let drawn = draw(&state, s(2));
-    expect![[r#""#]].assert_eq(&drawn.words(".inspector-changes"));
+    expect!["What the last event changedNothing has changed here lately."]
+        .assert_eq(&drawn.words(".inspector-changes"));
     let state = deliver(state, 1);
     let drawn = draw(&state, s(1));
     let changes = drawn.words(".inspector-changes");
-    expect![[r#""#]].assert_eq(&changes);
+    expect!["What the last event changedNothing here. What changed it last, 1 event ago:0.239 s · §5.2S1 heard no leader for 239 ms: it becomes a candidate in term 1, votes for itself and asks all others.currentTerm0 → 1votedFornobody → S1rolefollower → candidatevotes ofnone → S1refused bynone → nobodyelection timer endsat 0.259 s → at 0.502 sasks againnone → at 0.289 sknows as leadernobody → none"].assert_eq(&changes);
 }
 
 #[test]
@@ -73,7 +98,17 @@ fn a_crash_clears_the_volatile_state() {
     let state = does(with_candidate(), [ClusterAction::Do(Command::Crash(s(1)))]);
     let drawn = draw(&state, s(1));
     let rows = rows(&drawn, ".changed-list");
-    expect![[r#""#]].assert_eq(&rows.join("\n"));
+    expect![[r#"
+        state: up → crashed
+        role: candidate → none
+        commitIndex: 0 → none
+        lastApplied: 0 → none
+        state machine: nothing yet → none
+        votes of: S1 → none
+        refused by: nobody → none
+        election timer ends: at 0.502 s → none
+        asks again: at 0.289 s → none"#]]
+    .assert_eq(&rows.join("\n"));
     assert!(!rows.iter().any(|row| row.starts_with("currentTerm")), "{rows:#?}");
     assert!(drawn.html().contains(en!("inspector-forgotten")));
     assert!(!drawn.has("[aria-current]"), "it has no role");
@@ -89,7 +124,12 @@ fn a_leader_knows_about_each_follower() {
         assert!(rows.contains(&format!("nextIndex[{follower}]: 1")), "{rows:#?}");
         assert!(rows.contains(&format!("matchIndex[{follower}]: 0")), "{rows:#?}");
     }
-    expect![[r#""#]].assert_debug_eq(&rows.iter().find(|row| row.starts_with("log[]")));
+    expect![[r#"
+        Some(
+            "log[]: 1 to 1: a@1",
+        )
+    "#]]
+    .assert_debug_eq(&rows.iter().find(|row| row.starts_with("log[]")));
 }
 
 #[test]
@@ -107,13 +147,13 @@ fn received_messages_are_shown_with_their_outcome() {
     let state = does(state.clone(), [ClusterAction::Deliver(note(1, 2, &state))]);
     let drawn = draw(&state, s(2));
     let received = drawn.words(".received-note");
-    expect![[r#""#]].assert_eq(&received);
+    expect!["0.239 s · from S1RequestVote · term 1 · log empty !✗ refused. S2 refuses S1: it has voted for itself in term 1."].assert_eq(&received);
     let state = does(state.clone(), [ClusterAction::Deliver(note(1, 3, &state))]);
     let received = draw(&state, s(3)).words(".received-note");
-    expect![[r#""#]].assert_eq(&received);
+    expect!["0.239 s · from S1RequestVote · term 1 · log empty !✓ accepted. S3 votes for S1: first to ask in term 1, and its log is as new."].assert_eq(&received);
     let state = does(state.clone(), [ClusterAction::Deliver(note(3, 1, &state))]);
     let received = draw(&state, s(1)).words(".received-note");
-    expect![[r#""#]].assert_eq(&received);
+    expect!["0.239 s · from S3✓ vote granted · term 1· noted. S3’s vote is the second of three: S1 leads term 1. S1 tells all others at once, so that nobody else stands."].assert_eq(&received);
 }
 
 #[test]
@@ -137,15 +177,24 @@ fn present(drawn: &Drawn) -> String {
 fn the_current_role_and_last_transition_are_highlighted() {
     let state = with_candidate();
     let drawn = draw(&state, s(1));
-    expect![[r#""#]].assert_eq(&present(&drawn));
-    expect![[r#""#]].assert_eq(&drawn.words(".condition.taken"));
+    expect!["◆ candidate"].assert_eq(&present(&drawn));
+    expect!["follower → candidate: times out, starts election"]
+        .assert_eq(&drawn.words(".condition.taken"));
     assert_eq!(drawn.all(".way.taken").len(), 1);
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".role"));
+    expect![[r#"
+        [
+            "○ follower",
+            "◆ candidate",
+            "★ leader",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".role"));
     let state = deliver(state, 4);
     let drawn = draw(&state, s(1));
-    expect![[r#""#]].assert_eq(&present(&drawn));
-    expect![[r#""#]].assert_eq(&drawn.words(".condition.taken"));
-    expect![[r#""#]].assert_eq(&present(&draw(&state, s(2))));
+    expect!["★ leader"].assert_eq(&present(&drawn));
+    expect!["candidate → leader: receives votes from majority of servers"]
+        .assert_eq(&drawn.words(".condition.taken"));
+    expect!["○ follower"].assert_eq(&present(&draw(&state, s(2))));
     assert!(!draw(&state, s(2)).has(".way.taken"));
 }
 
@@ -162,7 +211,7 @@ fn pre_vote_has_a_role_of_its_own() {
         node.server().is_some_and(|server| server.role().kind() == raft::RoleKind::PreCandidate)
     });
     let drawn = draw(&state, asks.expect("there is a pre-candidate").id());
-    expect![[r#""#]].assert_eq(&present(&drawn));
+    expect!["◇ pre-candidate"].assert_eq(&present(&drawn));
     assert_eq!(drawn.all(".role").len(), 4);
 }
 

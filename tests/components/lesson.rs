@@ -48,8 +48,10 @@ fn navigation_buttons(drawn: &Drawn) -> Vec<String> {
 #[test]
 fn a_page_shows_its_task_and_reports_dropped_messages() {
     let drawn = draw(&reads());
-    expect![[r#""#]].assert_eq(&drawn.words(".lesson-task"));
-    expect![[r#""#]].assert_eq(&drawn.words(".lesson-cleared"));
+    expect!["Your turn: Let the election timer of S2 run out."]
+        .assert_eq(&drawn.words(".lesson-task"));
+    expect!["We clear the table: the notes that lay there are gone."]
+        .assert_eq(&drawn.words(".lesson-cleared"));
     assert!(!drawn.has(".lesson-away"));
 }
 
@@ -58,12 +60,14 @@ fn leaving_the_path_offers_to_undo() {
     let crash = Action::Cluster(ClusterAction::Do(Command::Crash(s(2))));
     let crashed = does(reads(), [crash]);
     let drawn = draw(&crashed);
-    expect![[r#""#]].assert_eq(&drawn.words(".lesson-away"));
+    expect!["The lesson can’t go on from here. Play freely, or take it back?"]
+        .assert_eq(&drawn.words(".lesson-away"));
     assert_eq!(navigation_buttons(&drawn), [en!("story-free"), en!("lesson-take-back")]);
     assert!(!drawn.has(".lesson-task"));
 
     let drawn = draw(&does(crashed, [Action::Lesson(LessonAction::PlayFreely)]));
-    expect![[r#""#]].assert_eq(&drawn.words(".lesson-away"));
+    expect!["You are playing freely. The lesson waits where you left it."]
+        .assert_eq(&drawn.words(".lesson-away"));
     assert_eq!(navigation_buttons(&drawn), [en!("lesson-return")]);
 }
 
@@ -91,10 +95,10 @@ fn a_question_reveals_nothing_before_it_is_answered() {
 #[test]
 fn answers_are_explained_and_first_tries_are_counted() {
     let wrong = asks(&[LessonAction::Choose(0)]);
-    expect![[r#""#]].assert_eq(&wrong.words(".choices .wrong p"));
+    expect!["No. Not yet."].assert_eq(&wrong.words(".choices .wrong p"));
     assert!(!wrong.has(".choices .right"));
     let right = asks(&[LessonAction::Choose(0), LessonAction::Choose(1)]);
-    expect![[r#""#]].assert_eq(&right.words(".choices .right p"));
-    expect![[r#""#]].assert_eq(&right.words(".lesson-cleared"));
+    expect!["Right. Nobody has asked for votes."].assert_eq(&right.words(".choices .right p"));
+    expect!["0 of 1 at the first try"].assert_eq(&right.words(".lesson-cleared"));
     assert_eq!(navigation_buttons(&right).last().map(String::as_str), Some(en!("lesson-repeat")));
 }

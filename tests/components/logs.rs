@@ -40,7 +40,7 @@ fn logs_that_conflict() {
     drawn.part_is_like("[data-server=S1]", "logs-old-leader");
     drawn.part_is_like("[data-server=S3]", "logs-new-leader");
     drawn.part_is_like("[data-server=S4]", "logs-follower");
-    expect![[r#""#]].assert_eq(&words(drawn.one("th.conflict")));
+    expect!["1 conflict≠ conflict"].assert_eq(&words(drawn.one("th.conflict")));
     assert_eq!(drawn.reason(en!("logs-to-conflict", index = 1_u64)), None);
 }
 
@@ -48,8 +48,18 @@ fn logs_that_conflict() {
 fn every_cell_describes_its_entry_and_its_fate() {
     let drawn = draw(&split());
     let cells = |server: &str| drawn.all_words(&format!("[data-server={server}] td .only-heard"));
-    expect![[r#""#]].assert_debug_eq(&cells("S1"));
-    expect![[r#""#]].assert_debug_eq(&cells("S3"));
+    expect![[r#"
+        [
+            "a, term 1, not known to be committed. Conflict: it gives way to the leader’s log.",
+        ]
+    "#]]
+    .assert_debug_eq(&cells("S1"));
+    expect![[r#"
+        [
+            "longest-value-16, term 2, committed and applied. Conflict: it stays.",
+        ]
+    "#]]
+    .assert_debug_eq(&cells("S3"));
     assert_eq!(drawn.words("[data-server=S3] td b"), "lon…");
     assert_eq!(drawn.words("[data-server=S1] td small"), "@1 ✗");
     assert_eq!(drawn.words("[data-server=S3] td small"), "@2 ✓");
@@ -65,11 +75,17 @@ fn rows_have_attributes_names_and_markers() {
     assert_eq!(hooks, ["leader", "follower", "leader", "follower", "follower"]);
     let headers = drawn.all("th[scope=row]");
     let names: Vec<String> = headers.iter().map(|header| name(*header)).collect();
-    expect![[r#""#]].assert_debug_eq(&&names[..2]);
+    expect![[r#"
+        [
+            "S1, leader, term 1",
+            "S2, follower, term 1",
+        ]
+    "#]]
+    .assert_debug_eq(&&names[..2]);
     assert!(words(headers[0]).starts_with("★S1leader"), "{}", words(headers[0]));
-    expect![[r#""#]].assert_eq(&drawn.words("[data-server=S3] .logs-known"));
+    expect!["commit 1 · applied 1"].assert_eq(&drawn.words("[data-server=S3] .logs-known"));
     let marks: Vec<String> = drawn.all(".logs-marks").into_iter().map(name).collect();
-    expect![[r#""#]].assert_eq(&marks[0]);
+    expect!["The leader’s nextIndex for this server is 1, its matchIndex 0"].assert_eq(&marks[0]);
     assert_eq!(drawn.all_words("[data-server=S4] .logs-places").concat(), "▲△");
 }
 
@@ -78,7 +94,7 @@ fn a_crashed_server_has_no_commit_index() {
     let mut table = split();
     table.crash(&[4]);
     let drawn = draw(&table);
-    expect![[r#""#]].assert_eq(&name(drawn.one("[data-server=S4] th")));
+    expect!["S4, crashed, term 2"].assert_eq(&name(drawn.one("[data-server=S4] th")));
     assert_eq!(drawn.words("[data-server=S4] .logs-known"), en!("sheet-forgotten"));
     assert!(drawn.has("[data-server=S4] td .uncommitted"), "the entry is still written");
 }
@@ -103,7 +119,13 @@ fn a_snapshot_shows_its_last_index() {
     let table =
         Table::booted(&[compacted(1, &[1, 1, 1], 2, simple(&[1, 2])), sheet(1, None, &[1, 1])]);
     let drawn = draw(&table);
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words("[data-server=S1] .in-snapshot .only-heard"));
+    expect![[r#"
+        [
+            "In the snapshot",
+            "Snapshot of all entries up to 2@1",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words("[data-server=S1] .in-snapshot .only-heard"));
 }
 
 #[test]

@@ -135,7 +135,7 @@ fn a_duplicate_is_distinct_from_the_original() {
 fn the_accessible_name_has_the_whole_content() {
     let drawn = draw(&note(&asking(), 1, 3));
     let label = name(drawn.one("article"));
-    expect![[r#""#]].assert_eq(&label);
+    expect!["RequestVote from S1 to S3, term 1, empty log, forced"].assert_eq(&label);
     assert_eq!(drawn.attr("article", "tabindex"), Some("0"), "the keyboard gets there");
 }
 

@@ -178,10 +178,16 @@ fn branches_form_a_tree_with_the_current_one_marked() {
     let state = does(state, [BranchAction::Rename(old, "<b>crash".to_owned())]);
     let drawn = draw(&does(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
     let names: Vec<String> = drawn.all(".future-name").into_iter().map(name).collect();
-    expect![[r#""#]].assert_debug_eq(&names);
+    expect![[r#"
+        [
+            "<b>crash",
+            "Future 2",
+        ]
+    "#]]
+    .assert_debug_eq(&names);
     assert_eq!(drawn.attr("li li [aria-pressed=true]", "aria-pressed"), Some("true"));
     let story = drawn.words("li li p");
-    expect![[r#""#]].assert_eq(&story);
+    expect!["Left <b>crash at 0.240 s. A client asks S4 to take “a”: S4 writes it as entry 1 and sends it to all others. 18 events, until 0.240 s"].assert_eq(&story);
     assert_eq!(drawn.reason(en!("futures-delete", name = "<b>crash")), None);
     assert!(drawn.reason(en!("futures-delete", name = names[1].as_str())).is_some());
     assert_eq!(drawn.reason(en!("button-undo")), None);
@@ -209,6 +215,12 @@ fn each_branch_describes_its_first_event() {
     state = does(state, [ClusterAction::Do(Command::Drop(answer.id))]);
     let drawn = draw(&does(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
     let stories = drawn.all_words(".future p");
-    expect![[r#""#]].assert_debug_eq(&stories);
+    expect![[r#"
+        [
+            "4 events, until 0.239 s",
+            "Left Run 1 at 0.239 s. S3’s vote for S1 was dropped. 4 events, until 0.239 s",
+        ]
+    "#]]
+    .assert_debug_eq(&stories);
     assert!(stories.iter().all(|story| !story.contains('#')), "{stories:?}");
 }

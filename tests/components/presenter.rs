@@ -53,14 +53,27 @@ fn the_window_shows_the_notes_and_the_current_and_next_page() {
     let timer = LessonTimer { spent_ms: 0, since_ms: Some(0) };
     let drawn = board(following(StageReport { timer, is_bare: true, ..at("a", 0, 0) }));
     assert_eq!(drawn.words("h1"), "Title a");
-    expect![[r#""#]].assert_eq(&drawn.words(".presenter-notes"));
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".presenter-page"));
-    expect![[r#""#]].assert_eq(&drawn.words("[role=timer]"));
-    expect![[r#""#]].assert_eq(&drawn.words(".presenter-timer [role=status]"));
+    expect!["Speaker notesSay <b>this</b>."].assert_eq(&drawn.words(".presenter-notes"));
+    expect![[r#"
+        [
+            "On the stageFirst page.",
+            "NextSecond page.",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".presenter-page"));
+    expect!["2:30 of 2 min"].assert_eq(&drawn.words("[role=timer]"));
+    expect!["0:30 over"].assert_eq(&drawn.words(".presenter-timer [role=status]"));
     assert_eq!(drawn.words("time"), "9:05");
     assert_eq!(drawn.words(".presenter-alarm"), "");
     assert_eq!(drawn.reason("What comes next"), None);
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words("nav b, nav span"));
+    expect![[r#"
+        [
+            "Title a",
+            "Title b",
+            "Title c",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words("nav b, nav span"));
 }
 
 #[test]
@@ -68,14 +81,20 @@ fn the_next_lesson_follows_the_plan() {
     let drawn = board(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
     assert_eq!(drawn.words(".presenter-next"), "NextNext lesson: Title a");
     assert_eq!(drawn.words("nav h2"), en!("plan-title"));
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words("nav li span"));
-    expect![[r#""#]].assert_eq(&drawn.words("nav p"));
+    expect![[r#"
+        [
+            "Title c",
+            "Title a",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words("nav li span"));
+    expect!["2 lessons, 4 min"].assert_eq(&drawn.words("nav p"));
 }
 
 #[test]
 fn the_window_shows_the_plans_remaining_time() {
     let drawn = board(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
-    expect![[r#""#]].assert_eq(&drawn.words(".presenter-plan"));
+    expect!["Plan: lesson 1 of 2, 3 min left"].assert_eq(&drawn.words(".presenter-plan"));
 }
 
 #[test]
@@ -94,7 +113,13 @@ fn the_window_shows_the_servers_and_any_violation() {
     let drawn = board(following(StageReport { servers, alarm, ..at("a", 1, 0) }));
     assert_eq!(drawn.words(".presenter-alarm"), "S1 and S2 both led term 2.");
     let table = drawn.all_words(".presenter-sheet");
-    expect![[r#""#]].assert_debug_eq(&table);
+    expect![[r#"
+        [
+            "S1★ leaderterm 2a@1",
+            "S2★ leaderterm 2a@1",
+        ]
+    "#]]
+    .assert_debug_eq(&table);
     for name in [
         en!("server-crash"),
         en!("server-restart"),
@@ -122,16 +147,17 @@ fn the_audience_sees_the_violation_its_explanation_and_the_timeline() {
 #[test]
 fn the_window_reports_free_play() {
     let drawn = board(following(StageReport { is_away: true, ..at("a", 1, 0) }));
-    expect![[r#""#]].assert_eq(&drawn.words(".presenter-aside"));
+    expect!["You are playing freely. The lesson waits where you left it."]
+        .assert_eq(&drawn.words(".presenter-aside"));
 }
 
 #[test]
 fn a_disconnected_window_says_so_and_keeps_its_last_report() {
     let alone = board(Follower::of(None));
-    expect![[r#""#]].assert_eq(&alone.words(".presenter-alarm"));
+    expect!["The stage is not there. Open the workshop in another window of this browser, or load it again: it comes back where it was."].assert_eq(&alone.words(".presenter-alarm"));
     let left = following(at("a", 0, 0)).after_message(&PresenterMessage::Left("x".into()));
     let drawn = board(left);
-    expect![[r#""#]].assert_eq(&drawn.words(".presenter-alarm"));
+    expect!["The stage is not there. Open the workshop in another window of this browser, or load it again: it comes back where it was."].assert_eq(&drawn.words(".presenter-alarm"));
     assert_eq!(drawn.words("h1"), "Title a");
     assert!(drawn.reason(en!("button-crash-leader")).is_some());
 }

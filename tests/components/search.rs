@@ -8,6 +8,7 @@ use raft_workshop::app::script_bar::ScriptBar;
 use raft_workshop::search::drawing::clicked;
 use raft_workshop::search::goal::GoalField;
 use raft_workshop::search::panel::SearchPanel;
+use raft_workshop::search::protocol::{SearchExtent, SearchReport, SearchRequest};
 use search::{GoalPreset, Model, Outcome, Search, SearchGoal};
 use yew::prelude::*;
 
@@ -19,8 +20,22 @@ fn the_default_search_is_any_violation_with_three_servers() {
     let content = html! { <SearchPanel broken={BrokenRules::default()} /> };
     let drawn = draw::part(&fresh(5), content);
     let names: Vec<String> = drawn.all("button").into_iter().map(name).collect();
-    expect![[r#""#]].assert_debug_eq(&&names[..4]);
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words("button[aria-pressed=true]"));
+    expect![[r#"
+        [
+            "3 servers",
+            "4 servers",
+            "5 servers",
+            "A property falls",
+        ]
+    "#]]
+    .assert_debug_eq(&&names[..4]);
+    expect![[r#"
+        [
+            "3 servers",
+            "A property falls",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words("button[aria-pressed=true]"));
     assert_eq!(drawn.reason(en!("search-start")), None);
     assert_eq!(drawn.words(".search-report"), "");
 }
@@ -76,8 +91,8 @@ fn the_drawing_shows_what_the_conditions_say() {
     let drawn = draw::part(&fresh(3), html! { <GoalField servers=3 {until} {onuntil} /> });
     assert_eq!(drawn.all_words(".drawing th"), ["S1", "S2", "S3"]);
     assert_eq!(drawn.all_words(".drawing tr:first-child button"), ["1", "3", "", ""]);
-    expect![[r#""#]].assert_eq(&name(drawn.all(".drawing button")[1]));
-    expect![[r#""#]].assert_eq(&name(drawn.all(".drawing button")[4]));
+    expect!["S1, entry 2: term 3"].assert_eq(&name(drawn.all(".drawing button")[1]));
+    expect!["S2, entry 1: none"].assert_eq(&name(drawn.all(".drawing button")[4]));
 }
 
 /// A schedule that the search finds is an ordinary run.
@@ -104,8 +119,8 @@ fn the_script_bar_shows_the_position_and_the_next_line() {
     let mut program = Program::new("cluster 3\nhold\ntimeout S1").expect("this is a script");
     program.run_setup().expect("it can be set");
     let drawn = draw::part(&fresh(5), html! { <ScriptBar {program} /> });
-    expect![[r#""#]].assert_eq(&drawn.words(".script-place"));
-    expect![[r#""#]].assert_eq(&drawn.words(".script-next"));
+    expect!["Line 2 of 3"].assert_eq(&drawn.words(".script-place"));
+    expect!["next: timeout S1"].assert_eq(&drawn.words(".script-next"));
     assert_eq!(drawn.reason(en!("script-leave")), None);
 }
 
@@ -115,4 +130,28 @@ fn untrusted_script_text_is_not_markup() {
     let drawn = draw::part(&fresh(5), html! { <ScriptBar {program} /> });
     assert_eq!(drawn.all("b").len(), 0);
     assert_eq!(drawn.words(".script-line"), "request \"<b>x</b>\"");
+}
+
+#[test]
+fn worker_messages_round_trip() {
+    fn round_trip<T: serde::Serialize + serde::de::DeserializeOwned>(message: &T) -> T {
+        let bytes = postcard::to_extend(message, Vec::new()).expect("it can be serialized");
+        postcard::from_bytes(&bytes).expect("it can be parsed")
+    }
+    for rule in raft::BreakableRule::ALL {
+        let request = SearchRequest {
+            broken: [rule].into_iter().collect(),
+            leases: Some(search::LeaseClocks { first: -30, others: 30 }),
+            servers: 5,
+            until: "S1 leader".to_owned(),
+            start: "#r1.x".to_owned(),
+        };
+        assert_eq!(round_trip(&request), request);
+    }
+    assert_eq!(round_trip(&SearchRequest::default()), SearchRequest::default());
+    let extent = SearchExtent { states: 70_000, depth: 12, megabytes: 3 };
+    for property in cluster::Property::ALL.map(Some).into_iter().chain([None]) {
+        let report = SearchReport::Found { property, script: "step".to_owned(), events: 4, extent };
+        assert_eq!(round_trip(&report), report);
+    }
 }

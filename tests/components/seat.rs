@@ -37,16 +37,29 @@ fn without_a_seat_nothing_is_rendered() {
 #[test]
 fn a_prompt_shows_the_message_the_server_and_the_questions() {
     let drawn = draw(&asked());
-    expect![[r#""#]].assert_eq(&drawn.words("#seat-title"));
+    expect!["What does S3 do?"].assert_eq(&drawn.words("#seat-title"));
     let papers = drawn.all_words(".seat-paper");
-    expect![[r#""#]].assert_eq(&papers[0]);
+    expect!["RequestVotefrom S1 to S3term1last entry of its lognone: the log is emptyforcedyes"]
+        .assert_eq(&papers[0]);
     assert!(papers[1].contains("currentTerm0votedFornobodylog[]empty"), "{}", papers[1]);
     assert_eq!(
         drawn.all_words(".seat-question > p"),
         [en!("seat-ask-response"), en!("seat-ask-term"), en!("seat-ask-vote"),]
     );
     let names: Vec<String> = drawn.all(".seat-question button").into_iter().map(name).collect();
-    expect![[r#""#]].assert_debug_eq(&names);
+    expect![[r#"
+        [
+            "Grant the vote",
+            "Refuse",
+            "Don’t answer",
+            "One less: What is your current term then?",
+            "One more: What is your current term then?",
+            "nobody",
+            "S1",
+            "S3",
+        ]
+    "#]]
+    .assert_debug_eq(&names);
     assert_eq!(drawn.reason(en!("seat-answer")), Some(en!("seat-incomplete")));
     assert_eq!(drawn.reason(en!("seat-show")), None);
 }
@@ -64,12 +77,14 @@ fn the_verdict_shows_what_raft_does_and_why() {
         ],
     );
     let drawn = draw(&state);
-    expect![[r#""#]].assert_eq(&drawn.words("#seat-title"));
+    expect!["S3: 2 of 3 right"].assert_eq(&drawn.words("#seat-title"));
     let answers = drawn.all_words(".seat-answers > li");
-    expect![[r#""#]].assert_eq(&answers[0]);
+    expect!["✗Wrong · What do you answer?You: RefuseRaft: Grant the vote · §5.2, §5.4.1"]
+        .assert_eq(&answers[0]);
     assert!(answers[1].starts_with("✓Right"), "{}", answers[1]);
-    expect![[r#""#]].assert_eq(&drawn.words(".changed-why"));
-    expect![[r#""#]].assert_eq(&drawn.words(".seat-bar"));
+    expect!["§5.2, §5.4.1S3 votes for S1: first to ask in term 1, and its log is as new."]
+        .assert_eq(&drawn.words(".changed-why"));
+    expect!["S3: 2 of 3 rightLeave S3"].assert_eq(&drawn.words(".seat-bar"));
     assert_eq!(drawn.reason(en!("seat-go-on")), None);
 }
 
@@ -95,8 +110,11 @@ fn names_of(drawn: &Drawn) -> Vec<String> {
 fn a_client_request_is_shown_with_its_choices() {
     let drawn = draw(&does(led(), [ClusterAction::Request(None)]));
     let papers = drawn.all_words(".seat-paper");
-    expect![[r#""#]].assert_eq(&papers[0]);
-    expect![[r#""#]].assert_eq(&papers[1]);
+    expect!["Client requestfrom a client to S1valuea"].assert_eq(&papers[0]);
+    expect![
+        "The sheet of S1roleleadercurrentTerm1votedForS1log[]emptycommitIndex0knows as leaderS1"
+    ]
+    .assert_eq(&papers[1]);
     assert_eq!(
         drawn.all_words(".seat-question > p"),
         [
@@ -121,19 +139,23 @@ fn a_client_request_is_shown_with_its_choices() {
         [Action::Cluster(ClusterAction::Request(None)), Action::Seat(SeatAction::ShowMe)],
     ));
     let answers = done.all_words(".seat-answers > li");
-    expect![[r#""#]].assert_eq(&answers[0]);
-    expect![[r#""#]].assert_eq(&answers[3]);
-    expect![[r#""#]].assert_eq(&done.words(".changed-why"));
+    expect!["·What do you do with the client?Raft: Append the value to my log · §5.3"]
+        .assert_eq(&answers[0]);
+    expect!["·What do you send to the others?Raft: AppendEntries · §5.3"].assert_eq(&answers[3]);
+    expect![
+        "§5.3A client asks S1 to take “a”: S1 writes it as entry 1 and sends it to all others."
+    ]
+    .assert_eq(&done.words(".changed-why"));
 }
 
 #[test]
 fn a_read_and_an_election_timeout_are_labelled() {
     let read = draw(&does(led(), [ClusterAction::Read(Some(s(2)))]));
-    expect![[r#""#]].assert_eq(&read.all_words(".seat-paper")[0]);
+    expect!["Client readfrom a client to S2"].assert_eq(&read.all_words(".seat-paper")[0]);
     assert_eq!(names_of(&read)[0], en!("seat-client-make-sure"));
     let timeout = draw(&does(led(), [ClusterAction::Do(Command::Timeout(s(2)))]));
     let paper = &timeout.all_words(".seat-paper")[0];
-    expect![[r#""#]].assert_eq(&paper);
+    expect!["Election timeoutS2 has heard from no leader for too long"].assert_eq(&paper);
     assert_eq!(names_of(&timeout)[..3], ["follower", "candidate", "leader"]);
     let done = draw(&does(
         led(),
@@ -143,6 +165,6 @@ fn a_read_and_an_election_timeout_are_labelled() {
         ],
     ));
     let answers = done.all_words(".seat-answers > li");
-    expect![[r#""#]].assert_eq(&answers[0]);
-    expect![[r#""#]].assert_eq(&answers[3]);
+    expect!["·What are you then?Raft: candidate · §5.2"].assert_eq(&answers[0]);
+    expect!["·What do you send to the others?Raft: RequestVote · §5.2"].assert_eq(&answers[3]);
 }

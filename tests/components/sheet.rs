@@ -48,10 +48,16 @@ fn a_follower() {
     let table = led();
     let drawn = of(&table, 3);
     drawn.is_like("follower");
-    expect![[r#""#]].assert_eq(&name(drawn.one("section")));
-    expect![[r#""#]].assert_eq(&drawn.words(".sheet-vote"));
+    expect!["S3, follower, term 1"].assert_eq(&name(drawn.one("section")));
+    expect!["voted S1"].assert_eq(&drawn.words(".sheet-vote"));
     // The frame loop fills in the remaining time.
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".sheet-head > span"));
+    expect![[r#"
+        [
+            "commit 0",
+            "timer",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
     assert!(drawn.has(".ring-left"), "its timer is an arc");
     assert_eq!(drawn.words(".sheet-caption"), "A caption.");
     assert_eq!(name(drawn.one(".log-cells")), en!("sheet-log-empty"));
@@ -62,8 +68,14 @@ fn a_leader() {
     let table = led();
     let drawn = of(&table, 1);
     drawn.is_like("leader");
-    expect![[r#""#]].assert_eq(&name(drawn.one("section")));
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".sheet-head > span"));
+    expect!["S1, leader, term 1"].assert_eq(&name(drawn.one("section")));
+    expect![[r#"
+        [
+            "commit 1",
+            "votes 2/2",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
     assert!(!drawn.has(".ring-left"), "a leader has no election timer");
     assert_eq!(name(drawn.one(".log-cells")), "Log: x@1");
     assert_eq!(drawn.words(".log-marks"), "", "it holds nothing about itself");
@@ -75,9 +87,15 @@ fn a_candidate() {
     table.does(Command::Timeout(s(2)));
     let drawn = of(&table, 2);
     drawn.is_like("candidate");
-    expect![[r#""#]].assert_eq(&name(drawn.one("section")));
-    expect![[r#""#]].assert_eq(&drawn.words(".sheet-vote"));
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".sheet-head > span"));
+    expect!["S2, candidate, term 1"].assert_eq(&name(drawn.one("section")));
+    expect!["voted S2"].assert_eq(&drawn.words(".sheet-vote"));
+    expect![[r#"
+        [
+            "commit 0",
+            "votes 1/2",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
     assert!(drawn.has(".ring-left"));
 }
 
@@ -87,9 +105,9 @@ fn a_crashed_server_keeps_only_its_persistent_state() {
     table.crash(&[1]);
     let drawn = of(&table, 1);
     drawn.is_like("crashed");
-    expect![[r#""#]].assert_eq(&name(drawn.one("section")));
+    expect!["S1, crashed, term 1"].assert_eq(&name(drawn.one("section")));
     assert_eq!(drawn.words(".sheet-head"), en!("sheet-forgotten"));
-    expect![[r#""#]].assert_eq(&drawn.words(".sheet-vote"));
+    expect!["voted S1"].assert_eq(&drawn.words(".sheet-vote"));
     assert_eq!(drawn.all(".cell:not(.gap)").len(), 1);
     assert!(!drawn.has(".ring-left"));
 }
@@ -100,9 +118,15 @@ fn a_paused_server_keeps_its_state() {
     table.does(Command::Pause(s(2)));
     let drawn = of(&table, 2);
     drawn.is_like("paused");
-    expect![[r#""#]].assert_eq(&name(drawn.one("section")));
+    expect!["S2, paused, term 1"].assert_eq(&name(drawn.one("section")));
     assert_eq!(drawn.attr("section", "data-alive"), Some("paused"));
-    expect![[r#""#]].assert_debug_eq(&drawn.all_words(".sheet-head > span"));
+    expect![[r#"
+        [
+            "commit 0",
+            "timer",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
 }
 
 #[test]
@@ -164,7 +188,12 @@ fn the_buttons_depend_on_the_servers_state() {
             en!("server-more")
         ]
     );
-    expect![[r#""#]].assert_debug_eq(&of(&table, 1).reason(en!("server-pause")));
+    expect![[r#"
+        Some(
+            "S1 is crashed.",
+        )
+    "#]]
+    .assert_debug_eq(&of(&table, 1).reason(en!("server-pause")));
 }
 
 #[test]
@@ -200,7 +229,7 @@ fn a_long_value_is_truncated_only_in_its_cell() {
     }
     let drawn = of(&table, 1);
     assert_eq!(drawn.all_words(".cell:not(.gap) b"), ["ab", "a…", "c…"]);
-    expect![[r#""#]].assert_eq(&name(drawn.one(".log-cells")));
+    expect!["Log: ab@1 abc@1 counter=42@1"].assert_eq(&name(drawn.one(".log-cells")));
 }
 
 #[test]
@@ -262,7 +291,7 @@ fn changed_values_are_highlighted() {
     table.deliver(1, 2);
     let accepted = Command::Deliver(table.envelope(2, 1));
     let events = latest(&mut table, accepted);
-    expect![[r#""#]].assert_eq(&after(&table, 1, &events).words(".sheet-head .changed"));
+    expect!["commit 1"].assert_eq(&after(&table, 1, &events).words(".sheet-head .changed"));
 }
 
 #[test]
@@ -270,8 +299,8 @@ fn the_side_of_a_partition_is_shown() {
     let mut table = led();
     assert!(!of(&table, 1).has(".sheet-side"));
     table.does(Command::Split(vec![servers(&[1])]));
-    expect![[r#""#]].assert_eq(&of(&table, 1).words(".sheet-side"));
-    expect![[r#""#]].assert_eq(&of(&table, 3).words(".sheet-side"));
+    expect!["side A"].assert_eq(&of(&table, 1).words(".sheet-side"));
+    expect!["side B"].assert_eq(&of(&table, 3).words(".sheet-side"));
 }
 
 #[test]
@@ -306,7 +335,7 @@ fn term_colors_repeat_after_six() {
     let table = Table::booted(&[sheet(27, None, &[])]);
     let drawn = of(&table, 1);
     assert!(drawn.has("section.term-3"));
-    expect![[r#""#]].assert_eq(&drawn.words(".sheet-term"));
+    expect!["term 27"].assert_eq(&drawn.words(".sheet-term"));
 }
 
 /// Color is never the only cue.

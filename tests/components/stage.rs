@@ -31,7 +31,12 @@ fn a_cut_link_is_drawn_with_its_direction() {
     let drawn = draw(&cut);
     assert_eq!((drawn.all("line.wall").len(), drawn.all(".cut-head").len()), (1, 1));
     assert!(drawn.has(".cut.one-way[data-cut=S2-S1]"));
-    expect![[r#""#]].assert_debug_eq(&label(&cut).as_deref());
+    expect![[r#"
+        Some(
+            "The table. S2 → S1 was cut",
+        )
+    "#]]
+    .assert_debug_eq(&label(&cut).as_deref());
     let both = does(cut, [ClusterAction::Do(Command::Cut(s(1), s(2)))]);
     let drawn = draw(&both);
     assert_eq!((drawn.all("line.wall").len(), drawn.all(".cut-head").len()), (2, 0));
@@ -153,7 +158,12 @@ fn a_blocked_message_names_its_paused_receiver() {
     let waiting = drawn.one("article.waits");
     assert_eq!(waiting.attr("data-to"), Some("S2"));
     let deliver = drawn.one("article.waits button:first-of-type");
-    expect![[r#""#]].assert_debug_eq(&draw::reason(deliver));
+    expect![[r#"
+        Some(
+            "S2 is paused: note #1 waits until it wakes up.",
+        )
+    "#]]
+    .assert_debug_eq(&draw::reason(deliver));
     assert_eq!(draw::reason(drawn.one("article:not(.waits) button:first-of-type")), None);
 }
 

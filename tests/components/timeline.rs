@@ -31,7 +31,7 @@ fn the_slider_reports_time_term_leader_and_event() {
     let drawn = page(&fresh(5));
     assert_eq!(slider(&drawn, "aria-label"), en!("tape-time"));
     let value_text = slider(&drawn, "aria-valuetext");
-    expect![[r#""#]].assert_eq(&value_text);
+    expect!["0.177 s, term 0, no leader, event 0 of 0"].assert_eq(&value_text);
 
     let (state, _) = with_leader(5);
     let events = state.place();
@@ -39,7 +39,7 @@ fn the_slider_reports_time_term_leader_and_event() {
     let drawn = page(&state);
     let now = state.cluster().now();
     let value_text = slider(&drawn, "aria-valuetext");
-    expect![[r#""#]].assert_eq(value_text);
+    expect!["0.236 s, term 1, leader S4, event 16 of 17"].assert_eq(value_text);
     assert_eq!(slider(&drawn, "aria-valuemin"), "0");
     assert_eq!(slider(&drawn, "aria-valuenow"), (now / 1_000).to_string());
     assert_eq!(slider(&drawn, "tabindex"), "0");
@@ -53,7 +53,14 @@ fn markers_are_labelled_buttons_with_one_tab_stop() {
     let reached = marks.iter().filter(|mark| mark.attr("tabindex") == Some("0")).count();
     assert_eq!(reached, 1);
     let names: Vec<String> = marks.into_iter().map(name).collect();
-    expect![[r#""#]].assert_debug_eq(&names);
+    expect![[r#"
+        [
+            "S4 was elected in term 1, 0.212 s",
+            "S4 crashed, 0.240 s; and 1 thing more until 0.240 s",
+            "S3 was elected in term 2, 0.457 s",
+        ]
+    "#]]
+    .assert_debug_eq(&names);
 }
 
 #[test]
@@ -62,7 +69,7 @@ fn bands_name_term_and_leader() {
     let state = does(state, [ClockAction::PlayPause, ClockAction::Tick(5_000_000)]);
     let words = page(&state).all_words(".tape-words");
     let leader = state.cluster().leader().expect("there is a leader");
-    expect![[r#""#]].assert_eq(&words[0]);
+    expect!["term 1"].assert_eq(&words[0]);
     assert!(words.last().is_some_and(|last| last.contains(&leader.to_string())), "{words:?}");
 }
 
@@ -95,13 +102,27 @@ fn messages_are_hidden_during_fast_scrubbing() {
 #[test]
 fn a_jump_without_a_target_is_disabled() {
     let drawn = page(&fresh(3));
-    expect![[r#""#]]
-        .assert_debug_eq(&drawn.reason(en!("jump-previous", what = en!("jump-election"))));
-    expect![[r#""#]].assert_debug_eq(&drawn.reason(en!("jump-next", what = en!("jump-election"))));
+    expect![[r#"
+        Some(
+            "No election before this.",
+        )
+    "#]]
+    .assert_debug_eq(&drawn.reason(en!("jump-previous", what = en!("jump-election"))));
+    expect![[r#"
+        Some(
+            "No election after this.",
+        )
+    "#]]
+    .assert_debug_eq(&drawn.reason(en!("jump-next", what = en!("jump-election"))));
     let state = eventful();
     let drawn = page(&state);
     assert_eq!(drawn.reason(en!("jump-previous", what = en!("jump-election"))), None);
-    expect![[r#""#]].assert_debug_eq(&drawn.reason(en!("jump-next", what = en!("jump-election"))));
+    expect![[r#"
+        Some(
+            "No election after this.",
+        )
+    "#]]
+    .assert_debug_eq(&drawn.reason(en!("jump-next", what = en!("jump-election"))));
     let drawn = page(&does(state, [TravelAction::Seek(0)]));
     assert_eq!(drawn.reason(en!("jump-next", what = en!("jump-election"))), None);
 }
@@ -111,7 +132,15 @@ fn the_jump_target_can_be_chosen() {
     let drawn = page(&does(fresh(3), [UiAction::SelectServer(s(2))]));
     assert_eq!(name(drawn.one("select.tape-goal")), en!("jump-what"));
     let options = drawn.all_words("select.tape-goal option");
-    expect![[r#""#]].assert_debug_eq(&options);
+    expect![[r#"
+        [
+            "event of S2",
+            "election",
+            "commit",
+            "violation",
+        ]
+    "#]]
+    .assert_debug_eq(&options);
 }
 
 #[test]
@@ -127,7 +156,13 @@ fn the_whole_run_is_shown_at_first() {
 fn a_violation_has_a_marker() {
     let drawn = page(&violated());
     let names: Vec<String> = drawn.all(".tape-sign").into_iter().map(name).collect();
-    expect![[r#""#]].assert_debug_eq(&names);
+    expect![[r#"
+        [
+            "S1 was elected in term 1, 0.239 s",
+            "“one leader a term” fell, 0.239 s; and 1 thing more until 0.239 s",
+        ]
+    "#]]
+    .assert_debug_eq(&names);
 }
 
 #[test]
@@ -153,7 +188,7 @@ fn bookmarks_are_listed_with_their_names() {
     drawn.button(en!("bookmark-remove", name = "1"));
     assert!(drawn.has("input[placeholder='1']"), "this place is called so already");
     let flags: Vec<String> = drawn.all(".tape-flag").into_iter().map(name).collect();
-    expect![[r#""#]].assert_eq(&flags[0]);
+    expect!["Bookmark “1”, 0.259 s"].assert_eq(&flags[0]);
 }
 
 #[test]

@@ -53,5 +53,8 @@ fn typed_text_stays_in_its_field() {
 fn a_notice_quotes_the_invalid_character() {
     let (state, _) = with_leader(3);
     let state = does(state, [UiAction::Type("<\"".to_owned())]).after(ClusterAction::Request(None));
-    expect![[r#""#]].assert_eq(&page(&state).words("[role=status]"));
+    expect![[
+        r#"A value can’t contain “"”: only characters that can be seen, other than ", @ and #."#
+    ]]
+    .assert_eq(&page(&state).words("[role=status]"));
 }

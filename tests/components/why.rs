@@ -50,8 +50,11 @@ fn the_newest_line_is_first_with_its_time_and_section() {
     let time = format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000);
     let lines = drawn.all("li");
     assert!(words(lines[0]).starts_with(&time), "{}", words(lines[0]));
-    expect![[r#""#]].assert_eq(&words(lines[0]));
-    expect![[r#""#]].assert_eq(&words(lines[lines.len() - 1]));
+    expect![
+        "0.197 s · §5.2, §5.4.1S2 votes for S4: first to ask in term 1, and its log is as new."
+    ]
+    .assert_eq(&words(lines[0]));
+    expect!["0.187 s · §5.2S4 heard no leader for 187 ms: it becomes a candidate in term 1, votes for itself and asks all others."].assert_eq(&words(lines[lines.len() - 1]));
     assert_eq!(lines[0].attr("class"), Some("why-line now"));
     assert_eq!(drawn.all(".why-line.now").len(), 1);
 }
@@ -60,7 +63,7 @@ fn the_newest_line_is_first_with_its_time_and_section() {
 #[test]
 fn explanations_use_the_state_before_the_event() {
     let drawn = draw(&does(fresh(5), [ClockAction::Step]));
-    expect![[r#""#]].assert_eq(&drawn.words("li span"));
+    expect!["S4 heard no leader for 187 ms: it becomes a candidate in term 1, votes for itself and asks all others."].assert_eq(&drawn.words("li span"));
 }
 
 #[test]
@@ -155,7 +158,8 @@ fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
     let explanation = lines[0].clone();
     let drawn = draw::part(&state, html! { <Evidence {branch} {place} {explanation} /> });
     assert!(drawn.words("style").contains("[data-server=\"S3\"] .sheet-vote"), "{}", drawn.html());
-    expect![[r#""#]].assert_eq(&drawn.words(".why-condition"));
+    expect!["Figure 2votedFor = S1, not S2: refuse"].assert_eq(&drawn.words(".why-condition"));
     drawn.button(en!("what-if-had"));
-    expect![[r#""#]].assert_eq(&drawn.words(".why-what-if small"));
+    expect!["Another future, without “One vote a term”"]
+        .assert_eq(&drawn.words(".why-what-if small"));
 }

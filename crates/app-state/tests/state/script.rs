@@ -36,16 +36,19 @@ fn the_setup_runs_at_once_and_the_rest_step_by_step() {
 #[test]
 fn an_unreachable_cluster_state_is_rejected_before_it_is_shown() {
     let script = "cluster 3\nboot S1 term 2 log a@2\nboot S2 term 2 log a@1 b@2\ntimeout S3\n";
-    for puts in [Action::play_script, Action::load_scenario] {
+    let rejection = |load: fn(&str) -> Action| {
         let mut page = Page::of(5);
-        page.tries(puts(script));
+        page.tries(load(script));
         let Some(Notice::Script(error)) = page.0.ui().notice() else {
             panic!("term 2 had one leader: {:?}", page.0.ui().notice());
         };
         assert_eq!(error.line, 3);
-        expect![[r#""#]].assert_eq(&error.to_string());
         assert_eq!((page.cluster().nodes().len(), page.0.timeline().program()), (5, None));
-    }
+        error.to_string()
+    };
+    let message = rejection(Action::play_script);
+    assert_eq!(rejection(Action::load_scenario), message);
+    expect!["3: no run of Raft leads to this table: the entries of term 2 begin at two places, but a term has at most one leader (Election Safety) (`boot!` starts from it all the same)"].assert_eq(&message);
     assert_eq!(playing(&script.replace("boot S1", "boot! S1")).cluster().nodes().len(), 3);
 }
 
