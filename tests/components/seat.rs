@@ -155,7 +155,7 @@ fn a_read_and_an_election_timeout_are_labelled() {
     assert_eq!(names_of(&read)[0], en!("seat-client-make-sure"));
     let timeout = draw(&does(led(), [ClusterAction::Do(Command::Timeout(s(2)))]));
     let paper = &timeout.all_words(".seat-paper")[0];
-    expect!["Election timeoutS2 has heard from no leader for too long"].assert_eq(&paper);
+    expect!["Election timeoutS2 has heard from no leader for too long"].assert_eq(paper);
     assert_eq!(names_of(&timeout)[..3], ["follower", "candidate", "leader"]);
     let done = draw(&does(
         led(),

@@ -31,7 +31,7 @@ fn the_slider_reports_time_term_leader_and_event() {
     let drawn = page(&fresh(5));
     assert_eq!(slider(&drawn, "aria-label"), en!("tape-time"));
     let value_text = slider(&drawn, "aria-valuetext");
-    expect!["0.177 s, term 0, no leader, event 0 of 0"].assert_eq(&value_text);
+    expect!["0.177 s, term 0, no leader, event 0 of 0"].assert_eq(value_text);
 
     let (state, _) = with_leader(5);
     let events = state.place();
