@@ -1,39 +1,43 @@
-//! The whole page: the hooks and names that tests, screen readers and extensions rely on.
+//! The whole page: the attributes and names that tests, screen readers and extensions rely on.
 
 use std::collections::BTreeSet;
 
-use app_state::{AppState, ClockAction, Panel, TravelAction, UiAction};
+use app_state::{AppState, ClockAction, ClusterAction, Panel, TravelAction, UiAction};
+use cluster::Command;
+use expect_test::expect;
+use lesson::{Control, Target};
 use raft::ServerId;
+use raft_workshop::lesson::points::selector;
 
-use super::draw::{Drawn, embedded, name, page, reason};
-use super::sessions::{does, fresh, many};
+use super::draw::{Drawn, embedded, en, name, page, reason};
+use super::states::{does, fresh, many, with_leader};
 
 fn hook<'a>(element: scraper::ElementRef<'a>, hook: &str) -> &'a str {
     element.attr(&format!("data-{hook}")).unwrap_or_else(|| panic!("data-{hook} is missing"))
 }
 
 #[test]
-fn the_root_tells_mode_clock_and_events() {
-    let root = |session: &AppState| {
-        let drawn = page(session);
+fn the_root_exposes_mode_clock_and_events() {
+    let root = |state: &AppState| {
+        let drawn = page(state);
         let root = drawn.one(".app");
         ["mode", "playing", "events"].map(|name| hook(root, name).to_owned())
     };
-    let session = fresh(5);
-    assert_eq!(root(&session), ["flow", "true", "0"]);
-    let session = does(session, [ClockAction::Step, ClockAction::Step]);
-    assert_eq!(root(&session), ["flow", "false", "2"]);
-    let session = does(session, [ClockAction::ToggleHold]);
-    assert_eq!(root(&session), ["hold", "false", "2"]);
-    let session = does(session, [TravelAction::Back]);
-    assert_eq!(root(&session), ["hold", "false", "1"]);
+    let state = fresh(5);
+    assert_eq!(root(&state), ["flow", "true", "0"]);
+    let state = does(state, [ClockAction::Step, ClockAction::Step]);
+    assert_eq!(root(&state), ["flow", "false", "2"]);
+    let state = does(state, [ClockAction::ToggleHold]);
+    assert_eq!(root(&state), ["hold", "false", "2"]);
+    let state = does(state, [TravelAction::Back]);
+    assert_eq!(root(&state), ["hold", "false", "1"]);
 }
 
 #[test]
-fn servers_notes_and_properties_are_as_the_cluster_has_them() {
-    for session in many() {
-        let drawn = page(&session);
-        let cluster = session.cluster();
+fn servers_messages_and_properties_match_the_cluster() {
+    for state in many() {
+        let drawn = page(&state);
+        let cluster = state.cluster();
         assert_eq!(drawn.all("[data-server]").len(), cluster.nodes().len());
         for (element, seat) in drawn.all("[data-server]").into_iter().zip(cluster.nodes()) {
             let sheet = seat.persistent();
@@ -68,38 +72,42 @@ fn servers_notes_and_properties_are_as_the_cluster_has_them() {
 }
 
 #[test]
-fn the_buttons_bear_the_names_of_the_contract() {
+fn the_buttons_have_their_stable_names() {
     let names =
         |drawn: &Drawn| -> BTreeSet<String> { drawn.all("button").into_iter().map(name).collect() };
     let everywhere = [
-        "Step",
-        "Back",
-        "Hold notes",
-        "Crash leader",
-        "Split network",
-        "Heal network",
-        "Force split vote",
-        "Client request",
-        "New cluster",
-        "Crash",
-        "Pause server",
-        "Time out",
-        "Request",
+        en!("button-step"),
+        en!("button-back"),
+        en!("button-hold"),
+        en!("button-crash-leader"),
+        en!("button-split"),
+        en!("button-heal"),
+        en!("button-split-vote"),
+        en!("button-request"),
+        en!("button-new"),
+        en!("server-crash"),
+        en!("server-pause"),
+        en!("server-timeout"),
+        en!("server-request"),
     ];
     let running = names(&page(&fresh(5)));
     assert!(everywhere.iter().all(|name| running.contains(*name)), "{running:?}");
-    assert!(running.contains("Pause") && !running.contains("Play"));
-    let session = does(fresh(5), [ClockAction::ToggleHold, ClockAction::Step, ClockAction::Step]);
-    let held = names(&page(&session));
+    assert!(running.contains(en!("button-pause")) && !running.contains(en!("button-play")));
+    let state = does(fresh(5), [ClockAction::ToggleHold, ClockAction::Step, ClockAction::Step]);
+    let held = names(&page(&state));
     assert!(everywhere.iter().all(|name| held.contains(*name)), "{held:?}");
-    assert!(held.contains("Play") && !held.contains("Pause"));
-    assert!(["Deliver", "Drop", "Duplicate"].iter().all(|name| held.contains(*name)));
+    assert!(held.contains(en!("button-play")) && !held.contains(en!("button-pause")));
+    assert!(
+        [en!("note-deliver"), en!("note-drop"), en!("note-duplicate")]
+            .iter()
+            .all(|name| held.contains(*name))
+    );
 }
 
 #[test]
 fn every_button_has_a_name_and_every_disabled_one_says_why() {
-    for session in many() {
-        let drawn = page(&session);
+    for state in many() {
+        let drawn = page(&state);
         for button in drawn.all("button") {
             assert!(!name(button).is_empty(), "{}", button.html());
             assert_ne!(reason(button), Some(""), "{}", button.html());
@@ -119,8 +127,8 @@ fn every_field_has_a_name() {
 #[test]
 fn ids_are_unique() {
     for panel in [None, Some(Panel::Split), Some(Panel::NewCluster), Some(Panel::Keys)] {
-        let session = does(fresh(5), panel.map(UiAction::TogglePanel));
-        let drawn = page(&session);
+        let state = does(fresh(5), panel.map(UiAction::TogglePanel));
+        let drawn = page(&state);
         let ids: Vec<&str> = drawn.all("[id]").iter().filter_map(|it| it.attr("id")).collect();
         assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len(), "{ids:?}");
         for named in drawn.all("[aria-labelledby]") {
@@ -131,15 +139,15 @@ fn ids_are_unique() {
 }
 
 #[test]
-fn the_page_has_landmarks_and_one_heading_above_all() {
+fn the_page_has_landmarks_and_one_top_heading() {
     let drawn = page(&fresh(5));
     for landmark in ["header", "main", "footer", "aside"] {
         drawn.one(landmark);
     }
-    assert_eq!(drawn.words("h1"), "Raft Workshop");
+    assert_eq!(drawn.words("h1"), en!("app-title"));
 }
 
-/// A text that is missing would show as its key.
+/// A missing text would appear as its key.
 #[test]
 fn no_text_is_missing() {
     let is_key = |word: &str| {
@@ -147,10 +155,10 @@ fn no_text_is_missing() {
             .iter()
             .any(|family| word.starts_with(family))
     };
-    for session in many() {
+    for state in many() {
         for panel in [None, Some(Panel::Split), Some(Panel::NewCluster), Some(Panel::Keys)] {
             let drawn = page(
-                &session
+                &state
                     .clone()
                     .after(UiAction::Close)
                     .after(panel.map_or(UiAction::Close, UiAction::TogglePanel)),
@@ -163,7 +171,7 @@ fn no_text_is_missing() {
 }
 
 #[test]
-fn a_panel_stands_beside_the_table_not_on_it() {
+fn a_panel_opens_next_to_the_stage() {
     let drawn = page(&does(fresh(5), [UiAction::TogglePanel(Panel::Keys)]));
     assert!(drawn.has("aside .panel") && !drawn.has("main .panel"));
     assert!(drawn.has(".app.has-panel"));
@@ -171,20 +179,44 @@ fn a_panel_stands_beside_the_table_not_on_it() {
 }
 
 #[test]
-fn while_the_clock_stands_the_page_says_what_can_be_done() {
-    let still = |session: AppState| page(&session).all_words(".why-still");
+fn a_paused_page_shows_a_hint() {
+    let still = |state: AppState| page(&state).all_words(".why-still");
     assert!(still(fresh(3)).is_empty());
     let paused = still(does(fresh(3), [ClockAction::PlayPause]));
-    assert_eq!(paused, ["The clock is stopped: step, or play."]);
+    assert_eq!(paused, [en!("still-paused")]);
     let held = still(does(fresh(3), [ClockAction::ToggleHold]));
-    assert!(held[0].contains("choose which note"), "{held:?}");
+    expect!["The clock is stopped: choose which note is handed over, or whose timer runs out."]
+        .assert_eq(&held[0]);
 }
 
 #[test]
-fn as_a_part_of_another_page_it_is_the_stage_and_the_clock() {
+fn an_embedded_page_has_only_the_stage_and_the_clock() {
     let drawn = embedded(&fresh(3));
     assert_eq!(drawn.all("[data-server]").len(), 3);
     assert!(!drawn.has("header") && !drawn.has(".side") && !drawn.has(".actions"));
     let buttons = drawn.all("footer button").into_iter().map(name);
-    assert_eq!(buttons.collect::<Vec<_>>(), ["Back", "Pause", "Step"]);
+    assert_eq!(
+        buttons.collect::<Vec<_>>(),
+        [en!("button-back"), en!("button-pause"), en!("button-step")]
+    );
+}
+
+#[test]
+fn every_button_that_a_lesson_can_point_at_has_a_data_action() {
+    let state = does(with_leader(3).0, [UiAction::TogglePanel(Panel::Branches)]);
+    let drawn = page(&state);
+    for (action, control) in Control::ALL {
+        let button = drawn.one(&format!("button[data-action='{action}']"));
+        assert!(drawn.all(&selector(&Target::Button(control))).contains(&button), "{action}");
+    }
+    let leader = state.cluster().leader().expect("there is a leader");
+    let paused = page(&does(state.clone(), [ClusterAction::Do(Command::Pause(leader))]));
+    let crashed = page(&does(state, [ClusterAction::CrashLeader]));
+    let running =
+        ["crash", "pause", "timeout", "heartbeat", "request", "more"].map(|it| (&drawn, it));
+    for (drawn, part) in running.into_iter().chain([(&paused, "resume"), (&crashed, "restart")]) {
+        let name = format!("{leader}-{part}");
+        let target = Target::from_name(&name).expect("it is a target");
+        assert_eq!(drawn.attr(&selector(&target), "data-action"), Some(name.as_str()));
+    }
 }

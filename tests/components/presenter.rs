@@ -2,26 +2,28 @@
 
 use std::rc::Rc;
 
+use expect_test::expect;
 use lesson::{Catalog, Lesson, read};
 use presenter_protocol::follow::Follower;
 use presenter_protocol::message::{
-    LessonPosition, Order, PresenterMessage, SheetReport, StageReport,
+    LessonPosition, Order, PresenterMessage, ServerReport, StageReport,
 };
 use presenter_protocol::timer::LessonTimer;
-use raft_workshop::presenter::{AudienceView, Board};
-use raft_workshop::table::paint::Painter;
+use raft_workshop::app::audience::AudienceView;
+use raft_workshop::presenter::Board;
+use raft_workshop::stage::paint::Painter;
 use text::Texts;
 use yew::prelude::*;
 
-use super::draw::{Drawn, part};
-use super::sessions::{fresh, violated};
+use super::draw::{Drawn, en, part};
+use super::states::{fresh, violated};
 
 fn lesson(slug: &str, order: u32) -> Lesson {
     let text = format!(
         "---\ntitle: Title {slug}\nsummary: S\nminutes: 2\norder: {order}\n---\n\nFirst page.\n\n\
          ???\n\nSay <b>this</b>.\n\n---\n\nSecond page.\n\n```raft\ncluster 3\nstep\n```\n"
     );
-    read(slug, &text).expect("it is in order")
+    read(slug, &text).expect("the lesson is valid")
 }
 
 fn board(follower: Follower) -> Drawn {
@@ -36,7 +38,7 @@ fn board(follower: Follower) -> Drawn {
 }
 
 fn following(report: StageReport) -> Follower {
-    Follower::of(None).hearing(&PresenterMessage::Report("x".into(), report.into()))
+    Follower::of(None).after_message(&PresenterMessage::Report("x".into(), report.into()))
 }
 
 fn at(slug: &str, page: usize, done: usize) -> StageReport {
@@ -47,38 +49,57 @@ fn at(slug: &str, page: usize, done: usize) -> StageReport {
 }
 
 #[test]
-fn it_shows_the_notes_the_page_and_the_next() {
+fn the_window_shows_the_notes_and_the_current_and_next_page() {
     let timer = LessonTimer { spent_ms: 0, since_ms: Some(0) };
     let drawn = board(following(StageReport { timer, is_bare: true, ..at("a", 0, 0) }));
     assert_eq!(drawn.words("h1"), "Title a");
-    assert_eq!(drawn.words(".presenter-notes"), "Speaker notesSay <b>this</b>.");
-    assert_eq!(drawn.all_words(".presenter-page"), ["On the stageFirst page.", "NextSecond page."]);
-    assert_eq!(drawn.words("[role=timer]"), "2:30 of 2 min");
-    assert_eq!(drawn.words(".presenter-timer [role=status]"), "0:30 over");
+    expect!["Speaker notesSay <b>this</b>."].assert_eq(&drawn.words(".presenter-notes"));
+    expect![[r#"
+        [
+            "On the stageFirst page.",
+            "NextSecond page.",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".presenter-page"));
+    expect!["2:30 of 2 min"].assert_eq(&drawn.words("[role=timer]"));
+    expect!["0:30 over"].assert_eq(&drawn.words(".presenter-timer [role=status]"));
     assert_eq!(drawn.words("time"), "9:05");
     assert_eq!(drawn.words(".presenter-alarm"), "");
     assert_eq!(drawn.reason("What comes next"), None);
-    assert_eq!(drawn.all_words("nav b, nav span"), ["Title a", "Title b", "Title c"]);
+    expect![[r#"
+        [
+            "Title a",
+            "Title b",
+            "Title c",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words("nav b, nav span"));
 }
 
 #[test]
-fn its_next_lesson_is_that_of_the_plan() {
+fn the_next_lesson_follows_the_plan() {
     let drawn = board(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
     assert_eq!(drawn.words(".presenter-next"), "NextNext lesson: Title a");
-    assert_eq!(drawn.words("nav h2"), "Plan");
-    assert_eq!(drawn.all_words("nav li span"), ["Title c", "Title a"]);
-    assert_eq!(drawn.words("nav p"), "2 lessons, 4 min");
+    assert_eq!(drawn.words("nav h2"), en!("plan-title"));
+    expect![[r#"
+        [
+            "Title c",
+            "Title a",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words("nav li span"));
+    expect!["2 lessons, 4 min"].assert_eq(&drawn.words("nav p"));
 }
 
 #[test]
-fn it_tells_how_long_the_rest_of_the_plan_takes() {
+fn the_window_shows_the_plans_remaining_time() {
     let drawn = board(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
-    assert_eq!(drawn.words(".presenter-plan"), "Plan: lesson 1 of 2, 3 min left");
+    expect!["Plan: lesson 1 of 2, 3 min left"].assert_eq(&drawn.words(".presenter-plan"));
 }
 
 #[test]
-fn it_shows_the_table_in_small_and_what_fell() {
-    let sheet = |server: &str, is_crashed| SheetReport {
+fn the_window_shows_the_servers_and_any_violation() {
+    let sheet = |server: &str, is_crashed| ServerReport {
         server: server.into(),
         sign: "★".into(),
         state: "leader".into(),
@@ -87,23 +108,36 @@ fn it_shows_the_table_in_small_and_what_fell() {
         is_crashed,
         is_paused: false,
     };
-    let sheets = vec![sheet("S1", false), sheet("S2", true)];
+    let servers = vec![sheet("S1", false), sheet("S2", true)];
     let alarm = Some("S1 and S2 both led term 2.".into());
-    let drawn = board(following(StageReport { sheets, alarm, ..at("a", 1, 0) }));
+    let drawn = board(following(StageReport { servers, alarm, ..at("a", 1, 0) }));
     assert_eq!(drawn.words(".presenter-alarm"), "S1 and S2 both led term 2.");
     let table = drawn.all_words(".presenter-sheet");
-    assert_eq!(table, ["S1★ leaderterm 2a@1", "S2★ leaderterm 2a@1"]);
-    for name in ["Crash", "Restart", "Pause server", "Time out", "Reveal answer", "Blank screen"] {
+    expect![[r#"
+        [
+            "S1★ leaderterm 2a@1",
+            "S2★ leaderterm 2a@1",
+        ]
+    "#]]
+    .assert_debug_eq(&table);
+    for name in [
+        en!("server-crash"),
+        en!("server-restart"),
+        en!("server-pause"),
+        en!("server-timeout"),
+        en!("presenter-reveal"),
+        en!("presenter-blank"),
+    ] {
         drawn.button(name);
     }
 }
 
-/// From the last row: what is wrong, in words and by its lamp; why; and where the run is.
+/// The back row must see the violation, its indicator, the explanation and the timeline.
 #[test]
-fn a_room_sees_what_fell_the_reason_and_the_tape() {
-    let session = violated();
-    let inside = html! { <AudienceView session={session.clone()} painter={Painter::default()} /> };
-    let drawn = part(&session, inside);
+fn the_audience_sees_the_violation_its_explanation_and_the_timeline() {
+    let state = violated();
+    let inside = html! { <AudienceView state={state.clone()} painter={Painter::default()} /> };
+    let drawn = part(&state, inside);
     assert!(drawn.words("[role=alert]").contains("S1"));
     assert_eq!(drawn.all("[data-holds=false]").len(), 1);
     assert!(!drawn.words(".room-reason").is_empty());
@@ -111,18 +145,19 @@ fn a_room_sees_what_fell_the_reason_and_the_tape() {
 }
 
 #[test]
-fn it_tells_that_somebody_plays_freely() {
+fn the_window_reports_free_play() {
     let drawn = board(following(StageReport { is_away: true, ..at("a", 1, 0) }));
-    assert!(drawn.words(".presenter-aside").starts_with("You are playing freely."));
+    expect!["You are playing freely. The lesson waits where you left it."]
+        .assert_eq(&drawn.words(".presenter-aside"));
 }
 
 #[test]
-fn without_a_stage_it_says_so_and_keeps_what_it_knows() {
+fn a_disconnected_window_says_so_and_keeps_its_last_report() {
     let alone = board(Follower::of(None));
-    assert!(alone.words(".presenter-alarm").starts_with("The stage is not there."));
-    let left = following(at("a", 0, 0)).hearing(&PresenterMessage::Left("x".into()));
+    expect!["The stage is not there. Open the workshop in another window of this browser, or load it again: it comes back where it was."].assert_eq(&alone.words(".presenter-alarm"));
+    let left = following(at("a", 0, 0)).after_message(&PresenterMessage::Left("x".into()));
     let drawn = board(left);
-    assert!(drawn.words(".presenter-alarm").starts_with("The stage is not there."));
+    expect!["The stage is not there. Open the workshop in another window of this browser, or load it again: it comes back where it was."].assert_eq(&drawn.words(".presenter-alarm"));
     assert_eq!(drawn.words("h1"), "Title a");
-    assert!(drawn.reason("Crash leader").is_some());
+    assert!(drawn.reason(en!("button-crash-leader")).is_some());
 }

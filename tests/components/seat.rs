@@ -1,67 +1,73 @@
-//! The reader's seats: what is asked, and what is told after the answer.
+//! The seat panel: the prompt and the verdict.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, SeatAction};
 use cluster::Command;
+use expect_test::expect;
 use lesson::seat::{Answer, SeatResponse};
 use raft_workshop::seat::{seat_bar, seat_panel};
 use test_support::s;
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, name};
-use super::sessions::{does, fresh};
+use super::draw::{self, Drawn, en, name};
+use super::states::{does, fresh};
 
-fn draw(session: &AppState) -> Drawn {
-    draw::part(session, html! { <>{ seat_bar(session) }{ seat_panel(session) }</> })
+fn draw(state: &AppState) -> Drawn {
+    draw::part(state, html! { <>{ seat_bar(state) }{ seat_panel(state) }</> })
 }
 
-/// S3's seat is taken, and S1 asks for its vote.
+/// Returns a cluster in which the user plays S3 and S1 requests its vote.
 fn asked() -> AppState {
     let stands = [
         Action::Seat(SeatAction::Take(s(3))),
         Action::Clock(ClockAction::ToggleHold),
         Action::Cluster(ClusterAction::Do(Command::Timeout(s(1)))),
     ];
-    let session = does(fresh(3), stands);
-    let note = session.cluster().network().envelopes().iter().find(|note| note.to == s(3));
-    let deliver = Action::Cluster(ClusterAction::Deliver(note.expect("it is asked").id));
-    does(session, [deliver])
+    let state = does(fresh(3), stands);
+    let note = state.cluster().network().envelopes().iter().find(|note| note.to == s(3));
+    let deliver =
+        Action::Cluster(ClusterAction::Deliver(note.expect("the prompt or message exists").id));
+    does(state, [deliver])
 }
 
 #[test]
-fn without_a_seat_there_is_nothing() {
+fn without_a_seat_nothing_is_rendered() {
     assert_eq!(draw(&fresh(3)).html(), "");
 }
 
 #[test]
-fn a_note_that_stops_is_shown_with_the_sheet_and_the_questions() {
+fn a_prompt_shows_the_message_the_server_and_the_questions() {
     let drawn = draw(&asked());
-    assert_eq!(drawn.words("#seat-title"), "What does S3 do?");
+    expect!["What does S3 do?"].assert_eq(&drawn.words("#seat-title"));
     let papers = drawn.all_words(".seat-paper");
-    assert!(papers[0].starts_with("RequestVotefrom S1 to S3term1"), "{}", papers[0]);
+    expect!["RequestVotefrom S1 to S3term1last entry of its lognone: the log is emptyforcedyes"]
+        .assert_eq(&papers[0]);
     assert!(papers[1].contains("currentTerm0votedFornobodylog[]empty"), "{}", papers[1]);
     assert_eq!(
         drawn.all_words(".seat-question > p"),
-        [
-            "What do you answer?",
-            "What is your current term then?",
-            "Who has your vote in that term?",
-        ]
+        [en!("seat-ask-response"), en!("seat-ask-term"), en!("seat-ask-vote"),]
     );
     let names: Vec<String> = drawn.all(".seat-question button").into_iter().map(name).collect();
-    let term = "What is your current term then?";
-    let (less, more) = (format!("One less: {term}"), format!("One more: {term}"));
-    assert_eq!(
-        names,
-        ["Grant the vote", "Refuse", "Don’t answer", &less, &more, "nobody", "S1", "S3"]
-    );
-    assert_eq!(drawn.reason("Answer"), Some("Answer every question first."));
-    assert_eq!(drawn.reason("Show me"), None);
+    expect![[r#"
+        [
+            "Grant the vote",
+            "Refuse",
+            "Don’t answer",
+            "One less: What is your current term then?",
+            "One more: What is your current term then?",
+            "nobody",
+            "S1",
+            "S3",
+        ]
+    "#]]
+    .assert_debug_eq(&names);
+    assert_eq!(drawn.reason(en!("seat-answer")), Some(en!("seat-incomplete")));
+    assert_eq!(drawn.reason(en!("seat-show")), None);
 }
 
 #[test]
-fn after_the_answer_it_says_what_raft_does_and_why() {
+fn the_verdict_shows_what_raft_does_and_why() {
     let choose = |nth, answer| Action::Seat(SeatAction::Choose(nth, answer));
-    let session = does(
+    let state = does(
         asked(),
         [
             choose(0, Answer::Response(SeatResponse::No)),
@@ -70,29 +76,30 @@ fn after_the_answer_it_says_what_raft_does_and_why() {
             Action::Seat(SeatAction::Answer),
         ],
     );
-    let drawn = draw(&session);
-    assert_eq!(drawn.words("#seat-title"), "S3: 2 of 3 right");
+    let drawn = draw(&state);
+    expect!["S3: 2 of 3 right"].assert_eq(&drawn.words("#seat-title"));
     let answers = drawn.all_words(".seat-answers > li");
-    assert!(answers[0].starts_with("✗Wrong · What do you answer?You: Refuse"), "{}", answers[0]);
-    assert!(answers[0].contains("Raft: Grant the vote · §5.2, §5.4.1"), "{}", answers[0]);
+    expect!["✗Wrong · What do you answer?You: RefuseRaft: Grant the vote · §5.2, §5.4.1"]
+        .assert_eq(&answers[0]);
     assert!(answers[1].starts_with("✓Right"), "{}", answers[1]);
-    assert!(drawn.words(".changed-why").contains("S3 votes for S1"));
-    assert!(drawn.words(".seat-bar").contains("S3: 2 of 3 right"));
-    assert_eq!(drawn.reason("Go on"), None);
+    expect!["§5.2, §5.4.1S3 votes for S1: first to ask in term 1, and its log is as new."]
+        .assert_eq(&drawn.words(".changed-why"));
+    expect!["S3: 2 of 3 rightLeave S3"].assert_eq(&drawn.words(".seat-bar"));
+    assert_eq!(drawn.reason(en!("seat-go-on")), None);
 }
 
-/// S1 leads three held servers, and the reader plays S1 and S2.
+/// Returns three servers with held messages. S1 leads, and the user plays S1 and S2.
 fn led() -> AppState {
     let start = [
         Action::Clock(ClockAction::ToggleHold),
         Action::Cluster(ClusterAction::Do(Command::Timeout(s(1)))),
     ];
-    let mut session = does(fresh(3), start);
-    while let Some(note) = session.cluster().network().envelopes().first() {
+    let mut state = does(fresh(3), start);
+    while let Some(note) = state.cluster().network().envelopes().first() {
         let deliver = Action::Cluster(ClusterAction::Deliver(note.id));
-        session = does(session, [deliver]);
+        state = does(state, [deliver]);
     }
-    does(session, [SeatAction::Take(s(1)), SeatAction::Take(s(2))])
+    does(state, [SeatAction::Take(s(1)), SeatAction::Take(s(2))])
 }
 
 fn names_of(drawn: &Drawn) -> Vec<String> {
@@ -100,48 +107,55 @@ fn names_of(drawn: &Drawn) -> Vec<String> {
 }
 
 #[test]
-fn a_request_is_shown_with_what_can_be_done_with_it() {
+fn a_client_request_is_shown_with_its_choices() {
     let drawn = draw(&does(led(), [ClusterAction::Request(None)]));
     let papers = drawn.all_words(".seat-paper");
-    assert_eq!(papers[0], "Client requestfrom a client to S1valuea");
-    assert!(papers[1].ends_with("knows as leaderS1"), "{}", papers[1]);
+    expect!["Client requestfrom a client to S1valuea"].assert_eq(&papers[0]);
+    expect![
+        "The sheet of S1roleleadercurrentTerm1votedForS1log[]emptycommitIndex0knows as leaderS1"
+    ]
+    .assert_eq(&papers[1]);
     assert_eq!(
         drawn.all_words(".seat-question > p"),
         [
-            "What do you do with the client?",
-            "What is your log then?",
-            "What is your commit index then?",
-            "What do you send to the others?",
+            en!("seat-ask-client"),
+            en!("seat-ask-log"),
+            en!("seat-ask-commit"),
+            en!("seat-ask-message"),
         ]
     );
     let names = names_of(&drawn);
     let services = [
-        "Append the value to my log",
-        "Answer at once",
-        "Send the client to S2",
-        "Say that I know no leader",
+        en!("seat-client-append"),
+        en!("seat-client-at-once"),
+        en!("seat-client-send-on", leader = s(2)),
+        en!("seat-client-no-leader"),
     ];
     assert_eq!(names[..4], services);
-    assert_eq!(names[4..7], ["empty", "a@1", "a@2"]);
-    assert_eq!(names[9..], ["Nothing", "RequestVote", "AppendEntries"]);
+    assert_eq!(names[4..7], [en!("seat-log-empty"), "a@1", "a@2"]);
+    assert_eq!(names[9..], [en!("seat-message-none"), "RequestVote", "AppendEntries"]);
     let done = draw(&does(
         led(),
         [Action::Cluster(ClusterAction::Request(None)), Action::Seat(SeatAction::ShowMe)],
     ));
     let answers = done.all_words(".seat-answers > li");
-    assert!(answers[0].contains("Raft: Append the value to my log · §5.3"), "{}", answers[0]);
-    assert!(answers[3].contains("Raft: AppendEntries · §5.3"), "{}", answers[3]);
-    assert!(done.words(".changed-why").contains("A client asks S1 to take “a”"));
+    expect!["·What do you do with the client?Raft: Append the value to my log · §5.3"]
+        .assert_eq(&answers[0]);
+    expect!["·What do you send to the others?Raft: AppendEntries · §5.3"].assert_eq(&answers[3]);
+    expect![
+        "§5.3A client asks S1 to take “a”: S1 writes it as entry 1 and sends it to all others."
+    ]
+    .assert_eq(&done.words(".changed-why"));
 }
 
 #[test]
-fn a_read_and_an_election_timeout_say_what_they_are() {
+fn a_read_and_an_election_timeout_are_labelled() {
     let read = draw(&does(led(), [ClusterAction::Read(Some(s(2)))]));
-    assert!(read.all_words(".seat-paper")[0].starts_with("Client readfrom a client to S2"));
-    assert_eq!(names_of(&read)[0], "Make sure first that I still lead");
+    expect!["Client readfrom a client to S2"].assert_eq(&read.all_words(".seat-paper")[0]);
+    assert_eq!(names_of(&read)[0], en!("seat-client-make-sure"));
     let timeout = draw(&does(led(), [ClusterAction::Do(Command::Timeout(s(2)))]));
     let paper = &timeout.all_words(".seat-paper")[0];
-    assert_eq!(paper, "Election timeoutS2 has heard from no leader for too long");
+    expect!["Election timeoutS2 has heard from no leader for too long"].assert_eq(paper);
     assert_eq!(names_of(&timeout)[..3], ["follower", "candidate", "leader"]);
     let done = draw(&does(
         led(),
@@ -151,6 +165,6 @@ fn a_read_and_an_election_timeout_say_what_they_are() {
         ],
     ));
     let answers = done.all_words(".seat-answers > li");
-    assert!(answers[0].contains("Raft: candidate · §5.2"), "{}", answers[0]);
-    assert!(answers[3].contains("Raft: RequestVote · §5.2"), "{}", answers[3]);
+    expect!["·What are you then?Raft: candidate · §5.2"].assert_eq(&answers[0]);
+    expect!["·What do you send to the others?Raft: RequestVote · §5.2"].assert_eq(&answers[3]);
 }

@@ -1,17 +1,18 @@
-//! A server's sheet: the hooks, what is written and what is in the head, and what can be done.
+//! A server card: its attributes, its persistent and volatile state, and its buttons.
 
 use std::rc::Rc;
 
 use cluster::{Command, Event};
+use expect_test::expect;
 use layout::{Point, Rect};
-use raft_workshop::table::sheet::{Sheet, sign};
+use raft_workshop::stage::sheet::{Sheet, sign};
 use raft_workshop::ui::names::term_class;
 use test_support::table::Table;
 use test_support::{request, s, servers, sheet};
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, name};
-use super::sessions::fresh;
+use super::draw::{self, Drawn, en, name};
+use super::states::fresh;
 
 const RECT: Rect = Rect { center: Point { x: 400.0, y: 300.0 }, width: 332.0, height: 252.0 };
 
@@ -32,7 +33,7 @@ fn after(table: &Table, number: usize, latest: &[Event]) -> Drawn {
     draw(layout::Sheet::new(&table.cluster, table.node(number), latest), false)
 }
 
-/// Three servers in hold: S1 leads, `x` is committed, and S3 lacks it.
+/// Returns three servers with held messages. S1 leads, `x` is committed, and S3 lacks it.
 fn led() -> Table {
     let mut table = Table::held(3);
     table.elect_by_hand(1);
@@ -47,13 +48,19 @@ fn a_follower() {
     let table = led();
     let drawn = of(&table, 3);
     drawn.is_like("follower");
-    assert_eq!(name(drawn.one("section")), "S3, follower, term 1");
-    assert_eq!(drawn.words(".sheet-vote"), "voted S1");
-    // The painter tells the time that is left.
-    assert_eq!(drawn.all_words(".sheet-head > span"), ["commit 0", "timer"]);
+    expect!["S3, follower, term 1"].assert_eq(&name(drawn.one("section")));
+    expect!["voted S1"].assert_eq(&drawn.words(".sheet-vote"));
+    // The frame loop fills in the remaining time.
+    expect![[r#"
+        [
+            "commit 0",
+            "timer",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
     assert!(drawn.has(".ring-left"), "its timer is an arc");
     assert_eq!(drawn.words(".sheet-caption"), "A caption.");
-    assert_eq!(name(drawn.one(".log-cells")), "Log: empty");
+    assert_eq!(name(drawn.one(".log-cells")), en!("sheet-log-empty"));
 }
 
 #[test]
@@ -61,8 +68,14 @@ fn a_leader() {
     let table = led();
     let drawn = of(&table, 1);
     drawn.is_like("leader");
-    assert_eq!(name(drawn.one("section")), "S1, leader, term 1");
-    assert_eq!(drawn.all_words(".sheet-head > span"), ["commit 1", "votes 2/2"]);
+    expect!["S1, leader, term 1"].assert_eq(&name(drawn.one("section")));
+    expect![[r#"
+        [
+            "commit 1",
+            "votes 2/2",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
     assert!(!drawn.has(".ring-left"), "a leader has no election timer");
     assert_eq!(name(drawn.one(".log-cells")), "Log: x@1");
     assert_eq!(drawn.words(".log-marks"), "", "it holds nothing about itself");
@@ -74,43 +87,55 @@ fn a_candidate() {
     table.does(Command::Timeout(s(2)));
     let drawn = of(&table, 2);
     drawn.is_like("candidate");
-    assert_eq!(name(drawn.one("section")), "S2, candidate, term 1");
-    assert_eq!(drawn.words(".sheet-vote"), "voted S2");
-    assert_eq!(drawn.all_words(".sheet-head > span"), ["commit 0", "votes 1/2"]);
+    expect!["S2, candidate, term 1"].assert_eq(&name(drawn.one("section")));
+    expect!["voted S2"].assert_eq(&drawn.words(".sheet-vote"));
+    expect![[r#"
+        [
+            "commit 0",
+            "votes 1/2",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
     assert!(drawn.has(".ring-left"));
 }
 
 #[test]
-fn a_crashed_server_keeps_what_is_written_and_nothing_else() {
+fn a_crashed_server_keeps_only_its_persistent_state() {
     let mut table = led();
     table.crash(&[1]);
     let drawn = of(&table, 1);
     drawn.is_like("crashed");
-    assert_eq!(name(drawn.one("section")), "S1, crashed, term 1");
-    assert_eq!(drawn.words(".sheet-head"), "forgotten");
-    assert_eq!(drawn.words(".sheet-vote"), "voted S1");
+    expect!["S1, crashed, term 1"].assert_eq(&name(drawn.one("section")));
+    assert_eq!(drawn.words(".sheet-head"), en!("sheet-forgotten"));
+    expect!["voted S1"].assert_eq(&drawn.words(".sheet-vote"));
     assert_eq!(drawn.all(".cell:not(.gap)").len(), 1);
     assert!(!drawn.has(".ring-left"));
 }
 
 #[test]
-fn a_paused_server_is_as_it_was() {
+fn a_paused_server_keeps_its_state() {
     let mut table = led();
     table.does(Command::Pause(s(2)));
     let drawn = of(&table, 2);
     drawn.is_like("paused");
-    assert_eq!(name(drawn.one("section")), "S2, paused, term 1");
+    expect!["S2, paused, term 1"].assert_eq(&name(drawn.one("section")));
     assert_eq!(drawn.attr("section", "data-alive"), Some("paused"));
-    assert_eq!(drawn.all_words(".sheet-head > span"), ["commit 0", "timer"]);
+    expect![[r#"
+        [
+            "commit 0",
+            "timer",
+        ]
+    "#]]
+    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
 }
 
 #[test]
-fn the_hooks_are_as_the_contract_says() {
+fn the_card_has_its_stable_attributes() {
     let hooks = |table: &Table, number: usize| -> Vec<String> {
         let names = ["server", "role", "alive", "term", "voted-for", "commit", "log"];
         let drawn = of(table, number);
         let hook = |name: &str| drawn.attr("section", &format!("data-{name}")).map(str::to_owned);
-        names.into_iter().map(|name| hook(name).expect("it is there")).collect()
+        names.into_iter().map(|name| hook(name).expect("it exists")).collect()
     };
     let mut table = led();
     assert_eq!(hooks(&table, 1), ["S1", "leader", "up", "1", "S1", "1", "x@1"]);
@@ -122,30 +147,57 @@ fn the_hooks_are_as_the_contract_says() {
 }
 
 #[test]
-fn the_hands_of_a_server_bear_their_names() {
+fn the_buttons_depend_on_the_servers_state() {
     let buttons = |table: &Table| -> Vec<String> {
         of(table, 1).all("button").into_iter().map(name).collect()
     };
     let mut table = led();
     assert_eq!(
         buttons(&table),
-        ["Crash", "Pause server", "Time out", "Send heartbeat", "Request", "I am S1", "More"]
+        [
+            en!("server-crash"),
+            en!("server-pause"),
+            en!("server-timeout"),
+            en!("server-heartbeat"),
+            en!("server-request"),
+            en!("seat-take", server = s(1)),
+            en!("server-more")
+        ]
     );
     table.does(Command::Pause(s(1)));
     assert_eq!(
         buttons(&table),
-        ["Crash", "Resume server", "Time out", "Request", "I am S1", "More"]
+        [
+            en!("server-crash"),
+            en!("server-resume"),
+            en!("server-timeout"),
+            en!("server-request"),
+            en!("seat-take", server = s(1)),
+            en!("server-more")
+        ]
     );
     table.crash(&[1]);
     assert_eq!(
         buttons(&table),
-        ["Restart", "Pause server", "Time out", "Request", "I am S1", "More"]
+        [
+            en!("server-restart"),
+            en!("server-pause"),
+            en!("server-timeout"),
+            en!("server-request"),
+            en!("seat-take", server = s(1)),
+            en!("server-more")
+        ]
     );
-    assert_eq!(of(&table, 1).reason("Pause server"), Some("S1 is crashed."));
+    expect![[r#"
+        Some(
+            "S1 is crashed.",
+        )
+    "#]]
+    .assert_debug_eq(&of(&table, 1).reason(en!("server-pause")));
 }
 
 #[test]
-fn buttons_that_would_change_nothing_say_why() {
+fn disabled_buttons_say_why() {
     let table = led();
     let sheet = Rc::new(layout::Sheet::new(&table.cluster, table.node(1), &[]));
     let inside = html! {
@@ -153,9 +205,9 @@ fn buttons_that_would_change_nothing_say_why() {
             no_timeout={Some(AttrValue::from("It leads."))} no_request={Some(AttrValue::from("No."))} />
     };
     let drawn = draw::part(&fresh(3), inside);
-    assert_eq!(drawn.reason("Time out"), Some("It leads."));
-    assert_eq!(drawn.reason("Request"), Some("No."));
-    assert_eq!(drawn.reason("Crash"), None);
+    assert_eq!(drawn.reason(en!("server-timeout")), Some("It leads."));
+    assert_eq!(drawn.reason(en!("server-request")), Some("No."));
+    assert_eq!(drawn.reason(en!("server-crash")), None);
 }
 
 #[test]
@@ -169,7 +221,7 @@ fn entries_say_what_they_are_and_whether_they_are_committed() {
 }
 
 #[test]
-fn a_long_value_is_cut_short_on_its_cell_only() {
+fn a_long_value_is_truncated_only_in_its_cell() {
     let mut table = Table::held(3);
     table.elect_by_hand(1);
     for text in ["ab", "abc", "counter=42"] {
@@ -177,7 +229,7 @@ fn a_long_value_is_cut_short_on_its_cell_only() {
     }
     let drawn = of(&table, 1);
     assert_eq!(drawn.all_words(".cell:not(.gap) b"), ["ab", "a…", "c…"]);
-    assert_eq!(name(drawn.one(".log-cells")), "Log: ab@1 abc@1 counter=42@1");
+    expect!["Log: ab@1 abc@1 counter=42@1"].assert_eq(&name(drawn.one(".log-cells")));
 }
 
 #[test]
@@ -189,15 +241,15 @@ fn a_log_longer_than_its_row_shows_how_much_is_hidden() {
         assert_eq!(drawn.all(".cell:not(.gap)").len(), cells);
         assert_eq!(drawn.all(".cell").len(), cells, "no gap is left");
     }
-    // A log that ends before the part that is shown leaves its place free.
+    // A log that ends before the visible range shows only gaps.
     let table = Table::booted(&[sheet(1, None, &[1; 9]), sheet(1, None, &[])]);
     let drawn = of(&table, 2);
     assert_eq!((drawn.words(".log-hidden").as_str(), drawn.all(".cell.gap").len()), ("", 5));
 }
 
-/// A mark stands under the index that it means, whatever this log holds.
+/// A marker is placed under its index, whatever this log contains.
 #[test]
-fn the_leader_s_marks_stand_under_their_indexes() {
+fn the_leaders_markers_are_under_their_indexes() {
     let place = |drawn: &Drawn, mark: &str| {
         let style = drawn.attr(mark, "style").expect("it has a place");
         style.trim_start_matches("--sheet--place: ").parse::<u64>().expect("a number")
@@ -208,10 +260,10 @@ fn the_leader_s_marks_stand_under_their_indexes() {
     table.deliver(1, 3);
     table.deliver(3, 1);
     let drawn = of(&table, 2);
-    let label = "The leader’s nextIndex for this server is 10, its matchIndex 0";
+    let label = en!("sheet-marks", next = 10_u64, match = 0_u64);
     assert_eq!(name(drawn.one(".log-marks")), label);
     assert_eq!(drawn.words(".log-marks"), "▲△");
-    // Index 5 is the first that is shown: 10 is the sixth place, and 0 lies before all.
+    // The first visible index is 5, so 10 is in the sixth column and 0 is before all of them.
     assert_eq!((place(&drawn, ".mark-next"), place(&drawn, ".mark-match")), (6, 0));
 
     let table = led();
@@ -220,7 +272,7 @@ fn the_leader_s_marks_stand_under_their_indexes() {
 }
 
 #[test]
-fn what_a_step_changed_is_marked() {
+fn changed_values_are_highlighted() {
     let mut table = Table::held(3);
     let latest = |table: &mut Table, command: Command| {
         let before = table.events.len();
@@ -239,20 +291,20 @@ fn what_a_step_changed_is_marked() {
     table.deliver(1, 2);
     let accepted = Command::Deliver(table.envelope(2, 1));
     let events = latest(&mut table, accepted);
-    assert_eq!(after(&table, 1, &events).words(".sheet-head .changed"), "commit 1");
+    expect!["commit 1"].assert_eq(&after(&table, 1, &events).words(".sheet-head .changed"));
 }
 
 #[test]
-fn the_side_of_a_split_is_told() {
+fn the_side_of_a_partition_is_shown() {
     let mut table = led();
     assert!(!of(&table, 1).has(".sheet-side"));
     table.does(Command::Split(vec![servers(&[1])]));
-    assert_eq!(of(&table, 1).words(".sheet-side"), "side A");
-    assert_eq!(of(&table, 3).words(".sheet-side"), "side B");
+    expect!["side A"].assert_eq(&of(&table, 1).words(".sheet-side"));
+    expect!["side B"].assert_eq(&of(&table, 3).words(".sheet-side"));
 }
 
 #[test]
-fn a_chip_has_the_hooks_of_a_sheet() {
+fn a_chip_has_the_attributes_of_a_card() {
     let table = led();
     let drawn = draw(layout::Sheet::new(&table.cluster, table.node(1), &[]), true);
     let section = drawn.one("section.chip");
@@ -264,7 +316,7 @@ fn a_chip_has_the_hooks_of_a_sheet() {
 }
 
 #[test]
-fn it_lies_where_its_rectangle_does() {
+fn the_card_is_positioned_by_its_rectangle() {
     let table = led();
     let style =
         of(&table, 1).attr("section", "style").map(str::to_owned).expect("it lies somewhere");
@@ -274,7 +326,7 @@ fn it_lies_where_its_rectangle_does() {
 }
 
 #[test]
-fn colors_of_terms_come_again_after_six() {
+fn term_colors_repeat_after_six() {
     assert_eq!(term_class(0), "term-0");
     assert_eq!(
         [1, 6, 7, 12, 27].map(term_class),
@@ -283,12 +335,12 @@ fn colors_of_terms_come_again_after_six() {
     let table = Table::booted(&[sheet(27, None, &[])]);
     let drawn = of(&table, 1);
     assert!(drawn.has("section.term-3"));
-    assert_eq!(drawn.words(".sheet-term"), "term 27");
+    expect!["term 27"].assert_eq(&drawn.words(".sheet-term"));
 }
 
-/// Nobody has to tell colors apart.
+/// Color is never the only cue.
 #[test]
-fn every_state_has_a_sign_of_its_own() {
+fn every_state_has_its_own_symbol() {
     let mut table = Table::held(5);
     table.elect_by_hand(1);
     table.does(Command::Timeout(s(2)));
@@ -303,7 +355,7 @@ fn every_state_has_a_sign_of_its_own() {
 }
 
 #[test]
-fn a_value_that_has_no_room_in_its_cell_is_whole_for_who_goes_to_the_log() {
+fn a_truncated_value_is_shown_in_full_on_focus() {
     let mut table = led();
     assert!(!of(&table, 1).has(".log-whole"));
     table.does(request("longest-value-16"));

@@ -1,0 +1,218 @@
+//! The bottom bar: the clock controls, the cluster commands, and the reasons why they are disabled.
+
+use app_state::{
+    Action, AppState, ClockAction, ClusterAction, Full, Notice, TravelAction, UiAction,
+};
+use cluster::{Command, Refusal};
+use expect_test::expect;
+use raft_workshop::app::controls::actions;
+use test_support::{s, servers};
+
+use super::draw::{self, Drawn, en, name};
+use super::states::{does, fresh, violated, with_leader};
+
+fn draw(state: &AppState) -> Drawn {
+    draw::part(state, actions(state))
+}
+
+#[test]
+fn the_buttons_form_two_named_groups() {
+    let drawn = draw(&fresh(5));
+    let names: Vec<String> = drawn.all("button").into_iter().map(name).collect();
+    assert_eq!(
+        names,
+        [
+            en!("button-back"),
+            en!("button-pause"),
+            en!("button-step"),
+            en!("button-hold"),
+            en!("button-slower"),
+            en!("button-faster"),
+            en!("button-crash-leader"),
+            en!("button-split"),
+            en!("button-heal"),
+            en!("button-split-vote"),
+            en!("button-read"),
+            en!("button-request"),
+        ]
+    );
+    let groups: Vec<String> = drawn.all("[role=group]").into_iter().map(name).collect();
+    assert_eq!(groups, [en!("actions-clock"), en!("actions-world")]);
+}
+
+#[test]
+fn back_crash_and_heal_start_out_disabled() {
+    let drawn = draw(&fresh(5));
+    let back = en!("notice-nothing-before");
+    assert_eq!(drawn.reason(en!("button-back")), Some(back));
+    assert_eq!(drawn.reason(en!("button-crash-leader")), Some(en!("refusal-no-leader")));
+    assert_eq!(drawn.reason(en!("button-request")), Some(en!("refusal-no-leader")));
+    let whole = en!("refusal-nothing-to-heal");
+    assert_eq!(drawn.reason(en!("button-heal")), Some(whole));
+    for button in [
+        en!("button-pause"),
+        en!("button-step"),
+        en!("button-hold"),
+        en!("button-split"),
+        en!("button-split-vote"),
+    ] {
+        assert_eq!(drawn.reason(button), None, "{button}");
+    }
+}
+
+#[test]
+fn with_a_leader_all_buttons_are_enabled() {
+    let (state, _) = with_leader(5);
+    let state = does(state, [ClusterAction::Do(Command::Split(vec![servers(&[1])]))]);
+    let drawn = draw(&state);
+    for button in drawn.all("button") {
+        assert_eq!(draw::reason(button), None, "{}", name(button));
+    }
+}
+
+#[test]
+fn back_is_enabled_during_the_first_animation() {
+    let state = does(fresh(5), [ClockAction::Animate(true), ClockAction::Step]);
+    assert!(state.past().is_empty());
+    assert_eq!(draw(&state).reason(en!("button-back")), None);
+}
+
+#[test]
+fn the_main_button_toggles_between_play_and_pause() {
+    let state = fresh(3);
+    let drawn = draw(&state);
+    assert!(drawn.all("button").into_iter().all(|button| name(button) != en!("button-play")));
+    drawn.button(en!("button-pause"));
+    let drawn = draw(&does(state, [ClockAction::PlayPause]));
+    assert!(drawn.all("button").into_iter().all(|button| name(button) != en!("button-pause")));
+    drawn.button(en!("button-play"));
+}
+
+#[test]
+fn hold_is_a_switch() {
+    let pressed = |state: &AppState| {
+        draw(state).button(en!("button-hold")).attr("aria-pressed").map(str::to_owned)
+    };
+    let state = fresh(3);
+    assert_eq!(pressed(&state).as_deref(), Some("false"));
+    assert_eq!(pressed(&does(state, [ClockAction::ToggleHold])).as_deref(), Some("true"));
+}
+
+#[test]
+fn the_speed_is_shown_and_its_limits_disable_the_buttons() {
+    let drawn = draw(&fresh(3));
+    assert_eq!(drawn.words("output"), "1 : 100");
+    assert_eq!(
+        (drawn.reason(en!("button-slower")), drawn.reason(en!("button-faster"))),
+        (None, None)
+    );
+    let drawn = draw(&fresh(3).at_slowness(1_000));
+    assert_eq!(drawn.words("output"), "1 : 1000");
+    assert_eq!(drawn.reason(en!("button-slower")), Some(en!("speed-slowest")));
+    let drawn = draw(&fresh(3).at_slowness(1));
+    assert_eq!(drawn.words("output"), "1 : 1");
+    assert_eq!(drawn.reason(en!("button-faster")), Some(en!("speed-fastest")));
+}
+
+#[test]
+fn split_vote_explains_why_it_is_disabled() {
+    let alone = en!("refusal-split-vote-alone");
+    assert_eq!(draw(&fresh(1)).reason(en!("button-split-vote")), Some(alone));
+    let state = does(
+        fresh(3),
+        [ClusterAction::Do(Command::Crash(s(1))), ClusterAction::Do(Command::Crash(s(2)))],
+    );
+    let reason = draw(&state).reason(en!("button-split-vote")).map(str::to_owned);
+    expect![[r#"
+        Some(
+            "No majority is up and connected: no election can have a winner anyway.",
+        )
+    "#]]
+    .assert_debug_eq(&reason);
+}
+
+#[test]
+fn step_explains_that_nothing_can_happen() {
+    let crashes =
+        (1..=3).map(|server| Action::Cluster(ClusterAction::Do(Command::Crash(s(server)))));
+    let drawn = draw(&does(fresh(3), crashes));
+    let reason = en!("refusal-nothing-can-happen");
+    assert_eq!(drawn.reason(en!("button-step")), Some(reason));
+}
+
+#[test]
+fn a_violation_disables_every_button_that_would_continue() {
+    let drawn = draw(&violated());
+    let refusal = Refusal::Stopped(cluster::Property::ElectionSafety);
+    let stopped = explain::refusal(&text::Texts::english(), &refusal);
+    for button in
+        [en!("button-play"), en!("button-step"), en!("button-split-vote"), en!("button-request")]
+    {
+        let reason = drawn.reason(button).unwrap_or_else(|| panic!("{button} can be pressed"));
+        assert_eq!(reason, stopped, "{button}");
+    }
+    assert_eq!(drawn.reason(en!("button-back")), None, "one can go back before it");
+}
+
+#[test]
+fn the_value_of_a_request_can_be_typed_or_is_the_next_letter() {
+    let (state, _) = with_leader(3);
+    let drawn = draw(&state);
+    let field = drawn.one("input");
+    assert_eq!((field.attr("value"), field.attr("placeholder")), (Some(""), Some("a")));
+    assert_eq!(name(field), en!("request-value"));
+    let state = does(
+        state,
+        [
+            Action::Cluster(ClusterAction::Request(None)),
+            Action::Ui(UiAction::Type("x=5".to_owned())),
+        ],
+    );
+    let drawn = draw(&state);
+    let field = drawn.one("input");
+    assert_eq!((field.attr("value"), field.attr("placeholder")), (Some("x=5"), Some("b")));
+}
+
+#[test]
+fn a_failed_action_is_reported_in_the_status_line() {
+    let notice = |state: AppState, action: Action| {
+        let state = state.after(action);
+        assert!(state.ui().notice().is_some());
+        draw(&state).words("[role=status]")
+    };
+    assert_eq!(draw(&fresh(3)).words("[role=status]"), "");
+    assert_eq!(
+        notice(fresh(3), Action::Cluster(ClusterAction::CrashLeader)),
+        en!("refusal-no-leader")
+    );
+    expect!["This is where the run began: there is nothing to go back to."]
+        .assert_eq(&notice(fresh(3), Action::Travel(TravelAction::Back)));
+    let type_and_ask = |text: &str| {
+        let (state, _) = with_leader(3);
+        notice(
+            state.after(UiAction::Type(text.to_owned())),
+            Action::Cluster(ClusterAction::Request(None)),
+        )
+    };
+    expect![[
+        r#"A value can’t contain “ ”: only characters that can be seen, other than ", @ and #."#
+    ]]
+    .assert_eq(&type_and_ask("a b"));
+    expect!["A value has at most 16 bytes."].assert_eq(&type_and_ask(&"x".repeat(40)));
+    expect!["This value stands for a leader’s own empty entry."].assert_eq(&type_and_ask("no-op"));
+}
+
+#[test]
+fn a_full_run_offers_a_new_cluster_from_here() {
+    let with_notice = |notice: Notice| draw(&fresh(3).after(UiAction::Notify(notice)));
+    let acts = with_notice(Notice::Full(Full::Acts));
+    expect!["This run has 10000 acts, all that a run can have. It plays on, and in the past there is room for other futures; for more acts start a new cluster from here.New cluster from here"].assert_eq(&acts.words("[role=status]"));
+    assert_eq!(acts.reason(en!("new-from-here")), None);
+    let events = with_notice(Notice::Full(Full::Events));
+    expect!["This run has 2000000 events, all that a run can have: the clock stops. You can look back and share it; to go on, start a new cluster from here.New cluster from here"].assert_eq(&events.words("[role=status]"));
+    assert_eq!(events.reason(en!("new-from-here")), None);
+    let time = with_notice(Notice::Refused(Refusal::TimeTooLong));
+    assert_eq!(time.reason(en!("new-from-here")), None);
+    let other = with_notice(Notice::Refused(Refusal::NoLeader));
+    assert!(!other.html().contains(en!("new-from-here")));
+}

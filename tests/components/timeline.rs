@@ -1,0 +1,205 @@
+//! The timeline: its slider, markers, jump buttons and bookmarks.
+
+use app_state::{
+    Action, AppState, BranchAction, ClockAction, ClusterAction, Panel, TravelAction, UiAction,
+};
+use cluster::Command;
+use expect_test::expect;
+use test_support::s;
+
+use super::draw::{Drawn, en, name, page};
+use super::states::{does, fresh, many, violated, with_leader};
+
+fn slider<'a>(drawn: &'a Drawn, attribute: &str) -> &'a str {
+    drawn.attr("[role=slider]", attribute).unwrap_or_else(|| panic!("no {attribute}"))
+}
+
+/// Returns a run in which a leader crashes and another is elected.
+fn eventful() -> AppState {
+    let (state, leader) = with_leader(5);
+    let state =
+        does(state, [ClusterAction::Request(None), ClusterAction::Do(Command::Crash(leader))]);
+    let mut state = does(state, [ClockAction::Step]);
+    while state.cluster().leader().is_none() {
+        state = does(state, [ClockAction::Step]);
+    }
+    state
+}
+
+#[test]
+fn the_slider_reports_time_term_leader_and_event() {
+    let drawn = page(&fresh(5));
+    assert_eq!(slider(&drawn, "aria-label"), en!("tape-time"));
+    let value_text = slider(&drawn, "aria-valuetext");
+    expect!["0.177 s, term 0, no leader, event 0 of 0"].assert_eq(value_text);
+
+    let (state, _) = with_leader(5);
+    let events = state.place();
+    let state = does(state, [TravelAction::Seek(events - 1)]);
+    let drawn = page(&state);
+    let now = state.cluster().now();
+    let value_text = slider(&drawn, "aria-valuetext");
+    expect!["0.236 s, term 1, leader S4, event 16 of 17"].assert_eq(value_text);
+    assert_eq!(slider(&drawn, "aria-valuemin"), "0");
+    assert_eq!(slider(&drawn, "aria-valuenow"), (now / 1_000).to_string());
+    assert_eq!(slider(&drawn, "tabindex"), "0");
+}
+
+#[test]
+fn markers_are_labelled_buttons_with_one_tab_stop() {
+    let drawn = page(&eventful());
+    let marks = drawn.all("[role=toolbar] button");
+    assert!(marks.len() >= 3, "{}", drawn.html());
+    let reached = marks.iter().filter(|mark| mark.attr("tabindex") == Some("0")).count();
+    assert_eq!(reached, 1);
+    let names: Vec<String> = marks.into_iter().map(name).collect();
+    expect![[r#"
+        [
+            "S4 was elected in term 1, 0.212 s",
+            "S4 crashed, 0.240 s; and 1 thing more until 0.240 s",
+            "S3 was elected in term 2, 0.457 s",
+        ]
+    "#]]
+    .assert_debug_eq(&names);
+}
+
+#[test]
+fn bands_name_term_and_leader() {
+    let state = eventful();
+    let state = does(state, [ClockAction::PlayPause, ClockAction::Tick(5_000_000)]);
+    let words = page(&state).all_words(".tape-words");
+    let leader = state.cluster().leader().expect("there is a leader");
+    expect!["term 1"].assert_eq(&words[0]);
+    assert!(words.last().is_some_and(|last| last.contains(&leader.to_string())), "{words:?}");
+}
+
+#[test]
+fn the_future_is_dimmed() {
+    let state = eventful();
+    assert!(!page(&state).has(".later"));
+    let drawn = page(&does(state, [TravelAction::Seek(1)]));
+    assert!(drawn.has(".later"));
+    assert_eq!(drawn.reason(en!("tape-live")), None);
+}
+
+#[test]
+fn live_is_shown_only_in_the_past() {
+    let leads_there = |state: &AppState| {
+        page(state).all_words("button:not(.tape-at-end)").contains(&en!("tape-live").to_owned())
+    };
+    let state = eventful();
+    assert!(!leads_there(&state));
+    assert!(leads_there(&does(state, [TravelAction::Seek(0)])));
+}
+
+#[test]
+fn messages_are_hidden_during_fast_scrubbing() {
+    let racing = does(does(eventful(), [UiAction::Scrub(true)]), [TravelAction::Seek(1)]);
+    assert!(!page(&racing).has("[data-note]"));
+    assert!(page(&does(racing, [UiAction::Scrub(false)])).has("[data-note]"));
+}
+
+#[test]
+fn a_jump_without_a_target_is_disabled() {
+    let drawn = page(&fresh(3));
+    expect![[r#"
+        Some(
+            "No election before this.",
+        )
+    "#]]
+    .assert_debug_eq(&drawn.reason(en!("jump-previous", what = en!("jump-election"))));
+    expect![[r#"
+        Some(
+            "No election after this.",
+        )
+    "#]]
+    .assert_debug_eq(&drawn.reason(en!("jump-next", what = en!("jump-election"))));
+    let state = eventful();
+    let drawn = page(&state);
+    assert_eq!(drawn.reason(en!("jump-previous", what = en!("jump-election"))), None);
+    expect![[r#"
+        Some(
+            "No election after this.",
+        )
+    "#]]
+    .assert_debug_eq(&drawn.reason(en!("jump-next", what = en!("jump-election"))));
+    let drawn = page(&does(state, [TravelAction::Seek(0)]));
+    assert_eq!(drawn.reason(en!("jump-next", what = en!("jump-election"))), None);
+}
+
+#[test]
+fn the_jump_target_can_be_chosen() {
+    let drawn = page(&does(fresh(3), [UiAction::SelectServer(s(2))]));
+    assert_eq!(name(drawn.one("select.tape-goal")), en!("jump-what"));
+    let options = drawn.all_words("select.tape-goal option");
+    expect![[r#"
+        [
+            "event of S2",
+            "election",
+            "commit",
+            "violation",
+        ]
+    "#]]
+    .assert_debug_eq(&options);
+}
+
+#[test]
+fn the_whole_run_is_shown_at_first() {
+    let drawn = page(&fresh(3));
+    assert_eq!(drawn.reason(en!("tape-zoom-out")), Some(en!("tape-widest")));
+    assert_eq!(drawn.reason(en!("tape-whole-run")), Some(en!("tape-widest")));
+    assert_eq!(drawn.reason(en!("tape-zoom-in")), None);
+    assert_eq!(drawn.reason(en!("tape-last-second")), None);
+}
+
+#[test]
+fn a_violation_has_a_marker() {
+    let drawn = page(&violated());
+    let names: Vec<String> = drawn.all(".tape-sign").into_iter().map(name).collect();
+    expect![[r#"
+        [
+            "S1 was elected in term 1, 0.239 s",
+            "“one leader a term” fell, 0.239 s; and 1 thing more until 0.239 s",
+        ]
+    "#]]
+    .assert_debug_eq(&names);
+}
+
+#[test]
+fn bookmarks_are_listed_with_their_names() {
+    let open = Action::Ui(UiAction::TogglePanel(Panel::Bookmarks));
+    let drawn = page(&does(fresh(3), [open.clone()]));
+    assert_eq!(drawn.attr("input[placeholder='1']", "aria-label"), Some(en!("bookmark-name")));
+    assert!(drawn.words(".panel").contains(en!("bookmark-none")));
+
+    let (state, _) = with_leader(3);
+    let state = does(
+        state,
+        [
+            Action::Branch(BranchAction::Bookmark("leader <b>".to_owned())),
+            Action::Travel(TravelAction::Seek(2)),
+        ],
+    );
+    let drawn = page(&does(state, [Action::Branch(BranchAction::Bookmark("1".to_owned())), open]));
+    let names: Vec<&str> =
+        drawn.all(".bookmark input").iter().filter_map(|it| it.attr("value")).collect();
+    assert_eq!(names, ["1", "leader <b>"]);
+    drawn.button(en!("bookmark-go", name = "leader <b>"));
+    drawn.button(en!("bookmark-remove", name = "1"));
+    assert!(drawn.has("input[placeholder='1']"), "this place is called so already");
+    let flags: Vec<String> = drawn.all(".tape-flag").into_iter().map(name).collect();
+    expect!["Bookmark “1”, 0.259 s"].assert_eq(&flags[0]);
+}
+
+#[test]
+fn no_two_markers_share_a_position() {
+    for state in many() {
+        let drawn = page(&state);
+        let places: Vec<&str> =
+            drawn.all(".tape-sign").iter().filter_map(|it| it.attr("style")).collect();
+        let mut unique = places.clone();
+        unique.dedup();
+        assert_eq!(places, unique);
+        assert_eq!(slider(&drawn, "role"), "slider");
+    }
+}
