@@ -1,10 +1,10 @@
-//! How soon a large trace is on the page, and how smoothly one goes through it.
+//! Measures how quickly a large trace opens on the page, and how smoothly it scrolls.
 //!
-//! `cargo xtask bench trace` has `crates/observed/benches/reading.rs` write the traces, builds and serves the page and
-//! runs this in Chromium. Every figure is a line of its own, `name: value`.
+//! `cargo xtask bench trace` generates the traces with `crates/observed/benches/reading.rs`, builds
+//! and serves the page, and runs this in Chromium. Each figure is printed as `name: value`.
 
 #[path = "../tests/browser/driver.rs"]
-#[allow(dead_code, reason = "the tests need more of it")]
+#[allow(dead_code, reason = "the browser tests use the rest")]
 mod driver;
 
 use std::path::Path;
@@ -15,14 +15,14 @@ use serde_json::{Value, json};
 
 use driver::{Browser, ElementId, setting};
 
-/// How long a trace may take.
+/// The time limit per trace.
 const DEADLINE: Duration = Duration::from_secs(300);
 
-/// Measures from the moment when a file is chosen, and leaves `figures` behind.
+/// A script that starts measuring when a file is chosen and stores its results in `figures`.
 const MEASURE: &str = "
     const the = (selector) => document.querySelector(selector);
     const all = [];
-    // Does something in each frame until it says false.
+    // Calls `act` once per frame until it returns false.
     const frames = async (name, act) => {
         const gaps = [];
         for (let last = performance.now(); act(gaps.length); last += gaps.at(-1)) {
@@ -80,7 +80,7 @@ fn wait_for(browser: &Browser, script: &str) -> Value {
         if let Some(value) = browser.script(script, &[]) {
             return value;
         }
-        assert!(start.elapsed() < DEADLINE, "nothing comes of `{script}`");
+        assert!(start.elapsed() < DEADLINE, "timed out waiting for `{script}`");
         sleep(Duration::from_millis(500));
     }
 }

@@ -1,4 +1,4 @@
-//! `raft-workshop check`: holds the trace of another implementation against the rules of Raft.
+//! `raft-workshop check`: checks another implementation's trace against the rules of Raft.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -16,31 +16,31 @@ use text::Texts;
 use crate::input::{open, unreadable};
 use crate::output::{Format, MaybeUnread, complain, stdout};
 
-/// Find the first step in the log of your own Raft that the paper does not allow
+/// Check a trace or log of another Raft implementation against the paper
 ///
-/// The trace has a JSON object a line: who did something, what, and as much of the state as you like;
-/// docs/trace-format.md says how to write it. What raft-workshop trace writes and the traces of
-/// etcd-io/raft and CCF can be read, too, and logs of TiKV and ShiViz. What no line tells is not held
-/// against anybody.
+/// A trace has one JSON object per line, with a server, an event and any state that you choose to
+/// log (see docs/trace-format.md). The output of `raft-workshop trace`, traces of etcd-io/raft and
+/// CCF, and logs of TiKV and ShiViz are also recognized. State that a trace omits never causes a
+/// violation.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct CheckArguments {
-    /// The trace; - for standard input
+    /// The trace, or - for standard input
     file: PathBuf,
-    /// What the lines of a log in words tell; docs/trace-format.md says how to write it
-    #[arg(long, value_name = "FILE")]
-    words: Option<PathBuf>,
-    /// What is allowed, whatever the trace says: all, none, or some of pre-vote, no-op, batches, snapshots,
-    /// single-server, joint-consensus, check-quorum, etcd
+    /// Patterns for parsing a plain-text log (see docs/trace-format.md)
+    #[arg(long, alias = "words", value_name = "FILE")]
+    patterns: Option<PathBuf>,
+    /// Extensions to allow, overriding the trace's header: all, none, or a comma-separated list of
+    /// pre-vote, no-op, batches, snapshots, single-server, joint-consensus, check-quorum, etcd
     #[arg(long, value_name = "NAMES", value_parser = options_in)]
     options: Option<TraceOptions>,
-    /// Another trace: tells where its servers do something else, instead of checking
+    /// Compare with another trace instead of checking
     #[arg(long, value_name = "FILE")]
     compare: Option<PathBuf>,
-    /// How many breaches or differences are told: what comes after the first one may follow from it
-    #[arg(long, value_name = "COUNT", default_value_t = 10)]
-    most: usize,
-    /// The format: text for people, or one JSON object a breach
+    /// Maximum number of violations or differences to report
+    #[arg(long, alias = "most", value_name = "COUNT", default_value_t = 10)]
+    limit: usize,
+    /// Output format; json prints one object per line
     #[arg(long, value_enum, default_value_t)]
     format: Format,
 }
@@ -51,16 +51,16 @@ Examples:
   go test -run TestBackup3B | raft-workshop check -
   raft-workshop check run.jsonl --format json
   raft-workshop check run.jsonl --options batches,snapshots
-  raft-workshop check run.log --words words.txt
+  raft-workshop check run.log --patterns patterns.txt
   raft-workshop check run.jsonl --compare earlier.jsonl
 
-Exit codes: 0 if every step is allowed, or if two traces tell the same; 1 if not; 2 if the call is wrong or the trace can't be
-read.";
+Exit codes: 0 if there is no violation or difference; 1 if there is one; 2 on a usage error or an
+unreadable trace.";
 
-/// Checks the trace.
+/// Checks or compares the traces.
 ///
 /// # Errors
-/// When the trace can't be read, or the result can't be written.
+/// Fails if a trace cannot be read or the result cannot be written.
 pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
     let path = &arguments.file;
     if let Some(other) = &arguments.compare {
@@ -70,10 +70,10 @@ pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
     let (mut out, english) = (MaybeUnread(stdout()), Texts::english());
     let (mut found, mut written) = (0_usize, Ok(()));
     let reader =
-        arguments.words.as_deref().map_or_else(|| Ok(TraceReader::default()), described)?;
+        arguments.patterns.as_deref().map_or_else(|| Ok(TraceReader::default()), described)?;
     let read = check_read_by(reader.with_options(arguments.options), &mut trace, |line, breach| {
         found += 1;
-        if found <= arguments.most && written.is_ok() {
+        if found <= arguments.limit && written.is_ok() {
             let place = format!("{}:{line}", path.display());
             written = match arguments.format {
                 Format::Text => writeln!(out, "{place}: {}", in_words(&breach, &english)),
@@ -86,16 +86,21 @@ pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
     let summary = read.map_err(|mistake| in_file(path, &mistake))?;
     let lines = summary.lines;
     if lines == 0 {
-        bail!("there is nothing in {}", path.display());
+        bail!("{} contains no events", path.display());
     }
     if let Some(caveat) = summary.caveat(&english) {
         complain(format_args!("{caveat}"));
     }
     match found {
-        0 if summary.has_clocks => complain(format_args!("{lines} events; the page draws them")),
-        0 => complain(format_args!("{lines} lines, and Raft allows every step")),
-        found if found > arguments.most => {
-            complain(format_args!("{} more; --most {found} tells them", found - arguments.most));
+        0 if summary.has_clocks => {
+            complain(format_args!("{lines} events; open the file on the page to see the diagram"))
+        }
+        0 => complain(format_args!("no violations in {lines} events")),
+        found if found > arguments.limit => {
+            complain(format_args!(
+                "{} more; use --limit {found} to see all",
+                found - arguments.limit
+            ));
         }
         _ => {}
     }
@@ -106,19 +111,19 @@ fn options_in(names: &str) -> Result<TraceOptions, String> {
     TraceOptions::of(names).map_err(|reason| reason.sentence(&Texts::english()))
 }
 
-/// Tells where two traces differ: what a server does in one, and what in the other.
+/// Prints the points at which a server behaves differently in the two traces.
 fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCode> {
     let read = |path: &Path| {
         let mut trace = Vec::new();
         open(path)?.read_to_end(&mut trace).map_err(|error| unreadable(path, error))?;
         let reader =
-            arguments.words.as_deref().map_or_else(|| Ok(TraceReader::default()), described)?;
+            arguments.patterns.as_deref().map_or_else(|| Ok(TraceReader::default()), described)?;
         let run = ObservedRun::read_by(reader, &trace);
         if let Some(mistake) = &run.progress().mistake {
             return Err(in_file(path, mistake));
         }
         if run.is_empty() {
-            bail!("there is nothing in {}", path.display());
+            bail!("{} contains no events", path.display());
         }
         Ok((run, trace))
     };
@@ -126,7 +131,7 @@ fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCode> {
     let runs = [read(paths[0])?, read(paths[1])?];
     let (mut out, english) = (MaybeUnread(stdout()), Texts::english());
     let differences = runs[0].0.differences_from(&runs[1].0);
-    for difference in differences.iter().take(arguments.most) {
+    for difference in differences.iter().take(arguments.limit) {
         let descriptions = runs[0].0.tell_difference(&runs[1].0, difference, &english);
         let descriptions = sides(descriptions, [&runs[0].1, &runs[1].1]);
         match arguments.format {
@@ -144,16 +149,20 @@ fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCode> {
     }
     out.flush()?;
     match differences.len() {
-        0 => complain(format_args!("each server does the same in both")),
-        found if found > arguments.most => {
-            complain(format_args!("{} more; --most {found} tells them", found - arguments.most));
+        0 => complain(format_args!("every server behaves the same in both traces")),
+        found if found > arguments.limit => {
+            complain(format_args!(
+                "{} more; use --limit {found} to see all",
+                found - arguments.limit
+            ));
         }
         _ => {}
     }
     Ok(ExitCode::from(u8::from(!differences.is_empty())))
 }
 
-/// The numbers of two lines, and what they say. Where words don't show the difference, they are told as they are.
+/// Returns the line number and description of both sides. If the descriptions are equal, returns
+/// the raw lines instead.
 fn sides(
     descriptions: [(Option<ObservedMoment>, String); 2],
     traces: [&[u8]; 2],
@@ -167,12 +176,12 @@ fn sides(
     })
 }
 
-/// `file:line: sentence`.
+/// Formats an error as `file:line: message`.
 fn in_file(path: &Path, mistake: &TraceMistake) -> anyhow::Error {
     anyhow!("{}:{}", path.display(), mistake.sentence(&Texts::english()))
 }
 
-/// Reads a log as this file says.
+/// Returns a reader that uses the patterns in this file.
 fn described(path: &Path) -> Result<TraceReader> {
     let text = fs::read_to_string(path).map_err(|error| unreadable(path, error))?;
     let description = TraceDescription::of(&text);
@@ -180,7 +189,7 @@ fn described(path: &Path) -> Result<TraceReader> {
     Ok(TraceReader::described(description))
 }
 
-/// Describes a breach: the server's behavior, the section it violates, and the lesson on it.
+/// Describes a violation, with the section of the paper and the lesson that cover it.
 pub fn in_words(breach: &TraceBreach, texts: &Texts) -> String {
     let (sentence, rule) = (breach.sentence(texts), breach.rule);
     format!("{sentence} ({}; lesson {})", rule.section, rule.lesson)

@@ -1,4 +1,4 @@
-//! `raft-workshop trace`: writes what a script does for `raft.tla`.
+//! `raft-workshop trace`: runs a script and writes its trace for `raft.tla`.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -9,18 +9,18 @@ use crate::output::stdout;
 use crate::play::PlaySource;
 use crate::player::{Tracing, Wanted, play};
 
-/// Write what a script does as lines that can be checked against raft.tla
+/// Run a script and write a trace that can be validated against raft.tla
 ///
-/// One JSON object a line; crates/trace/src/lib.rs says which actions of raft.tla each stands for.
-/// raft.tla knows the paper's Figure 2 only: set max-entries 1 at the start of the script, and break
-/// no rule. At the first line that can't be carried out or traced, FILE:LINE and a sentence go to
-/// standard error, and what has been written is of no use.
+/// The trace has one JSON object per line. The documentation of the `trace` crate maps each line to
+/// actions of raft.tla. The specification models only Figure 2 of the paper, so start the script
+/// with `set max-entries 1` and do not disable any rule. If a script line fails or cannot be
+/// traced, the error goes to standard error as FILE:LINE, and the partial trace is unusable.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct TraceArguments {
-    /// The script or the lesson; - for standard input
+    /// The script or lesson, or - for standard input
     file: PathBuf,
-    /// Write to this file instead of standard output; after a mistake none is left
+    /// Write to this file instead of standard output; it is removed on error
     #[arg(long, value_name = "OUT")]
     out: Option<PathBuf>,
 }
@@ -30,14 +30,13 @@ Examples:
   raft-workshop trace first.raft > first.jsonl
   raft-workshop trace first.raft --out first.jsonl
 
-Exit codes: 0 if all of it was traced, 1 if something in the script is wrong, not as expected, or
-unknown to raft.tla, 2 if the call is wrong, something can't be read, or not all of the trace could be
-written.";
+Exit codes: 0 on success; 1 if the script is invalid, fails an expectation or cannot be traced;
+2 on a usage error or an I/O error.";
 
-/// Plays the script and writes its trace.
+/// Runs the script and writes its trace.
 ///
 /// # Errors
-/// When the script can't be read, or the trace can't be written.
+/// Fails if the script cannot be read or the trace cannot be written.
 pub fn run(arguments: &TraceArguments) -> Result<ExitCode> {
     let source = PlaySource::read(&arguments.file)?;
     if let Some(path) = &arguments.out {

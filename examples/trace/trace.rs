@@ -1,6 +1,7 @@
-//! Lets your Raft tell what it does, for `raft-workshop check`: docs/trace-format.md says where to call it.
+//! Logs the steps of your Raft for `raft-workshop check`. docs/trace-format.md says where to request
+//! `trace`.
 
-/// Stands for yours.
+/// A placeholder for your own server type.
 struct Server {
     id: u64,
     role: &'static str,
@@ -16,9 +17,9 @@ struct Entry {
 }
 
 impl Server {
-    /// Writes one line about the server, right after a step. `more` is what the event has besides the
-    /// state, as JSON: `,"from":2,"message":{…}`.
-    fn tell(&self, event: &str, more: &str) {
+    /// Writes one trace line. Call it right after a step. `more` holds the event's other fields as
+    /// JSON: `,"from":2,"message":{…}`.
+    fn trace(&self, event: &str, more: &str) {
         let Self { id, role, current_term, commit_index, .. } = self;
         let voted_for = self.voted_for.map_or("null".to_owned(), |id| id.to_string());
         let log: Vec<u64> = self.log.iter().map(|entry| entry.term).collect();
@@ -38,11 +39,11 @@ fn main() {
         commit_index: 0,
     };
     let (mut one, two) = (server(1, "candidate"), server(2, "follower"));
-    one.tell("candidate", "");
-    let call = r#"{"type":"RequestVote","term":1,"lastLogIndex":0,"lastLogTerm":0}"#;
-    two.tell("receive", &format!(r#","from":1,"message":{call}"#));
+    one.trace("candidate", "");
+    let request = r#"{"type":"RequestVote","term":1,"lastLogIndex":0,"lastLogTerm":0}"#;
+    two.trace("receive", &format!(r#","from":1,"message":{request}"#));
     let granted = r#"{"type":"RequestVoteReply","term":1,"voteGranted":true}"#;
-    one.tell("receive", &format!(r#","from":2,"message":{granted}"#));
+    one.trace("receive", &format!(r#","from":2,"message":{granted}"#));
     one.role = "leader";
-    one.tell("leader", "");
+    one.trace("leader", "");
 }

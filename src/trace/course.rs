@@ -1,4 +1,5 @@
-//! The debugging course: runs of a small Raft with a mistake each, of which the reader finds the line.
+//! The debugging exercises: traces of a small Raft with one bug each, in which the user finds the
+//! first violation.
 
 use std::rc::Rc;
 
@@ -9,23 +10,23 @@ use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use super::open::PARAM;
-use super::quiz::TraceExercise;
-use super::reading::SharedRun;
+use super::panels::quiz::TraceExercise;
+use super::reader::SharedRun;
 use super::view::{STYLE, TraceView, use_dialog_focus};
 use crate::shell::dropping::use_dropping;
 use crate::ui::browser::{local_storage, set_query_param};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 
-/// Under which name the browser keeps what has been found.
-const KEPT: &str = "raft-workshop-traces";
+/// The local storage key for the solved exercises.
+const STORAGE_KEY: &str = "raft-workshop-traces";
 
-/// A trace whose readers look for the mistake.
+/// The trace of one exercise.
 #[derive(PartialEq)]
 pub struct CourseTrace {
     name: String,
     text: String,
-    /// The text of the first rule that the trace breaks; `order` is that rule's position in the paper.
+    /// The text of the first violated rule. `order` is that rule's position in the paper.
     says: Key,
     order: Option<usize>,
 }
@@ -39,8 +40,8 @@ impl CourseTrace {
     }
 }
 
-/// The traces of a file that `cargo xtask lessons` has put together, in the order in which the paper has the rules that
-/// they break.
+/// Parses the bundle written by `cargo xtask lessons`, and sorts the traces by the rule that they
+/// violate, in the order of the paper.
 #[must_use]
 pub fn unpack(packed: &str) -> Vec<CourseTrace> {
     let traces = packed.split_terminator("\n\n").filter_map(|trace| trace.split_once('\n'));
@@ -53,25 +54,22 @@ pub fn unpack(packed: &str) -> Vec<CourseTrace> {
 /// Properties of [`Course`]: the traces and the callbacks for leaving it.
 #[derive(Clone, PartialEq, Properties)]
 pub struct CourseProps {
-    /// The words.
     pub texts: Rc<Texts>,
-    /// The traces.
     pub traces: Rc<Vec<CourseTrace>>,
-    /// The name of the one that is asked for, if any.
+    /// The name of the trace to open first, if any.
     pub first: Option<String>,
-    /// It is closed.
     pub onclose: Callback<()>,
-    /// A file is opened instead.
+    /// Opens a file instead of the exercises.
     pub onopen: Callback<File>,
 }
 
-/// The list of traces, or the one that is looked through.
+/// Shows the list of exercises, or the selected one.
 #[component]
 pub fn Course(props: &CourseProps) -> Html {
     let CourseProps { texts, traces, .. } = props;
     let chosen =
         use_state_eq(|| traces.iter().position(|it| Some(&it.name) == props.first.as_ref()));
-    let found = use_state_eq(kept);
+    let found = use_state_eq(load_solved);
     let name = chosen.and_then(|nth| traces.get(nth)).map(|trace| trace.name.clone());
     use_effect_with(name, |name| {
         set_query_param(PARAM, name.clone());
@@ -95,7 +93,7 @@ pub fn Course(props: &CourseProps) -> Html {
     };
     let onfound = {
         let (found, name) = (found.setter(), trace.name.clone());
-        Callback::from(move |()| found.set(keep(&name)))
+        Callback::from(move |()| found.set(mark_solved(&name)))
     };
     let next = Some(nth + 1).filter(|next| *next < traces.len());
     let exercise =
@@ -114,7 +112,7 @@ struct CourseListProps {
     onchoose: Callback<usize>,
 }
 
-/// The traces of the course, and how to see one's own.
+/// Lists the exercises and explains how to open a trace of your own.
 #[component]
 fn CourseList(props: &CourseListProps) -> Html {
     let CourseProps { texts, traces, onclose, onopen, .. } = &props.course;
@@ -170,20 +168,20 @@ fn CourseList(props: &CourseListProps) -> Html {
     }
 }
 
-/// A line as servers write it.
+/// An example trace line.
 const EXAMPLE: &str = r#"{"server":2,"event":"receive","from":1,"message":{"type":"RequestVote","term":4},"term":4,"votedFor":1,"log":[1,1,3],"commit":2}"#;
 
-/// The traces whose mistake this browser's reader has found.
-fn kept() -> ReadLessons {
-    let text = local_storage().and_then(|storage| storage.get_item(KEPT).ok()?);
+/// Loads the exercises solved in this browser.
+fn load_solved() -> ReadLessons {
+    let text = local_storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok()?);
     ReadLessons::from_text(&text.unwrap_or_default())
 }
 
-/// Adds one. Without room it is known for this visit.
-fn keep(name: &str) -> ReadLessons {
-    let found = kept().with(name);
+/// Marks an exercise as solved. If storage is full, this lasts only for the current visit.
+fn mark_solved(name: &str) -> ReadLessons {
+    let found = load_solved().with(name);
     if let Some(storage) = local_storage() {
-        let _ = storage.set_item(KEPT, &found.to_text());
+        let _ = storage.set_item(STORAGE_KEY, &found.to_text());
     }
     found
 }

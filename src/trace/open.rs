@@ -1,4 +1,5 @@
-//! Opening a trace: the page loads the separate program that shows it.
+//! Recognizes trace files and loads the trace viewer. This is the only part of the viewer in the
+//! page's own bundle.
 
 use js_sys::{Function, Promise, Reflect, global};
 use lesson::is_lesson;
@@ -13,16 +14,16 @@ use yew::Callback;
 
 use crate::ui::entry;
 
-/// Under which name the program offers its function.
+/// The name of the global function that the viewer registers.
 pub(super) const FUNCTION: &str = "openTrace";
 
-/// The query parameter that names a trace of the course.
+/// The query parameter that names an exercise.
 pub(crate) const PARAM: &str = "trace";
 
-/// How much of a file says what it is.
+/// The number of bytes inspected to recognize a file.
 const BEGINNING_BYTES: i32 = 1 << 16;
 
-/// Whether a file begins like a trace, or like a log in words that can become one.
+/// Returns whether a file looks like a trace or like a plain-text log.
 pub(crate) async fn is_trace(file: &File) -> bool {
     let Ok(beginning) = file.slice_with_i32_and_i32(0, BEGINNING_BYTES) else {
         return false;
@@ -31,7 +32,7 @@ pub(crate) async fn is_trace(file: &File) -> bool {
     text.is_some_and(|text| begins_like_a_trace(&text) || begins_like_a_log(&text))
 }
 
-/// A line of a trace is a whole object, which says who did something; see the crate `observed`.
+/// Returns whether the first JSON line has a field that names a server in one of the known formats.
 fn begins_like_a_trace(text: &str) -> bool {
     let mut lines = text.lines().map(str::trim_start);
     let line = lines.find(|line| line.starts_with('{')).unwrap_or_default();
@@ -39,10 +40,10 @@ fn begins_like_a_trace(text: &str) -> bool {
     !line.contains("\"format\"") && names.iter().any(|it| line.contains(it))
 }
 
-/// A log has several lines of text, of which none is a command of a script, unless there are vector clocks; or
-/// objects, each in a line.
+/// Returns whether the text is several lines of JSON objects, or several lines of text that are not
+/// script commands. A vector clock log may contain lines that look like commands.
 fn begins_like_a_log(text: &str) -> bool {
-    // A letter may have been cut in two.
+    // The slice may end in the middle of a character.
     let text = text.trim_end_matches(char::REPLACEMENT_CHARACTER);
     let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
     let is_object = |line: &str| line.starts_with('{') && line.len() > 1;
@@ -55,23 +56,24 @@ fn begins_like_a_log(text: &str) -> bool {
         && (lines().any(has_clock) || !lines().any(is_command))
 }
 
-/// Opens a trace.
+/// Opens a trace in the viewer.
 ///
 /// # Errors
-/// Why it can't be shown.
+/// Fails if the viewer cannot be loaded.
 pub(crate) async fn open(file: &File, onplay: Callback<String>) -> Result<(), (String, Sentence)> {
     show(file, onplay).await.map_err(|sentence| (String::new(), sentence))
 }
 
-/// Opens the debugging course at the trace with this name, or at its list.
+/// Opens the named exercise, or the list of exercises.
 ///
 /// # Errors
-/// Why it can't be shown.
+/// Fails if the viewer cannot be loaded.
 pub(crate) async fn open_course(name: &str, onplay: Callback<String>) -> Result<(), Sentence> {
     show(&name.into(), onplay).await
 }
 
-/// `onplay` takes a script by which the page goes on from a moment of the trace.
+/// Loads the viewer and opens `source`. `onplay` receives a script that continues from a line of
+/// the trace.
 async fn show(source: &JsValue, onplay: Callback<String>) -> Result<(), Sentence> {
     let play = Closure::<dyn Fn(String)>::new(move |script| onplay.emit(script)).into_js_value();
     let shown = async {

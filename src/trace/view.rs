@@ -8,56 +8,53 @@ use text::{Texts, key};
 use web_sys::{File, HtmlElement};
 use yew::prelude::*;
 
-use super::aligned::TraceLogs;
-use super::comparison::TraceComparison;
-use super::diagram::{TraceDiagram, signs};
-use super::found::{found, is_whole, lamps, why};
-use super::options::switches;
-use super::quiz::{Quiz, QuizStage, TraceExercise};
-use super::reading::{ReadingStage, SharedRun, use_reading};
-use super::step::{breach, step};
-use super::table::TraceTable;
-use super::tape::tape;
-use super::walk::{Walk, use_walk};
+use super::panels::comparison::TraceComparison;
+use super::panels::findings::{findings, is_complete, safety_properties, why};
+use super::panels::options::switches;
+use super::panels::quiz::{Quiz, QuizStage, TraceExercise};
+use super::panels::step::{breach, step};
+use super::playback::{Playback, use_playback};
+use super::reader::{ReadingStage, SharedRun, use_reading};
+use super::stage::circle::TraceStage;
+use super::stage::diagram::{TraceDiagram, signs};
+use super::stage::log_table::TraceLogs;
+use super::timeline::timeline;
 use crate::shell::dropping::use_dropping;
 use crate::ui::browser::leave_focus;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 
-/// How it looks, besides what all programs of the page share.
+/// The viewer's styles, in addition to the page's shared ones.
 pub(super) const STYLE: &str = include_str!("../../static/style/trace.css");
 
-/// So many wrong steps are marked, and can be gone to: what comes after the first one may follow from it.
+/// The maximum number of violations marked on the timeline. Later ones often follow from the first.
 const MARKED: usize = 200;
 
 /// Properties of [`TraceView`]: the trace and the callbacks of its controls.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TraceViewProps {
-    /// The words.
     pub texts: Rc<Texts>,
-    /// The trace.
     pub run: SharedRun,
-    /// The name of its file.
+    /// The file name.
     pub name: AttrValue,
-    /// It is closed.
     pub onclose: Callback<()>,
-    /// The page goes on with this script. Without it, as in the course, nothing offers that.
+    /// Runs a script in the simulator. `None` hides the button, as in the exercises.
     #[prop_or_default]
     pub onplay: Option<Callback<String>>,
-    /// Another file is dropped on it.
+    /// Opens a dropped file.
     pub onopen: Callback<File>,
-    /// Its reader wants to say where host, clock and words stand in a log with vector clocks.
+    /// Opens the editor for the parser expression of a vector clock log.
     #[prop_or_default]
     pub ondescribe: Callback<()>,
-    /// It is to be judged with other options. Without this, as in the course, nothing offers that.
+    /// Checks the trace again with other options. `None` hides the options, as in the exercises.
     #[prop_or_default]
     pub onoptions: Option<Callback<TraceOptions>>,
-    /// If its reader looks for the mistake: then nothing is told of it before it is found.
+    /// The exercise, if any. Results stay hidden until it is solved.
     #[prop_or_default]
     pub exercise: Option<TraceExercise>,
 }
 
-/// A trace: its servers after each line, what happened in it, and what Raft does not allow of it.
+/// Shows the servers after the current line, the line's event, and the violations.
 #[component]
 pub fn TraceView(props: &TraceViewProps) -> Html {
     let texts = &props.texts;
@@ -75,10 +72,16 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     marked.dedup();
     marked.truncate(if is_revealed { MARKED } else { 0 });
     let first = marked.first().copied().filter(|_| props.exercise.is_none()).unwrap_or_default();
-    let walk = use_walk(run.len(), first, marked);
-    let at = walk.at;
+    let playback = use_playback(run.len(), first, marked);
+    let at = playback.at;
     let quiz = props.exercise.as_ref();
-    let quiz = quiz.map(|exercise| Quiz { texts, run: &run, walk: &walk, exercise, stage: &stage });
+    let quiz = quiz.map(|exercise| Quiz {
+        texts,
+        run: &run,
+        playback: &playback,
+        exercise,
+        stage: &stage,
+    });
     let onenter = quiz.as_ref().map_or_else(Callback::noop, Quiz::guess);
     let here = run.breaches().iter().filter(|(place, _)| *place == at).map(|(_, breach)| breach);
     let names = Rc::new(run.names().to_vec());
@@ -89,12 +92,12 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     html! {
         <div class="trace" ref={place} tabindex="-1" role="dialog" aria-label={props.name.clone()}
             data-run="trace" data-verdict={verdict}
-            onkeydown={walk.keys(&props.onclose, onenter, turn.clone())} onmousedown={leave_focus}
+            onkeydown={playback.keys(&props.onclose, onenter, turn.clone())} onmousedown={leave_focus}
             ondragover={dropping.ondragover} ondragleave={dropping.ondragleave} ondrop={dropping.ondrop}>
             <style>{ STYLE }</style>
             <header class="trace-top">
                 <h1>{ &props.name }</h1>
-                { extent(texts, &props.run, (reading == ReadingStage::UnderWay).then_some(oncancel)) }
+                { extent(texts, &props.run, (reading == ReadingStage::Running).then_some(oncancel)) }
                 if has_clocks {
                     <Button name={texts.get(key!("trace-describe"))} onclick={props.ondescribe.reform(|_| ())} />
                 } else {
@@ -103,31 +106,31 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
                 <Button name={texts.get(key!("button-close"))} sign={Icon::Cross}
                     onclick={props.onclose.reform(|_| ())} />
             </header>
-            { lay_out(props, &names, moment.as_ref(), &walk, view) }
+            { main_view(props, &names, moment.as_ref(), &playback, view) }
             <aside class="trace-side" tabindex="0">
                 { props.onoptions.as_ref().filter(|_| !has_clocks).map(|it| switches(texts, props.run.options(), it)) }
                 { quiz.map(|quiz| quiz.draw()) }
                 if let Some(moment) = &moment {
                     { step(texts, moment, &props.run) }
-                    if walk.breaches.contains(&at) {
+                    if playback.breaches.contains(&at) {
                         { breach(texts, moment, here) }
                     }
-                    { for onplay.map(|it| go_on(texts, moment.to_script(&names), it)) }
+                    { for onplay.map(|it| continue_button(texts, moment.to_script(&names), it)) }
                 }
                 if props.exercise.is_none() {
                     <TraceComparison texts={texts.clone()} run={props.run.clone()}
-                        is_read={reading != ReadingStage::UnderWay} walk={walk.clone()} />
+                        is_read={reading != ReadingStage::Running} playback={playback.clone()} />
                 }
                 if is_raft && view == View::Diagram { { signs(texts) } }
-                if is_revealed { { found(texts, &run, reading, &walk) } }
-                if is_revealed && is_raft { { lamps(texts, &run, at) }{ why(texts, &run, &walk) } }
+                if is_revealed { { findings(texts, &run, reading, &playback) } }
+                if is_revealed && is_raft { { safety_properties(texts, &run, at) }{ why(texts, &run, &playback) } }
             </aside>
-            { tape(texts, &walk) }
+            { timeline(texts, &playback) }
         </div>
     }
 }
 
-/// How much has been read and what memory it takes; while more comes, how far that is and the way to cancel it.
+/// Renders the line count and memory use and, while reading, a progress bar and a cancel button.
 fn extent(texts: &Texts, shared: &SharedRun, oncancel: Option<Callback<MouseEvent>>) -> Html {
     let run = shared.borrow();
     let key = if oncancel.is_some() { key!("trace-reading") } else { key!("trace-lines") };
@@ -146,7 +149,7 @@ fn extent(texts: &Texts, shared: &SharedRun, oncancel: Option<Callback<MouseEven
     }
 }
 
-/// The buttons that show the diagram or the logs instead of the table.
+/// Renders the buttons that switch to the diagram and to the log table.
 fn views(texts: &Texts, shown: View, turn: &Callback<View>) -> Html {
     let button = |(view, name, key_name): (View, _, &'static str)| {
         html! { <Button name={texts.get(name)} {key_name} pressed={view == shown} onclick={turn.reform(move |_| view)} /> }
@@ -155,11 +158,13 @@ fn views(texts: &Texts, shown: View, turn: &Callback<View>) -> Html {
     views.into_iter().map(button).collect()
 }
 
-/// `ok`, or the number of the first wrong line, as soon as that is known and told. The page's root bears it, too.
+/// Returns `ok` or the first violation's line number, once it is known and revealed. Also sets it
+/// as `data-verdict` on the page's root.
 #[hook]
 fn use_verdict(run: &ObservedRun, is_revealed: bool) -> Option<String> {
     let first = run.breaches().first().map(|(_, breach)| breach.line.to_string());
-    let verdict = first.or_else(|| is_whole(run).then(|| "ok".to_owned())).filter(|_| is_revealed);
+    let verdict =
+        first.or_else(|| is_complete(run).then(|| "ok".to_owned())).filter(|_| is_revealed);
     use_effect_with(verdict.clone(), |verdict| {
         mark_page("data-run", Some("trace"));
         mark_page("data-verdict", verdict.as_deref());
@@ -171,22 +176,22 @@ fn use_verdict(run: &ObservedRun, is_revealed: bool) -> Option<String> {
     verdict
 }
 
-/// Sets or removes an attribute of the page below, which another program draws.
+/// Sets or removes an attribute on the root of the page underneath, which another bundle renders.
 pub(super) fn mark_page(name: &str, value: Option<&str>) {
     let document = web_sys::window().and_then(|window| window.document());
     if let Some(page) = document.and_then(|it| it.query_selector(".app").ok().flatten()) {
-        // The name is that of an attribute.
+        // This fails only for an invalid attribute name.
         let _ =
             value.map_or_else(|| page.remove_attribute(name), |it| page.set_attribute(name, it));
     }
 }
 
-/// The servers as after the line that is shown: round the table, by their logs, or with all lines as a diagram.
-fn lay_out(
+/// Renders the selected view: the stage, the log table or the diagram.
+fn main_view(
     props: &TraceViewProps,
     names: &Rc<Vec<String>>,
     moment: Option<&Rc<ObservedMoment>>,
-    walk: &Walk,
+    playback: &Playback,
     view: View,
 ) -> Html {
     let (texts, names) = (props.texts.clone(), names.clone());
@@ -195,14 +200,14 @@ fn lay_out(
         Some(moment) if view == View::Logs => html! { <TraceLogs {texts} {names} {moment} /> },
         Some(moment) if view == View::Diagram => {
             let (run, len) = (props.run.clone(), props.run.borrow().len());
-            html! { <TraceDiagram {texts} {run} {len} {names} {moment} walk={walk.clone()} /> }
+            html! { <TraceDiagram {texts} {run} {len} {names} {moment} playback={playback.clone()} /> }
         }
-        Some(moment) => html! { <TraceTable {texts} {names} {moment} /> },
+        Some(moment) => html! { <TraceStage {texts} {names} {moment} /> },
     }
 }
 
-/// The way on from the line that is shown, with a cluster that can be acted in.
-fn go_on(texts: &Texts, script: Option<String>, onplay: &Callback<String>) -> Html {
+/// Renders the button that continues from the current line in the simulator.
+fn continue_button(texts: &Texts, script: Option<String>, onplay: &Callback<String>) -> Html {
     let reason = script.is_none().then(|| texts.get(key!("trace-onward-not")));
     let onclick = onplay.reform(move |_| script.clone().unwrap_or_default());
     html! {
@@ -213,7 +218,7 @@ fn go_on(texts: &Texts, script: Option<String>, onplay: &Callback<String>) -> Ht
     }
 }
 
-/// The keys are its own from the beginning.
+/// Focuses the dialog on mount, so that it receives key presses.
 #[hook]
 pub(super) fn use_dialog_focus() -> NodeRef {
     let place = use_node_ref();

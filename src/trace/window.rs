@@ -1,4 +1,4 @@
-//! The overlay that shows a trace from a file, or the course.
+//! The overlay that shows a trace file or the exercises.
 
 use std::rc::Rc;
 
@@ -12,18 +12,16 @@ use super::patterns::TracePatterns;
 /// The source of the traces to show.
 #[derive(Clone, PartialEq)]
 pub enum TraceSource {
-    /// A file.
+    /// A file chosen by the user.
     File {
-        /// The file.
         file: File,
-        /// As much of it as says what it is.
+        /// The part of the file used to detect its format.
         beginning: AttrValue,
     },
-    /// The traces of the debugging course.
+    /// The debugging exercises.
     Course {
-        /// All of them.
         traces: Rc<Vec<CourseTrace>>,
-        /// The name of the one that is asked for.
+        /// The name of the exercise to open.
         first: Option<String>,
     },
 }
@@ -31,19 +29,16 @@ pub enum TraceSource {
 /// Properties of [`TraceWindow`]: the source and the callbacks for leaving it.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TraceWindowProps {
-    /// The words.
     pub texts: Rc<Texts>,
-    /// The file or course to show.
     pub source: TraceSource,
-    /// It is closed.
     pub onclose: Callback<()>,
-    /// The page goes on with this script.
+    /// Runs a script in the simulator.
     pub onplay: Callback<String>,
-    /// A file is opened instead.
+    /// Opens another file.
     pub onopen: Callback<File>,
 }
 
-/// A trace, or the course.
+/// Shows a trace file or the exercises.
 #[component]
 pub fn TraceWindow(props: &TraceWindowProps) -> Html {
     let TraceWindowProps { texts, source, onclose, onplay, onopen } = props.clone();

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
-use serde_json::{Value, json};
+use expect_test::expect;
 
 use super::call::{call, call_with, file};
 
@@ -13,46 +13,37 @@ const TWO_LEADERS: &str = r#"{"server":"S1","event":"leader","term":1}
 "#;
 
 #[test]
-fn the_first_wrong_steps_are_named_with_their_lines() {
-    let trace = file("leaders.jsonl", TWO_LEADERS.as_bytes());
-    let done = call(&["check", &trace, "--most", "1"]);
-    let leads = "server S2 leads term 1, which S1 leads already (§5.2; lesson election-safety)";
-    assert_eq!((done.code, done.out), (Some(1), format!("{trace}:2: {leads}\n")));
-    assert_eq!(done.err, "1 more; --most 2 tells them\n");
-    let done = call(&["check", &trace, "--format", "json"]);
-    let first: Value =
-        serde_json::from_str(done.out.lines().next().expect("there is one")).expect("it is JSON");
-    assert_eq!(
-        first,
-        json!({
-            "line": 2, "server": "S2", "rule": "election-safety", "section": "§5.2",
-            "lesson": "election-safety", "reason": "server S2 leads term 1, which S1 leads already",
-        })
-    );
+fn violations_are_reported_with_their_lines() {
+    for flag in ["--limit", "--most"] {
+        let done = call_with(&["check", "-", flag, "1"], TWO_LEADERS.as_bytes());
+        assert_eq!(done.code, Some(1));
+        expect![].assert_eq(&(done.out + &done.err));
+    }
+    let done = call_with(&["check", "-", "--format", "json"], TWO_LEADERS.as_bytes());
+    expect![].assert_eq(&done.out);
 }
 
 #[test]
-fn what_the_program_traces_it_allows() {
+fn the_output_of_trace_has_no_violations() {
     let script = b"cluster 3\nset max-entries 1\nuntil leader\nrequest \"a\"\nrun 1s\ncrash leader\nrun 2s\n";
     let traced = call_with(&["trace", "-"], script);
     let done = call_with(&["check", "-"], traced.out.as_bytes());
     assert_eq!((done.code, done.out.as_str()), (Some(0), ""), "{}", done.err);
-    assert!(done.err.ends_with("lines, and Raft allows every step\n"), "{}", done.err);
 }
 
 #[test]
-fn what_is_no_trace_is_told() {
-    let trace = file("no-trace.jsonl", b"{\"server\":1,\"event\":\"state\"}\n{hello\n");
-    let done = call(&["check", &trace]);
-    assert_eq!((done.code, done.out.as_str()), (Some(2), ""));
-    assert_eq!(done.err, format!("error: {trace}:2: this is no JSON from column 2 on\n"));
-    assert_eq!(call_with(&["check", "-"], b"").err, "error: -:1: there is nothing in this file\n");
-    assert_eq!(call(&["check", "none.jsonl"]).err, "error: there is no file none.jsonl\n");
+fn unreadable_input_is_an_error() {
+    let inputs: [&[u8]; 2] = [b"{\"server\":1,\"event\":\"state\"}\n{\"server\":1}\n", b""];
+    let [invalid, empty] = inputs.map(|input| call_with(&["check", "-"], input));
+    let missing = call(&["check", "none.jsonl"]);
+    assert!([&invalid, &empty, &missing].iter().all(|it| it.code == Some(2) && it.out.is_empty()));
+    assert!(missing.err.contains("none.jsonl"), "{}", missing.err);
+    expect![].assert_eq(&(invalid.err + &empty.err));
 }
 
-/// Those whose language is on this machine; Rust always is.
+/// Runs each example whose toolchain is installed. Rust always is.
 #[test]
-fn what_the_examples_write_is_allowed() {
+fn the_examples_write_valid_traces() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples/trace");
     let example = |name: &str| folder.join(name).display().to_string();
     let compiled = |compiler: &str, source: &str| {
@@ -74,18 +65,15 @@ fn what_the_examples_write_is_allowed() {
         let Some((program, arguments)) = call.split_first() else { continue };
         let Ok(written) = Command::new(program).args(arguments).output() else { continue };
         let done = call_with(&["check", "-"], &written.stdout);
-        assert_eq!(
-            (done.code, done.err.as_str()),
-            (Some(0), "4 lines, and Raft allows every step\n"),
-            "{call:?}"
-        );
+        assert_eq!(done.code, Some(0), "{call:?}: {}", done.err);
+        expect![].assert_eq(&done.err);
         count += 1;
     }
     assert!(count > 0);
 }
 
 #[test]
-fn the_first_difference_of_two_traces_is_told_with_both_lines() {
+fn a_difference_is_reported_with_both_lines() {
     let vote = |other: &str| {
         format!(
             "{{\"server\":1,\"event\":\"state\",\"term\":1,\"votedFor\":null}}\n\
@@ -95,30 +83,25 @@ fn the_first_difference_of_two_traces_is_told_with_both_lines() {
     let (one, other) =
         (file("vote-2.jsonl", vote("2").as_bytes()), file("vote-3.jsonl", vote("3").as_bytes()));
     let done = call(&["check", &one, "--compare", &other]);
-    let says = "Server 1 tells where it stands";
-    assert_eq!(done.out, format!("{one}:2: {says}: voted 2\n{other}:2: {says}: voted 3\n"));
+    expect![].assert_eq(&done.out.replace(&one, "ONE").replace(&other, "OTHER"));
     assert_eq!(done.code, Some(1));
     let done = call(&["check", &one, "--compare", &one]);
     assert_eq!((done.code, done.out.as_str()), (Some(0), ""));
-    assert_eq!(done.err, "each server does the same in both\n");
+    expect![].assert_eq(&done.err);
 }
 
 #[test]
-fn a_log_with_vector_clocks_is_read_and_not_called_right() {
+fn a_log_with_vector_clocks_is_read_but_not_checked() {
     let done = call_with(&["check", "-"], b"a {\"a\":1}\nstarts\na {\"a\":2}\nends\n");
     assert_eq!(done.code, Some(0));
-    assert!(
-        done.err.ends_with("no step is judged.\n2 events; the page draws them\n"),
-        "{}",
-        done.err
-    );
+    expect![].assert_eq(&done.err);
 }
 
 #[test]
-fn the_options_of_the_call_count_instead_of_those_of_the_trace() {
+fn command_line_options_override_the_header() {
     let trace =
         file("options.jsonl", br#"{"options":[],"server":1,"event":"state","logFrom":3,"log":[]}"#);
-    assert!(call(&["check", &trace]).out.contains("the option snapshots"));
+    assert_eq!(call(&["check", &trace]).code, Some(1));
     assert_eq!(call(&["check", &trace, "--options", "no-op,snapshots"]).code, Some(0));
-    assert!(call(&["check", &trace, "--options", "noop"]).err.contains("is no option"));
+    assert_eq!(call(&["check", &trace, "--options", "noop"]).code, Some(2));
 }

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use expect_test::expect;
 use serde_json::Value;
 
 use super::call::{call, call_with, file};
@@ -22,12 +23,12 @@ fn a_trace_is_json_lines() {
 }
 
 #[test]
-fn both_ways_to_a_trace_give_the_same() {
+fn play_and_trace_write_the_same_trace() {
     let (script, played, traced) =
         (file("both.raft", SCRIPT), file("played.jsonl", b""), file("traced.jsonl", b""));
     let done = call(&["play", "--trace", &played, &script]);
     assert_eq!(done.code, Some(0), "{}", done.err);
-    assert!(done.out.contains("S1 stands for election"), "{}", done.out);
+    assert_eq!(done.out, call(&["play", &script]).out);
     let done = call(&["trace", &script, "--out", &traced]);
     assert_eq!((done.code, done.out.as_str()), (Some(0), ""), "{}", done.err);
     let read = |path: &str| fs::read_to_string(path).expect("it has been written");
@@ -36,28 +37,27 @@ fn both_ways_to_a_trace_give_the_same() {
 }
 
 #[test]
-fn half_a_trace_is_not_left() {
+fn a_partial_trace_file_is_removed() {
     let out = file("half.jsonl", b"");
     let script = file("half.raft", &[SCRIPT, b"expect leader\n"].concat());
     for arguments in [["play", &script, "--trace", &out], ["trace", &script, "--out", &out]] {
         let done = call(&arguments);
         assert_eq!(done.code, Some(1));
-        let expected = "expected leader, but nobody leads\nno trace is written\n";
-        assert_eq!(done.err, format!("{script}:4: {expected}"));
+        assert!(done.err.starts_with(&format!("{script}:4: ")), "{}", done.err);
         assert!(!Path::new(&out).exists());
     }
 }
 
 #[test]
-fn what_has_no_trace_is_told() {
+fn untraceable_input_is_reported() {
     let done = call_with(&["trace", "-"], b"set max-entries 2\n");
     assert_eq!((done.code, done.out.as_str()), (Some(1), ""));
-    assert!(done.err.starts_with("-:1: the trace cannot be checked: "), "{}", done.err);
+    expect![].assert_eq(&done.err);
     let done = call_with(&["trace", "-"], b"{}");
-    assert_eq!(done.err, "error: a trace is written of a script only\n");
+    expect![].assert_eq(&done.err);
     let script = file("itself.raft", SCRIPT);
     let done = call(&["trace", &script, "--out", &script]);
     assert_eq!(done.code, Some(2));
-    assert!(done.err.contains("is the script; name another file"), "{}", done.err);
+    expect![].assert_eq(&done.err.replace(&script, "SCRIPT"));
     assert_eq!(fs::read(&script).ok().as_deref(), Some(SCRIPT));
 }

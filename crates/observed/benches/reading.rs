@@ -1,8 +1,10 @@
-//! How fast traces are read and judged, what a line takes in memory, and how many states of a server fit at most.
+//! Measures the speed of reading and checking, the memory per line and the number of possible
+//! states.
 //!
-//! `cargo xtask bench trace` runs it on two traces that it writes, of 10 MB and of 500 MB in a million lines, which
-//! `benches/trace.rs` then opens in Chromium. `cargo bench -p observed --bench reading -- FILE…` measures others.
-//! A figure is a line `name: value`; times are CPU time.
+//! `cargo xtask bench trace` runs it on two generated traces, of 10 MB and of 500 MB (a million
+//! lines), which `benches/trace.rs` then opens in Chromium. `cargo bench -p observed --bench
+//! reading -- FILE…` measures other files. Each figure is printed as `name: value`. Times are CPU
+//! time.
 
 use std::env;
 use std::fs::File;
@@ -12,7 +14,7 @@ use std::path::{Path, PathBuf};
 use observed::{ObservedRun, TraceReader, TraceReading, check};
 use test_support::host;
 
-/// So many entries stand in each line: with them it has 500 bytes.
+/// The number of log entries per line, which makes a line about 500 bytes long.
 const ENTRIES: u64 = 138;
 
 fn main() -> io::Result<()> {
@@ -44,7 +46,7 @@ fn measure(file: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// Writes a trace of so many lines.
+/// Writes a trace with this many lines.
 fn write(name: &str, lines: usize) -> io::Result<PathBuf> {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let mut file = BufWriter::new(File::create(&path)?);
@@ -52,7 +54,7 @@ fn write(name: &str, lines: usize) -> io::Result<PathBuf> {
     file.flush().map(|()| path)
 }
 
-/// Server 1 brings the entry at this index to four others.
+/// Returns the lines in which server 1 replicates this entry to four followers.
 fn round(index: u64) -> Vec<String> {
     let (prev, first, log) = (index - 1, index + 1 - ENTRIES, ["1"; ENTRIES as usize].join(","));
     let line = |server: u8, event: &str, more: &str| {
@@ -61,7 +63,7 @@ fn round(index: u64) -> Vec<String> {
             r#"{{"time":{index}000,"server":{server},"event":"{event}",{more}"term":1,"role":"{role}","votedFor":1,"commit":{prev},"logFrom":{first},"log":[{log}]}}"#
         )
     };
-    let call = format!(
+    let request = format!(
         r#""message":{{"type":"AppendEntries","term":1,"prevLogIndex":{prev},"prevLogTerm":1,"entries":[1],"leaderCommit":{prev}}},"#
     );
     let reply = format!(
@@ -69,8 +71,8 @@ fn round(index: u64) -> Vec<String> {
     );
     let exchange = |other: u8| {
         [
-            line(1, "send", &format!(r#""to":{other},{call}"#)),
-            line(other, "receive", &format!(r#""from":1,{call}"#)),
+            line(1, "send", &format!(r#""to":{other},{request}"#)),
+            line(other, "receive", &format!(r#""from":1,{request}"#)),
             line(other, "send", &format!(r#""to":1,{reply}"#)),
             line(1, "receive", &format!(r#""from":{other},{reply}"#)),
         ]

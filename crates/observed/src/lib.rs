@@ -1,80 +1,51 @@
-//! Runs of other implementations of Raft, as their own logs tell them, held against the rules of the paper.
+//! Checks traces and logs of other Raft implementations against the rules of the paper.
 //!
-//! A trace is read line by line, whatever its format, into [`Observation`]s. A [`TraceChecker`] keeps what is known
-//! of each server and names every step that Raft does not allow. What no line tells stays unknown, and nothing
-//! unknown is held against anybody: more fields, more checks. `docs/trace-format.md` is for those who write traces.
+//! A [`TraceReader`] parses each line into [`Observation`]s. A [`TraceChecker`] tracks what is known
+//! about each server and reports the steps that violate a rule. State that a trace omits is unknown
+//! and never causes a violation, so more fields enable more checks. `docs/trace-format.md`
+//! describes the format.
 //!
-//! | file | holds |
-//! | --- | --- |
-//! | `observation.rs` | what a line can tell |
-//! | `format/` | a file a format |
-//! | `checker.rs` | goes through a trace, line by line |
-//! | `knowledge.rs` | what is known of the servers so far |
-//! | `rules.rs` | the rules, one function each |
-//! | `options.rs` | what may be done beyond the plainest Raft |
-//! | `beyond.rs` | which of that a step does |
-//! | `possible.rs` | the states in which a server can be |
-//! | `actions.rs` | how Figure 2 leads from one to the next |
-//! | `reason.rs` | what is wrong, in any language |
-//! | `reading.rs` | reads a trace piece by piece, to be shown |
-//! | `block.rs` | what is kept of its lines |
-//! | `other_ends.rs` | which line receives what another one sends |
-//! | `run.rs` | a trace that one goes back and forth in |
-//! | `compare.rs` | where two traces differ |
-//! | `script.rs` | a moment as a script, by which a cluster of the page goes on |
-//! | `moment.rs` | what has happened in a line |
-//! | `change.rs` | what it has changed |
-//! | `words.rs` | both in words |
-//! | `course.rs` | the mistakes behind the traces of the debugging course |
+//! ```
+//! let trace = r#"{"server":1,"event":"leader","term":3}
+//!                {"server":2,"event":"leader","term":3}"#;
+//! let mut found = Vec::new();
+//! observed::check(&mut trace.as_bytes(), |line, it| found.push((line, it.rule.name))).unwrap();
+//! assert_eq!(found, [(2, "election-safety")]);
+//! ```
 
-mod actions;
-mod beyond;
-mod block;
-mod change;
 mod checker;
-mod compare;
-mod course;
 mod format;
-mod knowledge;
-mod moment;
-mod observation;
-mod options;
-mod other_ends;
-mod possible;
-mod reading;
-mod reason;
-mod rules;
-mod run;
-mod script;
-mod words;
+mod model;
+mod view;
 
 use std::io::BufRead;
 
-pub use self::change::StateChange;
+pub use self::checker::rules::{RULES, RaftRule};
+pub use self::checker::states::MAX_STATES;
 pub use self::checker::{TraceBreach, TraceChecker, TraceSummary};
-pub use self::compare::TraceDifference;
-pub use self::course::mistake_behind;
 pub use self::format::{
     BEGINNING_BYTES, MAX_DESCRIPTION_BYTES, MAX_LINE_BYTES, MAX_NAMES, RecognizedFields,
     TraceDescription, TraceReader, guess_at, is_known, is_parser, pattern_for,
 };
-pub use self::moment::ObservedMoment;
-pub use self::observation::{
+pub use self::model::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place,
 };
-pub use self::options::{TraceOption, TraceOptions};
-pub use self::possible::MAX_STATES;
-pub use self::reading::{TracePiece, TraceProgress, TraceReading};
-pub use self::reason::{TraceMistake, TraceReason};
-pub use self::rules::{RULES, RaftRule};
-pub use self::run::ObservedRun;
-pub use self::words::{role_key, voted};
+pub use self::model::options::{TraceOption, TraceOptions};
+pub use self::model::reason::{TraceMistake, TraceReason};
+pub use self::view::change::StateChange;
+pub use self::view::compare::TraceDifference;
+pub use self::view::course::mistake_behind;
+pub use self::view::describe::{role_key, voted};
+pub use self::view::moment::ObservedMoment;
+pub use self::view::reading::{TracePiece, TraceProgress, TraceReading};
+pub use self::view::request::ReadRequest;
+pub use self::view::run::ObservedRun;
 
-/// Reads a trace to its end, and gives `found` each breach with the number of its line, from 1.
+/// Checks a whole trace and calls `found` with the line number and details of each violation.
 ///
 /// # Errors
-/// If the trace can't be read; breaches found up to there remain valid.
+/// Fails if the trace cannot be read. The violations reported before that remain valid.
 pub fn check(
     trace: &mut impl BufRead,
     found: impl FnMut(usize, TraceBreach),
@@ -82,10 +53,10 @@ pub fn check(
     check_read_by(TraceReader::default(), trace, found)
 }
 
-/// Like [`check`], with a custom reader.
+/// Checks a trace like [`check`], with a custom reader.
 ///
 /// # Errors
-/// If the trace can't be read; breaches found up to there remain valid.
+/// Fails if the trace cannot be read. The violations reported before that remain valid.
 pub fn check_read_by(
     reader: TraceReader,
     trace: &mut impl BufRead,
@@ -93,7 +64,7 @@ pub fn check_read_by(
 ) -> Result<TraceSummary, TraceMistake> {
     let (mut lines, mut checker) = (reader.open(trace)?, TraceChecker::default());
     while let Some(line) = lines.next_line()? {
-        checker.judge(&line)?.into_iter().for_each(|breach| found(breach.line, breach));
+        checker.check_line(&line)?.into_iter().for_each(|breach| found(breach.line, breach));
     }
     Ok(checker.summary())
 }

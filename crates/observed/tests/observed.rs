@@ -1,16 +1,16 @@
-//! Traces that break a rule, each found at its line, and runs of our own cluster, which break none.
+//! Tests the trace reader and checker with handwritten traces and with runs of the simulator.
 
 mod observed {
-    mod by_hand;
     mod clocks;
     mod compare;
-    mod described;
+    mod descriptions;
     mod formats;
     mod options;
-    mod others;
-    mod own_runs;
-    mod possible;
+    mod other_systems;
+    mod patterns;
+    mod rules;
     mod run;
+    mod simulator;
+    mod states;
     mod timers;
-    mod words;
 }

@@ -1,63 +1,61 @@
-//! A run as [`raft.tla`](https://github.com/ongardie/raft.tla) tells it: one JSON object a line, to
-//! be checked against that specification outside the project.
+//! Exports a run as a trace for [`raft.tla`](https://github.com/ongardie/raft.tla), with one JSON
+//! object per line, so that it can be validated against that specification.
 //!
 //! ```text
 //! {"e":"Timeout","i":"s1","st":{"term":2,"role":"candidate","voted":"s1","log":[],"commit":0}}
 //! {"e":"Send","i":"s1","m":{"mtype":"rv","from":"s1","to":"s2","term":2,"lastIndex":0,"lastTerm":0},"st":…}
 //! ```
 //!
-//! `e` is what happened, `i` who acted, `m` the message it was about, `st` the state of `i` just
-//! after it. What a server does in one step can be several lines; each carries the state after
-//! exactly its own actions, before those of the next line. A [`Tracer`] follows the servers from
-//! the typed events alone, and asks no server.
+//! `e` is the event, `i` the acting server, `m` the message and `st` the state of `i` afterwards.
+//! One simulator step can produce several lines, each with the state after its own actions only.
+//! A [`Tracer`] reconstructs the states from the event log and never inspects a server.
 //!
-//! # Which actions a line stands for
+//! # Lines and actions
 //!
-//! | line | actions of `raft.tla`, in this order | and its `st` |
+//! | line | actions of `raft.tla`, in order | `st` |
 //! | --- | --- | --- |
-//! | `Timeout` | `Timeout(i)`; then `i`'s vote for itself: `RequestVote(i, i)`, `HandleRequestVoteRequest`, `HandleRequestVoteResponse` | the vote is in it: our candidate writes it down in the same instant and sends itself nothing |
-//! | `Send` of `rv` | `RequestVote(i, j)`, repeated calls too | unchanged |
-//! | `Send` of `ae` | `AppendEntries(i, j)`, heartbeats and repeated calls too | unchanged |
-//! | `Recv` | `UpdateTerm` if the message's term is newer; for an `ae` "return to follower state" if `i` stands in its term, "conflict" once for each entry removed, "append" if its entry is missing; then the action that consumes the message: the handler of its kind, or `DropStaleResponse` | after all of them, but before `BecomeLeader` and `AdvanceCommitIndex` |
-//! | `BecomeLeader` | `BecomeLeader(i)`, behind the `Recv` of the vote that decides, or behind the `Timeout` of a server that is alone | leads |
-//! | `Propose` | `ClientRequest(i, v)` | the entry is in the log |
-//! | `Commit` | `AdvanceCommitIndex(i)` of a leader, only when it advances; a follower's commit index moves in its `Recv` | the commit index has moved |
-//! | `Drop` | `DropMessage(m)`: lost by chance, at a wall, by hand, or at a crashed receiver; and a late reply, see below | none; `i` is the receiver |
+//! | `Timeout` | `Timeout(i)`, then the vote for itself: `RequestVote(i, i)`, `HandleRequestVoteRequest`, `HandleRequestVoteResponse` | includes the vote, because the simulator's candidate votes for itself without a message |
+//! | `Send` of `rv` | `RequestVote(i, j)`, including retries | unchanged |
+//! | `Send` of `ae` | `AppendEntries(i, j)`, including heartbeats and retries | unchanged |
+//! | `Recv` | `UpdateTerm` if the message's term is newer. For an `ae`: "return to follower state" if `i` is a candidate in that term, "conflict" for each removed entry, and "append" if the entry is missing. Finally the message's handler or `DropStaleResponse` | after all of these, but before `BecomeLeader` and `AdvanceCommitIndex` |
+//! | `BecomeLeader` | `BecomeLeader(i)`, after the `Recv` of the deciding vote, or after the `Timeout` in a single-server cluster | leader |
+//! | `Propose` | `ClientRequest(i, v)` | includes the new entry |
+//! | `Commit` | a leader's `AdvanceCommitIndex(i)`, only if the index advances. A follower commits in its `Recv` | the new commit index |
+//! | `Drop` | `DropMessage(m)`: a message lost at random, in a partition, by a command or at a crashed receiver, or a stale reply (see below) | none; `i` is the receiver |
 //! | `Dup` | `DuplicateMessage(m)` | none; `i` is the sender |
-//! | `Restart` | `Restart(i)`; the crash before it has no line, as nothing acts in between | follower, commit index 0 |
+//! | `Restart` | `Restart(i)`. The crash has no line, because the server does nothing in between | follower with commit index 0 |
 //!
-//! Replies have no `Send`: in `raft.tla` the action that consumes the request sends them. Timers,
-//! pauses, walls, clients and what is applied are not part of the specification.
+//! Replies have no `Send` line, because in `raft.tla` the action that consumes a request also
+//! sends the reply. The specification does not model timers, pauses, partitions, clients or the
+//! state machine.
 //!
-//! # Where the two differ in words
+//! # Differences in representation
 //!
-//! - Terms count from 1 there, from 0 here: a term in the trace is one higher. The place before the
-//!   first entry has term 0 in both (`LastTerm`, `mprevLogTerm`).
-//! - `commit` of an `ae` is `Min({commitIndex[i], lastEntry})` there. Our leader sends its commit
-//!   index as it is, as in Figure 2, and the follower takes the smaller; the trace says the smaller
-//!   of the two in `Send` and `Recv` alike.
-//! - A late reply would move `nextIndex` or `matchIndex` back there; our leader takes no notice of
-//!   it. `raft.tla` has no action that receives a reply and does nothing, so such a reply is a
-//!   `Drop`: what nobody takes notice of might as well have been lost. These are an acceptance of
-//!   less than `matchIndex`, and a refusal when `nextIndex` is `matchIndex` + 1 already, or of
-//!   another place than the one before `nextIndex`. A reply that changes nothing there either is a
-//!   `Recv`.
-//! - `raft.tla` is Figure 2 alone: there a server that hears a leader answers candidates as well
-//!   (§6). A call for votes of which ours takes no notice is a `Drop`. An `rv` of an election that
-//!   somebody forced has `"forced":true`; it is heard.
+//! - Terms start at 1 in `raft.tla` and at 0 in the simulator, so every term in a trace is one
+//!   higher. Index 0 has term 0 in both (`LastTerm`, `mprevLogTerm`).
+//! - In `raft.tla`, the `commit` of an `ae` is `Min({commitIndex[i], lastEntry})`. The simulator
+//!   sends commitIndex unchanged and the follower takes the minimum, as in Figure 2. The trace has
+//!   the minimum in both `Send` and `Recv`.
+//! - In `raft.tla`, a stale reply moves `nextIndex` or `matchIndex` back. The simulator ignores
+//!   it. No action receives a reply without effect, so the trace has a `Drop`. This applies to an
+//!   acknowledgment below `matchIndex`, to a rejection when `nextIndex` is already `matchIndex` + 1,
+//!   and to a rejection of any index other than `nextIndex` − 1. A reply that has no effect in
+//!   `raft.tla` either is a `Recv`.
+//! - In the simulator, a server with a live leader ignores RequestVote (§6), which is traced as a
+//!   `Drop`. The `rv` of a forced election has `"forced":true` and is never ignored.
 //!
-//! # Where the two differ in fact
+//! # Differences in behavior
 //!
-//! - A follower's commit index goes back in `raft.tla` when an `ae` is old ("This could make our
-//!   commitIndex decrease […] but that doesn't really affect anything"). Ours never does, as in
-//!   Figure 2: `st` has the larger of the two.
-//! - A reply for which there is no place on the table is never received; `raft.tla` may leave it in
-//!   its bag as well.
+//! - In `raft.tla`, an old `ae` can lower a follower's commit index ("This could make our
+//!   commitIndex decrease […] but that doesn't really affect anything"). The simulator follows
+//!   Figure 2, so `st` has the larger value.
+//! - A reply that exceeds the simulator's limit on messages in flight is never received.
+//!   `raft.tla` may likewise leave it in its message bag.
 //!
-//! # What cannot be traced
+//! # Limits
 //!
-//! `raft.tla` knows Figure 2 only, starts from empty logs and sends one entry at a time. With other
-//! settings, and for anything else that it has no action for, there is an [`Untraceable`].
+//! `raft.tla` models only Figure 2, starts from empty logs and sends one entry at a time. Other
+//! settings, and events for which it has no action, cause an [`Untraceable`] error.
 
 mod record;
 mod shadow;
@@ -76,18 +74,18 @@ pub use record::Record;
 use record::{TraceAction, TracedEnvelope};
 use shadow::Shadow;
 
-/// Follows a run from its first event on and tells it in [`Record`]s.
+/// Converts a run's events, starting with the first, into [`Record`]s.
 #[derive(Clone, Debug)]
 pub struct Tracer {
-    /// One item a server, by [`ServerId::slot`].
+    /// The state of each server, indexed by [`ServerId::slot`].
     servers: Vec<Shadow>,
     /// The messages in flight.
     envelopes: BTreeMap<EnvelopeId, TracedEnvelope>,
-    /// The `Timeout` or `Recv` that is going on: who acts, and what it received.
+    /// The unfinished `Timeout` or `Recv` line: its action, its server and the received message.
     open: Option<(TraceAction, ServerId, Option<TracedEnvelope>)>,
-    /// How many records there have been.
+    /// The number of records emitted.
     recorded: u64,
-    /// How many there had been before the command that is going on.
+    /// The number of records emitted before the current command.
     recorded_before: u64,
 }
 
@@ -96,37 +94,34 @@ pub struct Tracer {
 pub enum Untraceable {
     /// `AppendEntries` may carry more than one entry.
     MaxEntries(usize),
-    /// Leaders open their terms with an empty entry.
+    /// Leaders append a no-op entry at the start of their term.
     NoOp,
-    /// A setting for something that is not in Figure 2.
+    /// A setting enables an extension of Figure 2.
     BeyondFigure2(Setting),
-    /// A rule that raft.tla has is switched off.
+    /// A rule that `raft.tla` relies on is disabled.
     Broken(BreakableRule),
-    /// A second cluster in the same script.
+    /// The script starts a second cluster.
     StartedOver,
-    /// There is no action for this; told as in a transcript.
+    /// `raft.tla` has no action for this event, given as its transcript line.
     NoAction(String),
 }
 
 impl fmt::Display for Untraceable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the trace cannot be checked: ")?;
+        write!(f, "cannot trace this run: ")?;
         match self {
             Self::MaxEntries(count) => write!(
                 f,
-                "raft.tla sends one entry at a time, and max-entries is {count}; set it to 1 at \
+                "raft.tla sends one entry at a time, but max-entries is {count}; set it to 1 at \
                  the start of the script"
             ),
-            Self::NoOp => write!(
-                f,
-                "raft.tla knows no empty entry at the start of a term, and no-op is on; leave it off"
-            ),
-            Self::BeyondFigure2(setting) => write!(f, "raft.tla does not know `{setting}`"),
+            Self::NoOp => write!(f, "raft.tla has no no-op entries; leave no-op off"),
+            Self::BeyondFigure2(setting) => write!(f, "raft.tla does not model `{setting}`"),
             Self::Broken(rule) => {
-                write!(f, "raft.tla keeps the rule {}, which is broken", rule.name())
+                write!(f, "raft.tla requires the rule {}, which is disabled", rule.name())
             }
             Self::StartedOver => {
-                write!(f, "it is one run from its start, and here another cluster begins")
+                write!(f, "a trace covers one cluster, and this line starts another")
             }
             Self::NoAction(event) => write!(f, "raft.tla has no action for \"{event}\""),
         }
@@ -136,7 +131,7 @@ impl fmt::Display for Untraceable {
 impl std::error::Error for Untraceable {}
 
 impl Tracer {
-    /// A tracer for fresh servers, this many.
+    /// Creates a tracer for this many servers in their initial state.
     #[must_use]
     pub fn new(servers: usize) -> Self {
         Self {
@@ -148,36 +143,36 @@ impl Tracer {
         }
     }
 
-    /// Gives `tell` what a command of a script made happen; `cluster` is how it left the table.
+    /// Passes the records of one script command to `emit`. `cluster` is the state after the
+    /// command.
     ///
     /// # Errors
-    /// Why the run cannot be checked. What has been told is of no use
-    /// then.
+    /// Fails if the run cannot be traced. The records emitted so far are then unusable.
     pub fn follow_command(
         &mut self,
         command: &Instruction,
         cluster: &Cluster,
         events: &[Event],
-        tell: &mut impl FnMut(Record),
+        emit: &mut impl FnMut(Record),
     ) -> Result<(), Untraceable> {
         self.begin_command(command)?;
-        self.follow(events, tell)?;
+        self.follow(events, emit)?;
         self.end_command(cluster)
     }
 
-    /// A command of a script begins. Its events come next, to [`Tracer::follow`], all at once or
-    /// some at a time, but those of a step together; then comes [`Tracer::end_command`].
+    /// Starts a script command. Pass its events to [`Tracer::follow`], in one or several batches
+    /// that do not split a step, and then call [`Tracer::end_command`].
     ///
     /// # Errors
-    /// Why the run cannot be checked.
+    /// Fails if the run cannot be traced.
     pub fn begin_command(&mut self, command: &Instruction) -> Result<(), Untraceable> {
         match command {
             Instruction::Cluster(_) if self.recorded > 0 => return Err(Untraceable::StartedOver),
             Instruction::Cluster(servers) => *self = Self::new(*servers),
-            // Before the first event nothing tells of a setting but the line itself.
+            // A setting changed before the first event produces no event of its own.
             Instruction::Set(setting) => check_setting(*setting)?,
-            Instruction::Apply { commands: acts, .. } => {
-                acts.iter().try_for_each(|act| match act {
+            Instruction::Apply { commands: commands, .. } => {
+                commands.iter().try_for_each(|emit_action| match emit_action {
                     cluster::Command::Break(rule) => Err(Untraceable::Broken(*rule)),
                     _ => Ok(()),
                 })?
@@ -188,10 +183,10 @@ impl Tracer {
         Ok(())
     }
 
-    /// The command that began last has ended, and left the table like this.
+    /// Ends the current command. `cluster` is the state after it.
     ///
     /// # Errors
-    /// Why the run cannot be checked. What has been told is of no use then.
+    /// Fails if the run cannot be traced. The records emitted so far are then unusable.
     pub fn end_command(&self, cluster: &Cluster) -> Result<(), Untraceable> {
         if self.recorded > self.recorded_before {
             check_settings(cluster.settings())
@@ -200,35 +195,35 @@ impl Tracer {
         }
     }
 
-    /// Gives `tell` what one or several commands made happen.
+    /// Passes the records for these events to `emit`.
     ///
     /// # Errors
-    /// Why the run cannot be checked. What has been told is of no use then.
+    /// Fails if the run cannot be traced. The records emitted so far are then unusable.
     pub fn follow(
         &mut self,
         events: &[Event],
-        tell: &mut impl FnMut(Record),
+        emit: &mut impl FnMut(Record),
     ) -> Result<(), Untraceable> {
         for event in events {
-            self.follow_event(event, tell)?;
+            self.follow_event(event, emit)?;
         }
-        self.close(tell);
+        self.close(emit);
         Ok(())
     }
 
     fn follow_event(
         &mut self,
         event: &Event,
-        tell: &mut impl FnMut(Record),
+        emit: &mut impl FnMut(Record),
     ) -> Result<(), Untraceable> {
         let no_action = || Untraceable::NoAction(transcript::line(event).trim_start().to_string());
-        // What a server does to itself belongs to the line that is open; nothing else does.
+        // Only a server's own effects belong to the unfinished line.
         if !matches!(event.kind, EventKind::Server(ServerEvent::Acted(..))) {
-            self.close(tell);
+            self.close(emit);
         }
         match &event.kind {
             EventKind::Server(ServerEvent::Acted(server, acted)) => {
-                self.follow_effect(*server, &acted.effect, tell).ok_or_else(no_action)?;
+                self.follow_effect(*server, &acted.effect, emit).ok_or_else(no_action)?;
             }
             EventKind::Network(NetworkEvent::Sent(envelope))
                 if matches!(envelope.origin, Origin::Sent(_)) =>
@@ -236,25 +231,25 @@ impl Tracer {
                 let traced = TracedEnvelope::copied_from(envelope).ok_or_else(no_action)?;
                 self.envelopes.insert(envelope.id, traced.clone());
                 if !traced.message.kind().is_reply() {
-                    self.act(TraceAction::Send, traced.from, Some(traced), tell);
+                    self.emit_action(TraceAction::Send, traced.from, Some(traced), emit);
                 }
             }
             EventKind::Network(NetworkEvent::Delivered(envelope)) => {
                 let envelope = self.envelopes.remove(&envelope.id).ok_or_else(no_action)?;
-                self.receive(envelope, tell);
+                self.receive(envelope, emit);
             }
             EventKind::Network(NetworkEvent::Lost(envelope, _)) => {
                 let envelope = self.envelopes.remove(&envelope.id).ok_or_else(no_action)?;
-                self.tell(Record::of_network(TraceAction::Drop, envelope), tell);
+                self.emit(Record::of_network(TraceAction::Drop, envelope), emit);
             }
             EventKind::Network(NetworkEvent::Duplicated(id, copy)) => {
                 let envelope = self.envelopes.get(id).cloned().ok_or_else(no_action)?;
                 self.envelopes.insert(*copy, envelope.clone());
-                self.tell(Record::of_network(TraceAction::Dup, envelope), tell);
+                self.emit(Record::of_network(TraceAction::Dup, envelope), emit);
             }
             EventKind::Operator(OperatorEvent::Restarted(server)) => {
                 self.servers[server.slot()].restart();
-                self.act(TraceAction::Restart, *server, None, tell);
+                self.emit_action(TraceAction::Restart, *server, None, emit);
             }
             EventKind::Operator(OperatorEvent::Set(settings)) => check_settings(settings)?,
             EventKind::Server(ServerEvent::TimedOut(..))
@@ -279,37 +274,37 @@ impl Tracer {
                 | ClientEvent::Unanswered(..),
             )
             | EventKind::Violated(_) => {}
-            // Sheets and forged notes, and whatever is not named above.
+            // This includes booted state and forged messages.
             _ => return Err(no_action()),
         }
         Ok(())
     }
 
-    /// A message reaches its receiver. A late reply is as good as lost.
-    fn receive(&mut self, envelope: TracedEnvelope, tell: &mut impl FnMut(Record)) {
-        if self.servers[envelope.to.slot()].takes_no_notice_of(&envelope) {
-            self.tell(Record::of_network(TraceAction::Drop, envelope), tell);
+    /// Handles a delivery. A stale reply is traced as a lost message.
+    fn receive(&mut self, envelope: TracedEnvelope, emit: &mut impl FnMut(Record)) {
+        if self.servers[envelope.to.slot()].ignores(&envelope) {
+            self.emit(Record::of_network(TraceAction::Drop, envelope), emit);
         } else {
             self.open = Some((TraceAction::Recv, envelope.to, Some(envelope)));
         }
     }
 
-    /// Traces an effect that a server reports; `None` if `raft.tla` has no action for it.
+    /// Traces a server's effect. Returns `None` if `raft.tla` has no action for it.
     fn follow_effect(
         &mut self,
         server: ServerId,
         effect: &Effect,
-        tell: &mut impl FnMut(Record),
+        emit: &mut impl FnMut(Record),
     ) -> Option<()> {
         if let Effect::Ignored { reason: Reason::LeaderAlive(_), .. } = effect
             && let Some((TraceAction::Recv, _, Some(envelope))) = self.open.take()
         {
-            // Whoever hears a leader takes no notice: the call might as well have been lost.
-            self.tell(Record::of_network(TraceAction::Drop, envelope), tell);
+            // A server with a live leader ignores RequestVote, which is equivalent to a loss.
+            self.emit(Record::of_network(TraceAction::Drop, envelope), emit);
         }
         let action = match effect {
             Effect::BecameCandidate { .. } => {
-                // Its vote for itself is still to come.
+                // Keep the line open until the candidate has voted for itself.
                 self.open = Some((TraceAction::Timeout, server, None));
                 None
             }
@@ -323,37 +318,37 @@ impl Tracer {
             _ => None,
         };
         if action.is_some() {
-            self.close(tell);
+            self.close(emit);
         }
         self.servers[server.slot()].follow(effect)?;
         if let Some(action) = action {
-            self.act(action, server, None, tell);
+            self.emit_action(action, server, None, emit);
         }
         Some(())
     }
 
-    /// Ends the line that is open, with the state as it is now.
-    fn close(&mut self, tell: &mut impl FnMut(Record)) {
+    /// Emits the unfinished line, if any, with the server's current state.
+    fn close(&mut self, emit: &mut impl FnMut(Record)) {
         if let Some((action, server, envelope)) = self.open.take() {
-            self.act(action, server, envelope, tell);
+            self.emit_action(action, server, envelope, emit);
         }
     }
 
-    /// A line that tells of a server, with its state as it is now.
-    fn act(
+    /// Emits a line with the server's current state.
+    fn emit_action(
         &mut self,
         action: TraceAction,
         server: ServerId,
         envelope: Option<TracedEnvelope>,
-        tell: &mut impl FnMut(Record),
+        emit: &mut impl FnMut(Record),
     ) {
         let state = self.servers[server.slot()].state().clone();
-        self.tell(Record::of_server(action, server, envelope, state), tell);
+        self.emit(Record::of_server(action, server, envelope, state), emit);
     }
 
-    fn tell(&mut self, record: Record, tell: &mut impl FnMut(Record)) {
+    fn emit(&mut self, record: Record, emit: &mut impl FnMut(Record)) {
         self.recorded += 1;
-        tell(record);
+        emit(record);
     }
 }
 

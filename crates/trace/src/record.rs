@@ -1,4 +1,4 @@
-//! One line of a trace, and how it is written.
+//! A trace line and its JSON serialization.
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ use raft::{
     ServerId, Term,
 };
 
-/// One line of a trace; what it prints is its JSON.
+/// One line of a trace. Its `Display` output is the line's JSON.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Record {
     action: TraceAction,
@@ -31,7 +31,7 @@ pub(super) enum TraceAction {
     Restart,
 }
 
-/// A message with its sender and its receiver. Equal letters are the same message to `raft.tla`.
+/// A message with its sender and receiver. `raft.tla` does not distinguish equal messages.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct TracedEnvelope {
     pub(super) from: ServerId,
@@ -39,8 +39,8 @@ pub(super) struct TracedEnvelope {
     pub(super) message: Message,
 }
 
-/// The state of a server, as far as a trace tells it. Terms are counted as everywhere else in this
-/// project; only what is printed counts from 1.
+/// The part of a server's state that a trace reports. Terms start at 0, as in the simulator, and
+/// are shifted to start at 1 on output.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(super) struct TracedState {
     pub(super) term: Term,
@@ -60,7 +60,8 @@ pub(super) enum TracedRole {
 }
 
 impl TracedEnvelope {
-    /// A copy of an envelope's addresses and message; `None` if `raft.tla` has no such message.
+    /// Copies an envelope's addresses and message. Returns `None` if `raft.tla` has no such
+    /// message.
     pub(super) fn copied_from(envelope: &Envelope) -> Option<Self> {
         let known = matches!(
             envelope.message,
@@ -76,7 +77,7 @@ impl TracedEnvelope {
 }
 
 impl Record {
-    /// Something that a server did.
+    /// Creates the record of a server's action.
     pub(super) fn of_server(
         action: TraceAction,
         server: ServerId,
@@ -86,8 +87,8 @@ impl Record {
         Self { action, server, envelope, state: Some(state) }
     }
 
-    /// Something that the network did to a message: a copy is as if sent again, a loss is on the
-    /// way to the receiver.
+    /// Creates the record of a network action. A duplicate is attributed to the sender, and a loss
+    /// to the receiver.
     pub(super) fn of_network(action: TraceAction, envelope: TracedEnvelope) -> Self {
         let server = if action == TraceAction::Dup { envelope.from } else { envelope.to };
         Self { action, server, envelope: Some(envelope), state: None }
@@ -134,7 +135,7 @@ impl fmt::Display for TracedEnvelope {
                 write!(f, r#","entries":{terms},"commit":{commit}"#)?;
             }
             Message::AppendEntriesReply(AppendEntriesReply { accepted, match_index, .. }) => {
-                // `raft.tla` doesn't say which place is refused.
+                // In `raft.tla`, a rejection carries no index.
                 let matched = if *accepted { *match_index } else { 0 };
                 write!(f, r#","success":{accepted},"match":{matched}"#)?;
             }
@@ -162,7 +163,7 @@ impl fmt::Display for TracedState {
     }
 }
 
-/// `s1` for `S1`.
+/// A server name in the trace's form: `s1` for `S1`.
 struct TracedServer(ServerId);
 
 impl fmt::Display for TracedServer {
@@ -184,12 +185,12 @@ impl<I: Iterator<Item = Term> + Clone> fmt::Display for Terms<I> {
     }
 }
 
-/// A term as `raft.tla` counts.
+/// Converts a term to the numbering of `raft.tla`, which starts at 1.
 fn from_1(term: Term) -> Term {
     term + 1
 }
 
-/// The term at a place of a log: 0 before the first entry, there and here.
+/// Returns an entry's term in the numbering of `raft.tla`. Index 0 has term 0 in both.
 fn term_at(place: EntryId) -> Term {
     if place.index == 0 { 0 } else { from_1(place.term) }
 }

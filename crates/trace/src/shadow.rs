@@ -1,10 +1,10 @@
-//! A server's state, followed from what it says that it did.
+//! Reconstructs a server's state from its effects.
 
 use raft::{AppendEntriesReply, Effect, Index, MAX_SERVERS, Message, Payload, Reason};
 
 use super::record::{TracedEnvelope, TracedRole, TracedState};
 
-/// The part of a server's state that `raft.tla` has too.
+/// The part of a server's state that `raft.tla` models.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Shadow {
     state: TracedState,
@@ -27,7 +27,7 @@ impl Shadow {
         self.state.role == TracedRole::Leader
     }
 
-    /// Changes as the server did; `None` if `raft.tla` has nothing like it.
+    /// Applies an effect. Returns `None` if `raft.tla` has no equivalent.
     pub(super) fn follow(&mut self, effect: &Effect) -> Option<()> {
         match *effect {
             Effect::TermAdvanced { to, .. } => {
@@ -46,7 +46,7 @@ impl Shadow {
             Effect::Progressed { follower, next_index, match_index } => {
                 self.progress[follower.slot()] = TracedProgress { next_index, match_index };
             }
-            // What is refused or ignored is told by the message that was received.
+            // The line of the received message already covers these.
             Effect::Refused { .. }
             | Effect::Ignored {
                 reason:
@@ -83,9 +83,9 @@ impl Shadow {
         self.state.commit_index = 0;
     }
 
-    /// Whether this is a reply that comes too late to tell the leader anything, and would move
+    /// Returns whether this is a stale reply, which the simulator ignores but which would move
     /// `nextIndex` or `matchIndex` back in `raft.tla`.
-    pub(super) fn takes_no_notice_of(&self, envelope: &TracedEnvelope) -> bool {
+    pub(super) fn ignores(&self, envelope: &TracedEnvelope) -> bool {
         let Message::AppendEntriesReply(AppendEntriesReply { term, accepted, match_index, .. }) =
             envelope.message
         else {
@@ -95,7 +95,7 @@ impl Shadow {
         let late = if accepted {
             match_index < held.match_index
         } else {
-            // Whoever refuses the term of a call names no place.
+            // A rejection caused by a stale term carries no index.
             let is_of_other_place = match_index + 1 != held.next_index;
             1 < held.next_index && (held.next_index <= held.match_index + 1 || is_of_other_place)
         };

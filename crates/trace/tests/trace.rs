@@ -1,17 +1,17 @@
-//! Traces for `raft.tla`: their form, what can't be traced, and a checker made from the
-//! specification that replays every line.
+//! Tests the traces for `raft.tla`: their format, the runs that cannot be traced, and a replay of
+//! every line against an independent model of the specification.
 //!
-//! The schedules are the same in every run. `PROPTEST_RNG_SEED` makes others and
-//! `PROPTEST_CASES` more.
+//! The random schedules are deterministic. Set `PROPTEST_RNG_SEED` for other schedules and
+//! `PROPTEST_CASES` for more.
 
 mod trace {
     mod line;
     mod play;
     mod raft_tla;
 
-    mod by_hand;
+    mod actions;
     mod golden;
-    mod refusals;
+    mod mutations;
     mod replay;
-    mod teeth;
+    mod untraceable;
 }

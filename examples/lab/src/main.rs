@@ -1,13 +1,9 @@
-//! A small Raft that can be told to make a classic mistake, and writes a trace of what it does.
+//! A small Raft with selectable classic bugs, which writes a trace of its steps.
 //!
 //!     cargo run -p lab -- --mistake old-votes-count --seed 594 > run.jsonl
 //!     raft-workshop check run.jsonl
 //!
-//! | file | holds |
-//! | --- | --- |
-//! | `raft.rs` | a server; look for the name of a mistake to see what is wrong |
-//! | `rpc.rs` | what servers say to each other |
-//! | `world.rs` | clock and network |
+//! Search `raft.rs` for the name of a bug to see the faulty code.
 
 mod raft;
 mod rpc;
@@ -23,7 +19,7 @@ use std::sync::mpsc::channel;
 use raft::{Disk, Raft, SERVERS};
 use world::World;
 
-/// The mistakes that can be made, in the order of Figure 2.
+/// The selectable bugs, in the order of Figure 2.
 const MISTAKES: [&str; 13] = [
     "vote-not-persisted",
     "logs-not-compared",
@@ -42,10 +38,10 @@ const MISTAKES: [&str; 13] = [
 
 const USAGE: &str = "usage: lab [--mistake NAME] [--seed NUMBER] [--lines NUMBER]";
 
-/// How a run is made.
+/// The settings of a run.
 #[derive(Debug)]
 struct Settings {
-    /// Empty if everything is right.
+    /// The bug to enable, or empty for none.
     mistake: &'static str,
     seed: u64,
     lines: usize,
@@ -65,7 +61,7 @@ fn main() -> ExitCode {
     };
     let run = run(&settings);
     let mut out = BufWriter::new(io::stdout().lock());
-    // Whoever reads the first lines only has what it wants.
+    // A closed pipe, as with `head`, is not an error.
     let _ = run.trace.iter().try_for_each(|line| writeln!(out, "{line}"));
     if let Some(index) = run.apply_error {
         eprintln!("apply error: two servers have applied different commands at index {index}");
@@ -87,7 +83,7 @@ fn read_arguments(mut arguments: impl Iterator<Item = String>) -> Option<Setting
     Some(settings)
 }
 
-/// Clients ask for something again and again, while servers crash or are cut off for a while.
+/// Runs the cluster with a stream of client commands, random crashes and partitions.
 fn run(settings: &Settings) -> Run {
     let Settings { mistake, seed, lines } = *settings;
     let world = World::new(seed);

@@ -1,7 +1,7 @@
-//! Raft, in the order and the words of Figure 2 of the paper.
+//! Raft, following the order and the names of Figure 2.
 //!
-//! As in the labs of MIT 6.5840 a server has one lock, and every call to another one has a thread of its own. The lock
-//! is held from a check to all that follows from it, and never while a message is under way.
+//! As in the MIT 6.5840 labs, each server has one lock and each RPC runs in its own thread. The
+//! lock is held from a check through everything that depends on it, and never during an RPC.
 
 use std::collections::BTreeMap;
 use std::sync::mpsc::Sender;
@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex, MutexGuard, TryLockError};
 use crate::rpc::{AppendEntries, AppendEntriesReply, Entry, RequestVote, RequestVoteReply, terms};
 use crate::world::World;
 
-/// The servers have the names 1, 2 and 3.
+/// The cluster size. Servers are numbered from 1.
 pub const SERVERS: usize = 3;
 
 // In milliseconds.
@@ -22,9 +22,9 @@ const LOCK_RETRY: u64 = 20;
 pub struct Raft {
     me: usize,
     world: Arc<World<Raft>>,
-    /// The mistake that it makes.
+    /// The name of the enabled bug.
     mistake: &'static str,
-    /// The state machine: index and command.
+    /// Sends each applied index and command to the state machine.
     apply: Sender<(usize, u64)>,
     state: Mutex<State>,
 }
@@ -39,7 +39,7 @@ enum Role {
 
 #[derive(Default)]
 struct State {
-    // Persistent state on all servers. log[0] stands for the entry before the first one.
+    // Persistent state on all servers. log[0] is a placeholder, so that indexes start at 1.
     current_term: u64,
     voted_for: Option<usize>,
     log: Vec<Entry>,
@@ -52,7 +52,7 @@ struct State {
     next_index: BTreeMap<usize, usize>,
     match_index: BTreeMap<usize, usize>,
 
-    // What Figure 2 has in words.
+    // State that Figure 2 leaves implicit.
     role: Role,
     votes: usize,
     election_at: u64,
@@ -80,20 +80,20 @@ impl Default for Disk {
 impl Raft {
     pub fn request_vote(&self, args: &RequestVote) -> Option<RequestVoteReply> {
         let mut state = self.lock_within(CALL_TIMEOUT)?;
-        self.hear_of_term(&mut state, args.term);
+        self.observe_term(&mut state, args.term);
 
-        // 1. No vote in a term that is over (§5.1).
-        // 2. One vote a term, and only for a log that is at least as up-to-date (§5.2, §5.4).
+        // 1. Deny the vote if the term is stale (§5.1).
+        // 2. Vote once per term, and only for a log that is at least as up-to-date (§5.2, §5.4).
         let is_free = state.voted_for.is_none_or(|candidate| candidate == args.candidate_id);
         let mut is_up_to_date = (args.last_log_term, args.last_log_index) >= state.last_entry();
         if self.mistake("logs-not-compared") {
-            // Somebody can lead without the committed entries, and they are lost.
+            // Bug: a server that lacks committed entries can win and overwrite them.
             is_up_to_date = true;
         }
         let vote_granted = args.term == state.current_term && is_free && is_up_to_date;
 
         if self.mistake("lock-released") {
-            // Two candidates find the vote free before one of them has it, and both can lead.
+            // Bug: two candidates both pass the check before either gets the vote.
             drop(state);
             self.world.sleep(10)?;
             state = self.lock()?;
@@ -103,7 +103,7 @@ impl Raft {
             self.restart_election_timer(&mut state);
         }
         self.persist(&mut state);
-        self.tell(&state, "receive", &message(args.candidate_id, args));
+        self.trace(&state, "receive", &message(args.candidate_id, args));
         Some(RequestVoteReply { term: state.current_term, vote_granted })
     }
 }
@@ -112,39 +112,39 @@ impl Raft {
 impl Raft {
     pub fn append_entries(&self, args: &AppendEntries) -> Option<AppendEntriesReply> {
         let mut state = self.lock_within(CALL_TIMEOUT)?;
-        self.hear_of_term(&mut state, args.term);
+        self.observe_term(&mut state, args.term);
         let success = self.accept(&mut state, args);
         self.persist(&mut state);
-        self.tell(&state, "receive", &message(args.leader_id, args));
+        self.trace(&state, "receive", &message(args.leader_id, args));
         self.apply_committed(&mut state);
         Some(AppendEntriesReply { term: state.current_term, success })
     }
 
     fn accept(&self, state: &mut State, args: &AppendEntries) -> bool {
-        // 1. Whose term is over leads nobody (§5.1).
-        let mut is_over = args.term < state.current_term;
+        // 1. Reject a stale term (§5.1).
+        let mut is_stale = args.term < state.current_term;
         if self.mistake("old-leader-obeyed") {
-            // A leader that was cut off overwrites what its successor has brought.
-            is_over = false;
+            // Bug: a deposed leader overwrites its successor's entries.
+            is_stale = false;
         }
-        if is_over {
+        if is_stale {
             return false;
         }
-        // This is the leader of the term: a candidate gives up (§5.2).
+        // The sender leads this term, so a candidate steps down (§5.2).
         state.role = Role::Follower;
         self.restart_election_timer(state);
 
         if self.mistake("heartbeat-always-succeeds") && args.entries.is_empty() {
-            // The leader counts on entries that aren't here, and commits them.
+            // Bug: the leader counts entries that this server lacks, and commits them.
             return true;
         }
-        // 2. The entry before the new ones has to be the same (§5.3).
+        // 2. Reject unless the log has a matching entry at prevLogIndex (§5.3).
         let prev = state.log.get(args.prev_log_index);
         if prev.is_none_or(|entry| entry.term != args.prev_log_term) {
             return false;
         }
-        // 3. An entry that conflicts with a new one goes, and all that follow it (§5.3).
-        // 4. New entries that aren't in the log are appended.
+        // 3. Delete a conflicting entry and all that follow it (§5.3).
+        // 4. Append the entries that are not already in the log.
         for (index, entry) in (args.prev_log_index + 1..).zip(&args.entries) {
             if state.log.get(index).is_none_or(|own| own.term != entry.term) {
                 state.log.truncate(index);
@@ -152,10 +152,10 @@ impl Raft {
             }
         }
         if self.mistake("late-entries-truncate") {
-            // A message that others have overtaken removes what those had brought.
+            // Bug: a delayed message removes the entries of later messages.
             state.log.truncate(args.last_index() + 1);
         }
-        // 5. What the leader has committed is committed, as far as the logs are compared.
+        // 5. Commit up to leaderCommit, but not past the last entry of this message.
         let committed = args.leader_commit.min(args.last_index());
         state.commit_index = state.commit_index.max(committed);
         true
@@ -164,10 +164,10 @@ impl Raft {
 
 /// Rules for all servers.
 impl Raft {
-    /// A newer term, in a request or a reply, makes a follower of everybody (§5.1).
-    fn hear_of_term(&self, state: &mut State, term: u64) {
+    /// Steps down if a request or reply has a newer term (§5.1).
+    fn observe_term(&self, state: &mut State, term: u64) {
         if self.mistake("any-message-restarts-timer") {
-            // Who can't win keeps those from standing who can: there is no leader for long.
+            // Bug: a candidate that cannot win keeps the others from starting an election.
             self.restart_election_timer(state);
         }
         if term <= state.current_term {
@@ -176,7 +176,7 @@ impl Raft {
         state.current_term = term;
         state.voted_for = None;
         if self.mistake("leader-stays") && state.role == Role::Leader {
-            // It leads a term for which nobody has elected it.
+            // Bug: the server leads a term in which it was never elected.
             return;
         }
         state.role = Role::Follower;
@@ -187,18 +187,18 @@ impl Raft {
         while state.last_applied < state.commit_index {
             state.last_applied += 1;
             if let Some(entry) = state.log.get(state.last_applied) {
-                // Who doesn't listen any more misses nothing.
+                // The receiver is gone only when the run has ended.
                 let _ = self.apply.send((state.last_applied, entry.command));
             }
         }
     }
 
-    /// Persistent state is written before anybody is answered.
+    /// Writes the persistent state. This must happen before any reply.
     fn persist(&self, state: &mut State) {
         let State { current_term, voted_for, ref log, .. } = *state;
         state.disk = Disk { current_term, voted_for, log: log.clone() };
         if self.mistake("vote-not-persisted") {
-            // After a crash the server votes again in the same term, and there can be two leaders.
+            // Bug: after a crash the server can vote again in the same term.
             state.disk.voted_for = None;
         }
     }
@@ -209,13 +209,13 @@ impl Raft {
     fn restart_election_timer(&self, state: &mut State) {
         let timeout = ELECTION_TIMEOUT + self.world.random(ELECTION_TIMEOUT);
         state.election_at = self.world.now() + timeout;
-        // Where the mistake is about something else, the timer would only lead its reader astray.
+        // Leave the timer out of the traces of unrelated bugs, where it would only distract.
         let reports_timeout =
             ["", "any-message-restarts-timer", "lock-held"].contains(&self.mistake);
         state.new_timeout = reports_timeout.then_some(timeout);
     }
 
-    /// Starts an election whenever the election timeout passes without word from a leader (§5.2).
+    /// Starts an election whenever the election timeout elapses (§5.2).
     fn await_leader(self: &Arc<Self>) -> Option<()> {
         loop {
             let mut state = self.lock()?;
@@ -235,7 +235,7 @@ impl Raft {
         state.votes = 1;
         self.restart_election_timer(state);
         self.persist(state);
-        self.tell(state, "candidate", "");
+        self.trace(state, "candidate", "");
         let (last_log_term, last_log_index) = state.last_entry();
         let (term, candidate_id) = (state.current_term, self.me);
         let args = RequestVote { term, candidate_id, last_log_index, last_log_term };
@@ -246,23 +246,23 @@ impl Raft {
     }
 
     fn ask_for_vote(self: &Arc<Self>, peer: usize, args: &RequestVote) -> Option<()> {
-        // With this mistake all else waits for the answer, and two candidates wait for each other.
+        // Bug: holding the lock during the RPC blocks the server, and two candidates deadlock.
         let held = self.mistake("lock-held").then(|| self.lock());
         let reply = self.world.call(self.me, peer, |raft| raft.request_vote(args))?;
         drop(held);
         let mut state = self.lock()?;
-        self.hear_of_term(&mut state, reply.term);
+        self.observe_term(&mut state, reply.term);
         self.persist(&mut state);
         let mut is_current = args.term == state.current_term;
         if self.mistake("old-votes-count") {
-            // A vote for an earlier term makes a leader of this one, beside the one that is elected.
+            // Bug: a vote from an earlier term can elect a second leader in this one.
             is_current = true;
         }
         if is_current && reply.vote_granted {
             state.votes += 1;
         }
-        self.tell(&state, "receive", &message(peer, &reply));
-        // Votes from a majority make a leader.
+        self.trace(&state, "receive", &message(peer, &reply));
+        // Become leader on votes from a majority.
         if state.role == Role::Candidate && is_majority(state.votes) {
             self.lead(&mut state);
         }
@@ -274,41 +274,41 @@ impl Raft {
 impl Raft {
     fn lead(self: &Arc<Self>, state: &mut State) {
         state.role = Role::Leader;
-        // With this mistake it goes by a log that has changed since it last led.
+        // Bug: nextIndex is kept from an earlier term, although the log has changed since.
         if !self.mistake("next-index-kept") || state.next_index.is_empty() {
             state.next_index = self.peers().map(|peer| (peer, state.log.len())).collect();
         }
         state.match_index = self.peers().map(|peer| (peer, 0)).collect();
         let next: Vec<_> =
             state.next_index.iter().map(|(peer, next)| format!(r#""{peer}":{next}"#)).collect();
-        self.tell(state, "leader", &format!(r#","nextIndex":{{{}}}"#, next.join(",")));
+        self.trace(state, "leader", &format!(r#","nextIndex":{{{}}}"#, next.join(",")));
         let (raft, term) = (self.clone(), state.current_term);
         self.world.go(move || raft.send_heartbeats(term));
     }
 
-    /// A command of a client goes into the log, and to the others with the next heartbeat.
+    /// Appends a client command. The next heartbeat replicates it.
     pub fn submit(&self, command: u64) -> Option<()> {
         let mut state = self.lock()?;
         if state.role == Role::Leader {
             let term = state.current_term;
             state.log.push(Entry { term, command });
             self.persist(&mut state);
-            self.tell(&state, "append", "");
+            self.trace(&state, "append", "");
         }
         Some(())
     }
 
-    /// Tells everybody again and again who leads, and what is in the log from nextIndex on.
+    /// Periodically sends each peer the entries from its nextIndex on.
     fn send_heartbeats(self: &Arc<Self>, term: u64) -> Option<()> {
         loop {
             let mut state = self.lock()?;
             if state.role != Role::Leader || state.current_term != term {
                 return None;
             }
-            // It hears of a leader, too: itself.
+            // A leader must not time out.
             self.restart_election_timer(&mut state);
             for peer in self.peers() {
-                // Only one that was kept can lie beyond the log.
+                // Only the next-index-kept bug can put nextIndex past the end of the log.
                 let next = state.next_index[&peer].min(state.log.len());
                 let args = AppendEntries {
                     term,
@@ -329,9 +329,9 @@ impl Raft {
     fn replicate(&self, peer: usize, args: &AppendEntries) -> Option<()> {
         let reply = self.world.call(self.me, peer, |raft| raft.append_entries(args))?;
         let mut state = self.lock()?;
-        self.hear_of_term(&mut state, reply.term);
+        self.observe_term(&mut state, reply.term);
         self.persist(&mut state);
-        self.tell(&state, "receive", &format!(r#","from":{peer},"message":{}"#, reply.to(args)));
+        self.trace(&state, "receive", &format!(r#","from":{peer},"message":{}"#, reply.to(args)));
         if state.role != Role::Leader || state.current_term != args.term {
             return None;
         }
@@ -339,33 +339,33 @@ impl Raft {
         if reply.success {
             let mut matched = args.last_index();
             if self.mistake("match-index-guessed") {
-                // What came into the log after the message was sent counts as replicated.
+                // Bug: entries appended after the request was sent count as replicated.
                 matched = state.log.len() - 1;
             }
-            // A late reply takes nothing back.
+            // A stale reply must not lower matchIndex.
             state.match_index.insert(peer, matched.max(known));
             state.next_index.insert(peer, matched.max(known) + 1);
         } else {
-            // The logs differ at prevLogIndex: the next try begins before it (§5.3).
+            // The logs differ at prevLogIndex, so retry from an earlier entry (§5.3).
             state.next_index.insert(peer, args.prev_log_index.max(known + 1));
         }
         self.commit(&mut state);
         Some(())
     }
 
-    /// Commits up to the last entry that a majority holds, if that is of the leader's own term
-    /// (§5.3, §5.4).
+    /// Commits the last entry that a majority has stored, if it is from the current term (§5.3,
+    /// §5.4).
     fn commit(&self, state: &mut State) {
         for index in (state.commit_index + 1..state.log.len()).rev() {
             let holders = state.match_index.values().filter(|matched| **matched >= index).count();
             let mut is_own = state.log[index].term == state.current_term;
             if self.mistake("old-term-committed") {
-                // A later leader can still overwrite it (Figure 8).
+                // Bug: a later leader can still overwrite this entry (Figure 8).
                 is_own = true;
             }
             if is_own && is_majority(holders + 1) {
                 state.commit_index = index;
-                self.tell(state, "commit", "");
+                self.trace(state, "commit", "");
                 self.apply_committed(state);
                 return;
             }
@@ -375,7 +375,7 @@ impl Raft {
 
 /// The scaffolding that the labs provide.
 impl Raft {
-    /// Starts a server with what a crash has left.
+    /// Starts a server from its persisted state.
     pub fn start(
         me: usize,
         world: &Arc<World<Self>>,
@@ -389,27 +389,27 @@ impl Raft {
         let raft = Arc::new(Self { me, world, mistake, apply, state: Mutex::new(state) });
         if let Some(mut state) = raft.lock() {
             raft.restart_election_timer(&mut state);
-            raft.tell(&state, "restart", "");
+            raft.trace(&state, "restart", "");
         }
         raft.world.place(me, raft.clone());
         let world = raft.world.clone();
         world.go(move || raft.await_leader());
     }
 
-    /// Ends the server, and gives what it had written.
+    /// Stops the server and returns its persisted state.
     pub fn crash(&self) -> Option<Disk> {
         let mut state = self.lock()?;
         state.has_crashed = true;
         Some(state.disk.clone())
     }
 
-    /// `None` if the server has crashed: its threads end here, and its successor speaks for it.
+    /// Locks the state. Returns `None` after a crash, which ends the server's threads.
     fn lock(&self) -> Option<MutexGuard<'_, State>> {
         self.lock_within(u64::MAX)
     }
 
-    /// Like `lock`, but also `None` after `ms`. It waits by the world's clock, so that the holder
-    /// of the lock can go on.
+    /// Locks the state like `lock`, but gives up after `ms`. It sleeps on the simulated clock, so
+    /// that the lock's holder can run.
     fn lock_within(&self, ms: u64) -> Option<MutexGuard<'_, State>> {
         for _ in 0..ms / LOCK_RETRY {
             match self.state.try_lock() {
@@ -433,8 +433,8 @@ impl Raft {
         (1..=SERVERS).filter(move |server| *server != me)
     }
 
-    /// Adds a line to the trace, after a step and before the lock is released.
-    fn tell(&self, state: &State, event: &str, more: &str) {
+    /// Writes a trace line. Call it after a step and before releasing the lock.
+    fn trace(&self, state: &State, event: &str, more: &str) {
         let (now, me, term) = (self.world.now(), self.me, state.current_term);
         let role = format!("{:?}", state.role).to_lowercase();
         let voted_for = state.voted_for.map_or("null".to_owned(), |server| server.to_string());
@@ -448,7 +448,7 @@ impl Raft {
 }
 
 impl State {
-    /// Term and index of the last entry, in the order in which they decide (§5.4.1).
+    /// Returns the last entry's term and index, in comparison order (§5.4.1).
     fn last_entry(&self) -> (u64, usize) {
         (self.log.last().map_or(0, |entry| entry.term), self.log.len() - 1)
     }

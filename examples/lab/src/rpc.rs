@@ -1,4 +1,4 @@
-//! The messages of Figure 2, and how they stand in a trace (docs/trace-format.md).
+//! The RPCs of Figure 2 and their trace format (docs/trace-format.md).
 
 use std::fmt;
 
@@ -38,13 +38,13 @@ pub struct AppendEntriesReply {
 }
 
 impl AppendEntries {
-    /// Where the follower's log is known to be the leader's if it accepts this.
+    /// Returns the index up to which the logs match if the follower accepts this request.
     pub fn last_index(&self) -> usize {
         self.prev_log_index + self.entries.len()
     }
 }
 
-/// The terms of entries, as a list.
+/// Returns the terms of the entries.
 pub fn terms(entries: &[Entry]) -> Vec<u64> {
     entries.iter().map(|entry| entry.term).collect()
 }
@@ -74,7 +74,7 @@ impl fmt::Display for AppendEntries {
 }
 
 impl AppendEntriesReply {
-    /// As the leader tells it, who knows which message it answers.
+    /// Formats the reply for the leader's trace line, with matchIndex computed from the request.
     pub fn to(&self, args: &AppendEntries) -> String {
         let Self { term, success } = self;
         let matches = if *success { args.last_index() } else { 0 };

@@ -1,4 +1,4 @@
-//! Every mistake is found by its rule, and without one everything is right.
+//! Each bug violates its rule, and the correct implementation violates none.
 
 use std::path::Path;
 
@@ -7,7 +7,7 @@ use test_support::golden;
 
 use super::{MISTAKES, Run, Settings, run};
 
-/// In which run each mistake shows, and the rule that it breaks.
+/// Each bug, a seed that triggers it and the rule that it violates.
 const SHOWN: [(&str, u64, &str); 13] = [
     ("vote-not-persisted", 1, "vote-once"),
     ("logs-not-compared", 60, "up-to-date-vote"),
@@ -16,7 +16,7 @@ const SHOWN: [(&str, u64, &str); 13] = [
     ("heartbeat-always-succeeds", 5, "consistency-check"),
     ("late-entries-truncate", 24, "append-entries"),
     ("leader-stays", 13, "step-down-on-newer-term"),
-    (RESTLESS, 21, "timer-restarts"),
+    (TIMER_BUG, 21, "timer-restarts"),
     ("lock-held", 36, "timer-runs-out"),
     ("old-votes-count", 594, "majority-elects"),
     ("next-index-kept", 16, "next-index"),
@@ -24,10 +24,10 @@ const SHOWN: [(&str, u64, &str); 13] = [
     ("old-term-committed", 9, "current-term-commit"),
 ];
 
-/// The mistake that shows in many lines of each run.
-const RESTLESS: &str = "any-message-restarts-timer";
+/// The one bug that causes many violations in every run.
+const TIMER_BUG: &str = "any-message-restarts-timer";
 
-/// The breaches found in a run's trace: the line and the rule of each.
+/// Returns the line and rule of each violation in a run's trace.
 fn found(run: &Run) -> Vec<(usize, &'static str)> {
     let mut found = Vec::new();
     let trace = run.trace.join("\n");
@@ -36,16 +36,16 @@ fn found(run: &Run) -> Vec<(usize, &'static str)> {
     found
 }
 
-/// The traces in `traces/` are for readers who look for the mistake: one line of each shows it.
+/// The files in `traces/` are exercises, so each must show its bug in one line.
 #[test]
 fn every_mistake_shows_in_one_line_of_its_trace() {
     for (mistake, seed, rule) in SHOWN {
         let run = run(&Settings { mistake, seed, lines: 60 });
         let mut found = found(&run);
-        if mistake == RESTLESS {
+        if mistake == TIMER_BUG {
             found.dedup_by_key(|(_, rule)| *rule);
         }
-        assert!(mistake_behind(mistake).is_some(), "{mistake} has its words in the course");
+        assert!(mistake_behind(mistake).is_some(), "{mistake} has an explanation");
         assert!(matches!(found[..], [(_, it)] if it == rule), "{mistake}: {found:?}");
         let file = format!("{}/traces/{mistake}.jsonl", env!("CARGO_MANIFEST_DIR"));
         let trace = run.trace.join("\n") + "\n";
@@ -54,15 +54,14 @@ fn every_mistake_shows_in_one_line_of_its_trace() {
     assert_eq!(SHOWN.map(|(mistake, ..)| mistake), MISTAKES);
 }
 
-/// A server that waits too long breaks nothing, but the trace grows more slowly: nobody leads
-/// meanwhile.
+/// Needless timer resets are safe but delay elections, so the same number of lines takes longer.
 #[test]
-fn without_a_mistake_everything_is_right_and_soon_done() {
+fn the_correct_implementation_has_no_violations_and_is_faster() {
     let time = |mistake| -> u64 {
         let runs = (0..8).map(|seed| run(&Settings { mistake, seed, lines: 300 }));
         let times = runs.enumerate().map(|(seed, run)| {
             let mut found = found(&run);
-            found.retain(|(_, rule)| (mistake, *rule) != (RESTLESS, "timer-restarts"));
+            found.retain(|(_, rule)| (mistake, *rule) != (TIMER_BUG, "timer-restarts"));
             assert_eq!((found, run.apply_error), (Vec::new(), None), "seed {seed}");
             assert!(run.trace.iter().any(|line| line.contains(r#""event":"commit""#)));
             let time = run.trace[299].split([':', ',']).nth(1);
@@ -70,7 +69,7 @@ fn without_a_mistake_everything_is_right_and_soon_done() {
         });
         times.sum()
     };
-    assert!(time("") < time(RESTLESS));
+    assert!(time("") < time(TIMER_BUG));
 }
 
 #[test]

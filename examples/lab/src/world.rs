@@ -1,7 +1,7 @@
-//! The world around the servers: a clock, and a network that delays, reorders and loses what they send.
+//! A simulated clock and a network that delays, reorders and loses messages.
 //!
-//! The threads are real, but only one runs at a time: whoever sleeps wakes the one that is due next. So an hour takes a
-//! moment, and a seed always leads to the same run.
+//! The threads are real, but only one runs at a time: a thread that sleeps wakes the next one that
+//! is due. Runs are therefore fast and deterministic.
 
 use std::collections::BTreeMap;
 use std::sync::mpsc::{Receiver, Sender, channel};
@@ -21,7 +21,7 @@ struct Inner {
     /// The channel that wakes each sleeping thread, by due time and order of falling asleep.
     sleepers: BTreeMap<(u64, u64), Sender<()>>,
     sleeps: u64,
-    /// The server that the network doesn't reach.
+    /// The server that is partitioned from the others.
     cut_off: Option<usize>,
     trace: Vec<String>,
 }
@@ -44,7 +44,7 @@ impl<Server: Send + Sync + 'static> World<Server> {
         self.inner().now
     }
 
-    /// A number below this one (SplitMix64).
+    /// Returns a random number less than `below` (SplitMix64).
     pub fn random(&self, below: u64) -> u64 {
         let mut inner = self.inner();
         inner.random = inner.random.wrapping_add(0x9e37_79b9_7f4a_7c15);
@@ -53,16 +53,16 @@ impl<Server: Send + Sync + 'static> World<Server> {
         (mixed ^ mixed >> 31) % below
     }
 
-    /// Lets others run for so long; `None` if the run has ended meanwhile.
+    /// Sleeps for `ms` of simulated time. Returns `None` if the run ends first.
     pub fn sleep(&self, ms: u64) -> Option<()> {
-        let woken = self.inner().lie_down(ms);
+        let woken = self.inner().schedule_wakeup(ms);
         self.inner().wake_next();
         woken.recv().ok()
     }
 
-    /// Does something in a thread of its own.
+    /// Runs `work` in a new thread.
     pub fn go(self: &Arc<Self>, work: impl FnOnce() -> Option<()> + Send + 'static) {
-        let (world, woken) = (self.clone(), self.inner().lie_down(0));
+        let (world, woken) = (self.clone(), self.inner().schedule_wakeup(0));
         thread::spawn(move || {
             woken.recv().ok()?;
             let _next = WakeNext(world);
@@ -70,7 +70,7 @@ impl<Server: Send + Sync + 'static> World<Server> {
         });
     }
 
-    /// Calls another server and waits for its answer. Either message can get lost.
+    /// Makes an RPC and waits for the reply. The request or the reply may be lost.
     pub fn call<Reply>(
         &self,
         from: usize,
@@ -84,7 +84,7 @@ impl<Server: Send + Sync + 'static> World<Server> {
         Some(reply)
     }
 
-    /// One message in ten gets lost, and two come so late that others overtake them.
+    /// Delays a message. One in ten is lost, and two in ten are slow enough to be overtaken.
     fn travel(&self, ends: [usize; 2]) -> Option<()> {
         let ms = match self.random(10) {
             0 => return None,
@@ -96,12 +96,12 @@ impl<Server: Send + Sync + 'static> World<Server> {
         (!is_cut).then_some(())
     }
 
-    /// Cuts a server off, and joins the one that was.
+    /// Partitions one server from the rest, which heals any earlier partition.
     pub fn cut_off(&self, server: Option<usize>) {
         self.inner().cut_off = server;
     }
 
-    /// From now on this server is called by that name.
+    /// Registers the server that receives RPCs for this name.
     pub fn place(&self, name: usize, server: Arc<Server>) {
         self.servers().insert(name, server);
     }
@@ -119,7 +119,7 @@ impl<Server: Send + Sync + 'static> World<Server> {
         self.inner().trace.len()
     }
 
-    /// Ends the run: no thread wakes up any more.
+    /// Ends the run and returns its trace. Sleeping threads exit.
     pub fn end(&self) -> Vec<String> {
         self.servers().clear();
         let mut inner = self.inner();
@@ -129,7 +129,7 @@ impl<Server: Send + Sync + 'static> World<Server> {
 }
 
 impl Inner {
-    fn lie_down(&mut self, ms: u64) -> Receiver<()> {
+    fn schedule_wakeup(&mut self, ms: u64) -> Receiver<()> {
         let (wake, woken) = channel();
         self.sleeps += 1;
         self.sleepers.insert((self.now + ms, self.sleeps), wake);
@@ -139,7 +139,7 @@ impl Inner {
     fn wake_next(&mut self) {
         if let Some(((due, _), wake)) = self.sleepers.pop_first() {
             self.now = due;
-            // It waits for this and nothing else.
+            // The sleeper is blocked on this channel, so the send succeeds.
             let _ = wake.send(());
         }
     }

@@ -1,5 +1,6 @@
-//! The Raft trace of microsoft/CCF. It tells of a received message with the state before it. Logs are not read: servers
-//! drop entries that are not signed yet, which Figure 2 does not know. Its first form, of 2023, has other names.
+//! The Raft trace of microsoft/CCF. A received message is logged with the state before it is
+//! handled. Log contents are ignored, because CCF drops unsigned entries, which Figure 2 does not
+//! allow. The 2023 version of the format uses other field names.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,13 +10,13 @@ use serde_json::Value;
 
 use super::json::{object, plain};
 use super::line::{LineContent, LineOrigin, TraceFormat};
-use crate::observation::{
+use crate::model::observation::{
     Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
 };
-use crate::options::TraceOption;
-use crate::reason::TraceReason;
+use crate::model::options::TraceOption;
+use crate::model::reason::TraceReason;
 
-/// Whether a line has its tag.
+/// Returns whether the line is tagged as a CCF trace line.
 pub(super) fn has_tag(line: &str) -> bool {
     line.contains("\"raft_trace\"") || line.contains("\"tla\"") && line.contains("\"current_view\"")
 }
@@ -23,7 +24,7 @@ pub(super) fn has_tag(line: &str) -> bool {
 #[derive(Deserialize)]
 struct CcfLine {
     h_ts: Option<Value>,
-    /// The lines of the program that drives a test have none.
+    /// The event. Lines written by the test driver have none.
     msg: Option<CcfEvent>,
 }
 
@@ -31,7 +32,7 @@ struct CcfLine {
 struct CcfEvent {
     #[serde(default)]
     function: String,
-    /// Where the first form has the function, and the role.
+    /// The 2023 format has the function name here and the role in `leadership`.
     event: Option<Box<Self>>,
     leadership: Option<String>,
     state: Option<CcfState>,
@@ -61,7 +62,7 @@ struct CcfConfiguration {
 
 #[derive(Deserialize)]
 struct CcfPacket {
-    /// Its kind: a name, or in the first form a number.
+    /// The message type: a name, or a number in the 2023 format.
     msg: Value,
     term: Option<u64>,
     prev_idx: Option<u64>,
@@ -77,22 +78,22 @@ pub(super) struct CcfFormat;
 
 impl TraceFormat for CcfFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        // What else a node logs has words as its `msg`.
+        // In a node's other log lines, `msg` is a string.
         let line: Option<CcfLine> = if has_tag(line) { object(line)? } else { None };
         let Some(CcfLine { h_ts, msg: Some(event) }) = line else {
             return Ok(LineContent::default());
         };
-        let asks_first = event.packet.as_ref().is_some_and(CcfPacket::is_pre_vote);
+        let is_pre_vote = event.packet.as_ref().is_some_and(CcfPacket::is_pre_vote);
         let mut content =
             LineContent { time: h_ts.as_ref().map(plain), ..observations(event).into() };
-        content.remarks.shown.extend(asks_first.then_some(TraceOption::PreVote));
+        content.metadata.used_options.extend(is_pre_vote.then_some(TraceOption::PreVote));
         Ok(content)
     }
 }
 
 /// Converts a CCF event to observations.
 fn observations(mut event: CcfEvent) -> Vec<Observation> {
-    // In the first form the ledger of a test has lines, too, with a state that is made up.
+    // In the 2023 format, the test ledger also logs lines, with a dummy state.
     let is_ledger = event.event.as_ref().is_some_and(|inner| inner.function == "append");
     let Some(mut state) = event.state.take().filter(|_| !is_ledger) else {
         return Vec::new();
@@ -152,7 +153,7 @@ impl CcfPacket {
         self.election_type.as_deref() == Some("PreVote") || plain(&self.msg).contains("pre_vote")
     }
 
-    /// Its term, if that binds its receiver, and what else is in it.
+    /// Returns the term, if the receiver must adopt it, and the RPC.
     fn rpc(self) -> (Option<u64>, ObservedRpc) {
         let rpc = match (plain(&self.msg).as_str(), self.vote_granted) {
             _ if self.is_pre_vote() => ObservedRpc::Other,
@@ -171,7 +172,7 @@ impl CcfPacket {
             }
             _ => ObservedRpc::Other,
         };
-        // A refusal may have the term of an entry instead of its sender's.
+        // A rejection may carry the term of a log entry instead of the sender's term.
         let binds = !matches!(
             rpc,
             ObservedRpc::Other | ObservedRpc::AppendEntriesReply { success: false, .. }

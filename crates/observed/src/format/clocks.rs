@@ -1,5 +1,5 @@
-//! Events with vector clocks: in which order they can have happened, and which one has heard of which. Their logs are
-//! often those of each host behind each other, so that nothing can be told before the end.
+//! Orders events by their vector clocks and finds their causal predecessors. Such logs are often
+//! concatenated host by host, so no event can be emitted before the end of the file.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
@@ -7,19 +7,19 @@ use std::mem;
 use text::key;
 
 use super::line::{LineOrigin, MAX_NAMES, ParsedLine};
-use crate::observation::{Observation, ObservedEvent, ObservedState};
-use crate::reason::TraceReason;
+use crate::model::observation::{Observation, ObservedEvent, ObservedState};
+use crate::model::reason::TraceReason;
 
-/// So much memory the events of a log can take, in bytes.
+/// The memory limit for buffered events, in bytes.
 const MAX_HELD_BYTES: usize = 600 << 20;
 
-/// So many letters of an event are kept.
-const MAX_LETTERS: usize = 200;
+/// The number of characters kept of an event's text.
+const MAX_CHARS: usize = 200;
 
-/// Of how many events of each host one knows.
+/// The number of known events of each host.
 pub(super) type VectorClock = BTreeMap<String, u64>;
 
-/// The clock in a text; its quotes may be escaped.
+/// Parses a vector clock, whose quotes may be escaped.
 pub(super) fn clock_in(text: &str) -> Option<VectorClock> {
     serde_json::from_str(text).or_else(|_| serde_json::from_str(&text.replace("\\\"", "\""))).ok()
 }
@@ -27,7 +27,7 @@ pub(super) fn clock_in(text: &str) -> Option<VectorClock> {
 struct ClockedEvent {
     origin: LineOrigin,
     host: usize,
-    /// Hosts and their counts, in the order of the hosts.
+    /// The clock as pairs of host and counter, sorted by host.
     clock: Vec<(usize, u64)>,
     words: String,
 }
@@ -38,7 +38,7 @@ impl ClockedEvent {
         found.map_or(0, |nth| self.clock[nth].1)
     }
 
-    /// Its host, and which of that one's events it is.
+    /// Returns the event's host and its sequence number on that host.
     fn id(&self) -> (usize, u64) {
         (self.host, self.count(self.host))
     }
@@ -48,15 +48,16 @@ impl ClockedEvent {
 #[derive(Default)]
 pub(super) struct ClockedEvents {
     hosts: Vec<String>,
-    /// Those of the execution that is being read.
+    /// The events of the current execution.
     open: Vec<ClockedEvent>,
-    /// Those before, in order; each with the hosts and places of the events that it hears of.
+    /// The events of finished executions in causal order, each with the host and position of its
+    /// remote predecessors.
     ordered: VecDeque<(ClockedEvent, Vec<(usize, usize)>)>,
     bytes: usize,
 }
 
 impl ClockedEvents {
-    /// Takes in an event.
+    /// Buffers an event.
     pub(super) fn push(
         &mut self,
         origin: LineOrigin,
@@ -69,10 +70,10 @@ impl ClockedEvents {
         let clock = clock.iter().map(|(host, count)| Ok((self.number(host)?, *count)));
         let mut clock = clock.collect::<Result<Vec<_>, TraceReason>>()?;
         clock.sort_unstable();
-        let words = text::shortened(words.trim(), MAX_LETTERS);
+        let words = text::shortened(words.trim(), MAX_CHARS);
         self.bytes += size_of::<ClockedEvent>() + size_of_val(&clock[..]) + words.len();
         if self.bytes > MAX_HELD_BYTES {
-            return Err(TraceReason::new(key!("trace-full")).with("most", MAX_HELD_BYTES >> 20));
+            return Err(TraceReason::new(key!("trace-full")).with("max", MAX_HELD_BYTES >> 20));
         }
         let host = self.number(host)?;
         self.open.push(ClockedEvent { origin, host, clock, words });
@@ -84,31 +85,31 @@ impl ClockedEvents {
             return Ok(number);
         }
         if self.hosts.len() == MAX_NAMES {
-            return Err(TraceReason::new(key!("trace-names-many")).with("most", MAX_NAMES));
+            return Err(TraceReason::new(key!("trace-names-many")).with("max", MAX_NAMES));
         }
         self.hosts.push(host.to_owned());
         Ok(self.hosts.len() - 1)
     }
 
-    /// Clocks count anew from here on.
+    /// Ends the current execution. The clocks of the next one start from zero.
     pub(super) fn end_execution(&mut self) {
         let mut events = mem::take(&mut self.open);
-        let mut pasts = pasts_of(&events);
+        let mut pasts = predecessors(&events);
         if pasts.iter().enumerate().any(|(nth, past)| past.iter().any(|before| *before > nth)) {
             events = in_order(events, &pasts);
-            pasts = pasts_of(&events);
+            pasts = predecessors(&events);
         }
         let hosts: Vec<usize> = events.iter().map(|event| event.host).collect();
         let first = self.ordered.len();
         for (nth, (event, past)) in events.into_iter().zip(pasts).enumerate() {
-            // Clocks that contradict each other get no arrow from the future.
+            // Inconsistent clocks must not produce an arrow from a later event.
             let senders = past.into_iter().filter(|it| *it < nth && hosts[*it] != event.host);
             let senders = senders.map(|sender| (hosts[sender], first + sender)).collect();
             self.ordered.push_back((event, senders));
         }
     }
 
-    /// The next event, when all have been taken in.
+    /// Returns the next event in causal order. Call this only after the last [`Self::push`].
     pub(super) fn next_line(&mut self) -> Option<ParsedLine> {
         self.end_execution();
         let (ClockedEvent { origin, host, words, .. }, senders) = self.ordered.pop_front()?;
@@ -119,8 +120,9 @@ impl ClockedEvents {
     }
 }
 
-/// For each event those right before it: that of its own host, and those that it hears of at first hand.
-fn pasts_of(events: &[ClockedEvent]) -> Vec<Vec<usize>> {
+/// Returns each event's direct predecessors: the previous event on its host, and the remote events
+/// that it did not learn of through another one.
+fn predecessors(events: &[ClockedEvent]) -> Vec<Vec<usize>> {
     let by_id: BTreeMap<_, usize> = events.iter().map(ClockedEvent::id).zip(0..).collect();
     let past = |event: &ClockedEvent| {
         let own = by_id.range((event.host, 0)..event.id()).next_back().map(|(_, nth)| *nth);
@@ -138,9 +140,9 @@ fn pasts_of(events: &[ClockedEvent]) -> Vec<Vec<usize>> {
     events.iter().map(past).collect()
 }
 
-/// Each event as early as its past allows: by Lamport's time.
+/// Sorts the events by Lamport time.
 fn in_order(events: Vec<ClockedEvent>, pasts: &[Vec<usize>]) -> Vec<ClockedEvent> {
-    // Who comes later knows of more.
+    // The sum of a clock grows along every causal chain, so it gives a topological order.
     let known = |it: &ClockedEvent| it.clock.iter().fold(0, |sum, it| it.1.saturating_add(sum));
     let mut order: Vec<(u64, usize)> = events.iter().map(known).zip(0..).collect();
     order.sort_unstable();

@@ -1,4 +1,4 @@
-//! The logs of DisViz: an event a line of JSON, with a vector clock.
+//! DisViz logs: one JSON event with a vector clock per line.
 
 use serde::Deserialize;
 use serde_json::Value;
@@ -7,7 +7,7 @@ use text::key;
 use super::clocks::{ClockedEvents, clock_in};
 use super::json::{object, plain};
 use super::line::{LineContent, LineOrigin, ParsedLine, TraceFormat};
-use crate::reason::TraceReason;
+use crate::model::reason::TraceReason;
 
 #[derive(Default)]
 pub(super) struct DisVizFormat(ClockedEvents);
@@ -18,7 +18,7 @@ struct DisVizLine {
     host: Value,
     #[serde(default)]
     message: String,
-    /// An object, or one in a string.
+    /// A JSON object, or a string that contains one.
     #[serde(rename = "VCString")]
     clock: Value,
 }
@@ -32,7 +32,7 @@ impl TraceFormat for DisVizFormat {
         Ok(LineContent::default())
     }
 
-    fn held_back(&mut self) -> Option<ParsedLine> {
+    fn next_buffered(&mut self) -> Option<ParsedLine> {
         self.0.next_line()
     }
 }

@@ -3,17 +3,17 @@
 use text::key;
 
 use super::json::{fields, is_object};
-use crate::reason::TraceReason;
+use crate::model::reason::TraceReason;
 
-/// So many lines are looked at, and so many of their fields are named.
-const LOOKED_AT: usize = 50;
-const NAMED_FIELDS: usize = 8;
+/// The number of lines sampled, and the number of fields listed in the advice.
+const SAMPLED_LINES: usize = 50;
+const LISTED_FIELDS: usize = 8;
 
 /// Guesses a file's kind from its beginning, with advice on turning it into a trace.
 #[must_use]
 pub fn guess_at(beginning: &str) -> TraceReason {
     let lines = beginning.lines().map(str::trim).filter(|line| !line.is_empty());
-    let lines: Vec<&str> = lines.take(LOOKED_AT).collect();
+    let lines: Vec<&str> = lines.take(SAMPLED_LINES).collect();
     let most = |are: fn(&str) -> bool| lines.iter().filter(|it| are(it)).count() * 2 > lines.len();
     TraceReason::new(match lines.first() {
         None => key!("trace-guess-empty"),
@@ -22,23 +22,23 @@ pub fn guess_at(beginning: &str) -> TraceReason {
             key!("trace-guess-document")
         }
         _ if most(is_object) => return other_objects(&lines),
-        _ if most(is_of_the_labs) => key!("trace-guess-labs"),
+        _ if most(is_lab_log) => key!("trace-guess-labs"),
         _ if most(|line| line.contains('\t')) => key!("trace-guess-columns"),
-        _ => key!("trace-guess-words"),
+        _ => key!("trace-guess-text"),
     })
 }
 
 fn other_objects(lines: &[&str]) -> TraceReason {
     let first = lines.iter().copied().find(|line| is_object(line)).unwrap_or_default();
-    let has: Vec<&str> = fields(first).take(NAMED_FIELDS).collect();
+    let has: Vec<&str> = fields(first).take(LISTED_FIELDS).collect();
     let mut lacks = vec!["server", "event"];
     lacks.retain(|name| !fields(first).any(|field| field == *name));
     let reason = TraceReason::new(key!("trace-guess-objects"));
     reason.with("has", text::shortened(&has.join(", "), 100)).with("lacks", lacks.join(", "))
 }
 
-/// `008258 VOTE S1 …`: time, topic and server.
-fn is_of_the_labs(line: &str) -> bool {
+/// Matches lines such as `008258 VOTE S1 …`: time, topic and server.
+fn is_lab_log(line: &str) -> bool {
     let words: Vec<&str> = line.split_whitespace().take(3).collect();
     matches!(words[..], [time, _, server] if time.parse::<u64>().is_ok() && server.starts_with('S'))
 }

@@ -1,29 +1,30 @@
-//! Lines of JSON.
+//! Helpers for the formats that have one JSON object per line.
 
 use serde::Deserialize;
 use serde_json::Value;
 use text::key;
 
-use crate::reason::TraceReason;
+use crate::model::reason::TraceReason;
 
-/// Whether a line is one of JSON, and not `{3 4}`, as Go prints a struct.
+/// Returns whether a line starts like a JSON object rather than like a Go struct such as `{3 4}`.
 pub(super) fn is_object(line: &str) -> bool {
     let inside = line.trim_start().strip_prefix('{');
     inside.is_some_and(|inside| !inside.starts_with(|first: char| first.is_ascii_digit()))
 }
 
-/// Whether a line is an object with these fields somewhere in it, whatever else is wrong with it.
+/// Returns whether a line starts like an object and has these keys at any depth. It need not be
+/// valid JSON.
 pub(super) fn has_fields(line: &str, names: &[&str]) -> bool {
     is_object(line) && names.iter().all(|name| fields(line).any(|field| field == *name))
 }
 
-/// The names that stand before a colon.
+/// Returns the quoted strings that are followed by a colon.
 pub(super) fn fields(line: &str) -> impl Iterator<Item = &str> {
     let parts = line.split('"').zip(line.split('"').skip(1));
-    parts.filter(|(_, behind)| behind.trim_start().starts_with(':')).map(|(name, _)| name)
+    parts.filter(|(_, after)| after.trim_start().starts_with(':')).map(|(name, _)| name)
 }
 
-/// The object in a line. Other words may stand between the lines of a trace, such as those of a test.
+/// Parses the object in a line. Returns `None` for other output, such as that of a test runner.
 pub(super) fn object<'a, T: Deserialize<'a>>(line: &'a str) -> Result<Option<T>, TraceReason> {
     let read = is_object(line).then(|| serde_json::from_str(line));
     read.transpose().map_err(|error| reason(line, &error))
@@ -46,7 +47,7 @@ fn reason(line: &str, error: &serde_json::Error) -> TraceReason {
     TraceReason::new(key).with("field", field)
 }
 
-/// A value as it is shown: a text without its quotes.
+/// Formats a value for display, without quotes around a string.
 pub(super) fn plain(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }

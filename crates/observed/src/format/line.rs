@@ -4,17 +4,17 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use crate::observation::{Observation, ObservedMessage};
-use crate::options::{TraceOption, TraceOptions};
-use crate::reason::TraceReason;
+use crate::model::observation::{Observation, ObservedMessage};
+use crate::model::options::{TraceOption, TraceOptions};
+use crate::model::reason::TraceReason;
 
-/// So many servers a trace can name.
+/// The maximum number of servers in a trace.
 pub const MAX_NAMES: usize = 1_000;
 
-/// Where a line stands in its file.
+/// The location of a line in its file.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct LineOrigin {
-    /// Its number, from 1.
+    /// The line number, starting at 1.
     pub(crate) number: usize,
     pub(crate) bytes: Range<u64>,
 }
@@ -22,36 +22,36 @@ pub(crate) struct LineOrigin {
 /// The parsed content of a line.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct LineContent {
-    /// Of one server; none, if it tells nothing.
+    /// The events that the line reports, all at one server. Empty for other output.
     pub(crate) observations: Vec<Observation>,
-    /// When, by whatever clock.
+    /// The timestamp, as written.
     pub(crate) time: Option<String>,
     #[serde(skip)]
-    pub(crate) remarks: LineRemarks,
+    pub(crate) metadata: LineMetadata,
 }
 
 /// The parts of a line that only the checker needs.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct LineRemarks {
-    /// Whether every step is told from here on.
+pub(crate) struct LineMetadata {
+    /// Whether the trace reports every step from here on.
     pub(crate) is_complete: bool,
-    /// The options that are on from here on.
+    /// The options enabled from here on.
     pub(crate) options: Option<TraceOptions>,
-    /// Those that its words show.
-    pub(crate) shown: Vec<TraceOption>,
-    /// The reply that goes out here, in a format that has no line for that.
+    /// The options implied by the names in the line.
+    pub(crate) used_options: Vec<TraceOption>,
+    /// The reply that this step sends, in a format that has no line for it.
     pub(crate) reply: Option<ObservedMessage>,
-    /// Why `raft.tla` refuses it, in the format for that.
-    pub(crate) refusal: Option<TraceReason>,
-    /// Whether a crash has undone the last lines of its server, of which nobody else had heard.
-    pub(crate) takes_back: bool,
+    /// The reason why `raft.tla` rejects the line, in a trace written for that specification.
+    pub(crate) tla_error: Option<TraceReason>,
+    /// Whether a crash undid the server's latest steps before any other server saw their effects.
+    pub(crate) rolls_back: bool,
     /// The region that is read, if this line is left out for being of another one.
     pub(crate) only_region: Option<u64>,
 }
 
-impl From<LineRemarks> for LineContent {
-    fn from(remarks: LineRemarks) -> Self {
-        Self { remarks, ..Self::default() }
+impl From<LineMetadata> for LineContent {
+    fn from(metadata: LineMetadata) -> Self {
+        Self { metadata, ..Self::default() }
     }
 }
 
@@ -61,16 +61,16 @@ impl From<Vec<Observation>> for LineContent {
     }
 }
 
-/// A line that has been read.
+/// A parsed line and its location.
 pub(crate) type ParsedLine = (LineOrigin, LineContent);
 
-/// A format of traces, while it reads one.
+/// A stateful parser for one trace format.
 pub(super) trait TraceFormat {
     /// Parses the next line of the file.
     fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason>;
 
-    /// At the end of the file: the next of the lines that had to wait for it.
-    fn held_back(&mut self) -> Option<ParsedLine> {
+    /// Returns the next line that was buffered until the end of the file.
+    fn next_buffered(&mut self) -> Option<ParsedLine> {
         None
     }
 }

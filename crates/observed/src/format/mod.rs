@@ -1,19 +1,20 @@
-//! The formats that are read, a module each under the trait in `line.rs`, and how a file comes to its own.
+//! The supported trace formats, and format detection. Each format implements the trait in
+//! `line.rs`.
 
 mod ccf;
 mod clocks;
 mod disviz;
-mod etcd;
-mod expression;
+mod etcd_trace;
 mod guess;
 mod json;
 mod line;
-mod own;
-mod raft_tla;
+mod native;
+mod patterns;
+mod raft_rs;
+mod regex;
 mod shiviz;
-mod specification;
-mod tikv;
-mod words;
+mod tla_model;
+mod tla_trace;
 
 use std::io::{self, BufRead, Chain, Cursor, Read};
 use std::str;
@@ -25,52 +26,53 @@ use self::json::has_fields;
 pub use self::line::MAX_NAMES;
 use self::line::TraceFormat;
 pub(crate) use self::line::{LineContent, LineOrigin, ParsedLine};
+pub use self::patterns::{MAX_DESCRIPTION_BYTES, RecognizedFields, TraceDescription, pattern_for};
 use self::shiviz::ShiVizFormat;
 pub use self::shiviz::is_parser;
-pub use self::words::{MAX_DESCRIPTION_BYTES, RecognizedFields, TraceDescription, pattern_for};
-use crate::options::TraceOptions;
-use crate::reason::{TraceMistake, TraceReason};
+use crate::model::options::TraceOptions;
+use crate::model::reason::{TraceMistake, TraceReason};
 
-/// The longest line of a trace, in bytes.
+/// The maximum length of a line, in bytes.
 pub const MAX_LINE_BYTES: usize = 1 << 20;
 
-/// So much of a file says what it is.
+/// The number of bytes at the start of a file that are used to detect its format.
 pub const BEGINNING_BYTES: u32 = 1 << 20;
 
 /// The mark that some editors put at the start of a file.
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
-/// The format that has such lines of JSON.
+/// Detects a JSON format from one line.
 fn format_of_line(line: &str) -> Option<Box<dyn TraceFormat>> {
     Some(match line {
         _ if has_fields(line, &["VCString"]) => Box::new(disviz::DisVizFormat::default()),
-        _ if has_fields(line, &["server", "event"]) => Box::new(own::OwnFormat::default()),
-        _ if has_fields(line, &["e", "i"]) => Box::new(raft_tla::TlaFormat::default()),
-        _ if has_fields(line, &["event", "nid"]) => Box::new(etcd::EtcdFormat::default()),
+        _ if has_fields(line, &["server", "event"]) => Box::new(native::NativeFormat::default()),
+        _ if has_fields(line, &["e", "i"]) => Box::new(tla_trace::TlaFormat::default()),
+        _ if has_fields(line, &["event", "nid"]) => Box::new(etcd_trace::EtcdFormat::default()),
         _ if has_fields(line, &["tag"]) && ccf::has_tag(line) => Box::new(ccf::CcfFormat),
         _ => return None,
     })
 }
 
-/// The format of a file that begins so.
+/// Detects the format from the beginning of a file.
 fn format_of(beginning: &str) -> Result<Option<Box<dyn TraceFormat>>, TraceMistake> {
     let beginning = beginning.trim_start_matches(BYTE_ORDER_MARK);
     match beginning.lines().find_map(format_of_line) {
-        None if beginning.lines().any(tikv::tells_a_step) => {
-            Ok(Some(Box::new(tikv::TikvFormat::default())))
+        None if beginning.lines().any(raft_rs::is_step) => {
+            Ok(Some(Box::new(raft_rs::TikvFormat::default())))
         }
         None => Ok(ShiVizFormat::of(beginning)?.map(|format| Box::new(format) as _)),
         format => Ok(format),
     }
 }
 
-/// Whether a file that begins so is a trace of a known format, be it with a mistake.
+/// Returns whether a file that starts with this text is in a known format. It may still contain
+/// errors.
 #[must_use]
 pub fn is_known(beginning: &str) -> bool {
     !matches!(format_of(beginning), Ok(None))
 }
 
-/// How a trace is read: as its beginning shows, unless somebody has described its lines.
+/// The settings for reading a trace. By default, the format is detected.
 #[derive(Debug, Default)]
 pub struct TraceReader {
     description: Option<TraceDescription>,
@@ -78,7 +80,7 @@ pub struct TraceReader {
 }
 
 impl TraceReader {
-    /// Reads a log in words.
+    /// Creates a reader that parses a plain-text log with these patterns.
     #[must_use]
     pub fn described(description: TraceDescription) -> Self {
         Self { description: Some(description), options: None }
@@ -90,7 +92,7 @@ impl TraceReader {
         Self { options, ..self }
     }
 
-    /// Begins to read.
+    /// Starts reading a trace.
     pub(crate) fn open(self, trace: &mut dyn BufRead) -> Result<TraceLines<'_>, TraceMistake> {
         let mut beginning = Vec::new();
         let read = (&mut *trace).take(BEGINNING_BYTES.into()).read_to_end(&mut beginning);
@@ -111,26 +113,26 @@ impl TraceReader {
     }
 }
 
-/// The lines of a trace, one by one.
+/// The parsed lines of a trace.
 pub(crate) struct TraceLines<'a> {
     /// The unread rest of the trace.
     source: Option<Chain<Cursor<Vec<u8>>, &'a mut dyn BufRead>>,
-    /// Its format; as long as no line has shown it, what the file seems to be.
+    /// The format or, until one is detected, a guess at what the file is.
     format: Result<Box<dyn TraceFormat>, TraceReason>,
-    /// The options that count instead of its own.
+    /// The options that override the trace's own.
     options: Option<TraceOptions>,
-    /// The last line, and where it stands.
+    /// The current line and its location.
     line: Vec<u8>,
     origin: LineOrigin,
 }
 
 impl TraceLines<'_> {
-    /// How many bytes have been read.
+    /// Returns the number of bytes read.
     pub(crate) fn bytes(&self) -> u64 {
         self.origin.bytes.end
     }
 
-    /// The next line, which may tell nothing; `None` at the end.
+    /// Returns the next line, which may report no event, or `None` at the end.
     pub(crate) fn next_line(&mut self) -> Result<Option<ParsedLine>, TraceMistake> {
         let number = self.origin.number + 1;
         self.line.clear();
@@ -140,20 +142,20 @@ impl TraceLines<'_> {
         }
         if self.line.is_empty() {
             self.source = None;
-            return Ok(self.format.as_mut().map_err(|guess| guess.clone().at(1))?.held_back());
+            return Ok(self.format.as_mut().map_err(|guess| guess.clone().at(1))?.next_buffered());
         }
         let bytes = self.bytes()..self.bytes() + self.line.len() as u64;
         self.origin = LineOrigin { number, bytes };
         let mut content = self.content().map_err(|reason| reason.at(number))?;
-        content.remarks.options = self.options.or(content.remarks.options);
+        content.metadata.options = self.options.or(content.metadata.options);
         Ok(Some((self.origin.clone(), content)))
     }
 
     fn content(&mut self) -> Result<LineContent, TraceReason> {
         if self.line.len() > MAX_LINE_BYTES {
-            return Err(TraceReason::new(key!("trace-line-long")).with("most", MAX_LINE_BYTES));
+            return Err(TraceReason::new(key!("trace-line-long")).with("max", MAX_LINE_BYTES));
         }
-        // The strict way is much the faster one.
+        // Strict decoding is much faster than lossy decoding.
         let line = str::from_utf8(&self.line);
         let line = line.map_or_else(|_| String::from_utf8_lossy(&self.line), Into::into);
         let line = line.trim_start_matches(BYTE_ORDER_MARK).trim_end_matches(['\r', '\n']);

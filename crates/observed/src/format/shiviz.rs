@@ -1,5 +1,5 @@
-//! The logs of ShiViz: any words, and for each event a host and a vector clock. A parser expression says where they
-//! stand; without one the clocks are looked for.
+//! ShiViz logs, in which each event has free text, a host and a vector clock. A parser expression
+//! locates these parts. Without one, the layout is detected from the first clock.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -7,29 +7,29 @@ use regex_lite::Regex;
 use text::key;
 
 use super::clocks::{ClockedEvents, VectorClock, clock_in};
-use super::expression::of_javascript;
 use super::line::{LineContent, LineOrigin, ParsedLine, TraceFormat};
-use crate::reason::{TraceMistake, TraceReason};
+use super::regex::compile_javascript;
+use crate::model::reason::{TraceMistake, TraceReason};
 
 /// The groups of a parser expression.
 const GROUPS: [&str; 3] = ["host", "clock", "event"];
 
-/// So many lines an event can have.
+/// The maximum number of lines in one event.
 const MAX_EVENT_LINES: usize = 32;
 
-/// Among so many lines the first clock is looked for, and at so many braces of each.
-const LOOKED_AT_LINES: usize = 200;
-const LOOKED_AT_BRACES: usize = 8;
+/// The number of lines, and of braces per line, searched for the first clock.
+const SAMPLED_LINES: usize = 200;
+const SAMPLED_BRACES: usize = 8;
 
-/// Where the parts of an event stand.
+/// The arrangement of an event's parts.
 enum EventLayout {
-    /// As a parser expression says, in so many lines.
+    /// A parser expression and the number of lines that it spans.
     Described(Regex, usize),
-    /// Its words are in the line of its clock.
+    /// The text is on the same line as the clock.
     OneLine,
-    /// They are in the line before.
-    WordsFirst,
-    /// They are in the line behind.
+    /// The text is on the line before the clock.
+    TextFirst,
+    /// The text is on the line after the clock.
     ClockFirst,
 }
 
@@ -37,27 +37,27 @@ pub(super) struct ShiVizFormat {
     layout: EventLayout,
     /// The delimiter between two executions, if it is not `=== name ===`.
     delimiter: Option<Regex>,
-    /// The last lines, which are part of no event yet.
+    /// The latest lines that do not belong to an event yet.
     window: VecDeque<(String, LineOrigin)>,
     events: ClockedEvents,
 }
 
-/// An event as it is written.
-struct WrittenEvent {
+/// An event as it appears in the log.
+struct RawEvent {
     host: String,
     clock: VectorClock,
     words: String,
 }
 
-/// Whether a text is meant as a parser expression of ShiViz.
+/// Returns whether the text looks like a ShiViz parser expression.
 #[must_use]
 pub fn is_parser(text: &str) -> bool {
     text.contains("(?<clock>")
 }
 
-/// Reads a parser expression.
+/// Compiles a parser expression.
 pub(super) fn parser(text: &str) -> Result<Regex, TraceReason> {
-    let parser = of_javascript(text)?;
+    let parser = compile_javascript(text)?;
     let is_missing = |group: &&str| !parser.capture_names().any(|name| name == Some(group));
     match GROUPS.into_iter().find(is_missing) {
         Some(group) => Err(TraceReason::new(key!("trace-pattern-group")).with("field", group)),
@@ -70,22 +70,23 @@ impl ShiVizFormat {
         Self { layout, delimiter: None, window: VecDeque::new(), events: ClockedEvents::default() }
     }
 
-    /// Reads by a parser expression.
+    /// Creates a reader that uses this parser expression.
     pub(super) fn described(parser: Regex) -> Self {
         let lines = parser.as_str().matches("\\n").count() + 1;
         Self::new(EventLayout::Described(parser, lines.min(MAX_EVENT_LINES)))
     }
 
-    /// Reads a log that begins so, if it is one of these: its first two lines may be parser and delimiter.
+    /// Detects a ShiViz log from its beginning. The first two lines may hold a parser expression
+    /// and a delimiter.
     pub(super) fn of(beginning: &str) -> Result<Option<Self>, TraceMistake> {
-        let lines: Vec<&str> = beginning.lines().map(str::trim).take(LOOKED_AT_LINES).collect();
+        let lines: Vec<&str> = beginning.lines().map(str::trim).take(SAMPLED_LINES).collect();
         let Some(first) = lines.first().filter(|first| is_parser(first)) else {
             return Ok(EventLayout::of(&lines).map(Self::new));
         };
         let format = Self::described(parser(first).map_err(|reason| reason.at(1))?);
-        // Many leave that line out: what is there then is part of the first event.
+        // The delimiter line is often omitted, in which case the second line belongs to an event.
         let second = lines.get(1).filter(|line| line.contains("(?<") || line.starts_with('^'));
-        let delimiter = second.map(|line| of_javascript(line).map_err(|reason| reason.at(2)));
+        let delimiter = second.map(|line| compile_javascript(line).map_err(|reason| reason.at(2)));
         Ok(Some(Self { delimiter: delimiter.transpose()?, ..format }))
     }
 }
@@ -103,7 +104,7 @@ impl TraceFormat for ShiVizFormat {
         }
         self.window.push_back((line.to_owned(), origin.clone()));
         let lines: Vec<&str> = self.window.iter().map(|(line, _)| line.as_str()).collect();
-        if let Some(WrittenEvent { host, clock, words }) = self.layout.event(&lines)? {
+        if let Some(RawEvent { host, clock, words }) = self.layout.event(&lines)? {
             let first = &self.window[0].1;
             let bytes = first.bytes.start..origin.bytes.end;
             self.events.push(LineOrigin { bytes, ..*first }, (&host, &clock), &words)?;
@@ -112,18 +113,19 @@ impl TraceFormat for ShiVizFormat {
         Ok(LineContent::default())
     }
 
-    fn held_back(&mut self) -> Option<ParsedLine> {
+    fn next_buffered(&mut self) -> Option<ParsedLine> {
         self.events.next_line()
     }
 }
 
 impl EventLayout {
-    /// As the first event shows it.
+    /// Detects the layout from the first event.
     fn of(lines: &[&str]) -> Option<Self> {
         let before = |nth: usize| nth.checked_sub(1).map_or("", |nth| lines[nth]);
-        let event = |nth: usize| Some((nth, WrittenEvent::of(before(nth), lines[nth])?));
+        let event = |nth: usize| Some((nth, RawEvent::of(before(nth), lines[nth])?));
         let (nth, first) = (0..lines.len()).find_map(event)?;
-        // Other logs have objects of numbers, too; but a clock goes on with each event of its host.
+        // Other logs contain objects of numbers too, but a clock advances with every event of its
+        // host.
         let execution = (nth..lines.len()).take_while(|nth| !is_heading(lines[*nth]));
         let counts: Vec<_> = execution
             .filter_map(event)
@@ -138,7 +140,7 @@ impl EventLayout {
                 Self::OneLine
             }
             words if words.is_empty() || is_heading(words) => Self::ClockFirst,
-            _ => Self::WordsFirst,
+            _ => Self::TextFirst,
         })
     }
 
@@ -146,28 +148,28 @@ impl EventLayout {
         match self {
             Self::Described(_, lines) => *lines,
             Self::OneLine => 1,
-            Self::WordsFirst | Self::ClockFirst => 2,
+            Self::TextFirst | Self::ClockFirst => 2,
         }
     }
 
-    /// The event that these lines are, if any.
-    fn event(&self, lines: &[&str]) -> Result<Option<WrittenEvent>, TraceReason> {
-        let saying = |words: &str, event| WrittenEvent { words: words.to_owned(), ..event };
+    /// Parses these lines as one event.
+    fn event(&self, lines: &[&str]) -> Result<Option<RawEvent>, TraceReason> {
+        let saying = |words: &str, event| RawEvent { words: words.to_owned(), ..event };
         Ok(match (self, lines) {
-            (Self::Described(parser, _), _) => return WrittenEvent::by(parser, &lines.join("\n")),
-            (Self::OneLine | Self::WordsFirst, [line]) => WrittenEvent::of("", line),
-            (Self::WordsFirst, [words, line]) => {
-                WrittenEvent::of(words, line).map(|event| saying(words, event))
+            (Self::Described(parser, _), _) => return RawEvent::by(parser, &lines.join("\n")),
+            (Self::OneLine | Self::TextFirst, [line]) => RawEvent::of("", line),
+            (Self::TextFirst, [words, line]) => {
+                RawEvent::of(words, line).map(|event| saying(words, event))
             }
             (Self::ClockFirst, [line, words]) => {
-                WrittenEvent::of("", line).map(|event| saying(words, event))
+                RawEvent::of("", line).map(|event| saying(words, event))
             }
             _ => None,
         })
     }
 }
 
-impl WrittenEvent {
+impl RawEvent {
     fn by(parser: &Regex, lines: &str) -> Result<Option<Self>, TraceReason> {
         let Some(found) = parser.captures(lines) else {
             return Ok(None);
@@ -177,13 +179,13 @@ impl WrittenEvent {
         Ok(Some(Self { host: host.to_owned(), clock, words: words.to_owned() }))
     }
 
-    /// That of a line with a clock: its host is the one of the clock that is named last before it, and its words are
-    /// behind it.
+    /// Parses a line that contains a clock. The host is the last of the clock's keys that appears
+    /// before it, and the text follows it.
     fn of(line_before: &str, line: &str) -> Option<Self> {
-        line.match_indices('{').take(LOOKED_AT_BRACES).find_map(|(begin, _)| {
+        line.match_indices('{').take(SAMPLED_BRACES).find_map(|(begin, _)| {
             let end = begin + line[begin..].find('}')? + 1;
             let clock = clock_in(&line[begin..end])?;
-            // `Host = n1` in a line of its own.
+            // The host may be on the previous line, as in `Host = n1`.
             let is_assigned = |host: &&String| line_before.ends_with(&format!("= {host}"));
             let named = |host| Some((end_of_word(&line[..begin], host)?, host.len(), host));
             let last = clock.keys().map(String::as_str).filter_map(named).max();
@@ -195,13 +197,14 @@ impl WrittenEvent {
     }
 }
 
-/// Where a word ends that stands in a text by itself, for the last time; the name of a field is none.
+/// Returns the end of the last occurrence of `word`, unless it is part of a longer word or a JSON
+/// key.
 fn end_of_word(text: &str, word: &str) -> Option<usize> {
-    let (before, behind) = text.rsplit_once(word)?;
+    let (before, after) = text.rsplit_once(word)?;
     let is_part =
-        before.ends_with(char::is_alphanumeric) || behind.starts_with(char::is_alphanumeric);
-    let is_field = behind.starts_with("\":");
-    (!is_part && !is_field).then_some(text.len() - behind.len())
+        before.ends_with(char::is_alphanumeric) || after.starts_with(char::is_alphanumeric);
+    let is_field = after.starts_with("\":");
+    (!is_part && !is_field).then_some(text.len() - after.len())
 }
 
 fn is_heading(line: &str) -> bool {

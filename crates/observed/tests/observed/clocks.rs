@@ -1,11 +1,12 @@
 //! Logs with vector clocks.
 
+use expect_test::expect;
 use observed::{ObservedEvent, ObservedMoment, ObservedRun, TraceDescription, TraceReader};
 use proptest::prelude::*;
 
 use super::formats::mistake;
 
-/// The logs of three hosts behind each other: c hears of a only through b.
+/// The concatenated logs of three hosts. Host c learns of a only through b.
 const EVENTS: [(&str, &str, &str); 4] = [
     ("c", r#"{"a":1, "b":2, "c":1}"#, "ends"),
     ("b", r#"{"a":1, "b":1}"#, "gets"),
@@ -22,7 +23,7 @@ fn log(form: &str) -> String {
     EVENTS.map(event).concat()
 }
 
-/// Host and words of each event, and the places of those that it hears of.
+/// Returns each event's host, text and the positions of its remote predecessors.
 fn events(run: &ObservedRun) -> Vec<String> {
     assert_eq!(run.progress().mistake, None);
     let event = |moment: ObservedMoment| {
@@ -50,11 +51,12 @@ fn the_usual_layouts_need_no_expression() {
 }
 
 #[test]
-fn an_expression_stands_in_the_first_line_or_in_a_description() {
+fn the_expression_comes_from_the_first_line_or_a_pattern_file() {
     let parser = r#"^<(?<event>.*)> \d{1,2}\n\/ "(?<clock>{.*})"\n(?<host>\S*)"#;
     let log = log("<WORDS> 12\n/ QUOTED\nHOST");
     assert_eq!(events(&ObservedRun::of(&format!("{parser}\n\n{log}"))), IN_ORDER);
-    let description = TraceDescription::of(&format!("shiviz {parser}")).expect("it is right");
+    let description =
+        TraceDescription::of(&format!("shiviz {parser}")).expect("the input is valid");
     let run = ObservedRun::read_by(TraceReader::described(description), log.as_bytes());
     assert_eq!((events(&run), run.number(0)), (IN_ORDER.map(String::from).into(), Some(10)));
 }
@@ -70,17 +72,20 @@ fn executions_follow_each_other() {
 }
 
 #[test]
-fn an_event_can_hear_of_several() {
+fn an_event_can_have_several_predecessors() {
     let run = ObservedRun::of("a {\"a\":1} x\nb {\"b\":1} y\nc {\"a\":1,\"b\":1,\"c\":1} z");
     assert_eq!(events(&run)[2], "c z [0, 1]");
 }
 
 #[test]
-fn what_is_wrong_is_told_with_its_line() {
+fn errors_name_their_line() {
     let with = |line: &str| mistake(&format!("(?<host>.) (?<clock>.*) (?<event>.)\n\n{line}"));
-    assert!(with("a {1} x").starts_with("3: a vector clock is a JSON object"));
-    assert!(with("a {\"b\":1} x").starts_with("3: the vector clock has no number for its own"));
-    assert_eq!(mistake("(?<host>.) (?<clock>.*)"), "1: a group called `event` is missing");
+    let errors = [with("a {1} x"), with("a {\"b\":1} x"), mistake("(?<host>.) (?<clock>.*)")];
+    expect![[r#"
+        3: a vector clock must be a JSON object with an integer for each host
+        3: the vector clock has no counter for its own host, a
+        1: the pattern needs a group named `event`"#]]
+    .assert_eq(&errors.join("\n"));
 }
 
 proptest! {

@@ -1,9 +1,10 @@
-//! Where two traces differ.
+//! Comparing two traces.
 
+use expect_test::expect;
 use observed::ObservedRun;
 use text::Texts;
 
-/// Lines such as `2 5`: server 2 has committed up to 5.
+/// Builds a trace from lines such as `2 5`, which means that server 2 has committed up to entry 5.
 fn run(lines: &[&str]) -> ObservedRun {
     let line = |line: &&str| {
         let (server, commit) = line.split_once(' ').expect("a server and an index");
@@ -12,25 +13,25 @@ fn run(lines: &[&str]) -> ObservedRun {
     ObservedRun::of(&lines.iter().map(line).collect::<Vec<_>>().join("\n"))
 }
 
-/// The lines of each difference, from 0.
+/// Returns the positions of each difference in both traces.
 fn differences(one: &[&str], other: &[&str]) -> Vec<(Option<usize>, Option<usize>)> {
     let found = run(one).differences_from(&run(other));
     found.iter().map(|difference| (difference.here, difference.there)).collect()
 }
 
 #[test]
-fn how_the_lines_of_servers_mix_is_no_difference() {
+fn the_interleaving_of_servers_is_ignored() {
     assert_eq!(differences(&["1 1", "2 1", "1 2"], &["2 1", "1 1", "1 2"]), []);
 }
 
 #[test]
-fn after_a_difference_the_traces_meet_again() {
+fn the_traces_are_realigned_after_a_difference() {
     let one = ["1 1", "1 2", "1 3", "1 4", "1 5", "1 6", "1 7", "1 9"];
     let other = ["1 1", "1 3", "1 4", "1 5", "1 6", "1 7", "1 8"];
     assert_eq!(differences(&one, &other), [(Some(1), Some(1)), (Some(7), Some(6))]);
     assert_eq!(differences(&one[..3], &one[..2]), [(Some(2), None)]);
     assert_eq!(differences(&["1 1"], &["1 1", "2 1"]), [(None, Some(1))]);
-    // Nothing is alike: one difference, however long they are.
+    // Traces with nothing in common have one difference, however long they are.
     let numbers =
         |from: usize| (from..from + 500).map(|nth| format!("1 {nth}")).collect::<Vec<_>>();
     let (low, high) = (numbers(0), numbers(1_000));
@@ -39,11 +40,10 @@ fn after_a_difference_the_traces_meet_again() {
 }
 
 #[test]
-fn a_difference_is_told_in_words() {
+fn a_difference_is_described() {
     let (one, other) = (run(&["1 1", "1 2"]), run(&["1 1", "1 3"]));
     let difference = &one.differences_from(&other)[0];
     let sides = one.tell_difference(&other, difference, &Texts::english());
     let sides = sides.map(|(moment, says)| (moment.map(|moment| moment.number), says));
-    let says = |line, commit| (Some(line), format!("Server 1 commits up to entry {commit}"));
-    assert_eq!(sides, [says(2, 2), says(2, 3)]);
+    expect![[r#"[(Some(2), "Server 1 commits up to entry 2"), (Some(2), "Server 1 commits up to entry 3")]"#]].assert_eq(&format!("{sides:?}"));
 }

@@ -1,45 +1,45 @@
-//! The formats that are read, and the error messages for other input.
+//! The supported formats, and the error messages for other input.
 
+use expect_test::expect;
 use observed::{MAX_LINE_BYTES, TraceDescription, TraceReader, check, check_read_by};
 use text::Texts;
 
-/// Why a trace can't be read.
+/// Returns the error message for an unreadable trace.
 pub fn mistake(trace: &str) -> String {
     let read = check(&mut trace.as_bytes(), |_, _| ());
-    read.expect_err("it can't be read").sentence(&Texts::english())
+    read.expect_err("the trace is invalid").sentence(&Texts::english())
 }
 
 #[test]
-fn what_is_wrong_with_a_line_is_told_with_its_number() {
-    for (trace, expected) in [
-        (
-            "\n\n{nonsense\n{\"server\":1,\"event\":\"state\"}",
-            "3: this is no JSON from column 2 on",
-        ),
-        ("{\"server\":1,\"event\":\"state\"}\n{\"server\":1}", "2: missing field `event`"),
-        (r#"{"server":1,"event":"state","term":1,"term":2}"#, "1: `term` is there twice"),
-        (r#"{"server":1,"event":"apply","request":"a"}"#, "1: missing field `index`"),
-        (
-            "{\"server\":1,\"event\":\"state\"}\n{\"server\":1,\"event\":\"state\",\"term\":-1}",
-            "2: `term` can’t have this value",
-        ),
-        (r#"{"server":1,"event":"state","logFrom":0}"#, "1: `logFrom` can’t have this value"),
-        (
-            r#"{"server":1,"event":"send","message":{"type":"RequestVote"}}"#,
-            "1: missing field `to`",
-        ),
-    ] {
-        assert_eq!(mistake(trace), expected);
-    }
+fn an_invalid_line_is_reported_with_its_number() {
+    let traces = [
+        "\n\n{nonsense\n{\"server\":1,\"event\":\"state\"}",
+        "{\"server\":1,\"event\":\"state\"}\n{\"server\":1}",
+        r#"{"server":1,"event":"state","term":1,"term":2}"#,
+        r#"{"server":1,"event":"apply","request":"a"}"#,
+        "{\"server\":1,\"event\":\"state\"}\n{\"server\":1,\"event\":\"state\",\"term\":-1}",
+        r#"{"server":1,"event":"state","logFrom":0}"#,
+        r#"{"server":1,"event":"send","message":{"type":"RequestVote"}}"#,
+    ];
+    expect![[r#"
+        3: invalid JSON at column 2
+        2: missing field `event`
+        1: duplicate field `term`
+        1: missing field `index`
+        2: invalid value for `term`
+        1: invalid value for `logFrom`
+        1: missing field `to`"#]]
+    .assert_eq(&traces.map(mistake).join("\n"));
 }
 
 #[test]
-fn a_line_has_its_limit() {
-    assert_eq!(mistake(&" ".repeat(MAX_LINE_BYTES + 1)), "1: a line has at most 1048576 bytes");
+fn line_length_is_limited() {
+    expect!["1: the line is longer than the limit of 1048576 bytes"]
+        .assert_eq(&mistake(&" ".repeat(MAX_LINE_BYTES + 1)));
 }
 
 #[test]
-fn numbers_without_measure_are_refused_or_end_at_once() {
+fn huge_indexes_are_rejected_or_checked_quickly() {
     let trace = |number: u64| {
         format!(
             r#"{{"server":1,"event":"state","hash":{0},"term":1,"log":[1],"logFrom":{number},"commit":{number}}}
@@ -47,17 +47,17 @@ fn numbers_without_measure_are_refused_or_end_at_once() {
             u64::MAX
         )
     };
-    assert_eq!(mistake(&trace(1 << 60)), "1: `logFrom` can’t have this value");
-    assert_eq!(super::by_hand::broken(&trace(1 << 53)), [(2, "commit-within-log")]);
+    expect!["1: invalid value for `logFrom`"].assert_eq(&mistake(&trace(1 << 60)));
+    assert_eq!(super::rules::violations(&trace(1 << 53)), [(2, "commit-within-log")]);
 }
 
 #[test]
-fn what_a_test_prints_between_the_lines_is_left_alone() {
+fn test_output_between_the_lines_is_skipped() {
     let trace = "Test (3B): basic agreement ...\n{\"server\":1,\"event\":\"state\",\"commit\":2}\n  ... Passed\n{3 4}\n{\"server\":1,\"event\":\"state\",\"commit\":1}";
-    assert_eq!(super::by_hand::broken(trace), [(5, "commit-never-falls")]);
+    assert_eq!(super::rules::violations(trace), [(5, "commit-never-falls")]);
 }
 
-/// An election as etcd logs it: the states before and after, with one message between.
+/// etcd logs each received message with the state before it.
 #[test]
 fn the_state_trace_of_etcd_is_read() {
     let line = |name: &str, term: u64, role: &str, msg: &str| {
@@ -80,8 +80,8 @@ fn the_state_trace_of_etcd_is_read() {
         ]
         .join("\n")
     };
-    assert_eq!(super::by_hand::broken(&election(false)), []);
-    assert_eq!(super::by_hand::broken(&election(true)), [(3, "majority-elects")]);
+    assert_eq!(super::rules::violations(&election(false)), []);
+    assert_eq!(super::rules::violations(&election(true)), [(3, "majority-elects")]);
 }
 
 /// CCF logs a received message with the state before it.
@@ -105,83 +105,97 @@ fn the_trace_of_ccf_is_read() {
         ]
         .join("\n")
     };
-    assert_eq!(super::by_hand::broken(&election(true)), []);
-    assert_eq!(super::by_hand::broken(&election(false)), [(4, "majority-elects")]);
+    assert_eq!(super::rules::violations(&election(true)), []);
+    assert_eq!(super::rules::violations(&election(false)), [(4, "majority-elects")]);
     let leaders = [line("become_leader", 0, "Leader", ""), line("become_leader", 1, "Leader", "")];
-    assert_eq!(super::by_hand::broken(&leaders.join("\n")), [(2, "election-safety")]);
+    assert_eq!(super::rules::violations(&leaders.join("\n")), [(2, "election-safety")]);
 }
 
 #[test]
-fn a_log_in_words_is_read_as_it_is_described() {
+fn a_plain_text_log_is_read_with_its_patterns() {
     let description = r"
         # an election
-        candidate S(?<server>\d+) stands in T(?<term>\d+)
+        candidate S(?<server>\d+) campaigns in T(?<term>\d+)
         receive type=RequestVoteReply voteGranted=false S(?<server>\d+): S(?<from>\d+) refuses T(?<messageTerm>\d+)
         leader S(?<server>\d+) leads T(?<term>\d+), log (?<log>.*)
         state S(?<server>\d+) log (?<log>.*) T(?<term>\d+)
     ";
-    let log = "S1 stands in T1\nnothing\nS1: S2 refuses T1\nS1 leads T1, log [1 1]\nS2 log [] T1\n";
-    let reader = TraceReader::described(TraceDescription::of(description).expect("it is right"));
+    let log =
+        "S1 campaigns in T1\nnothing\nS1: S2 refuses T1\nS1 leads T1, log [1 1]\nS2 log [] T1\n";
+    let reader =
+        TraceReader::described(TraceDescription::of(description).expect("the input is valid"));
     let mut found = Vec::new();
     let on_breach = |line, breach: observed::TraceBreach| found.push((line, breach.rule.name));
     let lines =
-        check_read_by(reader, &mut log.as_bytes(), on_breach).expect("it can be read").lines;
+        check_read_by(reader, &mut log.as_bytes(), on_breach).expect("the input is readable").lines;
     assert_eq!((lines, found), (4, vec![(4, "majority-elects")]));
 }
 
 #[test]
-fn what_is_wrong_with_a_description_is_told_with_its_line() {
-    for (description, expected) in [
-        ("\nleader", (2, "an event is followed by a pattern")),
-        ("leader leads", (1, "a group called `server` is missing")),
-        ("leader (?<server>", (1, "a bracket lacks")),
-        ("leader {server}(?=x)", (1, "a pattern can’t look ahead")),
-        ("leader {server} {server}", (1, "a field stands in a pattern only once")),
-        ("leader *{server}", (1, "this is no regular expression")),
-        ("leader (?<who>S1)", (1, "`who` is no field; there are server, event, term, role")),
-        ("state term=x (?<server>S1)", (1, "`term` is a number, and not “x”")),
-    ] {
-        let why = super::described::refused(description);
-        assert!(
-            why.starts_with(&format!("{}: {}", expected.0, expected.1)),
-            "{description}: {why}"
-        );
-    }
-    let words = TraceDescription::of("state (?<server>S1) (?<term>.*)").expect("it is right");
-    let read = check_read_by(TraceReader::described(words), &mut "S1 x".as_bytes(), |_, _| ());
-    let mistake = read.expect_err("it can't be read").sentence(&Texts::english());
-    assert_eq!(mistake, "1: `term` is a number, and not “x”");
+fn an_invalid_pattern_is_reported_with_its_line() {
+    let files = [
+        "\nleader",
+        "leader leads",
+        "leader (?<server>",
+        "leader {server}(?=x)",
+        "leader {server} {server}",
+        "leader *{server}",
+        "leader (?<who>S1)",
+        "state term=x (?<server>S1)",
+    ];
+    expect![[r#"
+        2: expected a pattern after the event
+        1: the pattern needs a group named `server`
+        1: unbalanced bracket; escape a literal bracket with \
+        1: lookahead, lookbehind, nested classes and Unicode classes are not supported
+        1: a field may appear only once in a pattern
+        1: invalid regular expression; escape a literal special character with \
+        1: unknown field `who`; the fields are server, event, term, role, votedFor, log, logFrom, commit, applied, lastIndex, lastTerm, time, newTimeout, request, index, from, to, type, id, messageTerm, lastLogIndex, lastLogTerm, prevLogIndex, prevLogTerm, entries, leaderCommit, matchIndex, voteGranted, success
+        1: `term` must be a number, but it is “x”"#]].assert_eq(&files.map(super::patterns::pattern_error).join("\n"));
+    let patterns =
+        TraceDescription::of("state (?<server>S1) (?<term>.*)").expect("the input is valid");
+    let read = check_read_by(TraceReader::described(patterns), &mut "S1 x".as_bytes(), |_, _| ());
+    expect!["1: `term` must be a number, but it is “x”"]
+        .assert_eq(&read.expect_err("the trace is invalid").sentence(&Texts::english()));
 }
 
 #[test]
 fn a_later_version_is_refused_whatever_else_its_line_has() {
     let line = |rest: &str| format!(r#"{{"server":1,"event":"state",{rest}}}"#);
-    for rest in [r#""version":2"#, r#""term":[1,2],"version":2"#] {
-        assert!(mistake(&line(rest)).starts_with("1: this is version 2 of the format"));
-    }
+    let errors = [r#""version":2"#, r#""term":[1,2],"version":2"#].map(|it| mistake(&line(it)));
+    expect![[r#"
+        1: the trace uses format version 2, but the latest supported version is 1
+        1: the trace uses format version 2, but the latest supported version is 1"#]]
+    .assert_eq(&errors.join("\n"));
     for rest in [r#""version":1"#, r#""version":"3.5.1""#] {
-        assert_eq!(super::by_hand::broken(&line(rest)), []);
+        assert_eq!(super::rules::violations(&line(rest)), []);
     }
 }
 
 #[test]
 fn a_file_of_an_unknown_kind_gets_a_guess() {
-    for (file, guess) in [
-        ("", "nothing in this file"),
-        ("\u{1f}\0\0", "unpack it"),
-        (r#"[{"server":1,"event":"leader"}]"#, "one JSON document"),
-        (r#"{"node":1,"event":"leader"}"#, "the fields node, event; it lacks server,"),
-        ("008258 VOTE S1 grants its vote", "MIT 6.5840"),
-        ("1\tleader\t3", "columns"),
-        ("somebody leads", "a log in words"),
-    ] {
-        assert!(mistake(file).contains(guess), "{}", mistake(file));
-    }
+    let files = [
+        "",
+        "\u{1f}\0\0",
+        "[{\"node\":1}]",
+        r#"{"node":1,"event":"leader"}"#,
+        "008258 VOTE S1 grants its vote",
+        "1\tleader\t3",
+        "node 1 leads",
+    ];
+    expect![[r#"
+        1: the file is empty
+        1: the file is not UTF-8 text; if it is compressed, decompress it first
+        1: this looks like a single JSON document, but a trace has one JSON object per line
+        1: this looks like a JSON log with the fields node, event; add server, or write patterns that extract them
+        1: this looks like an MIT 6.5840 debug log (time, topic, server); it needs patterns that identify its events
+        1: this looks like tab-separated columns; it needs a pattern that names them, with \t for each tab
+        1: this looks like a plain-text log in an unknown format; it needs patterns that identify its events"#]].assert_eq(&files.map(mistake).join("\n"));
 }
 
 #[test]
-fn names_have_their_limit() {
+fn the_number_of_servers_is_limited() {
     let line = |server| format!("{{\"server\":{server},\"event\":\"state\"}}\n");
     let trace: String = (0..2_000).map(line).collect();
-    assert_eq!(mistake(&trace), "1001: a trace names at most 1000 servers");
+    expect!["1001: the trace has more than the limit of 1000 servers"].assert_eq(&mistake(&trace));
 }

@@ -1,5 +1,6 @@
-//! Each option allows what it says, and nothing else does.
+//! Each option allows its own extension and no other.
 
+use expect_test::expect;
 use observed::{ObservedRun, TraceOption, TraceOptions, TraceReader};
 use text::Texts;
 
@@ -7,7 +8,7 @@ const FOLLOWER: &str = r#""event":"follower","term":1,"votedFor":null,"log":[],"
 const CANDIDATE: &str = r#""event":"candidate","term":1,"log":[]"#;
 const LEADER: &str = r#""event":"leader","term":1,"members":[1,2]"#;
 
-/// An option, and two lines of server 1 of which the second one needs it.
+/// An option and two lines of server 1, the second of which needs the option.
 const USES: [(&str, &str, &str); 17] = [
     ("pre-vote", FOLLOWER, r#""event":"send","to":2,"message":{"type":"PreVote","term":2}"#),
     ("pre-vote", FOLLOWER, CANDIDATE),
@@ -85,27 +86,28 @@ fn a_step_needs_its_option_and_the_reader_overrules_the_header() {
 }
 
 #[test]
-fn an_unknown_option_is_told_with_those_that_there_are() {
+fn an_unknown_option_is_reported_with_the_valid_ones() {
     let message = super::formats::mistake(r#"{"server":1,"event":"state","options":["noop"]}"#);
-    assert!(message.starts_with("1: `noop` is no option; there are pre-vote, no-op,"), "{message}");
+    expect!["1: unknown option `noop`; the options are pre-vote, no-op, batches, snapshots, single-server, joint-consensus, check-quorum, etcd"].assert_eq(&message);
 }
 
 #[test]
-fn raft_tla_counts_for_its_traces_until_an_option_is_on() {
+fn raft_tla_applies_only_while_all_options_are_off() {
     let trace = r#"{"e":"Restart","i":"s1","st":{"term":3,"role":"follower","voted":"nil","log":[],"commit":0}}"#;
-    assert_eq!(found(trace, None), ["1: server s1 tells term = 3, where raft.tla leads to 1"]);
+    expect!["1: server s1 reports term = 3, but raft.tla requires 1"]
+        .assert_eq(&found(trace, None).join("\n"));
     assert_eq!(found(trace, TraceOptions::of("all").ok()), [""; 0]);
 }
 
 #[test]
-fn a_snapshot_may_stand_for_all_of_a_log_whose_end_is_told() {
+fn a_log_reported_by_its_end_may_be_all_snapshot() {
     let trace = r#"{"server":1,"event":"restart","lastIndex":10,"lastTerm":3,"commit":10}"#;
     assert_eq!(found(trace, TraceOptions::of("batches,snapshots").ok()), [""; 0]);
     assert_eq!(found(trace, TraceOptions::of("batches").ok()).len(), 1);
 }
 
 #[test]
-fn neither_foreign_lines_nor_those_behind_the_first_step_are_a_header() {
+fn unrelated_lines_and_lines_after_the_first_step_are_not_headers() {
     let first = r#"{"server":1,"event":"restart","term":4}"#;
     for field in [r#""options":"fast""#, r#""version":3"#, r#""complete":true"#] {
         let trace = format!(

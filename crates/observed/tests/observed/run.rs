@@ -1,11 +1,12 @@
-//! A trace that one goes back and forth in.
+//! Random access to a trace.
 
 use std::fs;
 
+use expect_test::expect;
 use observed::{ObservedRole, ObservedRun, TracePiece, TraceReader, TraceReading};
 use text::Texts;
 
-/// So many terms, each with a leader of its own, of which the last one forgets an entry.
+/// Builds a trace with one leader per term. The last leader loses an entry.
 fn trace(terms: usize) -> String {
     let line = |term: usize| {
         let log: Vec<usize> = if term == terms { Vec::new() } else { vec![1] };
@@ -19,7 +20,7 @@ fn trace(terms: usize) -> String {
 }
 
 #[test]
-fn every_line_can_be_gone_to_and_a_breach_names_its_own() {
+fn every_line_is_accessible_by_position() {
     let run = ObservedRun::of(&trace(2_000));
     assert_eq!(run.len(), 2_000);
     let first = run.breaches().first().map(|(place, breach)| (*place, breach.rule.name));
@@ -27,7 +28,7 @@ fn every_line_can_be_gone_to_and_a_breach_names_its_own() {
     for place in [1_999, 0, 63, 64, 1_234] {
         let moment = run.at(place).expect("there is such a line");
         let term = place as u64 + 1;
-        let state = moment.state(&moment.server).expect("it acted");
+        let state = moment.state(&moment.server).expect("the server is known");
         assert_eq!((moment.number, state.term), (2 * place + 1, Some(term)));
         assert_eq!(state.role, Some(ObservedRole::Leader));
         let known = run.names().iter().filter_map(|name| moment.state(name));
@@ -37,10 +38,10 @@ fn every_line_can_be_gone_to_and_a_breach_names_its_own() {
 }
 
 #[test]
-fn what_can_not_be_read_ends_it() {
+fn an_invalid_line_stops_reading() {
     let run = ObservedRun::of("{\"server\":1,\"event\":\"state\"}\n{nonsense\n{}");
-    let mistake = run.progress().mistake.as_ref().expect("it can't be read");
-    assert_eq!(mistake.sentence(&Texts::english()), "2: this is no JSON from column 2 on");
+    let mistake = run.progress().mistake.as_ref().expect("the trace is invalid");
+    expect!["2: invalid JSON at column 2"].assert_eq(&mistake.sentence(&Texts::english()));
     assert_eq!(run.len(), 1);
 }
 
@@ -48,8 +49,8 @@ fn what_can_not_be_read_ends_it() {
 fn every_trace_of_the_course_has_a_line_to_find_and_a_rule_to_name() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/lab/traces");
     for entry in fs::read_dir(folder).expect("the traces are there") {
-        let path = entry.expect("it can be read").path();
-        let run = ObservedRun::of(&fs::read_to_string(&path).expect("it can be read"));
+        let path = entry.expect("the input is readable").path();
+        let run = ObservedRun::of(&fs::read_to_string(&path).expect("the input is readable"));
         let (place, breach) = run.breaches().first().expect("it has a mistake");
         assert!(*place > 0, "{}", path.display());
         let choices = run.rules_to_choose_from(4);
@@ -59,7 +60,7 @@ fn every_trace_of_the_course_has_a_line_to_find_and_a_rule_to_name() {
 }
 
 #[test]
-fn a_moment_goes_on_as_a_script() {
+fn a_moment_converts_to_a_script() {
     let trace = r#"{"server":"a","event":"state","term":3,"votedFor":"b","log":[1,3]}
         {"server":"b","event":"state","logFrom":2,"log":[2]}
         {"server":"c","event":"restart"}"#;
@@ -71,7 +72,8 @@ fn a_moment_goes_on_as_a_script() {
     assert_eq!(moment.to_script(&[]), None);
 }
 
-/// Where the other end of each line's message is. `+` sends one, `-` receives it, `x` loses it; what follows is its id.
+/// Returns the paired line of each line. `+` sends a message, `-` receives it and `x` loses it. Any
+/// further characters are its ID.
 fn other_ends(lines: &[&str]) -> Vec<Option<usize>> {
     let line = |line: &&str| {
         let (is_sent, id) = (line.starts_with('+'), &line[1..]);
@@ -94,13 +96,13 @@ fn a_message_is_joined_by_its_id_or_else_first_in_first_out() {
     assert_eq!(other_ends(&["+", "+", "-", "-", "-"]), [Some(2), Some(3), Some(0), Some(1), None]);
     assert_eq!(other_ends(&["+7", "+8", "-8"]), [None, Some(2), Some(1)]);
     assert_eq!(other_ends(&["+", "x", "+", "-"]), [Some(1), Some(0), Some(3), Some(2)]);
-    // Nobody waits for ever.
+    // Old unmatched messages are forgotten.
     let ends = other_ends(&[&["+"; 40_000][..], &["-"]].concat());
     assert_eq!(ends[40_000], Some(20_000));
 }
 
 #[test]
-fn pieces_that_come_as_bytes_make_the_same_run() {
+fn serialized_pieces_add_up_to_the_same_run() {
     let text = trace(300);
     let (whole, mut run, mut read) = (ObservedRun::of(&text), ObservedRun::default(), Vec::new());
     let mut source = text.as_bytes();

@@ -1,13 +1,13 @@
-//! The rules that keep a cluster going: timers and nextIndex.
+//! The liveness rules: election timers and nextIndex.
 
-use super::by_hand::broken;
+use super::rules::violations;
 
 const WAITS: &str =
     r#"{"server":1,"event":"follower","term":2,"votedFor":2,"time":0,"newTimeout":10}"#;
 
 fn is_late_after(between: &str, fields: &str) -> bool {
     let late = format!(r#"{{"server":1,"event":"state","time":99{fields}}}"#);
-    broken(&[WAITS, between, &late].join("\n")).contains(&(3, "timer-runs-out"))
+    violations(&[WAITS, between, &late].join("\n")).contains(&(3, "timer-runs-out"))
 }
 
 #[test]
@@ -17,16 +17,16 @@ fn a_crash_stops_the_timer() {
 }
 
 #[test]
-fn only_members_have_to_stand() {
+fn only_members_must_start_elections() {
     assert!(is_late_after("", r#","members":[2,3],"newMembers":[1,2]"#));
     assert!(!is_late_after("", r#","members":[2,3]"#));
     assert!(!is_late_after(r#"{"server":1,"event":"state","members":[2,3]}"#, ""));
 }
 
 #[test]
-fn an_old_call_of_whom_it_has_voted_for_restarts_no_timer() {
+fn a_stale_request_from_the_chosen_candidate_must_not_reset_the_timer() {
     let called_in = |term: u8| {
-        broken(&format!(
+        violations(&format!(
             r#"{WAITS}
             {{"server":1,"event":"receive","from":2,"term":2,"role":"follower","votedFor":2,"newTimeout":10,"message":{{"type":"RequestVote","term":{term}}}}}"#
         ))
@@ -45,14 +45,14 @@ fn wins_after(event: &str, fields: &str) -> String {
 
 #[test]
 fn a_candidate_stays_one_through_lines_without_a_role() {
-    let wins = |fields| broken(&wins_after("state", fields));
+    let wins = |fields| violations(&wins_after("state", fields));
     assert_eq!(wins(r#""log":[1],"nextIndex":{"2":7}"#), [(3, "next-index")]);
     assert_eq!(wins(r#""log":[1,2]"#), [(3, "option-is-on")]);
 }
 
 #[test]
 fn the_positions_in_a_list_of_next_indexes_are_names() {
-    let wins = |fields| broken(&wins_after("candidate", fields));
+    let wins = |fields| violations(&wins_after("candidate", fields));
     assert_eq!(wins(r#""log":[1],"nextIndex":[2,0,2]"#), []);
     assert_eq!(wins(r#""log":[1],"nextIndex":[2,0,7]"#), [(3, "next-index")]);
 }

@@ -1,7 +1,8 @@
-//! A trace to the letter: behind each command of `golden.raft` stand the lines that it adds.
+//! The exact trace format. In `golden.raft`, each command is followed by the lines that it
+//! produces.
 //!
-//! To write them anew: `UPDATE_GOLDENS=1 cargo test -p trace --test trace golden`; look at what
-//! `git diff` says before you keep it.
+//! To regenerate them, run `UPDATE_GOLDENS=1 cargo test -p trace --test trace golden` and review
+//! the diff.
 
 use std::fs;
 use std::path::Path;
@@ -12,7 +13,7 @@ use super::play::{lines, traced_by_line};
 use super::raft_tla::check;
 
 #[test]
-fn every_kind_of_line_is_written_as_the_format_has_it() {
+fn every_kind_of_line_matches_the_golden_file() {
     let golden = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/trace/golden.raft");
     let script = fs::read_to_string(&golden).expect("the script is there");
     let trace = traced_by_line(&script).expect("the script can be traced");

@@ -1,8 +1,8 @@
-//! A line of a trace, read by whoever knows the format and nothing else.
+//! A strict parser for trace lines that shares no code with the writer.
 
 use serde_json::{Map, Value};
 
-/// A message. Messages that say the same are the same.
+/// A message. Messages with equal fields are indistinguishable.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Message {
     pub from: String,
@@ -38,7 +38,7 @@ pub struct Line {
 }
 
 impl Line {
-    /// Reads a line. It must have exactly the fields that the format gives it.
+    /// Parses a line, which must have exactly the fields that the format defines.
     pub fn read(json: &Value) -> Result<Self, String> {
         let mut line = Fields::of(json)?;
         let e = line.text("e")?;
@@ -56,14 +56,14 @@ fn read_message(json: &Value) -> Result<Message, String> {
     let mut m = Fields::of(json)?;
     let body = match m.text("mtype")?.as_str() {
         "rv" => {
-            // The specification knows no such mark.
-            m.mark("forced")?;
+            // The specification has no such flag.
+            m.flag("forced")?;
             Body::RequestVote {
                 last_index: m.number("lastIndex")? as usize,
                 last_term: m.number("lastTerm")?,
             }
         }
-        "rvr" => Body::RequestVoteReply { granted: m.truth("granted")? },
+        "rvr" => Body::RequestVoteReply { granted: m.boolean("granted")? },
         "ae" => Body::AppendEntries {
             prev_index: m.number("prevIndex")? as usize,
             prev_term: m.number("prevTerm")?,
@@ -71,7 +71,7 @@ fn read_message(json: &Value) -> Result<Message, String> {
             commit: m.number("commit")? as usize,
         },
         "aer" => Body::AppendEntriesReply {
-            success: m.truth("success")?,
+            success: m.boolean("success")?,
             match_index: m.number("match")? as usize,
         },
         other => return Err(format!("no mtype {other}")),
@@ -95,7 +95,7 @@ fn read_state(json: &Value) -> Result<State, String> {
     Ok(state)
 }
 
-/// The fields of an object that nobody has asked for yet.
+/// A JSON object that counts the fields read from it.
 struct Fields<'a> {
     all: &'a Map<String, Value>,
     taken: usize,
@@ -103,7 +103,7 @@ struct Fields<'a> {
 
 impl<'a> Fields<'a> {
     fn of(json: &'a Value) -> Result<Self, String> {
-        let all = json.as_object().ok_or_else(|| format!("{json} is no object"))?;
+        let all = json.as_object().ok_or_else(|| format!("{json} is not a valid object"))?;
         Ok(Self { all, taken: 0 })
     }
 
@@ -114,40 +114,40 @@ impl<'a> Fields<'a> {
 
     fn text(&mut self, name: &str) -> Result<String, String> {
         let text = self.take(name)?.as_str();
-        text.map(str::to_string).ok_or_else(|| format!("{name} is no text"))
+        text.map(str::to_string).ok_or_else(|| format!("{name} is not a string"))
     }
 
     fn number(&mut self, name: &str) -> Result<u64, String> {
-        self.take(name)?.as_u64().ok_or_else(|| format!("{name} is no number"))
+        self.take(name)?.as_u64().ok_or_else(|| format!("{name} is not a valid number"))
     }
 
-    fn truth(&mut self, name: &str) -> Result<bool, String> {
+    fn boolean(&mut self, name: &str) -> Result<bool, String> {
         self.take(name)?.as_bool().ok_or_else(|| format!("{name} is neither true nor false"))
     }
 
-    /// A field that is `true`, or not there.
-    fn mark(&mut self, name: &str) -> Result<(), String> {
-        let mark = self.all.get(name);
-        self.taken += usize::from(mark.is_some());
-        let fits = mark.is_none_or(|mark| *mark == Value::Bool(true));
+    /// Reads a field that must be `true` or absent.
+    fn flag(&mut self, name: &str) -> Result<(), String> {
+        let flag = self.all.get(name);
+        self.taken += usize::from(flag.is_some());
+        let fits = flag.is_none_or(|flag| *flag == Value::Bool(true));
         if fits { Ok(()) } else { Err(format!("{name} is not true")) }
     }
 
     fn numbers(&mut self, name: &str) -> Result<Vec<u64>, String> {
         let numbers = self.take(name)?.as_array();
         let numbers = numbers.and_then(|all| all.iter().map(Value::as_u64).collect());
-        numbers.ok_or_else(|| format!("{name} is no list of numbers"))
+        numbers.ok_or_else(|| format!("{name} is not a valid list of numbers"))
     }
 
-    /// `s1` to `s9`.
+    /// Reads a server name from `s1` to `s9`.
     fn server(&mut self, name: &str) -> Result<String, String> {
         let server = self.text(name)?;
         let fits = matches!(server.as_bytes(), [b's', b'1'..=b'9']);
-        if fits { Ok(server) } else { Err(format!("{name} is no server: {server}")) }
+        if fits { Ok(server) } else { Err(format!("{name} is not a valid server: {server}")) }
     }
 
     fn end(self) -> Result<(), String> {
         let spare = self.all.len() != self.taken;
-        if spare { Err(format!("more fields than there are: {:?}", self.all)) } else { Ok(()) }
+        if spare { Err(format!("unexpected fields: {:?}", self.all)) } else { Ok(()) }
     }
 }

@@ -1,4 +1,4 @@
-//! Scripts and their traces.
+//! Runs scripts and collects their traces.
 
 use std::ops::ControlFlow;
 
@@ -6,13 +6,13 @@ use script::Runner;
 use serde_json::Value;
 use trace::{Record, Tracer};
 
-/// The lines of the trace of a script, as text.
+/// Returns a script's trace as lines of text.
 pub fn traced(script: &str) -> Result<Vec<String>, String> {
     let lines = traced_by_line(script)?;
     Ok(lines.into_iter().map(|(_, line)| line).collect())
 }
 
-/// The lines of the trace of a script, each with the number of the script line that caused it.
+/// Returns a script's trace lines, each with the number of the script line that caused it.
 pub fn traced_by_line(script: &str) -> Result<Vec<(usize, String)>, String> {
     let mut runner = Runner::new();
     let mut tracer = Tracer::new(runner.cluster().nodes().len());
@@ -21,22 +21,22 @@ pub fn traced_by_line(script: &str) -> Result<Vec<(usize, String)>, String> {
         let line = line.map_err(|error| error.to_string())?;
         events.clear();
         runner.run_line(&line, &mut events).map_err(|error| error.to_string())?;
-        let mut tell = |record: Record| trace.push((line.number, record.to_string()));
+        let mut emit = |record: Record| trace.push((line.number, record.to_string()));
         tracer
-            .follow_command(&line.command, runner.cluster(), &events, &mut tell)
-            .map_err(|unfit| format!("{}: {unfit}", line.number))?;
+            .follow_command(&line.command, runner.cluster(), &events, &mut emit)
+            .map_err(|error| format!("{}: {error}", line.number))?;
     }
     Ok(trace)
 }
 
-/// The lines of the trace of a script, as JSON.
+/// Returns a script's trace as JSON values.
 pub fn lines(script: &str) -> Vec<Value> {
     let lines = traced(script).unwrap_or_else(|error| panic!("{error}\n{script}"));
     lines.iter().map(|line| serde_json::from_str(line).expect("a line is JSON")).collect()
 }
 
 #[test]
-fn a_long_line_can_be_traced_while_it_goes_on() {
+fn a_long_command_can_be_traced_in_batches() {
     let script = "cluster 3\nset max-entries 1\nrun 2s\nrequest \"x\"\nrun 60s\n";
     let mut runner = Runner::new();
     let mut tracer = Tracer::new(runner.cluster().nodes().len());
@@ -46,8 +46,8 @@ fn a_long_line_can_be_traced_while_it_goes_on() {
         tracer.begin_command(&line.command).expect("raft.tla knows it");
         let done = runner.run_line_to(&line, &mut |_, events| {
             slices += 1;
-            let mut tell = |record: Record| trace.push(record.to_string());
-            tracer.follow(events, &mut tell).expect("raft.tla knows it");
+            let mut emit = |record: Record| trace.push(record.to_string());
+            tracer.follow(events, &mut emit).expect("raft.tla knows it");
             ControlFlow::Continue(())
         });
         assert!(done.is_ok());

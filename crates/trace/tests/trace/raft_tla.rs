@@ -1,7 +1,8 @@
-//! `raft.tla`, action by action under its own names, and the lines that stand for them.
+//! A model of `raft.tla` that uses the specification's action names, and the mapping from trace
+//! lines to those actions.
 //!
-//! It knows the specification and the format, and nothing of this project's servers. Where the two
-//! differ in fact it follows the paper, see `HandleAppendEntriesRequest`.
+//! It shares no code with the simulator. Where the specification and the paper disagree, it follows
+//! the paper: see `HandleAppendEntriesRequest`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,8 +12,8 @@ use super::line::{Body, Line, Message, State};
 #[derive(Clone)]
 pub struct Model {
     servers: BTreeMap<String, Server>,
-    /// A bag. Unlike the specification's it forgets what it has none left of: what has been
-    /// received can't be received or copied again.
+    /// The message bag. Unlike the specification's, it removes a message whose count reaches zero,
+    /// so a consumed message cannot be received or duplicated again.
     messages: BTreeMap<Message, usize>,
 }
 
@@ -36,10 +37,10 @@ pub enum Role {
     Leader,
 }
 
-/// Why a line is refused.
+/// The reason why a line is rejected.
 type Refused = String;
 
-/// Refuses unless the guard holds.
+/// Rejects the step unless its enabling condition holds.
 fn guard(holds: bool, what: &str) -> Result<(), Refused> {
     if holds { Ok(()) } else { Err(format!("the guard does not hold: {what}")) }
 }
@@ -48,12 +49,12 @@ fn last_term(log: &[u64]) -> u64 {
     log.last().copied().unwrap_or(0)
 }
 
-/// The term at an index from 1; `None` outside the log.
+/// Returns the term at a 1-based index, or `None` outside the log.
 fn term_at(log: &[u64], index: usize) -> Option<u64> {
     log.get(index.checked_sub(1)?).copied()
 }
 
-/// Init, and what the lines do.
+/// Init, and the mapping from lines to actions.
 impl Model {
     pub fn new(servers: usize) -> Self {
         let names: Vec<String> = (1..=servers).map(|number| format!("s{number}")).collect();
@@ -77,7 +78,7 @@ impl Model {
         &self.servers[name]
     }
 
-    /// Takes the actions that a line stands for and compares the state.
+    /// Applies a line's actions and compares the resulting state.
     pub fn take(&mut self, line: &Line) -> Result<(), Refused> {
         let i = &line.i;
         guard(self.servers.contains_key(i), "i is a server")?;
@@ -110,24 +111,24 @@ impl Model {
         Ok(())
     }
 
-    /// RequestVote or AppendEntries, which must send just this.
+    /// Applies RequestVote or AppendEntries, which must send exactly `m`.
     fn send_request(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
-        guard(m.from == i && m.to != i, "it sends to another")?;
+        guard(m.from == i && m.to != i, "i sends to another server")?;
         guard(self.servers.contains_key(&m.to), "the receiver is a server")?;
         let sent = match m.body {
             Body::RequestVote { .. } => self.request_vote(i, &m.to)?,
             Body::AppendEntries { .. } => self.append_entries(i, &m.to)?,
-            _ => return Err("replies are not sent by themselves".to_string()),
+            _ => return Err("a reply has no Send line".to_string()),
         };
         if sent == *m { Ok(()) } else { Err(format!("the message should be {sent:?}")) }
     }
 
-    /// Actions of Receive(m) until one has consumed it.
+    /// Applies the actions of Receive(m) until one consumes the message.
     fn receive_to_the_end(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
         guard(m.to == i, "it is the receiver")?;
         let count = |model: &Self| model.messages.get(m).copied().unwrap_or(0);
         let before = count(self);
-        guard(before > 0, "the message is under way")?;
+        guard(before > 0, "the message is in flight")?;
         while count(self) == before {
             self.receive(i, m)?;
         }
@@ -190,8 +191,8 @@ impl Model {
         guard(server.state == Role::Candidate, "state[i] = Candidate")?;
         guard(server.votes_granted.len() * 2 > servers, "votesGranted[i] in Quorum")?;
         server.state = Role::Leader;
-        let behind = server.log.len() + 1;
-        server.next_index.values_mut().for_each(|next| *next = behind);
+        let next_index = server.log.len() + 1;
+        server.next_index.values_mut().for_each(|next| *next = next_index);
         server.match_index.values_mut().for_each(|index| *index = 0);
         Ok(())
     }
@@ -203,7 +204,7 @@ impl Model {
         Ok(())
     }
 
-    /// A line for it says that it advances.
+    /// Requires the commit index to advance, because the trace has a line only in that case.
     fn advance_commit_index(&mut self, i: &str) -> Result<(), Refused> {
         let servers = self.servers.len();
         let server = self.server_mut(i);
@@ -215,14 +216,14 @@ impl Model {
         let agreed = (1..=server.log.len()).rev().find(|&index| holds(index));
         let agreed = agreed.filter(|&index| server.log[index - 1] == server.current_term);
         let agreed = agreed.filter(|&index| index > server.commit_index);
-        server.commit_index = agreed.ok_or("nothing new is agreed on")?;
+        server.commit_index = agreed.ok_or("the commit index does not advance")?;
         Ok(())
     }
 }
 
-/// Message handlers. Each gives the reply, if there is one.
+/// Message handlers. Each returns the reply, if there is one.
 impl Model {
-    /// One action of Receive(m): there is never more than one that is enabled.
+    /// Applies the one enabled action of Receive(m).
     fn receive(&mut self, i: &str, m: &Message) -> Result<Option<Message>, Refused> {
         let ours = self.server(i).current_term;
         if m.term > ours {
@@ -312,8 +313,8 @@ impl Model {
                 server.log.push(theirs);
                 Ok(None)
             }
-            // Already done with request. There commitIndex may go back here; in Figure 2 it never
-            // does, and no implementation's should.
+            // Already done with request. The specification lets commitIndex decrease here, but
+            // Figure 2 does not.
             _ => {
                 server.commit_index = server.commit_index.max(commit);
                 let match_index = prev_index + usize::from(entry.is_some());
@@ -349,7 +350,7 @@ impl Model {
     }
 
     fn discard(&mut self, m: &Message) -> Result<(), Refused> {
-        let count = self.messages.get_mut(m).ok_or("the message is not under way")?;
+        let count = self.messages.get_mut(m).ok_or("the message is not in flight")?;
         *count -= 1;
         if *count == 0 {
             self.messages.remove(m);
@@ -363,20 +364,20 @@ impl Model {
     }
 
     fn drop_message(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
-        guard(m.to == i, "a loss is told of the receiver")?;
+        guard(m.to == i, "i is the receiver")?;
         self.discard(m)
     }
 
     fn duplicate_message(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
-        guard(m.from == i, "a copy is told of the sender")?;
-        let count = self.messages.get_mut(m).ok_or("the message is not under way")?;
+        guard(m.from == i, "i is the sender")?;
+        let count = self.messages.get_mut(m).ok_or("the message is not in flight")?;
         *count += 1;
         Ok(())
     }
 }
 
 impl Server {
-    /// This server's state, as a trace line would give it.
+    /// Returns the state as a trace line would report it.
     pub fn shown(&self) -> State {
         let role = match self.state {
             Role::Follower => "follower",
@@ -393,7 +394,7 @@ impl Server {
     }
 }
 
-/// Replays a trace; the error names the line that is refused, from 1.
+/// Replays a trace. The error has the number of the rejected line, starting at 1.
 pub fn check(servers: usize, lines: &[serde_json::Value]) -> Result<Model, (usize, Refused)> {
     let mut model = Model::new(servers);
     for (nth, json) in lines.iter().enumerate() {

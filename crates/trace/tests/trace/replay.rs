@@ -15,7 +15,7 @@ use trace::{Record, Tracer};
 use super::line::{Line, State};
 use super::raft_tla::Model;
 
-/// The schedule with what a trace needs.
+/// Restricts a schedule to the settings and actions that can be traced.
 fn traceable(mut schedule: Schedule) -> Schedule {
     let raft = raft::Config {
         max_entries: 1,
@@ -32,7 +32,7 @@ fn traceable(mut schedule: Schedule) -> Schedule {
     schedule
 }
 
-/// A schedule's trace, each line of which has been replayed; and how often each kind occurs.
+/// A schedule's replayed trace, and the number of lines of each kind.
 struct Replayed {
     lines: Vec<Value>,
     kinds: BTreeMap<String, usize>,
@@ -47,11 +47,11 @@ fn replay(schedule: Schedule) -> Replayed {
     let mut events = Vec::new();
     for act in &schedule.acts {
         act.carry_out(&mut cluster, &mut events, &mut |_, _| {});
-        let mut tell = |record: Record| {
+        let mut emit = |record: Record| {
             let json = serde_json::from_str(&record.to_string()).expect("a line is JSON");
             replayed.take(&mut model, json);
         };
-        let followed = tracer.follow(&events, &mut tell);
+        let followed = tracer.follow(&events, &mut emit);
         assert_eq!(followed, Ok(()), "nothing in a schedule is beyond raft.tla");
         events.clear();
         compare(&model, &cluster);
@@ -60,7 +60,7 @@ fn replay(schedule: Schedule) -> Replayed {
     replayed
 }
 
-/// The first line that `raft-workshop check` does not allow, and the rule.
+/// Returns the line and rule of the first violation that `raft-workshop check` reports.
 pub fn first_wrong(lines: &[impl Display]) -> Option<(usize, &'static str)> {
     let trace: String = lines.iter().map(|line| format!("{line}\n")).collect();
     let mut first = None;
@@ -100,13 +100,13 @@ fn kind(line: &Line) -> String {
 /// Asserts that the specification's state of each server equals the real server's.
 fn compare(model: &Model, cluster: &Cluster) {
     for node in cluster.nodes().iter().filter(|node| !node.is_crashed()) {
-        let server = node.server().expect("who is not crashed is there");
-        let sheet = server.persistent();
+        let server = node.server().expect("the server is running");
+        let persistent = server.persistent();
         let should_be = State {
-            term: sheet.current_term + 1,
+            term: persistent.current_term + 1,
             role: server.role().kind().name().to_string(),
-            voted: sheet.voted_for.map_or("nil".to_string(), |id| format!("s{}", id.number())),
-            log: sheet.log.entries().map(|entry| entry.term + 1).collect(),
+            voted: persistent.voted_for.map_or("nil".to_string(), |id| format!("s{}", id.number())),
+            log: persistent.log.entries().map(|entry| entry.term + 1).collect(),
             commit: server.volatile().commit_index as usize,
         };
         let name = format!("s{}", server.id().number());
@@ -128,9 +128,9 @@ proptest! {
     }
 }
 
-/// The schedules are worth something: all kinds of lines are there, many of each.
+/// Guards against weak schedules: every kind of line must occur many times.
 #[test]
-fn the_schedules_reach_far() {
+fn the_schedules_cover_every_kind_of_line() {
     let mut runner = TestRunner::new(cases(1));
     let mut kinds: BTreeMap<String, usize> = BTreeMap::new();
     for _ in 0..20 {

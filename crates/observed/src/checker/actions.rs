@@ -1,0 +1,344 @@
+//! The actions of Figure 2, applied to partly known states. Majority conditions are checked in
+//! `rules.rs`. `docs/trace-format.md` lists what the actions allow beyond the figure.
+
+use std::rc::Rc;
+
+use crate::model::observation::ObservedRole::{self, Candidate, Follower, Leader};
+use crate::model::observation::{
+    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc, ObservedState,
+};
+
+/// The number of trailing entries tracked in a log that the trace does not report.
+const TRACKED_ENTRIES: usize = 256;
+
+/// An inclusive range of possible values.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct Interval(u64, u64);
+
+impl Interval {
+    const ANY: Self = Self(0, u64::MAX);
+
+    fn can_be(self, number: u64) -> bool {
+        self.covers(Self(number, number))
+    }
+
+    fn covers(self, other: Self) -> bool {
+        self.0 <= other.0 && other.1 <= self.1
+    }
+
+    fn or_more(self) -> Self {
+        Self(self.0, u64::MAX)
+    }
+
+    fn plus_one(self) -> Self {
+        Self(self.0.saturating_add(1), self.1.saturating_add(1))
+    }
+
+    /// Narrows the interval to the reported value. Returns false if the value is outside it.
+    fn fit(&mut self, reported: Option<u64>) -> bool {
+        let Some(reported) = reported else { return true };
+        self.can_be(reported).then(|| *self = Self(reported, reported)).is_some()
+    }
+
+    fn written(self) -> String {
+        match self {
+            Self(least, most) if least == most => least.to_string(),
+            Self(least, u64::MAX) => format!("≥ {least}"),
+            Self(least, most) => format!("{least}–{most}"),
+        }
+    }
+}
+
+/// A state that a server may be in. `None` means unknown.
+#[derive(Clone, Debug)]
+pub(crate) struct PossibleState {
+    term: Interval,
+    role: ObservedRole,
+    vote: Option<Option<Rc<str>>>,
+    log: Option<Rc<ObservedLog>>,
+    commit: Interval,
+}
+
+/// One variable of a server's state.
+pub(crate) struct StatePart {
+    /// The field's name in a trace line.
+    pub(crate) name: &'static str,
+    /// Narrows the variable to the reported value. Returns false if the two conflict.
+    pub(crate) fit: fn(&mut PossibleState, &ObservedState) -> bool,
+    /// Formats the variable as it would appear in a trace line.
+    pub(crate) written: fn(&PossibleState) -> String,
+}
+
+impl PossibleState {
+    pub(crate) const PARTS: [StatePart; 5] = [
+        StatePart {
+            name: "term",
+            fit: |state, reported| state.term.fit(reported.term),
+            written: |state| state.term.written(),
+        },
+        StatePart {
+            name: "role",
+            fit: |state, reported| reported.role.is_none_or(|role| role == state.role),
+            written: |state| format!("{:?}", state.role).to_ascii_lowercase(),
+        },
+        StatePart {
+            name: "votedFor",
+            fit: |state, reported| {
+                reported.voted_for.as_ref().is_none_or(|it| state.fit_vote(it.as_deref()))
+            },
+            written: |state| state.vote.clone().flatten().as_deref().unwrap_or("null").to_owned(),
+        },
+        StatePart {
+            name: "log",
+            fit: |state, reported| reported.log.as_ref().is_none_or(|log| state.fit_log(log)),
+            written: |state| state.log.as_deref().map(ObservedLog::abbreviated).unwrap_or_default(),
+        },
+        StatePart {
+            name: "commit",
+            fit: |state, reported| state.commit.fit(reported.commit),
+            written: |state| state.commit.written(),
+        },
+    ];
+
+    /// Returns the possible states of a server about which nothing is known.
+    pub(crate) fn any() -> Vec<Self> {
+        let (term, commit) = (Interval::ANY, Interval::ANY);
+        let any = |role| Self { term, role, vote: None, log: None, commit };
+        [Follower, Candidate, Leader].map(any).into()
+    }
+
+    /// Returns whether this state includes every concrete state that `other` does.
+    pub(crate) fn covers(&self, other: &Self) -> bool {
+        self.role == other.role
+            && self.term.covers(other.term)
+            && self.commit.covers(other.commit)
+            && (self.vote.is_none() || self.vote == other.vote)
+            && (self.log.is_none() || self.log == other.log)
+    }
+
+    /// Returns whether this state is the leader of exactly this term.
+    pub(crate) fn leads(&self, term: Option<u64>) -> bool {
+        self.role == Leader && term.is_some_and(|term| self.term == Interval(term, term))
+    }
+
+    fn fit_vote(&mut self, reported: Option<&str>) -> bool {
+        self.vote.get_or_insert_with(|| reported.map(Rc::from)).as_deref() == reported
+    }
+
+    fn fit_log(&mut self, reported: &Rc<ObservedLog>) -> bool {
+        let fits =
+            |own: &ObservedLog| own.last_index() == reported.last_index() && own.agrees(reported);
+        self.log.as_deref().is_none_or(fits).then(|| self.log = Some(reported.clone())).is_some()
+    }
+
+    /// Returns whether a server in this state can send the message. A send may be logged late,
+    /// after the server has moved to another term.
+    pub(crate) fn sends(&mut self, message: &ObservedMessage, is_complete: bool) -> bool {
+        let Some(term) = message.term else { return true };
+        if self.term.1 > term && !is_complete {
+            return true;
+        }
+        let log = self.log.clone();
+        let holds = |fits: &dyn Fn(&ObservedLog) -> bool| log.as_deref().is_none_or(fits);
+        self.term.fit(Some(term))
+            && match &message.rpc {
+                ObservedRpc::RequestVote { last } if self.role == Candidate => {
+                    holds(&|log| last.is_none_or(|it| it.index == log.last_index() && log.has(it)))
+                }
+                rpc @ ObservedRpc::AppendEntries { commit, .. } if self.role == Leader => {
+                    *commit <= Some(self.commit.1) && holds(&|log| log.has_all_of(rpc))
+                }
+                ObservedRpc::RequestVote { .. } | ObservedRpc::AppendEntries { .. } => !is_complete,
+                ObservedRpc::RequestVoteReply { granted: true } if is_complete => {
+                    self.fit_vote(Some(&message.to))
+                }
+                ObservedRpc::AppendEntriesReply { success: true, match_index } => {
+                    holds(&|log| *match_index <= Some(log.last_index()))
+                }
+                _ => true,
+            }
+    }
+
+    fn becomes(&self, role: ObservedRole) -> Self {
+        Self { role, ..self.clone() }
+    }
+
+    /// All servers: convert to follower on seeing a newer term (§5.1).
+    fn adopts_term(&self, term: u64) -> Option<Self> {
+        let newer = Interval(term, term);
+        (self.term.0 < term).then(|| Self {
+            term: newer,
+            vote: Some(None),
+            ..self.becomes(Follower)
+        })
+    }
+
+    /// Candidates: increment the term and vote for self (§5.2).
+    fn campaigns(&self, own: &str) -> Option<Self> {
+        let (term, vote) = (self.term.plus_one(), Some(Some(own.into())));
+        (self.role != Leader).then(|| Self { term, vote, ..self.becomes(Candidate) })
+    }
+
+    /// Candidates: become leader after winning the vote (§5.2).
+    fn wins(&self) -> Option<Self> {
+        (self.role == Candidate).then(|| self.becomes(Leader))
+    }
+
+    /// Leaders: append the reported entries, which must be of the current term, and possibly
+    /// advance the commit index (§5.3).
+    fn advance_as_leader(&mut self, reported: &ObservedState) {
+        let extends = |(own, reported): (&Rc<ObservedLog>, &Rc<ObservedLog>)| {
+            let mut new = reported.entries_from(own.last_index() + 1);
+            own.last_index() <= reported.last_index()
+                && own.agrees(reported)
+                && new.all(|(_, term)| self.term.can_be(term))
+        };
+        if self.log.as_ref().zip(reported.log.as_ref()).is_none_or(extends) {
+            self.log.clone_from(&reported.log);
+        }
+        self.commit = self.commit.or_more();
+    }
+
+    /// Grants a vote or appends entries for a request of the current term, if allowed (§5.2 to
+    /// §5.4).
+    fn handles_request(&self, message: &ObservedMessage) -> Option<Self> {
+        let mut next = self.becomes(Follower);
+        if self.role == Leader || !next.term.fit(message.term) {
+            return None;
+        }
+        match &message.rpc {
+            ObservedRpc::RequestVote { last } => {
+                let own = self.log.as_ref().and_then(|log| log.last());
+                let is_stale = last.is_some() && *last < own;
+                let grants = self.role == Follower && !is_stale && next.fit_vote(None);
+                grants.then(|| Self { vote: Some(Some(message.from.as_str().into())), ..next })
+            }
+            ObservedRpc::AppendEntries { .. } => Some(next.appends(&message.rpc)),
+            _ => None,
+        }
+    }
+
+    fn appends(mut self, rpc: &ObservedRpc) -> Self {
+        let ObservedRpc::AppendEntries { prev, entries, commit } = rpc else { return self };
+        if self.log.as_ref().zip(*prev).is_some_and(|(log, prev)| !log.has(prev)) {
+            return self;
+        }
+        let compared = prev.zip(entries.as_ref()).map(|(prev, new)| prev.index + new.len() as u64);
+        let most = commit.unwrap_or(u64::MAX).min(compared.unwrap_or(u64::MAX));
+        self.commit.1 = self.commit.1.max(most);
+        if entries.as_ref().is_none_or(|entries| !entries.is_empty()) {
+            let log = self.log.and_then(|log| log.appended(rpc));
+            self.log = log.map(|log| log.end(TRACKED_ENTRIES).into());
+        }
+        self
+    }
+}
+
+/// Advances a server's possible states by one trace line.
+pub(crate) struct Stepping<'a> {
+    pub(crate) states: &'a mut Vec<PossibleState>,
+    pub(crate) line: &'a Observation,
+    /// Whether the trace reports every step.
+    pub(crate) is_complete: bool,
+}
+
+impl Stepping<'_> {
+    /// Adds the states that result from an action that may or may not have happened.
+    fn maybe(&mut self, action: &dyn Fn(&PossibleState) -> Option<PossibleState>) {
+        for nth in 0..self.states.len() {
+            let state = &self.states[nth];
+            // Terms never decrease, so a state above the reported term can be dropped now.
+            let can_fit = |next: &PossibleState| {
+                self.line.state.term.is_none_or(|reported| next.term.0 <= reported)
+                    && !state.covers(next)
+            };
+            let next = action(state).filter(can_fit);
+            self.states.extend(next);
+        }
+    }
+
+    /// Applies the line's event to the possible states.
+    pub(crate) fn take_step(&mut self) {
+        let own = &self.line.server;
+        match &self.line.event {
+            ObservedEvent::Sent(_) | ObservedEvent::Lost(_) => {}
+            ObservedEvent::Received(message) => self.receive(message),
+            ObservedEvent::Restarted => {
+                for state in self.states.iter_mut() {
+                    // Some implementations persist the commit index.
+                    (state.role, state.commit.0) = (Follower, 0);
+                }
+            }
+            ObservedEvent::TimedOut if self.is_complete => {
+                *self.states = self.states.iter().filter_map(|it| it.campaigns(own)).collect();
+            }
+            // The term increment is one of the unreported steps. With pre-vote, the server may also
+            // stay in its term.
+            ObservedEvent::TimedOut => self.maybe(&|state| Some(state.becomes(Candidate))),
+            _ if self.is_complete => self.take_internal_steps(),
+            _ => {}
+        }
+    }
+
+    /// Adds the steps that may have happened since the previous line. These are all the steps of
+    /// Figure 2, except for log changes if the trace reports every `AppendEntries`.
+    pub(crate) fn take_unreported_steps(
+        &mut self,
+        received: Option<&ObservedMessage>,
+        keeps_log: bool,
+    ) {
+        let event = &self.line.event;
+        self.allow_any_step(
+            keeps_log && (event.message().is_some() || *event == ObservedEvent::TimedOut),
+        );
+        if let Some(message) = received {
+            self.receive(message);
+        }
+    }
+
+    fn allow_any_step(&mut self, keeps_log: bool) {
+        for state in self.states.iter_mut() {
+            state.commit = state.commit.or_more();
+            state.vote.take_if(|vote| vote.is_none());
+            state.log.take_if(|_| !keeps_log);
+        }
+        self.maybe(&|state| {
+            let term = state.term.plus_one().or_more();
+            Some(PossibleState { term, vote: None, ..state.becomes(Candidate) })
+        });
+        self.take_internal_steps();
+    }
+
+    /// Adds the steps that need no message. Stepping down is always possible (CheckQuorum).
+    fn take_internal_steps(&mut self) {
+        self.maybe(&|state| Some(state.becomes(Follower)));
+        self.maybe(&PossibleState::wins);
+        self.advance_leaders();
+    }
+
+    fn advance_leaders(&mut self) {
+        let leaders = self.states.iter_mut().filter(|state| state.role == Leader);
+        leaders.for_each(|state| state.advance_as_leader(&self.line.state));
+    }
+
+    /// Adds the effects of a message. Ignoring it is always allowed, because it could have been
+    /// lost.
+    fn receive(&mut self, message: &ObservedMessage) {
+        let Some(term) = message.term.filter(|_| message.rpc != ObservedRpc::Other) else {
+            // Figure 2 does not define the effect of a snapshot, a pre-vote or a client command.
+            return self.allow_any_step(false);
+        };
+        self.maybe(&|state| state.adopts_term(term));
+        match message.rpc {
+            ObservedRpc::RequestVoteReply { granted: true } => {
+                self.maybe(&PossibleState::wins);
+                self.advance_leaders();
+            }
+            ObservedRpc::AppendEntriesReply { success: true, .. } => {
+                let leaders = self.states.iter_mut().filter(|state| state.role == Leader);
+                leaders.for_each(|state| state.commit = state.commit.or_more());
+            }
+            _ => self.maybe(&|state| state.handles_request(message)),
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! Detects steps that rely on an extension of basic Raft, such as pre-vote or batching.
+
+use text::key;
+
+use super::knowledge::ObservedStep;
+use crate::model::observation::ObservedRole::{Candidate, Follower};
+use crate::model::observation::{ObservedEvent, ObservedRpc};
+use crate::model::options::TraceOption;
+use crate::model::reason::TraceReason;
+
+/// Returns whether a step uses an extension, or `None` if its line lacks the data.
+type Detector = fn(&ObservedStep) -> Option<bool>;
+
+/// The detectors that look at behavior. Message and role names are matched by the parsers.
+const DETECTORS: [(TraceOption, Detector); 10] = [
+    (TraceOption::PreVote, campaigns_in_same_term),
+    (TraceOption::NoOp, wins_with_an_entry),
+    (TraceOption::Batches, carries_several_entries),
+    (TraceOption::SingleServer, changes_members_at_once),
+    (TraceOption::JointConsensus, |step| Some(step.after.members.len() > 1)),
+    (TraceOption::CheckQuorum, steps_down_in_same_term),
+    (TraceOption::CheckQuorum, ignores_vote_request),
+    (TraceOption::Etcd, |step| step.event.message().map(|it| it.from == it.to)),
+    (TraceOption::Etcd, ignores_entries),
+    (TraceOption::Etcd, persists_commit_index),
+];
+
+/// Reports a step that needs a disabled option.
+pub(crate) fn option_is_on(step: &ObservedStep) -> Option<TraceReason> {
+    let is_off = |option: &TraceOption| !step.cluster.options.has(*option);
+    let used = DETECTORS.iter().filter(|(option, uses)| is_off(option) && uses(step) == Some(true));
+    let used_options = step.cluster.line.used_options.iter().copied().filter(is_off);
+    let option = used_options.chain(used.map(|(option, _)| *option)).next()?;
+    Some(TraceReason::new(key!("trace-option-off")).with("option", option.name()))
+}
+
+fn campaigns_in_same_term(step: &ObservedStep) -> Option<bool> {
+    let campaigns = *step.event == ObservedEvent::TimedOut;
+    Some(campaigns && step.is_same_term() && step.before.last.role? == Follower)
+}
+
+fn wins_with_an_entry(step: &ObservedStep) -> Option<bool> {
+    let (before, after) = (step.before.now.log.as_ref()?, step.after.log.as_ref()?);
+    Some(step.wins() && after.last_index() > before.last_index())
+}
+
+fn carries_several_entries(step: &ObservedStep) -> Option<bool> {
+    let ObservedRpc::AppendEntries { entries, .. } = &step.event.message()?.rpc else {
+        return None;
+    };
+    Some(entries.as_ref()?.len() > 1)
+}
+
+/// Only checks leaders: a follower can receive both entries of a joint consensus in one message.
+fn changes_members_at_once(step: &ObservedStep) -> Option<bool> {
+    let ([before], [after]) = (&step.before.last.members[..], &step.after.members[..]) else {
+        return None;
+    };
+    Some(step.led() && before != after)
+}
+
+/// Exempts a leader that was removed from the cluster, which steps down in basic Raft too (§6).
+fn steps_down_in_same_term(step: &ObservedStep) -> Option<bool> {
+    let mut members = step.after.members.iter().chain(&step.before.last.members);
+    let is_member = members.all(|members| members.contains(step.server));
+    Some(
+        step.led()
+            && step.after.role? == Follower
+            && is_member
+            && *step.event != ObservedEvent::Crashed,
+    )
+}
+
+/// Detects a server that ignores the term of a `RequestVote` or denies a vote without a reason. The
+/// `etcd` option allows ignoring any request.
+fn ignores_vote_request(step: &ObservedStep) -> Option<bool> {
+    let message = step.received().filter(|_| !step.cluster.options.has(TraceOption::Etcd))?;
+    let ObservedRpc::RequestVote { last } = message.rpc else { return None };
+    let (offered, own) = (message.term?, step.term()?);
+    let is_free = offered == own && step.after.voted_for == Some(None);
+    Some(offered > own || is_free && last? >= step.after.log.as_ref()?.last()?)
+}
+
+/// Detects a server that stays a candidate although its term has a leader, or that does not append
+/// entries that match its log.
+fn ignores_entries(step: &ObservedStep) -> Option<bool> {
+    let message = step.received()?;
+    let is_due =
+        matches!(message.rpc, ObservedRpc::AppendEntries { .. }) && message.term? == step.term()?;
+    let lacks = || {
+        let log = step.after.log.as_deref()?;
+        Some(log.appended(&message.rpc)? != *log)
+    };
+    Some(is_due && (step.after.role == Some(Candidate) || lacks()?))
+}
+
+/// Detects a commit index that survives a restart. Entries in a snapshot count as committed from
+/// the start. A log with one entry may come from `lastIndex` and `lastTerm`, in which case the end
+/// of the snapshot is unknown.
+fn persists_commit_index(step: &ObservedStep) -> Option<bool> {
+    let has_snapshots = step.cluster.options.has(TraceOption::Snapshots);
+    let log = step.after.log.as_ref().filter(|log| log.terms.len() != 1);
+    let first = if has_snapshots { log?.first } else { 1 };
+    Some(*step.event == ObservedEvent::Restarted && step.after.commit? >= first)
+}

@@ -1,0 +1,354 @@
+//! The state that the checker accumulates about each server and about the cluster.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::mem::{Discriminant, discriminant};
+
+use super::states::PossibleStates;
+use crate::model::observation::{
+    ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
+};
+use crate::model::options::{TraceOption, TraceOptions};
+use crate::model::reason::TraceReason;
+
+/// The checker's knowledge of one server.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KnownServer {
+    /// The last reported value of each state variable.
+    pub(crate) last: ObservedState,
+    /// The state reported by the previous line. Variables that it omitted are unknown.
+    pub(crate) now: ObservedState,
+    /// The highest commit index ever reported. Entries stay committed across a crash.
+    pub(crate) committed: u64,
+    /// The index up to which its committed entries have been compared with other servers' entries.
+    pub(crate) compared: u64,
+    /// The last commit index reported in the current term.
+    pub(crate) commit_in_term: Option<u64>,
+    /// Whether the trace shows the start of the current term, and so every message received in it.
+    pub(crate) saw_term_start: bool,
+    /// The servers that granted it a vote in the current term.
+    pub(crate) votes: BTreeSet<String>,
+    /// The highest index that each follower acknowledged in the current term, or `u64::MAX` after
+    /// an acknowledgment without an index.
+    pub(crate) matches: BTreeMap<String, u64>,
+    /// The term and last log entry in each candidate's latest `RequestVote`.
+    pub(crate) vote_requests: BTreeMap<String, (u64, Place)>,
+    /// The time of the last election timer reset, and the timeout that it set.
+    pub(crate) timer: Option<(f64, f64)>,
+    /// The states that are consistent with its lines.
+    pub(crate) possible: PossibleStates,
+}
+
+/// Cluster-wide knowledge, gathered from all servers.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ClusterKnowledge {
+    /// The names of all servers seen so far.
+    pub(crate) names: BTreeSet<String>,
+    /// The leader of each term.
+    pub(crate) leaders: BTreeMap<u64, String>,
+    /// The committed entries by index.
+    pub(crate) committed: BTreeMap<u64, CommittedEntry>,
+    /// The term of the preceding entry, by index and term. Log Matching makes it unique (§5.3).
+    pub(crate) before: HashMap<(u64, u64), u64>,
+    /// Whether the trace reports received votes, and received `AppendEntries` replies.
+    pub(crate) reports_votes: bool,
+    pub(crate) reports_acks: bool,
+    /// Whether the trace reports every step.
+    pub(crate) is_complete: bool,
+    /// In a complete trace, the digests of all sent messages, by RPC type.
+    pub(crate) sent: HashMap<Discriminant<ObservedRpc>, HashSet<u64>>,
+    pub(crate) requests: KnownRequests,
+    pub(crate) options: TraceOptions,
+    pub(crate) line: KnownLine,
+}
+
+/// Facts about the line being checked, apart from its step.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KnownLine {
+    /// The line's time, if it is numeric.
+    pub(crate) time: Option<f64>,
+    /// The options implied by the names in the line.
+    pub(crate) used_options: Vec<TraceOption>,
+    /// The reason why `raft.tla` rejects the line.
+    pub(crate) tla_error: Option<TraceReason>,
+}
+
+/// The clients' commands and reads, by request id.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KnownRequests {
+    /// The index at which each command was applied, and the command applied at each index.
+    pub(crate) indexes: BTreeMap<String, u64>,
+    pub(crate) commands: BTreeMap<u64, String>,
+    /// The highest index in any reply to a client. `reads` holds its value when each read arrived.
+    answered: u64,
+    pub(crate) reads: BTreeMap<String, u64>,
+}
+
+impl KnownRequests {
+    fn register(&mut self, event: &ObservedEvent) {
+        match event {
+            ObservedEvent::Applied(request, index) => {
+                self.indexes.entry(request.clone()).or_insert(*index);
+                self.commands.entry(*index).or_insert_with(|| request.clone());
+            }
+            ObservedEvent::Asked(request) => {
+                self.reads.entry(request.clone()).or_insert(self.answered);
+            }
+            ObservedEvent::Answered(_, index) => self.answered = self.answered.max(*index),
+            _ => {}
+        }
+    }
+}
+
+/// An entry that some server has committed.
+#[derive(Clone, Debug)]
+pub(crate) struct CommittedEntry {
+    /// The entry's term.
+    pub(crate) term: u64,
+    /// The first server to report it committed, and that server's term then.
+    pub(crate) by: String,
+    pub(crate) in_term: u64,
+}
+
+/// A server's step, together with everything known before it.
+pub(crate) struct ObservedStep<'a> {
+    pub(crate) server: &'a str,
+    pub(crate) event: &'a ObservedEvent,
+    pub(crate) before: &'a KnownServer,
+    pub(crate) after: &'a ObservedState,
+    pub(crate) change: LogChange,
+    pub(crate) cluster: &'a ClusterKnowledge,
+    /// The expected behavior, if no action of Figure 2 explains this step.
+    pub(crate) unexplained: Option<TraceReason>,
+    /// The other servers, by name.
+    pub(crate) others: &'a BTreeMap<String, Box<KnownServer>>,
+}
+
+impl ObservedStep<'_> {
+    /// Returns the term after the step. If the line omits it, the term may have changed.
+    pub(crate) fn term(&self) -> Option<u64> {
+        self.after.term
+    }
+
+    /// Returns whether the server is known to have stayed in its term.
+    pub(crate) fn is_same_term(&self) -> bool {
+        self.term().is_some() && self.term() == self.before.last.term
+    }
+
+    pub(crate) fn led(&self) -> bool {
+        self.before.last.role == Some(ObservedRole::Leader) && self.is_same_term()
+    }
+
+    pub(crate) fn leads(&self) -> bool {
+        self.after.role == Some(ObservedRole::Leader)
+    }
+
+    /// Returns whether the server went from candidate to leader within one term.
+    pub(crate) fn wins(&self) -> bool {
+        self.leads()
+            && self.is_same_term()
+            && self.before.last.role == Some(ObservedRole::Candidate)
+    }
+
+    /// Returns whether the server is missing from the membership reported before or after the step.
+    pub(crate) fn is_outsider(&self) -> bool {
+        [&self.before.last.members, &self.after.members]
+            .iter()
+            .any(|sets| !sets.is_empty() && !sets.iter().any(|set| set.contains(self.server)))
+    }
+
+    pub(crate) fn received(&self) -> Option<&ObservedMessage> {
+        match self.event {
+            ObservedEvent::Received(message) => Some(message),
+            _ => None,
+        }
+    }
+
+    /// Returns whether `others` and this server form a majority. Joint consensus needs a majority
+    /// of both configurations.
+    pub(crate) fn is_majority<'a>(&self, others: impl Iterator<Item = &'a String> + Clone) -> bool {
+        let members = [&self.after.members, &self.before.last.members];
+        let members = members
+            .into_iter()
+            .find(|it| !it.is_empty())
+            .map_or_else(|| std::slice::from_ref(&self.cluster.names), |members| &members[..]);
+        members.iter().all(|members| {
+            let agrees =
+                |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
+            members.iter().filter(agrees).count() * 2 > members.len()
+        })
+    }
+}
+
+/// The difference between a log and its last reported version.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct LogChange {
+    /// The index of the first removed entry.
+    pub(crate) lost: Option<u64>,
+    /// The index of the first new entry.
+    pub(crate) first_new: u64,
+}
+
+impl KnownServer {
+    /// Resets the vote and acknowledgment counts if the line starts another term.
+    pub(crate) fn enter_term(&mut self, term: Option<u64>, event: &ObservedEvent) {
+        let campaigns = *event == ObservedEvent::TimedOut;
+        if campaigns || term.is_some() && term != self.last.term {
+            // If the previous line omitted the term, this term may have started earlier.
+            let is_seen = self.now.term.is_some() && self.now.term < term;
+            self.votes.clear();
+            self.matches.clear();
+            self.commit_in_term = None;
+            self.saw_term_start = campaigns || is_seen;
+        }
+    }
+
+    /// Records a received message. `term` is the receiver's term afterwards, if reported.
+    pub(crate) fn receive(&mut self, message: &ObservedMessage, term: Option<u64>) {
+        let is_current = message.term.is_none() || message.term == term.or(self.last.term);
+        match &message.rpc {
+            ObservedRpc::RequestVote { last: Some(last) } => {
+                let request = (message.term.unwrap_or_default(), *last);
+                self.vote_requests.insert(message.from.clone(), request);
+            }
+            ObservedRpc::RequestVoteReply { granted: true } if is_current => {
+                self.votes.insert(message.from.clone());
+            }
+            ObservedRpc::AppendEntriesReply { success: true, match_index } if is_current => {
+                let known = self.matches.entry(message.from.clone()).or_default();
+                *known = match_index.unwrap_or(u64::MAX).max(*known);
+            }
+            _ => {}
+        }
+    }
+
+    /// Forgets the volatile state: everything except term, vote and log (Figure 2).
+    pub(crate) fn restart(&mut self) {
+        self.last.wipe();
+        self.now.wipe();
+        self.timer = None;
+        self.votes.clear();
+        self.matches.clear();
+    }
+
+    /// Returns the time waited and the timeout, if the server has waited more than twice its
+    /// timeout. The margin allows for real timers firing late.
+    pub(crate) fn overdue(&self, time: Option<f64>) -> Option<(f64, f64)> {
+        let (since, timeout) = self.timer?;
+        Some((time? - since, timeout)).filter(|(waited, _)| *waited > 2.0 * timeout)
+    }
+
+    /// Updates the election timer after [`Self::learn`]. Leaders and crashed servers have no timer.
+    pub(crate) fn follow_timer(&mut self, event: &ObservedEvent, time: Option<f64>) {
+        let timeout = self.last.new_timeout.as_ref();
+        if timeout.is_some() || self.overdue(time).is_some() {
+            self.timer = time.zip(timeout.and_then(|timeout| timeout.parse().ok()));
+        }
+        let may_lead = self.last.role.is_none_or(|role| role == ObservedRole::Leader);
+        self.timer.take_if(|_| may_lead || *event == ObservedEvent::Crashed);
+    }
+
+    pub(crate) fn learn(&mut self, state: &ObservedState, is_unchanged: bool) {
+        self.last.learn(state);
+        self.commit_in_term = state.commit.or(self.commit_in_term);
+        self.committed = self.committed.max(state.commit.unwrap_or_default());
+        if let Some(log) = &state.log {
+            self.compared = self.compared.max(self.committed.min(log.last_index()));
+        }
+        if !is_unchanged || state.log.is_some() {
+            let (voted_for, log) = (state.voted_for.clone(), state.log.clone());
+            let ObservedState { term, role, commit, .. } = *state;
+            self.now =
+                ObservedState { term, role, voted_for, log, commit, ..ObservedState::default() };
+        }
+    }
+}
+
+impl ClusterKnowledge {
+    pub(crate) fn register(&mut self, server: &str, event: &ObservedEvent) {
+        let mut name = |name: &str| {
+            if !self.names.contains(name) {
+                self.names.insert(name.to_owned());
+            }
+        };
+        name(server);
+        // A message outside Figure 2 may come from a client, which must not count as a server.
+        if let Some(message) = event.message()
+            && message.rpc != ObservedRpc::Other
+        {
+            name(&message.from);
+            name(&message.to);
+        }
+        self.requests.register(event);
+        if let (ObservedEvent::Sent(message), true) = (event, self.is_complete) {
+            self.send(message);
+        }
+        if let ObservedEvent::Received(message) = event {
+            self.reports_votes |= matches!(message.rpc, ObservedRpc::RequestVoteReply { .. });
+            self.reports_acks |= matches!(message.rpc, ObservedRpc::AppendEntriesReply { .. });
+        }
+    }
+
+    /// Records that a message was sent, so that it may be received from now on.
+    pub(crate) fn send(&mut self, message: &ObservedMessage) {
+        self.sent.entry(discriminant(&message.rpc)).or_default().insert(message.digest());
+    }
+
+    /// Records a server's state for comparison with the other servers. The first report of a fact
+    /// wins.
+    pub(crate) fn learn(
+        &mut self,
+        server: &str,
+        before: &KnownServer,
+        state: &ObservedState,
+        change: LogChange,
+    ) {
+        let Some(term) = state.term else {
+            return;
+        };
+        if state.role == Some(ObservedRole::Leader) {
+            self.leaders.entry(term).or_insert_with(|| server.to_owned());
+        }
+        let Some(log) = &state.log else {
+            return;
+        };
+        for (index, entry) in change.new_entries(log) {
+            if let Some(previous) = log.term_at(index - 1) {
+                self.before.entry((index, entry)).or_insert(previous);
+            }
+        }
+        for (index, entry) in newly_committed(before, state) {
+            self.committed.entry(index).or_insert_with(|| CommittedEntry {
+                term: entry,
+                by: server.to_owned(),
+                in_term: term,
+            });
+        }
+    }
+}
+
+impl LogChange {
+    pub(crate) fn between(before: Option<&ObservedLog>, after: Option<&ObservedLog>) -> Self {
+        let Some((before, after)) = before.zip(after) else {
+            return Self::default();
+        };
+        let lost = before.first_lost(after);
+        Self { lost, first_new: lost.unwrap_or(before.last_index() + 1) }
+    }
+
+    /// Returns the index and term of each new entry in `log`.
+    pub(crate) fn new_entries(self, log: &ObservedLog) -> impl Iterator<Item = (u64, u64)> {
+        log.entries_from(self.first_new)
+    }
+}
+
+/// Returns the index and term of each committed entry that has not yet been compared with the other
+/// servers' entries.
+pub(crate) fn newly_committed<'a>(
+    before: &KnownServer,
+    after: &'a ObservedState,
+) -> impl Iterator<Item = (u64, u64)> + use<'a> {
+    let first = before.compared + 1;
+    let last = before.committed.max(after.commit.unwrap_or_default());
+    let entries = after.log.iter().flat_map(move |log| log.entries_from(first));
+    entries.take_while(move |(index, _)| *index <= last)
+}

@@ -1,0 +1,548 @@
+//! The rules of the paper that a trace can violate. Each is a function that returns the reason for
+//! a violation.
+
+use std::mem::discriminant;
+
+use text::{Key, key};
+
+use super::extensions::option_is_on;
+use super::knowledge::{ObservedStep, newly_committed};
+use crate::model::observation::{ObservedEvent, ObservedRole, ObservedRpc, Place};
+use crate::model::options::TraceOption;
+use crate::model::reason::TraceReason;
+
+/// A rule of Raft.
+#[derive(Debug)]
+pub struct RaftRule {
+    /// The rule's stable identifier.
+    pub name: &'static str,
+    /// The section of the paper.
+    pub section: &'static str,
+    /// The ID of the lesson that teaches the rule.
+    pub lesson: &'static str,
+    /// The key of the sentence that states the rule.
+    pub says: Key,
+    /// Checks a step and returns the reason if it violates the rule.
+    pub(crate) broken_by: fn(&ObservedStep) -> Option<TraceReason>,
+}
+
+const fn rule(
+    name: &'static str,
+    section: &'static str,
+    lesson: &'static str,
+    says: Key,
+    broken_by: fn(&ObservedStep) -> Option<TraceReason>,
+) -> RaftRule {
+    RaftRule { name, section, lesson, says, broken_by }
+}
+
+/// The catch-all rules, which are reported only if no specific rule is violated.
+pub(crate) const ANY_OPTION: &str = "option-is-on";
+pub(crate) const ANY_ACTION: &str = "figure-2";
+
+/// All rules in the order of the paper, followed by the catch-all rules.
+pub static RULES: [RaftRule; 28] = [
+    rule(
+        "term-never-falls",
+        "§5.1",
+        "terms",
+        key!("trace-rule-term-never-falls"),
+        term_never_falls,
+    ),
+    rule(
+        "newer-term-is-taken",
+        "§5.1",
+        "terms",
+        key!("trace-rule-newer-term-is-taken"),
+        newer_term_is_taken,
+    ),
+    rule(
+        "step-down-on-newer-term",
+        "§5.1",
+        "deposed",
+        key!("trace-rule-step-down-on-newer-term"),
+        step_down_on_newer_term,
+    ),
+    rule("vote-once", "§5.2", "restart", key!("trace-rule-vote-once"), vote_once),
+    rule("majority-elects", "§5.2", "quorums", key!("trace-rule-majority-elects"), majority_elects),
+    rule(
+        "election-safety",
+        "§5.2",
+        "election-safety",
+        key!("trace-rule-election-safety"),
+        election_safety,
+    ),
+    rule("timer-restarts", "§5.2", "candidate", key!("trace-rule-timer-restarts"), timer_restarts),
+    rule(
+        "timer-runs-out",
+        "§5.2",
+        "leader-fails",
+        key!("trace-rule-timer-runs-out"),
+        timer_runs_out,
+    ),
+    rule(
+        "append-entries",
+        "§5.3",
+        "log-matching",
+        key!("trace-rule-append-entries"),
+        append_entries,
+    ),
+    rule(
+        "consistency-check",
+        "§5.3",
+        "log-matching",
+        key!("trace-rule-consistency-check"),
+        consistency_check,
+    ),
+    rule(
+        "follower-commit",
+        "§5.3",
+        "log-matching",
+        key!("trace-rule-follower-commit"),
+        follower_commit,
+    ),
+    rule(
+        "majority-commits",
+        "§5.3",
+        "quorums",
+        key!("trace-rule-majority-commits"),
+        majority_commits,
+    ),
+    rule(
+        "commit-never-falls",
+        "§5.3",
+        "state-machine-safety",
+        key!("trace-rule-commit-never-falls"),
+        commit_never_falls,
+    ),
+    rule(
+        "commit-within-log",
+        "§5.3",
+        "state-machine-safety",
+        key!("trace-rule-commit-within-log"),
+        commit_within_log,
+    ),
+    rule(
+        "apply-committed",
+        "§5.3",
+        "state-machine-safety",
+        key!("trace-rule-apply-committed"),
+        apply_committed,
+    ),
+    rule(
+        "leader-append-only",
+        "§5.3",
+        "leader-append-only",
+        key!("trace-rule-leader-append-only"),
+        leader_append_only,
+    ),
+    rule("log-matching", "§5.3", "log-matching", key!("trace-rule-log-matching"), log_matching),
+    rule("next-index", "§5.3", "back-up", key!("trace-rule-next-index"), next_index),
+    rule(
+        "up-to-date-vote",
+        "§5.4.1",
+        "leader-completeness",
+        key!("trace-rule-up-to-date-vote"),
+        up_to_date_vote,
+    ),
+    rule(
+        "current-term-commit",
+        "§5.4.2",
+        "old-term",
+        key!("trace-rule-current-term-commit"),
+        current_term_commit,
+    ),
+    rule(
+        "leader-completeness",
+        "§5.4.3",
+        "leader-completeness",
+        key!("trace-rule-leader-completeness"),
+        leader_completeness,
+    ),
+    rule(
+        "state-machine-safety",
+        "§5.4.3",
+        "state-machine-safety",
+        key!("trace-rule-state-machine-safety"),
+        state_machine_safety,
+    ),
+    rule("members-change", "§6", "members", key!("trace-rule-members-change"), members_change),
+    rule("exactly-once", "§8", "exactly-once", key!("trace-rule-exactly-once"), exactly_once),
+    rule("linearizability", "§8", "reads", key!("trace-rule-linearizability"), linearizability),
+    rule(
+        "message-was-sent",
+        "§2",
+        "byzantine",
+        key!("trace-rule-message-was-sent"),
+        message_was_sent,
+    ),
+    rule(ANY_OPTION, "§5", "your-sheet", key!("trace-rule-option-is-on"), option_is_on),
+    rule(ANY_ACTION, "§5", "your-sheet", key!("trace-rule-figure-2"), |step| {
+        step.unexplained.clone()
+    }),
+];
+
+/// Checks that the term never decreases, even across a crash (Figure 2: currentTerm is persistent).
+fn term_never_falls(step: &ObservedStep) -> Option<TraceReason> {
+    let (before, after) = (step.before.last.term?, step.after.term?);
+    (after < before).then(|| {
+        TraceReason::new(key!("trace-term-falls")).with("before", before).with("after", after)
+    })
+}
+
+/// Checks that a server adopts a newer term. It may ignore `RequestVote` while it has a leader
+/// (§6).
+fn newer_term_is_taken(step: &ObservedStep) -> Option<TraceReason> {
+    let message =
+        step.received().filter(|it| !matches!(it.rpc, ObservedRpc::RequestVote { .. }))?;
+    let (received, after) = (message.term?, step.after.term?);
+    (after < received).then(|| {
+        TraceReason::new(key!("trace-term-ignored")).with("actual", received).with("after", after)
+    })
+}
+
+/// Checks that a server becomes a follower when it sees a newer term.
+fn step_down_on_newer_term(step: &ObservedStep) -> Option<TraceReason> {
+    let (received, before) = (step.received()?.term?, step.before.last.term?);
+    let stays = step.after.role.is_some_and(|role| role != ObservedRole::Follower);
+    // A server that voted for itself reached this term through its own election timeout.
+    let voted_for = step.after.voted_for.as_ref()?.as_deref();
+    let is_taken =
+        received > before && step.term() == Some(received) && voted_for != Some(step.server);
+    (stays && is_taken).then(|| TraceReason::new(key!("trace-stays")).with("actual", received))
+}
+
+/// Checks that a server votes once per term, even across a crash (Figure 2: votedFor is
+/// persistent).
+fn vote_once(step: &ObservedStep) -> Option<TraceReason> {
+    let before = step.before.last.voted_for.as_ref()?.as_ref()?;
+    let after = step.after.voted_for.as_ref()?;
+    if !step.is_same_term() || after.as_ref() == Some(before) {
+        return None;
+    }
+    let term = step.term()?;
+    let reason = match after {
+        Some(after) => TraceReason::new(key!("trace-votes-twice")).with("after", after.as_str()),
+        None => TraceReason::new(key!("trace-forgets-vote")),
+    };
+    Some(reason.with("before", before.as_str()).with("term", term))
+}
+
+/// Checks that a new leader has received votes from a majority.
+fn majority_elects(step: &ObservedStep) -> Option<TraceReason> {
+    let votes = &step.before.votes;
+    // A leader that merely kept its role in a new term is reported by another rule.
+    let term = step.term()?;
+    let is_elected = step.leads()
+        && !step.led()
+        && step.before.saw_term_start
+        && step_down_on_newer_term(step).is_none();
+    let lacks = is_elected && step.cluster.reports_votes && !step.is_majority(votes.iter());
+    lacks.then(|| {
+        let voters: Vec<&str> =
+            [step.server].into_iter().chain(votes.iter().map(String::as_str)).collect();
+        TraceReason::new(key!("trace-no-majority"))
+            .with("term", term)
+            .with("voters", voters.join(", "))
+    })
+}
+
+/// Checks that a term has at most one leader (Figure 3).
+fn election_safety(step: &ObservedStep) -> Option<TraceReason> {
+    let term = step.term().filter(|_| step.leads())?;
+    let other = step.cluster.leaders.get(&term).filter(|other| *other != step.server)?;
+    Some(
+        TraceReason::new(key!("trace-two-leaders"))
+            .with("term", term)
+            .with("other", other.as_str()),
+    )
+}
+
+/// Checks that a message resets the election timer only if it comes from the current leader or is
+/// granted a vote (Figure 2). A role change may also reset the timer, and etcd resets it in every
+/// new term.
+fn timer_restarts(step: &ObservedStep) -> Option<TraceReason> {
+    let message = step.received().filter(|_| step.after.new_timeout.is_some() && !step.leads())?;
+    let is_current = message.term? == step.term()?;
+    let has_cause = match message.rpc {
+        ObservedRpc::AppendEntries { .. } => is_current,
+        ObservedRpc::RequestVote { .. } => {
+            is_current && step.after.voted_for.as_ref()?.as_ref() == Some(&message.from)
+        }
+        ObservedRpc::RequestVoteReply { .. } | ObservedRpc::AppendEntriesReply { .. } => false,
+        ObservedRpc::Other => true,
+    };
+    let has_other_cause = step.before.now.role? != step.after.role?
+        || !step.is_same_term() && step.cluster.options.has(TraceOption::Etcd);
+    (!has_cause && !has_other_cause).then(|| {
+        TraceReason::new(key!("trace-timer-restarted")).with("from", message.from.as_str())
+    })
+}
+
+/// Checks that a server starts an election when its timeout elapses (Figure 2).
+fn timer_runs_out(step: &ObservedStep) -> Option<TraceReason> {
+    // These events may be logged by a test harness long after the server has stopped.
+    let is_own = !matches!(step.event, ObservedEvent::Lost(_) | ObservedEvent::Crashed);
+    let (waited, timeout) =
+        step.before.overdue(step.cluster.line.time).filter(|_| is_own && !step.is_outsider())?;
+    let rounded = |span: f64| ((span * 1e3).round() / 1e3).to_string();
+    let reason = TraceReason::new(key!("trace-timer-overdue"));
+    Some(reason.with("waited", rounded(waited)).with("timeout", rounded(timeout)))
+}
+
+/// Checks that nextIndex is "reinitialized after election" to the last log index + 1 (Figure 2),
+/// counted with or without a no-op.
+fn next_index(step: &ObservedStep) -> Option<TraceReason> {
+    let log = step.after.log.as_ref().filter(|_| step.wins())?;
+    let has_no_op = log.last().is_none_or(|last| Some(last.term) == step.term());
+    let next = log.last_index() + 1;
+    let allowed = next - u64::from(has_no_op)..=next;
+    let (other, reported) =
+        step.after.next_index.iter().find(|(_, next)| !allowed.contains(next))?;
+    let reason = TraceReason::new(key!("trace-next-index-kept")).with("other", other.as_str());
+    Some(reason.with("actual", *reported).with("expected", next))
+}
+
+/// Checks that an AppendEntries changes the log as Figure 2 prescribes, or not at all.
+fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
+    let message = step.received()?;
+    let (before, after) = (step.before.now.log.as_ref()?, step.after.log.as_ref()?);
+    let is_old = message.term? < step.term()?;
+    if before.first != after.first || after == before {
+        return None;
+    }
+    let expected = before.appended(&message.rpc)?;
+    if !is_old && **after == expected {
+        return None;
+    }
+    let reason = if is_old {
+        TraceReason::new(key!("trace-obeys-old"))
+    } else {
+        let first = after.first_lost(&expected).or_else(|| expected.first_lost(after))?;
+        TraceReason::new(key!("trace-log")).with("entry", first)
+    };
+    Some(reason.with("from", message.from.as_str()))
+}
+
+/// Checks that a follower that accepted an `AppendEntries` has the leader's log up to the message's
+/// last entry. This holds while both stay in the message's term.
+fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
+    let message = step.received()?;
+    let ObservedRpc::AppendEntriesReply { success: true, match_index: Some(index) } = message.rpc
+    else {
+        return None;
+    };
+    let follower = &step.others.get(&message.from)?.now;
+    let is_current = message.term.is_some() && [step.term(), follower.term] == [message.term; 2];
+    let (own, theirs) = (step.after.log.as_ref()?, follower.log.as_ref()?);
+    let term = own.term_at(index).filter(|_| is_current && step.leads())?;
+    // The entry may be in the follower's snapshot.
+    (index >= theirs.first && theirs.term_at(index) != Some(term)).then(|| {
+        let from = TraceReason::new(key!("trace-accepts-all")).with("from", message.from.as_str());
+        from.with("entry", index)
+    })
+}
+
+/// Checks that a follower commits no further than leaderCommit and the message's last entry.
+fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
+    let ObservedRpc::AppendEntries {
+        prev: Some(prev),
+        entries: Some(entries),
+        commit: Some(commit),
+    } = &step.received()?.rpc
+    else {
+        return None;
+    };
+    let (before, after) = (step.before.now.commit?, step.after.commit?);
+    let compared = prev.index + entries.len() as u64;
+    (after > before.max(compared.min(*commit))).then(|| {
+        TraceReason::new(key!("trace-commits-unseen"))
+            .with("after", after)
+            .with("commit", *commit)
+            .with("compared", compared)
+    })
+}
+
+/// Checks that a leader commits only entries that are stored on a majority.
+fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
+    let commit = step.after.commit.filter(|_| step.led() && step.leads())?;
+    let rises = commit > step.before.commit_in_term? && step.before.saw_term_start;
+    let holders = step.before.matches.iter().filter(|(_, index)| **index >= commit);
+    let lacks = step.cluster.reports_acks && !step.is_majority(holders.map(|(name, _)| name));
+    (rises && lacks).then(|| TraceReason::new(key!("trace-commits-alone")).with("entry", commit))
+}
+
+/// Checks that commitIndex "increases monotonically" (Figure 2).
+fn commit_never_falls(step: &ObservedStep) -> Option<TraceReason> {
+    let (before, after) = (step.before.last.commit?, step.after.commit?);
+    (after < before).then(|| {
+        TraceReason::new(key!("trace-commit-falls")).with("before", before).with("after", after)
+    })
+}
+
+/// Checks that commitIndex does not exceed the last log index.
+fn commit_within_log(step: &ObservedStep) -> Option<TraceReason> {
+    let (commit, last) = (step.after.commit?, step.after.log.as_ref()?.last_index());
+    (commit > last).then(|| {
+        TraceReason::new(key!("trace-commit-beyond")).with("commit", commit).with("last", last)
+    })
+}
+
+/// Checks that only committed entries are applied.
+fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
+    let (applied, commit) = (step.after.applied?, step.after.commit?);
+    (applied > commit).then(|| {
+        TraceReason::new(key!("trace-applies-early"))
+            .with("applied", applied)
+            .with("commit", commit)
+    })
+}
+
+/// Checks that a leader never overwrites or deletes entries in its log (Figure 3).
+fn leader_append_only(step: &ObservedStep) -> Option<TraceReason> {
+    let (before, after) = (step.before.last.log.as_ref()?, step.after.log.as_ref()?);
+    let cut_off = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
+    let lost = step.change.lost.or(cut_off).filter(|_| step.led() && step.leads())?;
+    Some(TraceReason::new(key!("trace-leader-removes")).with("entry", lost))
+}
+
+/// Checks that two logs with a common entry are identical up to that entry (Figure 3).
+fn log_matching(step: &ObservedStep) -> Option<TraceReason> {
+    let log = step.after.log.as_ref()?;
+    step.change.new_entries(log).find_map(|(index, term)| {
+        let own = log.term_at(index - 1)?;
+        let other = *step.cluster.before.get(&(index, term))?;
+        (own != other).then(|| {
+            let entry = TraceReason::new(key!("trace-logs-differ")).with("entry", index);
+            entry.with("term", term).with("own", own).with("other", other)
+        })
+    })
+}
+
+/// Checks that a vote goes only to a candidate whose log is at least as up-to-date.
+fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
+    let candidate = step.after.voted_for.as_ref()?.as_ref()?;
+    let now = &step.before.now;
+    let is_new = now.term.is_some() && now.term < step.term()
+        || now.voted_for.as_ref().is_some_and(|before| before.as_ref() != Some(candidate));
+    let (term, theirs) = step.before.vote_requests.get(candidate)?;
+    let own = now.log.as_ref()?.last()?;
+    let is_stale = is_new && Some(*term) == step.term() && *theirs < own;
+    is_stale.then(|| {
+        let vote = TraceReason::new(key!("trace-vote-behind")).with("other", candidate.as_str());
+        let theirs = vote.with("theirs", theirs.term).with("place", theirs.index);
+        theirs.with("own", own.term).with("last", own.index)
+    })
+}
+
+/// Checks that a leader commits by counting replicas only in its own term (Figure 8).
+fn current_term_commit(step: &ObservedStep) -> Option<TraceReason> {
+    let commit = step.after.commit.filter(|_| step.led() && step.leads())?;
+    let (entry, term) = (step.after.log.as_ref()?.term_at(commit)?, step.term()?);
+    let is_old = commit > step.before.commit_in_term? && entry < term;
+    is_old.then(|| {
+        let reason = TraceReason::new(key!("trace-commits-old")).with("term", term);
+        reason.with("entry", commit).with("own", entry)
+    })
+}
+
+/// Checks that a new leader has every entry committed in an earlier term (Figure 3).
+fn leader_completeness(step: &ObservedStep) -> Option<TraceReason> {
+    let (log, term) = (step.after.log.as_ref()?, step.term()?);
+    if !step.leads() || step.led() {
+        return None;
+    }
+    let earlier = step.cluster.committed.range(log.first..).filter(|(_, it)| it.in_term < term);
+    let mut lost = earlier.filter(|(index, it)| log.term_at(**index) != Some(it.term));
+    let (index, entry) = lost.next()?;
+    let reason = TraceReason::new(key!("trace-leads-without")).with("other", entry.by.as_str());
+    Some(reason.with("term", term).with("own", entry.term).with("entry", *index))
+}
+
+/// Checks that no server loses a committed entry or commits a different one at its index (Figure
+/// 3).
+fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
+    // If the log was not reported with the latest commit index, the committed entry may be the
+    // replacement rather than the lost entry.
+    let is_short =
+        step.after.log.as_ref().is_some_and(|log| log.last_index() < step.before.committed);
+    let committed = if is_short { step.before.committed } else { step.before.compared };
+    if let Some(lost) = step.change.lost.filter(|lost| *lost <= committed) {
+        return Some(TraceReason::new(key!("trace-loses-committed")).with("entry", lost));
+    }
+    if let ObservedEvent::Applied(request, index) = step.event
+        && let Some(other) = step.cluster.requests.commands.get(index).filter(|it| *it != request)
+    {
+        let reason = TraceReason::new(key!("trace-applies-another")).with("entry", *index);
+        return Some(reason.with("request", request.as_str()).with("other", other.as_str()));
+    }
+    newly_committed(step.before, step.after).find_map(|(index, term)| {
+        let other = step.cluster.committed.get(&index).filter(|other| other.term != term)?;
+        let reason = TraceReason::new(key!("trace-commits-another")).with("entry", index);
+        Some(reason.with("own", term).with("other", other.by.as_str()).with("term", other.term))
+    })
+}
+
+/// Checks that a leader without joint consensus changes one member at a time, and only after it has
+/// committed an entry of its own term (dissertation §4.1, with the 2015 fix).
+fn members_change(step: &ObservedStep) -> Option<TraceReason> {
+    let ([before], [after]) = (&step.before.last.members[..], &step.after.members[..]) else {
+        return None;
+    };
+    let log = step
+        .after
+        .log
+        .as_ref()
+        .filter(|_| step.cluster.is_complete && step.led() && step.leads())?;
+    step.change.new_entries(log).next()?;
+    let key = match before.symmetric_difference(after).count() {
+        0 => return None,
+        1 if log.has(Place::of(step.term(), step.after.commit)?) && step.after.commit > Some(0) => {
+            return None;
+        }
+        1 => key!("trace-changes-early"),
+        _ => key!("trace-changes-several"),
+    };
+    Some(TraceReason::new(key))
+}
+
+/// Checks that a command is applied at one index only, even if the log contains it several times.
+fn exactly_once(step: &ObservedStep) -> Option<TraceReason> {
+    let ObservedEvent::Applied(request, index) = step.event else {
+        return None;
+    };
+    let first = step.cluster.requests.indexes.get(request).filter(|first| *first != index)?;
+    let reason = TraceReason::new(key!("trace-applies-twice")).with("request", request.as_str());
+    Some(reason.with("entry", *index).with("other", *first))
+}
+
+/// Checks that a read reflects every reply that any client received before the read arrived.
+fn linearizability(step: &ObservedStep) -> Option<TraceReason> {
+    let ObservedEvent::Answered(request, index) = step.event else {
+        return None;
+    };
+    let least = step.cluster.requests.reads.get(request).filter(|least| *least > index)?;
+    let reason = TraceReason::new(key!("trace-reads-stale")).with("request", request.as_str());
+    Some(reason.with("entry", *index).with("other", *least))
+}
+
+/// Checks that a received message was sent: the network may lose, delay and duplicate messages, but
+/// not invent them. This needs a complete trace. The evidence is a `send` line if the trace has any
+/// for this RPC type, or else the sender's state.
+fn message_was_sent(step: &ObservedStep) -> Option<TraceReason> {
+    let message = step.event.message().filter(|it| it.rpc != ObservedRpc::Other)?;
+    if !step.cluster.is_complete {
+        return None;
+    }
+    let was_sent = if let Some(sent) = step.cluster.sent.get(&discriminant(&message.rpc)) {
+        sent.contains(&message.digest())
+    } else {
+        let sender = &step.others.get(&message.from)?.now;
+        let (term, own) = (message.term?, sender.term?);
+        let grants = message.rpc == ObservedRpc::RequestVoteReply { granted: true };
+        let has_voted = sender.voted_for.as_ref().is_none_or(|it| it.as_ref() == Some(&message.to));
+        term < own || term == own && (has_voted || !grants)
+    };
+    (!was_sent)
+        .then(|| TraceReason::new(key!("trace-never-sent")).with("from", message.from.as_str()))
+}

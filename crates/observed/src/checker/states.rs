@@ -1,0 +1,129 @@
+//! Tracks the states that a server may be in. Each line advances them by the actions of Figure 2
+//! and keeps those that match the reported state. If none is left, no action explains the line.
+
+use std::collections::BTreeSet;
+
+use text::key;
+
+use super::actions::{PossibleState, Stepping};
+use crate::model::observation::{
+    Observation, ObservedEvent, ObservedMessage, ObservedRpc, ObservedState,
+};
+use crate::model::reason::TraceReason;
+
+/// The maximum number of possible states tracked per server. Beyond it, the checker keeps only what
+/// the current line reports.
+pub const MAX_STATES: usize = 64;
+
+/// The maximum number of expected values listed in a finding.
+const LISTED_VALUES: usize = 4;
+
+/// The states of a server that are consistent with all its lines.
+#[derive(Clone, Debug)]
+pub(crate) struct PossibleStates {
+    states: Vec<PossibleState>,
+    /// The last received message. Many implementations log a message before they handle it.
+    received: Option<ObservedMessage>,
+    /// Whether the server has reported an AppendEntries. If so, it is assumed to report every
+    /// change to its log.
+    reports_entries: bool,
+    /// The highest term of those messages. Another server leads that term.
+    followed: Option<u64>,
+}
+
+impl Default for PossibleStates {
+    fn default() -> Self {
+        Self {
+            states: PossibleState::any(),
+            received: None,
+            reports_entries: false,
+            followed: None,
+        }
+    }
+}
+
+impl PossibleStates {
+    pub(crate) fn count(&self) -> usize {
+        self.states.len()
+    }
+
+    /// Advances the states by one line. Unless the trace is complete, unreported steps may precede
+    /// it.
+    ///
+    /// # Errors
+    /// Returns the expected behavior if no action explains the line.
+    pub(crate) fn follow(
+        &mut self,
+        line: &Observation,
+        is_complete: bool,
+    ) -> Result<(), TraceReason> {
+        let mut stepping = Stepping { states: &mut self.states, line, is_complete };
+        if !is_complete {
+            stepping.take_unreported_steps(self.received.as_ref(), self.reports_entries);
+        }
+        stepping.take_step();
+        if let ObservedEvent::Received(message) = &line.event {
+            if matches!(message.rpc, ObservedRpc::AppendEntries { .. })
+                && message.from != message.to
+            {
+                (self.reports_entries, self.followed) = (true, self.followed.max(message.term));
+            }
+            self.received = Some(message.clone());
+        }
+        if self.states.is_empty() {
+            return Err(TraceReason::new(key!("trace-leader-campaigns")));
+        }
+        self.narrow(&line.state)?;
+        // Assume a second leader only if nothing else fits. Election Safety reports that case.
+        if !self.states.iter().all(|state| state.leads(self.followed)) {
+            self.states.retain(|state| !state.leads(self.followed));
+        }
+        if let ObservedEvent::Sent(message) = &line.event {
+            self.states.retain_mut(|state| state.sends(message, is_complete));
+            if self.states.is_empty() {
+                let reason = TraceReason::new(key!("trace-sends-unfit"));
+                return Err(reason.with("other", message.to.as_str()));
+            }
+        }
+        self.drop_covered();
+        Ok(())
+    }
+
+    /// Forgets everything except the reported state.
+    pub(crate) fn reset_to(&mut self, reported: &ObservedState) {
+        self.states = PossibleState::any();
+        self.states
+            .retain_mut(|state| PossibleState::PARTS.iter().all(|it| (it.fit)(state, reported)));
+    }
+
+    /// Keeps the states that match the report, one variable at a time. The first variable that
+    /// matches no state is reported as wrong.
+    fn narrow(&mut self, reported: &ObservedState) -> Result<(), TraceReason> {
+        for part in &PossibleState::PARTS {
+            if !self.states.iter_mut().any(|state| (part.fit)(state, reported)) {
+                let values = |states: &[PossibleState]| {
+                    let values: BTreeSet<String> = states.iter().map(part.written).collect();
+                    values.into_iter().take(LISTED_VALUES).collect::<Vec<_>>().join(" | ")
+                };
+                let reason = TraceReason::new(key!("trace-unexplained")).with("field", part.name);
+                let reason = reason.with("expected", values(&self.states));
+                self.reset_to(reported);
+                return Err(reason.with("actual", values(&self.states)));
+            }
+            self.states.retain_mut(|state| (part.fit)(state, reported));
+        }
+        Ok(())
+    }
+
+    /// Removes the states that a more general state includes.
+    fn drop_covered(&mut self) {
+        let mut kept: Vec<PossibleState> = Vec::new();
+        for state in self.states.drain(..) {
+            if !kept.iter().any(|other| other.covers(&state)) {
+                kept.retain(|other| !state.covers(other));
+                kept.push(state);
+            }
+        }
+        self.states.append(&mut kept);
+    }
+}

@@ -1,0 +1,170 @@
+//! The state trace of etcd-io/raft. A received message is logged with the state before it is
+//! handled, and a log is reported only by its last index.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::json::{object, plain};
+use super::line::{LineContent, LineOrigin, TraceFormat};
+use crate::model::observation::{
+    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
+    ObservedState, Place,
+};
+use crate::model::options::TraceOption;
+use crate::model::reason::TraceReason;
+
+#[derive(Deserialize)]
+struct EtcdLine {
+    ts: Option<Value>,
+    /// The Raft event; `None` in the program's other log lines.
+    event: Option<EtcdEvent>,
+}
+
+#[derive(Deserialize)]
+struct EtcdEvent {
+    name: String,
+    nid: String,
+    state: EtcdState,
+    role: String,
+    /// The last log index.
+    log: Option<u64>,
+    #[serde(default)]
+    conf: Vec<Option<BTreeSet<String>>>,
+    msg: Option<EtcdMessage>,
+}
+
+#[derive(Deserialize)]
+struct EtcdState {
+    term: u64,
+    vote: String,
+    commit: u64,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct EtcdMessage {
+    #[serde(rename = "type")]
+    kind: String,
+    term: u64,
+    from: String,
+    to: String,
+    log_term: u64,
+    index: u64,
+    commit: u64,
+    reject: bool,
+    /// The number of entries.
+    #[serde(default)]
+    entries: u64,
+}
+
+/// The value of `vote` for a server that has not voted.
+const NO_VOTE: &str = "0";
+
+#[derive(Default)]
+pub(super) struct EtcdFormat {
+    /// Each server's term and vote at its last `Ready`. Only then does etcd persist them and send
+    /// its messages.
+    written: BTreeMap<String, ObservedState>,
+}
+
+impl TraceFormat for EtcdFormat {
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+        let Some(EtcdLine { ts, event: Some(event) }) = object(line)? else {
+            return Ok(LineContent::default());
+        };
+        let (used_options, is_ready) = (used_options(&event), event.name == "Ready");
+        let mut content =
+            LineContent { time: ts.as_ref().map(plain), ..observations(event).into() };
+        content.metadata.used_options = used_options;
+        if let [Observation { server, event, state }] = &mut content.observations[..] {
+            if is_ready {
+                let (term, voted_for) = (state.term, state.voted_for.clone());
+                self.written.insert(
+                    server.clone(),
+                    ObservedState { term, voted_for, ..ObservedState::default() },
+                );
+            } else if *event == ObservedEvent::Restarted
+                && let Some(written) = self.written.get(server)
+            {
+                let earlier = Observation {
+                    server: server.clone(),
+                    event: ObservedEvent::Other,
+                    state: written.clone(),
+                };
+                content.observations.insert(0, earlier);
+                content.metadata.rolls_back = true;
+            }
+        }
+        Ok(content)
+    }
+}
+
+/// Returns the options that the event implies.
+fn used_options(event: &EtcdEvent) -> Vec<TraceOption> {
+    let message = event.msg.as_ref();
+    let is_batch = message.is_some_and(|it| it.kind == "MsgApp" && it.entries > 1);
+    let names = message.map(|it| &*it.kind).into_iter().chain([&*event.role]);
+    names
+        .filter_map(TraceOption::implied_by)
+        .chain(is_batch.then_some(TraceOption::Batches))
+        .collect()
+}
+
+/// Converts an etcd event to observations.
+fn observations(event: EtcdEvent) -> Vec<Observation> {
+    let members = event.conf.into_iter().flatten().filter(|members| !members.is_empty());
+    let role = match event.role.as_str() {
+        "StateFollower" => Some(ObservedRole::Follower),
+        "StateCandidate" => Some(ObservedRole::Candidate),
+        "StateLeader" => Some(ObservedRole::Leader),
+        _ => None,
+    };
+    let mut state = ObservedState { role, members: members.collect(), ..ObservedState::default() };
+    // A starting server reports term 0 until it has loaded its persistent state.
+    if event.state.term > 0 {
+        state.term = Some(event.state.term);
+        state.voted_for = Some(Some(event.state.vote).filter(|vote| vote != NO_VOTE));
+        state.commit = Some(event.state.commit);
+        state.log = event.log.and_then(|last| ObservedLog::ending(last, None)).map(Into::into);
+    }
+    let server = event.nid;
+    let observed = |event, state| Observation { server: server.clone(), event, state };
+    let message = event.msg.map(EtcdMessage::observed);
+    match message {
+        _ if event.name == "InitState" => vec![observed(ObservedEvent::Restarted, state)],
+        Some(message) if event.name.starts_with("Receive") => {
+            let received = ObservedEvent::Received(message);
+            vec![
+                observed(ObservedEvent::Other, state),
+                observed(received, ObservedState::default()),
+            ]
+        }
+        Some(message) => vec![observed(ObservedEvent::Sent(message), state)],
+        None if event.name == "BecomeCandidate" => vec![observed(ObservedEvent::TimedOut, state)],
+        None => vec![observed(ObservedEvent::Other, state)],
+    }
+}
+
+impl EtcdMessage {
+    fn observed(self) -> ObservedMessage {
+        let place = Place::of(Some(self.log_term), Some(self.index));
+        let rpc = match self.kind.as_str() {
+            "MsgVote" => ObservedRpc::RequestVote { last: place },
+            "MsgVoteResp" => ObservedRpc::RequestVoteReply { granted: !self.reject },
+            "MsgApp" => {
+                ObservedRpc::AppendEntries { prev: place, entries: None, commit: Some(self.commit) }
+            }
+            "MsgAppResp" => ObservedRpc::AppendEntriesReply {
+                success: !self.reject,
+                match_index: Some(self.index),
+            },
+            _ => ObservedRpc::Other,
+        };
+        // Pre-votes and local messages carry no term that the receiver must adopt.
+        let binds = self.term > 0 && !self.kind.starts_with("MsgPreVote");
+        let term = Some(self.term).filter(|_| binds);
+        ObservedMessage { id: None, from: self.from, to: self.to, term, rpc }
+    }
+}

@@ -1,0 +1,315 @@
+//! User-defined patterns for plain-text logs. Each line of a pattern file has an event and a
+//! regular expression whose groups are named after the fields in `docs/trace-format.md`.
+//!
+//! Patterns are untrusted input, so their number, their size and the length of the matched text are
+//! bounded.
+
+use std::ops::Range;
+
+use regex_lite::{Captures, Regex};
+use serde_json::{Map, Value};
+use text::key;
+
+use super::line::{LineContent, LineOrigin, TraceFormat};
+use super::native;
+use super::regex::{MAX_PATTERN_BYTES, compile};
+use super::shiviz::{self, ShiVizFormat};
+use crate::model::reason::{TraceMistake, TraceReason};
+
+/// The maximum size of a pattern file, in bytes.
+pub const MAX_DESCRIPTION_BYTES: usize = 1 << 16;
+
+/// The maximum number of patterns.
+const MAX_PATTERNS: usize = 32;
+
+/// The number of bytes at the start of a line that patterns are matched against.
+const MAX_MATCHED_BYTES: usize = 1 << 11;
+
+/// A set of patterns that turns a plain-text log into a trace.
+#[derive(Debug)]
+pub struct TraceDescription {
+    lines: Vec<Pattern>,
+    /// A ShiViz parser expression, which replaces the patterns.
+    parser: Option<Regex>,
+}
+
+/// One line of a pattern file.
+#[derive(Debug)]
+struct Pattern {
+    /// The field values that all matching lines share.
+    constants: Vec<(TraceField, Value)>,
+    pattern: Regex,
+}
+
+/// The byte range and name of each field in a line, from left to right.
+pub type RecognizedFields = Vec<(Range<usize>, &'static str)>;
+
+/// A field of `docs/trace-format.md`.
+type TraceField = &'static (&'static str, TraceFieldKind, bool);
+
+/// The type of a field's value.
+#[derive(Clone, Copy, Debug)]
+enum TraceFieldKind {
+    Text,
+    Number,
+    /// A list of all the numbers in the matched text.
+    Terms,
+    Boolean,
+}
+
+impl TraceFieldKind {
+    /// Returns the default regular expression for a value of this type.
+    fn pattern(self) -> &'static str {
+        match self {
+            // Trailing punctuation is not part of a name.
+            Self::Text => r"-?\w+(?:[.:-]\w+)*",
+            Self::Number => r"\d+",
+            Self::Terms => r"[\d ,]*",
+            Self::Boolean => r"\w+",
+        }
+    }
+}
+
+/// The fields, and whether they belong to a message.
+const FIELDS: [(&str, TraceFieldKind, bool); 29] = [
+    ("server", TraceFieldKind::Text, false),
+    ("event", TraceFieldKind::Text, false),
+    ("term", TraceFieldKind::Number, false),
+    ("role", TraceFieldKind::Text, false),
+    ("votedFor", TraceFieldKind::Text, false),
+    ("log", TraceFieldKind::Terms, false),
+    ("logFrom", TraceFieldKind::Number, false),
+    ("commit", TraceFieldKind::Number, false),
+    ("applied", TraceFieldKind::Number, false),
+    ("lastIndex", TraceFieldKind::Number, false),
+    ("lastTerm", TraceFieldKind::Number, false),
+    ("time", TraceFieldKind::Text, false),
+    ("newTimeout", TraceFieldKind::Number, false),
+    ("request", TraceFieldKind::Text, false),
+    ("index", TraceFieldKind::Number, false),
+    ("from", TraceFieldKind::Text, false),
+    ("to", TraceFieldKind::Text, false),
+    ("type", TraceFieldKind::Text, true),
+    ("id", TraceFieldKind::Text, true),
+    ("messageTerm", TraceFieldKind::Number, true),
+    ("lastLogIndex", TraceFieldKind::Number, true),
+    ("lastLogTerm", TraceFieldKind::Number, true),
+    ("prevLogIndex", TraceFieldKind::Number, true),
+    ("prevLogTerm", TraceFieldKind::Number, true),
+    ("entries", TraceFieldKind::Terms, true),
+    ("leaderCommit", TraceFieldKind::Number, true),
+    ("matchIndex", TraceFieldKind::Number, true),
+    ("voteGranted", TraceFieldKind::Boolean, true),
+    ("success", TraceFieldKind::Boolean, true),
+];
+
+fn field(name: &str) -> Result<TraceField, TraceReason> {
+    let found = FIELDS.iter().find(|(known, ..)| *known == name);
+    found.ok_or_else(|| {
+        let fields = FIELDS.map(|(name, ..)| name).join(", ");
+        TraceReason::new(key!("trace-pattern-field")).with("field", name).with("fields", fields)
+    })
+}
+
+impl TraceDescription {
+    /// Parses a pattern file. Each line is `event name=value … pattern`, and `#` starts a comment.
+    ///
+    /// # Errors
+    /// Returns the first invalid line.
+    pub fn of(text: &str) -> Result<Self, TraceMistake> {
+        if text.len() > MAX_DESCRIPTION_BYTES {
+            let reason = TraceReason::new(key!("trace-patterns-long"));
+            return Err(reason.with("max", MAX_DESCRIPTION_BYTES).at(1));
+        }
+        let numbered = text.lines().map(str::trim).enumerate();
+        let patterns = numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
+        let patterns: Vec<(usize, &str)> = patterns.collect();
+        if let Some((nth, _)) = patterns.get(MAX_PATTERNS) {
+            let reason = TraceReason::new(key!("trace-patterns-many"));
+            return Err(reason.with("max", MAX_PATTERNS).at(nth + 1));
+        }
+        if let Some((nth, line)) = patterns.iter().find(|(_, line)| shiviz::is_parser(line)) {
+            let parser = shiviz::parser(line.trim_start_matches("shiviz ").trim_start());
+            let parser = parser.map_err(|why| why.at(nth + 1))?;
+            return Ok(Self { lines: Vec::new(), parser: Some(parser) });
+        }
+        let max_bytes = MAX_PATTERN_BYTES / patterns.len().max(1);
+        let line = |(nth, line): &(usize, &str)| {
+            Pattern::of(line, max_bytes).map_err(|why| why.at(nth + 1))
+        };
+        Ok(Self { lines: patterns.iter().map(line).collect::<Result<_, _>>()?, parser: None })
+    }
+
+    /// Returns whether this is a ShiViz parser expression, whose events may span several lines.
+    #[must_use]
+    pub fn is_of_clocks(&self) -> bool {
+        self.parser.is_some()
+    }
+
+    pub(super) fn into_format(self) -> Box<dyn TraceFormat> {
+        match self.parser {
+            Some(parser) => Box::new(ShiVizFormat::described(parser)),
+            None => Box::new(self),
+        }
+    }
+
+    /// Returns the fields recognized in a line, or `None` if no pattern matches.
+    ///
+    /// # Errors
+    /// Fails if a field's value is invalid.
+    pub fn recognize(&self, line: &str) -> Result<Option<RecognizedFields>, TraceReason> {
+        let line = beginning(line);
+        self.content(line)?;
+        let fits = |it: &Pattern| it.pattern.captures(line).map(|found| it.places(&found));
+        Ok(self.lines.iter().find_map(fits))
+    }
+
+    /// Parses a line with the first pattern that matches.
+    fn content(&self, line: &str) -> Result<LineContent, TraceReason> {
+        let line = beginning(line).trim_end();
+        let fits = |it: &Pattern| it.pattern.captures(line).map(|found| it.object(&found));
+        let Some(object) = self.lines.iter().find_map(fits) else {
+            return Ok(LineContent::default());
+        };
+        native::read(&object?.to_string(), true)
+    }
+}
+
+impl TraceFormat for TraceDescription {
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+        self.content(line)
+    }
+}
+
+impl Pattern {
+    fn of(line: &str, max_bytes: usize) -> Result<Self, TraceReason> {
+        let (event, mut rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
+        let mut constants = vec![(field("event")?, Value::from(event))];
+        while let Some((name, value, after)) = parse_constant(rest) {
+            constants.push((name, value?));
+            rest = after;
+        }
+        let pattern = rest.trim_start();
+        if pattern.is_empty() {
+            return Err(TraceReason::new(key!("trace-pattern-none")));
+        }
+        let pattern = compile(&expand_placeholders(pattern)?, max_bytes)?;
+        let mut names: Vec<&str> = constants.iter().map(|((name, ..), _)| *name).collect();
+        for name in pattern.capture_names().flatten() {
+            names.push(field(name)?.0);
+        }
+        if !names.contains(&"server") {
+            return Err(TraceReason::new(key!("trace-pattern-group")).with("field", "server"));
+        }
+        Ok(Self { constants, pattern })
+    }
+
+    fn places(&self, found: &Captures) -> RecognizedFields {
+        let names = self.pattern.capture_names().flatten();
+        let place = |name| Some((found.name(name)?.range(), field(name).ok()?.0));
+        let mut places: Vec<_> = names.filter_map(place).collect();
+        places.sort_by_key(|(place, _)| place.start);
+        places
+    }
+
+    /// Converts a match to a JSON line as in `docs/trace-format.md`.
+    fn object(&self, found: &Captures) -> Result<Value, TraceReason> {
+        let (mut own, mut message) = (Map::new(), Map::new());
+        let mut put = |&(name, _, is_in_message): TraceField, value: Value| {
+            let name = if name == "messageTerm" { "term" } else { name };
+            let object = if is_in_message { &mut message } else { &mut own };
+            object.insert(name.to_owned(), value);
+        };
+        self.constants.iter().for_each(|(field, value)| put(field, value.clone()));
+        for name in self.pattern.capture_names().flatten() {
+            if let Some(text) = found.name(name) {
+                let field = field(name)?;
+                put(field, value_of(field, text.as_str())?);
+            }
+        }
+        if !message.is_empty() {
+            own.insert("message".to_owned(), message.into());
+        }
+        Ok(own.into())
+    }
+}
+
+/// Returns the part of a line that patterns are matched against.
+fn beginning(line: &str) -> &str {
+    &line[..line.floor_char_boundary(MAX_MATCHED_BYTES)]
+}
+
+/// Expands placeholders such as `{term}` into named groups such as `(?<term>\d+)`.
+fn expand_placeholders(pattern: &str) -> Result<String, TraceReason> {
+    let mut whole = String::new();
+    let mut rest = pattern;
+    while let Some((before, after)) = rest.split_once('{') {
+        whole.push_str(before);
+        // Skip escapes such as `\x{2713}` and `\{`.
+        let is_escaped = ["\\", "\\x", "\\u", "\\U"].iter().any(|it| before.ends_with(it));
+        let name = after.split_once('}').filter(|(name, _)| {
+            !is_escaped && name.starts_with(|first: char| first.is_ascii_alphabetic())
+        });
+        if let Some((name, tail)) = name {
+            let (name, kind, _) = field(name)?;
+            whole.push_str(&format!("(?<{name}>{})", kind.pattern()));
+            rest = tail;
+        } else {
+            whole.push('{');
+            rest = after;
+        }
+    }
+    Ok(whole + rest)
+}
+
+/// Returns a pattern that matches this line with any numbers in place of its own.
+#[must_use]
+pub fn pattern_for(line: &str) -> String {
+    let mut pattern = String::new();
+    let mut is_number = false;
+    for character in beginning(line).trim().chars() {
+        match character {
+            '0'..='9' if is_number => {}
+            '0'..='9' => pattern.push_str("\\d+"),
+            _ => {
+                if regex_lite::escape(character.encode_utf8(&mut [0; 4])).len()
+                    > character.len_utf8()
+                {
+                    pattern.push('\\');
+                }
+                pattern.push(character);
+            }
+        }
+        is_number = character.is_ascii_digit();
+    }
+    pattern
+}
+
+/// Parses a leading `name=value` constant and returns it with the rest of the line.
+fn parse_constant(rest: &str) -> Option<(TraceField, Result<Value, TraceReason>, &str)> {
+    let (word, after) = rest.trim_start().split_once(char::is_whitespace)?;
+    // `term={term}` and `term=\d+` already belong to the regular expression.
+    let (name, value) =
+        word.split_once('=').filter(|(_, value)| !value.contains(['{', '(', '[', '\\']))?;
+    let field = field(name).ok()?;
+    Some((field, value_of(field, value), after))
+}
+
+fn value_of(&(name, kind, _): TraceField, text: &str) -> Result<Value, TraceReason> {
+    let number = |text: &str| {
+        let reason = || TraceReason::new(key!("trace-pattern-number")).with("field", name);
+        text.parse::<u64>().map_err(|_| reason().with("actual", text))
+    };
+    Ok(match kind {
+        TraceFieldKind::Text if matches!(text, "nil" | "null" | "None") => Value::Null,
+        TraceFieldKind::Text => text.into(),
+        TraceFieldKind::Number => number(text)?.into(),
+        TraceFieldKind::Terms => {
+            let terms = text.split(|it: char| !it.is_ascii_digit()).filter(|it| !it.is_empty());
+            terms.map(number).collect::<Result<Vec<_>, _>>()?.into()
+        }
+        TraceFieldKind::Boolean => {
+            matches!(text.to_ascii_lowercase().as_str(), "true" | "yes" | "ok" | "1").into()
+        }
+    })
+}

@@ -1,0 +1,111 @@
+//! The INFO log of tikv/raft-rs, in TiKV and elsewhere: elections and restarts, but no replication.
+//! A line's text is followed by fields, as `[term=5]`, `term: 5` or in JSON.
+
+use std::collections::BTreeSet;
+
+use super::line::{LineContent, LineMetadata, LineOrigin, TraceFormat};
+use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
+use crate::model::observation::{
+    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc, ObservedState, Place,
+};
+use crate::model::options::TraceOption;
+use crate::model::reason::TraceReason;
+
+#[derive(Default)]
+pub(super) struct TikvFormat {
+    /// Each region of TiKV is a cluster of its own. The first one is read.
+    region: Option<u64>,
+}
+
+/// A server's events in one line, each with its state afterwards.
+type TikvSteps = Vec<(ObservedEvent, ObservedState)>;
+
+/// Returns whether this format can parse the line.
+pub(super) fn is_step(line: &str) -> bool {
+    steps(line).is_some()
+}
+
+impl TraceFormat for TikvFormat {
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+        let Some((server, steps)) = steps(line) else { return Ok(LineContent::default()) };
+        let region = number(line, "region_id");
+        self.region = self.region.or(region);
+        if region != self.region {
+            return Ok(LineMetadata { only_region: self.region, ..LineMetadata::default() }.into());
+        }
+        let observed = |(event, state)| Observation { server: server.clone(), event, state };
+        let mut content = LineContent::from(steps.into_iter().map(observed).collect::<Vec<_>>());
+        let is_time =
+            |word: &&str| word.starts_with(|it: char| it.is_ascii_digit()) && word.contains(':');
+        content.time = line.split([' ', '[', ']', '"']).find(is_time).map(str::to_owned);
+        content
+            .metadata
+            .used_options
+            .extend(line.contains("became pre-candidate").then_some(TraceOption::PreVote));
+        Ok(content)
+    }
+}
+
+/// Parses a line into the acting server's name and its steps.
+fn steps(line: &str) -> Option<(String, TikvSteps)> {
+    let server = number(line, "raft_id")?.to_string();
+    let (term, members) = (number(line, " at term"), members(line));
+    let mut state = ObservedState { term, members, ..ObservedState::default() };
+    let mut event = ObservedEvent::Other;
+    if line.contains("] cast vote for ") || line.contains("] rejected vote from ") {
+        return vote(line, &server, state).map(|steps| (server, steps));
+    } else if line.contains("became candidate at term") {
+        (state.role, state.voted_for) = (Some(Candidate), Some(Some(server.clone())));
+        event = ObservedEvent::TimedOut;
+    } else if line.contains("became leader at term") {
+        state.role = Some(Leader);
+    } else if line.contains("became follower at term") || line.contains("became pre-candidate") {
+        state.role = Some(Follower);
+    } else if line.contains("newRaft") {
+        // The previous line reported the term.
+        let log = ObservedLog::ending(number(line, "last index")?, number(line, "last term"));
+        (state.log, state.commit) = (log.map(Into::into), number(line, "commit"));
+        event = ObservedEvent::Restarted;
+    } else if !line.contains("switched to configuration") {
+        return None;
+    }
+    Some((server, vec![(event, state)]))
+}
+
+/// Parses `[logterm: 5, index: 9, vote: 0] cast vote for 3 [logterm: 5, index: 9] at term 6` into
+/// the voter's previous state and the request.
+fn vote(line: &str, server: &str, mut before: ObservedState) -> Option<TikvSteps> {
+    let (own, request) = line[line.find("[logterm")?..].split_once("] ")?;
+    if line.contains("MsgRequestPreVote") {
+        return None;
+    }
+    let end = |text| Place::of(number(text, "logterm"), number(text, "index"));
+    before.log =
+        end(own).and_then(|it| ObservedLog::ending(it.index, Some(it.term))).map(Into::into);
+    before.voted_for = number(own, "vote").map(|vote| (vote > 0).then(|| vote.to_string()));
+    let chosen = number(request, "cast vote for");
+    let from = chosen.or(number(request, "rejected vote from"))?.to_string();
+    let mut after = before.clone();
+    if chosen.is_some() {
+        after.voted_for = Some(Some(from.clone()));
+    }
+    let rpc = ObservedRpc::RequestVote { last: end(request) };
+    let message = ObservedMessage { id: None, from, to: server.to_owned(), term: before.term, rpc };
+    Some(vec![(ObservedEvent::Other, before), (ObservedEvent::Received(message), after)])
+}
+
+/// Returns the first number that directly follows `name`.
+fn number(text: &str, name: &str) -> Option<u64> {
+    text.split(name).skip(1).find_map(|after| {
+        let value = after.trim_start_matches(['"', '=', ':', ' ']);
+        value.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()
+    })
+}
+
+/// Parses the sets written as `voters: {1, 2}`.
+fn members(line: &str) -> Vec<BTreeSet<String>> {
+    let sets = line.split("voters: {").skip(1).filter_map(|after| after.split('}').next());
+    sets.filter(|set| !set.is_empty())
+        .map(|set| set.split(", ").map(str::to_owned).collect())
+        .collect()
+}

@@ -1,0 +1,42 @@
+//! Compiles untrusted regular expressions. `regex_lite` does not backtrack, so matching takes at
+//! most time proportional to the line length times the expression size.
+
+use regex_lite::{Regex, RegexBuilder};
+use text::key;
+
+use crate::model::reason::TraceReason;
+
+/// The memory limit for all compiled expressions of one trace, in bytes.
+pub(super) const MAX_PATTERN_BYTES: usize = 1 << 18;
+
+/// Compiles an expression into at most `max_bytes`.
+pub(super) fn compile(pattern: &str, max_bytes: usize) -> Result<Regex, TraceReason> {
+    let built = RegexBuilder::new(pattern).multi_line(true).size_limit(max_bytes).build();
+    built.map_err(|error| {
+        // `regex_lite` has no error kinds, so match on the message.
+        let english = error.to_string();
+        let kinds = [
+            ("size limit", key!("trace-pattern-large")),
+            ("not supported", key!("trace-pattern-unsupported")),
+            ("duplicate capture", key!("trace-pattern-twice")),
+            ("closing", key!("trace-pattern-bracket")),
+        ];
+        let kind = kinds.into_iter().find(|(words, _)| english.contains(words));
+        TraceReason::new(kind.map_or(key!("trace-pattern-wrong"), |(_, key)| key))
+    })
+}
+
+/// Compiles an expression in JavaScript syntax, where a brace that does not start a repetition
+/// count is a literal.
+pub(super) fn compile_javascript(pattern: &str) -> Result<Regex, TraceReason> {
+    let (mut strict, mut is_escaped) = (String::new(), false);
+    for (at, character) in pattern.char_indices() {
+        let counts = || pattern[at + 1..].starts_with(|next: char| next.is_ascii_digit());
+        if character == '{' && !is_escaped && !counts() {
+            strict.push('\\');
+        }
+        strict.push(character);
+        is_escaped = character == '\\' && !is_escaped;
+    }
+    compile(&strict, MAX_PATTERN_BYTES)
+}

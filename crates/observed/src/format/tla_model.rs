@@ -1,0 +1,244 @@
+//! Replays the output of `raft-workshop trace` against `raft.tla`. The specification fixes what
+//! Figure 2 leaves open: the initial state, the next message a leader sends, how far it commits and
+//! how often a message is delivered. Vote majorities are checked in `rules.rs`.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::rc::Rc;
+
+use serde::Deserialize;
+use text::key;
+
+use crate::model::observation::ObservedRole::{self, Candidate, Follower, Leader};
+use crate::model::observation::{
+    Observation, ObservedLog, ObservedMessage, ObservedRpc, ObservedState, Place,
+};
+use crate::model::reason::TraceReason;
+
+/// The `raft.tla` action of a line. The `trace` crate documents the mapping.
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+pub(super) enum TlaAction {
+    Timeout,
+    Send,
+    Recv,
+    Drop,
+    Dup,
+    BecomeLeader,
+    Commit,
+    Propose,
+    Restart,
+}
+
+/// The variables of the specification.
+#[derive(Default)]
+pub(super) struct Specification {
+    /// The servers seen so far. The trace does not state the cluster size.
+    servers: BTreeMap<String, SpecifiedServer>,
+    /// The number of copies of each message in flight, by digest.
+    messages: HashMap<u64, usize>,
+}
+
+struct SpecifiedServer {
+    term: u64,
+    role: ObservedRole,
+    vote: Option<String>,
+    log: Rc<ObservedLog>,
+    commit: u64,
+    votes_responded: BTreeSet<String>,
+    /// nextIndex − 1 for each follower. A missing follower is still at `elected_at`.
+    prev_index: BTreeMap<String, u64>,
+    elected_at: u64,
+    match_index: BTreeMap<String, u64>,
+}
+
+/// Rejects a step unless its enabling condition holds. `condition` is in TLA+ syntax.
+fn guard(holds: bool, condition: &str) -> Result<(), TraceReason> {
+    holds
+        .then_some(())
+        .ok_or_else(|| TraceReason::new(key!("trace-tla-disabled")).with("condition", condition))
+}
+
+/// Rejects a field that differs from the expected value.
+fn expect<T: PartialEq>(
+    field: &str,
+    [reported, expected]: [T; 2],
+    written: fn(T) -> String,
+) -> Result<(), TraceReason> {
+    if reported == expected {
+        return Ok(());
+    }
+    let reason = TraceReason::new(key!("trace-tla-differs")).with("field", field);
+    Err(reason.with("actual", written(reported)).with("expected", written(expected)))
+}
+
+fn expect_number(field: &str, reported: u64, expected: u64) -> Result<(), TraceReason> {
+    expect(field, [reported, expected], |number| number.to_string())
+}
+
+impl Specification {
+    /// Applies a line's actions, then adopts its reported state even if the line is rejected.
+    pub(super) fn take(
+        &mut self,
+        action: TlaAction,
+        step: &Observation,
+        reply: Option<&ObservedMessage>,
+    ) -> Result<(), TraceReason> {
+        let message = step.event.message();
+        for name in message.iter().map(|it| &it.to).chain([&step.server]) {
+            if !self.servers.contains_key(name) {
+                self.servers.insert(name.clone(), SpecifiedServer::init());
+            }
+        }
+        let updated = message.map_or(Ok(()), |message| self.update_bag(action, message));
+        reply.map_or(Ok(()), |reply| self.update_bag(TlaAction::Send, reply))?;
+        let count = self.servers.len();
+        let Some(server) = self.servers.get_mut(&step.server) else { return updated };
+        let acted = match (action, message) {
+            (TlaAction::Send, Some(message)) => server.send(message),
+            (TlaAction::Recv, Some(message)) => server.receive(message),
+            _ => server.act(action, &step.server, count),
+        };
+        updated.and(acted).and(server.adopt_reported(&step.state))
+    }
+
+    /// Adds a message to the bag or removes it.
+    fn update_bag(
+        &mut self,
+        action: TlaAction,
+        message: &ObservedMessage,
+    ) -> Result<(), TraceReason> {
+        let digest = message.digest();
+        let count = self.messages.remove(&digest).unwrap_or_default();
+        guard(count > 0 || action == TlaAction::Send, "messages[m] > 0")?;
+        let count =
+            if matches!(action, TlaAction::Send | TlaAction::Dup) { count + 1 } else { count - 1 };
+        self.messages.extend((count > 0).then_some((digest, count)));
+        Ok(())
+    }
+}
+
+impl SpecifiedServer {
+    fn init() -> Self {
+        Self {
+            term: 1,
+            role: Follower,
+            vote: None,
+            log: ObservedLog { first: 1, terms: Vec::new() }.into(),
+            commit: 0,
+            votes_responded: BTreeSet::new(),
+            prev_index: BTreeMap::new(),
+            elected_at: 0,
+            match_index: BTreeMap::new(),
+        }
+    }
+
+    /// Applies an action that involves no message, in a cluster of `servers` servers.
+    fn act(&mut self, action: TlaAction, own: &str, servers: usize) -> Result<(), TraceReason> {
+        match action {
+            TlaAction::Restart => (self.role, self.commit) = (Follower, 0),
+            TlaAction::Timeout => {
+                self.votes_responded.clear();
+                guard(self.role != Leader, "state[i] /= Leader")?;
+                (self.role, self.vote) = (Candidate, Some(own.to_owned()));
+                self.term = self.term.saturating_add(1);
+            }
+            TlaAction::BecomeLeader => {
+                guard(self.role == Candidate, "state[i] = Candidate")?;
+                (self.role, self.elected_at) = (Leader, self.log.last_index());
+                self.prev_index.clear();
+                self.match_index.clear();
+            }
+            TlaAction::Propose => {
+                guard(self.role == Leader, "state[i] = Leader")?;
+                Rc::make_mut(&mut self.log).terms.push(self.term);
+            }
+            TlaAction::Commit => {
+                guard(self.role == Leader, "state[i] = Leader")?;
+                let mut held: Vec<u64> =
+                    self.match_index.values().copied().chain([self.log.last_index()]).collect();
+                held.sort_unstable();
+                let agreed = held.into_iter().nth_back(servers / 2);
+                let agreed = agreed.filter(|index| self.log.term_at(*index) == Some(self.term));
+                self.commit = self.commit.max(agreed.unwrap_or_default());
+            }
+            TlaAction::Send | TlaAction::Recv | TlaAction::Drop | TlaAction::Dup => {}
+        }
+        Ok(())
+    }
+
+    /// Checks a RequestVote or AppendEntries. `actions.rs` checks it against the sender's term,
+    /// role and log.
+    fn send(&mut self, message: &ObservedMessage) -> Result<(), TraceReason> {
+        guard(message.from != message.to, "i /= j")?;
+        match &message.rpc {
+            ObservedRpc::RequestVote { last } => {
+                guard(!self.votes_responded.contains(&message.to), r"j \notin votesResponded[i]")?;
+                guard(*last == self.log.last(), "mlastLogTerm = LastTerm(log[i])")
+            }
+            ObservedRpc::AppendEntries {
+                prev: Some(Place { index, term }),
+                entries: Some(entries),
+                commit: Some(commit),
+            } => {
+                let expected = self.prev_index.insert(message.to.clone(), *index);
+                expect_number("prevIndex", *index, expected.unwrap_or(self.elected_at))?;
+                expect_number("prevTerm", *term, self.log.term_at(*index).unwrap_or_default())?;
+                let next = self.log.term_at(index + 1);
+                expect("entries", [entries, next.as_slice()], |terms| format!("{terms:?}"))?;
+                expect_number("commit", *commit, self.commit.min(index + entries.len() as u64))
+            }
+            _ => guard(false, r"RequestVote(i, j) \/ AppendEntries(i, j)"),
+        }
+    }
+
+    /// Applies the actions of Receive, up to the one that consumes the message.
+    fn receive(&mut self, message: &ObservedMessage) -> Result<(), TraceReason> {
+        let (term, from) = (message.term.unwrap_or_default(), || message.from.clone());
+        if term > self.term {
+            (self.term, self.role, self.vote) = (term, Follower, None);
+        }
+        match &message.rpc {
+            _ if term < self.term => {}
+            ObservedRpc::RequestVote { last } if *last >= self.log.last() => {
+                self.vote.get_or_insert_with(from);
+            }
+            ObservedRpc::RequestVoteReply { .. } => {
+                self.votes_responded.insert(from());
+            }
+            rpc @ ObservedRpc::AppendEntries { prev: Some(prev), commit: Some(commit), .. } => {
+                guard(self.role != Leader, "state[i] /= Leader")?;
+                self.role = Follower;
+                if let Some(log) = self.log.appended(rpc).filter(|_| self.log.has(*prev)) {
+                    // The specification lets the commit index decrease here. Figure 2 does not.
+                    (self.log, self.commit) = (log.into(), self.commit.max(*commit));
+                }
+            }
+            ObservedRpc::AppendEntriesReply { success: true, match_index: Some(index) } => {
+                self.prev_index.insert(from(), *index);
+                self.match_index.insert(from(), *index);
+            }
+            ObservedRpc::AppendEntriesReply { .. } => {
+                let prev = self.prev_index.entry(from()).or_insert(self.elected_at);
+                *prev = prev.saturating_sub(1);
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Adopts the line's state, if it has one, and fails if it differs from the expected state.
+    fn adopt_reported(&mut self, reported: &ObservedState) -> Result<(), TraceReason> {
+        let (Some(term), Some(role), Some(vote), Some(log), Some(commit)) =
+            (reported.term, reported.role, &reported.voted_for, &reported.log, reported.commit)
+        else {
+            return Ok(());
+        };
+        let same = expect_number("term", term, self.term)
+            .and(expect("role", [role, self.role], |it| format!("{it:?}").to_ascii_lowercase()))
+            .and(expect("voted", [vote, &self.vote], |it| it.as_deref().unwrap_or("nil").into()))
+            .and(expect("log", [&**log, &self.log], ObservedLog::abbreviated))
+            .and(expect_number("commit", commit, self.commit));
+        (self.term, self.role, self.commit) = (term, role, commit);
+        (self.vote, self.log) = (vote.clone(), log.clone());
+        same
+    }
+}

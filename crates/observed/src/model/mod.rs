@@ -1,0 +1,5 @@
+//! The types that the parsers, the checker and the viewer share.
+
+pub(crate) mod observation;
+pub(crate) mod options;
+pub(crate) mod reason;

@@ -1,0 +1,378 @@
+//! The events and states that a trace line can report. Anything it omits is unknown.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::iter;
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+/// The number of trailing log entries stored for display. The checker sees all entries.
+const MAX_KEPT_ENTRIES: usize = 2_000;
+
+/// An event at one server.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+pub struct Observation {
+    /// The server's name.
+    pub server: String,
+    /// The event at that server.
+    pub event: ObservedEvent,
+    /// The server's state immediately after the event.
+    pub state: ObservedState,
+}
+
+/// An event at a server, in as much detail as the rules need.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+pub enum ObservedEvent {
+    /// Any other event. Only the reported state is checked.
+    #[default]
+    Other,
+    /// The server sent a message, which does not change its state.
+    Sent(ObservedMessage),
+    /// The server received and handled a message.
+    Received(ObservedMessage),
+    /// The election timeout elapsed and the server became a candidate.
+    TimedOut,
+    /// The server started, possibly after a crash.
+    Restarted,
+    /// The server crashed.
+    Crashed,
+    /// A message to or from the server was lost. No state changes.
+    Lost(ObservedMessage),
+    /// The server applied the command with this request ID at this log index.
+    Applied(String, u64),
+    /// The server received the read with this request ID.
+    Asked(String),
+    /// The server answered this request from its state as of this log index.
+    Answered(String, u64),
+    /// An event in a vector clock log, which need not come from Raft.
+    Noted {
+        /// The event's text in the log.
+        words: String,
+        /// The host and position of each remote event that directly precedes this one.
+        senders: Vec<(String, usize)>,
+    },
+}
+
+/// The state of a server.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+pub struct ObservedState {
+    /// currentTerm.
+    pub term: Option<u64>,
+    /// The role in the current term.
+    pub role: Option<ObservedRole>,
+    /// votedFor. `Some(None)` means that the server has not voted.
+    pub voted_for: Option<Option<String>>,
+    /// The log.
+    pub log: Option<Rc<ObservedLog>>,
+    /// commitIndex.
+    pub commit: Option<u64>,
+    /// lastApplied.
+    pub applied: Option<u64>,
+    /// The voting members. Joint consensus has two sets, each of which needs a majority.
+    pub members: Vec<BTreeSet<String>>,
+    /// The new timeout, as written, if this step reset the election timer.
+    pub new_timeout: Option<String>,
+    /// The initial nextIndex of each peer, if this step made the server leader.
+    pub next_index: Vec<(String, u64)>,
+}
+
+/// A server's role.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[expect(missing_docs, reason = "the roles of the paper")]
+pub enum ObservedRole {
+    Follower,
+    Candidate,
+    Leader,
+}
+
+/// The terms of the entries of a log.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[serde(from = "PackedLog", into = "PackedLog")]
+pub struct ObservedLog {
+    /// The index of the first listed entry. It is above 1 after a snapshot, or if the trace only
+    /// reports the end of the log.
+    pub first: u64,
+    /// The terms of the entries from that index on.
+    pub terms: Vec<u64>,
+}
+
+/// A log's first index and its run-length encoded terms.
+#[derive(Serialize, Deserialize)]
+struct PackedLog(u64, Vec<(u64, usize)>);
+
+impl From<ObservedLog> for PackedLog {
+    fn from(log: ObservedLog) -> Self {
+        let ObservedLog { first, terms } = log.end(MAX_KEPT_ENTRIES);
+        Self(first, terms.chunk_by(u64::eq).map(|equal| (equal[0], equal.len())).collect())
+    }
+}
+
+impl From<PackedLog> for ObservedLog {
+    fn from(PackedLog(first, counted): PackedLog) -> Self {
+        let mut terms = Vec::new();
+        counted.into_iter().for_each(|(term, count)| terms.extend(iter::repeat_n(term, count)));
+        Self { first, terms }
+    }
+}
+
+/// The term and index of a log entry.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct Place {
+    /// The entry's term. It comes first so that the derived order is "more up-to-date" (§5.4.1).
+    pub term: u64,
+    /// The entry's index, or 0 for the start of the log.
+    pub index: u64,
+}
+
+/// The largest index accepted in a trace. It leaves room for arithmetic without overflow.
+pub(crate) const MAX_INDEX: u64 = 1 << 53;
+
+impl Place {
+    /// Returns `None` if either part is missing or the index exceeds [`MAX_INDEX`].
+    pub(crate) fn of(term: Option<u64>, index: Option<u64>) -> Option<Self> {
+        let index = index.filter(|index| *index <= MAX_INDEX)?;
+        Some(Self { term: term?, index })
+    }
+}
+
+/// A message between two servers.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct ObservedMessage {
+    /// An optional ID that distinguishes messages with equal content.
+    pub id: Option<String>,
+    /// The sender's name.
+    pub from: String,
+    /// The receiver's name.
+    pub to: String,
+    /// The term, or `None` if the message has no term that the receiver must adopt.
+    pub term: Option<u64>,
+    /// The RPC type and remaining fields.
+    pub rpc: ObservedRpc,
+}
+
+/// The RPCs of Figure 2.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub enum ObservedRpc {
+    /// RequestVote.
+    RequestVote {
+        /// The last entry of the candidate's log.
+        last: Option<Place>,
+    },
+    /// The reply to RequestVote.
+    RequestVoteReply {
+        /// voteGranted.
+        granted: bool,
+    },
+    /// AppendEntries.
+    AppendEntries {
+        /// prevLogTerm and prevLogIndex.
+        prev: Option<Place>,
+        /// The terms of the new entries.
+        entries: Option<Vec<u64>>,
+        /// leaderCommit.
+        commit: Option<u64>,
+    },
+    /// The reply to AppendEntries.
+    AppendEntriesReply {
+        /// success.
+        success: bool,
+        /// The index up to which the logs are known to match.
+        match_index: Option<u64>,
+    },
+    /// Anything beyond Figure 2.
+    Other,
+}
+
+impl Observation {
+    /// Returns the reported state plus what the event implies: a server starts as a follower, sends
+    /// its own term, sends AppendEntries only as leader, and has voted if it grants a vote. A
+    /// message of an older term implies nothing, because a send may be logged late.
+    pub(crate) fn implied(&self, known_term: Option<u64>) -> Cow<'_, ObservedState> {
+        let mut state = Cow::Borrowed(&self.state);
+        if self.event == ObservedEvent::Restarted {
+            state.to_mut().role.get_or_insert(ObservedRole::Follower);
+        }
+        let ObservedEvent::Sent(message) = &self.event else {
+            return state;
+        };
+        if message.term < state.term.or(known_term) {
+            return state;
+        }
+        if state.term.is_none() {
+            state.to_mut().term = message.term;
+        }
+        match &message.rpc {
+            ObservedRpc::AppendEntries { .. } if state.role.is_none() => {
+                state.to_mut().role = Some(ObservedRole::Leader);
+            }
+            ObservedRpc::RequestVoteReply { granted: true } if state.voted_for.is_none() => {
+                state.to_mut().voted_for = Some(Some(message.to.clone()));
+            }
+            _ => {}
+        }
+        state
+    }
+}
+
+impl ObservedEvent {
+    /// Returns the message that was sent, received or lost.
+    pub(crate) fn message(&self) -> Option<&ObservedMessage> {
+        match self {
+            Self::Sent(message) | Self::Received(message) | Self::Lost(message) => Some(message),
+            _ => None,
+        }
+    }
+}
+
+impl ObservedMessage {
+    /// Returns a hash that is equal at both ends. It covers sender, receiver and ID, or the whole
+    /// message if there is no ID.
+    pub(crate) fn digest(&self) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        match &self.id {
+            Some(id) => (id, &self.from, &self.to).hash(&mut hasher),
+            None => self.hash(&mut hasher),
+        }
+        hasher.finish()
+    }
+}
+
+impl ObservedState {
+    /// Clears the volatile state: everything except term, vote and log (Figure 2).
+    pub(crate) fn wipe(&mut self) {
+        (self.role, self.commit, self.applied) = (None, None, None);
+    }
+
+    /// Overwrites the variables that a later line reports.
+    pub(crate) fn learn(&mut self, reported: &Self) {
+        fn keep<T: Clone>(known: &mut Option<T>, reported: &Option<T>) {
+            if reported.is_some() {
+                known.clone_from(reported);
+            }
+        }
+        if reported.term.is_some() && reported.term != self.term {
+            // The role and the vote are only valid within a term.
+            (self.role, self.voted_for) = (None, None);
+        }
+        keep(&mut self.term, &reported.term);
+        keep(&mut self.role, &reported.role);
+        keep(&mut self.voted_for, &reported.voted_for);
+        keep(&mut self.log, &reported.log);
+        keep(&mut self.commit, &reported.commit);
+        keep(&mut self.applied, &reported.applied);
+        self.new_timeout.clone_from(&reported.new_timeout);
+        self.next_index.clone_from(&reported.next_index);
+        if !reported.members.is_empty() && reported.members != self.members {
+            self.members.clone_from(&reported.members);
+        }
+    }
+}
+
+impl ObservedLog {
+    /// Creates a log of which only the last index, and possibly the last term, is known.
+    pub(crate) fn ending(index: u64, term: Option<u64>) -> Option<Self> {
+        let terms: Vec<u64> = term.filter(|_| index > 0).into_iter().collect();
+        (index <= MAX_INDEX).then(|| Self { first: index + 1 - terms.len() as u64, terms })
+    }
+
+    /// Returns the index of the last entry.
+    #[must_use]
+    pub fn last_index(&self) -> u64 {
+        self.first + self.terms.len() as u64 - 1
+    }
+
+    /// Returns the term of the entry at an index, if it is known.
+    #[must_use]
+    pub fn term_at(&self, index: u64) -> Option<u64> {
+        let nth = index.checked_sub(self.first)?;
+        self.terms.get(usize::try_from(nth).ok()?).copied()
+    }
+
+    /// Returns the last entry, or `None` if its term is unknown.
+    pub(crate) fn last(&self) -> Option<Place> {
+        match self.last_index() {
+            0 => Some(Place { term: 0, index: 0 }),
+            index => self.term_at(index).map(|term| Place { term, index }),
+        }
+    }
+
+    /// Returns the index and term of each entry.
+    pub fn entries(&self) -> impl Iterator<Item = (u64, u64)> {
+        (self.first..).zip(self.terms.iter().copied())
+    }
+
+    /// Returns the index and term of each entry from `index` on.
+    pub fn entries_from(&self, index: u64) -> impl Iterator<Item = (u64, u64)> {
+        (index.max(self.first)..).zip(self.terms_from(index).iter().copied())
+    }
+
+    fn terms_from(&self, index: u64) -> &[u64] {
+        let before = index.saturating_sub(self.first).min(self.terms.len() as u64);
+        &self.terms[before as usize..]
+    }
+
+    /// Formats the terms of the last few entries, after the number of entries that precede them.
+    pub(crate) fn abbreviated(&self) -> String {
+        const LISTED_ENTRIES: usize = 6;
+        match self.end(LISTED_ENTRIES) {
+            Self { first: 1, terms } => format!("{terms:?}"),
+            Self { first, terms } => format!("{} + {terms:?}", first - 1),
+        }
+    }
+
+    /// Returns the last `count` entries.
+    pub(crate) fn end(&self, count: usize) -> Self {
+        let first = self.first + self.terms.len().saturating_sub(count) as u64;
+        Self { first, terms: self.terms_from(first).to_vec() }
+    }
+
+    /// Returns whether the log may contain this entry. Entries before `first` are assumed to match.
+    pub(crate) fn has(&self, Place { term, index }: Place) -> bool {
+        index < self.first || self.term_at(index) == Some(term)
+    }
+
+    /// Returns whether the log may contain an AppendEntries' new entries and the entry before them.
+    pub(crate) fn has_all_of(&self, rpc: &ObservedRpc) -> bool {
+        let ObservedRpc::AppendEntries { prev: Some(prev), entries, .. } = rpc else {
+            return true;
+        };
+        let terms = iter::once(&prev.term).chain(entries.iter().flatten());
+        (prev.index..).zip(terms).all(|(index, term)| self.has(Place { term: *term, index }))
+    }
+
+    /// Returns whether the two logs match wherever both are known.
+    pub(crate) fn agrees(&self, other: &Self) -> bool {
+        let (own, others) = (self.terms_from(other.first), other.terms_from(self.first));
+        std::ptr::eq(self, other) || own.iter().zip(others).all(|(own, other)| own == other)
+    }
+
+    /// Returns the index of the first entry that a later version of this log lacks.
+    pub(crate) fn first_lost(&self, later: &Self) -> Option<u64> {
+        let (own, others) = (self.terms_from(later.first), later.terms_from(self.first));
+        let kept = own.iter().zip(others).take_while(|(own, other)| own == other).count();
+        (kept < own.len()).then(|| self.first.max(later.first) + kept as u64)
+    }
+
+    /// Returns the log after an `AppendEntries` of the current term, or `None` if it cannot be
+    /// determined.
+    pub(crate) fn appended(&self, rpc: &ObservedRpc) -> Option<Self> {
+        let ObservedRpc::AppendEntries { prev: Some(prev), entries: Some(entries), .. } = rpc
+        else {
+            return None;
+        };
+        // The previous entry may be in a snapshot.
+        if prev.index < self.first && self.first > 1 {
+            return None;
+        }
+        let mut log = self.clone();
+        for (index, term) in (prev.index + 1..).zip(entries).filter(|_| self.has(*prev)) {
+            if log.term_at(index) != Some(*term) {
+                log.terms.truncate(usize::try_from(index - log.first).ok()?);
+                log.terms.push(*term);
+            }
+        }
+        Some(log)
+    }
+}

@@ -1,0 +1,75 @@
+//! Translatable explanations of errors in a step, a line or a pattern.
+
+use std::borrow::Cow;
+
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use text::{Arg, Key, Texts};
+
+/// A translatable explanation of an error: a text's key and its arguments.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct TraceReason {
+    #[serde(serialize_with = "pack_key", deserialize_with = "unpack_key")]
+    key: Key,
+    args: Vec<NamedArg>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+struct NamedArg(Cow<'static, str>, #[serde(with = "PackedArg")] Arg);
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Arg")]
+enum PackedArg {
+    Number(u64),
+    Words(String),
+}
+
+/// An error that stops the reading of a trace or a pattern file.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct TraceMistake {
+    /// The line number, starting at 1.
+    pub line: usize,
+    /// The error in that line.
+    pub reason: TraceReason,
+}
+
+impl TraceReason {
+    pub(crate) fn new(key: Key) -> Self {
+        Self { key, args: Vec::new() }
+    }
+
+    /// Adds an argument for the text.
+    pub(crate) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
+        self.args.push(NamedArg(name.into(), value.into()));
+        self
+    }
+
+    /// Turns the reason into a [`TraceMistake`] at this line number.
+    pub(crate) fn at(self, line: usize) -> TraceMistake {
+        TraceMistake { line, reason: self }
+    }
+
+    /// Returns the translated sentence.
+    #[must_use]
+    pub fn sentence(&self, texts: &Texts) -> String {
+        let args = self.args.iter().map(|NamedArg(name, value)| (&**name, value.clone()));
+        texts.with(self.key, &args.collect::<Vec<_>>())
+    }
+}
+
+impl TraceMistake {
+    /// Formats the error as `line: sentence`.
+    #[must_use]
+    pub fn sentence(&self, texts: &Texts) -> String {
+        format!("{}: {}", self.line, self.reason.sentence(texts))
+    }
+}
+
+/// Serializes a key by its index, because the page's build omits key names.
+fn pack_key<S: Serializer>(key: &Key, packed: S) -> Result<S::Ok, S::Error> {
+    Key::all().take_while(|other| other != key).count().serialize(packed)
+}
+
+fn unpack_key<'de, D: Deserializer<'de>>(packed: D) -> Result<Key, D::Error> {
+    Key::all().nth(usize::deserialize(packed)?).ok_or_else(|| Error::custom("no such text"))
+}

@@ -1,0 +1,61 @@
+//! Compact storage for consecutive trace lines.
+
+use std::ops::Range;
+use std::{iter, mem};
+
+use serde::{Deserialize, Serialize};
+
+use super::moment::{ObservedMoment, ObservedServers};
+use crate::format::ParsedLine;
+
+/// The maximum number of lines in a block. Showing one line decodes up to this many.
+const BLOCK_LINES: usize = 64;
+
+/// Consecutive lines, serialized together with the state needed to display them.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct LineBlock {
+    /// The position of the first line.
+    pub(crate) first: usize,
+    /// The servers' known states before the block, then each line, serialized.
+    packed: Vec<u8>,
+}
+
+impl LineBlock {
+    pub(crate) fn new(first: usize, servers: &ObservedServers) -> Self {
+        Self { first, packed: postcard::to_extend(servers, Vec::new()).unwrap_or_default() }
+    }
+
+    pub(crate) fn has_room_for(&self, place: usize) -> bool {
+        place < self.first + BLOCK_LINES
+    }
+
+    pub(crate) fn push(&mut self, line: &ParsedLine) {
+        // Serializing to memory cannot fail.
+        self.packed = postcard::to_extend(line, mem::take(&mut self.packed)).unwrap_or_default();
+    }
+
+    /// Returns the block's size in bytes.
+    pub(crate) fn memory(&self) -> usize {
+        size_of::<Self>() + self.packed.len()
+    }
+
+    /// Decodes the lines whose positions are in `places`.
+    pub(crate) fn moments(&self, places: &Range<usize>) -> Vec<ObservedMoment> {
+        let (mut servers, mut rest): (ObservedServers, &[u8]) =
+            postcard::take_from_bytes(&self.packed).unwrap_or_default();
+        let lines = iter::from_fn(|| {
+            let (line, after) = postcard::take_from_bytes::<ParsedLine>(rest).ok()?;
+            rest = after;
+            Some(line)
+        });
+        let mut moments = Vec::new();
+        for (place, line) in (self.first..places.end).zip(lines) {
+            if place < places.start {
+                line.1.observations.iter().for_each(|observation| servers.learn(observation));
+            } else {
+                moments.push(ObservedMoment::after(place, line, &mut servers));
+            }
+        }
+        moments
+    }
+}

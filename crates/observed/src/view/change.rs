@@ -1,0 +1,61 @@
+//! The changes a line makes to a server's state, where both old and new values are known.
+
+use std::ops::RangeInclusive;
+
+use crate::checker::knowledge::LogChange;
+use crate::model::observation::ObservedState;
+
+/// The changed parts of a server's state. A part that was unknown before counts as unchanged.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct StateChange {
+    /// Whether the term changed.
+    pub term: bool,
+    /// Whether the role changed.
+    pub role: bool,
+    /// Whether the vote changed. A vote in a new term counts even if it is for the same server.
+    pub vote: bool,
+    /// The indexes of the truncated entries.
+    pub torn: Option<RangeInclusive<u64>>,
+    /// The indexes of the appended entries.
+    pub written: Option<RangeInclusive<u64>>,
+    /// Whether the commit index changed.
+    pub commit: bool,
+}
+
+impl StateChange {
+    /// Returns the changes from `before` to `after`.
+    #[must_use]
+    pub fn between(before: &ObservedState, after: &ObservedState) -> Self {
+        fn is_other<T: PartialEq>(before: &Option<T>, after: &Option<T>) -> bool {
+            before.is_some() && after.is_some() && before != after
+        }
+        let term = is_other(&before.term, &after.term);
+        let votes_again = term && matches!(after.voted_for, Some(Some(_)));
+        let (torn, written) = entries(before, after).unwrap_or_default();
+        Self {
+            term,
+            role: is_other(&before.role, &after.role),
+            vote: is_other(&before.voted_for, &after.voted_for) || votes_again,
+            torn,
+            written,
+            commit: is_other(&before.commit, &after.commit),
+        }
+    }
+
+    /// Returns whether nothing changed.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
+type Indexes = Option<RangeInclusive<u64>>;
+
+/// Returns the indexes of the truncated entries and of the appended entries.
+fn entries(before: &ObservedState, after: &ObservedState) -> Option<(Indexes, Indexes)> {
+    let (before, after) = (before.log.as_deref()?, after.log.as_deref()?);
+    let change = LogChange::between(Some(before), Some(after));
+    let torn = change.lost.map(|first| first..=before.last_index());
+    let written = change.first_new..=after.last_index();
+    Some((torn, Some(written).filter(|written| !written.is_empty())))
+}

@@ -1,0 +1,307 @@
+//! Translated descriptions of events, state changes and messages.
+
+use std::ops::RangeInclusive;
+
+use text::{Arg, Key, Texts, key};
+
+use super::change::StateChange;
+use super::compare::TraceDifference;
+use super::moment::ObservedMoment;
+use super::run::ObservedRun;
+use crate::model::observation::{
+    ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
+};
+
+impl ObservedMoment {
+    /// Describes the event in a sentence.
+    #[must_use]
+    pub fn sentence(&self, texts: &Texts) -> String {
+        let say = |key: Key, args: &[(&'static str, Arg)]| {
+            texts.with(key, &[args, &[("server", self.server.as_str().into())]].concat())
+        };
+        let serves = |key: Key, request: &str, entry: u64| {
+            say(key, &[("request", request.into()), ("entry", entry.into())])
+        };
+        match &self.event {
+            ObservedEvent::TimedOut => say(key!("trace-event-candidate"), &[]),
+            ObservedEvent::Restarted => say(key!("trace-event-restart"), &[]),
+            ObservedEvent::Sent(message) => {
+                let args = [("other", message.to.as_str().into()), named(message, texts)];
+                say(key!("trace-event-sent"), &args)
+            }
+            ObservedEvent::Received(message) => {
+                let args = [("other", message.from.as_str().into()), named(message, texts)];
+                say(key!("trace-event-received"), &args)
+            }
+            ObservedEvent::Lost(message) => {
+                let (from, to) = (message.from.as_str().into(), message.to.as_str().into());
+                say(
+                    key!("trace-event-lost"),
+                    &[("from", from), ("other", to), named(message, texts)],
+                )
+            }
+            ObservedEvent::Crashed => say(key!("trace-event-crash"), &[]),
+            ObservedEvent::Applied(id, index) => serves(key!("trace-event-applied"), id, *index),
+            ObservedEvent::Asked(id) => serves(key!("trace-event-asked"), id, 0),
+            ObservedEvent::Answered(id, index) => serves(key!("trace-event-answered"), id, *index),
+            ObservedEvent::Noted { words, .. } => format!("{}: {words}", self.server),
+            ObservedEvent::Other => {
+                let change = self.change();
+                let after = self.state(&self.server);
+                let number = |of: fn(&ObservedState) -> Option<u64>| {
+                    Arg::from(after.and_then(of).unwrap_or_default())
+                };
+                match change.written {
+                    _ if self.begins_to_lead() => {
+                        say(key!("trace-event-leader"), &[("term", number(|it| it.term))])
+                    }
+                    Some(written) => {
+                        say(key!("trace-event-append"), &[("last", (*written.end()).into())])
+                    }
+                    None if change.commit => {
+                        say(key!("trace-event-commit"), &[("commit", number(|it| it.commit))])
+                    }
+                    None => say(key!("trace-event-state"), &[]),
+                }
+            }
+        }
+    }
+
+    /// Returns the key of the rule that explains the step, if the line shows one.
+    #[must_use]
+    pub fn why(&self) -> Option<Key> {
+        let (after, change) = (self.state(&self.server)?, self.change());
+        let leads = after.role == Some(ObservedRole::Leader);
+        Some(match &self.event {
+            ObservedEvent::TimedOut => key!("trace-why-election"),
+            ObservedEvent::Received(it) if self.consent == Some(false) => {
+                rejection_reason(it, after)?
+            }
+            _ if self.begins_to_lead() => key!("trace-rule-majority-elects"),
+            ObservedEvent::Received(_)
+                if change.vote && self.consent == Some(true) && self.is_vote_request() =>
+            {
+                key!("trace-why-votes")
+            }
+            ObservedEvent::Received(_) if change.term => key!("trace-rule-newer-term-is-taken"),
+            ObservedEvent::Received(_) if change.torn.is_some() => {
+                key!("trace-rule-append-entries")
+            }
+            _ if change.commit && leads => key!("trace-rule-majority-commits"),
+            ObservedEvent::Received(_) if change.commit => key!("trace-rule-follower-commit"),
+            _ => return None,
+        })
+    }
+
+    fn is_vote_request(&self) -> bool {
+        self.message().is_some_and(|it| matches!(it.rpc, ObservedRpc::RequestVote { .. }))
+    }
+
+    /// Describes each change to the server's state in a few words.
+    #[must_use]
+    pub fn changes(&self, texts: &Texts) -> Vec<String> {
+        let is_lost = matches!(self.event, ObservedEvent::Lost(_));
+        let Some(after) = self.state(&self.server).filter(|_| !is_lost) else {
+            return Vec::new();
+        };
+        let (before, change) = (&self.before, self.change());
+        let from_to = |key: Key, before: Option<u64>, after: Option<u64>| {
+            let number = |it: Option<u64>| Arg::from(it.unwrap_or_default());
+            texts.with(key, &[("before", number(before)), ("after", number(after))])
+        };
+        let entries = |key: Key, entries: &RangeInclusive<u64>| {
+            let (first, last) = (*entries.start(), *entries.end());
+            let args = [
+                ("first", first.into()),
+                ("last", last.into()),
+                ("count", (last - first + 1).into()),
+            ];
+            texts.with(key, &args)
+        };
+        // A granted vote is already shown as the message's outcome.
+        let votes = change.vote && self.consent != Some(true);
+        let next: Vec<_> =
+            after.next_index.iter().map(|(to, next)| format!("nextIndex[{to}] = {next}")).collect();
+        let timer = |timeout: &str| texts.with(key!("trace-timer"), &[("timeout", timeout.into())]);
+        let parts = [
+            change.term.then(|| from_to(key!("trace-term"), before.term, after.term)),
+            after.role.filter(|_| change.role).map(|role| texts.get(role_key(role))),
+            votes.then(|| voted(after, texts)),
+            change.torn.as_ref().map(|torn| entries(key!("trace-truncated"), torn)),
+            change.written.as_ref().map(|written| entries(key!("trace-appended"), written)),
+            change.commit.then(|| from_to(key!("trace-commit"), before.commit, after.commit)),
+            (!next.is_empty()).then(|| next.join(", ")),
+            after.new_timeout.as_deref().map(timer),
+        ];
+        parts.into_iter().flatten().collect()
+    }
+
+    /// Describes each difference from another moment of the same server in a few words.
+    fn differences(&self, other: &Self, texts: &Texts) -> Vec<String> {
+        let states = self.state(&self.server).zip(other.state(&self.server));
+        let Some((own, others)) = states else {
+            return Vec::new();
+        };
+        let change = StateChange::between(others, own);
+        let number = |key: Key, name: &'static str, value: Option<u64>| {
+            texts.with(key, &[(name, value.unwrap_or_default().into())])
+        };
+        let detail = |moment: &Self| moment.message().map(|message| message.detail(texts));
+        let first = [&change.torn, &change.written].into_iter().flatten().map(|it| *it.start());
+        let parts = [
+            detail(self).filter(|own| detail(other).as_ref() != Some(own)),
+            change.term.then(|| number(key!("diagram-term"), "term", own.term)),
+            own.role.filter(|_| change.role).map(|role| texts.get(role_key(role))),
+            change.vote.then(|| voted(own, texts)),
+            first.min().map(|entry| entry_in(own, entry, texts)),
+            change.commit.then(|| number(key!("diagram-commit"), "index", own.commit)),
+        ];
+        parts.into_iter().flatten().collect()
+    }
+}
+
+impl ObservedRun {
+    /// Returns the differing moment and its description for this trace and for the other. The
+    /// descriptions are equal if they cannot express the difference.
+    #[must_use]
+    pub fn tell_difference(
+        &self,
+        other: &Self,
+        difference: &TraceDifference,
+        texts: &Texts,
+    ) -> [(Option<ObservedMoment>, String); 2] {
+        let places = [(self, difference.here), (other, difference.there)];
+        let moments = places.map(|(run, place)| place.and_then(|place| run.at(place)));
+        let says = |own: &Option<ObservedMoment>, other: &Option<ObservedMoment>| {
+            let Some(own) = own else {
+                let server = ("server", difference.server.as_str().into());
+                return texts.with(key!("trace-silent"), &[server]);
+            };
+            let sentence = own.sentence(texts);
+            let alike = other.as_ref().filter(|other| other.sentence(texts) == sentence);
+            match alike.map(|other| own.differences(other, texts).join(", ")) {
+                Some(differences) if !differences.is_empty() => {
+                    format!("{sentence}: {differences}")
+                }
+                _ => sentence,
+            }
+        };
+        let [here, there] = &moments;
+        let (ours, theirs) = (says(here, there), says(there, here));
+        let [here, there] = moments;
+        [(here, ours), (there, theirs)]
+    }
+}
+
+/// Returns the key of the reason why a server in this state rejected a request, if it is evident.
+fn rejection_reason(message: &ObservedMessage, state: &ObservedState) -> Option<Key> {
+    let own = state.log.as_ref().and_then(|log| log.last());
+    match message.rpc {
+        _ if message.term? < state.term? => Some(key!("trace-why-old")),
+        _ if message.term > state.term => None,
+        ObservedRpc::AppendEntries { .. } => Some(key!("trace-why-gap")),
+        _ if matches!(state.voted_for, Some(Some(_))) => Some(key!("trace-rule-vote-once")),
+        ObservedRpc::RequestVote { last } if last? < own? => {
+            Some(key!("trace-rule-up-to-date-vote"))
+        }
+        _ => None,
+    }
+}
+
+/// Describes the log's entry at an index, or its absence.
+fn entry_in(state: &ObservedState, entry: u64, texts: &Texts) -> String {
+    let term = state.log.as_ref().and_then(|log| log.term_at(entry));
+    let entry = ("entry", entry.into());
+    match term {
+        Some(term) => texts.with(key!("trace-has-entry"), &[entry, ("term", term.into())]),
+        None => texts.with(key!("trace-has-no-entry"), &[entry]),
+    }
+}
+
+impl ObservedMessage {
+    /// Returns the key of the message's title and, for a reply, whether it is positive.
+    #[must_use]
+    pub fn title(&self) -> (Key, Option<bool>) {
+        match &self.rpc {
+            ObservedRpc::RequestVote { .. } => (key!("note-request-vote"), None),
+            ObservedRpc::AppendEntries { .. } => (key!("note-append-entries"), None),
+            ObservedRpc::RequestVoteReply { granted: true } => {
+                (key!("note-vote-granted"), Some(true))
+            }
+            ObservedRpc::RequestVoteReply { .. } => (key!("note-vote-refused"), Some(false)),
+            ObservedRpc::AppendEntriesReply { success: true, .. } => {
+                (key!("note-accepted"), Some(true))
+            }
+            ObservedRpc::AppendEntriesReply { .. } => (key!("note-rejected"), Some(false)),
+            ObservedRpc::Other => (key!("trace-message"), None),
+        }
+    }
+
+    /// Returns a summary of the message's main fields.
+    #[must_use]
+    pub fn detail(&self, texts: &Texts) -> String {
+        let Some(term) = self.term else {
+            return String::new();
+        };
+        let place = |place: &Place| match place.index {
+            0 => Arg::from("none"),
+            index => Arg::from(format!("{index}@{}", place.term)),
+        };
+        let term = ("term", Arg::from(term));
+        match &self.rpc {
+            ObservedRpc::RequestVote { last: Some(last) } => {
+                texts.with(key!("note-request-vote-detail"), &[term, ("last", place(last))])
+            }
+            ObservedRpc::AppendEntries { prev: Some(prev), commit: Some(commit), .. } => {
+                let args = [term, ("prev", place(prev)), ("commit", (*commit).into())];
+                texts.with(key!("note-heartbeat-detail"), &args)
+            }
+            ObservedRpc::AppendEntriesReply { success: true, match_index: Some(index) } => {
+                let matches =
+                    texts.with(key!("note-accepted-detail"), &[("match", (*index).into())]);
+                format!("{} · {matches}", texts.with(key!("note-term"), &[term]))
+            }
+            _ => texts.with(key!("note-term"), &[term]),
+        }
+    }
+}
+
+/// Returns the key of a role's name.
+#[must_use]
+pub fn role_key(role: ObservedRole) -> Key {
+    match role {
+        ObservedRole::Follower => key!("role-follower"),
+        ObservedRole::Candidate => key!("role-candidate"),
+        ObservedRole::Leader => key!("role-leader"),
+    }
+}
+
+/// Describes a server's vote.
+#[must_use]
+pub fn voted(state: &ObservedState, texts: &Texts) -> String {
+    let voted = |name: &str| texts.with(key!("sheet-voted"), &[("server", name.into())]);
+    match &state.voted_for {
+        None => voted("?"),
+        Some(None) => texts.get(key!("sheet-voted-nobody")),
+        Some(Some(other)) => voted(other),
+    }
+}
+
+/// Returns the `message` argument for a sentence about this message.
+fn named(message: &ObservedMessage, texts: &Texts) -> (&'static str, Arg) {
+    let name = match &message.rpc {
+        ObservedRpc::RequestVote { .. } => texts.get(key!("note-request-vote")),
+        ObservedRpc::AppendEntries { .. } => texts.get(key!("note-append-entries")),
+        ObservedRpc::RequestVoteReply { granted: true } => texts.get(key!("trace-vote")),
+        ObservedRpc::AppendEntriesReply { success: true, .. } => texts.get(key!("trace-success")),
+        ObservedRpc::RequestVoteReply { .. } | ObservedRpc::AppendEntriesReply { .. } => {
+            texts.get(key!("trace-refusal"))
+        }
+        ObservedRpc::Other => texts.get(key!("trace-message")),
+    };
+    let Some(term) = message.term else {
+        return ("message", name.into());
+    };
+    let args = [("message", name.into()), ("term", term.into())];
+    ("message", texts.with(key!("trace-of-term"), &args).into())
+}

@@ -1,0 +1,153 @@
+//! A trace line together with the state of every server after it.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use super::change::StateChange;
+use crate::format::ParsedLine;
+use crate::model::observation::{
+    Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
+};
+
+/// The last reported state of each server, by name. Clones share unchanged servers.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct ObservedServers(BTreeMap<Rc<str>, Rc<ObservedServer>>);
+
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+struct ObservedServer {
+    state: ObservedState,
+    is_crashed: bool,
+}
+
+impl ObservedServers {
+    /// Updates a server's state from an observation.
+    pub(crate) fn learn(&mut self, observation: &Observation) {
+        let Observation { server, event, .. } = observation;
+        if matches!(event, ObservedEvent::Lost(_) | ObservedEvent::Noted { .. }) {
+            return;
+        }
+        let known = Rc::make_mut(self.0.entry(server.as_str().into()).or_default());
+        known.is_crashed = *event == ObservedEvent::Crashed;
+        if known.is_crashed || *event == ObservedEvent::Restarted {
+            known.state.wipe();
+        }
+        known.state.learn(&observation.implied(known.state.term));
+    }
+}
+
+/// A trace line and the cluster state after it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ObservedMoment {
+    /// The position among the lines that report an event, starting at 0.
+    pub place: usize,
+    /// The line number in the file, starting at 1.
+    pub number: usize,
+    /// The line's byte range in the file.
+    pub bytes: Range<u64>,
+    /// The line's timestamp, as written.
+    pub time: Option<String>,
+    /// The name of the server that acted.
+    pub server: String,
+    /// The event that the line reports.
+    pub event: ObservedEvent,
+    /// The server's last reported state before the line.
+    pub before: ObservedState,
+    /// Whether the server was down before the line.
+    pub was_crashed: bool,
+    servers: ObservedServers,
+    /// Whether the server granted the vote or accepted the entries, if the line shows it.
+    pub consent: Option<bool>,
+    /// The position of the line that reports the other end of the message, if there is one.
+    pub other_end: Option<usize>,
+}
+
+impl ObservedMoment {
+    /// Applies a line to `servers` and returns the resulting moment.
+    pub(crate) fn after(
+        place: usize,
+        (origin, content): ParsedLine,
+        servers: &mut ObservedServers,
+    ) -> Self {
+        let mut observations = content.observations;
+        let before = observations.first().and_then(|first| servers.0.get(first.server.as_str()));
+        let before = before.map(|known| ObservedServer::clone(known)).unwrap_or_default();
+        observations.iter().for_each(|observation| servers.learn(observation));
+        // Earlier observations of the same line only report the state before the event.
+        let Observation { server, event, state } = observations.pop().unwrap_or_default();
+        let consent = match &event {
+            ObservedEvent::Received(message) => consent(message, &state),
+            _ => None,
+        };
+        Self {
+            place,
+            number: origin.number,
+            bytes: origin.bytes,
+            time: content.time,
+            server,
+            event,
+            before: before.state,
+            was_crashed: before.is_crashed,
+            servers: servers.clone(),
+            consent,
+            other_end: None,
+        }
+    }
+
+    /// Returns a server's last reported state.
+    #[must_use]
+    pub fn state(&self, server: &str) -> Option<&ObservedState> {
+        self.servers.0.get(server).map(|known| &known.state)
+    }
+
+    /// Returns whether a server has crashed and has been silent since.
+    #[must_use]
+    pub fn is_crashed(&self, server: &str) -> bool {
+        self.servers.0.get(server).is_some_and(|known| known.is_crashed)
+    }
+
+    /// Returns the message that was sent, received or lost.
+    #[must_use]
+    pub fn message(&self) -> Option<&ObservedMessage> {
+        self.event.message()
+    }
+
+    /// Returns the changes to the state of the server that acted.
+    #[must_use]
+    pub fn change(&self) -> StateChange {
+        let change = |after| StateChange::between(&self.before, after);
+        self.state(&self.server).map(change).unwrap_or_default()
+    }
+
+    /// Returns whether the server became leader in this line.
+    #[must_use]
+    pub fn begins_to_lead(&self) -> bool {
+        let after = self.state(&self.server);
+        let leads = after.is_some_and(|after| after.role == Some(ObservedRole::Leader));
+        let led = self.before.role == Some(ObservedRole::Leader);
+        leads && (!led || self.change().term)
+    }
+}
+
+/// Returns whether a server that is now in this state has accepted the request.
+fn consent(message: &ObservedMessage, now: &ObservedState) -> Option<bool> {
+    if message.term.is_some() && now.term.is_some() && message.term != now.term {
+        return matches!(
+            message.rpc,
+            ObservedRpc::RequestVote { .. } | ObservedRpc::AppendEntries { .. }
+        )
+        .then_some(false);
+    }
+    match &message.rpc {
+        ObservedRpc::RequestVote { .. } => {
+            now.voted_for.as_ref().map(|vote| vote.as_ref() == Some(&message.from))
+        }
+        ObservedRpc::AppendEntries { prev: Some(prev), .. } => {
+            let log = now.log.as_ref()?;
+            (prev.index >= log.first || log.first == 1).then(|| log.has(*prev))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,32 @@
+//! Pairs the line that sends a message with the line that receives or drops it. Messages are
+//! matched by ID, or else by content.
+
+use std::collections::{HashMap, VecDeque};
+
+use crate::model::observation::ObservedEvent;
+
+/// The minimum number of lines for which a sent message is remembered.
+const PAIRING_WINDOW: usize = 20_000;
+
+/// The positions at which the unmatched messages were sent, by digest.
+#[derive(Debug, Default)]
+pub(crate) struct MessagesInFlight(HashMap<u64, VecDeque<usize>>);
+
+impl MessagesInFlight {
+    /// Records the event at position `place`. If it receives or drops a message, returns the
+    /// position of the send. Equal messages are matched first in, first out.
+    pub(crate) fn sender(&mut self, place: usize, event: &ObservedEvent) -> Option<usize> {
+        if place.is_multiple_of(PAIRING_WINDOW) {
+            self.0.retain(|_, places| {
+                places.retain(|sent| sent + PAIRING_WINDOW >= place);
+                !places.is_empty()
+            });
+        }
+        let digest = event.message()?.digest();
+        if matches!(event, ObservedEvent::Sent(_)) {
+            self.0.entry(digest).or_default().push_back(place);
+            return None;
+        }
+        self.0.get_mut(&digest)?.pop_front()
+    }
+}

@@ -1,0 +1,159 @@
+//! Reads and checks a trace incrementally. Each piece holds the parsed lines in compact form,
+//! without their text, and can be sent from a worker to the page.
+
+use std::collections::BTreeSet;
+use std::io::BufRead;
+
+use serde::{Deserialize, Serialize};
+use text::key;
+
+use super::block::LineBlock;
+use super::compare::TraceDigests;
+use super::moment::ObservedServers;
+use super::pairing::MessagesInFlight;
+use crate::checker::{TraceBreach, TraceChecker, TraceSummary};
+use crate::format::{ParsedLine, TraceLines, TraceReader};
+use crate::model::reason::{TraceMistake, TraceReason};
+
+/// The memory limit for a trace's stored lines, in bytes.
+const MAX_KEPT_BYTES: usize = 1 << 30;
+
+/// The bytes that a line needs outside its block, for its digest and its paired line.
+const BYTES_PER_LINE: usize = 12;
+
+/// The number of violations stored. Beyond it, only the first violation of each rule is stored.
+const MAX_KEPT_BREACHES: usize = 1_000;
+
+/// The number of lines read between two checks for whether a piece is due.
+const POLL_INTERVAL: usize = 64;
+
+/// The progress of reading a trace.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct TraceProgress {
+    /// The number of bytes read.
+    pub bytes: u64,
+    /// The highest line number seen.
+    pub last_line: usize,
+    /// The memory used by the stored lines, in bytes.
+    pub memory: usize,
+    /// The checker's summary of the lines read.
+    pub summary: TraceSummary,
+    /// Whether any messages without IDs were paired by content.
+    pub joins_by_content: bool,
+    /// Whether reading has finished.
+    pub is_over: bool,
+    /// The error that stopped the reading, if any. The lines before it remain valid.
+    pub mistake: Option<TraceMistake>,
+}
+
+/// The part of a trace read since the previous piece.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct TracePiece {
+    pub(crate) blocks: Vec<LineBlock>,
+    pub(crate) breaches: Vec<(usize, TraceBreach)>,
+    /// The positions of the sending and the receiving line of each message.
+    pub(crate) joins: Vec<(usize, usize)>,
+    pub(crate) digests: TraceDigests,
+    /// The names of all servers seen so far.
+    pub(crate) names: Vec<String>,
+    pub(crate) progress: TraceProgress,
+}
+
+impl TracePiece {
+    /// Serializes the piece. Only the same build can deserialize it.
+    #[must_use]
+    pub fn pack(&self) -> Vec<u8> {
+        postcard::to_extend(self, Vec::new()).unwrap_or_default()
+    }
+
+    /// Deserializes the result of [`Self::pack`].
+    #[must_use]
+    pub fn unpack(bytes: &[u8]) -> Option<Self> {
+        postcard::from_bytes(bytes).ok()
+    }
+}
+
+/// A trace that is being read.
+pub struct TraceReading<'a> {
+    lines: Result<TraceLines<'a>, TraceMistake>,
+    checker: TraceChecker,
+    servers: ObservedServers,
+    in_flight: MessagesInFlight,
+    /// The names of the rules violated so far.
+    broken: BTreeSet<&'static str>,
+    progress: TraceProgress,
+}
+
+impl<'a> TraceReading<'a> {
+    /// Starts reading a trace.
+    pub fn new(reader: TraceReader, trace: &'a mut dyn BufRead) -> Self {
+        Self {
+            lines: reader.open(trace),
+            checker: TraceChecker::default(),
+            servers: ObservedServers::default(),
+            in_flight: MessagesInFlight::default(),
+            broken: BTreeSet::new(),
+            progress: TraceProgress::default(),
+        }
+    }
+
+    /// Reads until `is_due` returns true or the trace ends. Returns `None` after the last piece.
+    pub fn next_piece(&mut self, is_due: &dyn Fn() -> bool) -> Option<TracePiece> {
+        if self.progress.is_over {
+            return None;
+        }
+        let mut piece = TracePiece::default();
+        for count in 1.. {
+            let read = self.read_line(&mut piece);
+            (self.progress.is_over, self.progress.mistake) = (read != Ok(true), read.err());
+            if self.progress.is_over || count % POLL_INTERVAL == 0 && is_due() {
+                break;
+            }
+        }
+        self.progress.summary = self.checker.summary();
+        let names = self.checker.names().map(str::to_owned).collect();
+        Some(TracePiece { names, progress: self.progress.clone(), ..piece })
+    }
+
+    /// Returns false at the end of the trace.
+    fn read_line(&mut self, piece: &mut TracePiece) -> Result<bool, TraceMistake> {
+        let lines = self.lines.as_mut().map_err(|mistake| mistake.clone())?;
+        let Some(line) = lines.next_line()? else {
+            return Ok(false);
+        };
+        self.progress.bytes = lines.bytes();
+        self.progress.last_line = self.progress.last_line.max(line.0.number);
+        if self.progress.memory > MAX_KEPT_BYTES {
+            let full = TraceReason::new(key!("trace-full")).with("max", MAX_KEPT_BYTES >> 20);
+            return Err(full.at(line.0.number));
+        }
+        let TraceSummary { lines: place, breaches, .. } = self.checker.summary();
+        for breach in self.checker.check_line(&line)? {
+            if self.broken.insert(breach.rule.name) || breaches < MAX_KEPT_BREACHES {
+                piece.breaches.push((place, breach));
+            }
+        }
+        if !line.1.observations.is_empty() {
+            self.keep(place, line, piece);
+        }
+        Ok(true)
+    }
+
+    fn keep(&mut self, place: usize, line: ParsedLine, piece: &mut TracePiece) {
+        let open = piece.blocks.pop_if(|block| block.has_room_for(place));
+        let before = open.as_ref().map_or(0, LineBlock::memory);
+        let mut block = open.unwrap_or_else(|| LineBlock::new(place, &self.servers));
+        block.push(&line);
+        self.progress.memory += block.memory() - before + BYTES_PER_LINE;
+        piece.blocks.push(block);
+        for observation in line.1.observations {
+            self.servers.learn(&observation);
+            if let Some(sender) = self.in_flight.sender(place, &observation.event) {
+                let has_id = observation.event.message().is_some_and(|it| it.id.is_some());
+                self.progress.joins_by_content |= !has_id;
+                piece.joins.push((sender, place));
+            }
+            piece.digests.record(place, observation);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! The message with which the page asks its worker to read a trace.
+
+use serde::{Deserialize, Serialize};
+
+use crate::format::{TraceDescription, TraceReader};
+use crate::model::options::TraceOptions;
+
+/// The settings of a [`TraceReader`], in a form that can be sent to a worker.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct ReadRequest {
+    /// The text of a pattern file, for a plain-text log.
+    pub patterns: Option<String>,
+    /// The options that override the trace's own.
+    pub options: Option<TraceOptions>,
+}
+
+impl ReadRequest {
+    /// Serializes the request. Only the same build can deserialize it.
+    #[must_use]
+    pub fn pack(&self) -> Vec<u8> {
+        postcard::to_extend(self, Vec::new()).unwrap_or_default()
+    }
+
+    /// Deserializes the result of [`Self::pack`].
+    #[must_use]
+    pub fn unpack(bytes: &[u8]) -> Option<Self> {
+        postcard::from_bytes(bytes).ok()
+    }
+
+    /// Returns the requested reader, or `None` if the patterns are invalid.
+    #[must_use]
+    pub fn reader(&self) -> Option<TraceReader> {
+        let patterns = self.patterns.as_deref().map(TraceDescription::of).transpose().ok()?;
+        Some(patterns.map(TraceReader::described).unwrap_or_default().with_options(self.options))
+    }
+}

@@ -1,0 +1,136 @@
+//! Random access to the lines of a trace.
+
+use std::ops::Range;
+
+use super::block::LineBlock;
+use super::compare::{TraceDifference, TraceDigests};
+use super::moment::ObservedMoment;
+use super::reading::{TracePiece, TraceProgress, TraceReading};
+use crate::checker::TraceBreach;
+use crate::checker::rules::{ANY_ACTION, ANY_OPTION, RULES, RaftRule};
+use crate::format::TraceReader;
+
+/// The part of a trace that has been read so far.
+#[derive(Debug, Default)]
+pub struct ObservedRun {
+    blocks: Vec<LineBlock>,
+    breaches: Vec<(usize, TraceBreach)>,
+    /// For each line, the position of the other end of its message, or else its own position.
+    other_ends: Vec<u32>,
+    digests: TraceDigests,
+    names: Vec<String>,
+    progress: TraceProgress,
+}
+
+impl ObservedRun {
+    /// Reads a whole trace in a known format.
+    #[must_use]
+    pub fn of(trace: &str) -> Self {
+        Self::read_by(TraceReader::default(), trace.as_bytes())
+    }
+
+    /// Reads a whole trace with a custom reader.
+    #[must_use]
+    pub fn read_by(reader: TraceReader, mut trace: &[u8]) -> Self {
+        let mut run = Self::default();
+        run.add(TraceReading::new(reader, &mut trace).next_piece(&|| false).unwrap_or_default());
+        run
+    }
+
+    /// Appends the next piece.
+    pub fn add(&mut self, piece: TracePiece) {
+        (self.progress, self.names) = (piece.progress, piece.names);
+        self.names.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
+        self.blocks.extend(piece.blocks);
+        self.breaches.extend(piece.breaches);
+        self.digests.append(piece.digests);
+        self.other_ends.extend(self.other_ends.len() as u32..self.len() as u32);
+        for (sender, receiver) in piece.joins {
+            self.other_ends.swap(sender, receiver);
+        }
+    }
+
+    /// Returns the progress of reading.
+    #[must_use]
+    pub fn progress(&self) -> &TraceProgress {
+        &self.progress
+    }
+
+    /// Returns the differences from another trace, in trace order. Both must be fully read.
+    #[must_use]
+    pub fn differences_from(&self, other: &Self) -> Vec<TraceDifference> {
+        self.digests.differences_from(&other.digests)
+    }
+
+    /// Returns the line number of the event at this position.
+    #[must_use]
+    pub fn number(&self, place: usize) -> Option<usize> {
+        self.at(place).map(|moment| moment.number)
+    }
+
+    /// Returns the number of lines that report an event.
+    #[must_use]
+    pub fn len(&self) -> usize {
+        self.progress.summary.lines
+    }
+
+    /// Returns whether no line has reported an event yet.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// Returns the violations, each with the position of its line.
+    #[must_use]
+    pub fn breaches(&self) -> &[(usize, TraceBreach)] {
+        &self.breaches
+    }
+
+    /// Returns `count` answers for a quiz, in the order of the paper: the first violated rule, and
+    /// unrelated rules that the same line does not violate.
+    #[must_use]
+    pub fn rules_to_choose_from(&self, count: usize) -> Vec<&'static RaftRule> {
+        /// The distance between the answers in [`RULES`].
+        const APART: usize = 5;
+        let Some((place, first)) = self.breaches.first() else {
+            return Vec::new();
+        };
+        let here = || self.breaches.iter().filter(|(other, _)| other == place);
+        let is_broken = |rule: &RaftRule| {
+            [ANY_ACTION, ANY_OPTION].contains(&rule.name)
+                || here().any(|(_, breach)| breach.rule.name == rule.name)
+        };
+        let right = RULES.iter().position(|rule| rule.name == first.rule.name).unwrap_or_default();
+        let others = (1..RULES.len()).map(|nth| (right + nth * APART) % RULES.len());
+        let others = others.filter(|nth| !is_broken(&RULES[*nth])).take(count.saturating_sub(1));
+        let mut chosen: Vec<usize> = others.chain([right]).collect();
+        chosen.sort_unstable();
+        chosen.into_iter().map(|nth| &RULES[nth]).collect()
+    }
+
+    /// Returns all server names in natural order.
+    #[must_use]
+    pub fn names(&self) -> &[String] {
+        &self.names
+    }
+
+    /// Returns the moment at this position.
+    #[must_use]
+    pub fn at(&self, place: usize) -> Option<ObservedMoment> {
+        self.between(place..place.saturating_add(1)).pop()
+    }
+
+    /// Returns the moments at these positions, as far as they exist.
+    #[must_use]
+    pub fn between(&self, places: Range<usize>) -> Vec<ObservedMoment> {
+        let after = self.blocks.partition_point(|block| block.first <= places.start);
+        let blocks = self.blocks[after.saturating_sub(1)..].iter();
+        let blocks = blocks.take_while(|block| block.first < places.end);
+        let mut moments: Vec<_> = blocks.flat_map(|block| block.moments(&places)).collect();
+        for moment in &mut moments {
+            let end = self.other_ends.get(moment.place).map(|end| *end as usize);
+            moment.other_end = end.filter(|end| *end != moment.place);
+        }
+        moments
+    }
+}

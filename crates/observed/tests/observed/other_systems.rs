@@ -1,0 +1,109 @@
+//! Handwritten lines in the formats of other systems, modeled on their real logs and sources.
+
+use expect_test::expect;
+use observed::{ObservedRun, is_known};
+use text::Texts;
+
+use super::rules::violations;
+
+#[test]
+fn an_object_of_numbers_is_no_vector_clock() {
+    assert!(!is_known(r#"{"msg":{"node":"0","packet":{"msg":3,"term":1}}}"#));
+    assert!(!is_known("S1 is in term 3 {\"term\":3}\nS2 is in term 3 {\"term\":3}"));
+    assert!(is_known(r#"{"host":"a","clock":{"a":1}}"#));
+}
+
+#[test]
+fn an_etcd_crash_rolls_back_to_the_last_ready() {
+    let line = |(name, term, role): (&str, u8, &str)| {
+        format!(
+            r#"{{"event":{{"name":"{name}","nid":"1","state":{{"term":{term},"vote":"1","commit":0}},"role":"State{role}"}}}}"#
+        )
+    };
+    let restarts_in = |term| {
+        let lines = [
+            ("Ready", 2, "Follower"),
+            ("BecomeCandidate", 3, "Candidate"),
+            ("InitState", 0, "Follower"),
+            ("BecomeFollower", term, "Follower"),
+        ];
+        violations(&lines.map(line).join("\n"))
+    };
+    assert_eq!(restarts_in(2), []);
+    assert_eq!(restarts_in(1), [(4, "term-never-falls")]);
+}
+
+/// Builds a trace in which server 0 of two gets a vote with these fields and an acknowledgment of
+/// entry 2, and then commits.
+fn ccf(vote: &str, commit: u8) -> String {
+    let line = |(function, role, commit, rest): (&str, &str, u8, &str)| {
+        format!(
+            r#"{{"tag":"raft_trace","msg":{{"function":"{function}","state":{{"node_id":"0","leadership_state":"{role}","current_view":2,"commit_idx":{commit}}}{rest}}}}}"#
+        )
+    };
+    let packet = |fields: &str| format!(r#","from_node_id":"1","packet":{{"term":2,{fields}}}"#);
+    let reply = |fields| packet(&format!(r#""msg":"raft_request_vote_response",{fields}"#));
+    let accepts = packet(r#""msg":"raft_append_entries_response","success":"OK","last_log_idx":2"#);
+    [
+        ("become_candidate", "Candidate", 0, ""),
+        ("recv_request_vote_response", "Candidate", 0, &reply(r#""vote_granted":false"#)),
+        ("recv_request_vote_response", "Candidate", 0, &reply(vote)),
+        ("become_leader", "Leader", 0, ""),
+        ("recv_append_entries_response", "Leader", 0, &accepts),
+        ("replicate", "Leader", commit, ""),
+    ]
+    .map(line)
+    .join("\n")
+}
+
+#[test]
+fn votes_and_acceptances_of_ccf_are_counted_and_pre_votes_are_not() {
+    assert_eq!(violations(&ccf(r#""vote_granted":true"#, 2)), []);
+    assert_eq!(violations(&ccf(r#""vote_granted":true"#, 3)), [(6, "majority-commits")]);
+    let early = ccf(r#""vote_granted":true,"election_type":"PreVote""#, 2);
+    assert_eq!(violations(&early), [(4, "majority-elects")]);
+}
+
+#[test]
+fn the_first_form_of_ccf_is_read() {
+    let trace = r#"{"tag":"tla","msg":{"event":{"function":"become_candidate"},"leadership":"Candidate","state":{"commit_idx":0,"current_view":1,"my_node_id":"0"}}}
+        {"tag":"tla","msg":{"event":{"function":"recv_request_vote_response"},"from":"1","paket":{"msg":4,"term":1,"vote_granted":false},"state":{"commit_idx":0,"current_view":1,"my_node_id":"0"}}}
+        {"tag":"tla","msg":{"event":{"function":"become_leader"},"leadership":"Leader","state":{"commit_idx":0,"current_view":1,"my_node_id":"0"}}}
+        {"tag":"tla","msg":{"event":{"function":"append"},"state":{"commit_idx":0,"current_view":0,"my_node_id":"0"}}}"#;
+    assert_eq!(violations(trace), [(3, "majority-elects")]);
+    assert_eq!(violations(&trace.replace("false", "true")), []);
+}
+
+const TIKV: &str = r#"[2024/01/02 10:00:00.100 +00:00] [INFO] [raft.rs:1] ["became follower at term 5"] [term=5] [raft_id=3] [region_id=2]
+[2024/01/02 10:00:00.100 +00:00] [INFO] [raft.rs:2] [newRaft] [peers="Configuration { incoming: Configuration { voters: {3, 4} }, outgoing: Configuration { voters: {} } }"] ["last term"=5] ["last index"=8] [applied=5] [commit=7] [term=5] [raft_id=3] [region_id=2]
+[2024/01/02 10:00:01.000 +00:00] [INFO] [raft.rs:3] ["became pre-candidate at term 5"] [term=5] [raft_id=3] [region_id=2]
+[2024/01/02 10:00:01.001 +00:00] [INFO] [raft.rs:4] ["[logterm: 5, index: 7, vote: 4] cast vote for 3 [logterm: 5, index: 8] at term 5"] ["msg type"=MsgRequestPreVote] [raft_id=4] [region_id=2]
+[2024/01/02 10:00:01.002 +00:00] [INFO] [raft.rs:5] ["became candidate at term 6"] [term=6] [raft_id=3] [region_id=2]
+[2024/01/02 10:00:01.003 +00:00] [INFO] [raft.rs:4] ["[logterm: 5, index: 7, vote: 0] cast vote for 3 [logterm: 5, index: 8] at term 6"] ["msg type"=MsgRequestVote] [raft_id=4] [region_id=2]
+[2024/01/02 10:00:01.004 +00:00] [INFO] [raft.rs:6] ["became leader at term 6"] [term=6] [raft_id=3] [region_id=2]
+[2024/01/02 10:00:01.005 +00:00] [INFO] [raft.rs:6] ["became leader at term 6"] [term=6] [raft_id=9] [region_id=8]"#;
+
+#[test]
+fn tikv_elections_are_checked() {
+    let run = ObservedRun::of(TIKV);
+    assert_eq!((run.len(), run.breaches().len()), (6, 0));
+    let caveat = run.progress().summary.caveat(&Texts::english()).expect("there is a caveat");
+    expect!["Only region 2, the first in this log, was checked. To check another, filter the log by its region_id."].assert_eq(&caveat);
+    let start = run.at(1).expect("it is there");
+    let state = start.state("3").expect("the server is known");
+    assert_eq!((state.term, state.commit, state.members[0].len()), (Some(5), Some(7), 2));
+    assert_eq!(start.time.as_deref(), Some("10:00:00.100"));
+    assert_eq!(violations(&TIKV.replace("index: 7", "index: 9")), [(6, "up-to-date-vote")]);
+    assert_eq!(violations(&TIKV.replace("vote: 0", "vote: 4")), [(6, "vote-once")]);
+    let elsewhere = r#"[2024-01-02T10:00:00.100Z INFO  raft::raft] became leader at term 1, raft_id: 7, term: 1
+        {"message":"became leader at term 1","term":1,"raft_id":8}"#;
+    assert_eq!(violations(elsewhere), [(2, "election-safety")]);
+}
+
+#[test]
+fn the_number_of_members_is_limited() {
+    let members: Vec<usize> = (0..3_000).collect();
+    let trace = format!(r#"{{"server":1,"event":"leader","members":{members:?}}}"#);
+    expect!["1: the trace has more than the limit of 1000 servers"]
+        .assert_eq(&super::formats::mistake(&trace));
+}

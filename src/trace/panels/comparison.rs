@@ -1,0 +1,148 @@
+//! Compares the open trace with another one and links to the differences.
+
+use std::rc::Rc;
+
+use observed::{ObservedMoment, StateChange, TraceDifference};
+use text::{Texts, key};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::findings::interruption;
+use crate::trace::playback::Playback;
+use crate::trace::reader::{RawLine, ReadingStage, SharedRun, use_reading};
+use crate::trace::stage::server_card::ServerCard;
+use crate::ui::button::Button;
+use crate::ui::icon::Icon;
+
+/// Properties of [`TraceComparison`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct TraceComparisonProps {
+    pub texts: Rc<Texts>,
+    pub run: SharedRun,
+    /// Whether reading has stopped.
+    pub is_read: bool,
+    pub playback: Playback,
+}
+
+/// Shows a file input for the other trace, and then the differences.
+#[component]
+pub fn TraceComparison(props: &TraceComparisonProps) -> Html {
+    let texts = &props.texts;
+    let open = use_state_eq(|| None::<(SharedRun, AttrValue)>);
+    if let Some((other, name)) = &*open {
+        let onclose = {
+            let open = open.setter();
+            Callback::from(move |()| open.set(None))
+        };
+        return html! {
+            <ComparedTrace key={other.id()} trace={props.clone()} other={other.clone()} {name} {onclose} />
+        };
+    }
+    let onchange = {
+        let (patterns, open) = (props.run.patterns.clone(), open.setter());
+        Callback::from(move |event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
+            let name = file.name().into();
+            open.set(Some((SharedRun::of_file(file.into(), patterns.clone()), name)));
+        })
+    };
+    html! {
+        <div>
+            <label class="button">{ texts.get(key!("trace-compare")) }
+                <input type="file" class="only-heard" {onchange} /></label>
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ComparedTraceProps {
+    trace: TraceComparisonProps,
+    other: SharedRun,
+    /// The other trace's file name.
+    name: AttrValue,
+    onclose: Callback<()>,
+}
+
+/// Lists the differences, and jumps to the first one once both traces are read.
+#[component]
+fn ComparedTrace(props: &ComparedTraceProps) -> Html {
+    let ComparedTraceProps { trace, other, .. } = props;
+    let TraceComparisonProps { texts, run, is_read, playback } = trace;
+    let (stage, _) = use_reading(other);
+    let is_over = *is_read && stage != ReadingStage::Running;
+    let differences = use_memo((run.clone(), other.clone(), is_over), |(run, other, is_over)| {
+        if *is_over { run.borrow().differences_from(&other.borrow()) } else { Vec::new() }
+    });
+    {
+        let (go, first) = (playback.go.clone(), differences.first().map(|first| first.place));
+        use_effect_with(first, move |first| first.iter().for_each(|first| go.emit(*first)));
+    }
+    let next = differences.iter().find(|difference| difference.place > playback.at);
+    let next = next.or(differences.first()).map(|difference| difference.place);
+    let here = differences.iter().filter(|difference| difference.place == playback.at);
+    let status = match differences.len() {
+        _ if !is_over => {
+            texts.with(key!("trace-reading"), &[("lines", other.borrow().len().into())])
+        }
+        0 => texts.get(key!("trace-same")),
+        count => texts.with(key!("trace-differences"), &[("count", count.into())]),
+    };
+    html! {
+        <section class="trace-comparison">
+            <header>
+                <h2>{ texts.with(key!("trace-compared"), &[("name", props.name.to_string().into())]) }</h2>
+                <Button name={texts.get(key!("trace-compare-end"))} sign={Icon::Cross} compact=true
+                    onclick={props.onclose.reform(|_| ())} />
+            </header>
+            { interruption(texts, &other.borrow(), stage) }
+            <p role="status">{ status }</p>
+            { for here.map(|difference| compared(texts, [run, other], difference)) }
+            if let Some(next) = next {
+                <Button name={texts.get(key!("trace-next-difference"))} sign={Icon::Next}
+                    onclick={playback.go.reform(move |_| next)} />
+            }
+        </section>
+    }
+}
+
+/// Renders a server's step in each of the two traces, with its state afterwards.
+fn compared(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) -> Html {
+    let descriptions = runs[0].borrow().tell_difference(&runs[1].borrow(), difference, texts);
+    let state = |(moment, _): &(Option<ObservedMoment>, String)| {
+        moment.as_ref().and_then(|moment| moment.state(&difference.server).cloned())
+    };
+    let states = descriptions.each_ref().map(state);
+    let side = |nth: usize| {
+        let (moment, says) = &descriptions[nth];
+        // If the descriptions are equal, show the raw lines.
+        let raw = moment.as_ref().filter(|_| descriptions[0].1 == descriptions[1].1);
+        let title = match (moment.as_ref().map(|moment| moment.number), nth) {
+            (None, _) => String::new(),
+            (Some(line), 0) => texts.with(key!("trace-line"), &[("line", line.into())]),
+            (Some(line), _) => texts.with(key!("trace-line-there"), &[("line", line.into())]),
+        };
+        let unlike = states[1 - nth].as_ref().zip(states[nth].as_ref());
+        let unlike =
+            unlike.map(|(other, own)| StateChange::between(other, own)).unwrap_or_default();
+        let card = states[nth].as_ref().map(|state| ServerCard {
+            name: &difference.server,
+            state,
+            change: Some((&unlike, None)),
+            style: None,
+            chip: false,
+            is_crashed: moment.as_ref().is_some_and(|it| it.is_crashed(&it.server)),
+        });
+        html! {
+            <figure>
+                <figcaption>{ title }</figcaption>
+                <p>{ says }</p>
+                if let Some(raw) = raw {
+                    <div class="trace-raw"><RawLine run={runs[nth].clone()} bytes={raw.bytes.clone()} /></div>
+                }
+                { for card.map(|card| card.draw(texts)) }
+            </figure>
+        }
+    };
+    html! { <div class="trace-compared">{ side(0) }{ side(1) }</div> }
+}

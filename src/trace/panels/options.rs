@@ -1,0 +1,31 @@
+//! Checkboxes for the extensions of basic Raft that a trace may use.
+
+use observed::{TraceOption, TraceOptions};
+use text::{Texts, key};
+use yew::prelude::*;
+
+/// Renders the collapsed list of options. Changing one checks the trace again.
+pub(crate) fn switches(
+    texts: &Texts,
+    options: TraceOptions,
+    onchange: &Callback<TraceOptions>,
+) -> Html {
+    let switch = |option: TraceOption| {
+        let checked = options.has(option);
+        let onchange = onchange.reform(move |_: Event| options.with(option, !checked));
+        html! {
+            <label>
+                <input type="checkbox" name={option.name()} {checked} {onchange} />
+                <span><b>{ option.name() }</b>{ " · " }{ texts.get(option.says()) }</span>
+            </label>
+        }
+    };
+    let count = TraceOption::ALL.into_iter().filter(|option| options.has(*option)).count();
+    let args = [("count", count.into()), ("all", TraceOption::ALL.len().into())];
+    html! {
+        <details class="trace-options">
+            <summary>{ texts.with(key!("trace-options"), &args) }</summary>
+            { for TraceOption::ALL.map(switch) }
+        </details>
+    }
+}

@@ -1,0 +1,78 @@
+//! The description of the current line and of its violations.
+
+use observed::{ObservedMoment, ObservedState, TraceBreach};
+use text::{Key, Texts, key};
+use yew::prelude::*;
+
+use crate::trace::reader::{RawLine, SharedRun};
+use crate::trace::stage::message_card::answer;
+use crate::trace::stage::server_card::ServerCard;
+
+/// Renders a line's description, with the raw line in a collapsed section.
+pub(crate) fn step(texts: &Texts, moment: &ObservedMoment, run: &SharedRun) -> Html {
+    let answer = answer(texts, moment);
+    let changes = moment.changes(texts);
+    html! {
+        <div class="trace-step" role="status">
+            <small>{ texts.with(key!("trace-line"), &[("line", moment.number.into())]) }
+                { moment.time.as_ref().map(|time| format!(" · {time}")) }</small>
+            <h2>{ moment.sentence(texts) }</h2>
+            <ul class="trace-changes">
+                if let Some((class, answer)) = answer { <li {class}>{ answer }</li> }
+                { for changes.into_iter().map(|change| html! { <li>{ change }</li> }) }
+            </ul>
+            <details class="trace-raw">
+                <summary>{ texts.get(key!("trace-raw")) }</summary>
+                <RawLine run={run.clone()} bytes={moment.bytes.clone()} />
+            </details>
+        </div>
+    }
+}
+
+/// Renders a line's violations and the server's state before and after it.
+pub(crate) fn breach<'a>(
+    texts: &Texts,
+    moment: &ObservedMoment,
+    breaches: impl Iterator<Item = &'a TraceBreach>,
+) -> Html {
+    let reason = |breach: &TraceBreach| {
+        let rule = breach.rule;
+        html! {
+            <li>
+                <b>{ breach.sentence(texts) }</b>
+                <p>{ texts.get(rule.says) }{ " " }
+                    <span class="trace-section">{ rule.section }{ " · " }
+                        <a href={format!("?lesson={}", rule.lesson)} target="_blank">{ texts.get(key!("trace-lesson")) }</a>
+                    </span></p>
+            </li>
+        }
+    };
+    let reasons: Html = breaches.map(reason).collect();
+    let change = moment.change();
+    let after = moment.state(&moment.server).unwrap_or(&moment.before);
+    let card = |title: Key, state: &ObservedState, is_after: bool| {
+        let card = ServerCard {
+            name: &moment.server,
+            state,
+            change: is_after.then_some((&change, moment.before.log.as_deref())),
+            style: None,
+            chip: false,
+            is_crashed: if is_after {
+                moment.is_crashed(&moment.server)
+            } else {
+                moment.was_crashed
+            },
+        };
+        html! { <figure><figcaption>{ texts.get(title) }</figcaption>{ card.draw(texts) }</figure> }
+    };
+    html! {
+        <div class="trace-breach">
+            <h2>{ "✗ " }{ texts.get(key!("trace-forbidden")) }</h2>
+            <ul>{ reasons }</ul>
+            <div class="trace-compared">
+                { card(key!("trace-before"), &moment.before, false) }
+                { card(key!("trace-after"), after, true) }
+            </div>
+        </div>
+    }
+}

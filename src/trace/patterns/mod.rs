@@ -1,0 +1,374 @@
+//! The pattern editor for plain-text logs. Its patterns have the same syntax as the file that
+//! `raft-workshop check --patterns` reads.
+
+mod preview;
+
+use std::rc::Rc;
+use std::slice;
+
+use observed::{
+    MAX_DESCRIPTION_BYTES, TraceDescription, TraceReason, guess_at, is_known, is_parser,
+    pattern_for,
+};
+use text::{Key, Texts, key};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{File, HtmlInputElement, HtmlSelectElement, Url};
+use yew::prelude::*;
+
+use self::preview::LogPreview;
+use crate::shell::dropping::use_dropping;
+use crate::shell::files::save_text;
+use crate::trace::open::PARAM;
+use crate::trace::reader::{SharedRun, text_in};
+use crate::trace::view::{STYLE, TraceView, use_dialog_focus};
+use crate::ui::browser::{local_storage, query_param, set_query_param};
+use crate::ui::button::Button;
+use crate::ui::copying::{copy, select_all};
+use crate::ui::icon::Icon;
+
+/// The local storage key and the query parameter that hold the patterns.
+const STORAGE_KEY: &str = "raft-workshop-words";
+const PATTERNS_PARAM: &str = "words";
+
+/// The default name of a saved pattern file.
+const FILE_NAME: &str = "patterns.txt";
+
+/// The longest patterns that fit in a link, in bytes.
+const MAX_LINK_BYTES: usize = 2_000;
+
+/// The most common placeholders of a pattern, listed in the help text.
+const FIELDS: &str = "{server}, {term}, {votedFor}, {log}, {commit}, {from}";
+
+/// The notice shown when the browser does not let the page copy.
+const NOT_COPIED: Key = key!("share-not-copied");
+
+/// The events offered in the editor, as they are written at the start of a pattern line.
+const EVENTS: [&str; 13] = [
+    "state",
+    "candidate",
+    "leader",
+    "append",
+    "commit",
+    "restart",
+    "receive type=RequestVote",
+    "receive type=RequestVoteReply voteGranted=true",
+    "receive type=RequestVoteReply voteGranted=false",
+    "receive type=AppendEntries",
+    "receive type=AppendEntriesReply success=true",
+    "receive type=AppendEntriesReply success=false",
+    SHIVIZ,
+];
+
+/// The keyword before a `ShiViz` parser expression; `USUAL_PARSER` is the usual expression.
+const SHIVIZ: &str = "shiviz";
+const USUAL_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
+
+/// One line of a pattern file.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct PatternRow {
+    event: String,
+    pattern: String,
+}
+
+impl PatternRow {
+    fn of(line: &str) -> Self {
+        let begins = |event: &&&str| {
+            let rest = line.strip_prefix(**event);
+            rest.is_some_and(|rest| rest.starts_with(char::is_whitespace))
+        };
+        let known = EVENTS.iter().filter(begins).max_by_key(|event| event.len()).copied();
+        let known = known.or(is_parser(line).then_some(SHIVIZ));
+        let event = known.or(line.split_whitespace().next()).unwrap_or(EVENTS[0]);
+        let pattern = line.strip_prefix(event).unwrap_or(line).trim();
+        Self { event: event.to_owned(), pattern: pattern.to_owned() }
+    }
+
+    fn mistake(&self) -> Option<TraceReason> {
+        TraceDescription::of(&text_of(slice::from_ref(self))).err().map(|mistake| mistake.reason)
+    }
+}
+
+/// Parses a pattern file into rows. An empty file gives one empty row.
+fn rows_of(text: &str) -> Vec<PatternRow> {
+    let lines = text.lines().map(str::trim);
+    let pattern_lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let rows: Vec<PatternRow> = pattern_lines.map(PatternRow::of).collect();
+    if rows.is_empty() { vec![PatternRow::of("")] } else { rows }
+}
+
+fn text_of(rows: &[PatternRow]) -> String {
+    let rows = rows.iter().filter(|row| !row.pattern.trim().is_empty());
+    rows.map(|row| format!("{} {}\n", row.event, row.pattern.trim())).collect()
+}
+
+/// Returns a link that includes the patterns, if they are short enough.
+fn link_to(text: &str) -> Option<String> {
+    let address = Url::new(&web_sys::window()?.location().href().ok()?).ok()?;
+    address.set_search("");
+    address.set_hash("");
+    address.search_params().set(PARAM, "");
+    address.search_params().set(PATTERNS_PARAM, text);
+    (text.len() <= MAX_LINK_BYTES).then(|| address.href())
+}
+
+/// Properties of [`TracePatterns`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct TracePatternsProps {
+    pub texts: Rc<Texts>,
+    pub file: File,
+    /// The beginning of the file.
+    pub log: AttrValue,
+    pub onclose: Callback<()>,
+    /// Runs a script in the simulator.
+    pub onplay: Callback<String>,
+    /// Opens another file.
+    pub onopen: Callback<File>,
+}
+
+/// Shows the pattern editor and then the parsed trace. Closing the trace returns to the editor. A
+/// file in a known format skips the editor.
+#[component]
+pub fn TracePatterns(props: &TracePatternsProps) -> Html {
+    let TracePatternsProps { texts, file, log, onclose, onplay, onopen } = props.clone();
+    let name = file.name();
+    let text = use_state_eq(|| {
+        let kept = || local_storage()?.get_item(STORAGE_KEY).ok()?;
+        query_param(PATTERNS_PARAM).or_else(kept).unwrap_or_default()
+    });
+    let run =
+        use_state_eq(|| is_known(&log).then(|| SharedRun::of_file(file.clone().into(), None)));
+    if let Some(open) = &*run {
+        let back = {
+            let run = run.setter();
+            Callback::from(move |()| run.set(None))
+        };
+        let ondescribe = back.reform(move |()| {
+            if !is_parser(&text) {
+                text.set(USUAL_PARSER.to_owned());
+            }
+        });
+        let onclose = if open.patterns.is_some() { back } else { onclose };
+        let onoptions = {
+            let (open, run) = (open.clone(), run.setter());
+            Callback::from(move |options| run.set(Some(open.with_options(options))))
+        };
+        return html! {
+            <TraceView {texts} run={open.clone()} {name} {onclose} {onplay} {onopen} {ondescribe} {onoptions} />
+        };
+    }
+    let onread = {
+        let (run, kept) = (run.setter(), text.setter());
+        Callback::from(move |text: String| {
+            if TraceDescription::of(&text).is_err() {
+                return;
+            }
+            if let Some(storage) = local_storage() {
+                // If storage is full, the patterns last only for this visit.
+                let _ = storage.set_item(STORAGE_KEY, &text);
+            }
+            // The patterns from the link are saved now, and must not override later edits.
+            set_query_param(PATTERNS_PARAM, None);
+            run.set(Some(SharedRun::of_file(file.clone().into(), Some(text.as_str().into()))));
+            kept.set(text);
+        })
+    };
+    html! { <PatternFields {texts} {log} {name} text={(*text).clone()} {onread} {onclose} {onopen} /> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct PatternFieldsProps {
+    texts: Rc<Texts>,
+    log: AttrValue,
+    name: AttrValue,
+    /// The initial patterns.
+    text: String,
+    /// Reads the log with these patterns.
+    onread: Callback<String>,
+    onclose: Callback<()>,
+    onopen: Callback<File>,
+}
+
+#[component]
+fn PatternFields(props: &PatternFieldsProps) -> Html {
+    let PatternFieldsProps { texts, log, name, text, onread, onclose, onopen } = props;
+    let place = use_dialog_focus();
+    let rows = use_state_eq(|| rows_of(text));
+    let dropping = use_dropping(&on_drop(&rows, onopen));
+    let text = text_of(&rows);
+    let is_valid = !text.is_empty() && TraceDescription::of(&text).is_ok();
+    // An incomplete pattern must not hide the matches of the others.
+    let right = rows.iter().filter(|row| row.mistake().is_none()).cloned().collect::<Vec<_>>();
+    let description = use_memo(text_of(&right), |text| TraceDescription::of(text).ok());
+    let read = {
+        let (onread, text) = (onread.clone(), text.clone());
+        Callback::from(move |()| onread.emit(text.clone()))
+    };
+    let onkeydown = {
+        let (onclose, read) = (onclose.clone(), read.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            event.stop_propagation();
+            let is_in_field = event.target_dyn_into::<HtmlInputElement>().is_some();
+            match event.key().as_str() {
+                "Escape" => onclose.emit(()),
+                "Enter" if is_in_field && is_valid => read.emit(()),
+                _ => {}
+            }
+        })
+    };
+    let onadd = {
+        let rows = rows.clone();
+        Callback::from(move |line: String| {
+            let mut all: Vec<PatternRow> = (*rows).clone();
+            all.retain(|row| !row.pattern.is_empty());
+            let pattern = pattern_for(&line);
+            all.push(PatternRow { pattern, ..PatternRow::of("") });
+            rows.set(all);
+        })
+    };
+    let reason = (!is_valid).then(|| texts.get(key!("trace-editor-first")));
+    html! {
+        <div class="trace trace-course" ref={place} tabindex="-1" role="dialog" aria-labelledby="trace-title"
+            {onkeydown} ondragover={dropping.ondragover} ondragleave={dropping.ondragleave} ondrop={dropping.ondrop}>
+            <style>{ STYLE }</style>
+            <header class="trace-top">
+                <h1 id="trace-title">{ name }</h1>
+                <Button name={texts.get(key!("button-close"))} sign={Icon::Cross} onclick={onclose.reform(|_| ())} />
+            </header>
+            <div class="trace-list" tabindex="0" role="group" aria-labelledby="trace-title">
+                <h2>{ texts.get(key!("trace-editor")) }</h2>
+                if !is_parser(&text) { <p class="trace-guess">{ guess_at(log).sentence(texts) }</p> }
+                <p>{ texts.with(key!("trace-editor-about"), &[("fields", FIELDS.into())]) }</p>
+                <ol class="trace-patterns">
+                    { for rows.iter().enumerate().map(|(nth, row)| fields(texts, &rows, nth, row)) }
+                </ol>
+                <div class="trace-words-tools">
+                    <Button class="main" name={texts.get(key!("trace-editor-read"))} key_name="⏎" {reason}
+                        onclick={read.reform(|_| ())} />
+                    <Button name={texts.get(key!("trace-editor-more"))} onclick={onadd.reform(|_| String::new())} />
+                    <PatternSharing texts={texts.clone()} {text} />
+                </div>
+                <LogPreview texts={texts.clone()} log={log.clone()} {description} {onadd} />
+            </div>
+        </div>
+    }
+}
+
+/// Returns a drop handler that loads a pattern file, or else opens the file as another log.
+fn on_drop(rows: &UseStateHandle<Vec<PatternRow>>, onopen: &Callback<File>) -> Callback<File> {
+    let (rows, onopen) = (rows.setter(), onopen.clone());
+    Callback::from(move |file: File| {
+        let (rows, onopen) = (rows.clone(), onopen.clone());
+        spawn_local(async move {
+            // Read one extra byte, so that an oversized file is rejected.
+            let text =
+                text_in(&file, 0..MAX_DESCRIPTION_BYTES as u64 + 1).await.unwrap_or_default();
+            let read = rows_of(&text);
+            if TraceDescription::of(&text).is_ok() && !text_of(&read).is_empty() {
+                rows.set(read);
+            } else {
+                onopen.emit(file);
+            }
+        });
+    })
+}
+
+/// Renders a pattern's inputs and its error, if any.
+fn fields(
+    texts: &Texts,
+    rows: &UseStateHandle<Vec<PatternRow>>,
+    nth: usize,
+    row: &PatternRow,
+) -> Html {
+    let change = |change: fn(&mut Vec<PatternRow>, usize, String)| {
+        let rows = rows.clone();
+        move |value: String| {
+            let mut all = (*rows).clone();
+            change(&mut all, nth, value);
+            rows.set(all);
+        }
+    };
+    let on_event = change(|all, nth, value| all[nth].event = value);
+    let on_pattern = change(|all, nth, value| {
+        if is_parser(&value) {
+            SHIVIZ.clone_into(&mut all[nth].event);
+        }
+        all[nth].pattern = value;
+    });
+    let on_remove = change(|all, nth, _| {
+        all.remove(nth);
+        if all.is_empty() {
+            all.push(PatternRow::of(""));
+        }
+    });
+    let onchange = move |event: Event| {
+        let field: HtmlSelectElement = event.target_unchecked_into();
+        on_event(field.value());
+    };
+    let oninput = move |event: InputEvent| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        on_pattern(field.value());
+    };
+    // A file or a link may use an event that the editor does not offer.
+    let own = Some(row.event.as_str()).filter(|event| !EVENTS.contains(event));
+    let event = |event: &str| {
+        let patterns =
+            event.replace("type=", "").replace("voteGranted=", "").replace("success=", "");
+        html! { <option value={event.to_owned()} selected={event == row.event}>{ patterns }</option> }
+    };
+    let mistake = row.mistake();
+    html! {
+        <li key={nth}>
+            <select aria-label={texts.get(key!("trace-editor-event"))} {onchange}>
+                { for own.into_iter().chain(EVENTS).map(event) }
+            </select>
+            <input type="text" value={row.pattern.clone()} {oninput} aria-label={texts.get(key!("trace-editor-pattern"))}
+                aria-invalid={mistake.is_some().to_string()} placeholder="S{server} … T{term}" spellcheck="false"
+                autocapitalize="off" autocomplete="off" />
+            <Button name={texts.get(key!("trace-editor-remove"))} sign={Icon::Cross} compact=true
+                onclick={move |_| on_remove(String::new())} />
+            if let Some(mistake) = mistake { <p class="trace-mistake" role="alert">{ mistake.sentence(texts) }</p> }
+        </li>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct PatternSharingProps {
+    texts: Rc<Texts>,
+    /// The patterns in file syntax.
+    text: String,
+}
+
+/// Offers the patterns as a file and as a link.
+#[component]
+fn PatternSharing(props: &PatternSharingProps) -> Html {
+    let PatternSharingProps { texts, text } = props;
+    let notice = use_state_eq(|| None::<Key>);
+    if text.is_empty() {
+        return html! {};
+    }
+    let onsave = {
+        let text = text.clone();
+        // The browser reports a failed download itself.
+        move |_: MouseEvent| drop(save_text(&text, "text/plain", FILE_NAME))
+    };
+    let onlink = {
+        let (text, notice) = (text.clone(), notice.setter());
+        move |_: MouseEvent| match link_to(&text) {
+            Some(link) => copy(notice.clone(), link, NOT_COPIED),
+            None => notice.set(Some(key!("trace-editor-long"))),
+        }
+    };
+    // If copying fails, show the link for manual copying.
+    let link = (*notice == Some(NOT_COPIED)).then(|| link_to(text)).flatten();
+    html! {
+        <>
+            <Button name={texts.get(key!("share-save"))} onclick={onsave} />
+            <Button name={texts.get(key!("share-copy"))} onclick={onlink} />
+            <span role="status">{ notice.map(|notice| texts.get(notice)) }</span>
+            if let Some(link) = link {
+                <input class="trace-words-link" readonly=true value={link} aria-label={texts.get(key!("share-link"))}
+                    onfocus={select_all} />
+            }
+        </>
+    }
+}

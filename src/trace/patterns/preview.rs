@@ -1,0 +1,98 @@
+//! A preview of a plain-text log, with the fields that the patterns match highlighted.
+
+use std::rc::Rc;
+
+use js_sys::Date;
+use observed::{RecognizedFields, TraceDescription, TraceReason};
+use text::{Texts, key};
+use yew::prelude::*;
+
+/// The limits of the preview, in lines and in bytes.
+const SHOWN_LINES: usize = 200;
+const SHOWN_BYTES: usize = 1 << 16;
+
+/// The number of characters shown per line.
+const SHOWN_CHARS: usize = 300;
+
+/// The time budget for matching, in milliseconds. Untrusted patterns can be slow.
+const BUDGET_MS: f64 = 300.0;
+
+/// Properties of [`LogPreview`]: the log and the patterns to read it with.
+#[derive(Clone, Properties)]
+pub struct LogPreviewProps {
+    pub texts: Rc<Texts>,
+    /// The beginning of the log.
+    pub log: AttrValue,
+    /// The patterns, or `None` if they are invalid.
+    pub description: Rc<Option<TraceDescription>>,
+    /// Adds a pattern that matches this line.
+    pub onadd: Callback<String>,
+}
+
+impl PartialEq for LogPreviewProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.log == other.log
+            && Rc::ptr_eq(&self.description, &other.description)
+            && self.onadd == other.onadd
+    }
+}
+
+/// Shows the first lines of the log. Clicking an unmatched line turns it into a pattern.
+#[component]
+pub fn LogPreview(props: &LogPreviewProps) -> Html {
+    let LogPreviewProps { texts, log, description, onadd } = props;
+    let lines = use_memo(log.clone(), |log| {
+        let beginning = &log[..log.floor_char_boundary(SHOWN_BYTES)];
+        let short = |line: &str| line.chars().take(SHOWN_CHARS).collect::<String>();
+        beginning.lines().take(SHOWN_LINES).map(short).collect::<Vec<_>>()
+    });
+    let end = Date::now() + BUDGET_MS;
+    let recognize = |line: &String| match &**description {
+        Some(description) if Date::now() < end => description.recognize(line),
+        _ => Ok(None),
+    };
+    let read: Vec<Result<Option<RecognizedFields>, TraceReason>> =
+        lines.iter().map(recognize).collect();
+    let count = read.iter().filter(|read| matches!(read, Ok(Some(_)))).count();
+    let line = |(line, read): (&String, &Result<Option<RecognizedFields>, TraceReason>)| {
+        let add = {
+            let line = line.clone();
+            onadd.reform(move |_: MouseEvent| line.clone())
+        };
+        match read {
+            Ok(Some(fields)) => html! { <li class="recognized">{ marked(line, fields) }</li> },
+            Ok(None) if line.trim().is_empty() => html! { <li></li> },
+            Ok(None) => html! { <li><button type="button" onclick={add}>{ line }</button></li> },
+            Err(mistake) => {
+                html! { <li>{ line }<p class="trace-mistake">{ mistake.sentence(texts) }</p></li> }
+            }
+        }
+    };
+    let args = [("count", count.into()), ("lines", lines.len().into())];
+    html! {
+        <>
+            <h2>{ texts.get(key!("trace-editor-log")) }</h2>
+            if !Option::as_ref(description).is_some_and(TraceDescription::is_of_clocks) {
+                <p role="status">{ texts.with(key!("trace-editor-count"), &args) }</p>
+            }
+            <ol class="trace-log">{ for lines.iter().zip(&read).map(line) }</ol>
+        </>
+    }
+}
+
+/// Renders a line with its fields highlighted.
+fn marked(line: &str, fields: &RecognizedFields) -> Html {
+    let mut end = 0;
+    let mut parts = Vec::new();
+    for (place, name) in fields {
+        // Groups can be nested.
+        if place.start < end || place.is_empty() {
+            continue;
+        }
+        parts.push(html! { { &line[end..place.start] } });
+        parts.push(html! { <mark data-field={*name}>{ &line[place.clone()] }</mark> });
+        end = place.end;
+    }
+    parts.push(html! { { &line[end..] } });
+    parts.into_iter().collect()
+}

@@ -1,0 +1,124 @@
+//! Navigation through a trace: keys, buttons and automatic playback.
+
+use gloo_timers::callback::Timeout;
+use share::View;
+use web_sys::{HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::shell::keys::latin_key;
+
+/// How long a line is shown while the trace plays, in milliseconds.
+const LINE_MS: u32 = 1_100;
+
+/// The current line and the callbacks that change it.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Playback {
+    /// The position of the current line, starting at 0.
+    pub(crate) at: usize,
+    /// The position of the last line.
+    pub(crate) last: usize,
+    /// Whether playback is running.
+    pub(crate) plays: bool,
+    /// The positions of the violations that may be shown.
+    pub(crate) breaches: Vec<usize>,
+    /// Jumps to a position and pauses.
+    pub(crate) go: Callback<usize>,
+    /// Toggles playback.
+    pub(crate) play: Callback<()>,
+}
+
+impl Playback {
+    /// Returns the position of the next violation, wrapping around at the end.
+    pub(crate) fn next_breach(&self) -> Option<usize> {
+        let next = self.breaches.iter().find(|place| **place > self.at);
+        next.or_else(|| self.breaches.first()).copied()
+    }
+
+    fn previous_breach(&self) -> Option<usize> {
+        let before = self.breaches.iter().rev().find(|place| **place < self.at);
+        before.or_else(|| self.breaches.last()).copied()
+    }
+
+    /// Returns the key handler. It uses the page's playback keys and keeps all keys from reaching
+    /// the page.
+    pub(crate) fn keys(
+        &self,
+        onclose: &Callback<()>,
+        onenter: Callback<()>,
+        onview: Callback<View>,
+    ) -> Callback<KeyboardEvent> {
+        let (playback, onclose) = (self.clone(), onclose.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            event.stop_propagation();
+            let target = event.target_dyn_into::<HtmlElement>().map(|it| it.tag_name());
+            let input = event.target_dyn_into::<HtmlInputElement>();
+            let has_own_keys = input.is_some_and(|input| input.type_() != "checkbox");
+            let is_pressed =
+                matches!(target.as_deref(), Some("BUTTON" | "SUMMARY" | "A" | "INPUT"));
+            match latin_key(&event).as_str() {
+                "Escape" => onclose.emit(()),
+                _ if has_own_keys || event.ctrl_key() || event.meta_key() || event.alt_key() => {
+                    return;
+                }
+                " " if !is_pressed => playback.play.emit(()),
+                "Enter" if !is_pressed => onenter.emit(()),
+                "ArrowLeft" => playback.go.emit(playback.at.saturating_sub(1)),
+                "ArrowRight" | "." => playback.go.emit(playback.at + 1),
+                "Home" => playback.go.emit(0),
+                "End" => playback.go.emit(playback.last),
+                "d" | "D" => onview.emit(View::Diagram),
+                "l" | "L" => onview.emit(View::Logs),
+                "n" | "N" => playback.go_to(playback.next_breach()),
+                "p" | "P" => playback.go_to(playback.previous_breach()),
+                _ => return,
+            }
+            // Suppress the browser's own action, such as scrolling.
+            event.prevent_default();
+        })
+    }
+
+    fn go_to(&self, place: Option<usize>) {
+        if let Some(place) = place {
+            self.go.emit(place);
+        }
+    }
+}
+
+/// Tracks the position in a trace of `lines` lines. It is `first` until the user moves.
+#[hook]
+pub(crate) fn use_playback(lines: usize, first: usize, breaches: Vec<usize>) -> Playback {
+    let chosen = use_state_eq(|| None::<usize>);
+    let plays = use_state_eq(|| false);
+    let last = lines.saturating_sub(1);
+    let at = chosen.unwrap_or(first).min(last);
+    {
+        let (chosen, setter) = (chosen.setter(), plays.setter());
+        // Pause at the end and at each violation.
+        let stops = at >= last || breaches.contains(&(at + 1));
+        use_effect_with((at, *plays), move |&(at, plays)| {
+            let advance = move || {
+                chosen.set(Some(at + 1));
+                setter.set(!stops);
+            };
+            let next = plays.then(|| Timeout::new(LINE_MS, advance));
+            move || drop(next)
+        });
+    }
+    let go = {
+        let (chosen, plays) = (chosen.setter(), plays.setter());
+        Callback::from(move |to: usize| {
+            plays.set(false);
+            chosen.set(Some(to.min(last)));
+        })
+    };
+    let play = {
+        let (chosen, plays) = (chosen.setter(), plays.clone());
+        Callback::from(move |()| {
+            if !*plays && at == last {
+                chosen.set(Some(0));
+            }
+            plays.set(!*plays);
+        })
+    };
+    Playback { at, last, plays: *plays, breaches, go, play }
+}

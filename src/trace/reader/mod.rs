@@ -1,0 +1,192 @@
+//! The page's side of reading a trace: collects the worker's results and fetches single lines from
+//! the file.
+
+pub(crate) mod worker;
+
+use std::cell::{Ref, RefCell};
+use std::ops::Range;
+use std::rc::Rc;
+
+use gloo_events::EventListener;
+use js_sys::{Array, Uint8Array};
+use observed::{ObservedRun, ReadRequest, TraceOptions, TracePiece};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{Blob, MessageEvent, Worker, WorkerOptions, WorkerType};
+use yew::prelude::*;
+
+use crate::ui::entry::TRACE_WORKER;
+
+/// The number of bytes shown of a raw line.
+const MAX_SHOWN_BYTES: u64 = 1 << 14;
+
+/// A trace that grows as the worker reads it.
+#[derive(Clone)]
+pub struct SharedRun {
+    run: Rc<RefCell<ObservedRun>>,
+    file: Option<Blob>,
+    /// The patterns used to read it, if any.
+    pub(crate) patterns: Option<Rc<str>>,
+    /// The options that the user chose to override the trace's own.
+    options: Option<TraceOptions>,
+}
+
+impl SharedRun {
+    /// Creates an unread run for a file.
+    pub(crate) fn of_file(file: Blob, patterns: Option<Rc<str>>) -> Self {
+        Self { run: Rc::default(), file: Some(file), patterns, options: None }
+    }
+
+    /// Reads a short built-in trace synchronously.
+    pub(crate) fn of_text(text: &str) -> Self {
+        let file = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok();
+        Self { run: Rc::new(ObservedRun::of(text).into()), file, patterns: None, options: None }
+    }
+
+    /// Returns an unread run of the same file with these options.
+    pub(crate) fn with_options(&self, options: TraceOptions) -> Self {
+        Self { run: Rc::default(), options: Some(options), ..self.clone() }
+    }
+
+    /// Returns the options in effect.
+    pub(crate) fn options(&self) -> TraceOptions {
+        self.options.unwrap_or(self.borrow().progress().summary.options)
+    }
+
+    /// Borrows the part that has been read.
+    pub(crate) fn borrow(&self) -> Ref<'_, ObservedRun> {
+        self.run.borrow()
+    }
+
+    /// Returns the fraction of the file that has been read.
+    pub(crate) fn share(&self) -> f64 {
+        self.borrow().progress().bytes as f64 / self.file.as_ref().map_or(0.0, Blob::size).max(1.0)
+    }
+
+    /// Returns an ID that is unique among the open traces.
+    pub(crate) fn id(&self) -> usize {
+        Rc::as_ptr(&self.run).addr()
+    }
+}
+
+impl PartialEq for SharedRun {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.run, &other.run)
+    }
+}
+
+/// Reads a byte range of a file as text.
+pub(crate) async fn text_in(file: &Blob, bytes: Range<u64>) -> Option<String> {
+    let part = file.slice_with_f64_and_f64(bytes.start as f64, bytes.end as f64).ok()?;
+    JsFuture::from(part.text()).await.ok()?.as_string()
+}
+
+/// The status of reading a trace.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ReadingStage {
+    Running,
+    /// Reading reached the end of the file or an invalid line.
+    Over,
+    Canceled,
+    /// The worker could not be started, or it crashed.
+    Failed,
+}
+
+/// Reads a trace in a worker and re-renders after each piece. The returned callback cancels reading
+/// and keeps the lines read so far.
+#[hook]
+pub(crate) fn use_reading(run: &SharedRun) -> (ReadingStage, Callback<MouseEvent>) {
+    let known = use_state(|| (run.clone(), stage_of(&run.borrow())));
+    let (known_run, known_stage) = &*known;
+    // Changing the options creates a new run, to which the stored status does not apply.
+    let stage = if known_run == run { *known_stage } else { stage_of(&run.borrow()) };
+    let on_stage = {
+        let (run, known) = (run.clone(), known.setter());
+        Callback::from(move |stage: ReadingStage| known.set((run.clone(), stage)))
+    };
+    let cancel = on_stage.reform(|_: MouseEvent| ReadingStage::Canceled);
+    use_effect_with((run.clone(), stage), move |(run, stage)| {
+        let worker = (*stage == ReadingStage::Running).then(|| TraceWorker::start(run, &on_stage));
+        if matches!(worker, Some(None)) {
+            on_stage.emit(ReadingStage::Failed);
+        }
+        move || drop(worker)
+    });
+    (stage, cancel)
+}
+
+fn stage_of(run: &ObservedRun) -> ReadingStage {
+    if run.progress().is_over { ReadingStage::Over } else { ReadingStage::Running }
+}
+
+/// A running worker. Dropping it terminates the worker and frees its memory.
+struct TraceWorker {
+    worker: Worker,
+    _listeners: [EventListener; 2],
+}
+
+impl TraceWorker {
+    fn start(run: &SharedRun, stage: &Callback<ReadingStage>) -> Option<Self> {
+        let patterns = run.patterns.as_deref().map(str::to_owned);
+        let request = ReadRequest { patterns, options: run.options }.pack();
+        let request = Array::of2(run.file.as_ref()?, &Uint8Array::from(&request[..]));
+        let options = WorkerOptions::new();
+        options.set_type(WorkerType::Module);
+        let worker = Worker::new_with_options(TRACE_WORKER, &options).ok()?;
+        let on_message = {
+            let (asked, run, stage) = (worker.clone(), run.run.clone(), stage.clone());
+            EventListener::new(&worker, "message", move |event| {
+                let data = event.unchecked_ref::<MessageEvent>().data();
+                if data.is_null() && asked.post_message(&request).is_ok() {
+                    return;
+                }
+                let piece =
+                    data.dyn_ref().and_then(|it| TracePiece::unpack(&Uint8Array::to_vec(it)));
+                stage.emit(piece.map_or(ReadingStage::Failed, |piece| {
+                    run.borrow_mut().add(piece);
+                    stage_of(&run.borrow())
+                }));
+            })
+        };
+        let stage = stage.clone();
+        let on_error =
+            EventListener::new(&worker, "error", move |_| stage.emit(ReadingStage::Failed));
+        Some(Self { worker, _listeners: [on_message, on_error] })
+    }
+}
+
+impl Drop for TraceWorker {
+    fn drop(&mut self) {
+        self.worker.terminate();
+    }
+}
+
+/// Properties of [`RawLine`]: a trace and a line's byte range.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct RawLineProps {
+    pub(crate) run: SharedRun,
+    pub(crate) bytes: Range<u64>,
+}
+
+/// Shows a line as it appears in the file, or a question mark if the file has changed or
+/// disappeared.
+#[component]
+pub(crate) fn RawLine(props: &RawLineProps) -> Html {
+    let line = use_state_eq(String::new);
+    let setter = Rc::new(line.setter());
+    use_effect_with(props.clone(), move |RawLineProps { run, bytes }| {
+        let (file, wanted) = (run.file.clone(), Rc::downgrade(&setter));
+        let shown = bytes.start..bytes.end.min(bytes.start + MAX_SHOWN_BYTES);
+        let rest = if shown == *bytes { "" } else { "…" };
+        spawn_local(async move {
+            let Some(file) = file else { return };
+            let text = text_in(&file, shown).await;
+            // The user may have moved to another line by now.
+            if let Some(line) = wanted.upgrade() {
+                line.set(text.as_deref().map_or("?", str::trim).to_owned() + rest);
+            }
+        });
+        move || drop(setter)
+    });
+    html! { <code>{ line.as_str() }</code> }
+}

@@ -1,0 +1,49 @@
+//! The timeline, with a mark at each violation.
+
+use text::{Texts, key};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::playback::Playback;
+use crate::ui::button::Button;
+use crate::ui::icon::Icon;
+
+/// Renders the slider and buttons that move through the trace.
+pub(super) fn timeline(texts: &Texts, playback: &Playback) -> Html {
+    let Playback { at, last, plays, breaches, go, play } = playback;
+    let at = *at;
+    let oninput = {
+        let go = go.clone();
+        Callback::from(move |event: InputEvent| {
+            let slider: HtmlInputElement = event.target_unchecked_into();
+            go.emit(slider.value_as_number() as usize);
+        })
+    };
+    let mark = |place: &usize| {
+        let share = *place as f64 / (*last).max(1) as f64;
+        html! { <i style={format!("--share: {share:.4}")}></i> }
+    };
+    let (key, sign) = if *plays {
+        (key!("button-pause"), Icon::Pause)
+    } else {
+        (key!("button-play"), Icon::Play)
+    };
+    html! {
+        <footer class="trace-tape">
+            <Button name={texts.get(key!("button-back"))} sign={Icon::Back} key_name="←"
+                onclick={go.reform(move |_| at.saturating_sub(1))} />
+            <Button name={texts.get(key)} {sign} key_name="␣" onclick={play.reform(|_| ())} />
+            <Button name={texts.get(key!("button-step"))} sign={Icon::Step} key_name="→"
+                onclick={go.reform(move |_| at + 1)} />
+            <div class="trace-slider">
+                <input type="range" min="0" max={last.to_string()} value={at.to_string()} {oninput}
+                    aria-label={texts.get(key!("trace-tape"))} />
+                <div class="trace-marks" aria-hidden="true">{ for breaches.iter().map(mark) }</div>
+            </div>
+            if let Some(next) = playback.next_breach() {
+                <Button class="trace-next" name={texts.get(key!("trace-next"))} sign={Icon::Alarm} key_name="N"
+                    onclick={go.reform(move |_| next)} />
+            }
+        </footer>
+    }
+}
