@@ -1,52 +1,190 @@
-// Lets your Raft tell what it does, for `raft-workshop check`: docs/trace-format.md says where to call it.
-package main
+// Tracing for the Raft lab of MIT 6.5840, to be checked with `raft-workshop check`.
+// Copy this file next to raft.go and edit the two marked places. It needs Go 1.15 or later.
+// docs/mit-6.5840.md lists the calls to add to your code.
+
+package raft
 
 import (
 	"encoding/json"
 	"os"
+	"reflect"
+	"strings"
+	"sync"
+	"time"
 )
 
-// More is what an event has besides the state: "from", "to", "message".
-type More map[string]any
-
-// tell writes one line about a server, right after a step, while it holds its lock.
-func (rf *Raft) tell(event string, more More) {
-	if rf.killed() {
-		return // Its successor speaks for this server now.
+// EDIT 1: use the names of your own fields.
+func (rf *Raft) traceState() traceState {
+	return traceState{
+		Term:          rf.currentTerm,
+		VotedFor:      rf.votedFor, // -1 for no vote
+		IsCandidate:   rf.role == Candidate,
+		IsLeader:      rf.role == Leader,
+		CommitIndex:   rf.commitIndex,
+		SnapshotIndex: rf.lastIncludedIndex, // 0 until you implement snapshots
+		Log:           rf.log[1:],           // the entries after the snapshot, without a placeholder
 	}
-	terms := []int{}
-	for _, entry := range rf.log[1:] { // log[0] stands for the entry before the first one.
-		terms = append(terms, entry.Term)
-	}
-	line := More{
-		"server": rf.me, "event": event, "term": rf.currentTerm, "role": rf.role,
-		"votedFor": rf.votedFor, "log": terms, "logFrom": rf.snapshotIndex + 1, "commit": rf.commitIndex,
-	}
-	for name, value := range more {
-		line[name] = value
-	}
-	json.NewEncoder(os.Stdout).Encode(line)
 }
 
-// Raft stands for yours.
-type Raft struct {
-	me, currentTerm, votedFor, commitIndex, snapshotIndex int
-	role                                                  string
-	log                                                   []Entry
+// EDIT 2: if a field of your RPCs or log entries is not named as in Figure 2, map it here.
+var traceFieldNames = map[string]string{
+	// "NewEntries": "Entries",
 }
 
-func (rf *Raft) killed() bool { return false }
+type traceState struct {
+	Term, VotedFor, CommitIndex, SnapshotIndex int
+	IsCandidate, IsLeader                      bool
+	Log                                        interface{}
+}
 
-type Entry struct{ Term int }
+type traceLine map[string]interface{}
 
-func main() {
-	one := &Raft{me: 1, role: "candidate", currentTerm: 1, votedFor: 1, log: make([]Entry, 1)}
-	one.tell("candidate", nil)
-	two := &Raft{me: 2, role: "follower", currentTerm: 1, votedFor: 1, log: make([]Entry, 1)}
-	call := More{"type": "RequestVote", "term": 1, "lastLogIndex": 0, "lastLogTerm": 0}
-	two.tell("receive", More{"from": 1, "message": call})
-	granted := More{"type": "RequestVoteReply", "term": 1, "voteGranted": true}
-	one.tell("receive", More{"from": 2, "message": granted})
-	one.role = "leader"
-	one.tell("leader", nil)
+var (
+	traceMutex sync.Mutex
+	// The latest instance of each server. The tester leaves earlier ones running for a while.
+	traceInstances = map[int]*Raft{}
+)
+
+// trace logs the server's state after a step. Hold rf.mu.
+func (rf *Raft) trace(event string) {
+	line := rf.traceStep(event)
+	if event == "restart" {
+		line["applied"] = rf.traceState().SnapshotIndex
+		line["options"] = []string{"no-op", "batches", "snapshots"}
+	}
+	rf.traceWrite(line)
+}
+
+// traceRequest logs an RPC that the server has handled. Hold rf.mu.
+func (rf *Raft) traceRequest(args interface{}) {
+	line, message := rf.traceStep("receive"), traceFields(args)
+	message["type"] = traceType(message)
+	line["message"] = message
+	rf.traceWrite(line)
+}
+
+// traceReply logs a reply that the server has handled. Hold rf.mu.
+func (rf *Raft) traceReply(peer int, args, reply interface{}) {
+	state, request, message := rf.traceState(), traceFields(args), traceFields(reply)
+	kind, sentIn, term := traceType(request), traceInt(request["term"]), traceInt(message["term"])
+	isAwaited := state.IsLeader
+	if kind == "RequestVote" {
+		isAwaited = state.IsCandidate
+	}
+	if term > state.Term && (sentIn != state.Term || !isAwaited) {
+		return // Ignoring an outdated reply is the same as losing it.
+	}
+	if message["success"] == true || message["votegranted"] == true {
+		message["term"] = sentIn // Some handlers fill in reply.Term before they update their term.
+	}
+	if entries, ok := request["entries"].([]int); ok && message["success"] == true {
+		message["matchindex"] = traceInt(request["prevlogindex"]) + len(entries)
+	}
+	message["type"] = kind + "Reply"
+	line := rf.traceStep("receive")
+	line["from"], line["message"] = peer, message
+	rf.traceWrite(line)
+}
+
+// traceApply logs an ApplyMsg. Call it right before sending on applyCh. It needs no lock.
+func (rf *Raft) traceApply(msg interface{}) {
+	if fields := traceFields(msg); fields["snapshotvalid"] == true {
+		rf.traceWrite(traceLine{"event": "restore", "index": fields["snapshotindex"]})
+	} else {
+		rf.traceWrite(traceLine{"event": "apply", "index": fields["commandindex"]})
+	}
+}
+
+func (rf *Raft) traceStep(event string) traceLine {
+	state, role := rf.traceState(), "follower"
+	if state.IsLeader {
+		role = "leader"
+	} else if state.IsCandidate {
+		role = "candidate"
+	}
+	return traceLine{
+		"event": event, "term": state.Term, "role": role, "votedFor": state.VotedFor,
+		"commit": state.CommitIndex, "logFrom": state.SnapshotIndex + 1,
+		"log": traceTerms(reflect.ValueOf(state.Log)),
+	}
+}
+
+func (rf *Raft) traceWrite(line traceLine) {
+	traceMutex.Lock()
+	defer traceMutex.Unlock()
+	if line["event"] == "restart" {
+		traceInstances[rf.me] = rf
+	}
+	// Older skeletons have rf.killed(). The current one runs each server in its own process.
+	if server, ok := interface{}(rf).(interface{ killed() bool }); ok && server.killed() {
+		return
+	}
+	if latest := traceInstances[rf.me]; latest != nil && latest != rf {
+		return
+	}
+	line["server"], line["time"] = rf.me, time.Now().Format("15:04:05.000000")
+	if text, err := json.Marshal(line); err == nil {
+		os.Stdout.Write(append(text, '\n'))
+	}
+}
+
+func traceType(request traceLine) string {
+	if request["lastincludedindex"] != nil || request["lastincludedterm"] != nil {
+		return "InstallSnapshot"
+	} else if request["candidateid"] != nil || request["lastlogindex"] != nil {
+		return "RequestVote"
+	}
+	return "AppendEntries"
+}
+
+// traceFields returns a struct's numbers, flags and log entries by their lower-case names.
+func traceFields(message interface{}) traceLine {
+	return traceStruct(reflect.ValueOf(message))
+}
+
+func traceStruct(value reflect.Value) traceLine {
+	fields := traceLine{}
+	for value = reflect.Indirect(value); value.Kind() == reflect.Ptr; {
+		value = value.Elem()
+	}
+	for i := 0; value.Kind() == reflect.Struct && i < value.NumField(); i++ {
+		name, field := value.Type().Field(i).Name, value.Field(i)
+		if mapped, ok := traceFieldNames[name]; ok {
+			name = mapped
+		}
+		switch name, kind := strings.ToLower(name), field.Kind(); {
+		case kind == reflect.Bool:
+			fields[name] = field.Bool()
+		case kind >= reflect.Int && kind <= reflect.Int64:
+			fields[name] = int(field.Int())
+		case kind >= reflect.Uint && kind <= reflect.Uint64:
+			fields[name] = int(field.Uint())
+		case kind == reflect.Slice && field.Type().Elem().Kind() != reflect.Uint8:
+			fields[name] = traceTerms(field)
+		}
+	}
+	return fields
+}
+
+// traceTerms returns the term of each log entry, or a hint that the checker prints as a warning.
+func traceTerms(entries reflect.Value) interface{} {
+	terms, field := []int{}, -1
+	for i := 0; entries.Kind() == reflect.Slice && i < entries.Len(); i++ {
+		entry := reflect.Indirect(entries.Index(i))
+		for j := 0; field < 0 && entry.Kind() == reflect.Struct && j < entry.NumField(); j++ {
+			if name := entry.Type().Field(j).Name; name == "Term" || traceFieldNames[name] == "Term" {
+				field = j
+			}
+		}
+		if field < 0 {
+			return "no Term field; see traceFieldNames"
+		}
+		terms = append(terms, int(entry.Field(field).Convert(reflect.TypeOf(0)).Int()))
+	}
+	return terms
+}
+
+func traceInt(value interface{}) int {
+	number, _ := value.(int)
+	return number
 }

@@ -6,14 +6,14 @@ use std::rc::Rc;
 use lesson::ReadLessons;
 use observed::{ObservedRun, RULES, mistake_behind};
 use text::{Key, Texts, key};
-use web_sys::{File, HtmlInputElement};
+use web_sys::File;
 use yew::prelude::*;
 
+use super::files::{chosen_files, use_file_drop};
 use super::open::PARAM;
 use super::panels::quiz::TraceExercise;
 use super::reader::SharedRun;
 use super::view::{STYLE, TraceView, use_dialog_focus};
-use crate::shell::dropping::use_dropping;
 use crate::ui::browser::{local_storage, set_query_param};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -60,7 +60,7 @@ pub struct CourseProps {
     pub first: Option<String>,
     pub onclose: Callback<()>,
     /// Opens a file instead of the exercises.
-    pub onopen: Callback<File>,
+    pub onopen: Callback<Vec<File>>,
 }
 
 /// Shows the list of exercises, or the selected one.
@@ -117,7 +117,7 @@ struct CourseListProps {
 fn CourseList(props: &CourseListProps) -> Html {
     let CourseProps { texts, traces, onclose, onopen, .. } = &props.course;
     let place = use_dialog_focus();
-    let dropping = use_dropping(onopen);
+    let dropping = use_file_drop(onopen);
     let onkeydown = {
         let onclose = onclose.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -130,9 +130,9 @@ fn CourseList(props: &CourseListProps) -> Html {
     let onchange = {
         let onopen = onopen.clone();
         Callback::from(move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            if let Some(file) = input.files().and_then(|files| files.get(0)) {
-                onopen.emit(file);
+            let files = chosen_files(&event);
+            if !files.is_empty() {
+                onopen.emit(files);
             }
         })
     };
@@ -162,7 +162,7 @@ fn CourseList(props: &CourseListProps) -> Html {
                 <p>{ texts.get(key!("trace-own-about")) }</p>
                 <pre>{ EXAMPLE }</pre>
                 <label class="button">{ texts.get(key!("trace-open")) }
-                    <input type="file" class="only-heard" {onchange} /></label>
+                    <input type="file" multiple=true class="only-heard" {onchange} /></label>
             </div>
         </div>
     }

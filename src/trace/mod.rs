@@ -6,6 +6,7 @@
 //! check the file.
 
 mod course;
+mod files;
 pub(crate) mod open;
 mod panels;
 mod patterns;
@@ -19,8 +20,7 @@ mod window;
 use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
-use js_sys::{Function, Promise, Reflect, global};
-use observed::BEGINNING_BYTES;
+use js_sys::{Array, Function, Promise, Reflect, global};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{future_to_promise, spawn_local};
@@ -28,8 +28,9 @@ use web_sys::{Element, File};
 use yew::{AppHandle, Callback, Renderer};
 
 use self::course::unpack;
+use self::files::files_in;
 use self::open::FUNCTION;
-use self::reader::{text_in, worker};
+use self::reader::{beginning_of, worker};
 use self::view::mark_page;
 use self::window::{TraceSource, TraceWindow, TraceWindowProps};
 use crate::shell::language;
@@ -56,19 +57,17 @@ pub fn run() {
     open.forget();
 }
 
-/// Opens the viewer for a file or for the named exercise. An unknown name opens the list of
+/// Opens the viewer for a `File`, a list of files or the named exercise. An unknown name opens the list of
 /// exercises. `play` runs a script in the simulator.
 async fn show(what: JsValue, play: Function) -> Result<JsValue, JsValue> {
     let first = language::whole_texts().await.ok_or(JsValue::NULL)?;
-    let source = match what.dyn_into::<File>() {
-        Ok(file) => {
-            let beginning = text_in(&file, 0..BEGINNING_BYTES.into()).await.ok_or(JsValue::NULL)?;
-            TraceSource::File { file, beginning: beginning.into() }
-        }
-        Err(name) => {
-            let packed = language::fetch(COURSE).await.map_err(|_| JsValue::NULL)?;
-            TraceSource::Course { traces: unpack(&packed).into(), first: name.as_string() }
-        }
+    let files = files_in(&what);
+    let source = if files.is_empty() {
+        let packed = language::fetch(COURSE).await.map_err(|_| JsValue::NULL)?;
+        TraceSource::Course { traces: unpack(&packed).into(), first: what.as_string() }
+    } else {
+        let beginning = beginning_of(&files).await.ok_or(JsValue::NULL)?;
+        TraceSource::Files { files, beginning: beginning.into() }
     };
     close();
     mount(TraceWindowProps {
@@ -87,9 +86,9 @@ async fn show(what: JsValue, play: Function) -> Result<JsValue, JsValue> {
             })
         },
         // If the new file cannot be opened, the current trace stays.
-        onopen: Callback::from(move |file: File| {
+        onopen: Callback::from(move |files: Vec<File>| {
             let play = play.clone();
-            spawn_local(async move { drop(show(file.into(), play).await) });
+            spawn_local(async move { drop(show(Array::from_iter(files).into(), play).await) });
         }),
     })?;
     Ok(JsValue::UNDEFINED)

@@ -29,15 +29,27 @@ pub(crate) async fn is_trace(file: &File) -> bool {
         return false;
     };
     let text = JsFuture::from(beginning.text()).await.ok().and_then(|text| text.as_string());
-    text.is_some_and(|text| begins_like_a_trace(&text) || begins_like_a_log(&text))
+    text.is_some_and(|mut text| {
+        // The browser has decoded the bytes as UTF-8. In UTF-16, a NUL follows the byte order mark
+        // or the first letter, and dropping the NULs leaves the ASCII text.
+        if text.get(6..8).is_some_and(|start| start.contains('\0')) && text.starts_with('\u{fffd}')
+        {
+            text.retain(|it| !matches!(it, '\0' | '\u{fffd}'));
+        }
+        let is_gzip = text.starts_with("\u{1f}\u{fffd}");
+        is_gzip || begins_like_a_trace(&text) || begins_like_a_log(&text)
+    })
 }
 
-/// Returns whether the first JSON line has a field that names a server in one of the known formats.
+/// Returns whether the first line with a JSON object has a field of one of the known formats. The
+/// object may follow a prefix or be escaped inside a wrapper.
 fn begins_like_a_trace(text: &str) -> bool {
-    let mut lines = text.lines().map(str::trim_start);
-    let line = lines.find(|line| line.starts_with('{')).unwrap_or_default();
-    let names = ["\"server\"", "\"nid\"", "\"e\"", "\"raft_trace\"", "\"VCString\""];
-    !line.contains("\"format\"") && names.iter().any(|it| line.contains(it))
+    let line = text.lines().find(|line| line.contains("{\"") && !line.starts_with('#'));
+    let line = line.unwrap_or_default();
+    let names = ["\"server\"", "\"event\\", "\"event\"", "\"e\"", "\"raft_trace\"", "\"VCString\""];
+    let is_pretty = text.contains("\"event\":") && !text.contains("\"format\"");
+    (is_pretty || !line.contains("\"format\"") && names.iter().any(|it| line.contains(it)))
+        && !is_lesson(text)
 }
 
 /// Returns whether the text is several lines of JSON objects, or several lines of text that are not
@@ -56,12 +68,15 @@ fn begins_like_a_log(text: &str) -> bool {
         && (lines().any(has_clock) || !lines().any(is_command))
 }
 
-/// Opens a trace in the viewer.
+/// Opens a trace in the viewer. `files` is a `File` or a `FileList`.
 ///
 /// # Errors
 /// Fails if the viewer cannot be loaded.
-pub(crate) async fn open(file: &File, onplay: Callback<String>) -> Result<(), (String, Sentence)> {
-    show(file, onplay).await.map_err(|sentence| (String::new(), sentence))
+pub(crate) async fn open(
+    files: &JsValue,
+    onplay: Callback<String>,
+) -> Result<(), (String, Sentence)> {
+    show(files, onplay).await.map_err(|sentence| (String::new(), sentence))
 }
 
 /// Opens the named exercise, or the list of exercises.

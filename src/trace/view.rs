@@ -2,13 +2,15 @@
 
 use std::rc::Rc;
 
-use observed::{ObservedMoment, ObservedRun, TraceOptions};
+use observed::{ObservedMoment, ObservedRun, TraceBreach, TraceOptions};
 use share::View;
 use text::{Texts, key};
 use web_sys::{File, HtmlElement};
 use yew::prelude::*;
 
+use super::files::use_file_drop;
 use super::panels::comparison::TraceComparison;
+use super::panels::coverage::{coverage, warnings};
 use super::panels::findings::{findings, is_complete, safety_properties, why};
 use super::panels::options::switches;
 use super::panels::quiz::{Quiz, QuizStage, TraceExercise};
@@ -19,7 +21,6 @@ use super::stage::circle::TraceStage;
 use super::stage::diagram::{TraceDiagram, signs};
 use super::stage::log_table::TraceLogs;
 use super::timeline::timeline;
-use crate::shell::dropping::use_dropping;
 use crate::ui::browser::leave_focus;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -42,7 +43,7 @@ pub struct TraceViewProps {
     #[prop_or_default]
     pub onplay: Option<Callback<String>>,
     /// Opens a dropped file.
-    pub onopen: Callback<File>,
+    pub onopen: Callback<Vec<File>>,
     /// Opens the editor for the parser expression of a vector clock log.
     #[prop_or_default]
     pub ondescribe: Callback<()>,
@@ -62,7 +63,7 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     let place = use_dialog_focus();
     let stage = use_state_eq(|| QuizStage::of(props.exercise.as_ref()));
     let is_revealed = *stage == QuizStage::Over;
-    let dropping = use_dropping(&props.onopen);
+    let dropping = use_file_drop(&props.onopen);
     let run = props.run.borrow();
     let has_clocks = run.progress().summary.has_clocks;
     let chosen = use_state_eq(|| View::Table);
@@ -71,8 +72,9 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     let mut marked: Vec<usize> = run.breaches().iter().map(|(place, _)| *place).collect();
     marked.dedup();
     marked.truncate(if is_revealed { MARKED } else { 0 });
-    let first = marked.first().copied().filter(|_| props.exercise.is_none()).unwrap_or_default();
-    let playback = use_playback(run.len(), first, marked);
+    let stall = run.report().warnings.iter().find_map(|warning| warning.run.and(warning.place));
+    let first = marked.first().copied().or(stall).filter(|_| props.exercise.is_none());
+    let playback = use_playback(run.len(), first.unwrap_or_default(), marked);
     let at = playback.at;
     let quiz = props.exercise.as_ref();
     let quiz = quiz.map(|exercise| Quiz {
@@ -83,12 +85,8 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
         stage: &stage,
     });
     let onenter = quiz.as_ref().map_or_else(Callback::noop, Quiz::guess);
-    let here = run.breaches().iter().filter(|(place, _)| *place == at).map(|(_, breach)| breach);
-    let names = Rc::new(run.names().to_vec());
     let moment = run.at(at).map(Rc::new);
     let verdict = use_verdict(&run, is_revealed);
-    let is_raft = !has_clocks && !run.is_empty();
-    let onplay = props.onplay.as_ref().filter(|_| is_raft);
     html! {
         <div class="trace" ref={place} tabindex="-1" role="dialog" aria-label={props.name.clone()}
             data-run="trace" data-verdict={verdict}
@@ -106,27 +104,69 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
                 <Button name={texts.get(key!("button-close"))} sign={Icon::Cross}
                     onclick={props.onclose.reform(|_| ())} />
             </header>
-            { main_view(props, &names, moment.as_ref(), &playback, view) }
+            { main_view(props, moment.as_ref(), &playback, view) }
             <aside class="trace-side" tabindex="0">
                 { props.onoptions.as_ref().filter(|_| !has_clocks).map(|it| switches(texts, props.run.options(), it)) }
                 { quiz.map(|quiz| quiz.draw()) }
-                if let Some(moment) = &moment {
-                    { step(texts, moment, &props.run) }
-                    if playback.breaches.contains(&at) {
-                        { breach(texts, moment, here) }
-                    }
-                    { for onplay.map(|it| continue_button(texts, moment.to_script(&names), it)) }
-                }
+                { moment.as_ref().map(|moment| current_line(props, moment, &playback)) }
                 if props.exercise.is_none() {
                     <TraceComparison texts={texts.clone()} run={props.run.clone()}
                         is_read={reading != ReadingStage::Running} playback={playback.clone()} />
                 }
-                if is_raft && view == View::Diagram { { signs(texts) } }
-                if is_revealed { { findings(texts, &run, reading, &playback) } }
-                if is_revealed && is_raft { { safety_properties(texts, &run, at) }{ why(texts, &run, &playback) } }
+                if !has_clocks && !run.is_empty() && view == View::Diagram { { signs(texts) } }
+                if is_revealed { { results(props, reading, &playback) } }
             </aside>
             { timeline(texts, &playback) }
         </div>
+    }
+}
+
+/// Returns the servers to show at a moment: all of the trace, or those of the moment's run.
+fn names_at(run: &ObservedRun, moment: &ObservedMoment) -> Rc<Vec<String>> {
+    Rc::new(if run.report().runs.len() > 1 { moment.names() } else { run.names().to_vec() })
+}
+
+/// Returns the revealed violations of the current line.
+fn violations_here<'a>(
+    run: &'a ObservedRun,
+    playback: &Playback,
+) -> impl Iterator<Item = &'a TraceBreach> + use<'a> {
+    let at = Some(playback.at).filter(|at| playback.breaches.contains(at));
+    run.breaches().iter().filter(move |(place, _)| Some(*place) == at).map(|(_, breach)| breach)
+}
+
+/// Renders the current line, its violations and the button that continues from it.
+fn current_line(props: &TraceViewProps, moment: &Rc<ObservedMoment>, playback: &Playback) -> Html {
+    let (texts, run) = (&props.texts, props.run.borrow());
+    let names = names_at(&run, moment);
+    let onplay = props.onplay.as_ref().filter(|_| !run.progress().summary.has_clocks);
+    let entry = violations_here(&run, playback).find_map(TraceBreach::entry);
+    let logs = html! {
+        if entry.is_some() { <TraceLogs texts={texts.clone()} names={names.clone()} moment={moment.clone()} {entry} /> }
+    };
+    html! {
+        <>
+            { step(texts, moment, &props.run) }
+            if playback.breaches.contains(&playback.at) {
+                { breach(texts, moment, violations_here(&run, playback), logs) }
+            }
+            { for onplay.map(|it| continue_button(texts, moment.to_script(&names), it)) }
+        </>
+    }
+}
+
+/// Renders the verdict, the warnings, the coverage and the explanations of recent steps.
+fn results(props: &TraceViewProps, reading: ReadingStage, playback: &Playback) -> Html {
+    let (texts, run) = (&props.texts, props.run.borrow());
+    let is_raft = !run.progress().summary.has_clocks && !run.is_empty();
+    html! {
+        <>
+            { findings(texts, &props.run, reading, playback) }
+            { warnings(texts, &props.run, playback) }
+            if is_raft { { safety_properties(texts, &run, playback.at) } }
+            if !run.progress().summary.has_clocks { { coverage(texts, run.report()) } }
+            if is_raft { { why(texts, &props.run, playback) } }
+        </>
     }
 }
 
@@ -158,13 +198,14 @@ fn views(texts: &Texts, shown: View, turn: &Callback<View>) -> Html {
     views.into_iter().map(button).collect()
 }
 
-/// Returns `ok` or the first violation's line number, once it is known and revealed. Also sets it
+/// Returns `ok`, `unchecked` or the first violation's line number, once it is known and revealed. Also sets it
 /// as `data-verdict` on the page's root.
 #[hook]
 fn use_verdict(run: &ObservedRun, is_revealed: bool) -> Option<String> {
     let first = run.breaches().first().map(|(_, breach)| breach.line.to_string());
+    let word = if run.report().is_unchecked() { "unchecked" } else { "ok" };
     let verdict =
-        first.or_else(|| is_complete(run).then(|| "ok".to_owned())).filter(|_| is_revealed);
+        first.or_else(|| is_complete(run).then(|| word.to_owned())).filter(|_| is_revealed);
     use_effect_with(verdict.clone(), |verdict| {
         mark_page("data-run", Some("trace"));
         mark_page("data-verdict", verdict.as_deref());
@@ -189,20 +230,23 @@ pub(super) fn mark_page(name: &str, value: Option<&str>) {
 /// Renders the selected view: the stage, the log table or the diagram.
 fn main_view(
     props: &TraceViewProps,
-    names: &Rc<Vec<String>>,
     moment: Option<&Rc<ObservedMoment>>,
     playback: &Playback,
     view: View,
 ) -> Html {
-    let (texts, names) = (props.texts.clone(), names.clone());
-    match moment.cloned() {
-        None => html! { <div></div> },
-        Some(moment) if view == View::Logs => html! { <TraceLogs {texts} {names} {moment} /> },
-        Some(moment) if view == View::Diagram => {
-            let (run, len) = (props.run.clone(), props.run.borrow().len());
-            html! { <TraceDiagram {texts} {run} {len} {names} {moment} playback={playback.clone()} /> }
+    let Some(moment) = moment.cloned() else { return html! { <div></div> } };
+    let (texts, run) = (props.texts.clone(), props.run.borrow());
+    let names = names_at(&run, &moment);
+    match view {
+        View::Logs => {
+            let entry = violations_here(&run, playback).find_map(TraceBreach::entry);
+            html! { <TraceLogs {texts} {names} {moment} {entry} /> }
         }
-        Some(moment) => html! { <TraceStage {texts} {names} {moment} /> },
+        View::Diagram => {
+            let (len, names) = (run.len(), Rc::new(run.names().to_vec()));
+            html! { <TraceDiagram {texts} run={props.run.clone()} {len} {names} {moment} playback={playback.clone()} /> }
+        }
+        _ => html! { <TraceStage {texts} {names} {moment} /> },
     }
 }
 

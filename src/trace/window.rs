@@ -12,10 +12,10 @@ use super::patterns::TracePatterns;
 /// The source of the traces to show.
 #[derive(Clone, PartialEq)]
 pub enum TraceSource {
-    /// A file chosen by the user.
-    File {
-        file: File,
-        /// The part of the file used to detect its format.
+    /// The files of one trace.
+    Files {
+        files: Vec<File>,
+        /// The decoded start of one file, which is used to detect the format.
         beginning: AttrValue,
     },
     /// The debugging exercises.
@@ -35,7 +35,7 @@ pub struct TraceWindowProps {
     /// Runs a script in the simulator.
     pub onplay: Callback<String>,
     /// Opens another file.
-    pub onopen: Callback<File>,
+    pub onopen: Callback<Vec<File>>,
 }
 
 /// Shows a trace file or the exercises.
@@ -43,8 +43,8 @@ pub struct TraceWindowProps {
 pub fn TraceWindow(props: &TraceWindowProps) -> Html {
     let TraceWindowProps { texts, source, onclose, onplay, onopen } = props.clone();
     match source {
-        TraceSource::File { file, beginning } => {
-            html! { <TracePatterns {texts} {file} log={beginning} {onclose} {onplay} {onopen} /> }
+        TraceSource::Files { files, beginning } => {
+            html! { <TracePatterns {texts} {files} log={beginning} {onclose} {onplay} {onopen} /> }
         }
         TraceSource::Course { traces, first } => {
             html! { <Course {texts} {traces} {first} {onclose} {onopen} /> }

@@ -74,7 +74,7 @@ fn the_first_violation_is_shown_with_its_line_and_the_servers() {
         let before = page.state();
         drop_file(&page, TRACE);
         let args = [("server", "2"), ("term", "1"), ("before", "1")];
-        wait_for(&page, &translated(lang, key!("trace-forgets-vote"), &args));
+        wait_for(&page, &translated(lang, key!("trace-restart-vote"), &args));
         page.until("its line is shown", |page| line(page).contains("restart"));
         access::check_now(&page, "with a trace");
         assert!(!card(&page, "1").contains('?'), "{}", card(&page, "1"));
@@ -92,21 +92,62 @@ fn the_first_violation_is_shown_with_its_line_and_the_servers() {
 }
 
 #[test]
-fn an_invalid_line_is_reported_with_its_number() {
+fn the_verdict_says_what_was_not_read_or_checked() {
     let page = Page::open("seed=7&speed=1000");
+    let properties = "return [...document.querySelectorAll('.trace-lamps .lamp')].map((it) => it.dataset.holds);";
     drop_file(&page, "{\"server\":1,\"event\":\"state\",\"term\":2}\n{\"server\":1}\n");
-    wait_for(
-        &page,
-        &text(
-            key!("trace-mistake"),
-            &[("line", "2"), ("reason", &text(key!("trace-field-missing"), &[("field", "event")]))],
-        ),
-    );
-    assert_eq!(status(&page), "trace -", "a partly read trace has no verdict");
+    wait_for(&page, &text(key!("trace-field-missing"), &[("field", "event")]));
+    page.until("nothing is checked", |page| status(page) == "trace unchecked");
+    assert_eq!(page.script::<Vec<String>>(properties, &[]), ["unknown"; 5]);
+    access::check_now(&page, "with a warning");
     page.click(&text(key!("button-close"), &[]));
     page.until("the page shows its own run", |page| status(page) == "own -");
-    drop_file(&page, "{\"server\":1,\"event\":\"state\",\"term\":2}\n");
+    drop_file(&page, "{\"server\":1,\"event\":\"leader\",\"term\":2}\n");
     wait_for(&page, &text(key!("trace-allowed"), &[]));
+    assert_eq!(
+        page.script::<Vec<String>>(properties, &[]),
+        ["true", "unknown", "unknown", "unknown", "unknown"]
+    );
+}
+
+#[test]
+fn several_dropped_files_are_one_trace() {
+    let page = Page::open("seed=7&speed=1000");
+    drop_file(&page, TRACE);
+    page.until("it is open", |page| line(page).contains("restart"));
+    let logs = [
+        include_str!("../../crates/observed/tests/cases/23a-hashicorp-n1.log"),
+        include_str!("../../crates/observed/tests/cases/23b-hashicorp-n2.log"),
+    ];
+    page.script::<()>(
+        "const data = new DataTransfer();
+         arguments[0].forEach((log, nth) => data.items.add(new File([log], `n${nth + 1}.log`)));
+         document.querySelector('.trace').dispatchEvent(
+             new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));",
+        &[json!(logs)],
+    );
+    page.until("the second winner is shown", |page| line(page).contains("05.320Z"));
+    assert_eq!(status(&page), "trace 4");
+    assert!(
+        card(&page, "192.0.2.1:8201").contains("2.1")
+            && card(&page, "192.0.2.2:8201").contains("2.2")
+    );
+}
+
+#[test]
+fn the_log_table_opens_at_the_entry_of_a_violation() {
+    let page = Page::open("seed=7&speed=1000");
+    drop_file(&page, include_str!("../../crates/observed/tests/cases/27-far-apart-logs.jsonl"));
+    let marked =
+        "return [...document.querySelectorAll('th.trace-at-issue')].map((it) => it.innerText);";
+    page.until("the violation shows the entry", |page| {
+        page.script::<Vec<String>>(marked, &[]) == ["3"]
+    });
+    page.press(&["l"]);
+    page.until("the log view shows it too", |page| {
+        page.script::<Vec<String>>(marked, &[]) == ["3", "3"]
+    });
+    access::check_now(&page, "with the entry of a violation");
 }
 
 #[test]

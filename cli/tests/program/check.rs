@@ -1,11 +1,13 @@
 //! `raft-workshop check`.
 
+use std::fs;
 use std::path::Path;
 use std::process::Command;
 
 use expect_test::expect;
+use serde_json::Value;
 
-use super::call::{call, call_with, file};
+use super::call::{call, call_with, file, folder};
 
 const TWO_LEADERS: &str = r#"{"server":"S1","event":"leader","term":1}
 {"server":"S2","event":"leader","term":1}
@@ -14,13 +16,55 @@ const TWO_LEADERS: &str = r#"{"server":"S1","event":"leader","term":1}
 
 #[test]
 fn violations_are_reported_with_their_lines() {
-    for flag in ["--limit", "--most"] {
-        let done = call_with(&["check", "-", flag, "1"], TWO_LEADERS.as_bytes());
-        assert_eq!(done.code, Some(1));
-        expect![].assert_eq(&(done.out + &done.err));
-    }
+    let [done, alias] = ["--limit", "--most"]
+        .map(|flag| call_with(&["check", "-", flag, "1"], TWO_LEADERS.as_bytes()));
+    assert_eq!((done.code, &done.out, &done.err), (Some(1), &alias.out, &alias.err));
+    expect![[r#"
+        -:2: server S2 becomes leader of term 1, but S1 already leads that term (§5.2; lesson election-safety)
+
+        Lines read: 3. Skipped as other output or unreadable: 0.
+        Rules checked: 1 of 32
+          election-safety
+        Not checked, because no step has these events and fields:
+          term-never-falls         term (2×)
+          newer-term-is-taken      receive, term, message.term
+          step-down-on-newer-term  receive, term, role, votedFor, message.term
+          vote-once                term, votedFor (2×)
+          majority-elects          candidate, leader, receive RequestVoteReply
+          only-leader-sends        leader, receive AppendEntries, message.term
+          candidate-steps-down     receive AppendEntries, term, role
+          timer-restarts           receive, term, role, newTimeout
+          timer-runs-out           time, role, newTimeout
+          append-entries           receive AppendEntries, term, log, message.prevLogIndex, message.prevLogTerm, message.entries
+          consistency-check        receive AppendEntriesReply, log, message.matchIndex
+          follower-commit          receive AppendEntries, commit, message.prevLogIndex, message.entries, message.leaderCommit
+          majority-commits         leader, commit, receive AppendEntriesReply, message.matchIndex | log
+          commit-never-falls       commit (2×)
+          commit-within-log        commit, log
+          apply-committed          applied, commit
+          apply-in-order           apply, index
+          leader-append-only       leader, term, log (2×)
+          log-matching             term, log (2×)
+          log-persisted            restart, log (2×)
+          next-index               candidate, leader, log, nextIndex
+          up-to-date-vote          receive RequestVote, votedFor, log, message.lastLogIndex, message.lastLogTerm
+          current-term-commit      leader, term, commit, log
+          leader-completeness      commit, log, leader
+          state-machine-safety     term, commit, log (2×) | apply, request
+          members-change           complete, leader, log, members
+          exactly-once             apply, request, index
+          linearizability          read, answer, request, index
+          message-was-sent         complete, receive
+          option-is-on             options
+          figure-2                 term, role (2×)
+        2 violations in 3 events; use --limit 2 to see all violations
+    "#]].assert_eq(&(done.out + &done.err));
     let done = call_with(&["check", "-", "--format", "json"], TWO_LEADERS.as_bytes());
-    expect![].assert_eq(&done.out);
+    expect![[r#"
+        {"lesson":"election-safety","line":2,"reason":"server S2 becomes leader of term 1, but S1 already leads that term","rule":"election-safety","section":"§5.2","server":"S2"}
+        {"lesson":"election-safety","line":3,"reason":"server S3 becomes leader of term 1, but S1 already leads that term","rule":"election-safety","section":"§5.2","server":"S3"}
+        {"summary":{"caveat":null,"checked":["election-safety"],"events":3,"lines":3,"runs":[{"events":3,"name":null,"violations":2}],"skipped":0,"unchecked":[{"needs":"term (2×)","rule":"term-never-falls"},{"needs":"receive, term, message.term","rule":"newer-term-is-taken"},{"needs":"receive, term, role, votedFor, message.term","rule":"step-down-on-newer-term"},{"needs":"term, votedFor (2×)","rule":"vote-once"},{"needs":"candidate, leader, receive RequestVoteReply","rule":"majority-elects"},{"needs":"leader, receive AppendEntries, message.term","rule":"only-leader-sends"},{"needs":"receive AppendEntries, term, role","rule":"candidate-steps-down"},{"needs":"receive, term, role, newTimeout","rule":"timer-restarts"},{"needs":"time, role, newTimeout","rule":"timer-runs-out"},{"needs":"receive AppendEntries, term, log, message.prevLogIndex, message.prevLogTerm, message.entries","rule":"append-entries"},{"needs":"receive AppendEntriesReply, log, message.matchIndex","rule":"consistency-check"},{"needs":"receive AppendEntries, commit, message.prevLogIndex, message.entries, message.leaderCommit","rule":"follower-commit"},{"needs":"leader, commit, receive AppendEntriesReply, message.matchIndex | log","rule":"majority-commits"},{"needs":"commit (2×)","rule":"commit-never-falls"},{"needs":"commit, log","rule":"commit-within-log"},{"needs":"applied, commit","rule":"apply-committed"},{"needs":"apply, index","rule":"apply-in-order"},{"needs":"leader, term, log (2×)","rule":"leader-append-only"},{"needs":"term, log (2×)","rule":"log-matching"},{"needs":"restart, log (2×)","rule":"log-persisted"},{"needs":"candidate, leader, log, nextIndex","rule":"next-index"},{"needs":"receive RequestVote, votedFor, log, message.lastLogIndex, message.lastLogTerm","rule":"up-to-date-vote"},{"needs":"leader, term, commit, log","rule":"current-term-commit"},{"needs":"commit, log, leader","rule":"leader-completeness"},{"needs":"term, commit, log (2×) | apply, request","rule":"state-machine-safety"},{"needs":"complete, leader, log, members","rule":"members-change"},{"needs":"apply, request, index","rule":"exactly-once"},{"needs":"read, answer, request, index","rule":"linearizability"},{"needs":"complete, receive","rule":"message-was-sent"},{"needs":"options","rule":"option-is-on"},{"needs":"term, role (2×)","rule":"figure-2"}],"unknownEvents":[],"unknownFields":[],"verdict":"violated","violations":2,"warnings":[]}}
+    "#]].assert_eq(&done.out);
 }
 
 #[test]
@@ -33,12 +77,22 @@ fn the_output_of_trace_has_no_violations() {
 
 #[test]
 fn unreadable_input_is_an_error() {
-    let inputs: [&[u8]; 2] = [b"{\"server\":1,\"event\":\"state\"}\n{\"server\":1}\n", b""];
-    let [invalid, empty] = inputs.map(|input| call_with(&["check", "-"], input));
+    let inputs: [&[u8]; 2] = [b"node 1 leads\n", b""];
+    let [unknown, empty] = inputs.map(|input| call_with(&["check", "-"], input));
     let missing = call(&["check", "none.jsonl"]);
-    assert!([&invalid, &empty, &missing].iter().all(|it| it.code == Some(2) && it.out.is_empty()));
+    assert!([&unknown, &empty, &missing].iter().all(|it| it.code == Some(2) && it.out.is_empty()));
     assert!(missing.err.contains("none.jsonl"), "{}", missing.err);
-    expect![].assert_eq(&(invalid.err + &empty.err));
+    expect![[r#"
+        error: -:1: this looks like a plain-text log in an unknown format; it needs patterns that identify its events
+
+        To read it, write a pattern file with an event and a regular expression on each line:
+
+            candidate S{server} starts an election in term {term}
+            leader    S{server} is the leader of term {term}
+
+        Then run `raft-workshop check FILE --patterns patterns.txt`. See docs/trace-format.md.
+        error: -:1: the file is empty
+    "#]].assert_eq(&(unknown.err + &empty.err));
 }
 
 /// Runs each example whose toolchain is installed. Rust always is.
@@ -60,13 +114,13 @@ fn the_examples_write_valid_traces() {
         cpp,
         vec!["python3".into(), example("trace.py")],
         vec!["java".into(), example("trace.java")],
-        vec!["go".into(), "run".into(), example("trace.go")],
     ] {
         let Some((program, arguments)) = call.split_first() else { continue };
         let Ok(written) = Command::new(program).args(arguments).output() else { continue };
         let done = call_with(&["check", "-"], &written.stdout);
         assert_eq!(done.code, Some(0), "{call:?}: {}", done.err);
-        expect![].assert_eq(&done.err);
+        expect!["no violations of the checked rules in 4 events"]
+            .assert_eq(done.err.lines().last().unwrap_or_default());
         count += 1;
     }
     assert!(count > 0);
@@ -83,18 +137,32 @@ fn a_difference_is_reported_with_both_lines() {
     let (one, other) =
         (file("vote-2.jsonl", vote("2").as_bytes()), file("vote-3.jsonl", vote("3").as_bytes()));
     let done = call(&["check", &one, "--compare", &other]);
-    expect![].assert_eq(&done.out.replace(&one, "ONE").replace(&other, "OTHER"));
+    expect![[r#"
+        ONE:2: Server 1 reports its state: voted 2
+        OTHER:2: Server 1 reports its state: voted 3
+    "#]]
+    .assert_eq(&done.out.replace(&one, "ONE").replace(&other, "OTHER"));
     assert_eq!(done.code, Some(1));
     let done = call(&["check", &one, "--compare", &one]);
     assert_eq!((done.code, done.out.as_str()), (Some(0), ""));
-    expect![].assert_eq(&done.err);
+    expect![[r#"
+        every server behaves the same in both traces
+    "#]]
+    .assert_eq(&done.err);
 }
 
 #[test]
 fn a_log_with_vector_clocks_is_read_but_not_checked() {
     let done = call_with(&["check", "-"], b"a {\"a\":1}\nstarts\na {\"a\":2}\nends\n");
-    assert_eq!(done.code, Some(0));
-    expect![].assert_eq(&done.err);
+    assert_eq!(done.code, Some(2));
+    expect![[r#"
+        warning: This log has vector clocks but no Raft state, so no rule was checked.
+
+        Lines read: 4. Skipped as other output or unreadable: 0.
+        Rules checked: 0 of 32
+        error: nothing could be checked: no event has the fields that a rule needs
+    "#]]
+    .assert_eq(&done.err);
 }
 
 #[test]
@@ -104,4 +172,85 @@ fn command_line_options_override_the_header() {
     assert_eq!(call(&["check", &trace]).code, Some(1));
     assert_eq!(call(&["check", &trace, "--options", "no-op,snapshots"]).code, Some(0));
     assert_eq!(call(&["check", &trace, "--options", "noop"]).code, Some(2));
+}
+
+#[test]
+fn a_trace_without_usable_data_exits_with_2() {
+    let trace = br#"{"server":1,"event":"BecameLeader","epoch":3}"#;
+    let done = call_with(&["check", "-", "--format", "json"], trace);
+    let record: Value = done.out.parse().expect("the only record is the summary");
+    assert_eq!((done.code, record["summary"]["verdict"].as_str()), (Some(2), Some("unchecked")));
+    assert_eq!(call_with(&["check", "-"], trace).code, Some(2));
+}
+
+#[test]
+fn several_files_are_read_with_patterns_under_either_flag() {
+    let patterns = file("won.txt", b"leader won term {term}\r");
+    let [one, two] = [("n1.log", "10:00:02"), ("n2.log", "10:00:01")]
+        .map(|(name, time)| file(name, format!("{time} won term 8\n").as_bytes()));
+    for flag in ["--patterns", "--words"] {
+        let done = call(&["check", &one, &two, flag, &patterns, "--format", "json"]);
+        let first: Value =
+            done.out.lines().next().and_then(|it| it.parse().ok()).expect("a record");
+        assert_eq!(
+            (done.code, &first["file"], &first["server"]),
+            (Some(1), &one.as_str().into(), &"n1".into())
+        );
+    }
+}
+
+/// Builds `examples/trace/golab` with `trace.go`, and checks it without a bug and with each bug.
+#[test]
+fn the_go_file_traces_a_lab_and_exposes_its_bugs() {
+    let (source, lab) =
+        (Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples/trace"), folder().join("golab"));
+    fs::create_dir_all(&lab).expect("the directory is writable");
+    for name in ["trace.go", "golab/go.mod", "golab/raft.go", "golab/raft_test.go"] {
+        fs::copy(source.join(name), lab.join(name.trim_start_matches("golab/")))
+            .expect("the file exists");
+    }
+    let mut build = Command::new("go");
+    build.args(["test", "-vet=off", "-c", "-o", "lab"]).env("CGO_ENABLED", "0").current_dir(&lab);
+    let built =
+        build.status().expect("this test needs Go 1.15 or later on PATH (Debian: golang-go)");
+    assert!(built.success(), "the lab compiles");
+    let first_finding = |bug: &str| {
+        let trace = Command::new(lab.join("lab")).arg("-test.v").env("BUG", bug).output();
+        let done = call_with(&["check", "-"], &trace.expect("the lab runs").stdout);
+        let first =
+            done.out.lines().chain(done.err.lines().filter(|it| it.contains("warning"))).next();
+        format!("{bug}: {:?} {}\n", done.code, first.unwrap_or("-"))
+    };
+    let bugs = [
+        "none",
+        "vote-not-persisted",
+        "vote-reset-by-heartbeat",
+        "longer-log-wins",
+        "old-term-committed",
+        "entry-not-persisted",
+        "snapshot-index-not-persisted",
+        "majority-off-by-one",
+        "match-index-guessed",
+        "heartbeat-truncates",
+        "next-index-never-lowered",
+        "applied-out-of-order",
+        "candidate-stays",
+        "never-commits",
+    ];
+    expect![[r#"
+        none: Some(0) -
+        vote-not-persisted: Some(1) -:11: server 1 forgets its vote for 0 in term 1 when it restarts; votedFor must be persisted (§5.2; lesson restart) [TestElection]
+        vote-reset-by-heartbeat: Some(1) -:12: server 1 forgets its vote for 0 in term 1 (§5.2; lesson restart) [TestElection]
+        longer-log-wins: Some(1) -:85: server 2 votes for 0, whose log (last entry 2, term 1) is less up-to-date than its own (last entry 1, term 2) (§5.4.1; lesson leader-completeness) [TestOldTerms]
+        old-term-committed: Some(1) -:91: server 2, the leader of term 4, commits entry 1 of the earlier term 2 by counting replicas (§5.4.2; lesson old-term) [TestOldTerms]
+        entry-not-persisted: Some(1) -:36: server 1 loses its log from entry 1 on in a restart; the log must be persisted (§5.3; lesson restart) [TestDelayedHeartbeats]
+        snapshot-index-not-persisted: Some(1) -:213: server 2 restarts without its snapshot of the entries up to 2; the snapshot’s last index must be persisted (§5.4.3; lesson state-machine-safety) [TestSnapshots]
+        majority-off-by-one: Some(1) -:31: server 0 commits entry 2, which only 2 of 5 logs contain (§5.3; lesson quorums) [TestDelayedHeartbeats]
+        match-index-guessed: Some(1) -:33: server 0 commits entry 2, which only 2 of 5 logs contain (§5.3; lesson quorums) [TestDelayedHeartbeats]
+        heartbeat-truncates: Some(1) -:34: server 1 truncates its log from entry 1 on, although the AppendEntries from 0 does not conflict with it (§5.3; lesson log-matching) [TestDelayedHeartbeats]
+        next-index-never-lowered: Some(0) -:113: warning: in term 2, server 2 rejects the same prevLogIndex (1) 30 times; leader 1 does not seem to lower nextIndex [TestCatchUp]
+        applied-out-of-order: Some(1) -:41: server 0 applies entry 2 before entry 1 (§5.3; lesson state-machine-safety) [TestDelayedHeartbeats]
+        candidate-stays: Some(1) -:14: server 2 stays a candidate after an AppendEntries from 0, the leader of term 1 (§5.2; lesson candidate) [TestElection]
+        never-commits: Some(0) -:103: warning: a majority has stored entry 2 of term 2, but leader 1 has not committed it after 28 more acknowledgments [TestCatchUp]
+    "#]].assert_eq(&bugs.map(first_finding).concat());
 }

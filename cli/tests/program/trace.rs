@@ -52,12 +52,20 @@ fn a_partial_trace_file_is_removed() {
 fn untraceable_input_is_reported() {
     let done = call_with(&["trace", "-"], b"set max-entries 2\n");
     assert_eq!((done.code, done.out.as_str()), (Some(1), ""));
-    expect![].assert_eq(&done.err);
+    expect![[r#"
+        -:1: cannot trace this run: raft.tla sends one entry at a time, but max-entries is 2; set it to 1 at the start of the script
+    "#]].assert_eq(&done.err);
     let done = call_with(&["trace", "-"], b"{}");
-    expect![].assert_eq(&done.err);
+    expect![[r#"
+        error: a trace is written of a script only
+    "#]]
+    .assert_eq(&done.err);
     let script = file("itself.raft", SCRIPT);
     let done = call(&["trace", &script, "--out", &script]);
     assert_eq!(done.code, Some(2));
-    expect![].assert_eq(&done.err.replace(&script, "SCRIPT"));
+    expect![[r#"
+        error: SCRIPT is the script; name another file for its trace
+    "#]]
+    .assert_eq(&done.err.replace(&script, "SCRIPT"));
     assert_eq!(fs::read(&script).ok().as_deref(), Some(SCRIPT));
 }

@@ -3,7 +3,8 @@
 //! A [`TraceReader`] parses each line into [`Observation`]s. A [`TraceChecker`] tracks what is known
 //! about each server and reports the steps that violate a rule. State that a trace omits is unknown
 //! and never causes a violation, so more fields enable more checks. `docs/trace-format.md`
-//! describes the format.
+//! describes the format. [`check_files`] also returns a [`TraceReport`], which says which rules
+//! could be checked.
 //!
 //! ```
 //! let trace = r#"{"server":1,"event":"leader","term":3}
@@ -15,29 +16,40 @@
 
 mod checker;
 mod format;
+mod input;
 mod model;
+mod reader;
 mod view;
 
 use std::io::BufRead;
 
+pub use self::checker::engine::{TraceBreach, TraceChecker, TraceSummary};
+pub use self::checker::report::{TraceLocation, TraceReport, TraceRun, TraceWarning};
 pub use self::checker::rules::{RULES, RaftRule};
+use self::checker::session::Session;
+pub use self::checker::session::TraceFinding;
 pub use self::checker::states::MAX_STATES;
-pub use self::checker::{TraceBreach, TraceChecker, TraceSummary};
 pub use self::format::{
-    BEGINNING_BYTES, MAX_DESCRIPTION_BYTES, MAX_LINE_BYTES, MAX_NAMES, RecognizedFields,
-    TraceDescription, TraceReader, guess_at, is_known, is_parser, pattern_for,
+    MAX_DESCRIPTION_BYTES, MAX_NAMES, RecognizedFields, TraceDescription, guess_at, is_parser,
+    pattern_for,
 };
+pub use self::input::decode::decode_text;
+pub use self::input::records::MAX_LINE_BYTES;
 pub use self::model::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place,
 };
 pub use self::model::options::{TraceOption, TraceOptions};
 pub use self::model::reason::{TraceMistake, TraceReason};
+pub use self::reader::{
+    BEGINNING_BYTES, MAX_FILES, TraceFile, TraceReader, decode_beginning, is_known,
+};
 pub use self::view::change::StateChange;
 pub use self::view::compare::TraceDifference;
 pub use self::view::course::mistake_behind;
 pub use self::view::describe::{role_key, voted};
 pub use self::view::moment::ObservedMoment;
+pub use self::view::names::short_names;
 pub use self::view::reading::{TracePiece, TraceProgress, TraceReading};
 pub use self::view::request::ReadRequest;
 pub use self::view::run::ObservedRun;
@@ -62,9 +74,40 @@ pub fn check_read_by(
     trace: &mut impl BufRead,
     mut found: impl FnMut(usize, TraceBreach),
 ) -> Result<TraceSummary, TraceMistake> {
-    let (mut lines, mut checker) = (reader.open(trace)?, TraceChecker::default());
-    while let Some(line) = lines.next_line()? {
-        checker.check_line(&line)?.into_iter().for_each(|breach| found(breach.line, breach));
-    }
-    Ok(checker.summary())
+    let files = vec![TraceFile::new("", trace)];
+    let outcome =
+        check_files(reader, files, |finding, _| found(finding.breach.line, finding.breach));
+    outcome.error.map_or(Ok(outcome.summary), |(_, error)| Err(error))
+}
+
+/// The result of [`check_files`].
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct TraceOutcome {
+    /// The totals.
+    pub summary: TraceSummary,
+    /// The coverage and the warnings.
+    pub report: TraceReport,
+    /// The index of the file and the error, if reading stopped early.
+    pub error: Option<(usize, TraceMistake)>,
+}
+
+/// Checks a trace of one or several files, which are merged by time. Calls `found` with each
+/// violation and its run.
+pub fn check_files(
+    reader: TraceReader,
+    files: Vec<TraceFile<'_>>,
+    mut found: impl FnMut(TraceFinding, &TraceRun),
+) -> TraceOutcome {
+    let mut session = Session::new(files.len() > 1);
+    let read = reader.open(files).and_then(|mut lines| {
+        while let Some(line) = lines.next_line()? {
+            for finding in session.check_line(&line).map_err(|error| (line.0.file, error))? {
+                found(finding, &session.report.runs[session.run]);
+            }
+        }
+        Ok(())
+    });
+    session.finish();
+    TraceOutcome { summary: session.summary, report: session.report, error: read.err() }
 }

@@ -1,16 +1,19 @@
 //! Tests the trace reader and checker with handwritten traces and with runs of the simulator.
 
 mod observed {
+    mod cases;
     mod clocks;
     mod compare;
     mod descriptions;
     mod formats;
+    mod input;
     mod options;
     mod other_systems;
     mod patterns;
     mod rules;
     mod run;
     mod simulator;
+    mod stalls;
     mod states;
     mod timers;
 }

@@ -171,7 +171,7 @@ impl Tracer {
             Instruction::Cluster(servers) => *self = Self::new(*servers),
             // A setting changed before the first event produces no event of its own.
             Instruction::Set(setting) => check_setting(*setting)?,
-            Instruction::Apply { commands: commands, .. } => {
+            Instruction::Apply { commands, .. } => {
                 commands.iter().try_for_each(|emit_action| match emit_action {
                     cluster::Command::Break(rule) => Err(Untraceable::Broken(*rule)),
                     _ => Ok(()),

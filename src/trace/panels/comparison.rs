@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use observed::{ObservedMoment, StateChange, TraceDifference};
 use text::{Texts, key};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::findings::interruption;
+use crate::trace::files::chosen_files;
 use crate::trace::playback::Playback;
-use crate::trace::reader::{RawLine, ReadingStage, SharedRun, use_reading};
+use crate::trace::reader::{LineSource, RawLine, ReadingStage, SharedRun, use_reading};
 use crate::trace::stage::server_card::ServerCard;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -41,16 +41,16 @@ pub fn TraceComparison(props: &TraceComparisonProps) -> Html {
     let onchange = {
         let (patterns, open) = (props.run.patterns.clone(), open.setter());
         Callback::from(move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
+            let files = chosen_files(&event);
+            let Some(file) = files.first() else { return };
             let name = file.name().into();
-            open.set(Some((SharedRun::of_file(file.into(), patterns.clone()), name)));
+            open.set(Some((SharedRun::of_files(&files, patterns.clone()), name)));
         })
     };
     html! {
         <div>
             <label class="button">{ texts.get(key!("trace-compare")) }
-                <input type="file" class="only-heard" {onchange} /></label>
+                <input type="file" multiple=true class="only-heard" {onchange} /></label>
         </div>
     }
 }
@@ -95,7 +95,7 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
                 <Button name={texts.get(key!("trace-compare-end"))} sign={Icon::Cross} compact=true
                     onclick={props.onclose.reform(|_| ())} />
             </header>
-            { interruption(texts, &other.borrow(), stage) }
+            { interruption(texts, other, stage) }
             <p role="status">{ status }</p>
             { for here.map(|difference| compared(texts, [run, other], difference)) }
             if let Some(next) = next {
@@ -127,6 +127,7 @@ fn compared(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) 
             unlike.map(|(other, own)| StateChange::between(other, own)).unwrap_or_default();
         let card = states[nth].as_ref().map(|state| ServerCard {
             name: &difference.server,
+            label: &difference.server,
             state,
             change: Some((&unlike, None)),
             style: None,
@@ -138,7 +139,7 @@ fn compared(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) 
                 <figcaption>{ title }</figcaption>
                 <p>{ says }</p>
                 if let Some(raw) = raw {
-                    <div class="trace-raw"><RawLine run={runs[nth].clone()} bytes={raw.bytes.clone()} /></div>
+                    <div class="trace-raw"><RawLine run={runs[nth].clone()} line={LineSource::of(raw)} /></div>
                 }
                 { for card.map(|card| card.draw(texts)) }
             </figure>

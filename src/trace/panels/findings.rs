@@ -6,7 +6,7 @@ use text::{Key, Texts, key};
 use yew::prelude::*;
 
 use crate::trace::playback::Playback;
-use crate::trace::reader::ReadingStage;
+use crate::trace::reader::{ReadingStage, SharedRun};
 
 /// The maximum number of violations listed. Later ones often follow from the first.
 const LISTED: usize = 50;
@@ -27,19 +27,24 @@ const PROPERTIES: [(&str, Key); 5] = [
 /// Renders the verdict: the list of violations, and any limits of the check.
 pub(crate) fn findings(
     texts: &Texts,
-    run: &ObservedRun,
+    shared: &SharedRun,
     stage: ReadingStage,
     playback: &Playback,
 ) -> Html {
+    let run = &*shared.borrow();
     let (breaches, progress) = (run.breaches(), run.progress());
     let breach = |(place, breach): &(usize, TraceBreach)| {
-        line_link(texts, playback, (*place, breach.line), breach.sentence(texts).into())
+        let is_plain = run.report().runs.len() == 1 && shared.file_name(0).is_none();
+        let moment = (!is_plain).then(|| run.at(*place)).flatten();
+        let (file, of_run) = moment.map_or((0, None), |it| (it.file, Some(it.run)));
+        let label = shared.line_label(texts, file, breach.line, of_run);
+        line_link(playback, (*place, label), breach.sentence(texts).into())
     };
     let more = progress.summary.breaches.saturating_sub(LISTED);
-    let is_checked = is_complete(run) && !progress.summary.has_clocks;
+    let is_checked = is_complete(run) && !run.report().is_unchecked();
     html! {
         <div class="trace-found">
-            { interruption(texts, run, stage) }
+            { interruption(texts, shared, stage) }
             if !breaches.is_empty() {
                 <h3>{ texts.get(key!("trace-found")) }</h3>
                 <ol>{ for breaches.iter().take(LISTED).map(breach) }</ol>
@@ -48,6 +53,8 @@ pub(crate) fn findings(
                 <h3 class="trace-allowed">{ "✓ " }{ texts.get(key!("trace-allowed")) }</h3>
             } else if progress.is_over && run.is_empty() {
                 <h3>{ texts.get(key!("trace-editor-none")) }</h3>
+            } else if is_complete(run) {
+                <h3 class="trace-unchecked">{ texts.get(key!("trace-unchecked")) }</h3>
             }
             <p>{ progress.summary.caveat(texts) }</p>
             if progress.joins_by_content { <small>{ texts.get(key!("trace-by-content")) }</small> }
@@ -61,7 +68,9 @@ pub(crate) fn is_complete(run: &ObservedRun) -> bool {
 }
 
 /// Renders the reason why reading stopped early, if it did.
-pub(crate) fn interruption(texts: &Texts, run: &ObservedRun, stage: ReadingStage) -> Html {
+pub(crate) fn interruption(texts: &Texts, shared: &SharedRun, stage: ReadingStage) -> Html {
+    let run = shared.borrow();
+    let file = run.failed_file().and_then(|file| shared.file_name(file)).map(|name| name + ": ");
     let why = match (stage, &run.progress().mistake) {
         (_, Some(mistake)) => {
             let reason = ("reason", mistake.reason.sentence(texts).into());
@@ -71,18 +80,21 @@ pub(crate) fn interruption(texts: &Texts, run: &ObservedRun, stage: ReadingStage
         (ReadingStage::Failed, _) => texts.get(key!("trace-failed")),
         (ReadingStage::Running | ReadingStage::Over, _) => return html! {},
     };
-    html! { <p class="trace-mistake" role="alert">{ why }</p> }
+    html! { <p class="trace-mistake" role="alert">{ file }{ why }</p> }
 }
 
-/// Renders whether each safety property holds up to position `at`.
+/// Renders whether each safety property holds up to position `at`, or that it had no data.
 pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> Html {
     let property = |(name, property): (&'static str, Key)| {
         let holds = !run.breaches().iter().any(|(place, it)| *place <= at && it.rule.name == name);
-        let (sign, state) =
-            if holds { ("✓", key!("lamp-holds")) } else { ("✗", key!("lamp-violated")) };
+        let (sign, state, holds) = match holds {
+            false => ("✗", key!("lamp-violated"), "false"),
+            true if run.report().has_checked(name) => ("✓", key!("lamp-holds"), "true"),
+            true => ("?", key!("trace-property-unchecked"), "unknown"),
+        };
         let says = RULES.iter().find(|rule| rule.name == name).map(|rule| texts.get(rule.says));
         html! {
-            <li class="lamp" data-property={name} data-holds={holds.to_string()} title={says}>
+            <li class="lamp" data-property={name} data-holds={holds} title={says}>
                 <span class="lamp-sign" aria-hidden="true">{ sign }</span>{ texts.get(property) }
                 <span class="only-heard">{ texts.get(state) }</span>
             </li>
@@ -92,11 +104,13 @@ pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> 
 }
 
 /// Renders the latest elections, rejections and commits, each with the rule that explains it.
-pub(crate) fn why(texts: &Texts, run: &ObservedRun, playback: &Playback) -> Html {
+pub(crate) fn why(texts: &Texts, shared: &SharedRun, playback: &Playback) -> Html {
+    let run = shared.borrow();
     let reason = |moment: &ObservedMoment| {
         let rule = moment.why().filter(|_| !playback.breaches.contains(&moment.place))?;
-        let words = html! { <>{ moment.sentence(texts) }<small>{ texts.get(rule) }</small></> };
-        Some(line_link(texts, playback, (moment.place, moment.number), words))
+        let content = html! { <>{ moment.sentence(texts) }<small>{ texts.get(rule) }</small></> };
+        let label = shared.line_label(texts, moment.file, moment.number, None);
+        Some(line_link(playback, (moment.place, label), content))
     };
     let moments = run.between(playback.at.saturating_sub(REASONS_AMONG)..playback.at + 1);
     let reasons: Vec<Html> = moments.iter().rev().filter_map(reason).take(REASONS).collect();
@@ -107,19 +121,14 @@ pub(crate) fn why(texts: &Texts, run: &ObservedRun, playback: &Playback) -> Html
     }
 }
 
-/// Renders a list item that jumps to the line with this position and number.
-fn line_link(
-    texts: &Texts,
-    playback: &Playback,
-    (place, number): (usize, usize),
-    words: Html,
-) -> Html {
+/// Renders a list item that jumps to the line at this position.
+fn line_link(playback: &Playback, (place, label): (usize, String), content: Html) -> Html {
     html! {
         <li>
             <button type="button" class="trace-go" aria-current={(place == playback.at).then_some("true")}
                 onclick={playback.go.reform(move |_| place)}>
-                <small>{ texts.with(key!("trace-line"), &[("line", number.into())]) }</small>
-                <span>{ words }</span>
+                <small>{ label }</small>
+                <span>{ content }</span>
             </button>
         </li>
     }

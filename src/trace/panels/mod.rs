@@ -1,6 +1,7 @@
 //! The sections of the side panel.
 
 pub(super) mod comparison;
+pub(super) mod coverage;
 pub(super) mod findings;
 pub(super) mod options;
 pub(super) mod quiz;

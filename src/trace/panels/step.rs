@@ -4,7 +4,7 @@ use observed::{ObservedMoment, ObservedState, TraceBreach};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
-use crate::trace::reader::{RawLine, SharedRun};
+use crate::trace::reader::{LineSource, RawLine, SharedRun};
 use crate::trace::stage::message_card::answer;
 use crate::trace::stage::server_card::ServerCard;
 
@@ -14,7 +14,7 @@ pub(crate) fn step(texts: &Texts, moment: &ObservedMoment, run: &SharedRun) -> H
     let changes = moment.changes(texts);
     html! {
         <div class="trace-step" role="status">
-            <small>{ texts.with(key!("trace-line"), &[("line", moment.number.into())]) }
+            <small>{ run.line_label(texts, moment.file, moment.number, Some(moment.run)) }
                 { moment.time.as_ref().map(|time| format!(" · {time}")) }</small>
             <h2>{ moment.sentence(texts) }</h2>
             <ul class="trace-changes">
@@ -23,17 +23,18 @@ pub(crate) fn step(texts: &Texts, moment: &ObservedMoment, run: &SharedRun) -> H
             </ul>
             <details class="trace-raw">
                 <summary>{ texts.get(key!("trace-raw")) }</summary>
-                <RawLine run={run.clone()} bytes={moment.bytes.clone()} />
+                <RawLine run={run.clone()} line={LineSource::of(moment)} />
             </details>
         </div>
     }
 }
 
-/// Renders a line's violations and the server's state before and after it.
+/// Renders a line's violations, `logs`, and the server's state before and after it.
 pub(crate) fn breach<'a>(
     texts: &Texts,
     moment: &ObservedMoment,
     breaches: impl Iterator<Item = &'a TraceBreach>,
+    logs: Html,
 ) -> Html {
     let reason = |breach: &TraceBreach| {
         let rule = breach.rule;
@@ -53,6 +54,7 @@ pub(crate) fn breach<'a>(
     let card = |title: Key, state: &ObservedState, is_after: bool| {
         let card = ServerCard {
             name: &moment.server,
+            label: &moment.server,
             state,
             change: is_after.then_some((&change, moment.before.log.as_deref())),
             style: None,
@@ -69,6 +71,7 @@ pub(crate) fn breach<'a>(
         <div class="trace-breach">
             <h2>{ "✗ " }{ texts.get(key!("trace-forbidden")) }</h2>
             <ul>{ reasons }</ul>
+            { logs }
             <div class="trace-compared">
                 { card(key!("trace-before"), &moment.before, false) }
                 { card(key!("trace-after"), after, true) }

@@ -16,8 +16,8 @@ use web_sys::{File, HtmlInputElement, HtmlSelectElement, Url};
 use yew::prelude::*;
 
 use self::preview::LogPreview;
-use crate::shell::dropping::use_dropping;
 use crate::shell::files::save_text;
+use crate::trace::files::use_file_drop;
 use crate::trace::open::PARAM;
 use crate::trace::reader::{SharedRun, text_in};
 use crate::trace::view::{STYLE, TraceView, use_dialog_focus};
@@ -115,28 +115,27 @@ fn link_to(text: &str) -> Option<String> {
 #[derive(Clone, PartialEq, Properties)]
 pub struct TracePatternsProps {
     pub texts: Rc<Texts>,
-    pub file: File,
-    /// The beginning of the file.
+    pub files: Vec<File>,
+    /// The decoded start of one file.
     pub log: AttrValue,
     pub onclose: Callback<()>,
     /// Runs a script in the simulator.
     pub onplay: Callback<String>,
     /// Opens another file.
-    pub onopen: Callback<File>,
+    pub onopen: Callback<Vec<File>>,
 }
 
 /// Shows the pattern editor and then the parsed trace. Closing the trace returns to the editor. A
 /// file in a known format skips the editor.
 #[component]
 pub fn TracePatterns(props: &TracePatternsProps) -> Html {
-    let TracePatternsProps { texts, file, log, onclose, onplay, onopen } = props.clone();
-    let name = file.name();
+    let TracePatternsProps { texts, files, log, onclose, onplay, onopen } = props.clone();
+    let name = files.iter().map(File::name).collect::<Vec<_>>().join(", ");
     let text = use_state_eq(|| {
         let kept = || local_storage()?.get_item(STORAGE_KEY).ok()?;
         query_param(PATTERNS_PARAM).or_else(kept).unwrap_or_default()
     });
-    let run =
-        use_state_eq(|| is_known(&log).then(|| SharedRun::of_file(file.clone().into(), None)));
+    let run = use_state_eq(|| is_known(&log).then(|| SharedRun::of_files(&files, None)));
     if let Some(open) = &*run {
         let back = {
             let run = run.setter();
@@ -168,7 +167,7 @@ pub fn TracePatterns(props: &TracePatternsProps) -> Html {
             }
             // The patterns from the link are saved now, and must not override later edits.
             set_query_param(PATTERNS_PARAM, None);
-            run.set(Some(SharedRun::of_file(file.clone().into(), Some(text.as_str().into()))));
+            run.set(Some(SharedRun::of_files(&files, Some(text.as_str().into()))));
             kept.set(text);
         })
     };
@@ -185,7 +184,7 @@ struct PatternFieldsProps {
     /// Reads the log with these patterns.
     onread: Callback<String>,
     onclose: Callback<()>,
-    onopen: Callback<File>,
+    onopen: Callback<Vec<File>>,
 }
 
 #[component]
@@ -193,7 +192,7 @@ fn PatternFields(props: &PatternFieldsProps) -> Html {
     let PatternFieldsProps { texts, log, name, text, onread, onclose, onopen } = props;
     let place = use_dialog_focus();
     let rows = use_state_eq(|| rows_of(text));
-    let dropping = use_dropping(&on_drop(&rows, onopen));
+    let dropping = use_file_drop(&on_drop(&rows, onopen));
     let text = text_of(&rows);
     let is_valid = !text.is_empty() && TraceDescription::of(&text).is_ok();
     // An incomplete pattern must not hide the matches of the others.
@@ -254,19 +253,22 @@ fn PatternFields(props: &PatternFieldsProps) -> Html {
 }
 
 /// Returns a drop handler that loads a pattern file, or else opens the file as another log.
-fn on_drop(rows: &UseStateHandle<Vec<PatternRow>>, onopen: &Callback<File>) -> Callback<File> {
+fn on_drop(
+    rows: &UseStateHandle<Vec<PatternRow>>,
+    onopen: &Callback<Vec<File>>,
+) -> Callback<Vec<File>> {
     let (rows, onopen) = (rows.setter(), onopen.clone());
-    Callback::from(move |file: File| {
+    Callback::from(move |files: Vec<File>| {
         let (rows, onopen) = (rows.clone(), onopen.clone());
         spawn_local(async move {
+            let [file] = &files[..] else { return onopen.emit(files) };
             // Read one extra byte, so that an oversized file is rejected.
-            let text =
-                text_in(&file, 0..MAX_DESCRIPTION_BYTES as u64 + 1).await.unwrap_or_default();
+            let text = text_in(file, 0..MAX_DESCRIPTION_BYTES as u64 + 1).await.unwrap_or_default();
             let read = rows_of(&text);
             if TraceDescription::of(&text).is_ok() && !text_of(&read).is_empty() {
                 rows.set(read);
             } else {
-                onopen.emit(file);
+                onopen.emit(files);
             }
         });
     })

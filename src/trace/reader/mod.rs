@@ -9,10 +9,14 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
-use observed::{ObservedRun, ReadRequest, TraceOptions, TracePiece};
+use observed::{
+    BEGINNING_BYTES, ObservedMoment, ObservedRun, ReadRequest, TraceOptions, TracePiece,
+    decode_beginning, is_known,
+};
+use text::{Texts, key};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Blob, MessageEvent, Worker, WorkerOptions, WorkerType};
+use web_sys::{Blob, File, MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::prelude::*;
 
 use crate::ui::entry::TRACE_WORKER;
@@ -24,7 +28,7 @@ const MAX_SHOWN_BYTES: u64 = 1 << 14;
 #[derive(Clone)]
 pub struct SharedRun {
     run: Rc<RefCell<ObservedRun>>,
-    file: Option<Blob>,
+    files: Rc<[Blob]>,
     /// The patterns used to read it, if any.
     pub(crate) patterns: Option<Rc<str>>,
     /// The options that the user chose to override the trace's own.
@@ -32,15 +36,25 @@ pub struct SharedRun {
 }
 
 impl SharedRun {
-    /// Creates an unread run for a file.
-    pub(crate) fn of_file(file: Blob, patterns: Option<Rc<str>>) -> Self {
-        Self { run: Rc::default(), file: Some(file), patterns, options: None }
+    /// Creates an unread run for the files of a trace.
+    pub(crate) fn of_files(files: &[File], patterns: Option<Rc<str>>) -> Self {
+        Self {
+            run: Rc::default(),
+            files: files.iter().cloned().map(Blob::from).collect(),
+            patterns,
+            options: None,
+        }
     }
 
     /// Reads a short built-in trace synchronously.
     pub(crate) fn of_text(text: &str) -> Self {
         let file = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok();
-        Self { run: Rc::new(ObservedRun::of(text).into()), file, patterns: None, options: None }
+        Self {
+            run: Rc::new(ObservedRun::of(text).into()),
+            files: file.into_iter().collect(),
+            patterns: None,
+            options: None,
+        }
     }
 
     /// Returns an unread run of the same file with these options.
@@ -60,7 +74,32 @@ impl SharedRun {
 
     /// Returns the fraction of the file that has been read.
     pub(crate) fn share(&self) -> f64 {
-        self.borrow().progress().bytes as f64 / self.file.as_ref().map_or(0.0, Blob::size).max(1.0)
+        self.borrow().progress().bytes as f64
+            / self.files.iter().map(Blob::size).sum::<f64>().max(1.0)
+    }
+
+    /// Returns a file's name if the trace has several files.
+    pub(crate) fn file_name(&self, file: usize) -> Option<String> {
+        Some(self.files.get(file).filter(|_| self.files.len() > 1)?.dyn_ref::<File>()?.name())
+    }
+
+    /// Returns a line's number, preceded by its file and run if the trace has several.
+    pub(crate) fn line_label(
+        &self,
+        texts: &Texts,
+        file: usize,
+        line: usize,
+        run: Option<usize>,
+    ) -> String {
+        let trace = self.borrow();
+        let runs = &trace.report().runs;
+        let run = run.filter(|_| runs.len() > 1).and_then(|run| runs.get(run)?.name(texts));
+        let line = texts.with(key!("trace-line"), &[("line", line.into())]);
+        [run, self.file_name(file), Some(line)]
+            .into_iter()
+            .flatten()
+            .collect::<Vec<_>>()
+            .join(" · ")
     }
 
     /// Returns an ID that is unique among the open traces.
@@ -79,6 +118,21 @@ impl PartialEq for SharedRun {
 pub(crate) async fn text_in(file: &Blob, bytes: Range<u64>) -> Option<String> {
     let part = file.slice_with_f64_and_f64(bytes.start as f64, bytes.end as f64).ok()?;
     JsFuture::from(part.text()).await.ok()?.as_string()
+}
+
+/// Returns the decoded start of the first file in a known format, or else that of the first file.
+pub(crate) async fn beginning_of(files: &[File]) -> Option<String> {
+    let mut first = None;
+    for file in files {
+        let part = file.slice_with_f64_and_f64(0.0, BEGINNING_BYTES.into()).ok()?;
+        let bytes = JsFuture::from(part.array_buffer()).await.ok()?;
+        let text = decode_beginning(&Uint8Array::new(&bytes).to_vec());
+        if files.len() == 1 || is_known(&text) {
+            return Some(text);
+        }
+        first.get_or_insert(text);
+    }
+    first
 }
 
 /// The status of reading a trace.
@@ -129,7 +183,8 @@ impl TraceWorker {
     fn start(run: &SharedRun, stage: &Callback<ReadingStage>) -> Option<Self> {
         let patterns = run.patterns.as_deref().map(str::to_owned);
         let request = ReadRequest { patterns, options: run.options }.pack();
-        let request = Array::of2(run.file.as_ref()?, &Uint8Array::from(&request[..]));
+        let request =
+            Array::of2(&run.files.iter().collect::<Array>(), &Uint8Array::from(&request[..]));
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         let worker = Worker::new_with_options(TRACE_WORKER, &options).ok()?;
@@ -161,11 +216,26 @@ impl Drop for TraceWorker {
     }
 }
 
-/// Properties of [`RawLine`]: a trace and a line's byte range.
+/// The place of a line in its file, or the stored start of a line that had to be decoded.
+#[derive(Clone, PartialEq)]
+pub(crate) enum LineSource {
+    File(usize, Range<u64>),
+    Stored(String),
+}
+
+impl LineSource {
+    pub(crate) fn of(moment: &ObservedMoment) -> Self {
+        moment
+            .text
+            .clone()
+            .map_or_else(|| Self::File(moment.file, moment.bytes.clone()), Self::Stored)
+    }
+}
+
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct RawLineProps {
     pub(crate) run: SharedRun,
-    pub(crate) bytes: Range<u64>,
+    pub(crate) line: LineSource,
 }
 
 /// Shows a line as it appears in the file, or a question mark if the file has changed or
@@ -174,8 +244,15 @@ pub(crate) struct RawLineProps {
 pub(crate) fn RawLine(props: &RawLineProps) -> Html {
     let line = use_state_eq(String::new);
     let setter = Rc::new(line.setter());
-    use_effect_with(props.clone(), move |RawLineProps { run, bytes }| {
-        let (file, wanted) = (run.file.clone(), Rc::downgrade(&setter));
+    use_effect_with(props.clone(), move |RawLineProps { run, line }| {
+        let (file, bytes) = match line {
+            LineSource::File(file, bytes) => (run.files.get(*file).cloned(), bytes),
+            LineSource::Stored(text) => {
+                setter.set(text.clone());
+                (None, &(0..0))
+            }
+        };
+        let wanted = Rc::downgrade(&setter);
         let shown = bytes.start..bytes.end.min(bytes.start + MAX_SHOWN_BYTES);
         let rest = if shown == *bytes { "" } else { "…" };
         spawn_local(async move {

@@ -5,18 +5,18 @@ use std::io::{self, BufReader, Read};
 
 use gloo_events::EventListener;
 use js_sys::{Array, Date, Uint8Array};
-use observed::{ReadRequest, TraceReading};
+use observed::{ReadRequest, TraceFile, TraceReading};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Blob, DedicatedWorkerGlobalScope, DomException, FileReaderSync, MessageEvent};
+use web_sys::{Blob, DedicatedWorkerGlobalScope, DomException, File, FileReaderSync, MessageEvent};
 
-/// The size of a slice in bytes.
+/// The total size of the slices held of all files, in bytes.
 const SLICE_BYTES: usize = 4 << 20;
 
 /// The delay before the first piece and between later pieces, in milliseconds.
 const FIRST_PIECE_MS: f64 = 20.0;
 const PIECE_MS: f64 = 250.0;
 
-/// Waits for a file and a [`ReadRequest`]. Posts `null` when ready, then serialized pieces, or
+/// Waits for the files and a [`ReadRequest`]. Posts `null` when ready, then serialized pieces, or
 /// `false` on failure.
 pub(crate) fn run(scope: &DedicatedWorkerGlobalScope) {
     let page = scope.clone();
@@ -33,11 +33,20 @@ pub(crate) fn run(scope: &DedicatedWorkerGlobalScope) {
 }
 
 fn read(page: &DedicatedWorkerGlobalScope, request: &Array) -> Option<()> {
-    let file: Blob = request.get(0).unchecked_into();
+    let files = Array::from(&request.get(0));
     let reader = ReadRequest::unpack(&Uint8Array::new(&request.get(1)).to_vec())?.reader()?;
-    let slices = FileSlices { file, at: 0.0, reader: FileReaderSync::new().ok()? };
-    let mut trace = BufReader::with_capacity(SLICE_BYTES, slices);
-    let mut reading = TraceReading::new(reader, &mut trace);
+    let slice_bytes = SLICE_BYTES / files.length().max(1) as usize;
+    let open = |file: JsValue| {
+        let name = file.dyn_ref().map(File::name).unwrap_or_default();
+        let slices = FileSlices {
+            file: file.unchecked_into(),
+            at: 0.0,
+            reader: FileReaderSync::new().ok()?,
+        };
+        Some(TraceFile::new(name, BufReader::with_capacity(slice_bytes, slices)))
+    };
+    let mut reading =
+        TraceReading::of_files(reader, files.iter().map(open).collect::<Option<_>>()?);
     let mut due = Date::now() + FIRST_PIECE_MS;
     while let Some(piece) = reading.next_piece(&|| Date::now() >= due) {
         page.post_message(&Uint8Array::from(&piece.pack()[..])).ok()?;

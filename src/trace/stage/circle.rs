@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use layout::{Layout, Lettering, Point, Rect, Space};
-use observed::{ObservedEvent, ObservedMoment, ObservedState};
+use observed::{ObservedEvent, ObservedMoment, ObservedState, short_names};
 use raft::{MAX_SERVERS, ServerId};
 use text::Texts;
 use yew::prelude::*;
@@ -49,12 +49,14 @@ pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
     });
     let change = moment.change();
     let before = moment.before.log.as_deref();
+    let labels = short_names(names);
     let unknown = ObservedState::default();
     let card = |(nth, name): (usize, &String)| {
         let has_acted = *name == moment.server;
         let place = layout.as_ref().as_ref().zip(ServerId::new(nth + 1));
         let card = ServerCard {
             name,
+            label: &labels[nth],
             state: moment.state(name).unwrap_or(&unknown),
             change: has_acted.then_some((&change, before)),
             style: place.map(|(layout, _)| position_style(&layout.sheets[nth])),
@@ -84,12 +86,15 @@ pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
         }
         None => (classes!("crowd"), sheets, None),
     };
+    let label = |name: &str| {
+        names.iter().position(|it| it == name).map_or(name, |nth| &labels[nth]).to_owned()
+    };
     let rem = layout.as_ref().as_ref().map_or(space.rem, |layout| layout.space.rem);
     html! {
         <div class={classes!("trace-table", class)} ref={node} style={format!("font-size: {rem:.2}px")}
             tabindex="0" role="group" aria-label={moment.sentence(texts)}>
             { drawn }
-            { message_card(texts, moment, style) }
+            { message_card(texts, moment, style, &label) }
         </div>
     }
 }

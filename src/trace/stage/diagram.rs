@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use layout::diagram::{Geometry, REACH, Sample, TraceDrawing, trace_strip};
-use observed::{ObservedMoment, ObservedState, TraceBreach};
+use observed::{ObservedMoment, ObservedState, TraceBreach, short_names};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
@@ -125,6 +125,7 @@ pub(crate) fn signs(texts: &Texts) -> Html {
 fn heads(props: &TraceDiagramProps, geometry: &Geometry, lanes: usize) -> Html {
     let unknown = ObservedState::default();
     let has_roles = !props.run.borrow().progress().summary.has_clocks;
+    let labels = short_names(&props.names[..lanes]);
     let head = |(slot, name): (usize, &String)| {
         let state = props.moment.state(name).unwrap_or(&unknown);
         let word = role_label(&props.texts, state, props.moment.is_crashed(name));
@@ -137,7 +138,7 @@ fn heads(props: &TraceDiagramProps, geometry: &Geometry, lanes: usize) -> Html {
         html! {
             <span key={name.clone()} class="lane-head" title={name.clone()} {style}>
                 <span class={classes!("lane-name", term_class(state.term.unwrap_or_default()))}>
-                    <b>{ name }</b><small>{ role }</small>
+                    <b>{ labels[slot].clone() }</b><small>{ role }</small>
                 </span>
             </span>
         }

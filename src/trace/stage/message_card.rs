@@ -9,8 +9,14 @@ use crate::ui::names::term_class;
 /// The maximum number of entries shown.
 const CELLS: usize = 5;
 
-/// Renders the line's message, if it has one. `style` positions the card.
-pub(crate) fn message_card(texts: &Texts, moment: &ObservedMoment, style: Option<String>) -> Html {
+/// Renders the line's message, if it has one. `style` positions the card, and `label`
+/// shortens a server's name.
+pub(crate) fn message_card(
+    texts: &Texts,
+    moment: &ObservedMoment,
+    style: Option<String>,
+    label: &dyn Fn(&str) -> String,
+) -> Html {
     let Some(message) = moment.message() else {
         return html! {};
     };
@@ -21,7 +27,7 @@ pub(crate) fn message_card(texts: &Texts, moment: &ObservedMoment, style: Option
         <article key={moment.number} class={classes!("trace-note", verdict, consent.map(|_| "reply"),
                 is_received.then_some("come"), term_class(message.term.unwrap_or_default()))}
             {style} data-from={message.from.clone()} data-to={message.to.clone()}>
-            <p><b class="note-way">{ format!("{}→{}", message.from, message.to) }</b>{ " " }
+            <p><b class="note-way">{ format!("{}→{}", label(&message.from), label(&message.to)) }</b>{ " " }
                 <span class="note-kind">{ texts.get(title) }</span></p>
             <p class="note-detail">{ message.detail(texts) }</p>
             { entries(&message.rpc) }

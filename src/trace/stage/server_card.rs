@@ -18,6 +18,8 @@ const TRUNCATED_CELLS: usize = 2;
 /// The contents of a server's card.
 pub(crate) struct ServerCard<'a> {
     pub(crate) name: &'a str,
+    /// The name as displayed, which may be shortened.
+    pub(crate) label: &'a str,
     pub(crate) state: &'a ObservedState,
     /// The line's changes, and the log before them; only for the server that acted.
     pub(crate) change: Option<(&'a StateChange, Option<&'a ObservedLog>)>,
@@ -51,7 +53,7 @@ impl ServerCard<'_> {
                 data-term={number(state.term)} data-commit={number(state.commit)} data-alive={alive}
                 data-role={role.map_or("?", RoleKind::name)}>
                 <div class="sheet-top">
-                    <b class="trace-name">{ *name }</b>
+                    <b class="trace-name" title={(*name).to_owned()}>{ self.label }</b>
                     <b class={classes!("sheet-role", lit(change.role))}>
                         <span aria-hidden="true">{ role.map(role_sign) }{ " " }</span>{ label }
                     </b>

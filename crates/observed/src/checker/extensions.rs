@@ -1,9 +1,9 @@
 //! Detects steps that rely on an extension of basic Raft, such as pre-vote or batching.
 
-use text::key;
+use text::{Key, key};
 
 use super::knowledge::ObservedStep;
-use crate::model::observation::ObservedRole::{Candidate, Follower};
+use crate::model::observation::ObservedRole::Follower;
 use crate::model::observation::{ObservedEvent, ObservedRpc};
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
@@ -12,26 +12,41 @@ use crate::model::reason::TraceReason;
 type Detector = fn(&ObservedStep) -> Option<bool>;
 
 /// The detectors that look at behavior. Message and role names are matched by the parsers.
-const DETECTORS: [(TraceOption, Detector); 10] = [
-    (TraceOption::PreVote, campaigns_in_same_term),
-    (TraceOption::NoOp, wins_with_an_entry),
-    (TraceOption::Batches, carries_several_entries),
-    (TraceOption::SingleServer, changes_members_at_once),
-    (TraceOption::JointConsensus, |step| Some(step.after.members.len() > 1)),
-    (TraceOption::CheckQuorum, steps_down_in_same_term),
-    (TraceOption::CheckQuorum, ignores_vote_request),
-    (TraceOption::Etcd, |step| step.event.message().map(|it| it.from == it.to)),
-    (TraceOption::Etcd, ignores_entries),
-    (TraceOption::Etcd, persists_commit_index),
+const DETECTORS: [(TraceOption, Detector, Key); 10] = [
+    (TraceOption::PreVote, campaigns_in_same_term, key!("trace-uses-same-term")),
+    (TraceOption::NoOp, wins_with_an_entry, key!("trace-uses-no-op")),
+    (TraceOption::Batches, carries_several_entries, key!("trace-uses-batch")),
+    (TraceOption::SingleServer, changes_members_at_once, key!("trace-uses-single-server")),
+    (
+        TraceOption::JointConsensus,
+        |step| Some(step.after.members.len() > 1),
+        key!("trace-uses-joint"),
+    ),
+    (TraceOption::CheckQuorum, steps_down_in_same_term, key!("trace-uses-step-down")),
+    (TraceOption::CheckQuorum, ignores_vote_request, key!("trace-uses-ignored-vote")),
+    (
+        TraceOption::Etcd,
+        |step| step.event.message().map(|it| it.from == it.to),
+        key!("trace-uses-self-message"),
+    ),
+    (TraceOption::Etcd, ignores_entries, key!("trace-uses-ignored-entries")),
+    (TraceOption::Etcd, persists_commit_index, key!("trace-uses-persisted-commit")),
 ];
 
 /// Reports a step that needs a disabled option.
 pub(crate) fn option_is_on(step: &ObservedStep) -> Option<TraceReason> {
     let is_off = |option: &TraceOption| !step.cluster.options.has(*option);
-    let used = DETECTORS.iter().filter(|(option, uses)| is_off(option) && uses(step) == Some(true));
-    let used_options = step.cluster.line.used_options.iter().copied().filter(is_off);
-    let option = used_options.chain(used.map(|(option, _)| *option)).next()?;
-    Some(TraceReason::new(key!("trace-option-off")).with("option", option.name()))
+    let detected =
+        DETECTORS.iter().filter(|(option, uses, _)| is_off(option) && uses(step) == Some(true));
+    let named =
+        step.cluster.line.used_options.iter().copied().filter(is_off).map(|option| match option {
+            TraceOption::PreVote => (option, key!("trace-uses-pre-vote")),
+            TraceOption::Snapshots => (option, key!("trace-uses-snapshot")),
+            TraceOption::Batches => (option, key!("trace-uses-batch")),
+            _ => (option, key!("trace-uses-heartbeat")),
+        });
+    let (option, key) = named.chain(detected.map(|(option, _, key)| (*option, *key))).next()?;
+    Some(TraceReason::new(key).with("option", option.name()))
 }
 
 fn campaigns_in_same_term(step: &ObservedStep) -> Option<bool> {
@@ -81,8 +96,7 @@ fn ignores_vote_request(step: &ObservedStep) -> Option<bool> {
     Some(offered > own || is_free && last? >= step.after.log.as_ref()?.last()?)
 }
 
-/// Detects a server that stays a candidate although its term has a leader, or that does not append
-/// entries that match its log.
+/// Detects a server that does not append entries that match its log.
 fn ignores_entries(step: &ObservedStep) -> Option<bool> {
     let message = step.received()?;
     let is_due =
@@ -91,7 +105,7 @@ fn ignores_entries(step: &ObservedStep) -> Option<bool> {
         let log = step.after.log.as_deref()?;
         Some(log.appended(&message.rpc)? != *log)
     };
-    Some(is_due && (step.after.role == Some(Candidate) || lacks()?))
+    Some(is_due && lacks()?)
 }
 
 /// Detects a commit index that survives a restart. Entries in a snapshot count as committed from

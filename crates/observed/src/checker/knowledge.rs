@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::mem::{Discriminant, discriminant};
 
+use super::report::TraceLocation;
 use super::states::PossibleStates;
+use crate::format::Applied;
 use crate::model::observation::{
     ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
 };
@@ -34,8 +36,67 @@ pub(crate) struct KnownServer {
     pub(crate) vote_requests: BTreeMap<String, (u64, Place)>,
     /// The time of the last election timer reset, and the timeout that it set.
     pub(crate) timer: Option<(f64, f64)>,
+    /// The number of `AppendEntries` of the current term that it has received.
+    appends_received: u64,
+    /// The number of acknowledgments of the current term that it has received, by follower.
+    replies_received: BTreeMap<String, u64>,
+    /// The last index of its log when it last handled an `AppendEntries`. It had to persist that
+    /// much before it replied.
+    pub(crate) durable: u64,
+    pub(crate) applies: Applies,
     /// The states that are consistent with its lines.
     pub(crate) possible: PossibleStates,
+}
+
+/// The location of a line, and its position among the events.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Position {
+    pub(crate) location: TraceLocation,
+    pub(crate) place: usize,
+}
+
+/// The entries that a server has applied since it started.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Applies {
+    pub(crate) highest: Option<u64>,
+    /// The latest jump over some indexes. It is valid as long as those entries are no-ops or
+    /// duplicates, so it becomes a violation only if one of them is applied later.
+    gap: Option<Gap>,
+}
+
+/// A line that applied the entry at `to` without those between `from` and `to`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Gap {
+    from: u64,
+    pub(crate) to: u64,
+    pub(crate) at: Position,
+    pub(crate) is_reported: bool,
+}
+
+impl Applies {
+    /// Returns the jump that skipped this index.
+    pub(crate) fn gap_at(&self, index: u64) -> Option<Gap> {
+        self.gap.filter(|gap| gap.from < index && index < gap.to)
+    }
+
+    pub(crate) fn learn(&mut self, index: Option<u64>, applied: Option<Applied>, at: Position) {
+        if let Some(Applied::Snapshot(index)) = applied {
+            *self = Self { highest: Some(index), gap: None };
+        }
+        let Some(index) = index else { return };
+        let from = self.highest.unwrap_or_default();
+        if let Some(gap) = self.gap_at(index) {
+            self.gap = Some(Gap { is_reported: true, ..gap });
+        } else if index > from.saturating_add(1) {
+            self.gap = Some(Gap { from, to: index, at, is_reported: false });
+        }
+        self.highest = Some(from.max(index));
+    }
+
+    /// Notes that the latest jump has been reported at its own line.
+    pub(crate) fn mark_reported(&mut self) {
+        self.gap.iter_mut().for_each(|gap| gap.is_reported = true);
+    }
 }
 
 /// Cluster-wide knowledge, gathered from all servers.
@@ -45,6 +106,14 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) names: BTreeSet<String>,
     /// The leader of each term.
     pub(crate) leaders: BTreeMap<u64, String>,
+    /// The servers that claimed to lead a term that already had a leader.
+    pub(crate) rival_leaders: BTreeSet<(u64, String)>,
+    /// The first server to send an `AppendEntries` in each term.
+    pub(crate) append_senders: BTreeMap<u64, String>,
+    /// Whether the trace reports received `AppendEntries`, and so every change to a log.
+    reports_entries: bool,
+    /// Whether the lines of different servers are ordered by their clocks, which may be skewed.
+    pub(crate) is_merged: bool,
     /// The committed entries by index.
     pub(crate) committed: BTreeMap<u64, CommittedEntry>,
     /// The term of the preceding entry, by index and term. Log Matching makes it unique (§5.3).
@@ -64,6 +133,8 @@ pub(crate) struct ClusterKnowledge {
 /// Facts about the line being checked, apart from its step.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownLine {
+    pub(crate) position: Position,
+    pub(crate) applied: Option<Applied>,
     /// The line's time, if it is numeric.
     pub(crate) time: Option<f64>,
     /// The options implied by the names in the line.
@@ -142,6 +213,61 @@ impl ObservedStep<'_> {
         self.after.role == Some(ObservedRole::Leader)
     }
 
+    /// Returns whether the server led this term and has not reported another role. If it stepped
+    /// down unnoticed, its log and commit index cannot change in this term anyway.
+    pub(crate) fn still_leads(&self) -> bool {
+        self.led() && self.after.role.is_none_or(|role| role == ObservedRole::Leader)
+    }
+
+    pub(crate) fn restarts(&self) -> bool {
+        *self.event == ObservedEvent::Restarted
+    }
+
+    /// Returns the index of the entry that the step applies.
+    pub(crate) fn applies(&self) -> Option<u64> {
+        match (self.event, self.cluster.line.applied) {
+            (ObservedEvent::Applied(_, index), _) => Some(*index),
+            (_, Some(Applied::Entry(index))) => Some(index),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the trace has every acknowledgment that this leader received in its term.
+    pub(crate) fn counts_acks(&self) -> bool {
+        self.cluster.reports_acks && self.before.saw_term_start
+    }
+
+    /// Returns whether the follower's lines account for all its replies to this leader. They do
+    /// not if they come later in the trace, or if the follower does not log its messages.
+    pub(crate) fn is_up_to_date_on(&self, follower: &str) -> bool {
+        let replies = self.before.replies_received.get(follower).copied().unwrap_or_default();
+        self.others.get(follower).is_some_and(|it| {
+            replies == 0
+                || it.last.term > self.term()
+                || it.last.term == self.term() && it.appends_received >= replies
+        })
+    }
+
+    /// Returns whether a peer's log has this leader's entry at `index`, if the trace shows that.
+    pub(crate) fn peer_has(&self, peer: &str, index: u64) -> Option<bool> {
+        let cluster = self.cluster;
+        let is_reliable = cluster.reports_entries && (cluster.reports_acks || !cluster.is_merged);
+        let known = self.others.get(peer).filter(|_| is_reliable && self.is_up_to_date_on(peer))?;
+        // In a later term, the peer may have lost an entry that it had when it replied.
+        let log = known.now.log.as_ref().filter(|_| known.last.term <= self.term())?;
+        Some(match self.after.log.as_ref().and_then(|own| own.term_at(index)) {
+            Some(term) => log.has(Place { term, index }),
+            None => log.last_index() >= index,
+        })
+    }
+
+    /// Returns the voting servers, of which joint consensus has two sets.
+    pub(crate) fn members(&self) -> &[BTreeSet<String>] {
+        let reported =
+            [&self.after.members, &self.before.last.members].into_iter().find(|it| !it.is_empty());
+        reported.map_or_else(|| std::slice::from_ref(&self.cluster.names), |members| &members[..])
+    }
+
     /// Returns whether the server went from candidate to leader within one term.
     pub(crate) fn wins(&self) -> bool {
         self.leads()
@@ -166,12 +292,7 @@ impl ObservedStep<'_> {
     /// Returns whether `others` and this server form a majority. Joint consensus needs a majority
     /// of both configurations.
     pub(crate) fn is_majority<'a>(&self, others: impl Iterator<Item = &'a String> + Clone) -> bool {
-        let members = [&self.after.members, &self.before.last.members];
-        let members = members
-            .into_iter()
-            .find(|it| !it.is_empty())
-            .map_or_else(|| std::slice::from_ref(&self.cluster.names), |members| &members[..]);
-        members.iter().all(|members| {
+        self.members().iter().all(|members| {
             let agrees =
                 |name: &&String| *name == self.server || others.clone().any(|it| it == *name);
             members.iter().filter(agrees).count() * 2 > members.len()
@@ -197,13 +318,15 @@ impl KnownServer {
             let is_seen = self.now.term.is_some() && self.now.term < term;
             self.votes.clear();
             self.matches.clear();
-            self.commit_in_term = None;
+            self.replies_received.clear();
+            (self.commit_in_term, self.appends_received) = (None, 0);
             self.saw_term_start = campaigns || is_seen;
         }
     }
 
-    /// Records a received message. `term` is the receiver's term afterwards, if reported.
-    pub(crate) fn receive(&mut self, message: &ObservedMessage, term: Option<u64>) {
+    /// Records a received message. `after` is the receiver's state afterwards.
+    pub(crate) fn receive(&mut self, message: &ObservedMessage, after: &ObservedState) {
+        let term = after.term;
         let is_current = message.term.is_none() || message.term == term.or(self.last.term);
         match &message.rpc {
             ObservedRpc::RequestVote { last: Some(last) } => {
@@ -213,7 +336,9 @@ impl KnownServer {
             ObservedRpc::RequestVoteReply { granted: true } if is_current => {
                 self.votes.insert(message.from.clone());
             }
+            ObservedRpc::AppendEntries { .. } if is_current => self.appends_received += 1,
             ObservedRpc::AppendEntriesReply { success: true, match_index } if is_current => {
+                *self.replies_received.entry(message.from.clone()).or_default() += 1;
                 let known = self.matches.entry(message.from.clone()).or_default();
                 *known = match_index.unwrap_or(u64::MAX).max(*known);
             }
@@ -222,7 +347,8 @@ impl KnownServer {
     }
 
     /// Forgets the volatile state: everything except term, vote and log (Figure 2).
-    pub(crate) fn restart(&mut self) {
+    pub(crate) fn restart(&mut self, applied: Option<u64>) {
+        self.applies = Applies { highest: applied, gap: None };
         self.last.wipe();
         self.now.wipe();
         self.timer = None;
@@ -235,6 +361,23 @@ impl KnownServer {
     pub(crate) fn overdue(&self, time: Option<f64>) -> Option<(f64, f64)> {
         let (since, timeout) = self.timer?;
         Some((time? - since, timeout)).filter(|(waited, _)| *waited > 2.0 * timeout)
+    }
+
+    /// Updates [`Self::durable`] after a step.
+    pub(crate) fn track_durable_log(
+        &mut self,
+        event: &ObservedEvent,
+        after: &ObservedState,
+        change: LogChange,
+    ) {
+        let Some(log) = &after.log else { return };
+        self.durable = match event {
+            ObservedEvent::Received(ObservedMessage {
+                rpc: ObservedRpc::AppendEntries { .. },
+                ..
+            }) => log.last_index(),
+            _ => self.durable.min(change.lost.map_or(log.last_index(), |lost| lost - 1)),
+        };
     }
 
     /// Updates the election timer after [`Self::learn`]. Leaders and crashed servers have no timer.
@@ -283,8 +426,22 @@ impl ClusterKnowledge {
             self.send(message);
         }
         if let ObservedEvent::Received(message) = event {
+            self.reports_entries |= matches!(message.rpc, ObservedRpc::AppendEntries { .. });
             self.reports_votes |= matches!(message.rpc, ObservedRpc::RequestVoteReply { .. });
             self.reports_acks |= matches!(message.rpc, ObservedRpc::AppendEntriesReply { .. });
+        }
+    }
+
+    /// Records the sender of a received `AppendEntries`.
+    pub(crate) fn learn_sender(&mut self, event: &ObservedEvent) {
+        if let ObservedEvent::Received(ObservedMessage {
+            rpc: ObservedRpc::AppendEntries { .. },
+            term: Some(term),
+            from,
+            ..
+        }) = event
+        {
+            self.append_senders.entry(*term).or_insert_with(|| from.clone());
         }
     }
 
@@ -305,8 +462,10 @@ impl ClusterKnowledge {
         let Some(term) = state.term else {
             return;
         };
-        if state.role == Some(ObservedRole::Leader) {
-            self.leaders.entry(term).or_insert_with(|| server.to_owned());
+        if state.role == Some(ObservedRole::Leader)
+            && self.leaders.entry(term).or_insert_with(|| server.to_owned()) != server
+        {
+            self.rival_leaders.insert((term, server.to_owned()));
         }
         let Some(log) = &state.log else {
             return;

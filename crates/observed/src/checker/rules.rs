@@ -2,12 +2,14 @@
 //! a violation.
 
 use std::mem::discriminant;
+use std::rc::Rc;
 
 use text::{Key, key};
 
+use super::coverage::{self as needs, Needs};
 use super::extensions::option_is_on;
 use super::knowledge::{ObservedStep, newly_committed};
-use crate::model::observation::{ObservedEvent, ObservedRole, ObservedRpc, Place};
+use crate::model::observation::{ObservedEvent, ObservedLog, ObservedRole, ObservedRpc, Place};
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
@@ -22,172 +24,243 @@ pub struct RaftRule {
     pub lesson: &'static str,
     /// The key of the sentence that states the rule.
     pub says: Key,
+    needs: Needs,
     /// Checks a step and returns the reason if it violates the rule.
-    pub(crate) broken_by: fn(&ObservedStep) -> Option<TraceReason>,
+    pub(super) broken_by: fn(&ObservedStep) -> Option<TraceReason>,
+}
+
+impl RaftRule {
+    /// Returns the events and fields that a trace needs for this rule to be checked. `(2×)` means
+    /// in two lines, and `|` separates alternatives.
+    #[must_use]
+    pub fn needs(&self) -> &'static str {
+        self.needs.fields
+    }
+
+    pub(super) fn has_data(&self, step: &ObservedStep) -> bool {
+        (self.needs.are_met)(step) == Some(true)
+    }
 }
 
 const fn rule(
-    name: &'static str,
-    section: &'static str,
-    lesson: &'static str,
+    (name, section, lesson): (&'static str, &'static str, &'static str),
     says: Key,
+    needs: Needs,
     broken_by: fn(&ObservedStep) -> Option<TraceReason>,
 ) -> RaftRule {
-    RaftRule { name, section, lesson, says, broken_by }
+    RaftRule { name, section, lesson, says, needs, broken_by }
 }
 
 /// The catch-all rules, which are reported only if no specific rule is violated.
 pub(crate) const ANY_OPTION: &str = "option-is-on";
 pub(crate) const ANY_ACTION: &str = "figure-2";
 
+/// The rules that the engine treats specially.
+pub(super) const ONLY_LEADER_SENDS: &str = "only-leader-sends";
+pub(super) const CANDIDATE_STEPS_DOWN: &str = "candidate-steps-down";
+pub(super) const APPLY_IN_ORDER: &str = "apply-in-order";
+
 /// All rules in the order of the paper, followed by the catch-all rules.
-pub static RULES: [RaftRule; 28] = [
+pub static RULES: [RaftRule; 32] = [
     rule(
-        "term-never-falls",
-        "§5.1",
-        "terms",
+        ("term-never-falls", "§5.1", "terms"),
         key!("trace-rule-term-never-falls"),
+        needs::TWO_TERMS,
         term_never_falls,
     ),
     rule(
-        "newer-term-is-taken",
-        "§5.1",
-        "terms",
+        ("newer-term-is-taken", "§5.1", "terms"),
         key!("trace-rule-newer-term-is-taken"),
+        needs::MESSAGE_TERM,
         newer_term_is_taken,
     ),
     rule(
-        "step-down-on-newer-term",
-        "§5.1",
-        "deposed",
+        ("step-down-on-newer-term", "§5.1", "deposed"),
         key!("trace-rule-step-down-on-newer-term"),
+        needs::STEP_DOWN,
         step_down_on_newer_term,
     ),
-    rule("vote-once", "§5.2", "restart", key!("trace-rule-vote-once"), vote_once),
-    rule("majority-elects", "§5.2", "quorums", key!("trace-rule-majority-elects"), majority_elects),
     rule(
-        "election-safety",
-        "§5.2",
-        "election-safety",
+        ("vote-once", "§5.2", "restart"),
+        key!("trace-rule-vote-once"),
+        needs::TWO_VOTES,
+        vote_once,
+    ),
+    rule(
+        ("majority-elects", "§5.2", "quorums"),
+        key!("trace-rule-majority-elects"),
+        needs::VOTE_REPLIES,
+        majority_elects,
+    ),
+    rule(
+        ("election-safety", "§5.2", "election-safety"),
         key!("trace-rule-election-safety"),
+        needs::LEADER,
         election_safety,
     ),
-    rule("timer-restarts", "§5.2", "candidate", key!("trace-rule-timer-restarts"), timer_restarts),
     rule(
-        "timer-runs-out",
-        "§5.2",
-        "leader-fails",
+        (ONLY_LEADER_SENDS, "§5.2", "deposed"),
+        key!("trace-rule-only-leader-sends"),
+        needs::APPEND_SENDER,
+        only_leader_sends,
+    ),
+    rule(
+        (CANDIDATE_STEPS_DOWN, "§5.2", "candidate"),
+        key!("trace-rule-candidate-steps-down"),
+        needs::APPEND_ROLE,
+        candidate_steps_down,
+    ),
+    rule(
+        ("timer-restarts", "§5.2", "candidate"),
+        key!("trace-rule-timer-restarts"),
+        needs::TIMER_RESET,
+        timer_restarts,
+    ),
+    rule(
+        ("timer-runs-out", "§5.2", "leader-fails"),
         key!("trace-rule-timer-runs-out"),
+        needs::TIMER,
         timer_runs_out,
     ),
     rule(
-        "append-entries",
-        "§5.3",
-        "log-matching",
+        ("append-entries", "§5.3", "log-matching"),
         key!("trace-rule-append-entries"),
+        needs::APPEND_LOG,
         append_entries,
     ),
     rule(
-        "consistency-check",
-        "§5.3",
-        "log-matching",
+        ("consistency-check", "§5.3", "log-matching"),
         key!("trace-rule-consistency-check"),
+        needs::MATCH_INDEX,
         consistency_check,
     ),
     rule(
-        "follower-commit",
-        "§5.3",
-        "log-matching",
+        ("follower-commit", "§5.3", "log-matching"),
         key!("trace-rule-follower-commit"),
+        needs::LEADER_COMMIT,
         follower_commit,
     ),
     rule(
-        "majority-commits",
-        "§5.3",
-        "quorums",
+        ("majority-commits", "§5.3", "quorums"),
         key!("trace-rule-majority-commits"),
+        needs::REPLICAS,
         majority_commits,
     ),
     rule(
-        "commit-never-falls",
-        "§5.3",
-        "state-machine-safety",
+        ("commit-never-falls", "§5.3", "state-machine-safety"),
         key!("trace-rule-commit-never-falls"),
+        needs::TWO_COMMITS,
         commit_never_falls,
     ),
     rule(
-        "commit-within-log",
-        "§5.3",
-        "state-machine-safety",
+        ("commit-within-log", "§5.3", "state-machine-safety"),
         key!("trace-rule-commit-within-log"),
+        needs::COMMIT_AND_LOG,
         commit_within_log,
     ),
     rule(
-        "apply-committed",
-        "§5.3",
-        "state-machine-safety",
+        ("apply-committed", "§5.3", "state-machine-safety"),
         key!("trace-rule-apply-committed"),
+        needs::APPLIED,
         apply_committed,
     ),
     rule(
-        "leader-append-only",
-        "§5.3",
-        "leader-append-only",
+        (APPLY_IN_ORDER, "§5.3", "state-machine-safety"),
+        key!("trace-rule-apply-in-order"),
+        needs::APPLY,
+        apply_in_order,
+    ),
+    rule(
+        ("leader-append-only", "§5.3", "leader-append-only"),
         key!("trace-rule-leader-append-only"),
+        needs::LEADER_LOGS,
         leader_append_only,
     ),
-    rule("log-matching", "§5.3", "log-matching", key!("trace-rule-log-matching"), log_matching),
-    rule("next-index", "§5.3", "back-up", key!("trace-rule-next-index"), next_index),
     rule(
-        "up-to-date-vote",
-        "§5.4.1",
-        "leader-completeness",
+        ("log-matching", "§5.3", "log-matching"),
+        key!("trace-rule-log-matching"),
+        needs::SHARED_ENTRY,
+        log_matching,
+    ),
+    rule(
+        ("log-persisted", "§5.3", "restart"),
+        key!("trace-rule-log-persisted"),
+        needs::RESTART_LOG,
+        log_persisted,
+    ),
+    rule(
+        ("next-index", "§5.3", "back-up"),
+        key!("trace-rule-next-index"),
+        needs::NEXT_INDEX,
+        next_index,
+    ),
+    rule(
+        ("up-to-date-vote", "§5.4.1", "leader-completeness"),
         key!("trace-rule-up-to-date-vote"),
+        needs::VOTE_REQUEST,
         up_to_date_vote,
     ),
     rule(
-        "current-term-commit",
-        "§5.4.2",
-        "old-term",
+        ("current-term-commit", "§5.4.2", "old-term"),
         key!("trace-rule-current-term-commit"),
+        needs::LEADER_COMMITS,
         current_term_commit,
     ),
     rule(
-        "leader-completeness",
-        "§5.4.3",
-        "leader-completeness",
+        ("leader-completeness", "§5.4.3", "leader-completeness"),
         key!("trace-rule-leader-completeness"),
+        needs::LATER_LEADER,
         leader_completeness,
     ),
     rule(
-        "state-machine-safety",
-        "§5.4.3",
-        "state-machine-safety",
+        ("state-machine-safety", "§5.4.3", "state-machine-safety"),
         key!("trace-rule-state-machine-safety"),
+        needs::COMMITTED_TWICE,
         state_machine_safety,
     ),
-    rule("members-change", "§6", "members", key!("trace-rule-members-change"), members_change),
-    rule("exactly-once", "§8", "exactly-once", key!("trace-rule-exactly-once"), exactly_once),
-    rule("linearizability", "§8", "reads", key!("trace-rule-linearizability"), linearizability),
     rule(
-        "message-was-sent",
-        "§2",
-        "byzantine",
+        ("members-change", "§6", "members"),
+        key!("trace-rule-members-change"),
+        needs::MEMBERS,
+        members_change,
+    ),
+    rule(
+        ("exactly-once", "§8", "exactly-once"),
+        key!("trace-rule-exactly-once"),
+        needs::COMMAND,
+        exactly_once,
+    ),
+    rule(
+        ("linearizability", "§8", "reads"),
+        key!("trace-rule-linearizability"),
+        needs::READ,
+        linearizability,
+    ),
+    rule(
+        ("message-was-sent", "§2", "byzantine"),
         key!("trace-rule-message-was-sent"),
+        needs::COMPLETE,
         message_was_sent,
     ),
-    rule(ANY_OPTION, "§5", "your-sheet", key!("trace-rule-option-is-on"), option_is_on),
-    rule(ANY_ACTION, "§5", "your-sheet", key!("trace-rule-figure-2"), |step| {
-        step.unexplained.clone()
-    }),
+    rule(
+        (ANY_OPTION, "§5", "your-sheet"),
+        key!("trace-rule-option-is-on"),
+        needs::OPTIONS,
+        option_is_on,
+    ),
+    rule(
+        (ANY_ACTION, "§5", "your-sheet"),
+        key!("trace-rule-figure-2"),
+        needs::TWO_STATES,
+        |step| step.unexplained.clone(),
+    ),
 ];
 
 /// Checks that the term never decreases, even across a crash (Figure 2: currentTerm is persistent).
 fn term_never_falls(step: &ObservedStep) -> Option<TraceReason> {
     let (before, after) = (step.before.last.term?, step.after.term?);
-    (after < before).then(|| {
-        TraceReason::new(key!("trace-term-falls")).with("before", before).with("after", after)
-    })
+    let key = if step.restarts() { key!("trace-restart-term") } else { key!("trace-term-falls") };
+    (after < before).then(|| TraceReason::new(key).with("before", before).with("after", after))
 }
 
 /// Checks that a server adopts a newer term. It may ignore `RequestVote` while it has a leader
@@ -222,6 +295,10 @@ fn vote_once(step: &ObservedStep) -> Option<TraceReason> {
     }
     let term = step.term()?;
     let reason = match after {
+        Some(after) if step.restarts() => {
+            TraceReason::new(key!("trace-restart-other-vote")).with("after", after.as_str())
+        }
+        None if step.restarts() => TraceReason::new(key!("trace-restart-vote")),
         Some(after) => TraceReason::new(key!("trace-votes-twice")).with("after", after.as_str()),
         None => TraceReason::new(key!("trace-forgets-vote")),
     };
@@ -251,11 +328,71 @@ fn majority_elects(step: &ObservedStep) -> Option<TraceReason> {
 fn election_safety(step: &ObservedStep) -> Option<TraceReason> {
     let term = step.term().filter(|_| step.leads())?;
     let other = step.cluster.leaders.get(&term).filter(|other| *other != step.server)?;
+    if step.cluster.rival_leaders.contains(&(term, step.server.to_owned())) {
+        return None;
+    }
     Some(
         TraceReason::new(key!("trace-two-leaders"))
             .with("term", term)
             .with("other", other.as_str()),
     )
+}
+
+/// Checks that only the leader of a term sends `AppendEntries` in it, and blames the sender.
+fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
+    let (cluster, reason) = (step.cluster, |key, sender: &str, term: u64| {
+        TraceReason::new(key).with("server", sender).with("term", term)
+    });
+    let led_by = |sender, term, leader: &str| {
+        reason(key!("trace-sender-not-leader"), sender, term).with("other", leader)
+    };
+    // The messages may come earlier in the trace than the election of the real leader.
+    if let Some(term) =
+        step.term().filter(|term| step.leads() && !cluster.leaders.contains_key(term))
+    {
+        let sender = cluster.append_senders.get(&term).filter(|it| *it != step.server)?;
+        return Some(led_by(sender, term, step.server));
+    }
+    let message =
+        step.event.message().filter(|it| matches!(it.rpc, ObservedRpc::AppendEntries { .. }))?;
+    let (sender, term) = (message.from.as_str(), message.term?);
+    let state = if sender == step.server {
+        Some(step.after)
+    } else {
+        step.others.get(sender).map(|it| &it.last)
+    };
+    let state = state.filter(|state| state.term == Some(term));
+    match cluster.leaders.get(&term) {
+        Some(leader) if leader == sender => None,
+        // Election Safety reports a second leader.
+        _ if state.is_some_and(|it| it.role == Some(ObservedRole::Leader)) => None,
+        _ if cluster.rival_leaders.contains(&(term, sender.to_owned())) => None,
+        Some(leader) => Some(led_by(sender, term, leader)),
+        // A follower that voted for itself may have led the term in steps that are not logged.
+        None => {
+            let vote =
+                state.filter(|it| it.role == Some(ObservedRole::Follower))?.voted_for.as_ref()?;
+            (vote.as_deref() != Some(sender))
+                .then(|| reason(key!("trace-sender-follower"), sender, term))
+        }
+    }
+}
+
+/// Checks that a candidate steps down for the leader of its term. With the `etcd` option it may
+/// ignore the message, but then it must not act on it.
+fn candidate_steps_down(step: &ObservedStep) -> Option<TraceReason> {
+    let message =
+        step.received().filter(|it| matches!(it.rpc, ObservedRpc::AppendEntries { .. }))?;
+    let term = step.term().filter(|term| message.term == Some(*term))?;
+    let (before, after) = (&step.before.now, step.after);
+    let appends = before.log.is_some() && after.log.is_some() && before.log != after.log;
+    let commits = before.commit.is_some() && after.commit > before.commit;
+    let may_ignore = step.cluster.options.has(TraceOption::Etcd)
+        && !(step.is_same_term() && (appends || commits));
+    (after.role? == ObservedRole::Candidate && !may_ignore).then(|| {
+        let reason = TraceReason::new(key!("trace-candidate-stays")).with("term", term);
+        reason.with("other", message.from.as_str())
+    })
 }
 
 /// Checks that a message resets the election timer only if it comes from the current leader or is
@@ -319,7 +456,9 @@ fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
         TraceReason::new(key!("trace-obeys-old"))
     } else {
         let first = after.first_lost(&expected).or_else(|| expected.first_lost(after))?;
-        TraceReason::new(key!("trace-log")).with("entry", first)
+        let is_truncated = expected == **before && first == after.last_index() + 1;
+        let key = if is_truncated { key!("trace-truncates") } else { key!("trace-log") };
+        TraceReason::new(key).with("entry", first)
     };
     Some(reason.with("from", message.from.as_str()))
 }
@@ -332,14 +471,17 @@ fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
     else {
         return None;
     };
+    if step.cluster.is_merged && !step.is_up_to_date_on(&message.from) {
+        return None;
+    }
     let follower = &step.others.get(&message.from)?.now;
     let is_current = message.term.is_some() && [step.term(), follower.term] == [message.term; 2];
     let (own, theirs) = (step.after.log.as_ref()?, follower.log.as_ref()?);
     let term = own.term_at(index).filter(|_| is_current && step.leads())?;
     // The entry may be in the follower's snapshot.
     (index >= theirs.first && theirs.term_at(index) != Some(term)).then(|| {
-        let from = TraceReason::new(key!("trace-accepts-all")).with("from", message.from.as_str());
-        from.with("entry", index)
+        let reason = TraceReason::new(key!("trace-accepts-all")).with("entry", index);
+        reason.with("server", message.from.as_str()).with("other", step.server)
     })
 }
 
@@ -363,13 +505,31 @@ fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a leader commits only entries that are stored on a majority.
+/// Checks that a leader commits only entries that are stored on a majority. The evidence is the
+/// acknowledgments or, where these have no index, the followers' logs.
 fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
-    let commit = step.after.commit.filter(|_| step.led() && step.leads())?;
-    let rises = commit > step.before.commit_in_term? && step.before.saw_term_start;
-    let holders = step.before.matches.iter().filter(|(_, index)| **index >= commit);
-    let lacks = step.cluster.reports_acks && !step.is_majority(holders.map(|(name, _)| name));
-    (rises && lacks).then(|| TraceReason::new(key!("trace-commits-alone")).with("entry", commit))
+    let commit = step.after.commit.filter(|_| step.still_leads())?;
+    (commit > step.before.commit_in_term?).then_some(())?;
+    let acked = |name: &str| step.before.matches.get(name).copied().unwrap_or_default();
+    let peers = || step.members().iter().flatten().filter(|name| *name != step.server);
+    let has_acked = |name: &&String| !step.counts_acks() || acked(name) >= commit;
+    let has_index = |name: &str| (commit..u64::MAX).contains(&acked(name));
+    let may_store = |name: &&String| has_index(name) || step.peer_has(name, commit) != Some(false);
+    if step.is_majority(peers().filter(has_acked).filter(may_store)) {
+        return None;
+    }
+    let is_known = peers().all(|name| step.peer_has(name, commit).is_some());
+    let reason = match step.members() {
+        [members] if is_known && !step.is_majority(peers().filter(may_store)) => {
+            let count =
+                peers().filter(may_store).count() + usize::from(members.contains(step.server));
+            TraceReason::new(key!("trace-commits-minority"))
+                .with("count", count)
+                .with("all", members.len())
+        }
+        _ => TraceReason::new(key!("trace-commits-alone")),
+    };
+    Some(reason.with("entry", commit))
 }
 
 /// Checks that commitIndex "increases monotonically" (Figure 2).
@@ -398,11 +558,68 @@ fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
+/// Checks that entries are applied in log order, and once each (Figure 2).
+fn apply_in_order(step: &ObservedStep) -> Option<TraceReason> {
+    let (index, applies) = (step.applies()?, &step.before.applies);
+    let early = |entry: u64, other: u64| {
+        TraceReason::new(key!("trace-applies-before")).with("entry", entry).with("other", other)
+    };
+    if let Some(gap) = applies.gap_at(index) {
+        return (!gap.is_reported).then(|| early(gap.to, index));
+    }
+    let highest = applies.highest?;
+    if index <= highest {
+        let reason = TraceReason::new(key!("trace-applies-again"));
+        return Some(reason.with("entry", index).with("other", highest));
+    }
+    // Lines with a request ID omit duplicates. Other lines may omit only what cannot be a command:
+    // a no-op, which is the first entry of its term, and entries that a snapshot has replaced.
+    let log = step.after.log.as_ref().or(step.before.last.log.as_ref())?;
+    let is_command = |(at, term): &(u64, u64)| {
+        !step.cluster.options.has(TraceOption::NoOp) || log.term_at(at - 1) == Some(*term)
+    };
+    let (skipped, _) =
+        log.entries_from(highest + 1).take_while(|(at, _)| *at < index).find(is_command)?;
+    let may_skip =
+        matches!(step.event, ObservedEvent::Applied(..)) || !step.before.last.members.is_empty();
+    (!may_skip).then(|| early(index, skipped))
+}
+
+/// Checks that a restart keeps the entries that the server had persisted (Figure 2: the log is
+/// persistent). With the `etcd` option, a leader may lose entries that it was still writing.
+fn log_persisted(step: &ObservedStep) -> Option<TraceReason> {
+    let (before, after) =
+        (step.before.now.log.as_ref().filter(|_| step.restarts())?, step.after.log.as_ref()?);
+    let cut_off = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
+    let lost = step.change.lost.or(cut_off)?;
+    let is_due = lost <= step.before.durable.max(step.before.committed)
+        || !step.cluster.options.has(TraceOption::Etcd);
+    (is_due && state_machine_safety(step).is_none()).then(|| lost_in_restart(step, lost))
+}
+
+/// Describes entries that are missing after a restart.
+fn lost_in_restart(step: &ObservedStep, lost: u64) -> TraceReason {
+    let first = |log: &Option<Rc<ObservedLog>>| log.as_ref().map_or(1, |log| log.first);
+    let (before, after) = (first(&step.before.last.log), first(&step.after.log));
+    match after == 1
+        && before > 1
+        && step
+            .before
+            .last
+            .log
+            .as_ref()
+            .is_some_and(|it| it.terms.len() != 1 || step.before.durable > 0)
+    {
+        true => TraceReason::new(key!("trace-restart-snapshot")).with("entry", before - 1),
+        false => TraceReason::new(key!("trace-restart-log")).with("entry", lost),
+    }
+}
+
 /// Checks that a leader never overwrites or deletes entries in its log (Figure 3).
 fn leader_append_only(step: &ObservedStep) -> Option<TraceReason> {
     let (before, after) = (step.before.last.log.as_ref()?, step.after.log.as_ref()?);
     let cut_off = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
-    let lost = step.change.lost.or(cut_off).filter(|_| step.led() && step.leads())?;
+    let lost = step.change.lost.or(cut_off).filter(|_| step.still_leads())?;
     Some(TraceReason::new(key!("trace-leader-removes")).with("entry", lost))
 }
 
@@ -437,7 +654,7 @@ fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that a leader commits by counting replicas only in its own term (Figure 8).
 fn current_term_commit(step: &ObservedStep) -> Option<TraceReason> {
-    let commit = step.after.commit.filter(|_| step.led() && step.leads())?;
+    let commit = step.after.commit.filter(|_| step.still_leads())?;
     let (entry, term) = (step.after.log.as_ref()?.term_at(commit)?, step.term()?);
     let is_old = commit > step.before.commit_in_term? && entry < term;
     is_old.then(|| {
@@ -468,7 +685,10 @@ fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
         step.after.log.as_ref().is_some_and(|log| log.last_index() < step.before.committed);
     let committed = if is_short { step.before.committed } else { step.before.compared };
     if let Some(lost) = step.change.lost.filter(|lost| *lost <= committed) {
-        return Some(TraceReason::new(key!("trace-loses-committed")).with("entry", lost));
+        return Some(match step.restarts() {
+            true => lost_in_restart(step, lost),
+            false => TraceReason::new(key!("trace-loses-committed")).with("entry", lost),
+        });
     }
     if let ObservedEvent::Applied(request, index) = step.event
         && let Some(other) = step.cluster.requests.commands.get(index).filter(|it| *it != request)

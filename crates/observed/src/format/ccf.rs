@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::Value;
 
-use super::json::{object, plain};
+use super::json::{plain, read_object};
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::model::observation::{
     Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
@@ -79,15 +79,17 @@ pub(super) struct CcfFormat;
 impl TraceFormat for CcfFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         // In a node's other log lines, `msg` is a string.
-        let line: Option<CcfLine> = if has_tag(line) { object(line)? } else { None };
-        let Some(CcfLine { h_ts, msg: Some(event) }) = line else {
+        if !has_tag(line) {
             return Ok(LineContent::default());
-        };
-        let is_pre_vote = event.packet.as_ref().is_some_and(CcfPacket::is_pre_vote);
-        let mut content =
-            LineContent { time: h_ts.as_ref().map(plain), ..observations(event).into() };
-        content.metadata.used_options.extend(is_pre_vote.then_some(TraceOption::PreVote));
-        Ok(content)
+        }
+        read_object(line, |CcfLine { h_ts, msg }| {
+            let Some(event) = msg else { return Ok(LineContent::default()) };
+            let is_pre_vote = event.packet.as_ref().is_some_and(CcfPacket::is_pre_vote);
+            let mut content =
+                LineContent { time: h_ts.as_ref().map(plain), ..observations(event).into() };
+            content.metadata.used_options.extend(is_pre_vote.then_some(TraceOption::PreVote));
+            Ok(content)
+        })
     }
 }
 

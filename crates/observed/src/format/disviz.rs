@@ -5,7 +5,7 @@ use serde_json::Value;
 use text::key;
 
 use super::clocks::{ClockedEvents, clock_in};
-use super::json::{object, plain};
+use super::json::{plain, read_object};
 use super::line::{LineContent, LineOrigin, ParsedLine, TraceFormat};
 use crate::model::reason::TraceReason;
 
@@ -25,11 +25,11 @@ struct DisVizLine {
 
 impl TraceFormat for DisVizFormat {
     fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason> {
-        if let Some(DisVizLine { host, message, clock }) = object(line)? {
+        read_object(line, |DisVizLine { host, message, clock }| {
             let clock = clock_in(&plain(&clock)).ok_or(TraceReason::new(key!("trace-clock")))?;
             self.0.push(origin.clone(), (&plain(&host), &clock), &message)?;
-        }
-        Ok(LineContent::default())
+            Ok(LineContent::buffered())
+        })
     }
 
     fn next_buffered(&mut self) -> Option<ParsedLine> {

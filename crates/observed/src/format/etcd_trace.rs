@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::json::{object, plain};
+use super::json::{plain, read_object};
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::model::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
@@ -71,9 +71,14 @@ pub(super) struct EtcdFormat {
 
 impl TraceFormat for EtcdFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        let Some(EtcdLine { ts, event: Some(event) }) = object(line)? else {
-            return Ok(LineContent::default());
-        };
+        read_object(line, |EtcdLine { ts, event }| {
+            Ok(event.map(|event| self.convert(ts, event)).unwrap_or_default())
+        })
+    }
+}
+
+impl EtcdFormat {
+    fn convert(&mut self, ts: Option<Value>, event: EtcdEvent) -> LineContent {
         let (used_options, is_ready) = (used_options(&event), event.name == "Ready");
         let mut content =
             LineContent { time: ts.as_ref().map(plain), ..observations(event).into() };
@@ -97,7 +102,7 @@ impl TraceFormat for EtcdFormat {
                 content.metadata.rolls_back = true;
             }
         }
-        Ok(content)
+        content
     }
 }
 

@@ -2,7 +2,7 @@
 
 use text::key;
 
-use super::json::{fields, is_object};
+use super::json::keys;
 use crate::model::reason::TraceReason;
 
 /// The number of lines sampled, and the number of fields listed in the advice.
@@ -19,7 +19,7 @@ pub fn guess_at(beginning: &str) -> TraceReason {
         None => key!("trace-guess-empty"),
         _ if beginning.contains('\0') => key!("trace-guess-binary"),
         Some(first) if matches!(*first, "[" | "{") || first.starts_with("[{") => {
-            key!("trace-guess-document")
+            return other_objects(&[&lines.concat()]);
         }
         _ if most(is_object) => return other_objects(&lines),
         _ if most(is_lab_log) => key!("trace-guess-labs"),
@@ -28,11 +28,15 @@ pub fn guess_at(beginning: &str) -> TraceReason {
     })
 }
 
+fn is_object(line: &str) -> bool {
+    line.starts_with('{') && keys(line).next().is_some()
+}
+
 fn other_objects(lines: &[&str]) -> TraceReason {
-    let first = lines.iter().copied().find(|line| is_object(line)).unwrap_or_default();
-    let has: Vec<&str> = fields(first).take(LISTED_FIELDS).collect();
+    let first = lines.iter().copied().find(|line| keys(line).next().is_some()).unwrap_or_default();
+    let has: Vec<&str> = keys(first).take(LISTED_FIELDS).collect();
     let mut lacks = vec!["server", "event"];
-    lacks.retain(|name| !fields(first).any(|field| field == *name));
+    lacks.retain(|name| !keys(first).any(|field| field == *name));
     let reason = TraceReason::new(key!("trace-guess-objects"));
     reason.with("has", text::shortened(&has.join(", "), 100)).with("lacks", lacks.join(", "))
 }

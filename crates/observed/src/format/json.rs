@@ -4,36 +4,51 @@ use serde::Deserialize;
 use serde_json::Value;
 use text::key;
 
+use super::line::{LineContent, LineMetadata, Notice};
 use crate::model::reason::TraceReason;
 
-/// Returns whether a line starts like a JSON object rather than like a Go struct such as `{3 4}`.
-pub(super) fn is_object(line: &str) -> bool {
-    let inside = line.trim_start().strip_prefix('{');
-    inside.is_some_and(|inside| !inside.starts_with(|first: char| first.is_ascii_digit()))
+/// Returns the offsets at which a JSON object may start. A Go struct such as `{Term:3}` does not
+/// count, because its first key has no quotes.
+pub(super) fn object_starts(line: &str) -> impl Iterator<Item = usize> {
+    let starts = line.match_indices('{').map(|(at, _)| at);
+    starts.filter(|at| line[at + 1..].trim_start().starts_with('"'))
 }
 
-/// Returns whether a line starts like an object and has these keys at any depth. It need not be
-/// valid JSON.
-pub(super) fn has_fields(line: &str, names: &[&str]) -> bool {
-    is_object(line) && names.iter().all(|name| fields(line).any(|field| field == *name))
+/// Returns whether a line has an object with these keys at any depth. It need not be valid JSON.
+pub(super) fn has_keys(line: &str, names: &[&str]) -> bool {
+    names.iter().all(|name| keys(line).any(|key| key == *name))
 }
 
-/// Returns the quoted strings that are followed by a colon.
-pub(super) fn fields(line: &str) -> impl Iterator<Item = &str> {
+/// Returns the quoted strings that are followed by a colon, from the first object on.
+pub(super) fn keys(line: &str) -> impl Iterator<Item = &str> {
+    let line = object_starts(line).next().map_or("", |start| &line[start..]);
     let parts = line.split('"').zip(line.split('"').skip(1));
     parts.filter(|(_, after)| after.trim_start().starts_with(':')).map(|(name, _)| name)
 }
 
-/// Parses the object in a line. Returns `None` for other output, such as that of a test runner.
-pub(super) fn object<'a, T: Deserialize<'a>>(line: &'a str) -> Result<Option<T>, TraceReason> {
-    let read = is_object(line).then(|| serde_json::from_str(line));
-    read.transpose().map_err(|error| reason(line, &error))
+/// Parses the first object in a line and converts it with `convert`. Other output is skipped, and
+/// so is invalid JSON, with a warning.
+pub(super) fn read_object<'a, T: Deserialize<'a>>(
+    line: &'a str,
+    convert: impl FnOnce(T) -> Result<LineContent, TraceReason>,
+) -> Result<LineContent, TraceReason> {
+    let Some(start) = object_starts(line).next() else { return Ok(LineContent::default()) };
+    match T::deserialize(&mut serde_json::Deserializer::from_str(&line[start..])) {
+        Ok(object) => convert(object),
+        Err(error) if error.is_data() => Err(reason(&line[start..], &error)),
+        Err(error) => {
+            let reason =
+                TraceReason::new(key!("trace-no-json")).with("column", start + error.column());
+            Ok(LineMetadata {
+                notices: vec![Notice::Unreadable(reason)],
+                ..LineMetadata::default()
+            }
+            .into())
+        }
+    }
 }
 
 fn reason(line: &str, error: &serde_json::Error) -> TraceReason {
-    if !error.is_data() {
-        return TraceReason::new(key!("trace-no-json")).with("column", error.column());
-    }
     let english = error.to_string();
     let named = |beginning| english.strip_prefix(beginning)?.split('`').next();
     let (key, field) = match (named("missing field `"), named("duplicate field `")) {
@@ -41,7 +56,7 @@ fn reason(line: &str, error: &serde_json::Error) -> TraceReason {
         (_, Some(field)) => (key!("trace-field-twice"), field),
         _ => {
             let before = &line[..line.floor_char_boundary(error.column())];
-            (key!("trace-field-wrong"), fields(before).last().unwrap_or_default())
+            (key!("trace-field-wrong"), keys(before).last().unwrap_or_default())
         }
     };
     TraceReason::new(key).with("field", field)

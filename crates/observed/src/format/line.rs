@@ -1,9 +1,11 @@
 //! The interface shared by all formats: they parse the lines of a file into observations.
 
 use std::ops::Range;
+use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::input::go_test::TestId;
 use crate::model::observation::{Observation, ObservedMessage};
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
@@ -14,9 +16,13 @@ pub const MAX_NAMES: usize = 1_000;
 /// The location of a line in its file.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct LineOrigin {
+    /// The index of the file among the files of the trace.
+    pub(crate) file: usize,
     /// The line number, starting at 1.
     pub(crate) number: usize,
     pub(crate) bytes: Range<u64>,
+    /// The start of the text, if `bytes` does not locate it in the file, as after decompression.
+    pub(crate) text: Option<String>,
 }
 
 /// The parsed content of a line.
@@ -45,8 +51,59 @@ pub(crate) struct LineMetadata {
     pub(crate) tla_error: Option<TraceReason>,
     /// Whether a crash undid the server's latest steps before any other server saw their effects.
     pub(crate) rolls_back: bool,
-    /// The region that is read, if this line is left out for being of another one.
-    pub(crate) only_region: Option<u64>,
+    /// The Raft group, in a log of several.
+    pub(crate) group: Option<String>,
+    /// The test during which the line was written, and its name as far as it is known yet.
+    pub(crate) test: TestId,
+    pub(crate) test_name: Option<Rc<str>>,
+    /// The progress of the state machine, if the line reports it without a request ID.
+    pub(crate) applied: Option<Applied>,
+    /// A term that has a leader, according to a server other than that leader.
+    pub(crate) term_with_leader: Option<u64>,
+    /// The end of the step within the line, which may hold further steps.
+    pub(crate) consumed: Option<usize>,
+    /// Whether this counts as a line of the file, which blank lines and pseudo-lines do not.
+    pub(crate) is_line: bool,
+    /// Whether the format used the line although it yields no event here, for example by keeping
+    /// it for [`TraceFormat::next_buffered`].
+    pub(crate) is_buffered: bool,
+    pub(crate) notices: Vec<Notice>,
+}
+
+/// A step of the state machine.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Applied {
+    /// It applied the entry at this index.
+    Entry(u64),
+    /// It was replaced by a snapshot that ends at this index.
+    Snapshot(u64),
+}
+
+/// Something about the input that the user should know, because it limits the check.
+#[derive(Clone, Debug)]
+pub(crate) enum Notice {
+    UnknownField(String),
+    /// An event or a message type without a special meaning.
+    UnknownEvent(String),
+    /// A field whose value is missing or unusable.
+    Unusable(&'static str, TraceReason),
+    /// A line that looks like a step but cannot be parsed.
+    Unreadable(TraceReason),
+    /// An unreadable last line without a line break.
+    CutOff,
+    /// A problem with one file among several.
+    File(TraceReason),
+    /// The line number, in the pattern file, of a pattern that matched nothing.
+    UnusedPattern(usize),
+    /// A line in which the test runner reports a failure.
+    TestFailure(String),
+}
+
+impl LineContent {
+    /// Returns the content of a line that a format keeps until the end of the file.
+    pub(super) fn buffered() -> Self {
+        LineMetadata { is_buffered: true, ..LineMetadata::default() }.into()
+    }
 }
 
 impl From<LineMetadata> for LineContent {
@@ -65,7 +122,20 @@ impl From<Vec<Observation>> for LineContent {
 pub(crate) type ParsedLine = (LineOrigin, LineContent);
 
 /// A stateful parser for one trace format.
-pub(super) trait TraceFormat {
+pub(crate) trait TraceFormat {
+    /// Supplies the file's name, for lines that name no server, and the file's first lines.
+    fn name_file(&mut self, _name: &str, _sample: &[String]) {}
+
+    /// Parses a line that is `raw` in the file and `line` without wrappers and color codes.
+    fn read_wrapped(
+        &mut self,
+        _raw: &str,
+        line: &str,
+        origin: &LineOrigin,
+    ) -> Result<LineContent, TraceReason> {
+        self.read(line, origin)
+    }
+
     /// Parses the next line of the file.
     fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason>;
 

@@ -1,16 +1,14 @@
 //! The native format, documented in `docs/trace-format.md`.
 
-use std::collections::BTreeSet;
-use std::fmt;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
 
-use serde::de::value::MapAccessDeserializer;
-use serde::de::{MapAccess, Visitor};
-use serde::{Deserialize, Deserializer};
-use serde_json::{Map, Value};
-use text::key;
+use serde_json::Value;
+use text::{Key, key};
 
-use super::json::{object, plain};
-use super::line::{LineContent, LineMetadata, LineOrigin, TraceFormat};
+use super::fields::{Fields, Meaning, Normalized, Parsed, integer, line_key};
+use super::json::{keys, object_starts, plain};
+use super::line::{Applied, LineContent, LineMetadata, LineOrigin, Notice, TraceFormat};
 use crate::model::observation::{
     MAX_INDEX, Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place,
@@ -24,354 +22,509 @@ const VERSION: u64 = 1;
 /// The fields that apply to the whole trace.
 const HEADER: [&str; 3] = ["version", "complete", "options"];
 
-/// Alternative event names.
-const PAST_TENSES: [(&str, &str); 6] = [
-    ("sent", "send"),
-    ("received", "receive"),
-    ("dropped", "drop"),
-    ("applied", "apply"),
-    ("crashed", "crash"),
-    ("restarted", "restart"),
-];
+/// The fields that mark a line with an unknown event as a step.
+const STATE: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 
-/// A trace line. Unknown fields are ignored.
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct Line {
-    server: Name,
-    event: String,
-    version: Option<Value>,
-    complete: Option<Value>,
-    options: Option<Value>,
-    time: Option<Value>,
-    new_timeout: Option<Value>,
-    next_index: Option<Value>,
-    term: Option<u64>,
-    role: Option<Value>,
-    #[serde(default, deserialize_with = "present")]
-    voted_for: Option<Option<Name>>,
-    log: Option<Vec<EntryTerm>>,
-    #[serde(default = "first_index")]
-    log_from: u64,
-    last_index: Option<u64>,
-    last_term: Option<u64>,
-    commit: Option<u64>,
-    applied: Option<u64>,
-    #[serde(default)]
-    members: Vec<Name>,
-    #[serde(default)]
-    new_members: Vec<Name>,
-    from: Option<Name>,
-    to: Option<Name>,
-    message: Option<Message>,
-    request: Option<Value>,
-    index: Option<Value>,
-}
+/// The number of objects per line that are tried as a step.
+const MAX_ATTEMPTS: usize = 8;
 
-/// A server name, written as a string or a number.
-#[derive(Deserialize)]
-#[serde(try_from = "Value")]
-struct Name(String);
+/// The maximum number of unrecognized role values whose meaning is learned.
+const MAX_ROLE_CODES: usize = 8;
 
-impl TryFrom<Value> for Name {
-    type Error = &'static str;
-
-    fn try_from(name: Value) -> Result<Self, Self::Error> {
-        match name {
-            Value::String(name) => Ok(Self(name)),
-            Value::Number(number) => Ok(Self(number.to_string())),
-            _ => Err("no name"),
-        }
-    }
-}
-
-/// An entry's term, written as a number or inside an object. Entries make up most of a trace, and
-/// an untagged enum would parse each one twice.
-struct EntryTerm(u64);
-
-#[derive(Deserialize)]
-struct WholeEntry {
-    #[serde(alias = "Term")]
-    term: u64,
-}
-
-struct EntryVisitor;
-
-impl<'de> Deserialize<'de> for EntryTerm {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(EntryVisitor).map(Self)
-    }
-}
-
-impl<'de> Visitor<'de> for EntryVisitor {
-    type Value = u64;
-
-    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("an entry")
-    }
-
-    fn visit_u64<E>(self, term: u64) -> Result<u64, E> {
-        Ok(term)
-    }
-
-    fn visit_map<A: MapAccess<'de>>(self, entry: A) -> Result<u64, A::Error> {
-        WholeEntry::deserialize(MapAccessDeserializer::new(entry)).map(|entry| entry.term)
-    }
-}
-
-/// A message. The aliases are Go's exported field names.
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct Message {
-    #[serde(rename = "type")]
-    kind: String,
-    id: Option<Value>,
-    #[serde(alias = "Term")]
-    term: Option<u64>,
-    #[serde(alias = "LastLogIndex")]
-    last_log_index: Option<u64>,
-    #[serde(alias = "LastLogTerm")]
-    last_log_term: Option<u64>,
-    #[serde(alias = "VoteGranted")]
-    vote_granted: Option<bool>,
-    #[serde(alias = "PrevLogIndex")]
-    prev_log_index: Option<u64>,
-    #[serde(alias = "PrevLogTerm")]
-    prev_log_term: Option<u64>,
-    #[serde(alias = "Entries")]
-    entries: Option<Vec<EntryTerm>>,
-    #[serde(alias = "LeaderCommit")]
-    leader_commit: Option<u64>,
-    #[serde(alias = "Success")]
-    success: Option<bool>,
-    #[serde(alias = "MatchIndex")]
-    match_index: Option<u64>,
-}
-
-const fn first_index() -> u64 {
-    1
-}
-
-/// Distinguishes `null` from a missing field.
-fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Option<Name>>, D::Error> {
-    Option::deserialize(deserializer).map(Some)
-}
-
-impl Name {
-    fn text(&self) -> String {
-        self.0.clone()
-    }
-
-    /// Returns `None` for the values that mean "no vote".
-    fn somebody(&self) -> Option<String> {
-        Some(self.text()).filter(|name| !matches!(name.as_str(), "" | "-1"))
-    }
+/// Returns whether a line has the keys of a step. It need not be valid JSON.
+pub(super) fn is_step(line: &str) -> bool {
+    let has = |names: &[&str]| {
+        keys(line).map(line_key).any(
+            |key| matches!(key, Meaning::Field(name) | Meaning::Synonym(name) if names.contains(&name)),
+        )
+    };
+    has(&["event"]) && has(&["server", "term"])
 }
 
 #[derive(Default)]
 pub(super) struct NativeFormat {
     /// Whether a step has been read, which ends the header.
     has_begun: bool,
+    /// The server of a line that names none. It is cleared once a line does name one.
+    default_server: Option<String>,
+    /// The meaning of role values such as `2`, learned from events that imply a role.
+    role_codes: BTreeMap<String, ObservedRole>,
 }
 
 impl TraceFormat for NativeFormat {
+    fn name_file(&mut self, name: &str, sample: &[String]) {
+        let objects = sample
+            .iter()
+            .filter_map(|line| Fields::parse(&line[object_starts(line).next()?..]).ok());
+        let peers = |(fields, _): (Fields, usize)| {
+            ["from", "to", "votedFor"].into_iter().find_map(|it| vote(fields.json(it)?)?)
+        };
+        // If peers are numbered, `node2.log` has to become server `2` to match them.
+        let is_numbered =
+            objects.filter_map(peers).next().is_some_and(|it| it.parse::<u64>().is_ok());
+        let number =
+            name.rsplit(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse::<u64>().ok());
+        let number = number.filter(|_| is_numbered).map(|number| number.to_string());
+        self.default_server = Some(number.unwrap_or_else(|| name.to_owned()));
+    }
+
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        let content = read(line, !self.has_begun)?;
-        self.has_begun |= !content.observations.is_empty();
-        Ok(content)
-    }
-}
-
-/// Parses a line.
-pub(super) fn read(text: &str, may_be_header: bool) -> Result<LineContent, TraceReason> {
-    let mut line = match object::<Line>(text) {
-        Ok(Some(line)) => line,
-        Ok(None) => return Ok(LineContent::default()),
-        Err(reason) => return without_step(text, reason, may_be_header),
-    };
-    let fields = [&line.version, &line.complete, &line.options];
-    let mut metadata = header(fields.map(|field| field.as_ref().filter(|_| may_be_header)))?;
-    if let Some((_, event)) = PAST_TENSES.iter().find(|(past, _)| *past == line.event) {
-        line.event = (*event).to_owned();
-    }
-    if !(1..=MAX_INDEX).contains(&line.log_from) {
-        return Err(TraceReason::new(key!("trace-field-wrong")).with("field", "logFrom"));
-    }
-    if line.event == "drop" && line.message.is_none() {
-        return Ok(metadata.into());
-    }
-    metadata.used_options = line.used_options();
-    let event = line.happened()?;
-    // A lost message may be logged by the network, which does not know the server's state.
-    let state = if line.event == "drop" { ObservedState::default() } else { line.state() };
-    Ok(LineContent {
-        observations: vec![Observation { event, state, server: line.server.0 }],
-        time: line.time.as_ref().map(plain),
-        metadata,
-    })
-}
-
-/// Handles a line that failed to parse as a step. Without `server` and `event`, it is a header or
-/// unrelated output.
-fn without_step(
-    text: &str,
-    reason: TraceReason,
-    may_be_header: bool,
-) -> Result<LineContent, TraceReason> {
-    let Ok(line) = serde_json::from_str::<Map<String, Value>>(text) else { return Err(reason) };
-    let is_ours = line.contains_key("server") || line.contains_key("event");
-    let is_header = may_be_header && (is_ours || line.keys().all(|name| HEADER.contains(&&**name)));
-    // Check the version first, because a later version may change any field.
-    let metadata = header(HEADER.map(|name| line.get(name).filter(|_| is_header)))?;
-    if is_ours { Err(reason) } else { Ok(metadata.into()) }
-}
-
-/// Parses the header fields, which apply to the whole trace.
-fn header([version, complete, options]: [Option<&Value>; 3]) -> Result<LineMetadata, TraceReason> {
-    if let Some(reason) = version.and_then(unknown) {
-        return Err(reason);
-    }
-    let names = options.and_then(|options| match options {
-        Value::Array(names) => Some(names.iter().map(plain).collect::<Vec<_>>().join(",")),
-        other => other.as_str().map(str::to_owned),
-    });
-    Ok(LineMetadata {
-        is_complete: complete == Some(&Value::Bool(true)),
-        options: names.as_deref().map(TraceOptions::of).transpose()?,
-        ..LineMetadata::default()
-    })
-}
-
-/// Rejects a later format version. A non-numeric `version` is assumed to be the application's own.
-fn unknown(version: &Value) -> Option<TraceReason> {
-    let version = version.as_u64().filter(|version| *version > VERSION)?;
-    Some(TraceReason::new(key!("trace-version")).with("actual", version).with("max", VERSION))
-}
-
-impl Line {
-    /// Returns the event that the line reports.
-    fn happened(&self) -> Result<ObservedEvent, TraceReason> {
-        let (own, from, to) = (Some(&self.server), self.from.as_ref(), self.to.as_ref());
-        let request = self.request.as_ref().map(plain);
-        let index = || {
-            let index = self.index.as_ref().and_then(Value::as_u64);
-            index.ok_or_else(|| missing("index"))
-        };
-        Ok(match (self.event.as_str(), &self.message, request) {
-            ("send", Some(message), _) => ObservedEvent::Sent(message.between(own, to)?),
-            ("receive", Some(message), _) => ObservedEvent::Received(message.between(from, own)?),
-            ("drop", Some(message), _) => {
-                ObservedEvent::Lost(message.between(from.or(own), to.or(own))?)
+        let (mut problem, mut parsed_until) = (None, 0);
+        for start in object_starts(line).take(MAX_ATTEMPTS) {
+            match Fields::parse(&line[start..]) {
+                Ok((fields, len)) => {
+                    let is_nested = start < parsed_until;
+                    if let Some(mut content) = self.read_object(&fields, is_nested, &mut problem)? {
+                        content.metadata.consumed = Some(start + len);
+                        // A torn line can hold half a step before a whole one.
+                        let torn = problem.filter(|_| !is_nested && is_step(&line[..start]));
+                        content.metadata.notices.extend(torn.map(Notice::Unreadable));
+                        return Ok(content);
+                    }
+                    parsed_until = parsed_until.max(start + len);
+                }
+                Err(error) if has_step_key(line) => {
+                    let reason = TraceReason::new(key!("trace-no-json"));
+                    problem.get_or_insert(reason.with("column", start + error.column()));
+                }
+                Err(_) => {}
             }
-            ("apply", _, Some(request)) => ObservedEvent::Applied(request, index()?),
-            ("read", _, Some(request)) => ObservedEvent::Asked(request),
-            ("answer", _, Some(request)) => ObservedEvent::Answered(request, index()?),
-            ("candidate", ..) => ObservedEvent::TimedOut,
-            ("crash", ..) => ObservedEvent::Crashed,
-            ("restart", ..) => ObservedEvent::Restarted,
-            _ => ObservedEvent::Other,
-        })
-    }
-
-    /// Returns the options implied by the names in the line.
-    fn used_options(&self) -> Vec<TraceOption> {
-        let names =
-            [self.role.as_ref().and_then(Value::as_str), self.message.as_ref().map(|it| &*it.kind)];
-        let named = names.into_iter().flatten().filter_map(TraceOption::implied_by);
-        named.chain((self.log_from > 1).then_some(TraceOption::Snapshots)).collect()
-    }
-
-    /// Returns a new leader's initial nextIndex for each peer.
-    fn first_next_index(&self) -> Vec<(String, u64)> {
-        let reported = self.next_index.as_ref().filter(|_| self.event == "leader");
-        let all = match reported {
-            Some(Value::Object(all)) => {
-                all.iter().map(|(name, next)| (name.clone(), next)).collect()
-            }
-            // Array indexes are server names, provided that this server's name is one of them.
-            Some(Value::Array(all))
-                if self.server.0.parse().is_ok_and(|own: usize| own < all.len()) =>
-            {
-                all.iter().enumerate().map(|(nth, next)| (nth.to_string(), next)).collect()
-            }
-            _ => Vec::new(),
-        };
-        let others = all.into_iter().filter(|(name, _)| *name != self.server.0);
-        others.filter_map(|(name, next)| Some((name, next.as_u64()?))).collect()
-    }
-
-    /// Returns the server's state after the event.
-    fn state(&self) -> ObservedState {
-        // Some event names imply the role. An unrecognized role is unknown.
-        let role = self.role.as_ref().and_then(Value::as_str).unwrap_or(&self.event);
-        let role = match role.to_ascii_lowercase().as_str() {
-            "follower" => Some(ObservedRole::Follower),
-            "candidate" => Some(ObservedRole::Candidate),
-            "leader" => Some(ObservedRole::Leader),
-            _ => None,
-        };
-        let members = [&self.members, &self.new_members];
-        let members = members.map(|it| it.iter().map(Name::text).collect::<BTreeSet<_>>());
-        let log = self.log.as_deref().map(terms);
-        let log = log.map(|terms| ObservedLog { first: self.log_from, terms });
-        let log =
-            log.or_else(|| ObservedLog::ending(self.last_index?, self.last_term)).map(Into::into);
-        ObservedState {
-            term: self.term,
-            role,
-            voted_for: self.voted_for.as_ref().map(|vote| vote.as_ref().and_then(Name::somebody)),
-            log,
-            commit: self.commit,
-            applied: self.applied,
-            new_timeout: self.new_timeout.as_ref().filter(|it| it.as_f64() > Some(0.0)).map(plain),
-            next_index: self.first_next_index(),
-            members: members.into_iter().filter(|members| !members.is_empty()).collect(),
         }
+        // This catches near misses such as a Python dict or doubly escaped JSON.
+        let is_almost_json = || ["'event':", "\\\"event\\\":"].iter().any(|it| line.contains(it));
+        let problem = problem.or_else(|| {
+            is_almost_json()
+                .then(|| TraceReason::new(key!("trace-no-json")).with("column", 1_usize))
+        });
+        let notices = problem.into_iter().map(Notice::Unreadable).collect();
+        Ok(LineMetadata { notices, ..LineMetadata::default() }.into())
     }
 }
 
-fn terms(entries: &[EntryTerm]) -> Vec<u64> {
-    entries.iter().map(|EntryTerm(term)| *term).collect()
+/// Returns whether a damaged line seems to be part of the trace.
+fn has_step_key(line: &str) -> bool {
+    keys(line).any(|key| {
+        matches!(line_key(key), Meaning::Field("server" | "event" | "commit" | "term" | "log"))
+    })
+}
+
+impl NativeFormat {
+    /// Reads a step or a header. Returns `None` for any other object, and sets `problem` if it is
+    /// an incomplete step.
+    fn read_object(
+        &mut self,
+        fields: &Fields,
+        is_nested: bool,
+        problem: &mut Option<TraceReason>,
+    ) -> Result<Option<LineContent>, TraceReason> {
+        let (server, event) = (fields.json("server"), fields.json("event"));
+        let has_state = STATE.iter().any(|it| fields.get(it).is_some());
+        // An application's own log line may have `node` or `event` too, and must not add a server.
+        let is_ours = server.is_some() && !fields.is_synonym("server")
+            || event
+                .and_then(Value::as_str)
+                .is_some_and(|it| has_state || !event_kind(it).is_empty());
+        let is_header =
+            !is_nested && HEADER.iter().filter_map(|it| fields.get(it)).count() == fields.count;
+        // Check the version first, because a later version may change any field.
+        let mut metadata = match !self.has_begun && (is_ours || is_header) {
+            true => header(fields)?,
+            false => LineMetadata::default(),
+        };
+        if !is_ours {
+            return Ok(is_header.then(|| metadata.into()));
+        }
+        let default = self.default_server.clone().filter(|_| server.is_none());
+        let (Some(name), Some(Value::String(event))) = (server.and_then(name).or(default), event)
+        else {
+            let field = if event.is_some_and(Value::is_string) { "server" } else { "event" };
+            problem.get_or_insert(missing(field));
+            return Ok(None);
+        };
+        self.has_begun = true;
+        self.default_server.take_if(|_| server.is_some());
+        let kind = event_kind(event);
+        let step = Step { fields, server: &name, kind, notices: RefCell::default() };
+        if kind.is_empty() {
+            step.notice(Notice::UnknownEvent(event.clone()));
+        }
+        let observation = step.observation(self.role(&step));
+        step.describe(&mut metadata);
+        metadata.notices = step.notices.into_inner();
+        let time = fields.json("time").map(plain);
+        Ok(Some(LineContent { observations: observation.into_iter().collect(), time, metadata }))
+    }
+
+    /// Returns the role that the line reports or implies.
+    fn role(&mut self, step: &Step) -> Option<ObservedRole> {
+        let implied = role_named(step.kind);
+        let Some(value) = step.fields.json("role") else { return implied };
+        if let Some(role) = value.as_str().and_then(role_named) {
+            return Some(role);
+        }
+        let code = plain(value);
+        if TraceOption::implied_by(&code).is_some() {
+            return None;
+        }
+        step.warn("role", value, key!("trace-value-role"));
+        let implied = implied.or((step.kind == "restart").then_some(ObservedRole::Follower));
+        if let Some(role) = implied.filter(|_| self.role_codes.len() < MAX_ROLE_CODES) {
+            self.role_codes.entry(code.clone()).or_insert(role);
+        }
+        implied.or_else(|| self.role_codes.get(&code).copied())
+    }
+}
+
+/// Returns an event's documented name, or an empty string if it has no special meaning.
+fn event_kind(event: &str) -> &'static str {
+    match Normalized::new(event).bytes() {
+        b"send" | b"sent" => "send",
+        b"receive" | b"received" | b"recv" => "receive",
+        b"drop" | b"dropped" => "drop",
+        b"apply" | b"applied" => "apply",
+        b"restore" | b"restored" => "restore",
+        b"crash" | b"crashed" => "crash",
+        b"restart" | b"restarted" => "restart",
+        b"read" => "read",
+        b"answer" | b"answered" => "answer",
+        b"follower" => "follower",
+        b"candidate" => "candidate",
+        b"leader" => "leader",
+        b"state" | b"append" | b"appended" | b"commit" | b"committed" | b"snapshot" => "state",
+        _ => "",
+    }
+}
+
+fn role_named(name: &str) -> Option<ObservedRole> {
+    let name = Normalized::new(name);
+    let name = name.bytes();
+    match name.strip_prefix(b"state").or(name.strip_prefix(b"role")).unwrap_or(name) {
+        b"follower" | b"f" => Some(ObservedRole::Follower),
+        b"candidate" | b"c" => Some(ObservedRole::Candidate),
+        b"leader" | b"l" => Some(ObservedRole::Leader),
+        _ => None,
+    }
+}
+
+/// Returns a server name, which is written as a string or a number.
+fn name(value: &Value) -> Option<String> {
+    match value {
+        Value::String(name) => Some(name.clone()),
+        Value::Number(number) => {
+            Some(integer(value).map_or_else(|| number.to_string(), |it| it.to_string()))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the vote that a value means, or `None` if it is not a server name.
+fn vote(value: &Value) -> Option<Option<String>> {
+    let is_none =
+        |name: &str| matches!(name, "" | "-1" | "nil" | "<nil>" | "null" | "None" | "none");
+    if value.is_null() {
+        Some(None)
+    } else {
+        name(value).map(|it| Some(it).filter(|it| !is_none(it)))
+    }
 }
 
 fn missing(field: &str) -> TraceReason {
     TraceReason::new(key!("trace-field-missing")).with("field", field)
 }
 
-impl Message {
-    fn between(
-        &self,
-        from: Option<&Name>,
-        to: Option<&Name>,
-    ) -> Result<ObservedMessage, TraceReason> {
-        let from = from.ok_or_else(|| missing("from"))?.text();
-        let to = to.ok_or_else(|| missing("to"))?.text();
-        let rpc = self.rpc();
-        // What is no message of Figure 2 binds nobody to its term.
-        let term = self.term.filter(|_| rpc != ObservedRpc::Other);
-        Ok(ObservedMessage { id: self.id.as_ref().map(plain), from, to, term, rpc })
+/// Parses the header fields, which apply to the whole trace.
+fn header(fields: &Fields) -> Result<LineMetadata, TraceReason> {
+    // A non-numeric `version` is assumed to be the application's own.
+    if let Some(version) = fields.json("version").and_then(Value::as_u64).filter(|it| *it > VERSION)
+    {
+        let reason = TraceReason::new(key!("trace-version"));
+        return Err(reason.with("actual", version).with("max", VERSION));
+    }
+    let names = fields.json("options").and_then(|options| match options {
+        Value::Array(names) => Some(names.iter().map(plain).collect::<Vec<_>>().join(",")),
+        other => other.as_str().map(str::to_owned),
+    });
+    Ok(LineMetadata {
+        is_complete: fields.json("complete") == Some(&Value::Bool(true)),
+        options: names.as_deref().map(TraceOptions::of).transpose()?,
+        ..LineMetadata::default()
+    })
+}
+
+/// A line that has a server and an event, and the notices about its other fields.
+struct Step<'a> {
+    fields: &'a Fields,
+    server: &'a str,
+    kind: &'static str,
+    notices: RefCell<Vec<Notice>>,
+}
+
+impl Step<'_> {
+    fn notice(&self, notice: Notice) {
+        self.notices.borrow_mut().push(notice);
     }
 
-    /// The message's RPC; `Other` if its type is unknown or a reply lacks its result.
-    fn rpc(&self) -> ObservedRpc {
-        let rpc = match self.kind.as_str() {
-            "RequestVote" => Some(ObservedRpc::RequestVote {
-                last: Place::of(self.last_log_term, self.last_log_index),
-            }),
-            "RequestVoteReply" => {
-                self.vote_granted.map(|granted| ObservedRpc::RequestVoteReply { granted })
-            }
-            "AppendEntries" => Some(ObservedRpc::AppendEntries {
-                prev: Place::of(self.prev_log_term, self.prev_log_index),
-                entries: self.entries.as_deref().map(terms),
-                commit: self.leader_commit,
-            }),
-            "AppendEntriesReply" => self.success.map(|success| ObservedRpc::AppendEntriesReply {
-                success,
-                match_index: self.match_index,
-            }),
+    /// Warns about an unusable value. `key` is the text that says what was expected.
+    fn warn(&self, field: &'static str, value: &Value, key: Key) {
+        let reason = TraceReason::new(key).with("field", field);
+        self.notice(Notice::Unusable(
+            field,
+            reason.with("actual", text::shortened(&value.to_string(), 40)),
+        ));
+    }
+
+    /// Returns `value`, and warns if it is missing.
+    fn require<T>(&self, field: &'static str, value: Option<T>) -> Option<T> {
+        if value.is_none() {
+            let reason = TraceReason::new(key!("trace-value-missing")).with("field", field);
+            self.notice(Notice::Unusable(field, reason));
+        }
+        value
+    }
+
+    /// Converts a field's value, and warns if that fails.
+    fn convert<T>(
+        &self,
+        (fields, field): (&Fields, &'static str),
+        expected: Key,
+        convert: impl Fn(&Value) -> Option<T>,
+    ) -> Option<T> {
+        let value = fields.json(field)?;
+        convert(value).or_else(|| {
+            self.warn(field, value, expected);
+            None
+        })
+    }
+
+    fn number(&self, fields: &Fields, field: &'static str) -> Option<u64> {
+        self.convert((fields, field), key!("trace-value-number"), integer)
+    }
+
+    fn flag(&self, fields: &Fields, field: &'static str) -> Option<bool> {
+        let flag = |value: &Value| match plain(value).to_ascii_lowercase().as_str() {
+            "true" | "1" => Some(true),
+            "false" | "0" => Some(false),
             _ => None,
         };
-        rpc.unwrap_or(ObservedRpc::Other)
+        let parse = |value: &Value| value.as_bool().or_else(|| flag(value));
+        self.require(field, self.convert((fields, field), key!("trace-value-flag"), parse))
+    }
+
+    fn name(&self, field: &'static str) -> Option<String> {
+        self.convert((self.fields, field), key!("trace-value-name"), name)
+    }
+
+    /// Reads a log index and the term at that index.
+    fn entry(
+        &self,
+        fields: &Fields,
+        [index, term]: [&'static str; 2],
+    ) -> (Option<u64>, Option<u64>) {
+        let bounded = |value: &Value| integer(value).filter(|index| *index <= MAX_INDEX);
+        let index = self.convert((fields, index), key!("trace-value-index"), bounded);
+        // Many implementations write -1 for the term before the first entry.
+        let is_start = index == Some(0) && fields.json(term).is_some_and(|it| *it == -1);
+        (index, if is_start { Some(0) } else { self.number(fields, term) })
+    }
+
+    fn terms(&self, fields: &Fields, field: &'static str) -> Option<Vec<u64>> {
+        match fields.get(field)? {
+            Parsed::Terms(terms) => return Some(terms.clone()),
+            // Go writes an empty slice as `null`.
+            Parsed::Json(Value::Null) => return Some(Vec::new()),
+            Parsed::Json(value) => self.warn(field, value, key!("trace-value-entries")),
+            Parsed::Object(_) => self.warn(field, &"{…}".into(), key!("trace-value-entries")),
+        }
+        None
+    }
+
+    fn message_fields(&self) -> Option<&Fields> {
+        match self.fields.get("message")? {
+            Parsed::Object(fields) => Some(fields),
+            _ => None,
+        }
+    }
+
+    /// Fills in the metadata that does not depend on the event.
+    fn describe(&self, metadata: &mut LineMetadata) {
+        let message = self.message_fields();
+        for (prefix, fields) in [("", Some(self.fields)), ("message.", message)] {
+            for name in fields.iter().flat_map(|it| &it.unknown) {
+                self.notice(Notice::UnknownField(format!("{prefix}{name}")));
+            }
+            for field in fields.iter().flat_map(|it| &it.duplicates) {
+                let reason = TraceReason::new(key!("trace-field-twice")).with("field", *field);
+                self.notice(Notice::Unusable(field, reason));
+            }
+        }
+        let names = [self.fields.json("role"), message.and_then(|it| it.json("type"))];
+        let names = names.into_iter().flatten().filter_map(Value::as_str);
+        let is_compacted = self.fields.json("logFrom").and_then(integer) > Some(1);
+        let used = names.filter_map(TraceOption::implied_by);
+        metadata.used_options =
+            used.chain(is_compacted.then_some(TraceOption::Snapshots)).collect();
+        metadata.group = self.fields.json("group").map(plain);
+        let index = self.fields.json("index").and_then(integer);
+        metadata.applied = match self.kind {
+            "apply" if self.fields.json("request").is_none() => index.map(Applied::Entry),
+            "restore" => self.require("index", index).map(Applied::Snapshot),
+            _ => None,
+        };
+    }
+
+    fn observation(&self, role: Option<ObservedRole>) -> Option<Observation> {
+        let server = self.server.to_owned();
+        if self.kind == "drop" {
+            // A loss may be logged by the network, which does not know the server's state.
+            let event = ObservedEvent::Lost(self.message()?);
+            return Some(Observation { server, event, state: ObservedState::default() });
+        }
+        Some(Observation {
+            server,
+            event: self.event().unwrap_or_default(),
+            state: self.state(role),
+        })
+    }
+
+    /// Returns the event, or `None` if it has no special meaning or lacks a required field.
+    fn event(&self) -> Option<ObservedEvent> {
+        let request = || self.fields.json("request").map(plain);
+        let index = || self.require("index", self.number(self.fields, "index"));
+        Some(match self.kind {
+            "send" => ObservedEvent::Sent(self.message()?),
+            "receive" => ObservedEvent::Received(self.message()?),
+            "apply" => ObservedEvent::Applied(request()?, index()?),
+            "read" => ObservedEvent::Asked(self.require("request", request())?),
+            "answer" => ObservedEvent::Answered(self.require("request", request())?, index()?),
+            "candidate" => ObservedEvent::TimedOut,
+            "crash" => ObservedEvent::Crashed,
+            "restart" => ObservedEvent::Restarted,
+            _ => return None,
+        })
+    }
+
+    fn message(&self) -> Option<ObservedMessage> {
+        let fields = self.require("message", self.message_fields())?;
+        let own = || Some(self.server.to_owned());
+        let sender = || self.name("from").or_else(|| name(fields.json("from")?));
+        let (from, to) = match self.kind {
+            "send" => (own(), self.name("to")),
+            "receive" => (sender(), own()),
+            _ => (sender().or_else(own), self.name("to").or_else(own)),
+        };
+        let (from, to) = (self.require("from", from)?, self.require("to", to)?);
+        let rpc = self.rpc(fields).unwrap_or(ObservedRpc::Other);
+        // The term of a message outside Figure 2 need not be adopted.
+        let term = self.number(fields, "term").filter(|_| rpc != ObservedRpc::Other);
+        Some(ObservedMessage { id: fields.json("id").map(plain), from, to, term, rpc })
+    }
+
+    /// Returns the RPC, or `None` if its type is not in Figure 2 or a reply lacks its result.
+    fn rpc(&self, fields: &Fields) -> Option<ObservedRpc> {
+        let kind = self.require("type", fields.json("type").and_then(Value::as_str))?;
+        let place = |names| {
+            let (index, term) = self.entry(fields, names);
+            Place::of(term, index)
+        };
+        Some(match Normalized::new(kind).bytes() {
+            b"requestvote" | b"requestvoteargs" | b"requestvoterequest" => {
+                ObservedRpc::RequestVote { last: place(["lastLogIndex", "lastLogTerm"]) }
+            }
+            b"requestvotereply" | b"requestvoteresponse" => {
+                ObservedRpc::RequestVoteReply { granted: self.flag(fields, "voteGranted")? }
+            }
+            b"appendentries" | b"appendentriesargs" | b"appendentriesrequest" => {
+                ObservedRpc::AppendEntries {
+                    prev: place(["prevLogIndex", "prevLogTerm"]),
+                    entries: self.terms(fields, "entries"),
+                    commit: self.number(fields, "leaderCommit"),
+                }
+            }
+            b"appendentriesreply" | b"appendentriesresponse" => {
+                let success = self.flag(fields, "success")?;
+                // The index in a rejection is not checked, and is often -1.
+                let match_index = match success {
+                    true => self.number(fields, "matchIndex"),
+                    false => fields.json("matchIndex").and_then(integer),
+                };
+                ObservedRpc::AppendEntriesReply { success, match_index }
+            }
+            _ => {
+                if TraceOption::implied_by(kind).is_none() {
+                    self.notice(Notice::UnknownEvent(kind.to_owned()));
+                }
+                return None;
+            }
+        })
+    }
+
+    /// Returns the server's state after the event.
+    fn state(&self, role: Option<ObservedRole>) -> ObservedState {
+        let fields = self.fields;
+        let names =
+            |value: &Value| value.as_array()?.iter().map(name).collect::<Option<BTreeSet<_>>>();
+        let members = ["members", "newMembers"]
+            .map(|it| self.convert((fields, it), key!("trace-value-names"), names));
+        let voted_for = match fields.get("votedFor") {
+            Some(Parsed::Json(Value::Null)) => Some(None),
+            _ => self.convert((fields, "votedFor"), key!("trace-value-name"), vote),
+        };
+        let timeout = |value: &Value| value.as_f64().or_else(|| value.as_str()?.parse().ok());
+        let timeout = self.convert((fields, "newTimeout"), key!("trace-value-number"), timeout);
+        ObservedState {
+            term: self.number(fields, "term"),
+            role,
+            voted_for,
+            log: self.log().map(Into::into),
+            commit: self.number(fields, "commit"),
+            applied: self.number(fields, "applied"),
+            new_timeout: fields.json("newTimeout").filter(|_| timeout > Some(0.0)).map(plain),
+            next_index: self.initial_next_index(),
+            members: members.into_iter().flatten().filter(|it| !it.is_empty()).collect(),
+        }
+    }
+
+    fn log(&self) -> Option<ObservedLog> {
+        let valid = |value: &Value| integer(value).filter(|first| (1..=MAX_INDEX).contains(first));
+        let first = match self.fields.json("logFrom") {
+            None => 1,
+            Some(_) => self.convert((self.fields, "logFrom"), key!("trace-value-index"), valid)?,
+        };
+        if let Some(mut terms) = self.terms(self.fields, "log") {
+            // No real entry has term 0, so this is the placeholder at index 0.
+            if first == 1 && terms.first() == Some(&0) {
+                terms.remove(0);
+            }
+            return Some(ObservedLog { first, terms });
+        }
+        // In a line about a message, `lastLogIndex` may describe the candidate's log.
+        let is_own =
+            !matches!(self.kind, "send" | "receive") && self.fields.get("lastIndex").is_none();
+        let names =
+            if is_own { ["lastLogIndex", "lastLogTerm"] } else { ["lastIndex", "lastTerm"] };
+        let (index, term) = self.entry(self.fields, names);
+        ObservedLog::ending(index?, term)
+    }
+
+    /// Returns a new leader's initial nextIndex for each peer.
+    fn initial_next_index(&self) -> Vec<(String, u64)> {
+        let all = match self.fields.json("nextIndex").filter(|_| self.kind == "leader") {
+            None => Vec::new(),
+            Some(Value::Object(all)) => {
+                all.iter().map(|(name, next)| (name.clone(), next)).collect()
+            }
+            // Array indexes are server names, provided that this server's name is one of them.
+            Some(Value::Array(all))
+                if self.server.parse().is_ok_and(|own: usize| own < all.len()) =>
+            {
+                all.iter().enumerate().map(|(nth, next)| (nth.to_string(), next)).collect()
+            }
+            Some(other) => {
+                self.warn("nextIndex", other, key!("trace-value-next-index"));
+                Vec::new()
+            }
+        };
+        let others = all.into_iter().filter(|(name, _)| name != self.server);
+        others.filter_map(|(name, next)| Some((name, integer(next)?))).collect()
     }
 }

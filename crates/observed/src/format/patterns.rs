@@ -5,13 +5,15 @@
 //! bounded.
 
 use std::ops::Range;
+use std::rc::Rc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use regex_lite::{Captures, Regex};
 use serde_json::{Map, Value};
 use text::key;
 
 use super::line::{LineContent, LineOrigin, TraceFormat};
-use super::native;
+use super::native::NativeFormat;
 use super::regex::{MAX_PATTERN_BYTES, compile};
 use super::shiviz::{self, ShiVizFormat};
 use crate::model::reason::{TraceMistake, TraceReason};
@@ -39,6 +41,9 @@ struct Pattern {
     /// The field values that all matching lines share.
     constants: Vec<(TraceField, Value)>,
     pattern: Regex,
+    /// The line number in the pattern file.
+    number: usize,
+    has_matched: AtomicBool,
 }
 
 /// The byte range and name of each field in a line, from left to right.
@@ -71,9 +76,10 @@ impl TraceFieldKind {
 }
 
 /// The fields, and whether they belong to a message.
-const FIELDS: [(&str, TraceFieldKind, bool); 29] = [
+const FIELDS: [(&str, TraceFieldKind, bool); 30] = [
     ("server", TraceFieldKind::Text, false),
     ("event", TraceFieldKind::Text, false),
+    ("group", TraceFieldKind::Text, false),
     ("term", TraceFieldKind::Number, false),
     ("role", TraceFieldKind::Text, false),
     ("votedFor", TraceFieldKind::Text, false),
@@ -117,6 +123,19 @@ impl TraceDescription {
     /// # Errors
     /// Returns the first invalid line.
     pub fn of(text: &str) -> Result<Self, TraceMistake> {
+        Self::parse(text, true)
+    }
+
+    /// Parses a pattern file like [`Self::of`], for a trace with one file per server. A pattern may
+    /// then omit `server`, which defaults to the file's name.
+    ///
+    /// # Errors
+    /// Returns the first invalid line.
+    pub fn for_server_files(text: &str) -> Result<Self, TraceMistake> {
+        Self::parse(text, false)
+    }
+
+    fn parse(text: &str, needs_server: bool) -> Result<Self, TraceMistake> {
         if text.len() > MAX_DESCRIPTION_BYTES {
             let reason = TraceReason::new(key!("trace-patterns-long"));
             return Err(reason.with("max", MAX_DESCRIPTION_BYTES).at(1));
@@ -135,7 +154,7 @@ impl TraceDescription {
         }
         let max_bytes = MAX_PATTERN_BYTES / patterns.len().max(1);
         let line = |(nth, line): &(usize, &str)| {
-            Pattern::of(line, max_bytes).map_err(|why| why.at(nth + 1))
+            Pattern::of(line, nth + 1, max_bytes, needs_server).map_err(|why| why.at(nth + 1))
         };
         Ok(Self { lines: patterns.iter().map(line).collect::<Result<_, _>>()?, parser: None })
     }
@@ -146,11 +165,17 @@ impl TraceDescription {
         self.parser.is_some()
     }
 
-    pub(super) fn into_format(self) -> Box<dyn TraceFormat> {
-        match self.parser {
-            Some(parser) => Box::new(ShiVizFormat::described(parser)),
-            None => Box::new(self),
+    /// Returns a parser for one file.
+    pub(crate) fn into_format(self: Rc<Self>) -> Box<dyn TraceFormat> {
+        match &self.parser {
+            Some(parser) => Box::new(ShiVizFormat::described(parser.clone())),
+            None => Box::new(PatternFormat { description: self, native: NativeFormat::default() }),
         }
+    }
+
+    /// Returns the line numbers of the patterns that have not matched any line.
+    pub(crate) fn unused(&self) -> impl Iterator<Item = usize> {
+        self.lines.iter().filter(|it| !it.has_matched.load(Ordering::Relaxed)).map(|it| it.number)
     }
 
     /// Returns the fields recognized in a line, or `None` if no pattern matches.
@@ -159,30 +184,66 @@ impl TraceDescription {
     /// Fails if a field's value is invalid.
     pub fn recognize(&self, line: &str) -> Result<Option<RecognizedFields>, TraceReason> {
         let line = beginning(line);
-        self.content(line)?;
+        self.to_json(line)?;
         let fits = |it: &Pattern| it.pattern.captures(line).map(|found| it.places(&found));
         Ok(self.lines.iter().find_map(fits))
     }
 
-    /// Parses a line with the first pattern that matches.
-    fn content(&self, line: &str) -> Result<LineContent, TraceReason> {
+    /// Converts a line to the native format with the first pattern that matches.
+    fn to_json(&self, line: &str) -> Result<Option<(&Pattern, String)>, TraceReason> {
         let line = beginning(line).trim_end();
-        let fits = |it: &Pattern| it.pattern.captures(line).map(|found| it.object(&found));
-        let Some(object) = self.lines.iter().find_map(fits) else {
-            return Ok(LineContent::default());
-        };
-        native::read(&object?.to_string(), true)
+        let found = self.lines.iter().find_map(|it| Some((it, it.pattern.captures(line)?)));
+        found.map(|(pattern, found)| Ok((pattern, pattern.object(&found)?.to_string()))).transpose()
     }
 }
 
-impl TraceFormat for TraceDescription {
-    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        self.content(line)
+/// Parses one file with a set of patterns.
+struct PatternFormat {
+    description: Rc<TraceDescription>,
+    native: NativeFormat,
+}
+
+impl TraceFormat for PatternFormat {
+    fn name_file(&mut self, name: &str, sample: &[String]) {
+        const SAMPLED_LINES: usize = 200;
+        let lines = sample.iter().take(SAMPLED_LINES);
+        let lines = lines.filter_map(|line| Some(self.description.to_json(line).ok()??.1));
+        self.native.name_file(name, &lines.collect::<Vec<_>>());
+    }
+
+    /// Tries the raw line first, because a pattern may spell out the wrapper or the color codes.
+    fn read_wrapped(
+        &mut self,
+        raw: &str,
+        line: &str,
+        origin: &LineOrigin,
+    ) -> Result<LineContent, TraceReason> {
+        let content = self.read(raw, origin)?;
+        if content.observations.is_empty() && raw != line {
+            self.read(line, origin)
+        } else {
+            Ok(content)
+        }
+    }
+
+    fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason> {
+        let Some((pattern, json)) = self.description.to_json(line)? else {
+            return Ok(LineContent::default());
+        };
+        pattern.has_matched.store(true, Ordering::Relaxed);
+        let mut content = self.native.read(&json, origin)?;
+        content.metadata.consumed = None;
+        Ok(content)
     }
 }
 
 impl Pattern {
-    fn of(line: &str, max_bytes: usize) -> Result<Self, TraceReason> {
+    fn of(
+        line: &str,
+        number: usize,
+        max_bytes: usize,
+        needs_server: bool,
+    ) -> Result<Self, TraceReason> {
         let (event, mut rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
         let mut constants = vec![(field("event")?, Value::from(event))];
         while let Some((name, value, after)) = parse_constant(rest) {
@@ -198,10 +259,10 @@ impl Pattern {
         for name in pattern.capture_names().flatten() {
             names.push(field(name)?.0);
         }
-        if !names.contains(&"server") {
+        if needs_server && !names.contains(&"server") {
             return Err(TraceReason::new(key!("trace-pattern-group")).with("field", "server"));
         }
-        Ok(Self { constants, pattern })
+        Ok(Self { constants, pattern, number, has_matched: AtomicBool::new(false) })
     }
 
     fn places(&self, found: &Captures) -> RecognizedFields {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::line::{LineContent, LineMetadata, LineOrigin, TraceFormat};
+use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
 use crate::model::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc, ObservedState, Place,
@@ -11,30 +11,23 @@ use crate::model::observation::{
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
-#[derive(Default)]
-pub(super) struct TikvFormat {
-    /// Each region of TiKV is a cluster of its own. The first one is read.
-    region: Option<u64>,
-}
+pub(super) struct RaftRsFormat;
 
 /// A server's events in one line, each with its state afterwards.
-type TikvSteps = Vec<(ObservedEvent, ObservedState)>;
+type Steps = Vec<(ObservedEvent, ObservedState)>;
 
 /// Returns whether this format can parse the line.
 pub(super) fn is_step(line: &str) -> bool {
     steps(line).is_some()
 }
 
-impl TraceFormat for TikvFormat {
+impl TraceFormat for RaftRsFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         let Some((server, steps)) = steps(line) else { return Ok(LineContent::default()) };
-        let region = number(line, "region_id");
-        self.region = self.region.or(region);
-        if region != self.region {
-            return Ok(LineMetadata { only_region: self.region, ..LineMetadata::default() }.into());
-        }
         let observed = |(event, state)| Observation { server: server.clone(), event, state };
         let mut content = LineContent::from(steps.into_iter().map(observed).collect::<Vec<_>>());
+        // Each region of TiKV is a Raft group of its own.
+        content.metadata.group = number(line, "region_id").map(|id| id.to_string());
         let is_time =
             |word: &&str| word.starts_with(|it: char| it.is_ascii_digit()) && word.contains(':');
         content.time = line.split([' ', '[', ']', '"']).find(is_time).map(str::to_owned);
@@ -47,7 +40,7 @@ impl TraceFormat for TikvFormat {
 }
 
 /// Parses a line into the acting server's name and its steps.
-fn steps(line: &str) -> Option<(String, TikvSteps)> {
+fn steps(line: &str) -> Option<(String, Steps)> {
     let server = number(line, "raft_id")?.to_string();
     let (term, members) = (number(line, " at term"), members(line));
     let mut state = ObservedState { term, members, ..ObservedState::default() };
@@ -74,7 +67,7 @@ fn steps(line: &str) -> Option<(String, TikvSteps)> {
 
 /// Parses `[logterm: 5, index: 9, vote: 0] cast vote for 3 [logterm: 5, index: 9] at term 6` into
 /// the voter's previous state and the request.
-fn vote(line: &str, server: &str, mut before: ObservedState) -> Option<TikvSteps> {
+fn vote(line: &str, server: &str, mut before: ObservedState) -> Option<Steps> {
     let (own, request) = line[line.find("[logterm")?..].split_once("] ")?;
     if line.contains("MsgRequestPreVote") {
         return None;
@@ -95,7 +88,7 @@ fn vote(line: &str, server: &str, mut before: ObservedState) -> Option<TikvSteps
 }
 
 /// Returns the first number that directly follows `name`.
-fn number(text: &str, name: &str) -> Option<u64> {
+pub(super) fn number(text: &str, name: &str) -> Option<u64> {
     text.split(name).skip(1).find_map(|after| {
         let value = after.trim_start_matches(['"', '=', ':', ' ']);
         value.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()

@@ -107,10 +107,10 @@ impl TraceFormat for ShiVizFormat {
         if let Some(RawEvent { host, clock, words }) = self.layout.event(&lines)? {
             let first = &self.window[0].1;
             let bytes = first.bytes.start..origin.bytes.end;
-            self.events.push(LineOrigin { bytes, ..*first }, (&host, &clock), &words)?;
+            self.events.push(LineOrigin { bytes, ..first.clone() }, (&host, &clock), &words)?;
             self.window.clear();
         }
-        Ok(LineContent::default())
+        Ok(LineContent::buffered())
     }
 
     fn next_buffered(&mut self) -> Option<ParsedLine> {

@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use text::key;
 
-use super::json::object;
+use super::json::read_object;
 use super::line::{LineContent, LineMetadata, LineOrigin, TraceFormat};
 use super::tla_model::{Specification, TlaAction};
 use crate::model::observation::{
@@ -65,9 +65,12 @@ pub(super) struct TlaFormat(Specification);
 
 impl TraceFormat for TlaFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        let Some(line) = object::<TlaLine>(line)? else {
-            return Ok(LineContent::default());
-        };
+        read_object(line, |line| self.convert(line))
+    }
+}
+
+impl TlaFormat {
+    fn convert(&mut self, line: TlaLine) -> Result<LineContent, TraceReason> {
         let (action, mut step) = (line.e, observation(line)?);
         let reply = step.event.message().filter(|_| action == TlaAction::Recv);
         let reply = reply.and_then(|request| reply_to(request, &step.state));
@@ -80,6 +83,7 @@ impl TraceFormat for TlaFormat {
         let options = Some(TraceOptions::NONE);
         let metadata = LineMetadata {
             is_complete: true,
+            is_buffered: !is_shown,
             options,
             reply,
             tla_error,

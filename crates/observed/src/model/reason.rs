@@ -44,6 +44,23 @@ impl TraceReason {
         self
     }
 
+    /// Returns the `server` argument, which a rule sets to blame another server than the one that
+    /// acted.
+    pub(crate) fn server(&self) -> Option<&str> {
+        self.args.iter().find_map(|NamedArg(name, value)| match value {
+            Arg::Words(server) if name == "server" => Some(server.as_str()),
+            _ => None,
+        })
+    }
+
+    /// Returns the argument that is a log index, if there is one.
+    pub(crate) fn entry(&self) -> Option<u64> {
+        self.args.iter().find_map(|NamedArg(name, value)| match value {
+            Arg::Number(index) if ["entry", "applied", "commit"].contains(&&**name) => Some(*index),
+            _ => None,
+        })
+    }
+
     /// Turns the reason into a [`TraceMistake`] at this line number.
     pub(crate) fn at(self, line: usize) -> TraceMistake {
         TraceMistake { line, reason: self }

@@ -11,22 +11,23 @@ use crate::format::ParsedLine;
 /// The maximum number of lines in a block. Showing one line decodes up to this many.
 const BLOCK_LINES: usize = 64;
 
-/// Consecutive lines, serialized together with the state needed to display them.
+/// Consecutive lines of one run, serialized together with the state needed to display them.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct LineBlock {
     /// The position of the first line.
     pub(crate) first: usize,
+    run: usize,
     /// The servers' known states before the block, then each line, serialized.
     packed: Vec<u8>,
 }
 
 impl LineBlock {
-    pub(crate) fn new(first: usize, servers: &ObservedServers) -> Self {
-        Self { first, packed: postcard::to_extend(servers, Vec::new()).unwrap_or_default() }
+    pub(crate) fn new(first: usize, run: usize, servers: &ObservedServers) -> Self {
+        Self { first, run, packed: postcard::to_extend(servers, Vec::new()).unwrap_or_default() }
     }
 
-    pub(crate) fn has_room_for(&self, place: usize) -> bool {
-        place < self.first + BLOCK_LINES
+    pub(crate) fn has_room_for(&self, place: usize, run: usize) -> bool {
+        run == self.run && place < self.first + BLOCK_LINES
     }
 
     pub(crate) fn push(&mut self, line: &ParsedLine) {
@@ -53,7 +54,7 @@ impl LineBlock {
             if place < places.start {
                 line.1.observations.iter().for_each(|observation| servers.learn(observation));
             } else {
-                moments.push(ObservedMoment::after(place, line, &mut servers));
+                moments.push(ObservedMoment::after((place, self.run), line, &mut servers));
             }
         }
         moments

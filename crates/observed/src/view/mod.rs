@@ -6,6 +6,7 @@ pub(crate) mod compare;
 pub(crate) mod course;
 pub(crate) mod describe;
 pub(crate) mod moment;
+pub(crate) mod names;
 mod pairing;
 pub(crate) mod reading;
 pub(crate) mod request;

@@ -47,6 +47,12 @@ pub struct ObservedMoment {
     pub number: usize,
     /// The line's byte range in the file.
     pub bytes: Range<u64>,
+    /// The index of the line's file.
+    pub file: usize,
+    /// The start of the line, if `bytes` does not locate it in the file, as after decompression.
+    pub text: Option<String>,
+    /// The index in [`TraceReport::runs`](crate::TraceReport::runs).
+    pub run: usize,
     /// The line's timestamp, as written.
     pub time: Option<String>,
     /// The name of the server that acted.
@@ -67,7 +73,7 @@ pub struct ObservedMoment {
 impl ObservedMoment {
     /// Applies a line to `servers` and returns the resulting moment.
     pub(crate) fn after(
-        place: usize,
+        (place, run): (usize, usize),
         (origin, content): ParsedLine,
         servers: &mut ObservedServers,
     ) -> Self {
@@ -85,6 +91,9 @@ impl ObservedMoment {
             place,
             number: origin.number,
             bytes: origin.bytes,
+            file: origin.file,
+            text: origin.text,
+            run,
             time: content.time,
             server,
             event,
@@ -100,6 +109,16 @@ impl ObservedMoment {
     #[must_use]
     pub fn state(&self, server: &str) -> Option<&ObservedState> {
         self.servers.0.get(server).map(|known| &known.state)
+    }
+
+    /// Returns the servers of this line's run that have appeared so far, in natural order.
+    #[must_use]
+    pub fn names(&self) -> Vec<String> {
+        let ends = self.message().into_iter().flat_map(|it| [it.from.as_str(), it.to.as_str()]);
+        let mut names: Vec<&str> = self.servers.0.keys().map(|it| &**it).chain(ends).collect();
+        names.sort_by_key(|name| (name.len(), *name));
+        names.dedup();
+        names.into_iter().map(str::to_owned).collect()
     }
 
     /// Returns whether a server has crashed and has been silent since.

@@ -1,7 +1,7 @@
 //! Reads and checks a trace incrementally. Each piece holds the parsed lines in compact form,
 //! without their text, and can be sent from a worker to the page.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::BufRead;
 
 use serde::{Deserialize, Serialize};
@@ -11,9 +11,12 @@ use super::block::LineBlock;
 use super::compare::TraceDigests;
 use super::moment::ObservedServers;
 use super::pairing::MessagesInFlight;
-use crate::checker::{TraceBreach, TraceChecker, TraceSummary};
-use crate::format::{ParsedLine, TraceLines, TraceReader};
+use crate::checker::engine::{TraceBreach, TraceSummary};
+use crate::checker::report::TraceReport;
+use crate::checker::session::{Session, TraceFinding};
+use crate::format::ParsedLine;
 use crate::model::reason::{TraceMistake, TraceReason};
+use crate::reader::{FileError, TraceFile, TraceLines, TraceReader};
 
 /// The memory limit for a trace's stored lines, in bytes.
 const MAX_KEPT_BYTES: usize = 1 << 30;
@@ -57,6 +60,9 @@ pub struct TracePiece {
     /// The names of all servers seen so far.
     pub(crate) names: Vec<String>,
     pub(crate) progress: TraceProgress,
+    pub(crate) report: TraceReport,
+    /// The index of the file in which reading failed.
+    pub(crate) failed_file: Option<usize>,
 }
 
 impl TracePiece {
@@ -75,9 +81,10 @@ impl TracePiece {
 
 /// A trace that is being read.
 pub struct TraceReading<'a> {
-    lines: Result<TraceLines<'a>, TraceMistake>,
-    checker: TraceChecker,
-    servers: ObservedServers,
+    lines: Result<TraceLines<'a>, FileError>,
+    session: Session,
+    /// The last reported state of the servers of each run.
+    servers: BTreeMap<usize, ObservedServers>,
     in_flight: MessagesInFlight,
     /// The names of the rules violated so far.
     broken: BTreeSet<&'static str>,
@@ -87,10 +94,16 @@ pub struct TraceReading<'a> {
 impl<'a> TraceReading<'a> {
     /// Starts reading a trace.
     pub fn new(reader: TraceReader, trace: &'a mut dyn BufRead) -> Self {
+        Self::of_files(reader, vec![TraceFile::new("", trace)])
+    }
+
+    /// Starts reading a trace of one or several files.
+    #[must_use]
+    pub fn of_files(reader: TraceReader, files: Vec<TraceFile<'a>>) -> Self {
         Self {
-            lines: reader.open(trace),
-            checker: TraceChecker::default(),
-            servers: ObservedServers::default(),
+            session: Session::new(files.len() > 1),
+            lines: reader.open(files),
+            servers: BTreeMap::new(),
             in_flight: MessagesInFlight::default(),
             broken: BTreeSet::new(),
             progress: TraceProgress::default(),
@@ -105,18 +118,23 @@ impl<'a> TraceReading<'a> {
         let mut piece = TracePiece::default();
         for count in 1.. {
             let read = self.read_line(&mut piece);
-            (self.progress.is_over, self.progress.mistake) = (read != Ok(true), read.err());
+            self.progress.is_over = read != Ok(true);
+            (piece.failed_file, self.progress.mistake) = read.err().unzip();
             if self.progress.is_over || count % POLL_INTERVAL == 0 && is_due() {
                 break;
             }
         }
-        self.progress.summary = self.checker.summary();
-        let names = self.checker.names().map(str::to_owned).collect();
-        Some(TracePiece { names, progress: self.progress.clone(), ..piece })
+        if self.progress.is_over {
+            self.session.finish();
+        }
+        self.progress.summary = self.session.summary;
+        let (names, report) =
+            (self.session.names.iter().cloned().collect(), self.session.report.clone());
+        Some(TracePiece { names, report, progress: self.progress.clone(), ..piece })
     }
 
     /// Returns false at the end of the trace.
-    fn read_line(&mut self, piece: &mut TracePiece) -> Result<bool, TraceMistake> {
+    fn read_line(&mut self, piece: &mut TracePiece) -> Result<bool, FileError> {
         let lines = self.lines.as_mut().map_err(|mistake| mistake.clone())?;
         let Some(line) = lines.next_line()? else {
             return Ok(false);
@@ -125,10 +143,11 @@ impl<'a> TraceReading<'a> {
         self.progress.last_line = self.progress.last_line.max(line.0.number);
         if self.progress.memory > MAX_KEPT_BYTES {
             let full = TraceReason::new(key!("trace-full")).with("max", MAX_KEPT_BYTES >> 20);
-            return Err(full.at(line.0.number));
+            return Err((line.0.file, full.at(line.0.number)));
         }
-        let TraceSummary { lines: place, breaches, .. } = self.checker.summary();
-        for breach in self.checker.check_line(&line)? {
+        let TraceSummary { lines: place, breaches, .. } = self.session.summary;
+        let found = self.session.check_line(&line).map_err(|error| (line.0.file, error))?;
+        for TraceFinding { place, breach, .. } in found {
             if self.broken.insert(breach.rule.name) || breaches < MAX_KEPT_BREACHES {
                 piece.breaches.push((place, breach));
             }
@@ -140,15 +159,17 @@ impl<'a> TraceReading<'a> {
     }
 
     fn keep(&mut self, place: usize, line: ParsedLine, piece: &mut TracePiece) {
-        let open = piece.blocks.pop_if(|block| block.has_room_for(place));
+        let run = self.session.run;
+        let servers = self.servers.entry(run).or_default();
+        let open = piece.blocks.pop_if(|block| block.has_room_for(place, run));
         let before = open.as_ref().map_or(0, LineBlock::memory);
-        let mut block = open.unwrap_or_else(|| LineBlock::new(place, &self.servers));
+        let mut block = open.unwrap_or_else(|| LineBlock::new(place, run, servers));
         block.push(&line);
         self.progress.memory += block.memory() - before + BYTES_PER_LINE;
         piece.blocks.push(block);
         for observation in line.1.observations {
-            self.servers.learn(&observation);
-            if let Some(sender) = self.in_flight.sender(place, &observation.event) {
+            servers.learn(&observation);
+            if let Some(sender) = self.in_flight.sender(place, run, &observation.event) {
                 let has_id = observation.event.message().is_some_and(|it| it.id.is_some());
                 self.progress.joins_by_content |= !has_id;
                 piece.joins.push((sender, place));

@@ -2,8 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::format::{TraceDescription, TraceReader};
+use crate::format::TraceDescription;
 use crate::model::options::TraceOptions;
+use crate::reader::TraceReader;
 
 /// The settings of a [`TraceReader`], in a form that can be sent to a worker.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]

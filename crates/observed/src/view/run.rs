@@ -6,9 +6,10 @@ use super::block::LineBlock;
 use super::compare::{TraceDifference, TraceDigests};
 use super::moment::ObservedMoment;
 use super::reading::{TracePiece, TraceProgress, TraceReading};
-use crate::checker::TraceBreach;
+use crate::checker::engine::TraceBreach;
+use crate::checker::report::TraceReport;
 use crate::checker::rules::{ANY_ACTION, ANY_OPTION, RULES, RaftRule};
-use crate::format::TraceReader;
+use crate::reader::TraceReader;
 
 /// The part of a trace that has been read so far.
 #[derive(Debug, Default)]
@@ -20,6 +21,8 @@ pub struct ObservedRun {
     digests: TraceDigests,
     names: Vec<String>,
     progress: TraceProgress,
+    report: TraceReport,
+    failed_file: Option<usize>,
 }
 
 impl ObservedRun {
@@ -42,7 +45,10 @@ impl ObservedRun {
         (self.progress, self.names) = (piece.progress, piece.names);
         self.names.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
         self.blocks.extend(piece.blocks);
+        (self.report, self.failed_file) = (piece.report, piece.failed_file);
         self.breaches.extend(piece.breaches);
+        // A later line can reveal a violation in an earlier one.
+        self.breaches.sort_by_key(|(place, _)| *place);
         self.digests.append(piece.digests);
         self.other_ends.extend(self.other_ends.len() as u32..self.len() as u32);
         for (sender, receiver) in piece.joins {
@@ -54,6 +60,18 @@ impl ObservedRun {
     #[must_use]
     pub fn progress(&self) -> &TraceProgress {
         &self.progress
+    }
+
+    /// Returns the coverage and the warnings so far.
+    #[must_use]
+    pub fn report(&self) -> &TraceReport {
+        &self.report
+    }
+
+    /// Returns the index of the file in which reading failed, if it did.
+    #[must_use]
+    pub fn failed_file(&self) -> Option<usize> {
+        self.failed_file
     }
 
     /// Returns the differences from another trace, in trace order. Both must be fully read.

@@ -11,25 +11,17 @@ pub fn mistake(trace: &str) -> String {
 }
 
 #[test]
-fn an_invalid_line_is_reported_with_its_number() {
-    let traces = [
-        "\n\n{nonsense\n{\"server\":1,\"event\":\"state\"}",
-        "{\"server\":1,\"event\":\"state\"}\n{\"server\":1}",
-        r#"{"server":1,"event":"state","term":1,"term":2}"#,
-        r#"{"server":1,"event":"apply","request":"a"}"#,
-        "{\"server\":1,\"event\":\"state\"}\n{\"server\":1,\"event\":\"state\",\"term\":-1}",
-        r#"{"server":1,"event":"state","logFrom":0}"#,
-        r#"{"server":1,"event":"send","message":{"type":"RequestVote"}}"#,
+fn an_invalid_line_of_a_generated_format_is_an_error() {
+    let lines = [
+        r#"{"e":"Send","i":"s1"}"#,
+        r#"{"e":"Send","i":"s1","i":"s2"}"#,
+        r#"{"e":"Nap","i":"s1"}"#,
     ];
     expect![[r#"
-        3: invalid JSON at column 2
-        2: missing field `event`
-        1: duplicate field `term`
-        1: missing field `index`
-        2: invalid value for `term`
-        1: invalid value for `logFrom`
-        1: missing field `to`"#]]
-    .assert_eq(&traces.map(mistake).join("\n"));
+        1: missing field `m`
+        1: duplicate field `i`
+        1: invalid value for `e`"#]]
+    .assert_eq(&lines.map(mistake).join("\n"));
 }
 
 #[test]
@@ -47,7 +39,8 @@ fn huge_indexes_are_rejected_or_checked_quickly() {
             u64::MAX
         )
     };
-    expect!["1: invalid value for `logFrom`"].assert_eq(&mistake(&trace(1 << 60)));
+    let warnings = observed::ObservedRun::of(&trace(1 << 60)).report().warnings.clone();
+    assert!(warnings.iter().map(|it| &it.kind).eq(["unusable-value"]));
     assert_eq!(super::rules::violations(&trace(1 << 53)), [(2, "commit-within-log")]);
 }
 
@@ -150,7 +143,7 @@ fn an_invalid_pattern_is_reported_with_its_line() {
         1: lookahead, lookbehind, nested classes and Unicode classes are not supported
         1: a field may appear only once in a pattern
         1: invalid regular expression; escape a literal special character with \
-        1: unknown field `who`; the fields are server, event, term, role, votedFor, log, logFrom, commit, applied, lastIndex, lastTerm, time, newTimeout, request, index, from, to, type, id, messageTerm, lastLogIndex, lastLogTerm, prevLogIndex, prevLogTerm, entries, leaderCommit, matchIndex, voteGranted, success
+        1: unknown field `who`; the fields are server, event, group, term, role, votedFor, log, logFrom, commit, applied, lastIndex, lastTerm, time, newTimeout, request, index, from, to, type, id, messageTerm, lastLogIndex, lastLogTerm, prevLogIndex, prevLogTerm, entries, leaderCommit, matchIndex, voteGranted, success
         1: `term` must be a number, but it is “x”"#]].assert_eq(&files.map(super::patterns::pattern_error).join("\n"));
     let patterns =
         TraceDescription::of("state (?<server>S1) (?<term>.*)").expect("the input is valid");
@@ -160,7 +153,7 @@ fn an_invalid_pattern_is_reported_with_its_line() {
 }
 
 #[test]
-fn a_later_version_is_refused_whatever_else_its_line_has() {
+fn a_later_version_is_rejected_before_any_other_field() {
     let line = |rest: &str| format!(r#"{{"server":1,"event":"state",{rest}}}"#);
     let errors = [r#""version":2"#, r#""term":[1,2],"version":2"#].map(|it| mistake(&line(it)));
     expect![[r#"
@@ -178,7 +171,7 @@ fn a_file_of_an_unknown_kind_gets_a_guess() {
         "",
         "\u{1f}\0\0",
         "[{\"node\":1}]",
-        r#"{"node":1,"event":"leader"}"#,
+        r#"{"host":1,"event":"leader"}"#,
         "008258 VOTE S1 grants its vote",
         "1\tleader\t3",
         "node 1 leads",

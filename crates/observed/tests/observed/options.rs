@@ -76,7 +76,12 @@ fn a_step_needs_its_option_and_the_reader_overrules_the_header() {
             );
             assert_eq!(found(&trace, None), [""; 0], "{trace}");
             let off = found(&trace, Some(others));
-            let named = if second.contains("newTimeout") { "timer" } else { name };
+            // These two steps violate a specific rule, whose text does not name the option.
+            let named = match second {
+                _ if second.contains("newTimeout") => "timer",
+                _ if second.contains(r#""role":"candidate""#) => "candidate",
+                _ => name,
+            };
             assert!(
                 matches!(&off[..], [it] if it.starts_with("2:") && it.contains(named)),
                 "{trace}: {off:?}"

@@ -2,7 +2,6 @@
 
 use expect_test::expect;
 use observed::{ObservedRun, is_known};
-use text::Texts;
 
 use super::rules::violations;
 
@@ -86,9 +85,8 @@ const TIKV: &str = r#"[2024/01/02 10:00:00.100 +00:00] [INFO] [raft.rs:1] ["beca
 #[test]
 fn tikv_elections_are_checked() {
     let run = ObservedRun::of(TIKV);
-    assert_eq!((run.len(), run.breaches().len()), (6, 0));
-    let caveat = run.progress().summary.caveat(&Texts::english()).expect("there is a caveat");
-    expect!["Only region 2, the first in this log, was checked. To check another, filter the log by its region_id."].assert_eq(&caveat);
+    assert_eq!((run.len(), run.breaches().len()), (7, 0));
+    assert!(run.report().runs.iter().map(|run| run.group.as_deref()).eq([Some("2"), Some("8")]));
     let start = run.at(1).expect("it is there");
     let state = start.state("3").expect("the server is known");
     assert_eq!((state.term, state.commit, state.members[0].len()), (Some(5), Some(7), 2));

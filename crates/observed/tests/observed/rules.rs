@@ -12,7 +12,7 @@ pub fn violations(trace: &str) -> Vec<(usize, &'static str)> {
     found
 }
 
-const CASES: [(&str, &str); 28] = [
+const CASES: [(&str, &str); 32] = [
     (
         "term-never-falls",
         r#"{"server":1,"event":"state","term":3}
@@ -43,6 +43,16 @@ const CASES: [(&str, &str); 28] = [
         "election-safety",
         r#"{"server":1,"event":"leader","term":1}
            {"server":2,"event":"leader","term":1}"#,
+    ),
+    (
+        "only-leader-sends",
+        r#"{"server":1,"event":"leader","term":1}
+           {"server":2,"event":"receive","from":3,"message":{"type":"AppendEntries","term":1}}"#,
+    ),
+    (
+        "candidate-steps-down",
+        r#"{"server":1,"event":"candidate","term":1,"log":[]}
+           {"server":1,"event":"receive","from":2,"term":1,"role":"candidate","log":[1],"message":{"type":"AppendEntries","term":1}}"#,
     ),
     (
         "timer-restarts",
@@ -86,6 +96,12 @@ const CASES: [(&str, &str); 28] = [
     ("commit-within-log", r#"{"server":1,"event":"state","log":[1],"commit":2}"#),
     ("apply-committed", r#"{"server":1,"event":"apply","commit":1,"applied":2}"#),
     (
+        "apply-in-order",
+        r#"{"server":1,"event":"restart","log":[1,1,1],"applied":0}
+           {"server":1,"event":"apply","index":1}
+           {"server":1,"event":"apply","index":3}"#,
+    ),
+    (
         "leader-append-only",
         r#"{"server":1,"event":"leader","term":1,"log":[1,1]}
            {"server":1,"event":"state","role":"leader","term":1,"log":[1]}"#,
@@ -94,6 +110,11 @@ const CASES: [(&str, &str); 28] = [
         "log-matching",
         r#"{"server":1,"event":"state","term":2,"log":[1,2]}
            {"server":2,"event":"state","term":2,"log":[2,2]}"#,
+    ),
+    (
+        "log-persisted",
+        r#"{"server":1,"event":"receive","from":2,"term":1,"log":[1],"message":{"type":"AppendEntries","term":1}}
+           {"server":1,"event":"restart","term":1,"log":[]}"#,
     ),
     (
         "next-index",
@@ -215,6 +236,17 @@ fn valid_edge_cases_are_not_violations() {
            {"server":1,"event":"receive","from":"b","message":{"type":"Put"}}
            {"server":1,"event":"receive","from":2,"term":1,"message":{"type":"RequestVoteReply","term":1,"voteGranted":true}}
            {"server":1,"event":"leader","term":1}"#,
+        // A no-op and a snapshot leave gaps between the applied indexes.
+        r#"{"server":1,"event":"restart","log":[1,1,1,1,1],"applied":0}
+           {"server":1,"event":"apply","index":2}
+           {"server":1,"event":"restore","index":4}
+           {"server":1,"event":"apply","index":5}"#,
+        // The follower's lines lag behind its acknowledgment, so its log proves nothing.
+        r#"{"server":2,"event":"state","term":1,"log":[]}
+           {"server":3,"event":"receive","from":1,"term":1,"log":[],"message":{"type":"AppendEntries","term":1}}
+           {"server":1,"event":"candidate","term":1}
+           {"server":1,"event":"leader","term":1,"log":[1],"commit":0}
+           {"server":1,"event":"receive","from":2,"term":1,"log":[1],"commit":1,"message":{"type":"AppendEntriesReply","term":1,"success":true}}"#,
         // A new term allows a new vote.
         r#"{"server":1,"event":"state","term":1,"votedFor":2}
            {"server":1,"event":"state","term":2,"votedFor":3}"#,

@@ -2,9 +2,7 @@
 
 use std::fs;
 
-use expect_test::expect;
-use observed::{ObservedRole, ObservedRun, TracePiece, TraceReader, TraceReading};
-use text::Texts;
+use observed::{MAX_LINE_BYTES, ObservedRole, ObservedRun, TracePiece, TraceReader, TraceReading};
 
 /// Builds a trace with one leader per term. The last leader loses an entry.
 fn trace(terms: usize) -> String {
@@ -38,11 +36,10 @@ fn every_line_is_accessible_by_position() {
 }
 
 #[test]
-fn an_invalid_line_stops_reading() {
-    let run = ObservedRun::of("{\"server\":1,\"event\":\"state\"}\n{nonsense\n{}");
-    let mistake = run.progress().mistake.as_ref().expect("the trace is invalid");
-    expect!["2: invalid JSON at column 2"].assert_eq(&mistake.sentence(&Texts::english()));
-    assert_eq!(run.len(), 1);
+fn an_error_stops_reading_and_keeps_the_earlier_lines() {
+    let step = "{\"server\":1,\"event\":\"state\"}\n";
+    let run = ObservedRun::of(&[step, &"x".repeat(MAX_LINE_BYTES + 1), step].concat());
+    assert_eq!((run.len(), run.progress().mistake.as_ref().map(|it| it.line)), (1, Some(2)));
 }
 
 #[test]
@@ -128,7 +125,7 @@ fn long_lines_take_little_memory() {
 }
 
 #[test]
-fn of_many_breaches_all_are_counted_and_the_first_of_each_rule_is_kept() {
+fn all_violations_are_counted_and_the_first_of_each_rule_is_kept() {
     let early = "{\"server\":1,\"event\":\"apply\",\"commit\":1,\"applied\":2}\n".repeat(1_500);
     let run = ObservedRun::of(&(early + r#"{"server":1,"event":"state","commit":0}"#));
     assert_eq!((run.progress().summary.breaches, run.breaches().len()), (1_501, 1_001));

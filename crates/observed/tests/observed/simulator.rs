@@ -267,11 +267,11 @@ fn each_disabled_rule_is_reported_at_the_offending_step() {
         current_term_commit: server S1, the leader of term 5, commits entry 2 of the earlier term 2 by counting replicas
         log_matching_check: server S2 mishandles an AppendEntries from S1: from entry 1 on, its log is not what Figure 2 prescribes
         majority: server S1 becomes leader of term 1 without a majority: its only votes are from S1, S3
-        persist_log: server S2 reports log = [], but Figure 2 requires [1]
-        persist_vote: server S3 goes back from term 1 to term 0
+        persist_log: server S2 loses its log from entry 1 on in a restart; the log must be persisted
+        persist_vote: server S3 loses its term in a restart, going from term 1 to term 0; currentTerm must be persisted
         read_confirmation: server S1 answers read 3 as of entry 2, but a client had already seen entry 4 before the read arrived
         step_down_on_newer_term: server S1 sees the newer term 2 but does not step down to follower
-        truncate_only_on_conflict: server S2 mishandles an AppendEntries from S1: from entry 2 on, its log is not what Figure 2 prescribes
+        truncate_only_on_conflict: server S2 truncates its log from entry 2 on, although the AppendEntries from S1 does not conflict with it
         up_to_date_check: server S1 votes for S3, whose log (last entry 0, term 0) is less up-to-date than its own (last entry 1, term 1)
         vote_once: server S3 votes for S2 in term 1, but already voted for S1 in that term
         sessions/without_sessions_a_command_is_applied_twice: server S1 applies C1.1 at index 2, but it was already applied at index 1

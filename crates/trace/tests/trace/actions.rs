@@ -9,8 +9,8 @@ use super::raft_tla::check;
 #[track_caller]
 fn checked(servers: usize, script: &str) -> Vec<Value> {
     let lines = lines(&format!("cluster {servers}\nset max-entries 1\nhold\n{script}"));
-    if let Err((number, refused)) = check(servers, &lines) {
-        panic!("line {number}: {refused}");
+    if let Err((number, rejected)) = check(servers, &lines) {
+        panic!("line {number}: {rejected}");
     }
     lines
 }
@@ -176,8 +176,8 @@ fn a_stale_reply_is_traced_as_a_drop() {
         lines[late] = json!({
             "e": "Recv", "i": "s1", "m": lines[late]["m"], "st": lines[late + 1]["st"],
         });
-        let refused = check(2, &lines).err();
-        assert_eq!(refused.map(|(number, _)| number), Some(late + 2), "{script}");
+        let rejected = check(2, &lines).err();
+        assert_eq!(rejected.map(|(number, _)| number), Some(late + 2), "{script}");
     }
 }
 

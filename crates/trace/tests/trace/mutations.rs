@@ -40,8 +40,8 @@ const RUN: &str = "cluster 3
 
 fn run() -> Vec<Value> {
     let lines = lines(RUN);
-    if let Err((number, refused)) = check(SERVERS, &lines) {
-        panic!("line {number}: {refused}");
+    if let Err((number, rejected)) = check(SERVERS, &lines) {
+        panic!("line {number}: {rejected}");
     }
     lines
 }
@@ -105,9 +105,9 @@ fn model_and_checker_reject_every_field_mutation_at_the_same_line() {
             let Some(taken) = lines[nth..].iter().position(|line| !takes(&mut model, line)) else {
                 panic!("{}: {path}: {}", nth + 1, texts[nth]);
             };
-            let refused = nth + taken + 1;
-            let verdict = match first_wrong(&texts[..refused]) {
-                Some((found, _)) if found == refused => ("the same line", true),
+            let rejected = nth + taken + 1;
+            let verdict = match first_wrong(&texts[..rejected]) {
+                Some((found, _)) if found == rejected => ("the same line", true),
                 _ => (explain_mismatch(&path, &lines[nth]), first_wrong(&texts).is_some()),
             };
             *verdicts.entry(verdict).or_default() += 1;

@@ -38,11 +38,11 @@ pub enum Role {
 }
 
 /// The reason why a line is rejected.
-type Refused = String;
+type Rejection = String;
 
 /// Rejects the step unless its enabling condition holds.
-fn guard(holds: bool, what: &str) -> Result<(), Refused> {
-    if holds { Ok(()) } else { Err(format!("the guard does not hold: {what}")) }
+fn guard(holds: bool, condition: &str) -> Result<(), Rejection> {
+    if holds { Ok(()) } else { Err(format!("the guard does not hold: {condition}")) }
 }
 
 fn last_term(log: &[u64]) -> u64 {
@@ -79,7 +79,7 @@ impl Model {
     }
 
     /// Applies a line's actions and compares the resulting state.
-    pub fn take(&mut self, line: &Line) -> Result<(), Refused> {
+    pub fn take(&mut self, line: &Line) -> Result<(), Rejection> {
         let i = &line.i;
         guard(self.servers.contains_key(i), "i is a server")?;
         match (line.e.as_str(), &line.m) {
@@ -102,7 +102,7 @@ impl Model {
         }
     }
 
-    fn timeout_and_vote(&mut self, i: &str) -> Result<(), Refused> {
+    fn timeout_and_vote(&mut self, i: &str) -> Result<(), Rejection> {
         self.timeout(i)?;
         let request = self.request_vote(i, i)?;
         let reply = self.receive(i, &request)?.ok_or("a vote is one action")?;
@@ -112,7 +112,7 @@ impl Model {
     }
 
     /// Applies RequestVote or AppendEntries, which must send exactly `m`.
-    fn send_request(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
+    fn send_request(&mut self, i: &str, m: &Message) -> Result<(), Rejection> {
         guard(m.from == i && m.to != i, "i sends to another server")?;
         guard(self.servers.contains_key(&m.to), "the receiver is a server")?;
         let sent = match m.body {
@@ -124,7 +124,7 @@ impl Model {
     }
 
     /// Applies the actions of Receive(m) until one consumes the message.
-    fn receive_to_the_end(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
+    fn receive_to_the_end(&mut self, i: &str, m: &Message) -> Result<(), Rejection> {
         guard(m.to == i, "it is the receiver")?;
         let count = |model: &Self| model.messages.get(m).copied().unwrap_or(0);
         let before = count(self);
@@ -152,7 +152,7 @@ impl Model {
         server.commit_index = 0;
     }
 
-    fn timeout(&mut self, i: &str) -> Result<(), Refused> {
+    fn timeout(&mut self, i: &str) -> Result<(), Rejection> {
         let server = self.server_mut(i);
         guard(server.state != Role::Leader, "state[i] in {Follower, Candidate}")?;
         server.state = Role::Candidate;
@@ -163,7 +163,7 @@ impl Model {
         Ok(())
     }
 
-    fn request_vote(&mut self, i: &str, j: &str) -> Result<Message, Refused> {
+    fn request_vote(&mut self, i: &str, j: &str) -> Result<Message, Rejection> {
         let server = self.server(i);
         guard(server.state == Role::Candidate, "state[i] = Candidate")?;
         guard(!server.votes_responded.contains(j), "j has not responded")?;
@@ -171,7 +171,7 @@ impl Model {
         Ok(self.send(i, j, Body::RequestVote { last_index, last_term }))
     }
 
-    fn append_entries(&mut self, i: &str, j: &str) -> Result<Message, Refused> {
+    fn append_entries(&mut self, i: &str, j: &str) -> Result<Message, Rejection> {
         let Server { state, log, commit_index, next_index, .. } = self.server(i);
         guard(i != j, "i /= j")?;
         guard(*state == Role::Leader, "state[i] = Leader")?;
@@ -185,7 +185,7 @@ impl Model {
         Ok(self.send(i, j, Body::AppendEntries { prev_index, prev_term, entries, commit }))
     }
 
-    fn become_leader(&mut self, i: &str) -> Result<(), Refused> {
+    fn become_leader(&mut self, i: &str) -> Result<(), Rejection> {
         let servers = self.servers.len();
         let server = self.server_mut(i);
         guard(server.state == Role::Candidate, "state[i] = Candidate")?;
@@ -197,7 +197,7 @@ impl Model {
         Ok(())
     }
 
-    fn client_request(&mut self, i: &str) -> Result<(), Refused> {
+    fn client_request(&mut self, i: &str) -> Result<(), Rejection> {
         let server = self.server_mut(i);
         guard(server.state == Role::Leader, "state[i] = Leader")?;
         server.log.push(server.current_term);
@@ -205,7 +205,7 @@ impl Model {
     }
 
     /// Requires the commit index to advance, because the trace has a line only in that case.
-    fn advance_commit_index(&mut self, i: &str) -> Result<(), Refused> {
+    fn advance_commit_index(&mut self, i: &str) -> Result<(), Rejection> {
         let servers = self.servers.len();
         let server = self.server_mut(i);
         guard(server.state == Role::Leader, "state[i] = Leader")?;
@@ -224,7 +224,7 @@ impl Model {
 /// Message handlers. Each returns the reply, if there is one.
 impl Model {
     /// Applies the one enabled action of Receive(m).
-    fn receive(&mut self, i: &str, m: &Message) -> Result<Option<Message>, Refused> {
+    fn receive(&mut self, i: &str, m: &Message) -> Result<Option<Message>, Rejection> {
         let ours = self.server(i).current_term;
         if m.term > ours {
             self.update_term(i, m);
@@ -269,7 +269,7 @@ impl Model {
         m: &Message,
         last_index: usize,
         m_last_term: u64,
-    ) -> Result<Option<Message>, Refused> {
+    ) -> Result<Option<Message>, Rejection> {
         let server = self.server_mut(i);
         let ours = last_term(&server.log);
         let log_ok = m_last_term > ours || (m_last_term == ours && last_index >= server.log.len());
@@ -288,7 +288,7 @@ impl Model {
         (prev_index, prev_term): (usize, u64),
         entry: Option<u64>,
         commit: usize,
-    ) -> Result<Option<Message>, Refused> {
+    ) -> Result<Option<Message>, Rejection> {
         let server = self.server_mut(i);
         let log_ok = prev_index == 0 || term_at(&server.log, prev_index) == Some(prev_term);
         // Reject request.
@@ -349,7 +349,7 @@ impl Model {
         message
     }
 
-    fn discard(&mut self, m: &Message) -> Result<(), Refused> {
+    fn discard(&mut self, m: &Message) -> Result<(), Rejection> {
         let count = self.messages.get_mut(m).ok_or("the message is not in flight")?;
         *count -= 1;
         if *count == 0 {
@@ -358,17 +358,17 @@ impl Model {
         Ok(())
     }
 
-    fn reply(&mut self, i: &str, m: &Message, body: Body) -> Result<Option<Message>, Refused> {
+    fn reply(&mut self, i: &str, m: &Message, body: Body) -> Result<Option<Message>, Rejection> {
         self.discard(m)?;
         Ok(Some(self.send(i, &m.from, body)))
     }
 
-    fn drop_message(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
+    fn drop_message(&mut self, i: &str, m: &Message) -> Result<(), Rejection> {
         guard(m.to == i, "i is the receiver")?;
         self.discard(m)
     }
 
-    fn duplicate_message(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
+    fn duplicate_message(&mut self, i: &str, m: &Message) -> Result<(), Rejection> {
         guard(m.from == i, "i is the sender")?;
         let count = self.messages.get_mut(m).ok_or("the message is not in flight")?;
         *count += 1;
@@ -395,11 +395,11 @@ impl Server {
 }
 
 /// Replays a trace. The error has the number of the rejected line, starting at 1.
-pub fn check(servers: usize, lines: &[serde_json::Value]) -> Result<Model, (usize, Refused)> {
+pub fn check(servers: usize, lines: &[serde_json::Value]) -> Result<Model, (usize, Rejection)> {
     let mut model = Model::new(servers);
     for (nth, json) in lines.iter().enumerate() {
         let taken = Line::read(json).and_then(|line| model.take(&line));
-        taken.map_err(|refused| (nth + 1, format!("{refused}\n{json}")))?;
+        taken.map_err(|rejected| (nth + 1, format!("{rejected}\n{json}")))?;
     }
     Ok(model)
 }

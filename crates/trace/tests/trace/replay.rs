@@ -76,11 +76,11 @@ impl Replayed {
         self.lines.push(json);
         match taken {
             Ok(line) => *self.kinds.entry(kind(&line)).or_default() += 1,
-            Err(refused) => {
+            Err(rejected) => {
                 let last = self.lines.len().saturating_sub(40);
                 let lines: String =
                     self.lines[last..].iter().map(|json| format!("{json}\n")).collect();
-                panic!("{lines}line {}: {refused}", self.lines.len());
+                panic!("{lines}line {}: {rejected}", self.lines.len());
             }
         }
     }

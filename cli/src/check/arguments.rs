@@ -1,0 +1,79 @@
+//! The arguments of `raft-workshop check`.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Result, anyhow};
+use observed::{TraceDescription, TraceMistake, TraceOptions, TraceReader, decode_text};
+use text::Texts;
+
+use crate::input::unreadable;
+use crate::output::Format;
+
+/// Check a trace or log of another Raft implementation against the paper
+///
+/// A trace has one JSON object per line, with a server, an event and any state that you choose to
+/// log (see docs/trace-format.md). The ordinary logs of etcd, hashicorp/raft (Consul, Vault, Nomad)
+/// and TiKV are recognized too, and so are the traces of `raft-workshop trace`, etcd-io/raft and CCF.
+/// State that a trace omits never causes a violation, and the result says which rules had no data.
+#[derive(Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct CheckArguments {
+    /// The trace, or - for standard input; several files are merged by time
+    #[arg(required = true, value_name = "FILE")]
+    pub(super) files: Vec<PathBuf>,
+    /// Patterns for parsing a plain-text log (see docs/trace-format.md)
+    #[arg(long, alias = "words", value_name = "FILE")]
+    pub(super) patterns: Option<PathBuf>,
+    /// Extensions to allow, overriding the trace's header: all, none, or a comma-separated list of
+    /// pre-vote, no-op, batches, snapshots, single-server, joint-consensus, check-quorum, etcd
+    #[arg(long, value_name = "NAMES", value_parser = parse_options)]
+    options: Option<TraceOptions>,
+    /// Compare with another trace instead of checking
+    #[arg(long, value_name = "FILE")]
+    pub(super) compare: Option<PathBuf>,
+    /// Maximum number of violations or differences to report
+    #[arg(long, alias = "most", value_name = "COUNT", default_value_t = 10)]
+    pub(super) limit: usize,
+    /// Output format; json prints one object per violation, then a summary object
+    #[arg(long, value_enum, default_value_t)]
+    pub(super) format: Format,
+}
+
+const EXAMPLES: &str = "\
+Examples:
+  raft-workshop check run.jsonl
+  go test -run TestBackup3B | raft-workshop check -
+  raft-workshop check etcd-1.log etcd-2.log etcd-3.log.gz
+  raft-workshop check run.jsonl --format json
+  raft-workshop check run.jsonl --options no-op,batches,snapshots
+  raft-workshop check run.log --patterns patterns.txt
+  raft-workshop check run.jsonl --compare earlier.jsonl
+
+Exit codes: 0 if there is no violation or difference, even with warnings; 1 if there is one; 2 on a
+usage error, if the trace cannot be read, or if no rule could be checked.";
+
+impl CheckArguments {
+    /// Returns a reader with the requested patterns and options.
+    pub(super) fn reader(&self) -> Result<TraceReader> {
+        let Some(path) = &self.patterns else {
+            return Ok(TraceReader::default().with_options(self.options));
+        };
+        let text = decode_text(&fs::read(path).map_err(|error| unreadable(path, error))?);
+        let patterns = match self.files.len() {
+            1 => TraceDescription::of(&text),
+            _ => TraceDescription::for_server_files(&text),
+        };
+        let patterns = patterns.map_err(|error| in_file(path, &error))?;
+        Ok(TraceReader::described(patterns).with_options(self.options))
+    }
+}
+
+fn parse_options(names: &str) -> Result<TraceOptions, String> {
+    TraceOptions::of(names).map_err(|reason| reason.sentence(&Texts::english()))
+}
+
+/// Formats an error as `file:line: message`.
+pub(super) fn in_file(path: &Path, error: &TraceMistake) -> anyhow::Error {
+    anyhow!("{}:{}", path.display(), error.sentence(&Texts::english()))
+}

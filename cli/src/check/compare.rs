@@ -1,0 +1,83 @@
+//! `raft-workshop check --compare`: the differences between two traces.
+
+use std::io::{Read, Write};
+use std::path::Path;
+use std::process::ExitCode;
+
+use anyhow::{Result, bail};
+use observed::{ObservedMoment, ObservedRun};
+use serde_json::json;
+use text::Texts;
+
+use super::arguments::{CheckArguments, in_file};
+use crate::input::{open, unreadable};
+use crate::output::{Format, MaybeUnread, complain, stdout};
+
+/// Prints the points at which a server behaves differently in the two traces.
+pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCode> {
+    let read = |path: &Path| {
+        let mut trace = Vec::new();
+        open(path)?.read_to_end(&mut trace).map_err(|error| unreadable(path, error))?;
+        let run = ObservedRun::read_by(arguments.reader()?, &trace);
+        if let Some(mistake) = &run.progress().mistake {
+            return Err(in_file(path, mistake));
+        }
+        if run.is_empty() {
+            bail!("{} contains no events", path.display());
+        }
+        Ok((run, trace))
+    };
+    let [file] = &arguments.files[..] else {
+        bail!("--compare takes one trace on each side");
+    };
+    let paths = [file, other];
+    let runs = [read(paths[0])?, read(paths[1])?];
+    let (mut out, english) = (MaybeUnread(stdout()), Texts::english());
+    let differences = runs[0].0.differences_from(&runs[1].0);
+    for difference in differences.iter().take(arguments.limit) {
+        let descriptions = runs[0].0.tell_difference(&runs[1].0, difference, &english);
+        let descriptions = sides(descriptions, [&runs[0].1, &runs[1].1]);
+        match arguments.format {
+            Format::Text => {
+                for (path, (line, says)) in paths.iter().zip(descriptions) {
+                    let line = line.map(|line| format!(":{line}")).unwrap_or_default();
+                    writeln!(out, "{}{line}: {says}", path.display())?;
+                }
+            }
+            Format::Json => {
+                let sides = descriptions.map(|(line, says)| json!({ "line": line, "says": says }));
+                writeln!(out, "{}", json!({ "server": difference.server, "sides": sides }))?;
+            }
+        }
+    }
+    out.flush()?;
+    match differences.len() {
+        0 => complain(format_args!("every server behaves the same in both traces")),
+        found if found > arguments.limit => {
+            complain(format_args!(
+                "{} more; use --limit {found} to see all",
+                found - arguments.limit
+            ));
+        }
+        _ => {}
+    }
+    Ok(ExitCode::from(u8::from(!differences.is_empty())))
+}
+
+/// Returns the line number and description of both sides. If the descriptions are equal, returns
+/// the raw lines instead.
+fn sides(
+    descriptions: [(Option<ObservedMoment>, String); 2],
+    traces: [&[u8]; 2],
+) -> [(Option<usize>, String); 2] {
+    [0, 1].map(|nth| match &descriptions[nth] {
+        (Some(moment), says) if *says == descriptions[1 - nth].1 => {
+            let line = moment.text.clone().unwrap_or_else(|| {
+                let bytes = moment.bytes.start as usize..moment.bytes.end as usize;
+                String::from_utf8_lossy(&traces[nth][bytes]).into_owned()
+            });
+            (Some(moment.number), line.trim().to_owned())
+        }
+        (moment, says) => (moment.as_ref().map(|moment| moment.number), says.clone()),
+    })
+}

@@ -1,0 +1,295 @@
+//! Checks one run against the rules of Raft, one line at a time.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use text::{Texts, key};
+
+use super::knowledge::{
+    ClusterKnowledge, KnownLine, KnownServer, LogChange, ObservedStep, Position,
+};
+use super::rules::{
+    ANY_ACTION, ANY_OPTION, APPLY_IN_ORDER, CANDIDATE_STEPS_DOWN, ONLY_LEADER_SENDS, RULES,
+    RaftRule,
+};
+use super::stalls::{Stall, Stalls};
+use super::states::MAX_STATES;
+use crate::format::{LineContent, MAX_NAMES};
+use crate::model::observation::{Observation, ObservedEvent, ObservedState};
+use crate::model::options::TraceOptions;
+use crate::model::reason::{TraceMistake, TraceReason};
+
+/// A step that violates a rule of Raft.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct TraceBreach {
+    /// The line number, starting at 1, or 0 if the step did not come from a file.
+    pub line: usize,
+    /// The server at fault.
+    pub server: String,
+    /// The violated rule.
+    #[serde(serialize_with = "pack_rule", deserialize_with = "unpack_rule")]
+    pub rule: &'static RaftRule,
+    /// How the step violates the rule.
+    pub reason: TraceReason,
+}
+
+impl TraceBreach {
+    /// Returns the index of the log entry that the violation is about, if any.
+    #[must_use]
+    pub fn entry(&self) -> Option<u64> {
+        self.reason.entry()
+    }
+
+    /// Describes the violation in a sentence.
+    #[must_use]
+    pub fn sentence(&self, texts: &Texts) -> String {
+        self.reason.clone().with("server", self.server.as_str()).sentence(texts)
+    }
+}
+
+fn pack_rule<S: Serializer>(rule: &RaftRule, packed: S) -> Result<S::Ok, S::Error> {
+    rule.name.serialize(packed)
+}
+
+fn unpack_rule<'de, D: Deserializer<'de>>(packed: D) -> Result<&'static RaftRule, D::Error> {
+    let name = String::deserialize(packed)?;
+    RULES.iter().find(|rule| rule.name == name).ok_or_else(|| Error::custom("no such rule"))
+}
+
+/// Totals and limits of checking a trace.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct TraceSummary {
+    /// The number of lines that report an event.
+    pub lines: usize,
+    /// The number of violations.
+    pub breaches: usize,
+    /// Whether the events are vector clock events, which say nothing about Raft.
+    pub has_clocks: bool,
+    /// The largest number of possible states of one server after any line.
+    pub most_states: usize,
+    /// The first line after which a server had more than [`MAX_STATES`] possible states.
+    pub out_of_bound: Option<usize>,
+    /// The enabled options.
+    pub options: TraceOptions,
+    /// Always `None`, because every region of a TiKV log is checked as a run of its own.
+    pub only_region: Option<u64>,
+}
+
+impl TraceSummary {
+    /// Counts a line with this many violations. `run` is the summary of the line's run.
+    pub(super) fn add_line(&mut self, run: Self, violations: usize, number: usize) {
+        self.lines += 1;
+        self.breaches += violations;
+        self.has_clocks |= run.has_clocks;
+        self.most_states = self.most_states.max(run.most_states);
+        if self.most_states > MAX_STATES {
+            self.out_of_bound.get_or_insert(number);
+        }
+    }
+
+    /// Returns a sentence about the part of the trace that was not checked, if any.
+    #[must_use]
+    pub fn caveat(&self, texts: &Texts) -> Option<String> {
+        if self.has_clocks {
+            return Some(texts.get(key!("trace-clocks-only")));
+        }
+        let args = [("line", self.out_of_bound?.into()), ("max", MAX_STATES.into())];
+        Some(texts.with(key!("trace-out-of-bound"), &args))
+    }
+}
+
+/// An incremental trace checker.
+#[derive(Clone, Debug, Default)]
+pub struct TraceChecker {
+    servers: BTreeMap<String, Box<KnownServer>>,
+    cluster: ClusterKnowledge,
+    summary: TraceSummary,
+    stalls: Stalls,
+    /// The rule, server and term of each violation that would otherwise repeat with every message.
+    reported: BTreeSet<(&'static str, String, Option<u64>)>,
+    /// One bit for each of [`RULES`], set if some step had the data to check it.
+    pub(super) checked: u64,
+}
+
+impl TraceChecker {
+    /// Declares the trace complete: from now on, a state change without a reported cause is a
+    /// violation.
+    pub fn expect_every_step(&mut self) {
+        let cluster = &mut self.cluster;
+        (cluster.is_complete, cluster.reports_votes, cluster.reports_acks) = (true, true, true);
+    }
+
+    /// Enables exactly these options from now on.
+    pub fn allow(&mut self, options: TraceOptions) {
+        (self.cluster.options, self.summary.options) = (options, options);
+    }
+
+    /// Returns the summary of the lines checked so far.
+    pub(crate) fn summary(&self) -> TraceSummary {
+        self.summary
+    }
+
+    /// Returns the names of all servers seen so far.
+    pub(super) fn names(&self) -> &BTreeSet<String> {
+        &self.cluster.names
+    }
+
+    /// Applies the settings of the whole trace.
+    pub(super) fn configure(&mut self, options: TraceOptions, is_complete: bool, is_merged: bool) {
+        self.allow(options);
+        self.cluster.is_merged = is_merged;
+        if is_complete {
+            self.expect_every_step();
+        }
+    }
+
+    /// Ends the run and returns its stalls.
+    pub(super) fn into_stalls(self) -> Vec<Stall> {
+        self.stalls.finish()
+    }
+
+    /// Checks a line. Returns its violations, each with the line at fault, which may be an earlier
+    /// one.
+    pub(super) fn check_line(
+        &mut self,
+        content: &LineContent,
+        position: Position,
+    ) -> Result<Vec<(Position, TraceBreach)>, TraceMistake> {
+        let too_many = || {
+            TraceReason::new(key!("trace-names-many"))
+                .with("max", MAX_NAMES)
+                .at(position.location.line)
+        };
+        let members = |it: &Observation| it.state.members.iter().flatten().count();
+        // Joint consensus has two sets.
+        if content.observations.iter().any(|it| members(it) > 2 * MAX_NAMES) {
+            return Err(too_many());
+        }
+        self.prepare_for(content, position);
+        let found = content.observations.iter().flat_map(|it| self.locate_violations(it)).collect();
+        content.metadata.reply.iter().for_each(|reply| self.cluster.send(reply));
+        if self.cluster.names.len() > MAX_NAMES { Err(too_many()) } else { Ok(found) }
+    }
+
+    /// Applies the line's metadata, which controls how it is checked.
+    fn prepare_for(&mut self, content: &LineContent, position: Position) {
+        let metadata = &content.metadata;
+        if let Some(first) = content.observations.first().filter(|_| metadata.rolls_back) {
+            self.servers.remove(&first.server);
+        }
+        metadata.term_with_leader.into_iter().for_each(|term| self.stalls.saw_leader(term));
+        self.cluster.line = KnownLine {
+            position,
+            time: content.time.as_ref().and_then(|time| time.parse().ok()),
+            applied: metadata.applied,
+            used_options: metadata.used_options.clone(),
+            // `raft.tla` has no options.
+            tla_error: metadata
+                .tla_error
+                .clone()
+                .filter(|_| self.cluster.options == TraceOptions::NONE),
+        };
+    }
+
+    /// Checks one event and returns its violations.
+    pub fn observe(&mut self, observation: &Observation) -> Vec<TraceBreach> {
+        self.locate_violations(observation).into_iter().map(|(_, breach)| breach).collect()
+    }
+
+    fn locate_violations(&mut self, observation: &Observation) -> Vec<(Position, TraceBreach)> {
+        let Observation { server, event, .. } = observation;
+        self.cluster.register(server, event);
+        if matches!(event, ObservedEvent::Noted { .. }) {
+            self.summary.has_clocks = true;
+            return Vec::new();
+        }
+        let known = self.servers.remove_entry(server);
+        let (name, mut known) = known.unwrap_or_else(|| (server.clone(), Box::default()));
+        let mut breaches = self.step(observation, &mut known);
+        let states = known.possible.count();
+        self.summary.most_states = self.summary.most_states.max(states);
+        if states > MAX_STATES || !breaches.is_empty() {
+            known.possible.reset_to(&observation.state);
+        }
+        self.servers.insert(name, known);
+        let term = event.message().and_then(|it| it.term).or(observation.state.term);
+        breaches.retain(|(_, it)| {
+            ![ONLY_LEADER_SENDS, CANDIDATE_STEPS_DOWN].contains(&it.rule.name)
+                || self.reported.insert((it.rule.name, it.server.clone(), term))
+        });
+        breaches
+    }
+
+    fn step(
+        &mut self,
+        observation: &Observation,
+        known: &mut KnownServer,
+    ) -> Vec<(Position, TraceBreach)> {
+        let Observation { server, event, .. } = observation;
+        let after = &*observation.implied(known.last.term);
+        known.enter_term(after.term, event);
+        match event {
+            ObservedEvent::Received(message) => known.receive(message, after),
+            ObservedEvent::Restarted => known.restart(after.applied),
+            _ => {}
+        }
+        let unexplained = known.possible.follow(observation, self.cluster.is_complete).err();
+        let unexplained = unexplained.or(self.cluster.line.tla_error.take());
+        let change = LogChange::between(known.last.log.as_deref(), after.log.as_deref());
+        let (before, cluster, others) = (&*known, &self.cluster, &self.servers);
+        let step =
+            ObservedStep { server, event, before, after, change, cluster, unexplained, others };
+        let breaches = violations(&step, &mut self.checked);
+        self.stalls.observe(&step);
+        let (applies, position) = (step.applies(), self.cluster.line.position);
+        self.cluster.learn(server, known, after, change);
+        self.cluster.learn_sender(event);
+        // A bare `apply` line comes from the state machine and says nothing about the Raft state.
+        let is_bare = *after == ObservedState::default()
+            && (applies.is_some() || self.cluster.line.applied.is_some());
+        known.learn(
+            after,
+            is_bare || matches!(event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)),
+        );
+        known.track_durable_log(event, after, change);
+        known.applies.learn(applies, self.cluster.line.applied, position);
+        if breaches
+            .iter()
+            .any(|(at, it)| it.rule.name == APPLY_IN_ORDER && at.place == position.place)
+        {
+            known.applies.mark_reported();
+        }
+        known.follow_timer(event, self.cluster.line.time);
+        self.cluster.line.used_options.clear();
+        breaches
+    }
+}
+
+/// Evaluates every rule on a step, and sets the bit in `checked` of each rule that had its data.
+fn violations(step: &ObservedStep, checked: &mut u64) -> Vec<(Position, TraceBreach)> {
+    let mut found = Vec::new();
+    for (bit, rule) in RULES.iter().enumerate() {
+        let reason = (rule.broken_by)(step);
+        if *checked >> bit & 1 == 0 && (reason.is_some() || rule.has_data(step)) {
+            *checked |= 1 << bit;
+        }
+        let Some(reason) = reason else { continue };
+        let jump = step.applies().filter(|_| rule.name == APPLY_IN_ORDER);
+        let jump = jump.and_then(|index| step.before.applies.gap_at(index));
+        let at = jump.map_or(step.cluster.line.position, |gap| gap.at);
+        let server = reason.server().unwrap_or(step.server).to_owned();
+        found.push((at, TraceBreach { line: at.location.line, server, rule, reason }));
+    }
+    // A follower is not at fault for obeying a server that poses as the leader.
+    let is_forged = |(_, it): &(Position, TraceBreach)| it.rule.name == ONLY_LEADER_SENDS;
+    if step.received().is_some() && !step.leads() && found.iter().any(is_forged) {
+        found.retain(is_forged);
+    }
+    for general in [ANY_OPTION, ANY_ACTION] {
+        if found.len() > 1 {
+            found.retain(|(_, breach)| breach.rule.name != general);
+        }
+    }
+    found
+}

@@ -1,0 +1,182 @@
+//! Splits a trace into runs, checks each with its own checker, and collects the report.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use text::key;
+
+use super::engine::{TraceBreach, TraceChecker, TraceSummary};
+use super::knowledge::Position;
+use super::report::{TraceLocation, TraceReport, TraceRun, TraceWarning, UNREADABLE_LINE};
+use crate::format::{MAX_NAMES, Notice, ParsedLine};
+use crate::input::go_test::TestId;
+use crate::model::reason::{TraceMistake, TraceReason};
+
+/// The maximum number of tests and groups in a trace.
+const MAX_RUNS: usize = 100_000;
+
+/// The maximum number of warnings kept of each kind. Further ones are counted with the last.
+const MAX_WARNINGS: usize = 100;
+
+/// The maximum number of unknown fields, and of unknown events, that are listed.
+const MAX_UNKNOWN: usize = 20;
+
+/// A violation and its place in a trace of several files or runs.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct TraceFinding {
+    /// The violation.
+    pub breach: TraceBreach,
+    /// The index of the file that has the line.
+    pub file: usize,
+    /// The position of the line among the events.
+    pub place: usize,
+    /// The index in [`TraceReport::runs`].
+    pub run: usize,
+}
+
+/// The state of checking one trace.
+#[derive(Default)]
+pub(crate) struct Session {
+    /// Each unfinished run's index and checker, by test and group.
+    checkers: BTreeMap<(TestId, Option<String>), (usize, TraceChecker)>,
+    is_merged: bool,
+    is_complete: bool,
+    /// The index of the warning for each kind and subject.
+    warned: BTreeMap<(&'static str, String), usize>,
+    /// The run of the latest event.
+    pub(crate) run: usize,
+    /// The first [`MAX_NAMES`] servers of all runs.
+    pub(crate) names: BTreeSet<String>,
+    pub(crate) summary: TraceSummary,
+    pub(crate) report: TraceReport,
+}
+
+impl Session {
+    pub(crate) fn new(is_merged: bool) -> Self {
+        Self { is_merged, ..Self::default() }
+    }
+
+    /// Checks a line and returns its violations.
+    pub(crate) fn check_line(
+        &mut self,
+        line: &ParsedLine,
+    ) -> Result<Vec<TraceFinding>, TraceMistake> {
+        let (origin, content) = line;
+        let (metadata, location) =
+            (&content.metadata, TraceLocation { file: origin.file, line: origin.number });
+        self.is_complete |= metadata.is_complete;
+        self.summary.options = metadata.options.unwrap_or(self.summary.options);
+        self.report.lines += usize::from(metadata.is_line);
+        metadata.notices.iter().for_each(|notice| self.notice(notice, location, line));
+        if content.observations.is_empty() {
+            let is_used = metadata.is_buffered || metadata.consumed.is_some();
+            self.report.skipped += usize::from(metadata.is_line && !is_used);
+            return Ok(Vec::new());
+        }
+        let key = (metadata.test.clone(), metadata.group.clone());
+        if !self.is_merged && self.checkers.first_key_value().is_some_and(|(it, _)| it.0 != key.0) {
+            self.finish_runs();
+        }
+        let runs = &mut self.report.runs;
+        let (run, checker) = self.checkers.entry(key).or_insert_with(|| {
+            runs.push(TraceRun { group: metadata.group.clone(), ..TraceRun::default() });
+            (runs.len() - 1, TraceChecker::default())
+        });
+        if *run >= MAX_RUNS {
+            return Err(TraceReason::new(key!("trace-runs-many"))
+                .with("max", MAX_RUNS)
+                .at(origin.number));
+        }
+        checker.configure(self.summary.options, self.is_complete, self.is_merged);
+        let known_names = checker.names().len();
+        let found =
+            checker.check_line(content, Position { location, place: self.summary.lines })?;
+        if checker.names().len() > known_names && self.names.len() < MAX_NAMES {
+            self.names.extend(checker.names().iter().cloned());
+        }
+        self.run = *run;
+        self.report.checked |= checker.checked;
+        self.summary.add_line(checker.summary(), found.len(), origin.number);
+        let run = &mut runs[self.run];
+        (run.events, run.violations) = (run.events + 1, run.violations + found.len());
+        if run.test.is_none() {
+            run.test = metadata.test_name.as_deref().map(str::to_owned);
+        }
+        let finding = |(at, breach): (Position, TraceBreach)| TraceFinding {
+            breach,
+            file: at.location.file,
+            place: at.place,
+            run: self.run,
+        };
+        Ok(found.into_iter().map(finding).collect())
+    }
+
+    /// Adds the warnings that depend on how the runs end.
+    pub(crate) fn finish(&mut self) {
+        self.finish_runs();
+        self.warned.clear();
+        self.report.warnings.sort_by_key(|warning| warning.location);
+    }
+
+    fn finish_runs(&mut self) {
+        for (run, checker) in std::mem::take(&mut self.checkers).into_values() {
+            for (kind, at, reason) in checker.into_stalls() {
+                let warning = TraceWarning::new(kind, Some(at.location), reason);
+                let subject = format!("{run} {}", at.place);
+                self.warn(
+                    kind,
+                    subject,
+                    TraceWarning { place: Some(at.place), run: Some(run), ..warning },
+                );
+            }
+        }
+    }
+
+    fn notice(&mut self, notice: &Notice, location: TraceLocation, (_, content): &ParsedLine) {
+        let list = |names: &mut BTreeSet<String>, name: &String| {
+            if names.len() < MAX_UNKNOWN && !names.contains(name) {
+                names.insert(text::shortened(name, 40));
+            }
+        };
+        let here = || format!("{location:?}");
+        let (kind, subject, reason) = match notice {
+            Notice::UnknownField(name) => return list(&mut self.report.unknown_fields, name),
+            Notice::UnknownEvent(name) => return list(&mut self.report.unknown_events, name),
+            Notice::Unusable(field, reason) => {
+                ("unusable-value", (*field).to_owned(), reason.clone())
+            }
+            Notice::Unreadable(reason) => {
+                (UNREADABLE_LINE, location.file.to_string(), reason.clone())
+            }
+            Notice::CutOff => ("cut-off-line", here(), TraceReason::new(key!("trace-line-cut"))),
+            Notice::File(reason) => ("file", here(), reason.clone()),
+            Notice::UnusedPattern(line) => {
+                let reason = TraceReason::new(key!("trace-pattern-unused")).with("line", *line);
+                ("unused-pattern", line.to_string(), reason)
+            }
+            Notice::TestFailure(output) => {
+                let reason = TraceReason::new(key!("trace-test-failed"));
+                ("test-failure", here(), reason.with("output", output.as_str()))
+            }
+        };
+        let warning = TraceWarning::new(kind, Some(location).filter(|it| it.line > 0), reason);
+        let place = (!content.observations.is_empty()).then_some(self.summary.lines);
+        self.warn(kind, subject, TraceWarning { place, ..warning });
+    }
+
+    /// Adds a warning, or counts it with an earlier one of the same kind and subject.
+    fn warn(&mut self, kind: &'static str, subject: String, warning: TraceWarning) {
+        let (key, warnings) = ((kind, subject), &mut self.report.warnings);
+        let earlier = self.warned.get(&key).copied().or_else(|| {
+            let mut same_kind = warnings.iter().enumerate().filter(|(_, it)| it.kind == kind);
+            same_kind.nth(MAX_WARNINGS - 1).map(|(index, _)| index)
+        });
+        match earlier {
+            Some(index) => warnings[index].count += 1,
+            None => {
+                self.warned.insert(key, warnings.len());
+                warnings.push(warning);
+            }
+        }
+    }
+}

@@ -1,0 +1,226 @@
+//! Detects runs that stop making progress. Raft's safety rules allow that, and so does a bad
+//! enough network, so these are warnings rather than violations.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use text::key;
+
+use super::knowledge::{ObservedStep, Position};
+use crate::model::observation::{ObservedEvent, ObservedRole, ObservedRpc};
+use crate::model::reason::TraceReason;
+
+/// The number of fruitless rounds or terms that count as a stall if it lasts to the end of the run.
+const ROUNDS_AT_END: usize = 10;
+
+/// The number that count as a stall if a new term ends it.
+const ROUNDS_MIDWAY: usize = 30;
+
+/// The maximum number of stalls kept per run.
+const MAX_STALLS: usize = 20;
+
+/// The kind of a stall, its first line and its description.
+pub(super) type Stall = (&'static str, Position, TraceReason);
+
+/// The evidence of stalls in one run.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Stalls {
+    /// The AppendEntries that each follower has been receiving without accepting it.
+    rejections: BTreeMap<String, Rejections>,
+    /// The entry that each leader could commit and has not.
+    uncommitted: BTreeMap<String, Uncommitted>,
+    /// The first line of an election in each term.
+    elections: BTreeMap<u64, Position>,
+    terms_with_leader: BTreeSet<u64>,
+    /// The terms that each server has been in.
+    terms: BTreeMap<String, BTreeSet<u64>>,
+    found: Vec<Stall>,
+}
+
+#[derive(Clone, Debug)]
+struct Rejections {
+    since: Position,
+    leader: String,
+    term: u64,
+    prev_index: u64,
+    count: usize,
+    /// The number of requests received after the leader had seen another rejection. Requests that
+    /// were sent in a burst do not show that the leader ignores rejections.
+    rounds: usize,
+    leader_knows: bool,
+}
+
+#[derive(Clone, Debug)]
+struct Uncommitted {
+    since: Position,
+    term: u64,
+    index: u64,
+    /// The number of acknowledgments that the leader has received since.
+    replies: usize,
+}
+
+impl Stalls {
+    pub(super) fn observe(&mut self, step: &ObservedStep) {
+        self.track_terms(step);
+        self.track_rejections(step);
+        self.track_commits(step);
+    }
+
+    pub(super) fn saw_leader(&mut self, term: u64) {
+        self.terms_with_leader.insert(term);
+    }
+
+    /// Returns the stalls, once the run has ended.
+    pub(super) fn finish(mut self) -> Vec<Stall> {
+        let rejections =
+            self.rejections.iter().filter_map(|(name, it)| it.stall(name, ROUNDS_AT_END));
+        let commits =
+            self.uncommitted.iter().filter_map(|(name, it)| it.stall(name, ROUNDS_AT_END));
+        let at_end: Vec<Stall> = rejections.chain(commits).chain(self.leaderless()).collect();
+        at_end.into_iter().for_each(|stall| self.add(Some(stall)));
+        self.found
+    }
+
+    fn add(&mut self, stall: Option<Stall>) {
+        self.found.extend(stall.filter(|_| self.found.len() < MAX_STALLS));
+    }
+
+    fn track_terms(&mut self, step: &ObservedStep) {
+        if let Some(term) = step.term() {
+            if !step.is_same_term() {
+                self.terms.entry(step.server.to_owned()).or_default().insert(term);
+            }
+            if *step.event == ObservedEvent::TimedOut {
+                self.elections.entry(term).or_insert(step.cluster.line.position);
+            }
+            if step.leads() && !step.led() {
+                self.saw_leader(term);
+            }
+        }
+        let append =
+            step.event.message().filter(|it| matches!(it.rpc, ObservedRpc::AppendEntries { .. }));
+        append.and_then(|message| message.term).into_iter().for_each(|term| self.saw_leader(term));
+    }
+
+    /// Returns the stretches of elections without a winner in which a majority took part. A
+    /// partitioned minority holds such elections all the time.
+    fn leaderless(&self) -> Vec<Stall> {
+        let failed =
+            self.elections.iter().filter(|(term, _)| !self.terms_with_leader.contains(term));
+        let failed: Vec<(u64, Position)> = failed.map(|(term, at)| (*term, *at)).collect();
+        let next_leader = |term: u64| self.terms_with_leader.range(term..).next();
+        let stall = |stretch: &[(u64, Position)]| {
+            let (&(first, since), &(last, _)) = (stretch.first()?, stretch.last()?);
+            let needed = if next_leader(last).is_some() { ROUNDS_MIDWAY } else { ROUNDS_AT_END };
+            let active = self.terms.values().filter(|it| it.range(first..=last).nth(2).is_some());
+            (stretch.len() >= needed && active.count() * 2 > self.terms.len()).then(|| {
+                let reason =
+                    TraceReason::new(key!("trace-stall-elections")).with("count", stretch.len());
+                ("no-leader", since, reason.with("first", first).with("last", last))
+            })
+        };
+        failed
+            .chunk_by(|one, next| next_leader(one.0) == next_leader(next.0))
+            .filter_map(stall)
+            .collect()
+    }
+
+    fn track_rejections(&mut self, step: &ObservedStep) -> Option<()> {
+        let message = step.received()?;
+        let term = message.term.filter(|term| step.term().is_none_or(|own| own == *term))?;
+        match message.rpc {
+            ObservedRpc::AppendEntries { prev: Some(prev), .. } => {
+                let has_prev = step.after.log.as_ref().map(|log| log.has(prev));
+                let earlier = self.rejections.remove(step.server);
+                let (earlier, superseded) = match earlier {
+                    Some(it) if it.term != term => (None, it.stall(step.server, ROUNDS_MIDWAY)),
+                    other => (other.filter(|it| it.prev_index == prev.index), None),
+                };
+                self.add(superseded);
+                (has_prev != Some(true)).then_some(())?;
+                let mut streak = earlier.unwrap_or_else(|| Rejections {
+                    since: step.cluster.line.position,
+                    leader: message.from.clone(),
+                    term,
+                    prev_index: prev.index,
+                    count: 0,
+                    rounds: 0,
+                    leader_knows: false,
+                });
+                // Without replies, assume that the leader sees every second rejection.
+                let is_assumed =
+                    !step.cluster.reports_acks && has_prev.is_some() && streak.count % 2 == 1;
+                streak.rounds +=
+                    usize::from(std::mem::take(&mut streak.leader_knows) || is_assumed);
+                streak.count += 1;
+                self.rejections.insert(step.server.to_owned(), streak);
+            }
+            ObservedRpc::AppendEntriesReply { success, .. } => {
+                let streak = self.rejections.get_mut(&message.from).filter(|it| it.term == term)?;
+                streak.leader_knows = true;
+                if success {
+                    self.rejections.remove(&message.from);
+                }
+            }
+            _ => {}
+        }
+        Some(())
+    }
+
+    fn track_commits(&mut self, step: &ObservedStep) -> Option<()> {
+        let is_ack = matches!(
+            step.received().map(|it| &it.rpc),
+            Some(ObservedRpc::AppendEntriesReply { success: true, .. })
+        );
+        if let Some(pending) = self.uncommitted.get_mut(step.server) {
+            pending.replies += usize::from(is_ack);
+            let is_deposed =
+                step.term() > Some(pending.term) || step.after.role == Some(ObservedRole::Follower);
+            let is_committed = step.after.commit >= Some(pending.index);
+            if is_deposed || is_committed {
+                let stall = pending.stall(step.server, ROUNDS_MIDWAY).filter(|_| !is_committed);
+                self.uncommitted.remove(step.server);
+                self.add(stall);
+            }
+            return None;
+        }
+        let (log, term) =
+            (step.after.log.as_ref().filter(|_| is_ack && step.still_leads())?, step.term()?);
+        let (index, _) =
+            log.entries_from(step.after.commit?.saturating_add(1)).find(|(_, it)| *it == term)?;
+        let holders = step.before.matches.iter().filter(|(name, acked)| match **acked {
+            u64::MAX => step.peer_has(name, index) == Some(true),
+            acked => acked >= index,
+        });
+        if step.is_majority(holders.map(|(name, _)| name)) {
+            let since = step.cluster.line.position;
+            self.uncommitted
+                .insert(step.server.to_owned(), Uncommitted { since, term, index, replies: 0 });
+        }
+        Some(())
+    }
+}
+
+impl Rejections {
+    fn stall(&self, follower: &str, rounds: usize) -> Option<Stall> {
+        (self.rounds >= rounds).then(|| {
+            let reason = TraceReason::new(key!("trace-stall-rejections")).with("server", follower);
+            let reason = reason.with("index", self.prev_index).with("count", self.count);
+            (
+                "repeated-rejection",
+                self.since,
+                reason.with("other", self.leader.as_str()).with("term", self.term),
+            )
+        })
+    }
+}
+
+impl Uncommitted {
+    fn stall(&self, leader: &str, rounds: usize) -> Option<Stall> {
+        // Each round of heartbeats brings at least two replies in the usual clusters.
+        (self.replies >= 2 * rounds).then(|| {
+            let reason = TraceReason::new(key!("trace-stall-commit")).with("server", leader);
+            let reason = reason.with("entry", self.index).with("term", self.term);
+            ("never-committed", self.since, reason.with("count", self.replies))
+        })
+    }
+}

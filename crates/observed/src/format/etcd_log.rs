@@ -1,0 +1,155 @@
+//! The ordinary log of etcd and of other users of etcd-io/raft, as text or JSON. It reports
+//! elections and restarts, but not replication.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::line::{LineContent, LineOrigin, MAX_NAMES, TraceFormat};
+use super::raft_rs::number;
+use crate::input::time;
+use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
+use crate::model::observation::{
+    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc, ObservedState, Place,
+};
+use crate::model::options::TraceOption;
+use crate::model::reason::TraceReason;
+
+#[derive(Default)]
+pub(super) struct EtcdLogFormat {
+    /// The servers that each candidate has asked for a vote, by group and candidate. Together with
+    /// the candidate they are its configuration, even in a log that starts after the last change.
+    voters: BTreeMap<(Option<String>, String), BTreeSet<String>>,
+}
+
+/// Returns whether this format can parse the line.
+pub(super) fn is_step(line: &str) -> bool {
+    !EtcdLogFormat::default().parse(line).observations.is_empty()
+}
+
+impl TraceFormat for EtcdLogFormat {
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+        Ok(self.parse(line))
+    }
+}
+
+impl EtcdLogFormat {
+    fn parse(&mut self, line: &str) -> LineContent {
+        if !line.contains(" at term ") && !line.contains("newRaft ") {
+            return LineContent::default();
+        }
+        let group = group(line);
+        let steps = self.role_change(line, &group).or_else(|| self.election(line, &group));
+        let steps = steps.or_else(|| vote(line)).or_else(|| restart(line));
+        let mut content = LineContent::from(steps.unwrap_or_default());
+        content.time = time::find(line).map(|time| time.text.to_owned());
+        let metadata = &mut content.metadata;
+        metadata.group = group;
+        metadata
+            .used_options
+            .extend(line.contains("pre-candidate").then_some(TraceOption::PreVote));
+        if line.contains(" elected leader ") || line.contains(" changed leader ") {
+            metadata.term_with_leader = number(line, " at term");
+        }
+        content
+    }
+
+    /// Parses `ID became candidate at term 2`.
+    fn role_change(&mut self, line: &str, group: &Option<String>) -> Option<Vec<Observation>> {
+        let (server, rest) = id_before(line, " became ")?;
+        let mut state =
+            ObservedState { term: Some(number(rest, " at term")?), ..ObservedState::default() };
+        let mut event = ObservedEvent::Other;
+        let voters = self.voters.remove(&(group.clone(), server.clone()));
+        match rest.split(' ').next()? {
+            "follower" | "pre-candidate" => state.role = Some(Follower),
+            "candidate" => {
+                (state.role, state.voted_for) = (Some(Candidate), Some(Some(server.clone())));
+                event = ObservedEvent::TimedOut;
+            }
+            "leader" => {
+                state.role = Some(Leader);
+                state.members =
+                    vec![voters.into_iter().flatten().chain([server.clone()]).collect()];
+            }
+            _ => return None,
+        }
+        Some(vec![Observation { server, event, state }])
+    }
+
+    /// Parses a candidate's requests and replies, and a server's news of a leader.
+    fn election(&mut self, line: &str, group: &Option<String>) -> Option<Vec<Observation>> {
+        let term = Some(number(line, " at term")?);
+        let state = ObservedState { term, ..ObservedState::default() };
+        if let Some(peer) = id_after(line, " sent MsgVote request to ") {
+            let (server, _) = id_before(line, " [logterm")?;
+            let voters = self.voters.entry((group.clone(), server.clone())).or_default();
+            voters.extend((voters.len() < MAX_NAMES).then_some(peer));
+            return Some(vec![Observation { server, event: ObservedEvent::Other, state }]);
+        }
+        if let Some((server, rest)) = id_before(line, " received MsgVoteResp") {
+            let rpc = ObservedRpc::RequestVoteReply { granted: !rest.contains("rejection") };
+            let (from, to) = (id_after(rest, " from ")?, server.clone());
+            let event = match from == to {
+                true => ObservedEvent::Other,
+                false => ObservedEvent::Received(ObservedMessage { id: None, from, to, term, rpc }),
+            };
+            return Some(vec![Observation { server, event, state }]);
+        }
+        let server = id_after(line, "raft.node: ")?;
+        Some(vec![Observation { server, event: ObservedEvent::Other, state }])
+    }
+}
+
+/// Parses `ID [logterm: 5, index: 9, vote: 0] cast MsgVote for ID [logterm: 5, index: 9] at term 6`
+/// into the voter's previous state and the request.
+fn vote(line: &str) -> Option<Vec<Observation>> {
+    let (server, rest) = id_before(line, " [logterm")?;
+    let (own, request) = rest.split_once(']')?;
+    let granted = id_after(request, " cast MsgVote for ");
+    let from = granted.clone().or_else(|| id_after(request, " rejected MsgVote from "))?;
+    let before = ObservedState {
+        term: number(request, " at term"),
+        log: ObservedLog::ending(number(own, "index")?, number(own, ":")).map(Into::into),
+        voted_for: id_after(own, "vote: ").map(|vote| Some(vote).filter(|vote| vote != "0")),
+        ..ObservedState::default()
+    };
+    let voted_for = granted.map(Some).or_else(|| before.voted_for.clone());
+    let after = ObservedState { voted_for, ..before.clone() };
+    let last = Place::of(number(request, "logterm"), number(request, "index"));
+    let rpc = ObservedRpc::RequestVote { last };
+    let message = ObservedMessage { id: None, from, to: server.clone(), term: before.term, rpc };
+    Some(vec![
+        Observation { server: server.clone(), event: ObservedEvent::Other, state: before },
+        Observation { server, event: ObservedEvent::Received(message), state: after },
+    ])
+}
+
+/// Parses `newRaft ID [peers: [], term: 2, commit: 8, applied: 0, lastindex: 9, lastterm: 2]`.
+fn restart(line: &str) -> Option<Vec<Observation>> {
+    let server = id_after(line, "newRaft ")?;
+    let log = ObservedLog::ending(number(line, "lastindex")?, number(line, "lastterm"));
+    let (term, commit) = (number(line, " term:"), number(line, "commit:"));
+    let state =
+        ObservedState { term, commit, log: log.map(Into::into), ..ObservedState::default() };
+    Some(vec![Observation { server, event: ObservedEvent::Restarted, state }])
+}
+
+/// Returns the Raft group in a tag such as `[region 7]` or CockroachDB's `[n1,s1,r7/2:…]`.
+fn group(line: &str) -> Option<String> {
+    number(line, "[region").or_else(|| number(line, ",r")).map(|id| id.to_string())
+}
+
+fn is_id(word: &&str) -> bool {
+    (1..=16).contains(&word.len()) && word.bytes().all(|it| matches!(it, b'0'..=b'9' | b'a'..=b'f'))
+}
+
+/// Returns the server ID that precedes `marker`, and the text that follows it.
+fn id_before<'a>(line: &'a str, marker: &str) -> Option<(String, &'a str)> {
+    let (before, rest) = line.split_once(marker)?;
+    let id = before.rsplit([' ', '"', '\t']).next().filter(is_id)?;
+    Some((id.to_owned(), rest))
+}
+
+fn id_after(line: &str, marker: &str) -> Option<String> {
+    let id = line.split_once(marker)?.1.split(|it: char| !it.is_alphanumeric()).next();
+    id.filter(is_id).map(str::to_owned)
+}

@@ -1,0 +1,333 @@
+//! Lenient parsing of a native trace line. Field names may use any common spelling, and a value
+//! of the wrong type is kept for a warning instead of failing the whole line.
+
+use std::fmt;
+
+use serde::de::{DeserializeSeed, IgnoredAny, MapAccess, SeqAccess, Visitor};
+use serde::{Deserialize, Deserializer};
+use serde_json::Value;
+
+/// The maximum length of a normalized name. No known name is longer.
+const MAX_NAME_BYTES: usize = 24;
+
+/// A name in lower case and without separators, so that `voted_for` equals `VotedFor`.
+pub(super) struct Normalized([u8; MAX_NAME_BYTES], usize);
+
+impl Normalized {
+    pub(super) fn new(name: &str) -> Self {
+        let mut normalized = Self([0; MAX_NAME_BYTES], 0);
+        let letters = name.bytes().filter(|byte| !matches!(byte, b'_' | b'-' | b' ' | b'@'));
+        for (slot, byte) in normalized.0.iter_mut().zip(letters) {
+            *slot = byte.to_ascii_lowercase();
+            normalized.1 += 1;
+        }
+        normalized
+    }
+
+    pub(super) fn bytes(&self) -> &[u8] {
+        &self.0[..self.1]
+    }
+}
+
+/// The meaning of a key in a JSON object.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Meaning {
+    /// A documented field, by its documented name.
+    Field(&'static str),
+    /// Another word for a field. It counts only if the field itself is absent.
+    Synonym(&'static str),
+    /// A field that is expected and not needed.
+    Ignored,
+    Unknown,
+}
+
+/// Looks up a key of the line itself.
+pub(super) fn line_key(name: &str) -> Meaning {
+    use Meaning::{Field, Ignored, Synonym, Unknown};
+    match Normalized::new(name).bytes() {
+        b"server" => Field("server"),
+        b"serverid" | b"node" | b"nodeid" | b"me" => Synonym("server"),
+        b"event" => Field("event"),
+        b"version" => Field("version"),
+        b"complete" => Field("complete"),
+        b"options" => Field("options"),
+        b"group" => Field("group"),
+        b"groupid" | b"gid" | b"raftgroup" | b"shard" | b"shardid" | b"regionid" => {
+            Synonym("group")
+        }
+        b"time" => Field("time"),
+        b"ts" | b"timestamp" => Synonym("time"),
+        b"newtimeout" => Field("newTimeout"),
+        b"nextindex" => Field("nextIndex"),
+        b"term" => Field("term"),
+        b"currentterm" => Synonym("term"),
+        b"role" => Field("role"),
+        b"state" => Synonym("role"),
+        b"votedfor" => Field("votedFor"),
+        b"votefor" => Synonym("votedFor"),
+        b"log" => Field("log"),
+        b"logs" => Synonym("log"),
+        b"logfrom" => Field("logFrom"),
+        b"lastindex" => Field("lastIndex"),
+        b"lastlogindex" => Field("lastLogIndex"),
+        b"lastterm" => Field("lastTerm"),
+        b"lastlogterm" => Field("lastLogTerm"),
+        b"commit" => Field("commit"),
+        b"commitindex" => Synonym("commit"),
+        b"applied" => Field("applied"),
+        b"lastapplied" | b"appliedindex" => Synonym("applied"),
+        b"members" => Field("members"),
+        b"newmembers" => Field("newMembers"),
+        b"from" => Field("from"),
+        b"to" => Field("to"),
+        b"message" => Field("message"),
+        b"request" => Field("request"),
+        b"index" => Field("index"),
+        b"level" | b"msg" | b"caller" => Ignored,
+        _ => Unknown,
+    }
+}
+
+/// Looks up a key of a line's `message`.
+fn message_key(name: &str) -> Meaning {
+    use Meaning::{Field, Ignored, Synonym, Unknown};
+    match Normalized::new(name).bytes() {
+        b"type" => Field("type"),
+        b"id" => Field("id"),
+        b"term" => Field("term"),
+        b"leaderid" | b"candidateid" => Synonym("from"),
+        b"lastlogindex" => Field("lastLogIndex"),
+        b"lastlogterm" => Field("lastLogTerm"),
+        b"votegranted" => Field("voteGranted"),
+        b"granted" => Synonym("voteGranted"),
+        b"prevlogindex" => Field("prevLogIndex"),
+        b"prevlogterm" => Field("prevLogTerm"),
+        b"entries" => Field("entries"),
+        b"logentries" => Synonym("entries"),
+        b"leadercommit" => Field("leaderCommit"),
+        b"leadercommitindex" => Synonym("leaderCommit"),
+        b"success" => Field("success"),
+        b"matchindex" => Field("matchIndex"),
+        b"lastincludedindex" | b"lastincludedterm" => Ignored,
+        _ => Unknown,
+    }
+}
+
+/// Looks up a key of a log entry.
+fn entry_key(name: &str) -> Meaning {
+    match Normalized::new(name).bytes() {
+        b"term" => Meaning::Field("term"),
+        _ => Meaning::Ignored,
+    }
+}
+
+/// A field's value.
+#[derive(PartialEq)]
+pub(super) enum Parsed {
+    Json(Value),
+    /// The terms of a list of entries. Entries make up most of a trace, so they bypass [`Value`].
+    Terms(Vec<u64>),
+    Object(Fields),
+}
+
+/// The recognized fields of a JSON object.
+#[derive(Default, PartialEq)]
+pub(super) struct Fields {
+    known: Vec<(&'static str, Meaning, Parsed)>,
+    pub(super) unknown: Vec<String>,
+    /// The number of keys, including unknown and ignored ones.
+    pub(super) count: usize,
+    /// The fields that appear twice with different values. The first value counts.
+    pub(super) duplicates: Vec<&'static str>,
+}
+
+impl Fields {
+    /// Parses the object at the start of `text`. Returns it with its length in bytes.
+    pub(super) fn parse(text: &str) -> Result<(Self, usize), serde_json::Error> {
+        let mut stream = serde_json::Deserializer::from_str(text).into_iter::<Line>();
+        let fields = stream.next().transpose()?.map(|line| line.0).unwrap_or_default();
+        Ok((fields, stream.byte_offset()))
+    }
+
+    pub(super) fn get(&self, name: &str) -> Option<&Parsed> {
+        self.known.iter().find(|(known, ..)| *known == name).map(|(.., value)| value)
+    }
+
+    /// Returns a field's value unless it is absent or `null`.
+    pub(super) fn json(&self, name: &str) -> Option<&Value> {
+        match self.get(name)? {
+            Parsed::Json(value) if !value.is_null() => Some(value),
+            _ => None,
+        }
+    }
+
+    /// Returns whether a field is present only under another word, such as `node` for `server`.
+    pub(super) fn is_synonym(&self, name: &'static str) -> bool {
+        self.known.iter().any(|(_, meaning, _)| *meaning == Meaning::Synonym(name))
+    }
+
+    fn insert(&mut self, name: &'static str, meaning: Meaning, value: Parsed) {
+        match self.known.iter_mut().find(|(known, ..)| *known == name) {
+            None => self.known.push((name, meaning, value)),
+            Some(old) if old.1 == meaning && old.2 != value => self.duplicates.push(name),
+            Some(old) if meaning == Meaning::Field(name) => *old = (name, meaning, value),
+            Some(_) => {}
+        }
+    }
+}
+
+/// Returns a non-negative integer that may be written as `3`, `3.0` or `"3"`.
+pub(super) fn integer(value: &Value) -> Option<u64> {
+    value.as_u64().or_else(|| value.as_str()?.trim().parse().ok()).or_else(|| {
+        let float = value.as_f64()?;
+        (float >= 0.0 && float.fract() == 0.0 && float < u64::MAX as f64).then_some(float as u64)
+    })
+}
+
+struct Line(Fields);
+
+impl<'de> Deserialize<'de> for Line {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Ok(match Lenient(line_key).deserialize(deserializer)? {
+            Parsed::Object(fields) => Self(fields),
+            _ => Self(Fields::default()),
+        })
+    }
+}
+
+/// Parses an object key, and allocates it only if it is unknown.
+struct KeySeed(fn(&str) -> Meaning);
+
+impl<'de> DeserializeSeed<'de> for KeySeed {
+    type Value = (Meaning, Option<String>);
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
+        deserializer.deserialize_str(self)
+    }
+}
+
+impl Visitor<'_> for KeySeed {
+    type Value = (Meaning, Option<String>);
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a field name")
+    }
+
+    fn visit_str<E>(self, name: &str) -> Result<Self::Value, E> {
+        let meaning = self.0(name);
+        Ok((meaning, (meaning == Meaning::Unknown).then(|| name.to_owned())))
+    }
+}
+
+/// Accepts any JSON value. An array is read as log entries, and an object with these keys.
+struct Lenient(fn(&str) -> Meaning);
+
+impl<'de> DeserializeSeed<'de> for Lenient {
+    type Value = Parsed;
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Parsed, D::Error> {
+        deserializer.deserialize_any(self)
+    }
+}
+
+macro_rules! visit_scalars {
+    ($($method:ident: $type:ty),*) => {$(
+        fn $method<E>(self, value: $type) -> Result<Parsed, E> {
+            Ok(Parsed::Json(value.into()))
+        }
+    )*};
+}
+
+impl<'de> Visitor<'de> for Lenient {
+    type Value = Parsed;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("any value")
+    }
+
+    visit_scalars!(visit_bool: bool, visit_u64: u64, visit_i64: i64, visit_f64: f64, visit_str: &str);
+
+    fn visit_unit<E>(self) -> Result<Parsed, E> {
+        Ok(Parsed::Json(Value::Null))
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut entries: A) -> Result<Parsed, A::Error> {
+        let (mut terms, mut is_valid) = (Vec::new(), true);
+        while let Some(term) = entries.next_element_seed(EntryTerm)? {
+            is_valid &= term.is_some();
+            terms.push(term.unwrap_or_default());
+        }
+        Ok(if is_valid { Parsed::Terms(terms) } else { Parsed::Json(vec!["…"].into()) })
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut object: A) -> Result<Parsed, A::Error> {
+        let mut fields = Fields { known: Vec::with_capacity(12), ..Fields::default() };
+        while let Some((meaning, unknown)) = object.next_key_seed(KeySeed(self.0))? {
+            fields.count += 1;
+            let (Meaning::Field(name) | Meaning::Synonym(name)) = meaning else {
+                object.next_value::<IgnoredAny>()?;
+                fields.unknown.extend(unknown);
+                continue;
+            };
+            let value = match name {
+                "log" | "entries" | "message" => object.next_value_seed(Self(message_key))?,
+                _ => Parsed::Json(object.next_value()?),
+            };
+            fields.insert(name, meaning, value);
+        }
+        Ok(Parsed::Object(fields))
+    }
+}
+
+/// Reads an entry's term from a number or from an object. Any other value gives `None`.
+struct EntryTerm;
+
+impl<'de> DeserializeSeed<'de> for EntryTerm {
+    type Value = Option<u64>;
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
+        deserializer.deserialize_any(self)
+    }
+}
+
+macro_rules! visit_terms {
+    ($($method:ident: $type:ty),*) => {$(
+        fn $method<E>(self, value: $type) -> Result<Self::Value, E> {
+            Ok(integer(&value.into()))
+        }
+    )*};
+}
+
+impl<'de> Visitor<'de> for EntryTerm {
+    type Value = Option<u64>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a log entry")
+    }
+
+    visit_terms!(visit_bool: bool, visit_i64: i64, visit_f64: f64, visit_str: &str);
+
+    fn visit_u64<E>(self, term: u64) -> Result<Self::Value, E> {
+        Ok(Some(term))
+    }
+
+    fn visit_unit<E>(self) -> Result<Self::Value, E> {
+        Ok(None)
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, list: A) -> Result<Self::Value, A::Error> {
+        IgnoredAny.visit_seq(list).map(|_| None)
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut entry: A) -> Result<Self::Value, A::Error> {
+        let mut term = None;
+        while let Some((meaning, _)) = entry.next_key_seed(KeySeed(entry_key))? {
+            if meaning == Meaning::Ignored {
+                entry.next_value::<IgnoredAny>()?;
+            } else {
+                term = integer(&entry.next_value()?);
+            }
+        }
+        Ok(term)
+    }
+}

@@ -1,0 +1,77 @@
+//! The log of hashicorp/raft, as in Consul, Vault and Nomad, as text or JSON. It reports role
+//! changes and the terms of elections.
+
+use std::collections::BTreeMap;
+
+use super::line::{LineContent, LineOrigin, MAX_NAMES, TraceFormat};
+use super::raft_rs::number;
+use crate::input::{time, wrappers};
+use crate::model::observation::ObservedRole::{self, Candidate, Follower, Leader};
+use crate::model::observation::{Observation, ObservedEvent, ObservedState};
+use crate::model::reason::TraceReason;
+
+#[derive(Default)]
+pub(super) struct HashicorpFormat {
+    file: String,
+    /// The only server that each container or file has named, or `None` if it has named several.
+    servers: BTreeMap<String, Option<String>>,
+    /// The term of each server's current election. Most lines omit it.
+    elections: BTreeMap<String, u64>,
+}
+
+/// Returns whether this format can parse the line.
+pub(super) fn is_step(line: &str) -> bool {
+    role(line).is_some() && (line.contains("raft") || line.contains("Node at "))
+}
+
+fn role(line: &str) -> Option<ObservedRole> {
+    if line.contains("election won") || line.contains("Election won") {
+        return Some(Leader);
+    }
+    match line.split_once("entering ")?.1.split_once(" state")?.0 {
+        "follower" | "Follower" => Some(Follower),
+        "candidate" | "Candidate" => Some(Candidate),
+        "leader" | "Leader" => Some(Leader),
+        _ => None,
+    }
+}
+
+impl TraceFormat for HashicorpFormat {
+    fn name_file(&mut self, name: &str, _: &[String]) {
+        name.clone_into(&mut self.file);
+    }
+
+    fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
+        let step = role(line).and_then(|role| Some((role, self.server(line)?)));
+        let Some((role, server)) = step else { return Ok(LineContent::default()) };
+        let term = ["term=", "\"term\"", "in term"].iter().find_map(|name| number(line, name));
+        let election = self.elections.remove(&server);
+        let term = term.or(election.filter(|_| role == Leader));
+        if let Some(term) = term.filter(|_| role != Follower) {
+            self.elections.insert(server.clone(), term);
+        }
+        // With pre-vote, a candidate logs a term that it may never enter, so no vote is implied.
+        let event = if role == Candidate { ObservedEvent::TimedOut } else { ObservedEvent::Other };
+        let state = ObservedState { term, role: Some(role), ..ObservedState::default() };
+        let time = time::find(line).map(|time| time.text.to_owned());
+        Ok(LineContent { time, ..vec![Observation { server, event, state }].into() })
+    }
+}
+
+impl HashicorpFormat {
+    /// Returns the server that wrote the line. That is ambiguous only for `election won` in a log
+    /// of several servers, and `entering leader state` then follows with an address.
+    fn server(&mut self, line: &str) -> Option<String> {
+        let source = wrappers::container(line).unwrap_or(&self.file);
+        let address = line.split_once("Node at ").and_then(|(_, rest)| rest.split(' ').next());
+        let is_specific = |it: &&str| !it.starts_with("0.0.0.0") && !it.starts_with("[::]");
+        let Some(address) = address.filter(is_specific).filter(|it| !it.is_empty()) else {
+            return self.servers.get(source).cloned().unwrap_or_else(|| Some(source.to_owned()));
+        };
+        if self.servers.len() < MAX_NAMES {
+            let only = self.servers.entry(source.to_owned()).or_insert(Some(address.to_owned()));
+            only.take_if(|only| only != address);
+        }
+        Some(address.to_owned())
+    }
+}

@@ -1,0 +1,70 @@
+//! Follows the output of `go test` and of the MIT 6.5840 tester, to split a file into its tests.
+
+use std::rc::Rc;
+
+/// The maximum number of characters kept of a test's name or failure message.
+const MAX_CHARS: usize = 200;
+
+/// The test to which a line belongs.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(crate) struct TestId {
+    /// The number of tests before it in its file.
+    ordinal: usize,
+    /// The name in `=== RUN`, which only `go test -v` prints.
+    function: Option<Rc<str>>,
+}
+
+/// The position in a file's sequence of tests.
+#[derive(Default)]
+pub(crate) struct TestTracker {
+    pub(crate) id: TestId,
+    /// The tester's `Test (3A): …` line.
+    title: Option<Rc<str>>,
+    /// Whether the current test has printed its result.
+    has_ended: bool,
+    /// Whether the previous line was `--- FAIL`, which is followed by the reason.
+    expects_reason: bool,
+}
+
+impl TestTracker {
+    pub(crate) fn name(&self) -> Option<Rc<str>> {
+        self.id.function.clone().or_else(|| self.title.clone())
+    }
+
+    /// Reads a line that is not a trace event. Returns its text if it reports a test failure.
+    pub(crate) fn read(&mut self, line: &str) -> Option<String> {
+        // Skip a Compose prefix.
+        let line = line.split_once(" | ").map_or(line, |(_, rest)| rest).trim();
+        let short = |text: &str| text::shortened(text.trim(), MAX_CHARS);
+        if let Some(name) = line.strip_prefix("=== RUN") {
+            self.start(Some(short(name).into()));
+        } else if line.starts_with("Test (") || line.starts_with("Test: ") {
+            // The tester prints the title after it has started the servers, so the first title
+            // belongs to the current test. A later one starts a test unless `=== RUN` does that.
+            if self.id.function.is_none() && (self.has_ended || self.title.is_some()) {
+                self.start(None);
+            }
+            self.title = Some(short(line.trim_end_matches(['.', ' '])).into());
+        }
+        let has_failed = line.starts_with("--- FAIL");
+        self.has_ended |=
+            has_failed || line.starts_with("--- PASS") || line.starts_with("... Passed");
+        let is_reason = self.expects_reason && line.contains(".go:")
+            || ["Fatal: ", "panic: "].iter().any(|start| line.starts_with(start))
+            || ["failed to reach agreement", "apply error"].iter().any(|it| line.contains(it));
+        self.expects_reason = has_failed;
+        (has_failed || is_reason).then(|| short(line))
+    }
+
+    /// Notes that a server starts without any state. After a result, that begins the next test.
+    /// Other lines after a result come from servers that have not been killed yet.
+    pub(crate) fn server_boots(&mut self) {
+        if self.has_ended {
+            self.start(None);
+        }
+    }
+
+    fn start(&mut self, function: Option<Rc<str>>) {
+        *self = Self { id: TestId { ordinal: self.id.ordinal + 1, function }, ..Self::default() };
+    }
+}

@@ -1,0 +1,7 @@
+//! Turns the bytes of a file into lines of text, whatever the trace format.
+
+pub(crate) mod decode;
+pub(crate) mod go_test;
+pub(crate) mod records;
+pub(crate) mod time;
+pub(crate) mod wrappers;

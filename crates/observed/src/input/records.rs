@@ -1,0 +1,117 @@
+//! Splits text into records: its lines, or the objects of a JSON array or of pretty-printed JSON.
+
+use std::io::{self, BufRead};
+use std::ops::Range;
+
+use memchr::{memchr, memchr2};
+
+/// The maximum length of a line, in bytes.
+pub const MAX_LINE_BYTES: usize = 1 << 20;
+
+/// A streaming splitter. Lines may end in `\n`, `\r\n` or `\r`.
+pub(crate) struct Records<R> {
+    source: R,
+    /// Whether the records are JSON objects rather than lines.
+    is_document: bool,
+    /// Whether `\r` ends a line by itself, which it does in a file that has hardly any `\n`.
+    splits_at_cr: bool,
+    /// The current record. It is cut off soon after [`MAX_LINE_BYTES`].
+    pub(crate) record: Vec<u8>,
+    /// The number of the line on which the current record starts.
+    pub(crate) number: usize,
+    pub(crate) bytes: Range<u64>,
+    /// Whether the file ends in the middle of the current record's line.
+    pub(crate) is_unterminated: bool,
+    line_breaks: usize,
+}
+
+impl<R: BufRead> Records<R> {
+    /// Creates a splitter for a file whose first bytes are `beginning`.
+    pub(crate) fn new(source: R, beginning: &str) -> Self {
+        Self {
+            source,
+            is_document: is_document(beginning),
+            splits_at_cr: beginning.matches('\r').count() > 2 * beginning.matches('\n').count(),
+            record: Vec::new(),
+            number: 0,
+            bytes: 0..0,
+            is_unterminated: false,
+            line_breaks: 0,
+        }
+    }
+
+    /// Reads the next record. Returns false at the end of the file.
+    pub(crate) fn advance(&mut self) -> io::Result<bool> {
+        self.record.clear();
+        self.number = self.line_breaks + 1;
+        self.bytes.start = self.bytes.end;
+        self.is_unterminated = true;
+        let mut scanner = ObjectScanner::default();
+        while self.is_unterminated && self.record.len() <= MAX_LINE_BYTES {
+            let chunk = match self.source.fill_buf() {
+                Ok([]) => break,
+                Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
+                other => other?,
+            };
+            let is_break = |byte: &&u8| **byte == b'\n' || self.splits_at_cr && **byte == b'\r';
+            let skipped = match self.is_document && self.record.is_empty() {
+                true => chunk.iter().take_while(|byte| b" \t\r\n[],".contains(byte)).count(),
+                false => 0,
+            };
+            let end = match (self.is_document, self.splits_at_cr) {
+                _ if skipped > 0 => None,
+                (true, _) => chunk.iter().position(|byte| scanner.ends_at(*byte)),
+                (false, true) => memchr2(b'\n', b'\r', chunk),
+                (false, false) => memchr(b'\n', chunk),
+            };
+            let count = if skipped > 0 { skipped } else { end.map_or(chunk.len(), |end| end + 1) };
+            self.line_breaks += match self.is_document {
+                true => chunk[..count].iter().filter(is_break).count(),
+                false => usize::from(end.is_some()),
+            };
+            self.bytes.end += count as u64;
+            if skipped > 0 {
+                (self.number, self.bytes.start) = (self.line_breaks + 1, self.bytes.end);
+            } else {
+                self.record.extend_from_slice(&chunk[..count]);
+            }
+            self.is_unterminated = end.is_none();
+            self.source.consume(count);
+        }
+        Ok(!self.record.is_empty())
+    }
+}
+
+/// Returns whether the text starts with an array of objects or with a pretty-printed object.
+fn is_document(beginning: &str) -> bool {
+    let text = beginning.trim_start_matches('\u{feff}').trim_start();
+    let is_pretty = ["{\n", "{\r"].iter().any(|start| text.starts_with(start));
+    is_pretty || text.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with('{'))
+}
+
+/// Finds the end of a top-level JSON object, or of a line of other text between two objects.
+#[derive(Default)]
+struct ObjectScanner {
+    depth: usize,
+    in_string: bool,
+    is_escaped: bool,
+}
+
+impl ObjectScanner {
+    fn ends_at(&mut self, byte: u8) -> bool {
+        match byte {
+            // A JSON string cannot contain a line break, so the record is damaged.
+            b'\n' if self.depth == 0 || self.in_string => return true,
+            _ if self.is_escaped => self.is_escaped = false,
+            b'\\' if self.in_string => self.is_escaped = true,
+            b'"' => self.in_string = !self.in_string,
+            b'{' if !self.in_string => self.depth += 1,
+            b'}' if !self.in_string && self.depth > 0 => {
+                self.depth -= 1;
+                return self.depth == 0;
+            }
+            _ => {}
+        }
+        false
+    }
+}

@@ -1,0 +1,48 @@
+//! Removes the wrappers that terminals and log collectors put around a line.
+
+use std::borrow::Cow;
+
+use serde::Deserialize;
+
+/// A line of Docker's `json-file` driver, of `go test -json` or of `journalctl -o json`.
+#[derive(Deserialize)]
+struct Wrapper {
+    #[serde(alias = "Output", alias = "MESSAGE")]
+    log: String,
+    /// Set only in a trace line, whose `log` is not a wrapped line.
+    event: Option<serde::de::IgnoredAny>,
+}
+
+/// Returns the line without color codes and, if `may_be_wrapped`, without a JSON wrapper.
+pub(crate) fn unwrap(line: &str, may_be_wrapped: bool) -> Cow<'_, str> {
+    let line =
+        may_be_wrapped.then(|| wrapped(line)).flatten().map_or(Cow::Borrowed(line), Cow::Owned);
+    if line.contains('\x1b') { Cow::Owned(without_colors(&line)) } else { line }
+}
+
+/// Returns the content of a JSON wrapper, or `None` if the line is not one.
+pub(crate) fn wrapped(line: &str) -> Option<String> {
+    let keys = ["\"log\":\"", "\"log\": \"", "\"Output\":", "\"MESSAGE\""];
+    if !line.starts_with('{') || !keys.iter().any(|key| line.contains(key)) {
+        return None;
+    }
+    let Wrapper { log, event } = serde_json::from_str(line).ok()?;
+    event.is_none().then(|| log.trim_end_matches(['\r', '\n']).to_owned())
+}
+
+/// Removes ANSI control sequences such as `ESC [ 1 ; 31 m`.
+fn without_colors(line: &str) -> String {
+    let mut parts = line.split("\x1b[");
+    let first = parts.next().unwrap_or_default();
+    let rest = parts.filter_map(|part| Some(part.split_once(|it| ('@'..='~').contains(&it))?.1));
+    [first].into_iter().chain(rest).collect()
+}
+
+/// Returns the container's name in a line from `docker compose logs` or `kubectl logs --prefix`.
+pub(crate) fn container(line: &str) -> Option<&str> {
+    let name = match line.strip_prefix("[pod/") {
+        Some(rest) => rest.split(['/', ']']).next()?,
+        None => line.split_once(" | ")?.0.trim(),
+    };
+    Some(name).filter(|name| !name.is_empty() && !name.contains([' ', '"']))
+}

@@ -1,0 +1,230 @@
+//! Reads one file: decodes it, splits it into lines, detects its format and parses each line.
+
+use std::borrow::Cow;
+use std::io::{self, BufReader, Cursor, Read};
+use std::str;
+
+use text::key;
+
+use crate::format::{
+    LineContent, LineOrigin, Notice, ParsedLine, TraceFormat, format_of, format_of_lines, guess_at,
+};
+use crate::input::decode::{Decoded, MAX_DECOMPRESSED_BYTES, decode, decode_text};
+use crate::input::go_test::TestTracker;
+use crate::input::records::{MAX_LINE_BYTES, Records};
+use crate::input::{time, wrappers};
+use crate::model::observation::ObservedEvent;
+use crate::model::reason::{TraceMistake, TraceReason};
+
+/// The number of bytes at the start of a file that are used to detect its format.
+pub const BEGINNING_BYTES: u32 = 1 << 20;
+
+const BUFFER_BYTES: usize = 1 << 16;
+
+/// The number of characters stored of a line that cannot be fetched from its file later.
+const MAX_STORED_CHARS: usize = 1_000;
+
+/// The name of a file that has none.
+const UNNAMED: &str = "-";
+
+/// Returns whether a file that starts with this text is in a known format. It may still contain
+/// errors.
+#[must_use]
+pub fn is_known(beginning: &str) -> bool {
+    let beginning = beginning.trim_start_matches('\u{feff}');
+    !matches!(format_of(&sample(beginning), beginning), Ok(None))
+}
+
+/// Decodes the first bytes of a file, which may be compressed, into at most [`BEGINNING_BYTES`] of
+/// text.
+#[must_use]
+pub fn decode_beginning(bytes: &[u8]) -> String {
+    let mut text = Vec::new();
+    if let Ok(decoded) = decode(Box::new(bytes)) {
+        // The start of a gzip file ends in an error, and the text before it is still valid.
+        let _ = decoded.text.take(BEGINNING_BYTES.into()).read_to_end(&mut text);
+    }
+    decode_text(&text)
+}
+
+/// Splits the beginning of a file into unwrapped lines.
+fn sample(beginning: &str) -> Vec<String> {
+    let (mut records, mut lines) = (Records::new(beginning.as_bytes(), beginning), Vec::new());
+    while records.advance().unwrap_or_default() {
+        lines.push(wrappers::unwrap(&text_of(&records.record), true).into_owned());
+    }
+    lines
+}
+
+fn text_of(record: &[u8]) -> Cow<'_, str> {
+    let record = record.strip_prefix("\u{feff}".as_bytes()).unwrap_or(record);
+    let end = record.iter().rposition(|byte| !matches!(byte, b'\r' | b'\n')).map_or(0, |at| at + 1);
+    // Strict decoding is much faster than lossy decoding.
+    str::from_utf8(&record[..end])
+        .map_or_else(|_| String::from_utf8_lossy(&record[..end]), Into::into)
+}
+
+fn unreadable(error: &io::Error) -> TraceReason {
+    match error.kind() {
+        io::ErrorKind::FileTooLarge => {
+            TraceReason::new(key!("trace-gzip-large")).with("max", MAX_DECOMPRESSED_BYTES >> 30)
+        }
+        _ => TraceReason::new(key!("trace-unreadable")).with("reason", error.to_string()),
+    }
+}
+
+/// The parsed lines of one file.
+pub(super) struct FileLines<'a> {
+    records: Records<BufReader<Box<dyn Read + 'a>>>,
+    index: usize,
+    name: String,
+    /// The format or, until one is detected, a guess at what the file is.
+    format: Result<Box<dyn TraceFormat>, TraceReason>,
+    /// Whether a line can be fetched from the file by its byte range.
+    is_verbatim: bool,
+    /// Whether the start of the file has JSON wrappers. Looking for them in every line is slow.
+    has_wrappers: bool,
+    is_merged: bool,
+    is_exhausted: bool,
+    /// The current line, and where its next step starts if it has several.
+    rest: Option<(String, usize)>,
+    tests: TestTracker,
+    /// The time of the latest event that has one. Tracked only for merging.
+    time: Option<f64>,
+    has_events: bool,
+}
+
+impl<'a> FileLines<'a> {
+    /// Opens the file at position `index` of a trace. Detects the format unless it is given.
+    pub(super) fn open(
+        content: Box<dyn Read + 'a>,
+        index: usize,
+        name: String,
+        format: Option<Box<dyn TraceFormat>>,
+        is_merged: bool,
+    ) -> Result<Self, TraceMistake> {
+        let unreadable = |error| unreadable(&error).at(1);
+        let Decoded { mut text, is_verbatim } = decode(content).map_err(unreadable)?;
+        let mut bytes = Vec::new();
+        (&mut text).take(BEGINNING_BYTES.into()).read_to_end(&mut bytes).map_err(unreadable)?;
+        let beginning = String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').to_owned();
+        let sample = sample(&beginning);
+        let mut format = match format {
+            Some(format) => Ok(format),
+            None => format_of(&sample, &beginning)?.ok_or_else(|| guess_at(&beginning)),
+        };
+        let name = if name.is_empty() { UNNAMED.to_owned() } else { name };
+        format.iter_mut().for_each(|format| format.name_file(&name, &sample));
+        let text: Box<dyn Read> = Box::new(Cursor::new(bytes).chain(text));
+        Ok(Self {
+            records: Records::new(BufReader::with_capacity(BUFFER_BYTES, text), &beginning),
+            index,
+            name,
+            format,
+            is_verbatim,
+            has_wrappers: beginning
+                .split(['\n', '\r'])
+                .any(|line| wrappers::wrapped(line).is_some()),
+            is_merged,
+            is_exhausted: false,
+            rest: None,
+            tests: TestTracker::default(),
+            time: None,
+            has_events: false,
+        })
+    }
+
+    /// Returns the time by which the latest event is merged.
+    pub(super) fn time(&self) -> f64 {
+        self.time.unwrap_or(f64::NEG_INFINITY)
+    }
+
+    /// Returns the next line, which may report no event, or `None` at the end.
+    pub(super) fn next_line(&mut self) -> Result<Option<ParsedLine>, TraceMistake> {
+        if self.rest.is_none() && !self.is_exhausted {
+            let advanced = self.records.advance();
+            self.is_exhausted =
+                !advanced.map_err(|error| unreadable(&error).at(self.records.number))?;
+            if self.is_exhausted {
+                return self.end_of_file().map(Some);
+            }
+        }
+        if self.is_exhausted {
+            return Ok(self.format.as_mut().ok().and_then(|format| format.next_buffered()));
+        }
+        let (number, bytes) = (self.records.number, self.records.bytes.clone());
+        let mut origin = LineOrigin { file: self.index, number, bytes, text: None };
+        let content = self.parse(&mut origin).map_err(|reason| reason.at(number))?;
+        Ok(Some((origin, content)))
+    }
+
+    /// Returns a pseudo-line with the notices about the file as a whole.
+    fn end_of_file(&mut self) -> Result<ParsedLine, TraceMistake> {
+        let mut content = LineContent::default();
+        let problem = match &self.format {
+            Err(guess) if !self.is_merged => return Err(guess.clone().at(1)),
+            Err(guess) => Some(guess.clone()),
+            _ if !self.is_merged => None,
+            _ if !self.has_events => Some(TraceReason::new(key!("trace-file-no-events"))),
+            _ => self.time.is_none().then(|| TraceReason::new(key!("trace-file-no-time"))),
+        };
+        content.metadata.notices.extend(problem.map(Notice::File));
+        Ok((LineOrigin { file: self.index, number: 1, ..LineOrigin::default() }, content))
+    }
+
+    fn parse(&mut self, origin: &mut LineOrigin) -> Result<LineContent, TraceReason> {
+        if self.records.record.len() > MAX_LINE_BYTES {
+            return Err(TraceReason::new(key!("trace-line-long")).with("max", MAX_LINE_BYTES));
+        }
+        let is_first_step = self.rest.is_none();
+        let raw = if is_first_step { text_of(&self.records.record) } else { Cow::Borrowed("") };
+        let (whole, start) = match self.rest.take() {
+            Some((line, start)) => (Cow::Owned(line), start),
+            None => (wrappers::unwrap(&raw, self.has_wrappers), 0),
+        };
+        let line = &whole[start..];
+        if self.format.is_err()
+            && let Some(mut format) = format_of_lines([line].into_iter())
+        {
+            format.name_file(&self.name, &[line.to_owned()]);
+            self.format = Ok(format);
+        }
+        if !self.is_verbatim || !is_first_step {
+            origin.text = Some(text::shortened(
+                &line[..line.floor_char_boundary(4 * MAX_STORED_CHARS)],
+                MAX_STORED_CHARS,
+            ));
+        }
+        let mut content = match &mut self.format {
+            Ok(format) => format.read_wrapped(&raw, line, origin)?,
+            Err(_) => LineContent::default(),
+        };
+        let metadata = &mut content.metadata;
+        metadata.is_line = is_first_step && !line.trim_start().is_empty();
+        if self.records.is_unterminated
+            && let [notice @ Notice::Unreadable(_)] = &mut metadata.notices[..]
+            && !line.trim_end().ends_with('}')
+        {
+            *notice = Notice::CutOff;
+        }
+        match content.observations.last() {
+            None => metadata.notices.extend(self.tests.read(line).map(Notice::TestFailure)),
+            Some(last) => {
+                if last.event == ObservedEvent::Restarted
+                    && last.state.term.unwrap_or_default() == 0
+                {
+                    self.tests.server_boots();
+                }
+                self.has_events = true;
+                if self.is_merged {
+                    self.time = time::sort_key(content.time.as_deref(), &raw).or(self.time);
+                }
+            }
+        }
+        (metadata.test, metadata.test_name) = (self.tests.id.clone(), self.tests.name());
+        if let Some(end) = metadata.consumed.filter(|end| line[*end..].contains('{')) {
+            self.rest = Some((whole.into_owned(), start + end));
+        }
+        Ok(content)
+    }
+}

@@ -1,0 +1,234 @@
+//! Encodings, wrappers, spellings, several files and several runs.
+
+use std::io::Write;
+
+use expect_test::expect;
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use observed::{
+    MAX_FILES, ObservedRun, TraceDescription, TraceReader, decode_beginning, decode_text, is_known,
+    short_names,
+};
+use serde_json::{Value, json};
+
+use super::cases::{case, check};
+
+const ONE: &str = r#"{"server":1,"event":"leader","term":3}"#;
+const TWO: &str = r#"{"server":2,"event":"leader","term":3}"#;
+
+fn findings(trace: impl AsRef<[u8]>) -> String {
+    check(TraceReader::default(), &[("f", trace.as_ref())]).1
+}
+
+fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("memory is writable")
+}
+
+fn utf16(text: &str, order: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    text.encode_utf16().flat_map(order).collect()
+}
+
+#[test]
+fn every_encoding_and_line_ending_gives_the_same_result() {
+    let plain = String::from_utf8(case("01-minority-commit.jsonl")).expect("the case is UTF-8");
+    let expected = findings(&plain);
+    assert!(!expected.is_empty());
+    for ending in ["\n", "\r\n", "\r"] {
+        let text = plain.replace('\n', ending);
+        let marked = format!("\u{feff}{text}");
+        for bytes in [
+            marked.clone().into_bytes(),
+            utf16(&marked, u16::to_le_bytes),
+            utf16(&marked, u16::to_be_bytes),
+            utf16(&text, u16::to_le_bytes),
+        ] {
+            assert_eq!(decode_text(&bytes), plain);
+            let (first, second) = bytes.split_at(1_001);
+            for file in [bytes.clone(), gzip(&bytes), [gzip(first), gzip(second)].concat()] {
+                assert_eq!(findings(&file), expected);
+                assert!(is_known(&decode_beginning(&file)));
+            }
+        }
+    }
+}
+
+#[test]
+fn steps_are_found_inside_prefixes_and_wrappers() {
+    let wrappers: [fn(&str) -> String; 9] = [
+        |line| format!("    raft_test.go:41: {line}"),
+        |line| format!("node-1  | 2026-01-02T10:00:00Z {line}"),
+        |line| format!("[pod/raft-0/raft] {line} trailing text"),
+        |line| format!("\x1b[32mINFO\x1b[0m {}", line.replace(':', ":\x1b[1;34m")),
+        |line| format!("{{Node 1}} {{\"other\":1}} {line}"),
+        |line| json!({ "log": format!("10:00 {line}\n"), "stream": "stdout" }).to_string(),
+        |line| json!({ "Action": "output", "Output": line }).to_string(),
+        |line| json!({ "MESSAGE": line, "_PID": "1" }).to_string(),
+        |line| format!("{{\"level\":\"INFO\",\"fields\":{line}}}"),
+    ];
+    let expected = findings(format!("{ONE}\n{TWO}\n"));
+    for wrap in wrappers {
+        assert_eq!(findings(format!("{}\n{}\n", wrap(ONE), wrap(TWO))), expected, "{}", wrap(ONE));
+    }
+}
+
+#[test]
+fn arrays_and_pretty_printed_json_are_read() {
+    let steps: [Value; 2] = [ONE, TWO].map(|it| it.parse().expect("the step is JSON"));
+    let [one, two] = &steps;
+    for (text, line) in [
+        (format!("[{ONE},{TWO}]"), 1),
+        (format!("{ONE}{TWO}"), 1),
+        (json!({ "steps": steps }).to_string(), 1),
+        (format!("{:#}", json!(steps)), 7),
+        (format!("{one:#}\n{two:#}\n"), 6),
+    ] {
+        assert_eq!(super::rules::violations(&text), [(line, "election-safety")], "{text}");
+    }
+}
+
+#[test]
+fn any_common_spelling_gives_the_same_observation() {
+    let moment = |line: &str| {
+        let run = ObservedRun::of(line);
+        assert_eq!(run.report().warnings, []);
+        run.at(0).map(|it| (it.state("1").cloned(), it.event)).expect("the line is a step")
+    };
+    let expected = moment(
+        r#"{"server":1,"event":"receive","from":2,"term":3,"role":"follower","votedFor":null,"log":[3],"commit":1,"applied":0,"message":{"type":"AppendEntries","term":3,"prevLogIndex":0,"prevLogTerm":0,"entries":[],"leaderCommit":1}}"#,
+    );
+    for line in [
+        r#"{"Server":"1","Event":"Received","CurrentTerm":"3","State":"StateFollower","VotedFor":-1,"Log":[{"Term":0},{"Term":3}],"CommitIndex":1.0,"LastApplied":0,"Message":{"Type":"AppendEntriesArgs","LeaderId":2,"Term":3,"PrevLogIndex":0,"PrevLogTerm":-1,"Entries":null,"LeaderCommit":1}}"#,
+        r#"{"node_id":1,"event":"receive","from":"2","current_term":3,"role":"FOLLOWER","voted_for":"","log":["3"],"commit_index":"1","last_applied":0,"message":{"type":"append_entries","term":"3","prev_log_index":0,"prev_log_term":0,"entries":[],"leader_commit":1}}"#,
+    ] {
+        assert_eq!(moment(line), expected, "{line}");
+    }
+}
+
+#[test]
+fn unusable_input_is_a_warning_and_checking_continues() {
+    let lines = [
+        ONE,
+        r#"{"server":1,"event":"state","term":-1,"log":[true],"logFrom":1,"votedFor":[],"members":3}"#,
+        r#"{"server":1,"event":"state","term":"x","logFrom":0,"commit":1,"commit":2}"#,
+        r#"{"server":1,"event":"send","message":{"type":"RequestVote"}}"#,
+        r#"{"server":1,"event":"send","to":2,"message":{"type":"AppendEntries","prevLogIndex":-1}}"#,
+        r#"{"server":1,"event":"apply","request":"a"}"#,
+        r#"{"server":1}"#,
+        r#"{"server":1,"event":"sta{"server":3,"event":"state"}"#,
+        "{'server': 1, 'event': 'state'}",
+        TWO,
+    ];
+    expect![[r#"
+        f:10 election-safety: server 2 becomes leader of term 3, but 1 already leads that term
+        f:2 unusable-value: `members` is 3, but a list of servers is expected; the value is ignored
+        f:2 unusable-value: `votedFor` is [], but a server name or number is expected; the value is ignored
+        f:2 unusable-value: `term` is -1, but a non-negative integer is expected; the value is ignored (lines affected: 2)
+        f:2 unusable-value: `log` is ["…"], but a list of terms or of entries with a term is expected; the value is ignored
+        f:3 unusable-value: `logFrom` is 0, but log indexes are integers that start at 1; the value is ignored
+        f:3 unusable-value: duplicate field `commit`
+        f:4 unusable-value: `to` is missing or unusable, so this event is only partly checked
+        f:5 unusable-value: `prevLogIndex` is -1, but log indexes are integers that start at 1; the value is ignored
+        f:6 unusable-value: `index` is missing or unusable, so this event is only partly checked
+        f:7 unreadable-line: this line looks like a step but was skipped: missing field `event` (lines affected: 3)
+    "#]].assert_eq(&findings(lines.join("\n")));
+}
+
+#[test]
+fn the_report_counts_lines_and_lists_unknown_names() {
+    let line = r#"{"server":2,"event":"tick","epoch":3}"#;
+    let unrelated = r#"{"node":"web","event":"login"}"#;
+    let (outcome, _) = check(
+        TraceReader::default(),
+        &[("f", format!("{ONE}\n\nhello\n{unrelated}\n{line}").as_bytes())],
+    );
+    let report = outcome.report;
+    assert_eq!((report.lines, report.skipped, outcome.summary.lines), (4, 2, 2));
+    assert!(
+        report.unknown_fields.iter().eq(["epoch"]) && report.unknown_events.iter().eq(["tick"])
+    );
+    assert!(report.rules(true).map(|rule| rule.name).eq(["election-safety"]));
+}
+
+#[test]
+fn files_are_merged_by_time_and_name_their_servers() {
+    let early = br#"2026/01/02 10:00:00 {"event":"candidate","term":3,"votedFor":2}
+        2026/01/02 10:00:01 {"event":"leader","term":3}"#;
+    let late = br#"{"time":"2026-01-02T11:00:02+01:00","event":"leader","term":3}"#;
+    let files: [(&str, &[u8]); 3] =
+        [("a/late.log", late), ("b/node2.log.gz", &gzip(early)), ("empty", b"")];
+    expect![[r#"
+        a/late.log:1 election-safety: server late becomes leader of term 3, but 2 already leads that term
+        empty:1 file: the file is empty
+    "#]].assert_eq(&check(TraceReader::default(), &files).1);
+    let patterns =
+        TraceDescription::for_server_files("leader won term {term}").expect("the pattern is valid");
+    let files: [(&str, &[u8]); 2] =
+        [("a/raft.log", b"10:00:02 won term 8"), ("b/raft.log", b"10:00:01 won term 8")];
+    expect![[r#"
+        a/raft.log:1 election-safety: server a/raft.log becomes leader of term 8, but b/raft.log already leads that term
+    "#]].assert_eq(&check(TraceReader::described(patterns), &files).1);
+    let (outcome, _) = check(TraceReader::default(), &[("f", ONE.as_bytes()); MAX_FILES + 1]);
+    assert_eq!(outcome.error.map(|(file, _)| file), Some(MAX_FILES));
+}
+
+/// Without `-v`, the tester prints a test's title only after it has started the servers.
+#[test]
+fn tests_are_split_without_run_lines() {
+    let boot = r#"{"server":1,"event":"restart","term":0}"#;
+    let lines = [
+        boot,
+        "Test (3A): first ...",
+        ONE,
+        "  ... Passed --   3.0",
+        ONE,
+        boot,
+        "Test (3A): second ...",
+        TWO,
+        ONE,
+    ];
+    expect![[r#"
+        f:9 election-safety: server 1 becomes leader of term 3, but 2 already leads that term [Test (3A): second]
+    "#]].assert_eq(&findings(lines.join("\n")));
+}
+
+#[test]
+fn groups_are_checked_and_shown_separately() {
+    let line = |(group, server)| {
+        format!("{{\"group\":{group},\"server\":{server},\"event\":\"leader\",\"term\":3}}\n")
+    };
+    let trace = [(7, 1), (8, 2), (7, 3)].map(line).concat();
+    expect![[r#"
+        f:3 election-safety: server 3 becomes leader of term 3, but 1 already leads that term [group 7]
+    "#]].assert_eq(&findings(&trace));
+    let moment = ObservedRun::of(&trace).at(2).expect("there are three events");
+    assert_eq!((moment.run, moment.names()), (0, vec!["1".to_owned(), "3".to_owned()]));
+}
+
+#[test]
+fn hashicorp_logs_are_read_as_json_and_through_compose() {
+    let lines = [
+        r#"a-1 | {"@message":"entering candidate state","@module":"storage.raft","node":{},"term":4}"#,
+        r#"b-1 | 2019/01/02 10:00:00 [INFO] raft: Node at 0.0.0.0:8300 [Candidate] entering Candidate state in term 4"#,
+        r#"a-1 | {"@message":"election won","@module":"storage.raft","tally":2,"term":4}"#,
+        r#"b-1 | 2019/01/02 10:00:01 [INFO] raft: Election won. Tally: 2"#,
+    ];
+    expect![[r#"
+        f:4 election-safety: server b-1 becomes leader of term 4, but a-1 already leads that term
+    "#]]
+    .assert_eq(&findings(lines.join("\n")));
+}
+
+#[test]
+fn a_decompressed_line_keeps_its_text() {
+    let run = ObservedRun::read_by(TraceReader::default(), &gzip(ONE.as_bytes()));
+    assert_eq!(run.at(0).and_then(|it| it.text).as_deref(), Some(ONE));
+}
+
+#[test]
+fn shortened_names_stay_distinct() {
+    let short = |names: [&str; 2]| short_names(&names.map(String::from));
+    assert_eq!(short(["1", "node-2"]), ["1", "node-2"]);
+    assert_eq!(short(["4f1e2f2c16f3ffd6", "6706bff0d84774ec"]), ["4f1e2…", "6706b…"]);
+    assert_eq!(short(["192.0.2.1:8201", "192.0.2.2:8201"]), ["…0.2.1…", "…0.2.2…"]);
+}

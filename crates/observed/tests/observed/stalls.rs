@@ -1,0 +1,60 @@
+//! Warnings about runs that make no progress, and similar runs that must not get one.
+
+use observed::ObservedRun;
+
+fn stalls(trace: &str) -> Vec<String> {
+    let run = ObservedRun::of(trace);
+    assert!(run.breaches().is_empty(), "{:?}", run.breaches());
+    run.report().warnings.iter().map(|warning| warning.kind.clone()).collect()
+}
+
+fn line(server: u8, event: &str, fields: &str) -> String {
+    format!("{{\"server\":{server},\"event\":\"{event}\",{fields}}}\n")
+}
+
+fn append(prev: u8, log: &str) -> String {
+    let message =
+        format!(r#"{{"type":"AppendEntries","term":2,"prevLogIndex":{prev},"prevLogTerm":1}}"#);
+    line(2, "receive", &format!(r#""from":1,"term":2,"log":{log},"message":{message}"#))
+}
+
+fn reply(success: bool, commit: u8) -> String {
+    let message =
+        format!(r#"{{"type":"AppendEntriesReply","term":2,"success":{success},"matchIndex":2}}"#);
+    line(
+        1,
+        "receive",
+        &format!(
+            r#""from":2,"term":2,"role":"leader","log":[1,2],"commit":{commit},"message":{message}"#
+        ),
+    )
+}
+
+#[test]
+fn repeated_rejections_count_only_if_the_leader_ignores_them() {
+    let stuck = (append(1, "[]") + &reply(false, 0)).repeat(15);
+    assert_eq!(stalls(&stuck), ["repeated-rejection"]);
+    assert_eq!(stalls(&(stuck + &append(0, "[]"))), [""; 0]);
+    let burst = append(1, "[]").repeat(15) + &reply(false, 0).repeat(15);
+    assert_eq!(stalls(&burst), [""; 0]);
+}
+
+#[test]
+fn elections_without_a_winner_count_only_if_a_majority_takes_part() {
+    let start = [1, 2, 3].map(|server| line(server, "restart", r#""term":0"#)).concat();
+    let elections = |servers: u8| -> String {
+        (1..=12)
+            .map(|term| line(1 + term % servers, "candidate", &format!(r#""term":{term}"#)))
+            .collect()
+    };
+    assert_eq!(stalls(&(start.clone() + &elections(3))), ["no-leader"]);
+    assert_eq!(stalls(&(start.clone() + &elections(1))), [""; 0]);
+    assert_eq!(stalls(&(start + &elections(3) + &line(1, "leader", r#""term":12"#))), [""; 0]);
+}
+
+#[test]
+fn a_replicated_entry_that_is_never_committed_is_a_stall() {
+    let stuck = reply(true, 0).repeat(25);
+    assert_eq!(stalls(&stuck), ["never-committed"]);
+    assert_eq!(stalls(&(stuck + &reply(true, 2))), [""; 0]);
+}

@@ -1,0 +1,40 @@
+//! Collects the files of a trace from a drop or from a file input.
+
+use js_sys::Array;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{File, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::shell::dropping::{Dropping, use_dropping};
+
+/// Returns the files in a `File`, a `FileList` or an array. Any other value has none.
+pub(crate) fn files_in(source: &JsValue) -> Vec<File> {
+    match source.dyn_ref::<File>() {
+        Some(file) => vec![file.clone()],
+        None if source.is_object() => {
+            Array::from(source).iter().filter_map(|it| it.dyn_into().ok()).collect()
+        }
+        None => Vec::new(),
+    }
+}
+
+/// Returns the files chosen in the input that fired this event.
+pub(crate) fn chosen_files(event: &Event) -> Vec<File> {
+    let input: HtmlInputElement = event.target_unchecked_into();
+    input.files().map(|files| files_in(&files)).unwrap_or_default()
+}
+
+/// Returns the drag and drop handlers, which pass all dropped files to `onopen`.
+#[hook]
+pub(crate) fn use_file_drop(onopen: &Callback<Vec<File>>) -> Dropping {
+    let (mut dropping, onopen) = (use_dropping(&Callback::noop()), onopen.clone());
+    let ondrop = dropping.ondrop;
+    dropping.ondrop = Callback::from(move |event: DragEvent| {
+        let files = event.data_transfer().and_then(|data| data.files());
+        ondrop.emit(event);
+        if let Some(files) = files.map(|files| files_in(&files)).filter(|files| !files.is_empty()) {
+            onopen.emit(files);
+        }
+    });
+    dropping
+}
