@@ -1,4 +1,5 @@
-//! Opening a trace: the page loads the separate program that shows it.
+//! Recognizes trace files and loads the trace viewer. This is the only part of the viewer in the
+//! page's own bundle.
 
 use js_sys::{Function, Promise, Reflect, global};
 use lesson::is_lesson;
@@ -13,36 +14,48 @@ use yew::Callback;
 
 use crate::ui::entry;
 
-/// Under which name the program offers its function.
+/// The name of the global function that the viewer registers.
 pub(super) const FUNCTION: &str = "openTrace";
 
-/// The query parameter that names a trace of the course.
+/// The query parameter that names an exercise.
 pub(crate) const PARAM: &str = "trace";
 
-/// How much of a file says what it is.
+/// The number of bytes inspected to recognize a file.
 const BEGINNING_BYTES: i32 = 1 << 16;
 
-/// Whether a file begins like a trace, or like a log in words that can become one.
+/// Returns whether a file looks like a trace or like a plain-text log.
 pub(crate) async fn is_trace(file: &File) -> bool {
     let Ok(beginning) = file.slice_with_i32_and_i32(0, BEGINNING_BYTES) else {
         return false;
     };
     let text = JsFuture::from(beginning.text()).await.ok().and_then(|text| text.as_string());
-    text.is_some_and(|text| begins_like_a_trace(&text) || begins_like_a_log(&text))
+    text.is_some_and(|mut text| {
+        // The browser has decoded the bytes as UTF-8. In UTF-16, a NUL follows the byte order mark
+        // or the first letter, and dropping the NULs leaves the ASCII text.
+        if text.get(6..8).is_some_and(|start| start.contains('\0')) && text.starts_with('\u{fffd}')
+        {
+            text.retain(|it| !matches!(it, '\0' | '\u{fffd}'));
+        }
+        let is_gzip = text.starts_with("\u{1f}\u{fffd}");
+        is_gzip || begins_like_a_trace(&text) || begins_like_a_log(&text)
+    })
 }
 
-/// A line of a trace is a whole object, which says who did something; see the crate `observed`.
+/// Returns whether the first line with a JSON object has a field of one of the known formats. The
+/// object may follow a prefix or be escaped inside a wrapper.
 fn begins_like_a_trace(text: &str) -> bool {
-    let mut lines = text.lines().map(str::trim_start);
-    let line = lines.find(|line| line.starts_with('{')).unwrap_or_default();
-    let names = ["\"server\"", "\"nid\"", "\"e\"", "\"raft_trace\"", "\"VCString\""];
-    !line.contains("\"format\"") && names.iter().any(|it| line.contains(it))
+    let line = text.lines().find(|line| line.contains("{\"") && !line.starts_with('#'));
+    let line = line.unwrap_or_default();
+    let names = ["\"server\"", "\"event\\", "\"event\"", "\"e\"", "\"raft_trace\"", "\"VCString\""];
+    let is_pretty = text.contains("\"event\":") && !text.contains("\"format\"");
+    (is_pretty || !line.contains("\"format\"") && names.iter().any(|it| line.contains(it)))
+        && !is_lesson(text)
 }
 
-/// A log has several lines of text, of which none is a command of a script, unless there are vector clocks; or
-/// objects, each in a line.
+/// Returns whether the text is several lines of JSON objects, or several lines of text that are not
+/// script commands. A vector clock log may contain lines that look like commands.
 fn begins_like_a_log(text: &str) -> bool {
-    // A letter may have been cut in two.
+    // The slice may end in the middle of a character.
     let text = text.trim_end_matches(char::REPLACEMENT_CHARACTER);
     let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
     let is_object = |line: &str| line.starts_with('{') && line.len() > 1;
@@ -55,23 +68,27 @@ fn begins_like_a_log(text: &str) -> bool {
         && (lines().any(has_clock) || !lines().any(is_command))
 }
 
-/// Opens a trace.
+/// Opens a trace in the viewer. `files` is a `File` or a `FileList`.
 ///
 /// # Errors
-/// Why it can't be shown.
-pub(crate) async fn open(file: &File, onplay: Callback<String>) -> Result<(), (String, Sentence)> {
-    show(file, onplay).await.map_err(|sentence| (String::new(), sentence))
+/// Fails if the viewer cannot be loaded.
+pub(crate) async fn open(
+    files: &JsValue,
+    onplay: Callback<String>,
+) -> Result<(), (String, Sentence)> {
+    show(files, onplay).await.map_err(|sentence| (String::new(), sentence))
 }
 
-/// Opens the debugging course at the trace with this name, or at its list.
+/// Opens the named exercise, or the list of exercises.
 ///
 /// # Errors
-/// Why it can't be shown.
+/// Fails if the viewer cannot be loaded.
 pub(crate) async fn open_course(name: &str, onplay: Callback<String>) -> Result<(), Sentence> {
     show(&name.into(), onplay).await
 }
 
-/// `onplay` takes a script by which the page goes on from a moment of the trace.
+/// Loads the viewer and opens `source`. `onplay` receives a script that continues from a line of
+/// the trace.
 async fn show(source: &JsValue, onplay: Callback<String>) -> Result<(), Sentence> {
     let play = Closure::<dyn Fn(String)>::new(move |script| onplay.emit(script)).into_js_value();
     let shown = async {

@@ -1,13 +1,13 @@
-//! The logs of DisViz: an event a line of JSON, with a vector clock.
+//! DisViz logs: one JSON event with a vector clock per line.
 
 use serde::Deserialize;
 use serde_json::Value;
 use text::key;
 
 use super::clocks::{ClockedEvents, clock_in};
-use super::json::{object, plain};
+use super::json::{plain, read_object};
 use super::line::{LineContent, LineOrigin, ParsedLine, TraceFormat};
-use crate::reason::TraceReason;
+use crate::model::reason::TraceReason;
 
 #[derive(Default)]
 pub(super) struct DisVizFormat(ClockedEvents);
@@ -18,21 +18,21 @@ struct DisVizLine {
     host: Value,
     #[serde(default)]
     message: String,
-    /// An object, or one in a string.
+    /// A JSON object, or a string that contains one.
     #[serde(rename = "VCString")]
     clock: Value,
 }
 
 impl TraceFormat for DisVizFormat {
     fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason> {
-        if let Some(DisVizLine { host, message, clock }) = object(line)? {
+        read_object(line, |DisVizLine { host, message, clock }| {
             let clock = clock_in(&plain(&clock)).ok_or(TraceReason::new(key!("trace-clock")))?;
             self.0.push(origin.clone(), (&plain(&host), &clock), &message)?;
-        }
-        Ok(LineContent::default())
+            Ok(LineContent::buffered())
+        })
     }
 
-    fn held_back(&mut self) -> Option<ParsedLine> {
+    fn next_buffered(&mut self) -> Option<ParsedLine> {
         self.0.next_line()
     }
 }

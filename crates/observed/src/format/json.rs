@@ -1,38 +1,54 @@
-//! Lines of JSON.
+//! Helpers for the formats that have one JSON object per line.
 
 use serde::Deserialize;
 use serde_json::Value;
 use text::key;
 
-use crate::reason::TraceReason;
+use super::line::{LineContent, LineMetadata, Notice};
+use crate::model::reason::TraceReason;
 
-/// Whether a line is one of JSON, and not `{3 4}`, as Go prints a struct.
-pub(super) fn is_object(line: &str) -> bool {
-    let inside = line.trim_start().strip_prefix('{');
-    inside.is_some_and(|inside| !inside.starts_with(|first: char| first.is_ascii_digit()))
+/// Returns the offsets at which a JSON object may start. A Go struct such as `{Term:3}` does not
+/// count, because its first key has no quotes.
+pub(super) fn object_starts(line: &str) -> impl Iterator<Item = usize> {
+    let starts = line.match_indices('{').map(|(at, _)| at);
+    starts.filter(|at| line[at + 1..].trim_start().starts_with('"'))
 }
 
-/// Whether a line is an object with these fields somewhere in it, whatever else is wrong with it.
-pub(super) fn has_fields(line: &str, names: &[&str]) -> bool {
-    is_object(line) && names.iter().all(|name| fields(line).any(|field| field == *name))
+/// Returns whether a line has an object with these keys at any depth. It need not be valid JSON.
+pub(super) fn has_keys(line: &str, names: &[&str]) -> bool {
+    names.iter().all(|name| keys(line).any(|key| key == *name))
 }
 
-/// The names that stand before a colon.
-pub(super) fn fields(line: &str) -> impl Iterator<Item = &str> {
+/// Returns the quoted strings that are followed by a colon, from the first object on.
+pub(super) fn keys(line: &str) -> impl Iterator<Item = &str> {
+    let line = object_starts(line).next().map_or("", |start| &line[start..]);
     let parts = line.split('"').zip(line.split('"').skip(1));
-    parts.filter(|(_, behind)| behind.trim_start().starts_with(':')).map(|(name, _)| name)
+    parts.filter(|(_, after)| after.trim_start().starts_with(':')).map(|(name, _)| name)
 }
 
-/// The object in a line. Other words may stand between the lines of a trace, such as those of a test.
-pub(super) fn object<'a, T: Deserialize<'a>>(line: &'a str) -> Result<Option<T>, TraceReason> {
-    let read = is_object(line).then(|| serde_json::from_str(line));
-    read.transpose().map_err(|error| reason(line, &error))
+/// Parses the first object in a line and converts it with `convert`. Other output is skipped, and
+/// so is invalid JSON, with a warning.
+pub(super) fn read_object<'a, T: Deserialize<'a>>(
+    line: &'a str,
+    convert: impl FnOnce(T) -> Result<LineContent, TraceReason>,
+) -> Result<LineContent, TraceReason> {
+    let Some(start) = object_starts(line).next() else { return Ok(LineContent::default()) };
+    match T::deserialize(&mut serde_json::Deserializer::from_str(&line[start..])) {
+        Ok(object) => convert(object),
+        Err(error) if error.is_data() => Err(reason(&line[start..], &error)),
+        Err(error) => {
+            let reason =
+                TraceReason::new(key!("trace-no-json")).with("column", start + error.column());
+            Ok(LineMetadata {
+                notices: vec![Notice::Unreadable(reason)],
+                ..LineMetadata::default()
+            }
+            .into())
+        }
+    }
 }
 
 fn reason(line: &str, error: &serde_json::Error) -> TraceReason {
-    if !error.is_data() {
-        return TraceReason::new(key!("trace-no-json")).with("column", error.column());
-    }
     let english = error.to_string();
     let named = |beginning| english.strip_prefix(beginning)?.split('`').next();
     let (key, field) = match (named("missing field `"), named("duplicate field `")) {
@@ -40,13 +56,13 @@ fn reason(line: &str, error: &serde_json::Error) -> TraceReason {
         (_, Some(field)) => (key!("trace-field-twice"), field),
         _ => {
             let before = &line[..line.floor_char_boundary(error.column())];
-            (key!("trace-field-wrong"), fields(before).last().unwrap_or_default())
+            (key!("trace-field-wrong"), keys(before).last().unwrap_or_default())
         }
     };
     TraceReason::new(key).with("field", field)
 }
 
-/// A value as it is shown: a text without its quotes.
+/// Formats a value for display, without quotes around a string.
 pub(super) fn plain(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }

@@ -1,57 +1,114 @@
 //! The interface shared by all formats: they parse the lines of a file into observations.
 
 use std::ops::Range;
+use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::observation::{Observation, ObservedMessage};
-use crate::options::{TraceOption, TraceOptions};
-use crate::reason::TraceReason;
+use crate::input::go_test::TestId;
+use crate::model::observation::{Observation, ObservedMessage};
+use crate::model::options::{TraceOption, TraceOptions};
+use crate::model::reason::TraceReason;
 
-/// So many servers a trace can name.
+/// The maximum number of servers in a trace.
 pub const MAX_NAMES: usize = 1_000;
 
-/// Where a line stands in its file.
+/// The location of a line in its file.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct LineOrigin {
-    /// Its number, from 1.
+    /// The index of the file among the files of the trace.
+    pub(crate) file: usize,
+    /// The line number, starting at 1.
     pub(crate) number: usize,
     pub(crate) bytes: Range<u64>,
+    /// The start of the text, if `bytes` does not locate it in the file, as after decompression.
+    pub(crate) text: Option<String>,
 }
 
 /// The parsed content of a line.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct LineContent {
-    /// Of one server; none, if it tells nothing.
+    /// The events that the line reports, all at one server. Empty for other output.
     pub(crate) observations: Vec<Observation>,
-    /// When, by whatever clock.
+    /// The timestamp, as written.
     pub(crate) time: Option<String>,
     #[serde(skip)]
-    pub(crate) remarks: LineRemarks,
+    pub(crate) metadata: LineMetadata,
 }
 
 /// The parts of a line that only the checker needs.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct LineRemarks {
-    /// Whether every step is told from here on.
+pub(crate) struct LineMetadata {
+    /// Whether the trace reports every step from here on.
     pub(crate) is_complete: bool,
-    /// The options that are on from here on.
+    /// The options enabled from here on.
     pub(crate) options: Option<TraceOptions>,
-    /// Those that its words show.
-    pub(crate) shown: Vec<TraceOption>,
-    /// The reply that goes out here, in a format that has no line for that.
+    /// The options implied by the names in the line.
+    pub(crate) used_options: Vec<TraceOption>,
+    /// The reply that this step sends, in a format that has no line for it.
     pub(crate) reply: Option<ObservedMessage>,
-    /// Why `raft.tla` refuses it, in the format for that.
-    pub(crate) refusal: Option<TraceReason>,
-    /// Whether a crash has undone the last lines of its server, of which nobody else had heard.
-    pub(crate) takes_back: bool,
-    /// The region that is read, if this line is left out for being of another one.
-    pub(crate) only_region: Option<u64>,
+    /// The reason why `raft.tla` rejects the line, in a trace written for that specification.
+    pub(crate) tla_error: Option<TraceReason>,
+    /// Whether a crash undid the server's latest steps before any other server saw their effects.
+    pub(crate) rolls_back: bool,
+    /// The Raft group, in a log of several.
+    pub(crate) group: Option<String>,
+    /// The test during which the line was written, and its name as far as it is known yet.
+    pub(crate) test: TestId,
+    pub(crate) test_name: Option<Rc<str>>,
+    /// The progress of the state machine, if the line reports it without a request ID.
+    pub(crate) applied: Option<Applied>,
+    /// A term that has a leader, according to a server other than that leader.
+    pub(crate) term_with_leader: Option<u64>,
+    /// The end of the step within the line, which may hold further steps.
+    pub(crate) consumed: Option<usize>,
+    /// Whether this counts as a line of the file, which blank lines and pseudo-lines do not.
+    pub(crate) is_line: bool,
+    /// Whether the format used the line although it yields no event here, for example by keeping
+    /// it for [`TraceFormat::next_buffered`].
+    pub(crate) is_buffered: bool,
+    pub(crate) notices: Vec<Notice>,
 }
 
-impl From<LineRemarks> for LineContent {
-    fn from(remarks: LineRemarks) -> Self {
-        Self { remarks, ..Self::default() }
+/// A step of the state machine.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Applied {
+    /// It applied the entry at this index.
+    Entry(u64),
+    /// It was replaced by a snapshot that ends at this index.
+    Snapshot(u64),
+}
+
+/// Something about the input that the user should know, because it limits the check.
+#[derive(Clone, Debug)]
+pub(crate) enum Notice {
+    UnknownField(String),
+    /// An event or a message type without a special meaning.
+    UnknownEvent(String),
+    /// A field whose value is missing or unusable.
+    Unusable(&'static str, TraceReason),
+    /// A line that looks like a step but cannot be parsed.
+    Unreadable(TraceReason),
+    /// An unreadable last line without a line break.
+    CutOff,
+    /// A problem with one file among several.
+    File(TraceReason),
+    /// The line number, in the pattern file, of a pattern that matched nothing.
+    UnusedPattern(usize),
+    /// A line in which the test runner reports a failure.
+    TestFailure(String),
+}
+
+impl LineContent {
+    /// Returns the content of a line that a format keeps until the end of the file.
+    pub(super) fn buffered() -> Self {
+        LineMetadata { is_buffered: true, ..LineMetadata::default() }.into()
+    }
+}
+
+impl From<LineMetadata> for LineContent {
+    fn from(metadata: LineMetadata) -> Self {
+        Self { metadata, ..Self::default() }
     }
 }
 
@@ -61,16 +118,29 @@ impl From<Vec<Observation>> for LineContent {
     }
 }
 
-/// A line that has been read.
+/// A parsed line and its location.
 pub(crate) type ParsedLine = (LineOrigin, LineContent);
 
-/// A format of traces, while it reads one.
-pub(super) trait TraceFormat {
+/// A stateful parser for one trace format.
+pub(crate) trait TraceFormat {
+    /// Supplies the file's name, for lines that name no server, and the file's first lines.
+    fn name_file(&mut self, _name: &str, _sample: &[String]) {}
+
+    /// Parses a line that is `raw` in the file and `line` without wrappers and color codes.
+    fn read_wrapped(
+        &mut self,
+        _raw: &str,
+        line: &str,
+        origin: &LineOrigin,
+    ) -> Result<LineContent, TraceReason> {
+        self.read(line, origin)
+    }
+
     /// Parses the next line of the file.
     fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason>;
 
-    /// At the end of the file: the next of the lines that had to wait for it.
-    fn held_back(&mut self) -> Option<ParsedLine> {
+    /// Returns the next line that was buffered until the end of the file.
+    fn next_buffered(&mut self) -> Option<ParsedLine> {
         None
     }
 }

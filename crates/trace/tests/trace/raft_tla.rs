@@ -1,7 +1,8 @@
-//! `raft.tla`, action by action under its own names, and the lines that stand for them.
+//! A model of `raft.tla` that uses the specification's action names, and the mapping from trace
+//! lines to those actions.
 //!
-//! It knows the specification and the format, and nothing of this project's servers. Where the two
-//! differ in fact it follows the paper, see `HandleAppendEntriesRequest`.
+//! It shares no code with the simulator. Where the specification and the paper disagree, it follows
+//! the paper: see `HandleAppendEntriesRequest`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,8 +12,8 @@ use super::line::{Body, Line, Message, State};
 #[derive(Clone)]
 pub struct Model {
     servers: BTreeMap<String, Server>,
-    /// A bag. Unlike the specification's it forgets what it has none left of: what has been
-    /// received can't be received or copied again.
+    /// The message bag. Unlike the specification's, it removes a message whose count reaches zero,
+    /// so a consumed message cannot be received or duplicated again.
     messages: BTreeMap<Message, usize>,
 }
 
@@ -36,24 +37,24 @@ pub enum Role {
     Leader,
 }
 
-/// Why a line is refused.
-type Refused = String;
+/// The reason why a line is rejected.
+type Rejection = String;
 
-/// Refuses unless the guard holds.
-fn guard(holds: bool, what: &str) -> Result<(), Refused> {
-    if holds { Ok(()) } else { Err(format!("the guard does not hold: {what}")) }
+/// Rejects the step unless its enabling condition holds.
+fn guard(holds: bool, condition: &str) -> Result<(), Rejection> {
+    if holds { Ok(()) } else { Err(format!("the guard does not hold: {condition}")) }
 }
 
 fn last_term(log: &[u64]) -> u64 {
     log.last().copied().unwrap_or(0)
 }
 
-/// The term at an index from 1; `None` outside the log.
+/// Returns the term at a 1-based index, or `None` outside the log.
 fn term_at(log: &[u64], index: usize) -> Option<u64> {
     log.get(index.checked_sub(1)?).copied()
 }
 
-/// Init, and what the lines do.
+/// Init, and the mapping from lines to actions.
 impl Model {
     pub fn new(servers: usize) -> Self {
         let names: Vec<String> = (1..=servers).map(|number| format!("s{number}")).collect();
@@ -77,8 +78,8 @@ impl Model {
         &self.servers[name]
     }
 
-    /// Takes the actions that a line stands for and compares the state.
-    pub fn take(&mut self, line: &Line) -> Result<(), Refused> {
+    /// Applies a line's actions and compares the resulting state.
+    pub fn take(&mut self, line: &Line) -> Result<(), Rejection> {
         let i = &line.i;
         guard(self.servers.contains_key(i), "i is a server")?;
         match (line.e.as_str(), &line.m) {
@@ -101,7 +102,7 @@ impl Model {
         }
     }
 
-    fn timeout_and_vote(&mut self, i: &str) -> Result<(), Refused> {
+    fn timeout_and_vote(&mut self, i: &str) -> Result<(), Rejection> {
         self.timeout(i)?;
         let request = self.request_vote(i, i)?;
         let reply = self.receive(i, &request)?.ok_or("a vote is one action")?;
@@ -110,24 +111,24 @@ impl Model {
         Ok(())
     }
 
-    /// RequestVote or AppendEntries, which must send just this.
-    fn send_request(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
-        guard(m.from == i && m.to != i, "it sends to another")?;
+    /// Applies RequestVote or AppendEntries, which must send exactly `m`.
+    fn send_request(&mut self, i: &str, m: &Message) -> Result<(), Rejection> {
+        guard(m.from == i && m.to != i, "i sends to another server")?;
         guard(self.servers.contains_key(&m.to), "the receiver is a server")?;
         let sent = match m.body {
             Body::RequestVote { .. } => self.request_vote(i, &m.to)?,
             Body::AppendEntries { .. } => self.append_entries(i, &m.to)?,
-            _ => return Err("replies are not sent by themselves".to_string()),
+            _ => return Err("a reply has no Send line".to_string()),
         };
         if sent == *m { Ok(()) } else { Err(format!("the message should be {sent:?}")) }
     }
 
-    /// Actions of Receive(m) until one has consumed it.
-    fn receive_to_the_end(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
+    /// Applies the actions of Receive(m) until one consumes the message.
+    fn receive_to_the_end(&mut self, i: &str, m: &Message) -> Result<(), Rejection> {
         guard(m.to == i, "it is the receiver")?;
         let count = |model: &Self| model.messages.get(m).copied().unwrap_or(0);
         let before = count(self);
-        guard(before > 0, "the message is under way")?;
+        guard(before > 0, "the message is in flight")?;
         while count(self) == before {
             self.receive(i, m)?;
         }
@@ -151,7 +152,7 @@ impl Model {
         server.commit_index = 0;
     }
 
-    fn timeout(&mut self, i: &str) -> Result<(), Refused> {
+    fn timeout(&mut self, i: &str) -> Result<(), Rejection> {
         let server = self.server_mut(i);
         guard(server.state != Role::Leader, "state[i] in {Follower, Candidate}")?;
         server.state = Role::Candidate;
@@ -162,7 +163,7 @@ impl Model {
         Ok(())
     }
 
-    fn request_vote(&mut self, i: &str, j: &str) -> Result<Message, Refused> {
+    fn request_vote(&mut self, i: &str, j: &str) -> Result<Message, Rejection> {
         let server = self.server(i);
         guard(server.state == Role::Candidate, "state[i] = Candidate")?;
         guard(!server.votes_responded.contains(j), "j has not responded")?;
@@ -170,7 +171,7 @@ impl Model {
         Ok(self.send(i, j, Body::RequestVote { last_index, last_term }))
     }
 
-    fn append_entries(&mut self, i: &str, j: &str) -> Result<Message, Refused> {
+    fn append_entries(&mut self, i: &str, j: &str) -> Result<Message, Rejection> {
         let Server { state, log, commit_index, next_index, .. } = self.server(i);
         guard(i != j, "i /= j")?;
         guard(*state == Role::Leader, "state[i] = Leader")?;
@@ -184,27 +185,27 @@ impl Model {
         Ok(self.send(i, j, Body::AppendEntries { prev_index, prev_term, entries, commit }))
     }
 
-    fn become_leader(&mut self, i: &str) -> Result<(), Refused> {
+    fn become_leader(&mut self, i: &str) -> Result<(), Rejection> {
         let servers = self.servers.len();
         let server = self.server_mut(i);
         guard(server.state == Role::Candidate, "state[i] = Candidate")?;
         guard(server.votes_granted.len() * 2 > servers, "votesGranted[i] in Quorum")?;
         server.state = Role::Leader;
-        let behind = server.log.len() + 1;
-        server.next_index.values_mut().for_each(|next| *next = behind);
+        let next_index = server.log.len() + 1;
+        server.next_index.values_mut().for_each(|next| *next = next_index);
         server.match_index.values_mut().for_each(|index| *index = 0);
         Ok(())
     }
 
-    fn client_request(&mut self, i: &str) -> Result<(), Refused> {
+    fn client_request(&mut self, i: &str) -> Result<(), Rejection> {
         let server = self.server_mut(i);
         guard(server.state == Role::Leader, "state[i] = Leader")?;
         server.log.push(server.current_term);
         Ok(())
     }
 
-    /// A line for it says that it advances.
-    fn advance_commit_index(&mut self, i: &str) -> Result<(), Refused> {
+    /// Requires the commit index to advance, because the trace has a line only in that case.
+    fn advance_commit_index(&mut self, i: &str) -> Result<(), Rejection> {
         let servers = self.servers.len();
         let server = self.server_mut(i);
         guard(server.state == Role::Leader, "state[i] = Leader")?;
@@ -215,15 +216,15 @@ impl Model {
         let agreed = (1..=server.log.len()).rev().find(|&index| holds(index));
         let agreed = agreed.filter(|&index| server.log[index - 1] == server.current_term);
         let agreed = agreed.filter(|&index| index > server.commit_index);
-        server.commit_index = agreed.ok_or("nothing new is agreed on")?;
+        server.commit_index = agreed.ok_or("the commit index does not advance")?;
         Ok(())
     }
 }
 
-/// Message handlers. Each gives the reply, if there is one.
+/// Message handlers. Each returns the reply, if there is one.
 impl Model {
-    /// One action of Receive(m): there is never more than one that is enabled.
-    fn receive(&mut self, i: &str, m: &Message) -> Result<Option<Message>, Refused> {
+    /// Applies the one enabled action of Receive(m).
+    fn receive(&mut self, i: &str, m: &Message) -> Result<Option<Message>, Rejection> {
         let ours = self.server(i).current_term;
         if m.term > ours {
             self.update_term(i, m);
@@ -268,7 +269,7 @@ impl Model {
         m: &Message,
         last_index: usize,
         m_last_term: u64,
-    ) -> Result<Option<Message>, Refused> {
+    ) -> Result<Option<Message>, Rejection> {
         let server = self.server_mut(i);
         let ours = last_term(&server.log);
         let log_ok = m_last_term > ours || (m_last_term == ours && last_index >= server.log.len());
@@ -287,7 +288,7 @@ impl Model {
         (prev_index, prev_term): (usize, u64),
         entry: Option<u64>,
         commit: usize,
-    ) -> Result<Option<Message>, Refused> {
+    ) -> Result<Option<Message>, Rejection> {
         let server = self.server_mut(i);
         let log_ok = prev_index == 0 || term_at(&server.log, prev_index) == Some(prev_term);
         // Reject request.
@@ -312,8 +313,8 @@ impl Model {
                 server.log.push(theirs);
                 Ok(None)
             }
-            // Already done with request. There commitIndex may go back here; in Figure 2 it never
-            // does, and no implementation's should.
+            // Already done with request. The specification lets commitIndex decrease here, but
+            // Figure 2 does not.
             _ => {
                 server.commit_index = server.commit_index.max(commit);
                 let match_index = prev_index + usize::from(entry.is_some());
@@ -348,8 +349,8 @@ impl Model {
         message
     }
 
-    fn discard(&mut self, m: &Message) -> Result<(), Refused> {
-        let count = self.messages.get_mut(m).ok_or("the message is not under way")?;
+    fn discard(&mut self, m: &Message) -> Result<(), Rejection> {
+        let count = self.messages.get_mut(m).ok_or("the message is not in flight")?;
         *count -= 1;
         if *count == 0 {
             self.messages.remove(m);
@@ -357,26 +358,26 @@ impl Model {
         Ok(())
     }
 
-    fn reply(&mut self, i: &str, m: &Message, body: Body) -> Result<Option<Message>, Refused> {
+    fn reply(&mut self, i: &str, m: &Message, body: Body) -> Result<Option<Message>, Rejection> {
         self.discard(m)?;
         Ok(Some(self.send(i, &m.from, body)))
     }
 
-    fn drop_message(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
-        guard(m.to == i, "a loss is told of the receiver")?;
+    fn drop_message(&mut self, i: &str, m: &Message) -> Result<(), Rejection> {
+        guard(m.to == i, "i is the receiver")?;
         self.discard(m)
     }
 
-    fn duplicate_message(&mut self, i: &str, m: &Message) -> Result<(), Refused> {
-        guard(m.from == i, "a copy is told of the sender")?;
-        let count = self.messages.get_mut(m).ok_or("the message is not under way")?;
+    fn duplicate_message(&mut self, i: &str, m: &Message) -> Result<(), Rejection> {
+        guard(m.from == i, "i is the sender")?;
+        let count = self.messages.get_mut(m).ok_or("the message is not in flight")?;
         *count += 1;
         Ok(())
     }
 }
 
 impl Server {
-    /// This server's state, as a trace line would give it.
+    /// Returns the state as a trace line would report it.
     pub fn shown(&self) -> State {
         let role = match self.state {
             Role::Follower => "follower",
@@ -393,12 +394,12 @@ impl Server {
     }
 }
 
-/// Replays a trace; the error names the line that is refused, from 1.
-pub fn check(servers: usize, lines: &[serde_json::Value]) -> Result<Model, (usize, Refused)> {
+/// Replays a trace. The error has the number of the rejected line, starting at 1.
+pub fn check(servers: usize, lines: &[serde_json::Value]) -> Result<Model, (usize, Rejection)> {
     let mut model = Model::new(servers);
     for (nth, json) in lines.iter().enumerate() {
         let taken = Line::read(json).and_then(|line| model.take(&line));
-        taken.map_err(|refused| (nth + 1, format!("{refused}\n{json}")))?;
+        taken.map_err(|rejected| (nth + 1, format!("{rejected}\n{json}")))?;
     }
     Ok(model)
 }
