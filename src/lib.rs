@@ -24,7 +24,6 @@ pub mod props;
 pub mod room;
 pub mod search;
 pub mod seat;
-mod shell;
 pub mod stage;
 pub mod status;
 pub mod storage;

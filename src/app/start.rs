@@ -19,7 +19,15 @@ pub(crate) fn requests_run() -> bool {
 /// Returns the tab's run from before a reload, or else the run in the URL's fragment.
 pub(crate) fn requested_run() -> Option<Result<AppState, Notice>> {
     let kept = if is_embedded() { None } else { autosave::of_this_tab() };
-    kept.or_else(|| links::linked().map(|saved| AppState::opened(&saved?).map_err(Notice::Run)))
+    kept.or_else(|| links::linked().map(|opened| state_of(&opened?)))
+}
+
+fn state_of(opened: &share::Opened) -> Result<AppState, Notice> {
+    let state = AppState::opened(&opened.saved).map_err(Notice::Run)?;
+    Ok(match opened.notice() {
+        Some(warning) => state.after(UiAction::Notify(Notice::Replay { warning, left_out: 0 })),
+        None => state,
+    })
 }
 
 /// Returns the requested run, or else a new cluster configured by the URL. A missing language is

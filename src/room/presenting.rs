@@ -4,9 +4,13 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use app_state::sync::{Conductor, Divergence, RunFollower, next_side_table_action};
-use app_state::{Action, AppState, ClockAction, Panel, Reading, RunAction, SeatAction, UiAction};
+use app_state::{
+    Action, AppState, ClockAction, Notice, Panel, Reading, RunAction, SeatAction, UiAction,
+};
 use cluster::Cluster;
 use room::{Poll, Room, RoomAct, RoomQuestion};
+use script::Sentence;
+use text::key;
 
 use super::desk::RoomDesk;
 use crate::ui::shared::Shared;
@@ -200,6 +204,11 @@ impl Presenting {
                 (hidden, Err(_)) => table.hidden = hidden,
             }
         }
+        // From here on this page defines the room's runs, so nothing else would report the mismatch.
+        if self.conducts && self.has_mismatch() {
+            let warning = Sentence::of(key!("room-replay-differs"));
+            shared.act(UiAction::Notify(Notice::Replay { warning, left_out: 0 }));
+        }
     }
 
     /// Creates a state for every table that has players. A new table starts as a copy of the stage,
@@ -255,9 +264,13 @@ impl Presenting {
 
     /// Returns whether this standby page persistently disagrees with the conducting one.
     pub(super) fn differs(&self) -> bool {
+        !self.conducts && self.has_mismatch()
+    }
+
+    fn has_mismatch(&self) -> bool {
         let differs =
             |it: &PresentedTable| it.follower.divergence() == Some(Divergence::Persistent);
-        !self.conducts && self.tables.iter().any(differs)
+        self.tables.iter().any(differs)
     }
 
     /// Returns the zero-based table on the stage.

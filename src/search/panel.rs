@@ -79,6 +79,9 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
                 if let Some(report) = &report {
                     <p>{ sentence(&shared, &request, report) }</p>
                 }
+                if is_missed {
+                    <p>{ explain::sentence(&shared.texts, &request.model().omissions_sentence()) }</p>
+                }
                 if let Some(most) = most_notes {
                     <p>{ shared.texts.with(key!("search-most-notes"), &[("most", most.into())]) }</p>
                 }

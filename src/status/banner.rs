@@ -1,4 +1,4 @@
-//! The banner that warns of disabled rules and safety violations.
+//! The banner that warns of disabled rules, unsafe settings and safety violations.
 
 use std::rc::Rc;
 
@@ -23,7 +23,8 @@ pub fn Banner(props: &BannerProps) -> Html {
     let shared = use_shared();
     let broken = props.cluster.settings().raft.broken;
     let violation = props.cluster.violation();
-    if broken.is_empty() && violation.is_none() {
+    let has_unsafe_leases = props.cluster.settings().raft.has_unsafe_leases();
+    if broken.is_empty() && violation.is_none() && !has_unsafe_leases {
         return html! {};
     }
     let names: Vec<String> =
@@ -38,6 +39,11 @@ pub fn Banner(props: &BannerProps) -> Html {
                     { explain::violation(&shared.texts, violation) }{ " " }
                     { shared.text(key!("banner-stopped")) }
                 </p>
+            }
+            if has_unsafe_leases {
+                <div class="banner-rules" role="status">
+                    <p>{ shared.text(key!("banner-unsafe-lease")) }</p>
+                </div>
             }
             if !broken.is_empty() {
                 <div class="banner-rules" role="status">

@@ -100,6 +100,15 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
         Notice::Run(error) => {
             framed(key!("notice-run"), explain::sentence(texts, &(*error).into()))
         }
+        Notice::Replay { warning, left_out } => {
+            let text = framed(key!("notice-replay"), explain::sentence(texts, warning));
+            match *left_out {
+                0 => text,
+                count => {
+                    text + " " + &notice_text(texts, &Notice::Storage(StorageError::LeftOut(count)))
+                }
+            }
+        }
         Notice::Link(error) => {
             framed(key!("notice-link"), explain::sentence(texts, &error.sentence()))
         }

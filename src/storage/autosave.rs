@@ -8,7 +8,7 @@ use std::cell::RefCell;
 use app_state::{Action, AppState, Notice, RunAction, StorageError, UiAction};
 use gloo_events::EventListener;
 use script::Sentence;
-use share::store::{StoreError, Stored};
+use share::store::StoreError;
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::{NavigationType, PerformanceNavigationTiming, Storage};
@@ -23,7 +23,7 @@ const SESSION: &str = "raft-workshop-session";
 /// The storage key of the previous visit's state.
 const BEFORE: &str = "raft-workshop-session-before";
 
-/// The storage key under which an unreadable state is set aside.
+/// The storage key under which a state that could not be restored exactly is set aside.
 const ASIDE: &str = "raft-workshop-session-aside";
 
 /// The storage key that records that the story has been offered.
@@ -64,18 +64,24 @@ pub fn has_previous() -> bool {
 }
 
 fn restore(text: &str) -> Result<AppState, Notice> {
+    // The next autosave overwrites the text, so keep a copy if it could not be replayed exactly.
+    let set_aside = || local_storage().map(|storage| storage.set_item(ASIDE, text));
     let unreadable = |sentence: Sentence| {
-        if let Some(storage) = local_storage() {
-            // Keep the text for debugging, if storage has room.
-            let _ = storage.set_item(ASIDE, text);
-        }
+        set_aside();
         Notice::Storage(StorageError::Unreadable(sentence))
     };
-    let stored = Stored::from_text(text).map_err(|error| unreadable(error.sentence()))?;
-    let restored = AppState::restored(&stored).map_err(|error| unreadable(error.into()))?;
+    let opened = share::store::open(text).map_err(|error| unreadable(error.sentence()))?;
+    let restored = AppState::restored(&opened.stored).map_err(|error| unreadable(error.into()))?;
     let (state, left_out) = restored;
-    let notice = Notice::Storage(StorageError::LeftOut(left_out));
-    Ok(if left_out > 0 { state.after(UiAction::Notify(notice)) } else { state })
+    let notice = match opened.notice() {
+        Some(warning) => {
+            set_aside();
+            Notice::Replay { warning, left_out }
+        }
+        None if left_out > 0 => Notice::Storage(StorageError::LeftOut(left_out)),
+        None => return Ok(state),
+    };
+    Ok(state.after(UiAction::Notify(notice)))
 }
 
 /// Restores the previous state, and makes the current one the previous. Undo swaps them back.
@@ -108,7 +114,7 @@ impl Autosave {
         self.saved_at_ms = now_ms();
         let stored = state.stored();
         let not_saved = |error: StoreError| StorageError::NotSaved(error.sentence());
-        let kept = stored.to_text().map_err(not_saved)?;
+        let kept = stored.to_checked_text(state.history()).map_err(not_saved)?;
         let (text, trouble) = (&kept.text, kept.trouble(stored.here));
         let write = |storage: Option<Storage>| {
             storage.is_some_and(|storage| storage.set_item(SESSION, text).is_ok())

@@ -3,7 +3,7 @@
 use app_state::{Action, Notice, RunAction, UiAction};
 use lesson::{LessonError, Mistake};
 use script::Sentence;
-use share::file::{FileError, MAX_FILE_BYTES, from_json, reason_to_refuse};
+use share::file::{FileError, MAX_FILE_BYTES, reason_to_refuse};
 use text::key;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::File;
@@ -51,8 +51,9 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
     if !text.trim_start().starts_with('{') {
         return Ok(Action::play_script(&text));
     }
-    let saved = from_json(text.as_bytes()).map_err(|error| (error.place, error.sentence))?;
-    Ok(Action::Run(RunAction::Open(saved.into())))
+    let opened =
+        share::file::open(text.as_bytes()).map_err(|error| (error.place, error.sentence))?;
+    Ok(Action::Run(RunAction::from(opened)))
 }
 
 /// Returns the action that opens a lesson, provided that its script runs from start to finish.

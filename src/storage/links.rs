@@ -2,7 +2,7 @@
 
 use app_state::{Notice, RunAction, UiAction};
 use gloo_events::EventListener;
-use share::Saved;
+use share::Opened;
 use share::link;
 use yew::prelude::*;
 
@@ -25,8 +25,8 @@ fn fragment() -> Option<String> {
 ///
 /// # Errors
 /// Returns a notice that explains why the link is invalid.
-pub fn linked() -> Option<Result<Saved, Notice>> {
-    Some(link::from_fragment(&fragment()?).map_err(Notice::Link))
+pub fn linked() -> Option<Result<Opened, Notice>> {
+    Some(link::open(&fragment()?).map_err(Notice::Link))
 }
 
 /// Opens links that are pasted into the address bar while the page is running.
@@ -36,7 +36,7 @@ pub fn use_links(shared: &Shared) {
     use_effect_with((), move |()| {
         let listener = web_sys::window().map(|window| {
             EventListener::new(&window, "hashchange", move |_| match linked() {
-                Some(Ok(saved)) => shared.act(RunAction::Open(saved.into())),
+                Some(Ok(opened)) => shared.act(RunAction::from(opened)),
                 Some(Err(notice)) => shared.act(UiAction::Notify(notice)),
                 None => {}
             })

@@ -5,7 +5,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::shell::dropping::{Dropping, use_dropping};
+use crate::ui::dropping::{Dropping, use_dropping};
 
 /// Returns the files in a `File`, a `FileList` or an array. Any other value has none.
 pub(crate) fn files_in(source: &JsValue) -> Vec<File> {

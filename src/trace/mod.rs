@@ -33,7 +33,7 @@ use self::open::FUNCTION;
 use self::reader::{beginning_of, worker};
 use self::view::mark_page;
 use self::window::{TraceSource, TraceWindow, TraceWindowProps};
-use crate::shell::language;
+use crate::ui::language;
 
 /// The URL of the exercise traces, relative to the page. `cargo xtask lessons` writes the file.
 const COURSE: &str = "traces.txt";

@@ -5,7 +5,7 @@ use share::View;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::shell::keys::latin_key;
+use crate::ui::keyboard::latin_key;
 
 /// How long a line is shown while the trace plays, in milliseconds.
 const LINE_MS: u32 = 1_100;

@@ -338,6 +338,8 @@ pub enum RunAction {
     LeaveScript,
     /// Opens a run from a link or a file.
     Open(Rc<Saved>),
+    /// Opens a saved run and shows a warning that its replay may differ from the recording.
+    OpenWithWarning(Rc<Saved>, script::Sentence),
     /// Switches to a state that was restored from browser storage.
     Restore(Rc<AppState>),
     /// Replaces the whole state with one that mirrors the room's presenter.
@@ -380,4 +382,13 @@ pub enum Ways {
     One,
     /// Both directions.
     Both,
+}
+
+impl From<share::Opened> for RunAction {
+    fn from(opened: share::Opened) -> Self {
+        match opened.notice() {
+            Some(warning) => Self::OpenWithWarning(opened.saved.into(), warning),
+            None => Self::Open(opened.saved.into()),
+        }
+    }
 }

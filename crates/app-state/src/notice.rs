@@ -59,6 +59,13 @@ pub enum Notice {
     NoSuchMoment,
     /// A saved run cannot be replayed.
     Run(RunError),
+    /// A saved run was opened, but its replay may differ from the recording.
+    Replay {
+        /// The description of the difference.
+        warning: script::Sentence,
+        /// The number of stored branches that could not be restored at all.
+        left_out: usize,
+    },
     /// The run has reached a limit.
     Full(Full),
     /// A link cannot be opened or created.

@@ -172,7 +172,8 @@ impl Tracer {
             // A setting changed before the first event produces no event of its own.
             Instruction::Set(setting) => check_setting(*setting)?,
             Instruction::Apply { commands, .. } => {
-                commands.iter().try_for_each(|emit_action| match emit_action {
+                commands.iter().try_for_each(|command| match command {
+                    cluster::Command::SetDisk(_, latency) => check_setting(Setting::Disk(*latency)),
                     cluster::Command::Break(rule) => Err(Untraceable::Broken(*rule)),
                     _ => Ok(()),
                 })?

@@ -16,7 +16,6 @@ use web_sys::{File, HtmlInputElement, HtmlSelectElement, Url};
 use yew::prelude::*;
 
 use self::preview::LogPreview;
-use crate::shell::files::save_text;
 use crate::trace::files::use_file_drop;
 use crate::trace::open::PARAM;
 use crate::trace::reader::{SharedRun, text_in};
@@ -24,6 +23,7 @@ use crate::trace::view::{STYLE, TraceView, use_dialog_focus};
 use crate::ui::browser::{local_storage, query_param, set_query_param};
 use crate::ui::button::Button;
 use crate::ui::copying::{copy, select_all};
+use crate::ui::download::save_text;
 use crate::ui::icon::Icon;
 
 /// The local storage key and the query parameter that hold the patterns.

@@ -237,6 +237,7 @@ notice-nothing-to-undo = Nothing has been done that could be taken back.
 notice-nothing-to-redo = Nothing has been taken back that could be done again.
 notice-no-such-moment = There is no such moment in this direction.
 notice-run = This can't be added to the run: { $sentence }.
+notice-replay = Warning: { $sentence }.
 notice-link = This link can't be used: { $sentence }.
 notice-file = This file can't be used: { $sentence }.
 notice-kept-unreadable = Your last session can't be brought back: { $sentence }. It was put aside.

@@ -48,6 +48,7 @@ room-free = Servers that nobody plays
 room-sit = Take this seat
 room-replayed = This page differed from the room. It has replayed the run, and agrees again.
 room-differs = This page does not show what the room sees. Load it again.
+room-replay-differs = the replay of this room differs from the original run, probably because it was recorded under earlier rules
 room-has-differed = their page differed
 room-away = You look at another moment than the room.
 room-live = Back to the room

@@ -236,6 +236,7 @@ notice-nothing-to-undo = Отменять нечего: пока ничего н
 notice-nothing-to-redo = Возвращать нечего: ничего не отменено.
 notice-no-such-moment = В эту сторону такого момента нет.
 notice-run = К прогону это не добавить: { $sentence }.
+notice-replay = Внимание: { $sentence }.
 notice-link = Эта ссылка не открывается: { $sentence }.
 notice-file = Этот файл не открывается: { $sentence }.
 notice-kept-unreadable = Прошлый сеанс не удалось вернуть: { $sentence }. Он отложен в сторону.

@@ -202,6 +202,7 @@ notice-nothing-to-undo = 没有可以撤销的操作。
 notice-nothing-to-redo = 没有可以重做的操作。
 notice-no-such-moment = 这个方向上没有这样的时刻。
 notice-run = 无法加入这次运行：{ $sentence }。
+notice-replay = 注意：{ $sentence }。
 notice-link = 无法使用这个链接：{ $sentence }。
 notice-file = 无法使用这个文件：{ $sentence }。
 notice-kept-unreadable = 无法恢复上次会话：{ $sentence }。原来的数据已另行保存。

@@ -43,6 +43,7 @@ room-free = 还没有人扮演的服务器
 room-sit = 坐这个座位
 room-replayed = 此页面曾与房间不一致。重放之后已恢复一致。
 room-differs = 此页面显示的内容与房间不一致。请重新加载。
+room-replay-differs = 该房间的重放与原始运行不一致，可能是因为它是按旧版规则记录的
 room-has-differed = 页面曾不一致
 room-away = 你看的不是全场正在看的时刻。
 room-live = 回到现场

@@ -29,6 +29,10 @@ pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
         }
         RunAction::LeaveScript => leave_script(state),
         RunAction::Open(saved) => open_saved(state, &saved)?,
+        RunAction::OpenWithWarning(saved, warning) => {
+            open_saved(state, &saved)?;
+            return Err(Notice::Replay { warning, left_out: 0 });
+        }
         RunAction::Restore(other) => restore(state, &other)?,
         RunAction::Follow(mirrored) => *state = AppState::clone(&mirrored),
     }
@@ -74,10 +78,13 @@ fn leave_script(state: &mut AppState) {
 fn start_from_here(state: &mut AppState) -> Outcome {
     finish_animation(state);
     let position = state.timeline.position();
+    let disks: Vec<_> = state.cluster().disk_commands().collect();
     let settings = state.timeline.start_run_from_here()?;
     let resumes = state.is_playing();
     reset(state, settings)?;
     state.timeline.show_initial_state();
+    // A starting state does not include per-server disk latencies.
+    execute_all(state, &disks)?;
     resume_if(state, resumes);
     state.undo.record_move(position, UndoLabel::FromHere);
     Ok(())
