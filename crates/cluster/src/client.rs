@@ -33,7 +33,7 @@ pub(crate) enum Operation {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct OpenRequest {
     pub(crate) id: RequestId,
-    pub(crate) ask: Operation,
+    pub(crate) operation: Operation,
     /// The last server that the client chose. Redirects do not update it, or servers with stale
     /// information could send the client in circles forever.
     pub(crate) asked: ServerId,
@@ -89,7 +89,7 @@ impl Clients {
     pub(crate) fn new_session(&mut self) -> ClientSession {
         let busy = |client: &usize| {
             self.open.iter().any(|open| {
-                matches!(open.ask, Operation::Write(Some(session), _) if usize::from(session.client.0) == *client)
+                matches!(open.operation, Operation::Write(Some(session), _) if usize::from(session.client.0) == *client)
             })
         };
         let client = (1..).find(|client| !busy(client)).unwrap_or(1);
@@ -98,13 +98,13 @@ impl Clients {
         ClientSession { client: ClientId(client as u16), serial: self.serials[client - 1] }
     }
 
-    pub(crate) fn open(&mut self, ask: Operation, asked: ServerId) -> RequestId {
+    pub(crate) fn open(&mut self, operation: Operation, asked: ServerId) -> RequestId {
         self.requests += 1;
         let id = RequestId(self.requests);
         let known = self.furthest;
         self.open.push(OpenRequest {
             id,
-            ask,
+            operation,
             asked,
             accepted_by: Vec::new(),
             retry_at: None,
@@ -162,7 +162,7 @@ impl Clients {
         context: CheckContext<'_>,
     ) -> Option<EventKind> {
         let is_match = |open: &&OpenRequest| open.accepted_by.contains(&(server, Some(entry)));
-        let &OpenRequest { id, ask: Operation::Write(session, value), .. } =
+        let &OpenRequest { id, operation: Operation::Write(session, value), .. } =
             self.open.iter().find(is_match)?
         else {
             return None;
@@ -238,7 +238,7 @@ impl Clients {
 
 impl OpenRequest {
     pub(crate) fn unanswered(&self, server: ServerId) -> EventKind {
-        match self.ask {
+        match self.operation {
             Operation::Write(_, value) => EventKind::Client(ClientEvent::Unanswered(server, value)),
             Operation::Read | Operation::ReadHere => {
                 EventKind::Client(ClientEvent::Read(self.id.0, server, ReadNews::Unanswered))
@@ -247,7 +247,7 @@ impl OpenRequest {
     }
 
     pub(crate) fn redirect_event(&self, server: ServerId, leader: ServerId) -> EventKind {
-        match self.ask {
+        match self.operation {
             Operation::Write(_, value) => {
                 EventKind::Client(ClientEvent::SentOn(server, leader, value))
             }
@@ -258,7 +258,7 @@ impl OpenRequest {
     }
 
     pub(crate) fn no_leader_known(&self, server: ServerId) -> EventKind {
-        match self.ask {
+        match self.operation {
             Operation::Write(_, value) => {
                 EventKind::Client(ClientEvent::NoLeaderKnown(server, value))
             }
@@ -269,7 +269,7 @@ impl OpenRequest {
     }
 
     pub(crate) fn request_event(&self, server: ServerId) -> EventKind {
-        match self.ask {
+        match self.operation {
             Operation::Write(_, value) => EventKind::Client(ClientEvent::Asked(server, value)),
             Operation::Read | Operation::ReadHere => {
                 EventKind::Client(ClientEvent::Read(self.id.0, server, ReadNews::Asked))
@@ -278,7 +278,7 @@ impl OpenRequest {
     }
 
     pub(crate) fn retry_event(&self, server: ServerId) -> EventKind {
-        match self.ask {
+        match self.operation {
             Operation::Write(Some(session), value) => {
                 EventKind::Client(ClientEvent::AskedAgain(server, session, value))
             }
@@ -287,7 +287,7 @@ impl OpenRequest {
     }
 
     pub(crate) fn input(&self) -> Input<'static> {
-        match self.ask {
+        match self.operation {
             Operation::Write(None, value) => Input::Request(value),
             Operation::Write(Some(session), value) => Input::Command(session, value),
             Operation::Read => Input::Read(self.id.0),

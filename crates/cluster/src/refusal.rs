@@ -10,8 +10,8 @@ use crate::command::{MAX_EVENTS_PER_RUN, MAX_INDEX, MAX_LOG_ENTRIES, MAX_TERM, M
 use crate::network::{EnvelopeId, MAX_ENVELOPES};
 use crate::settings::SettingsError;
 
-/// The reason a [`Command`] was rejected. A rejected command leaves the cluster unchanged, except
-/// for [`Refusal::TooManyEvents`].
+/// The reason a [`Command`](crate::Command) was rejected. A rejected command leaves the cluster
+/// unchanged, except for [`Refusal::TooManyEvents`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Refusal {
     /// The settings are invalid.
@@ -58,7 +58,7 @@ pub enum Refusal {
     TimeGoesOnlyForward,
     /// The time exceeds [`MAX_TIME_US`].
     TimeTooLong,
-    /// A [`Command::Run`] reached [`MAX_EVENTS_PER_RUN`].
+    /// A [`Command::Run`](crate::Command::Run) reached [`MAX_EVENTS_PER_RUN`].
     TooManyEvents,
     /// No message is in flight and no timer is running.
     NothingCanHappen,

@@ -40,11 +40,11 @@ impl Cluster {
     pub(crate) fn read(
         &mut self,
         id: Option<ServerId>,
-        ask: Operation,
+        operation: Operation,
         events: &mut Vec<Event>,
     ) -> Result<(), Refusal> {
         let first = self.first_server(id)?;
-        self.begin_request(ask, first, events);
+        self.begin_request(operation, first, events);
         Ok(())
     }
 
@@ -71,10 +71,10 @@ impl Cluster {
         self.nodes.iter().find(is_full).map(Node::id)
     }
 
-    fn begin_request(&mut self, ask: Operation, first: ServerId, events: &mut Vec<Event>) {
+    fn begin_request(&mut self, operation: Operation, first: ServerId, events: &mut Vec<Event>) {
         self.steps += 1;
-        let id = self.clients.open(ask, first);
-        self.ask(id, first, OpenRequest::request_event, events);
+        let id = self.clients.open(operation, first);
+        self.submit(id, first, OpenRequest::request_event, events);
     }
 
     /// Retries a request that timed out, on the next server (§8).
@@ -84,12 +84,12 @@ impl Cluster {
             return;
         };
         let next = ServerId::new(open.asked.number() % count + 1).unwrap_or(open.asked);
-        self.ask(id, next, OpenRequest::retry_event, events);
+        self.submit(id, next, OpenRequest::retry_event, events);
     }
 
     /// Sends a request to `first` and follows redirects (§8). Each server is contacted at most
     /// once, so a client caught in a redirect loop gives up or waits for its retry.
-    fn ask(
+    fn submit(
         &mut self,
         id: RequestId,
         first: ServerId,
@@ -118,7 +118,7 @@ impl Cluster {
                 Response::Accepted(_) => return,
                 Response::Done(value) => {
                     self.clients.close(id);
-                    if let Operation::Write(session, _) = open.ask {
+                    if let Operation::Write(session, _) = open.operation {
                         let context = CheckContext { now: self.now, safety: self.safety.as_ref() };
                         self.clients.record_write(server, session, None, context);
                     }

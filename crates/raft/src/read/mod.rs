@@ -109,7 +109,7 @@ impl Server {
     pub(crate) fn handle_read_index(
         &mut self,
         step: &mut Step<'_>,
-        leader: ServerId,
+        sender: ServerId,
         ReadIndex { term, round, follower }: ReadIndex,
     ) {
         let kind = MessageKind::ReadIndex;
@@ -117,18 +117,18 @@ impl Server {
         let reply = |round| ReadIndexReply { term: ours, round, commit: None };
         if term < ours {
             let reason = Reason::StaleTerm { theirs: term, ours };
-            step.emit(Rule::StaleTerm, Effect::Refused { from: leader, kind, reason });
+            step.emit(Rule::StaleTerm, Effect::Refused { from: sender, kind, reason });
             // Round numbers restart in every term, so echoing this one could confirm a later read.
-            self.send(step, Rule::StaleTerm, leader, reply(0), Some(reason));
+            self.send(step, Rule::StaleTerm, sender, reply(0), Some(reason));
         } else if follower && self.is_leader() {
-            self.enqueue_read(step, round, Some(leader));
+            self.enqueue_read(step, round, Some(sender));
         } else if follower {
-            self.ignore(step, leader, kind, Reason::NotLeader);
+            self.ignore(step, sender, kind, Reason::NotLeader);
         } else if self.is_leader() {
-            self.ignore(step, leader, kind, Reason::LeadsItself);
+            self.ignore(step, sender, kind, Reason::LeadsItself);
         } else {
-            self.recognize_leader(step, leader);
-            self.send(step, Rule::ReadIndex, leader, reply(round), None);
+            self.recognize_leader(step, sender);
+            self.send(step, Rule::ReadIndex, sender, reply(round), None);
         }
     }
 
