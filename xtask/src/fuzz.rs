@@ -62,7 +62,7 @@ fn try_seed(seed: u64) -> Result<()> {
     say!("\n=== seed {seed}");
     command.env("PROPTEST_RNG_SEED", &seed).env("PROPTEST_CASES", CASES);
     // These tests do not depend on the seed.
-    command.args(["--", "--skip", "determinism", "--skip", "golden", "--skip", "teeth"]);
+    command.args(["--", "--skip", "determinism", "--skip", "golden", "--skip", "disabled_rules"]);
     shell::run(&mut command).with_context(|| {
         format!(
             "a test failed; reproduce it with `PROPTEST_RNG_SEED={seed} PROPTEST_CASES={CASES} \

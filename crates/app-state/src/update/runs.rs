@@ -2,7 +2,7 @@
 
 use share::{Saved, Shown};
 
-use super::base::{Outcome, cancel_animation, execute_all, reset, resume_if, seek, start_run};
+use super::base::{Outcome, cancel_animation, execute, execute_all, reset, resume_if, seek, start_run};
 use super::step::finish_animation;
 use super::undo::swap_state;
 use crate::action::RunAction;
@@ -84,7 +84,7 @@ fn start_from_here(state: &mut AppState) -> Outcome {
     reset(state, settings)?;
     state.timeline.show_initial_state();
     // A starting state does not include per-server disk latencies.
-    execute_all(state, &disks)?;
+    disks.iter().try_for_each(|command| execute(state, command))?;
     resume_if(state, resumes);
     state.undo.record_move(position, UndoLabel::FromHere);
     Ok(())
