@@ -88,8 +88,7 @@ fn acting_after_an_undo_creates_a_branch() {
     let branch = tree.inside().find("list", "");
     assert_eq!(labels(&branch), two);
     assert!(
-        pattern!("futures-branch", from = t!("run-name", number = 1), events = 1)
-            .is_in(&branch.text()),
+        pattern!("futures-branch", from = t!("run-name", number = 1)).is_in(&branch.text()),
         "{}",
         branch.text()
     );
