@@ -1,4 +1,16 @@
-//! A list that its copies share.
+//! A persistent list with constant-time clones.
+//!
+//! The simulator keeps many versions of a cluster, whose logs differ only at the end. With
+//! [`List`], these versions share their common prefix.
+//!
+//! ```
+//! let original: list::List<u32> = (1..=3).collect();
+//! let mut clone = original.clone();
+//! clone.truncate(1);
+//! clone.push(9);
+//! assert!(original.iter().eq(&[1, 2, 3]));
+//! assert!(clone.iter().eq(&[1, 9]));
+//! ```
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -6,71 +18,73 @@ use std::hash::{Hash, Hasher};
 use std::mem;
 use std::sync::Arc;
 
-/// How many items a chunk holds at most. With fewer there is less to copy, but more to point to.
+/// The maximum number of items in a chunk. Smaller chunks mean less copying but more pointers.
 const CHUNK: usize = 64;
 
-/// How many items more a chunk is given room for when it has none.
+/// The minimum extra capacity that a chunk gets when it is copied or grown.
 const SPARE: usize = 8;
 
-/// A list that grows and shrinks at its end, in chunks.
+/// A copy-on-write list that grows and shrinks at its end.
 ///
-/// A copy costs nothing until one of the two grows: then its last chunk is copied, and where a new
-/// chunk begins, the pointers to those before.
+/// Items are stored in shared chunks. Cloning copies no items. The first change to a clone copies
+/// its last chunk, and starting a new chunk also copies the pointers to the earlier ones.
 #[derive(Clone, PartialEq, Eq)]
 pub struct List<T> {
-    /// How many items there are before the last chunk.
+    /// The number of items before the last chunk.
     before: usize,
-    /// The chunks before the last one, each with [`CHUNK`] items; none if there are none. So equal
-    /// lists have equal chunks, and chunks that are shared need not be looked at.
+    /// The chunks before the last one, each with exactly [`CHUNK`] items, or `None` if there are
+    /// none. The representation is canonical, so equal lists have equal chunks and a comparison can
+    /// skip the shared ones.
     full: Option<Arc<Vec<Chunk<T>>>>,
-    /// At least one item, unless the list is empty.
+    /// The last chunk, which is only empty if the list is.
     last: Chunk<T>,
 }
 
 type Chunk<T> = Arc<Vec<T>>;
 
 impl<T> List<T> {
-    /// How many items there are.
+    /// Returns the number of items.
     #[must_use]
     pub fn len(&self) -> usize {
         self.before + self.last.len()
     }
 
-    /// Whether there are none.
+    /// Returns whether the list has no items.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// The item at this place, from 0.
+    /// Returns the item at a zero-based index.
     #[must_use]
-    pub fn get(&self, at: usize) -> Option<&T> {
-        match at.checked_sub(self.before) {
-            Some(at) => self.last.get(at),
-            None => self.full()[at / CHUNK].get(at % CHUNK),
+    pub fn get(&self, index: usize) -> Option<&T> {
+        match index.checked_sub(self.before) {
+            Some(index) => self.last.get(index),
+            None => self.full()[index / CHUNK].get(index % CHUNK),
         }
     }
 
-    /// The last item.
+    /// Returns the last item.
     #[must_use]
     pub fn last(&self) -> Option<&T> {
         self.last.last()
     }
 
-    /// All items, the first one first.
+    /// Iterates over all items in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator + Clone {
         self.iter_from(0)
     }
 
-    /// The items from this place on.
+    /// Iterates over the items, starting at a zero-based index.
     pub fn iter_from(
         &self,
-        at: usize,
+        index: usize,
     ) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator + Clone {
-        (at..self.len()).map(|at| self.get(at).expect("there is an item before the end"))
+        (index..self.len()).map(|index| self.get(index).expect("the index is in range"))
     }
 
-    /// Where the items end of which this holds, in a list in which all of them come first.
+    /// Returns the index of the first item for which `holds` is false, like
+    /// [`slice::partition_point`]. All items for which it is true must come first.
     pub fn partition_point(&self, holds: impl Fn(&T) -> bool) -> usize {
         let full = self.full();
         let before = full.partition_point(|chunk| chunk.last().is_some_and(&holds));
@@ -84,13 +98,13 @@ impl<T> List<T> {
 }
 
 impl<T: Clone> List<T> {
-    /// Puts an item behind the last one.
+    /// Appends an item.
     pub fn push(&mut self, item: T) {
         if self.last.len() == CHUNK {
             self.begin_chunk();
         }
         let len = self.last.len();
-        let last = make_own(&mut self.last, len);
+        let last = make_unique(&mut self.last, len);
         if len == last.capacity() {
             last.reserve_exact(len.max(SPARE).min(CHUNK - len));
         }
@@ -103,7 +117,7 @@ impl<T: Clone> List<T> {
         self.before += CHUNK;
     }
 
-    /// Removes all items behind the first `len`.
+    /// Keeps the first `len` items and removes the rest.
     pub fn truncate(&mut self, len: usize) {
         if len >= self.len() {
             return;
@@ -115,19 +129,19 @@ impl<T: Clone> List<T> {
             self.last = chunk;
         }
         let len = len - self.before;
-        make_own(&mut self.last, len).truncate(len);
+        make_unique(&mut self.last, len).truncate(len);
     }
 }
 
-/// The chunk as one's own, to be changed. If others share it, its first `len` items are copied,
-/// with room for some more: without that the copy would be copied once more at once.
-fn make_own<T: Clone>(chunk: &mut Chunk<T>, len: usize) -> &mut Vec<T> {
+/// Returns the chunk for modification. If it is shared, its first `len` items are copied, with
+/// spare capacity so that the next push does not reallocate.
+fn make_unique<T: Clone>(chunk: &mut Chunk<T>, len: usize) -> &mut Vec<T> {
     if Arc::get_mut(chunk).is_none() {
         let mut copy = Vec::with_capacity(CHUNK.min(len + SPARE));
         copy.extend_from_slice(&chunk[..len]);
         *chunk = Arc::new(copy);
     }
-    Arc::get_mut(chunk).expect("nobody shares a copy that was just made")
+    Arc::get_mut(chunk).expect("a fresh copy is not shared")
 }
 
 impl<T> Default for List<T> {
@@ -181,7 +195,7 @@ mod tests {
 
     use super::*;
 
-    /// Lengths at which a chunk begins or ends, and others.
+    /// Lengths at and around the chunk boundaries.
     const LENGTHS: [usize; 11] = [
         0,
         1,
@@ -207,13 +221,13 @@ mod tests {
         assert_eq!(*list, items.iter().copied().collect());
         assert_eq!(list.len(), items.len());
         assert_eq!(list.last(), items.last());
-        for at in 0..items.len() + 2 * CHUNK {
-            assert_eq!(list.get(at), items.get(at));
+        for index in 0..items.len() + 2 * CHUNK {
+            assert_eq!(list.get(index), items.get(index));
         }
     }
 
     #[test]
-    fn a_list_holds_what_a_vector_would() {
+    fn behaves_like_a_vector() {
         for len in LENGTHS {
             let items: Vec<usize> = (0..len).collect();
             assert_holds(&list(len), &items);
@@ -236,16 +250,16 @@ mod tests {
     }
 
     #[test]
-    fn a_place_in_an_ordered_list_is_found() {
+    fn partition_point_finds_the_boundary() {
         for len in LENGTHS {
-            for at in LENGTHS {
-                assert_eq!(list(len).partition_point(|&item| item < at), len.min(at));
+            for index in LENGTHS {
+                assert_eq!(list(len).partition_point(|&item| item < index), len.min(index));
             }
         }
     }
 
     #[test]
-    fn what_a_copy_goes_through_leaves_the_others_alone() {
+    fn changing_a_clone_leaves_the_original_intact() {
         for len in LENGTHS {
             for kept in LENGTHS {
                 let original = list(len);
@@ -262,13 +276,13 @@ mod tests {
     }
 
     #[test]
-    fn copies_share_all_but_the_last_chunk() {
+    fn clones_share_all_but_the_last_chunk() {
         let original = list(5 * CHUNK + 7);
         let mut copy = original.clone();
         copy.push(0);
-        for (at, item) in original.iter().enumerate() {
-            let is_shared = copy.get(at).is_some_and(|copied| std::ptr::eq(copied, item));
-            assert_eq!(is_shared, at < 5 * CHUNK);
+        for (index, item) in original.iter().enumerate() {
+            let is_shared = copy.get(index).is_some_and(|copied| std::ptr::eq(copied, item));
+            assert_eq!(is_shared, index < 5 * CHUNK);
         }
     }
 }
