@@ -18,18 +18,18 @@ use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser};
 use observed::{TraceDescription, TraceReader, check_read_by};
 use room::{FromHost, ToHost};
-use test_support::docs::{CodeBlock, blocks, calls_in, calls_of};
+use test_support::docs::{CodeBlock, blocks, invocations_in, invocations_of};
 
 use super::Cli;
 use crate::check::in_words;
 use crate::output::Format;
-use crate::player::{Transcript, Wanted, play};
+use crate::player::{Transcript, Outputs, play};
 
 /// Runs a script from the docs, which must succeed, and returns its transcript.
 fn played(place: &str, script: &str, format: Format) -> String {
     let mut out = Vec::new();
     let transcript = Some(Transcript { format, out: &mut out });
-    let done = play(script, Wanted { transcript, tracing: None });
+    let done = play(script, Outputs { transcript, tracing: None });
     done.unwrap_or_else(|stop| panic!("{place}: {stop:?}"));
     String::from_utf8(out).expect("a transcript is text")
 }
@@ -58,7 +58,7 @@ fn every_code_block_is_valid() {
     let mut counts = [0; 3];
     let mut log = String::new();
     let is_checked = |block: &CodeBlock| {
-        !block.has_calls() && !block.is_frame() && !UNCHECKED.contains(&&*block.language)
+        !block.has_commands() && !block.is_frame() && !UNCHECKED.contains(&&*block.language)
     };
     for CodeBlock { place, language, text } in blocks().into_iter().filter(is_checked) {
         match language.as_str() {
@@ -145,11 +145,11 @@ fn check_call(place: &str, arguments: &[String]) {
 
 #[test]
 fn every_documented_command_line_parses() {
-    let own = calls_of("raft-workshop");
+    let own = invocations_of("raft-workshop");
     assert!(own.len() > 8, "too few command lines were found");
     own.iter().for_each(|call| check_call(&call.place, &call.arguments));
     // `cargo xtask` forwards these two subcommands. Its own tests cover the others.
-    let forwarded = calls_of("cargo xtask").into_iter().filter(|call| {
+    let forwarded = invocations_of("cargo xtask").into_iter().filter(|call| {
         call.arguments.first().is_some_and(|name| ["play", "search"].contains(&name.as_str()))
     });
     forwarded.for_each(|call| check_call(&call.place, &call.arguments));
@@ -162,7 +162,7 @@ fn every_help_example_parses() {
         let help = command.render_long_help().to_string();
         let (_, examples) = help.split_once("\nExamples:\n").expect("every help has examples");
         for line in examples.lines().take_while(|line| !line.is_empty()) {
-            let calls = calls_in("raft-workshop", line);
+            let calls = invocations_in("raft-workshop", line);
             assert!(!calls.is_empty(), "not a command line: {line}");
             calls.iter().for_each(|arguments| check_call(line, arguments));
         }

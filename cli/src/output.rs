@@ -41,7 +41,7 @@ pub fn stdout() -> impl Write {
 }
 
 /// Writes a line to standard error, ignoring write errors.
-pub fn complain(line: fmt::Arguments) {
+pub fn print_diagnostic(line: fmt::Arguments) {
     let _ = writeln!(io::stderr(), "{line}");
 }
 
@@ -50,7 +50,7 @@ const ERROR_EXIT_CODE: u8 = 2;
 
 /// Prints an error and returns the exit code for it.
 pub fn report_error(error: &anyhow::Error) -> ExitCode {
-    complain(format_args!("error: {error:#}"));
+    print_diagnostic(format_args!("error: {error:#}"));
     ExitCode::from(ERROR_EXIT_CODE)
 }
 

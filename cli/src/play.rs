@@ -11,8 +11,8 @@ use anyhow::{Context, Result, bail};
 
 use crate::diagnostic::{excerpt, whole_line};
 use crate::input::{is_saved_run, read};
-use crate::output::{Format, MaybeUnread, complain, create, report_error, stdout};
-use crate::player::{Stop, Tracing, Transcript, Wanted, play, play_saved};
+use crate::output::{Format, MaybeUnread, print_diagnostic, create, report_error, stdout};
+use crate::player::{Stop, Tracing, Transcript, Outputs, play, play_saved};
 
 /// Run a script, lesson or saved run and print its transcript
 ///
@@ -63,7 +63,7 @@ pub fn run(arguments: &PlayArguments) -> Result<ExitCode> {
     source.end(if is_saved_run(&source.text) {
         play_saved(&source.text, &mut transcript)
     } else {
-        play(&source.text, Wanted { transcript: Some(transcript), tracing: None })
+        play(&source.text, Outputs { transcript: Some(transcript), tracing: None })
     })
 }
 
@@ -82,21 +82,21 @@ impl<'a> PlaySource<'a> {
     /// # Errors
     /// Fails if the input is a saved run or the file cannot be created.
     pub fn trace_to_file(&self, path: &Path, transcript: Option<Format>) -> Result<ExitCode> {
-        self.refuse_without_a_trace()?;
+        self.reject_untraceable()?;
         refuse_to_overwrite(self.name, path)?;
         let mut trace = BufWriter::new(create(path)?);
         // Finish the trace even if the reader of the transcript closes the pipe.
         let mut out = MaybeUnread(stdout());
         let transcript = transcript.map(|format| Transcript { format, out: &mut out });
         let tracing = Some(Tracing::to(&mut trace));
-        let done = play(&self.text, Wanted { transcript, tracing });
+        let done = play(&self.text, Outputs { transcript, tracing });
         let failed = done.is_err();
         let end = self.end(done).unwrap_or_else(|error| report_error(&error));
         if failed {
             // Discard the buffer instead of flushing it to a file that is about to be removed.
             drop(trace.into_parts());
             remove(path)?;
-            complain(format_args!("{}", describe_leftover(path)));
+            print_diagnostic(format_args!("{}", describe_leftover(path)));
         }
         Ok(end)
     }
@@ -105,7 +105,7 @@ impl<'a> PlaySource<'a> {
     ///
     /// # Errors
     /// Fails if it is a saved run.
-    pub fn refuse_without_a_trace(&self) -> Result<()> {
+    pub fn reject_untraceable(&self) -> Result<()> {
         if is_saved_run(&self.text) {
             bail!("cannot trace a saved run: only scripts and lessons can be traced");
         }
@@ -120,9 +120,9 @@ impl<'a> PlaySource<'a> {
         span: impl Fn(&str) -> Range<usize>,
     ) -> ExitCode {
         // Editors recognize `file:line:` only at the start of a line, so there is no `error:` prefix.
-        complain(format_args!("{}:{line}: {message}", self.name.display()));
+        print_diagnostic(format_args!("{}:{line}: {message}", self.name.display()));
         if let Some(excerpt) = excerpt(&self.text, line, span) {
-            complain(format_args!("{excerpt}"));
+            print_diagnostic(format_args!("{excerpt}"));
         }
         ExitCode::FAILURE
     }
@@ -137,7 +137,7 @@ impl<'a> PlaySource<'a> {
             Err(Stop::PipeClosed) => Ok(ExitCode::SUCCESS),
             Err(Stop::WriteFailed(error)) => Err(error),
             Err(Stop::InSavedRun(message)) => {
-                complain(format_args!("{}: {message}", self.name.display()));
+                print_diagnostic(format_args!("{}: {message}", self.name.display()));
                 Ok(ExitCode::FAILURE)
             }
             Err(Stop::AtLine(error)) => {

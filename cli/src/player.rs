@@ -13,7 +13,7 @@ use share::{Opened, ReplayWarning};
 use trace::Tracer;
 
 use crate::json;
-use crate::output::{Format, complain};
+use crate::output::{Format, print_diagnostic};
 
 /// The work limit for a script, measured in events. It is far above the page's
 /// [`script::MAX_EVENTS_PER_SCRIPT`], because the page opens untrusted scripts and keeps every
@@ -108,7 +108,7 @@ fn cannot_be_traced(line: &Statement, reason: &trace::Untraceable) -> Stop {
 
 /// The outputs to write while a script runs.
 #[derive(Default)]
-pub struct Wanted<'a> {
+pub struct Outputs<'a> {
     pub transcript: Option<Transcript<'a>>,
     pub tracing: Option<Tracing<'a>>,
 }
@@ -118,7 +118,7 @@ pub struct Wanted<'a> {
 /// # Errors
 /// Stops at the first line that fails to parse, execute or be traced, or when the output cannot be
 /// written. The output up to that point has been written.
-pub fn play(script: &str, mut wanted: Wanted<'_>) -> Result<(), Stop> {
+pub fn play(script: &str, mut wanted: Outputs<'_>) -> Result<(), Stop> {
     let mut runner = Runner::with_limit(MAX_EVENTS);
     let mut last = 1;
     let mut lease_warning = LeaseWarning::default();
@@ -143,7 +143,7 @@ pub fn play(script: &str, mut wanted: Wanted<'_>) -> Result<(), Stop> {
     wanted.tracing.map_or(Ok(()), |mut tracing| tracing.flush())
 }
 
-impl Wanted<'_> {
+impl Outputs<'_> {
     fn begin(&mut self, line: &Statement) -> Result<(), Stop> {
         let Some(tracing) = &mut self.tracing else { return Ok(()) };
         tracing
@@ -203,10 +203,10 @@ pub fn play_saved(file: &str, transcript: &mut Transcript<'_>) -> Result<(), Sto
 
 /// Prints the warning to standard error, followed by each skipped command and its reason.
 fn report_replay_warning(warning: &ReplayWarning) {
-    complain(format_args!("warning: {warning}"));
+    print_diagnostic(format_args!("warning: {warning}"));
     for skipped in &warning.skipped {
         let (index, line, refusal) = (skipped.number - 1, &skipped.line, skipped.refusal);
-        complain(format_args!("warning: acts[{index}]: skipped `{line}`: {refusal}"));
+        print_diagnostic(format_args!("warning: acts[{index}]: skipped `{line}`: {refusal}"));
     }
 }
 
@@ -220,7 +220,7 @@ impl LeaseWarning {
     fn check(&mut self, cluster: &Cluster) {
         if !self.is_printed && cluster.settings().raft.has_unsafe_leases() {
             self.is_printed = true;
-            complain(format_args!(
+            print_diagnostic(format_args!(
                 "warning: `lease on` with `leader-stickiness off` is unsafe: a new leader can be \
                  elected while the old one still serves reads"
             ));
@@ -253,7 +253,7 @@ mod tests {
     fn played(script: &str) -> (String, Option<String>) {
         let mut out = Vec::new();
         let transcript = Some(in_text(&mut out));
-        let done = play(script, Wanted { transcript, tracing: None });
+        let done = play(script, Outputs { transcript, tracing: None });
         printed_and_error(out, done)
     }
 
@@ -327,7 +327,7 @@ mod tests {
     fn traced(script: &str) -> (String, Option<String>) {
         let mut out = Vec::new();
         let tracing = Some(Tracing::to(&mut out));
-        let done = play(script, Wanted { transcript: None, tracing });
+        let done = play(script, Outputs { transcript: None, tracing });
         printed_and_error(out, done)
     }
 

@@ -16,7 +16,7 @@ use search::{
 };
 use serde_json::{Value, json};
 
-use crate::output::{Format, MaybeUnread, complain, create, stdout};
+use crate::output::{Format, MaybeUnread, print_diagnostic, create, stdout};
 
 /// The number of states generated between two progress lines.
 const STATES_PER_LINE: u64 = 250_000;
@@ -193,19 +193,19 @@ pub fn run(arguments: &SearchArguments) -> Result<ExitCode> {
     let goal = arguments.goal()?;
     let model = arguments.model(&goal);
     let mut search = Search::until(goal.clone(), model)?;
-    complain(format_args!("Searching {model}."));
+    print_diagnostic(format_args!("Searching {model}."));
     let outcome = loop {
         if let Some(outcome) = search.advance(STATES_PER_LINE) {
             break outcome.clone();
         }
         let progress = search.progress();
-        complain(format_args!("{progress}, {} queued", progress.waiting));
+        print_diagnostic(format_args!("{progress}, {} queued", progress.waiting));
     };
-    complain(format_args!("{}", outcome.describe(&model, &goal)));
+    print_diagnostic(format_args!("{}", outcome.describe(&model, &goal)));
     let mut written = Ok(());
     if let Outcome::Found(found) = &outcome {
         if model.grain == Grain::Acts {
-            found.acts.iter().for_each(|act| complain(format_args!("  {act}")));
+            found.acts.iter().for_each(|act| print_diagnostic(format_args!("  {act}")));
         }
         written = arguments.out.as_ref().map_or(Ok(()), |file| write(file, &found.script));
         // If the file cannot be written, print the script: it may have taken an hour to find.

@@ -7,7 +7,7 @@ use anyhow::Result;
 
 use crate::output::stdout;
 use crate::play::PlaySource;
-use crate::player::{Tracing, Wanted, play};
+use crate::player::{Tracing, Outputs, play};
 
 /// Run a script and write a trace that can be validated against raft.tla
 ///
@@ -42,8 +42,8 @@ pub fn run(arguments: &TraceArguments) -> Result<ExitCode> {
     if let Some(path) = &arguments.out {
         return source.trace_to_file(path, None);
     }
-    source.refuse_without_a_trace()?;
+    source.reject_untraceable()?;
     let mut out = stdout();
     let tracing = Some(Tracing::to(&mut out));
-    source.end(play(&source.text, Wanted { transcript: None, tracing }))
+    source.end(play(&source.text, Outputs { transcript: None, tracing }))
 }

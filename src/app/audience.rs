@@ -105,7 +105,7 @@ fn Reason(props: &ReasonProps) -> Html {
     let text = {
         let mut latest = latest.borrow_mut();
         latest.update(&props.past, |moment| {
-            let lines = explain::tell_step_after(&shared.texts, &moment.before, &moment.events);
+            let lines = explain::explain_step_after(&shared.texts, &moment.before, &moment.events);
             lines.into_iter().rfind(|line| line.key_moment).map(|line| line.text)
         });
         latest.text.clone()

@@ -6,7 +6,7 @@ use text::key;
 use yew::prelude::*;
 
 use super::run::{DrawnRun, Pointed};
-use super::strip::SharedBook;
+use super::strip::SharedRowCache;
 use crate::ui::shared::{Shared, use_shared};
 
 /// Properties of [`Card`].
@@ -25,7 +25,7 @@ pub struct CardProps {
     /// Whether the card is placed above the row.
     pub above: bool,
     /// The row cache.
-    pub book: SharedBook,
+    pub book: SharedRowCache,
 }
 
 /// Renders a card next to a row that explains its event or message.
@@ -61,7 +61,7 @@ pub fn Card(props: &CardProps) -> Html {
 }
 
 fn event(shared: &Shared, row: &Row) -> Html {
-    let lines = explain::tell_step_after(&shared.texts, &row.moment.before, &row.moment.events);
+    let lines = explain::explain_step_after(&shared.texts, &row.moment.before, &row.moment.events);
     let line = |line: &Explanation| {
         html! {
             <p>
@@ -74,12 +74,12 @@ fn event(shared: &Shared, row: &Row) -> Html {
 }
 
 fn note(shared: &Shared, arrow: &Arrow, rows: &[Row]) -> Html {
-    let text = explain::note(&shared.texts, &arrow.note);
+    let text = explain::message_label(&shared.texts, &arrow.note);
     let at = |place: u64| rows.iter().find(|row| row.place() == place).map(Row::at);
     let (end, ended) = match arrow.end {
         End::Received(row) => ("received", at(row)),
         End::Lost(row, _) => ("lost", at(row)),
-        End::UnderWay => ("under-way", None),
+        End::InFlight => ("under-way", None),
         End::Far => ("far", None),
     };
     let args = [

@@ -19,7 +19,7 @@ use std::rc::Rc;
 use app_state::TravelAction;
 use cluster::Cluster;
 use cluster::history::History;
-use layout::diagram::{Book, Difference, Geometry};
+use layout::diagram::{RowCache, Difference, Geometry};
 use text::{Key, key};
 use yew::prelude::*;
 
@@ -31,7 +31,7 @@ pub use run::{DrawnRun, RunKey};
 use runs::{Runs, use_runs};
 use scroll::{Course, PAGE_ROWS, Pages, ScrollWindow};
 use selection::{KeyCallbacks, PointerCallbacks, use_selection};
-use strip::{SharedBook, Strip};
+use strip::{SharedRowCache, Strip};
 use tools::Tools;
 
 /// Properties of [`Diagram`].
@@ -59,7 +59,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
     let space = use_space(&node);
-    let book = SharedBook(use_mut_ref(Book::default));
+    let book = SharedRowCache(use_mut_ref(RowCache::default));
     let follows = use_state_eq(|| true);
     let pages = use_state_eq(Pages::default);
     let runs = use_runs(&props.history, space);
@@ -135,7 +135,7 @@ fn tools(
     window: &ScrollWindow,
     follows: &UseStateHandle<bool>,
     geometry: Geometry,
-    book: &SharedBook,
+    book: &SharedRowCache,
 ) -> Html {
     let on_go = {
         let (window, follows) = (window.clone(), follows.clone());
@@ -164,7 +164,7 @@ fn strips(
     window: &ScrollWindow,
     focus: Option<u64>,
     geometry: Geometry,
-    book: &SharedBook,
+    book: &SharedRowCache,
 ) -> Html {
     let pages = window.pages.range(window.extent, runs.len());
     let strip = |nth: usize, run: &DrawnRun, page: u64| {

@@ -12,7 +12,7 @@ use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElemen
 use yew::prelude::*;
 
 use super::run::DrawnRun;
-use super::strip::SharedBook;
+use super::strip::SharedRowCache;
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::download;
@@ -38,7 +38,7 @@ pub struct SaveProps {
     /// The layout on the page.
     pub geometry: Geometry,
     /// The row cache.
-    pub book: SharedBook,
+    pub book: SharedRowCache,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -22,9 +22,9 @@ const SIGNS: [(Sample, Key); 17] = [
     (Sample::Received, key!("diagram-sign-received")),
     (Sample::Lost, key!("diagram-sign-lost")),
     (Sample::Copy, key!("diagram-sign-copy")),
-    (Sample::UnderWay, key!("diagram-sign-under-way")),
+    (Sample::InFlight, key!("diagram-sign-under-way")),
     (Sample::Client, key!("diagram-sign-client")),
-    (Sample::Wall, key!("diagram-sign-wall")),
+    (Sample::Partition, key!("diagram-sign-wall")),
 ];
 
 /// Renders the legend.

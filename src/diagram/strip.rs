@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use layout::diagram::{Book, Geometry};
+use layout::diagram::{RowCache, Geometry};
 use layout::diagram::{Drawing, REACH, Row, strip};
 use text::key;
 use yew::prelude::*;
@@ -14,9 +14,9 @@ use crate::ui::shared::{Shared, use_shared};
 
 /// The cache of computed rows, shared by all strips.
 #[derive(Clone, Debug)]
-pub struct SharedBook(pub Rc<RefCell<Book>>);
+pub struct SharedRowCache(pub Rc<RefCell<RowCache>>);
 
-impl PartialEq for SharedBook {
+impl PartialEq for SharedRowCache {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
@@ -40,7 +40,7 @@ pub struct StripProps {
     /// Whether the rows can be reached with the keyboard.
     pub is_navigable: bool,
     /// The row cache.
-    pub book: SharedBook,
+    pub book: SharedRowCache,
 }
 
 impl StripProps {
@@ -121,7 +121,7 @@ pub fn Strip(props: &StripProps) -> Html {
 
 /// Describes a row for screen readers.
 fn label(shared: &Shared, row: &Row) -> String {
-    let lines = explain::tell_step_after(&shared.texts, &row.moment.before, &row.moment.events);
+    let lines = explain::explain_step_after(&shared.texts, &row.moment.before, &row.moment.events);
     let what: Vec<String> = lines.into_iter().map(|line| line.text).collect();
     let args =
         [("time", explain::time(&shared.texts, row.at()).into()), ("what", what.join(" ").into())];

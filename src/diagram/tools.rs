@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::run::DrawnRun;
 use super::save::Save;
 use super::signs::Signs;
-use super::strip::SharedBook;
+use super::strip::SharedRowCache;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -48,7 +48,7 @@ pub struct ToolsProps {
     /// The layout.
     pub geometry: Geometry,
     /// The row cache.
-    pub book: SharedBook,
+    pub book: SharedRowCache,
 }
 
 /// The tool that is expanded below the toolbar.

@@ -95,7 +95,7 @@ fn condition(shared: &Shared, way: &RoleArrow, sign: &str, taken: &[Transition])
     html! {
         <span class={classes!("role-way", is_taken.then_some("taken"))}>
             <span aria-hidden="true">{ sign }{ " " }</span>
-            <span class="role-why">{ shared.text(explain::way_key(way.from, way.to)) }</span>
+            <span class="role-why">{ shared.text(explain::transition_key(way.from, way.to)) }</span>
         </span>
     }
 }

@@ -144,14 +144,14 @@ fn entry_cell(shared: &Shared, entry: LogEntry) -> Html {
     let label = shared.texts.with(key!("logs-entry"), &args);
     let fate_key = fate.map(|fate| match fate {
         ConflictFate::Stays => key!("logs-stays"),
-        ConflictFate::GivesWay => key!("logs-gives-way"),
+        ConflictFate::Overwritten => key!("logs-gives-way"),
         ConflictFate::Open => key!("logs-open"),
     });
     let label = match fate_key {
         Some(key) => format!("{label}. {}", shared.texts.get(key)),
         None => label,
     };
-    let loses = fate == Some(ConflictFate::GivesWay);
+    let loses = fate == Some(ConflictFate::Overwritten);
     let shown = members.map_or_else(|| short(&text, CELL_CHARS), short_members);
     let long = shown.chars().count() > 3;
     html! {

@@ -126,7 +126,7 @@ fn done(renamed: &UseStateHandle<Option<BranchId>>) -> Callback<()> {
 /// Describes the first thing that happened after `place`.
 fn first_event(shared: &Shared, branch: &Branch, place: u64) -> Option<String> {
     let moment = branch.moments(place..place + 1).pop()?;
-    let lines = explain::tell_step_after(&shared.texts, &moment.before, &moment.events);
+    let lines = explain::explain_step_after(&shared.texts, &moment.before, &moment.events);
     lines.into_iter().next().map(|line| line.text)
 }
 

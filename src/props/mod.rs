@@ -202,7 +202,7 @@ fn choice(texts: &Texts, order: &UseStateHandle<PrintOrder>, kind: PropKind) -> 
                 <span>{ texts.get(kind_key(kind)) }</span>
             </label>
             if order.has(kind) {
-                if kind.can_be_more() {
+                if kind.allows_spares() {
                     { turn(key!("props-fewer"), Icon::Minus, pages.saturating_sub(1), fewest) }
                     { turn(key!("props-more"), Icon::Plus, pages + 1, most) }
                 }

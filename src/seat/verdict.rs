@@ -26,7 +26,7 @@ pub(super) fn comparison(shared: &Shared, verdict: &Verdict) -> Html {
     let answers = verdict.answers.as_deref().unwrap_or_default();
     let item =
         |(nth, question): (usize, &Question)| compared(shared, turn, question, answers.get(nth));
-    let lines = explain::tell_step_after(&shared.texts, turn.before(), turn.events());
+    let lines = explain::explain_step_after(&shared.texts, turn.before(), turn.events());
     let own = lines.iter().filter(|line| line.server == Some(turn.server()));
     html! {
         <>

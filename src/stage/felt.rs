@@ -182,7 +182,7 @@ fn votes(layout: &Layout, sheet: &Sheet) -> Vec<Html> {
         let at = lane.at(0.0);
         let (class, sign) = match pip {
             Pip::Have => ("have", "✓"),
-            Pip::UnderWay => ("under-way", "…"),
+            Pip::InFlight => ("under-way", "…"),
             Pip::Refused => ("refused", "✗"),
             Pip::Open => ("open", ""),
         };

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use app_state::{ClusterAction, UiAction};
 use cluster::{Command, Origin};
-use explain::NoteText;
+use explain::MessageLabel;
 use layout::{NoteView, Widths};
 use raft::Message;
 use yew::prelude::*;
@@ -36,7 +36,7 @@ pub struct NoteProps {
 pub fn Note(props: &NoteProps) -> Html {
     let shared = use_shared();
     let cluster::Envelope { id, from, to, ref message, origin, .. } = *props.view.note;
-    let NoteText { title, detail, short, consent, label } = &props.view.text;
+    let MessageLabel { title, detail, short, consent, label } = &props.view.text;
     let kind = message.kind();
     let verdict = consent.map(|consent| if consent { "consent" } else { "refusal" });
     let copy = matches!(origin, Origin::CopyOf(_)).then_some("copy");

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use app_state::{AppState, StepAnimation};
 use cluster::{Cluster, EnvelopeId};
-use layout::tape::TapeWindow;
+use layout::timeline::TimelineWindow;
 use layout::{Layout, Placed, Showing, Size, Widths};
 use raft::{Countdown, Micros};
 use wasm_bindgen::JsCast;
@@ -51,9 +51,9 @@ pub struct FrameInput {
 
 /// How time becomes a place on the tape.
 #[derive(Clone, PartialEq)]
-pub struct TapeScale {
+pub struct TimelineScale {
     /// The span of time that is shown.
-    pub window: TapeWindow,
+    pub window: TimelineWindow,
     /// How wide it is, in pixels.
     pub width: f64,
     /// Where the cursor stands; `None` where it goes with the time.
@@ -81,10 +81,10 @@ struct Canvas {
     timers: Vec<TimerElement>,
     /// The time that timers were last moved to.
     timers_at: Option<Micros>,
-    tape: Option<TapeScale>,
+    tape: Option<TimelineScale>,
     cursor: Option<HtmlElement>,
     /// The window that the time has left.
-    tape_left: Option<TapeWindow>,
+    tape_left: Option<TimelineWindow>,
     /// The time and the moving note that were painted last; `None` if a repaint is due.
     painted: Option<(Micros, Option<(EnvelopeId, f64)>)>,
     moment: Instant,
@@ -129,7 +129,7 @@ impl Painter {
     }
 
     /// The cursor stands on this tape from now on.
-    fn set_tape(&self, tape: TapeScale) {
+    fn set_tape(&self, tape: TimelineScale) {
         let mut canvas = self.0.borrow_mut();
         canvas.tape = Some(tape);
         canvas.invalidate();
@@ -376,7 +376,7 @@ pub fn use_frame_input(painter: &Painter, input: FrameInput) {
 
 /// The cursor stands on this tape once it has been drawn.
 #[hook]
-pub fn use_tape_scale(painter: &Painter, tape: TapeScale) {
+pub fn use_tape_scale(painter: &Painter, tape: TimelineScale) {
     let painter = painter.clone();
     use_effect_with(tape, move |tape| painter.set_tape(tape.clone()));
 }

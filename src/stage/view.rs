@@ -299,7 +299,7 @@ fn use_note_views(notes: &[Rc<Envelope>], shared: &Shared) -> Vec<Rc<NoteView>> 
         .iter()
         .map(|note| match known.get(&note.id) {
             Some(view) if view.note == *note => view.clone(),
-            _ => Rc::new(NoteView::new(note, explain::note(&shared.texts, note))),
+            _ => Rc::new(NoteView::new(note, explain::message_label(&shared.texts, note))),
         })
         .collect();
     *known = views.iter().map(|view| (view.note.id, view.clone())).collect();

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use app_state::{Action, BranchAction, TravelAction};
 use cluster::history::MarkKind;
-use layout::tape::{Band, Flag, MarkGroup, Strip, Tape as Shapes};
+use layout::timeline::{Band, Flag, MarkGroup, Strip, Tape as Shapes};
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -21,9 +21,9 @@ const MOST_COUNTED: usize = 99;
 /// Space beside the letters in a band, in pixels.
 const BAND_PADDING_PX: f64 = 10.0;
 
-/// Properties of [`TapeAxis`]: the shapes on the strip.
+/// Properties of [`TimelineAxis`]: the shapes on the strip.
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct TapeAxisProps {
+pub(super) struct TimelineAxisProps {
     pub(super) shapes: Rc<Shapes>,
     pub(super) strip: Strip,
     /// Where the run ends, in pixels.
@@ -32,7 +32,7 @@ pub(super) struct TapeAxisProps {
 
 /// The bands, the axis and the strokes: a picture, which the slider tells in words.
 #[component]
-pub(super) fn TapeAxis(props: &TapeAxisProps) -> Html {
+pub(super) fn TimelineAxis(props: &TimelineAxisProps) -> Html {
     let shared = use_shared();
     let shapes = &props.shapes;
     let end = f64::from(props.end).clamp(0.0, props.strip.width);

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use app_state::{TravelAction, UiAction};
 use gloo_timers::callback::Timeout;
-use layout::tape::{EVENT_US, TapeUnit, TapeView, TapeWindow};
+use layout::timeline::{EVENT_US, TimelineUnit, TimelineView, TimelineWindow};
 use raft::Micros;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
@@ -30,8 +30,8 @@ const LINE_PX: f64 = 18.0;
 /// The visible span of the run.
 #[derive(Clone, Copy)]
 pub(super) struct ShownSpan {
-    pub(super) unit: TapeUnit,
-    pub(super) window: TapeWindow,
+    pub(super) unit: TimelineUnit,
+    pub(super) window: TimelineWindow,
     /// The width of the strip, in pixels.
     pub(super) width: f64,
     /// Where on the axis the page is, and where the run ends.
@@ -60,7 +60,7 @@ struct Finger {
 /// The strip that is touched, and by which fingers.
 struct Grip {
     strip: NodeRef,
-    view: Rc<RefCell<TapeView>>,
+    view: Rc<RefCell<TimelineView>>,
     redraw: Callback<()>,
     shared: Shared,
     shown: Cell<ShownSpan>,
@@ -78,7 +78,7 @@ struct Grip {
 #[hook]
 pub(super) fn use_gestures(
     strip: &NodeRef,
-    view: &Rc<RefCell<TapeView>>,
+    view: &Rc<RefCell<TimelineView>>,
     redraw: &Callback<()>,
     shown: ShownSpan,
 ) -> Gestures {
@@ -224,8 +224,8 @@ impl Grip {
         let ShownSpan { unit, window, width, .. } = self.shown.get();
         let position = window.time(x, width).min(window.to - 1);
         let goal = match unit {
-            TapeUnit::Time => TravelAction::SeekTime(position),
-            TapeUnit::Events => TravelAction::Seek((position + EVENT_US / 2) / EVENT_US),
+            TimelineUnit::Time => TravelAction::SeekTime(position),
+            TimelineUnit::Events => TravelAction::Seek((position + EVENT_US / 2) / EVENT_US),
         };
         if self.wanted.replace(Some(goal)).is_some() {
             return;

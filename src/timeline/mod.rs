@@ -14,8 +14,8 @@ use std::rc::Rc;
 use app_state::{Action, AppState, Panel, TravelAction, UiAction};
 use cluster::Cluster;
 use cluster::history::{Branch, History};
-use layout::tape::{
-    EVENT_US, MIN_SPAN_US, Parting, Strip, Tape as Shapes, TapeRun, TapeUnit, TapeView, TapeWindow,
+use layout::timeline::{
+    EVENT_US, MIN_SPAN_US, ForkPoint, Strip, Tape as Shapes, TimelineRun, TimelineUnit, TimelineView, TimelineWindow,
 };
 use raft::{Micros, ServerId, Term};
 use text::{Texts, key};
@@ -24,10 +24,10 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::{HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
-use self::face::{Marks, TapeAxis};
+use self::face::{Marks, TimelineAxis};
 use self::gestures::{ShownSpan, use_gestures};
 use self::jumps::Jumps;
-use crate::stage::paint::{Painter, TapeScale, use_tape_scale};
+use crate::stage::paint::{Painter, TimelineScale, use_tape_scale};
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -55,7 +55,7 @@ const THUMB_PX: f64 = 44.0;
 
 /// Properties of [`Tape`].
 #[derive(Clone, Properties)]
-pub struct TapeProps {
+pub struct TimelineProps {
     /// The run.
     pub branch: Rc<Branch>,
     /// All runs.
@@ -79,7 +79,7 @@ pub struct TapeProps {
     pub painter: Painter,
 }
 
-impl PartialEq for TapeProps {
+impl PartialEq for TimelineProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.branch, &other.branch)
             && Rc::ptr_eq(&self.history, &other.history)
@@ -93,19 +93,19 @@ impl PartialEq for TapeProps {
     }
 }
 
-impl TapeProps {
+impl TimelineProps {
     /// Whether nothing has happened after what is shown.
     fn is_live(&self) -> bool {
         self.place == self.branch.len()
     }
 
     /// Where on the axis the run ends, as far as it is known.
-    fn end(&self, unit: TapeUnit) -> Micros {
+    fn end(&self, unit: TimelineUnit) -> Micros {
         unit.position(self.branch.len(), self.branch.tip().now().max(self.cluster.now()))
     }
 
     /// Where on the axis the page is.
-    fn now(&self, unit: TapeUnit, shared: &Shared) -> Micros {
+    fn now(&self, unit: TimelineUnit, shared: &Shared) -> Micros {
         let now = self.cluster.now();
         unit.position(self.place, if self.playing { shared.now().max(now) } else { now })
     }
@@ -126,14 +126,14 @@ pub fn tape(state: &AppState, painter: &Painter) -> Html {
 
 /// The tape and what acts on it.
 #[component]
-pub fn Tape(props: &TapeProps) -> Html {
+pub fn Tape(props: &TimelineProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
     let strip = use_strip(&node);
     let opened = use_state(|| false);
     let chosen = use_state_eq(|| None::<bool>);
     let by_events = chosen.unwrap_or(props.by_events);
-    let unit = if by_events { TapeUnit::Events } else { TapeUnit::Time };
+    let unit = if by_events { TimelineUnit::Events } else { TimelineUnit::Time };
     let now = props.now(unit, &shared);
     let end = props.end(unit).max(now);
     let zoom = use_zoom(unit, now, end, props.playing);
@@ -141,7 +141,7 @@ pub fn Tape(props: &TapeProps) -> Html {
     let width = strip.width;
     let shapes = use_shapes(&shared.texts, props, (unit, window), strip);
     let cursor = by_events.then(|| window.x(now, width));
-    use_tape_scale(&props.painter, TapeScale { window, width, cursor, left: zoom.redraw.clone() });
+    use_tape_scale(&props.painter, TimelineScale { window, width, cursor, left: zoom.redraw.clone() });
     let shown = ShownSpan { unit, window, width, now, end };
     let gestures = use_gestures(&node, &zoom.view, &zoom.redraw, shown);
     let onkeydown = use_slider_keys(props, &shared);
@@ -182,7 +182,7 @@ pub fn Tape(props: &TapeProps) -> Html {
                     aria-valuemin="0" aria-valuemax={(end / 1_000).to_string()}
                     aria-valuenow={(props.cluster.now() / 1_000).to_string()}
                     aria-valuetext={value_text(props, &shared)} {onkeydown}>
-                    <TapeAxis shapes={shapes.clone()} {strip}
+                    <TimelineAxis shapes={shapes.clone()} {strip}
                         end={window.x(end, strip.width) as i32} />
                     <div class={classes!("tape-cursor", is_live.then_some("live"))}>
                         <span class="tape-ahead"></span>
@@ -200,9 +200,9 @@ pub fn Tape(props: &TapeProps) -> Html {
 
 /// Which part of the run is shown, and the way to another one.
 struct Zoom {
-    unit: TapeUnit,
-    view: Rc<RefCell<TapeView>>,
-    window: TapeWindow,
+    unit: TimelineUnit,
+    view: Rc<RefCell<TimelineView>>,
+    window: TimelineWindow,
     now: Micros,
     end: Micros,
     /// Draws the tape with the view as it is then.
@@ -211,8 +211,8 @@ struct Zoom {
 
 /// The part of a run up to `end` that is shown while the screen shows `now`.
 #[hook]
-fn use_zoom(unit: TapeUnit, now: Micros, end: Micros, playing: bool) -> Zoom {
-    let view = use_memo((), |()| RefCell::new(TapeView::default()));
+fn use_zoom(unit: TimelineUnit, now: Micros, end: Micros, playing: bool) -> Zoom {
+    let view = use_memo((), |()| RefCell::new(TimelineView::default()));
     let again = use_force_update();
     let redraw = use_callback((), move |(), ()| again.force_update());
     let shown = view.borrow().on_axis(unit).following(now, playing);
@@ -225,11 +225,11 @@ fn use_zoom(unit: TapeUnit, now: Micros, end: Micros, playing: bool) -> Zoom {
 
 impl Zoom {
     fn buttons(&self, shared: &Shared) -> Html {
-        let is_whole = self.window == TapeWindow::whole(self.end);
+        let is_whole = self.window == TimelineWindow::whole(self.end);
         let is_closest = self.window.span() <= MIN_SPAN_US;
         let last = match self.unit {
-            TapeUnit::Time => key!("tape-last-second"),
-            TapeUnit::Events => key!("tape-last-events"),
+            TimelineUnit::Time => key!("tape-last-second"),
+            TimelineUnit::Events => key!("tape-last-events"),
         };
         let widest = is_whole.then(|| shared.text(key!("tape-widest")));
         html! {
@@ -249,7 +249,7 @@ impl Zoom {
     }
 
     /// Shows another part once somebody asks for it.
-    fn changing(&self, change: fn(&mut TapeView, Micros, Micros)) -> Callback<MouseEvent> {
+    fn changing(&self, change: fn(&mut TimelineView, Micros, Micros)) -> Callback<MouseEvent> {
         let Self { now, end, .. } = *self;
         let (view, redraw) = (self.view.clone(), self.redraw.clone());
         Callback::from(move |_| {
@@ -260,7 +260,7 @@ impl Zoom {
 }
 
 /// Describes the cursor's position: time, term, leader and place.
-fn value_text(props: &TapeProps, shared: &Shared) -> String {
+fn value_text(props: &TimelineProps, shared: &Shared) -> String {
     let cluster = &props.cluster;
     let leader = cluster.leader();
     let args = [
@@ -280,7 +280,7 @@ fn highest_term(cluster: &Cluster) -> Term {
 
 /// The keys of a slider: an event, ten events, a second, all.
 #[hook]
-fn use_slider_keys(props: &TapeProps, shared: &Shared) -> Callback<KeyboardEvent> {
+fn use_slider_keys(props: &TimelineProps, shared: &Shared) -> Callback<KeyboardEvent> {
     let (place, len, now) = (props.place, props.branch.len(), props.cluster.now());
     let shared = shared.clone();
     use_callback((place, len, now), move |event: KeyboardEvent, &(place, len, now)| {
@@ -307,16 +307,16 @@ fn use_slider_keys(props: &TapeProps, shared: &Shared) -> Callback<KeyboardEvent
 #[hook]
 fn use_shapes(
     texts: &Rc<Texts>,
-    props: &TapeProps,
-    shown: (TapeUnit, TapeWindow),
+    props: &TimelineProps,
+    shown: (TimelineUnit, TimelineWindow),
     strip: Strip,
 ) -> Rc<Shapes> {
     let branch = props.branch.clone();
     let newest = branch.marks().next_back().copied();
-    let partings = Parting::all(texts, &props.history);
+    let partings = ForkPoint::all(texts, &props.history);
     let known = (branch.id(), branch.fork(), newest, branch.bookmarks().to_vec(), partings);
     use_memo((texts.clone(), known, shown, strip), move |(texts, known, (unit, window), strip)| {
-        let run = TapeRun { branch: &branch, partings: &known.4, unit: *unit };
+        let run = TimelineRun { branch: &branch, partings: &known.4, unit: *unit };
         Shapes::new(texts, run, *window, *strip)
     })
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use app_state::TravelAction;
 use cluster::history::{Branch, Moment};
-use explain::{GivenReason, ReasonLine, ReasonTopic, Reasons, ReasonsOf, Tense};
+use explain::{WhyEntry, ReasonLine, ReasonTopic, Reasons, WhyQuery, Tense};
 use text::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlSelectElement};
@@ -60,7 +60,7 @@ pub fn Why(props: &WhyProps) -> Html {
     let chosen = use_state_eq(|| None::<(u64, usize)>);
     // Moving to another place clears the selection.
     let selected = chosen.filter(|(place, _)| *place == props.place);
-    let of = ReasonsOf {
+    let of = WhyQuery {
         branch: &props.branch,
         place: props.place,
         past: &props.past,
@@ -81,7 +81,7 @@ pub fn Why(props: &WhyProps) -> Html {
             <div class="why-lines" role="log" aria-live="polite" aria-labelledby="why-title"
                 tabindex="0">
                 <ol onkeydown={Callback::from(move_focus)}>{ for lines.iter().enumerate().map(|(nth, line)| match line {
-                    ReasonLine::Said(reason) => explanation_item(&shared, props, reason, nth == 0, &chosen),
+                    ReasonLine::Entry(reason) => explanation_item(&shared, props, reason, nth == 0, &chosen),
                     folded => fold(&shared, folded, lines[..nth].last()),
                 }) }</ol>
                 if lines.is_empty() {
@@ -116,7 +116,7 @@ fn topics(shared: &Shared, chosen: &UseStateHandle<usize>) -> Html {
 fn explanation_item(
     shared: &Shared,
     props: &WhyProps,
-    reason: &GivenReason,
+    reason: &WhyEntry,
     is_first: bool,
     chosen: &UseStateHandle<Option<(u64, usize)>>,
 ) -> Html {
@@ -180,7 +180,7 @@ fn fold(shared: &Shared, line: &ReasonLine, above: Option<&ReasonLine>) -> Html 
         return html! {};
     };
     let below = match above {
-        Some(ReasonLine::Said(reason)) => format!("before-{}", reason.place),
+        Some(ReasonLine::Entry(reason)) => format!("before-{}", reason.place),
         _ => "first".to_owned(),
     };
     let key = match committed {

@@ -159,7 +159,7 @@ impl Drawn {
         for child in self.all(selector) {
             write_element(&mut drawn, child, 0);
         }
-        test_support::golden::hold(&path, &drawn)
+        test_support::golden::check(&path, &drawn)
             .unwrap_or_else(|difference| panic!("{difference}"));
     }
 }

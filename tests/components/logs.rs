@@ -7,28 +7,28 @@ use cluster::Command;
 use expect_test::expect;
 use raft_workshop::logs::Logs;
 use share::View;
-use test_support::table::Table;
-use test_support::{compacted, s, servers, sheet, simple, value};
+use test_support::harness::TestCluster;
+use test_support::{compacted, s, servers, persistent_state, simple, value};
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, en, name, page, words};
 use super::states::{does, fresh, many, with_leader};
 
-fn draw(table: &Table) -> Drawn {
+fn draw(table: &TestCluster) -> Drawn {
     let cluster = Rc::new(table.cluster.clone());
     draw::part(&fresh(3), html! { <Logs {cluster} /> })
 }
 
 /// S1 leads term 1 with one follower. The others elect S3, which commits a different entry.
-fn split() -> Table {
-    let mut table = Table::held(5);
-    table.elect_by_hand(1);
-    table.does(Command::Split(vec![servers(&[1, 2]), servers(&[3, 4, 5])]));
-    table.does(Command::Request(Some(s(1)), value("a")));
+fn split() -> TestCluster {
+    let mut table = TestCluster::in_hold_mode(5);
+    table.elect_manually(1);
+    table.apply(Command::Split(vec![servers(&[1, 2]), servers(&[3, 4, 5])]));
+    table.apply(Command::Request(Some(s(1)), value("a")));
     table.settle();
-    table.does(Command::Timeout(s(3)));
+    table.apply(Command::Timeout(s(3)));
     table.settle();
-    table.does(Command::Request(Some(s(3)), value("longest-value-16")));
+    table.apply(Command::Request(Some(s(3)), value("longest-value-16")));
     table.settle();
     table
 }
@@ -101,7 +101,7 @@ fn a_crashed_server_has_no_commit_index() {
 
 #[test]
 fn only_the_visible_part_of_a_long_log_is_rendered() {
-    let table = Table::booted(&[sheet(1, None, &[1; 1_000]), sheet(1, None, &[1; 900])]);
+    let table = TestCluster::booted(&[persistent_state(1, None, &[1; 1_000]), persistent_state(1, None, &[1; 900])]);
     let drawn = draw(&table);
     let columns = drawn.all("thead th").len() - 1;
     assert!((10..30).contains(&columns), "{columns}");
@@ -117,7 +117,7 @@ fn only_the_visible_part_of_a_long_log_is_rendered() {
 #[test]
 fn a_snapshot_shows_its_last_index() {
     let table =
-        Table::booted(&[compacted(1, &[1, 1, 1], 2, simple(&[1, 2])), sheet(1, None, &[1, 1])]);
+        TestCluster::booted(&[compacted(1, &[1, 1, 1], 2, simple(&[1, 2])), persistent_state(1, None, &[1, 1])]);
     let drawn = draw(&table);
     expect![[r#"
         [

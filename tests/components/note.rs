@@ -7,8 +7,8 @@ use expect_test::expect;
 use layout::NoteView;
 use raft::{Message, RequestVoteReply};
 use raft_workshop::stage::note::Note;
-use test_support::table::Table;
-use test_support::{append_entries, at, request, s, sheet};
+use test_support::harness::TestCluster;
+use test_support::{append_entries, at, request, s, persistent_state};
 use text::Texts;
 use yew::prelude::*;
 
@@ -25,7 +25,7 @@ fn with(
     waits: bool,
     no_deliver: Option<&'static str>,
 ) -> Drawn {
-    let view = Rc::new(NoteView::new(note, explain::note(&Texts::english(), note)));
+    let view = Rc::new(NoteView::new(note, explain::message_label(&Texts::english(), note)));
     let no_deliver = no_deliver.map(AttrValue::from);
     draw::part(
         &fresh(3),
@@ -33,15 +33,15 @@ fn with(
     )
 }
 
-fn note(table: &Table, from: usize, to: usize) -> Rc<Envelope> {
+fn note(table: &TestCluster, from: usize, to: usize) -> Rc<Envelope> {
     let id = table.envelope(from, to);
     table.cluster.network().envelope(id).expect("the message is in flight").clone()
 }
 
 /// Returns three servers with held messages, in which S1 is requesting votes.
-fn asking() -> Table {
-    let mut table = Table::held(3);
-    table.does(Command::Timeout(s(1)));
+fn asking() -> TestCluster {
+    let mut table = TestCluster::in_hold_mode(3);
+    table.apply(Command::Timeout(s(1)));
     table
 }
 
@@ -78,7 +78,7 @@ fn a_granted_vote() {
 #[test]
 fn a_denied_vote() {
     let mut table = asking();
-    table.does(Command::Timeout(s(2)));
+    table.apply(Command::Timeout(s(2)));
     table.deliver(1, 2);
     table.deliver(2, 1);
     let refusal = table.envelopes().iter().find(|note| {
@@ -93,10 +93,10 @@ fn a_denied_vote() {
 
 #[test]
 fn entries_and_their_acceptance() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
     table.clear();
-    table.does(request("x"));
+    table.apply(request("x"));
     let drawn = draw(&note(&table, 1, 2));
     drawn.is_like("append-entries");
     assert_eq!(hooks(&drawn)[1..], ["AppendEntries", "S1", "S2", "1"]);
@@ -109,8 +109,8 @@ fn entries_and_their_acceptance() {
 
 #[test]
 fn mismatched_entries_are_rejected() {
-    let mut table = Table::booted(&[sheet(2, None, &[1, 2]), sheet(1, None, &[])]);
-    table.does(Command::Forge(s(1), s(2), append_entries(2, at(1, 1), &[2], 0)));
+    let mut table = TestCluster::booted(&[persistent_state(2, None, &[1, 2]), persistent_state(1, None, &[])]);
+    table.apply(Command::Forge(s(1), s(2), append_entries(2, at(1, 1), &[2], 0)));
     table.deliver(1, 2);
     let drawn = draw(&note(&table, 2, 1));
     assert_eq!(hooks(&drawn)[1..], ["AppendEntriesReply", "S2", "S1", "2"]);
@@ -121,7 +121,7 @@ fn mismatched_entries_are_rejected() {
 fn a_duplicate_is_distinct_from_the_original() {
     let mut table = asking();
     let original = table.envelope(1, 2);
-    let happened = table.does(Command::Duplicate(original));
+    let happened = table.apply(Command::Duplicate(original));
     let Some(EventKind::Network(NetworkEvent::Duplicated(_, copy))) = happened.first() else {
         panic!("{happened:?}")
     };
@@ -160,13 +160,13 @@ fn a_blocked_message_says_why_it_cannot_be_delivered() {
 /// The card's width follows its content, up to a limit.
 #[test]
 fn the_width_follows_the_content() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
     let widths = ["x", "counter=42", "0123456789abcdef"].map(|text| {
         table.clear();
-        table.does(request(text));
+        table.apply(request(text));
         let note = note(&table, 1, 2);
-        NoteView::new(&note, explain::note(&Texts::english(), &note)).widths
+        NoteView::new(&note, explain::message_label(&Texts::english(), &note)).widths
     });
     for width in widths {
         assert!(width.short < width.card && width.card < 20.0, "{width:?}");

@@ -7,8 +7,8 @@ use expect_test::expect;
 use layout::{Point, Rect};
 use raft_workshop::stage::sheet::{Sheet, sign};
 use raft_workshop::ui::names::term_class;
-use test_support::table::Table;
-use test_support::{request, s, servers, sheet};
+use test_support::harness::TestCluster;
+use test_support::{request, s, servers, persistent_state};
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, en, name};
@@ -25,19 +25,19 @@ fn draw(sheet: layout::Sheet, chip: bool) -> Drawn {
     draw::part(&fresh(3), inside)
 }
 
-fn of(table: &Table, number: usize) -> Drawn {
+fn of(table: &TestCluster, number: usize) -> Drawn {
     after(table, number, &[])
 }
 
-fn after(table: &Table, number: usize, latest: &[Event]) -> Drawn {
+fn after(table: &TestCluster, number: usize, latest: &[Event]) -> Drawn {
     draw(layout::Sheet::new(&table.cluster, table.node(number), latest), false)
 }
 
 /// Returns three servers with held messages. S1 leads, `x` is committed, and S3 lacks it.
-fn led() -> Table {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
+fn led() -> TestCluster {
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
+    table.apply(request("x"));
     table.deliver(1, 2);
     table.deliver(2, 1);
     table
@@ -83,8 +83,8 @@ fn a_leader() {
 
 #[test]
 fn a_candidate() {
-    let mut table = Table::held(3);
-    table.does(Command::Timeout(s(2)));
+    let mut table = TestCluster::in_hold_mode(3);
+    table.apply(Command::Timeout(s(2)));
     let drawn = of(&table, 2);
     drawn.is_like("candidate");
     expect!["S2, candidate, term 1"].assert_eq(&name(drawn.one("section")));
@@ -115,7 +115,7 @@ fn a_crashed_server_keeps_only_its_persistent_state() {
 #[test]
 fn a_paused_server_keeps_its_state() {
     let mut table = led();
-    table.does(Command::Pause(s(2)));
+    table.apply(Command::Pause(s(2)));
     let drawn = of(&table, 2);
     drawn.is_like("paused");
     expect!["S2, paused, term 1"].assert_eq(&name(drawn.one("section")));
@@ -131,7 +131,7 @@ fn a_paused_server_keeps_its_state() {
 
 #[test]
 fn the_card_has_its_stable_attributes() {
-    let hooks = |table: &Table, number: usize| -> Vec<String> {
+    let hooks = |table: &TestCluster, number: usize| -> Vec<String> {
         let names = ["server", "role", "alive", "term", "voted-for", "commit", "log"];
         let drawn = of(table, number);
         let hook = |name: &str| drawn.attr("section", &format!("data-{name}")).map(str::to_owned);
@@ -142,13 +142,13 @@ fn the_card_has_its_stable_attributes() {
     assert_eq!(hooks(&table, 3), ["S3", "follower", "up", "1", "S1", "0", ""]);
     table.crash(&[1]);
     assert_eq!(hooks(&table, 1), ["S1", "follower", "crashed", "1", "S1", "0", "x@1"]);
-    let table = Table::booted(&[sheet(4, None, &[1, 1, 3]), sheet(0, None, &[])]);
+    let table = TestCluster::booted(&[persistent_state(4, None, &[1, 1, 3]), persistent_state(0, None, &[])]);
     assert_eq!(hooks(&table, 1), ["S1", "follower", "up", "4", "", "0", "1.1@1 2.1@1 3.3@3"]);
 }
 
 #[test]
 fn the_buttons_depend_on_the_servers_state() {
-    let buttons = |table: &Table| -> Vec<String> {
+    let buttons = |table: &TestCluster| -> Vec<String> {
         of(table, 1).all("button").into_iter().map(name).collect()
     };
     let mut table = led();
@@ -164,7 +164,7 @@ fn the_buttons_depend_on_the_servers_state() {
             en!("server-more")
         ]
     );
-    table.does(Command::Pause(s(1)));
+    table.apply(Command::Pause(s(1)));
     assert_eq!(
         buttons(&table),
         [
@@ -222,10 +222,10 @@ fn entries_say_what_they_are_and_whether_they_are_committed() {
 
 #[test]
 fn a_long_value_is_truncated_only_in_its_cell() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
     for text in ["ab", "abc", "counter=42"] {
-        table.does(request(text));
+        table.apply(request(text));
     }
     let drawn = of(&table, 1);
     assert_eq!(drawn.all_words(".cell:not(.gap) b"), ["ab", "a…", "c…"]);
@@ -235,14 +235,14 @@ fn a_long_value_is_truncated_only_in_its_cell() {
 #[test]
 fn a_log_longer_than_its_row_shows_how_much_is_hidden() {
     for (length, hidden, cells) in [(6, None, 6), (7, Some("+2"), 5), (60, Some("+55"), 5)] {
-        let table = Table::booted(&[sheet(1, None, &vec![1; length]), sheet(1, None, &[1; 4])]);
+        let table = TestCluster::booted(&[persistent_state(1, None, &vec![1; length]), persistent_state(1, None, &[1; 4])]);
         let drawn = of(&table, 1);
         assert_eq!(drawn.all_words(".log-hidden").first().map(String::as_str), hidden);
         assert_eq!(drawn.all(".cell:not(.gap)").len(), cells);
         assert_eq!(drawn.all(".cell").len(), cells, "no gap is left");
     }
     // A log that ends before the visible range shows only gaps.
-    let table = Table::booted(&[sheet(1, None, &[1; 9]), sheet(1, None, &[])]);
+    let table = TestCluster::booted(&[persistent_state(1, None, &[1; 9]), persistent_state(1, None, &[])]);
     let drawn = of(&table, 2);
     assert_eq!((drawn.words(".log-hidden").as_str(), drawn.all(".cell.gap").len()), ("", 5));
 }
@@ -255,8 +255,8 @@ fn the_leaders_markers_are_under_their_indexes() {
         style.trim_start_matches("--sheet--place: ").parse::<u64>().expect("a number")
     };
     let mut table =
-        Table::booted(&[sheet(1, None, &[1; 9]), sheet(1, None, &[1; 2]), sheet(1, None, &[1; 9])]);
-    table.does(Command::Timeout(s(1)));
+        TestCluster::booted(&[persistent_state(1, None, &[1; 9]), persistent_state(1, None, &[1; 2]), persistent_state(1, None, &[1; 9])]);
+    table.apply(Command::Timeout(s(1)));
     table.deliver(1, 3);
     table.deliver(3, 1);
     let drawn = of(&table, 2);
@@ -273,10 +273,10 @@ fn the_leaders_markers_are_under_their_indexes() {
 
 #[test]
 fn changed_values_are_highlighted() {
-    let mut table = Table::held(3);
-    let latest = |table: &mut Table, command: Command| {
+    let mut table = TestCluster::in_hold_mode(3);
+    let latest = |table: &mut TestCluster, command: Command| {
         let before = table.events.len();
-        table.does(command);
+        table.apply(command);
         table.events[before..].to_vec()
     };
     let events = latest(&mut table, Command::Timeout(s(1)));
@@ -298,7 +298,7 @@ fn changed_values_are_highlighted() {
 fn the_side_of_a_partition_is_shown() {
     let mut table = led();
     assert!(!of(&table, 1).has(".sheet-side"));
-    table.does(Command::Split(vec![servers(&[1])]));
+    table.apply(Command::Split(vec![servers(&[1])]));
     expect!["side A"].assert_eq(&of(&table, 1).words(".sheet-side"));
     expect!["side B"].assert_eq(&of(&table, 3).words(".sheet-side"));
 }
@@ -332,7 +332,7 @@ fn term_colors_repeat_after_six() {
         [1, 6, 7, 12, 27].map(term_class),
         ["term-1", "term-6", "term-1", "term-6", "term-3"]
     );
-    let table = Table::booted(&[sheet(27, None, &[])]);
+    let table = TestCluster::booted(&[persistent_state(27, None, &[])]);
     let drawn = of(&table, 1);
     assert!(drawn.has("section.term-3"));
     expect!["term 27"].assert_eq(&drawn.words(".sheet-term"));
@@ -341,11 +341,11 @@ fn term_colors_repeat_after_six() {
 /// Color is never the only cue.
 #[test]
 fn every_state_has_its_own_symbol() {
-    let mut table = Table::held(5);
-    table.elect_by_hand(1);
-    table.does(Command::Timeout(s(2)));
+    let mut table = TestCluster::in_hold_mode(5);
+    table.elect_manually(1);
+    table.apply(Command::Timeout(s(2)));
     table.crash(&[3]);
-    table.does(Command::Pause(s(4)));
+    table.apply(Command::Pause(s(4)));
     let signs = [1, 2, 3, 4, 5]
         .map(|number| sign(&layout::Sheet::new(&table.cluster, table.node(number), &[])));
     let mut different = signs.to_vec();
@@ -358,7 +358,7 @@ fn every_state_has_its_own_symbol() {
 fn a_truncated_value_is_shown_in_full_on_focus() {
     let mut table = led();
     assert!(!of(&table, 1).has(".log-whole"));
-    table.does(request("longest-value-16"));
+    table.apply(request("longest-value-16"));
     let drawn = of(&table, 1);
     assert_eq!(drawn.all_words(".cell:not(.gap) b"), ["x", "l…"]);
     assert_eq!(drawn.all_words(".log-whole b"), ["x", "longest-value-16"]);

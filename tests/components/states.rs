@@ -12,7 +12,7 @@ pub fn fresh(servers: usize) -> AppState {
     state.after(ClockAction::Animate(false))
 }
 
-pub fn does(state: AppState, actions: impl IntoIterator<Item = impl Into<Action>>) -> AppState {
+pub fn apply(state: AppState, actions: impl IntoIterator<Item = impl Into<Action>>) -> AppState {
     actions.into_iter().map(Into::into).fold(state, |state, action: Action| {
         let state = state.after(action.clone());
         let notice = state.ui().notice();

@@ -154,7 +154,7 @@ fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
     let place = branch.marks().find(|mark| mark.kind == MarkKind::Refused(s(3)));
     let place = place.expect("it votes once").place;
     let moment = &branch.moments(place - 1..place)[0];
-    let lines = explain::tell_step_after(&Texts::english(), &moment.before, &moment.events);
+    let lines = explain::explain_step_after(&Texts::english(), &moment.before, &moment.events);
     let explanation = lines[0].clone();
     let drawn = draw::part(&state, html! { <Evidence {branch} {place} {explanation} /> });
     assert!(drawn.words("style").contains("[data-server=\"S3\"] .sheet-vote"), "{}", drawn.html());

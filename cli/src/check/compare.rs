@@ -11,7 +11,7 @@ use text::Texts;
 
 use super::arguments::{CheckArguments, in_file};
 use crate::input::{open, unreadable};
-use crate::output::{Format, MaybeUnread, complain, stdout};
+use crate::output::{Format, MaybeUnread, print_diagnostic, stdout};
 
 /// Prints the points at which a server behaves differently in the two traces.
 pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCode> {
@@ -52,9 +52,9 @@ pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCo
     }
     out.flush()?;
     match differences.len() {
-        0 => complain(format_args!("every server behaves the same in both traces")),
+        0 => print_diagnostic(format_args!("every server behaves the same in both traces")),
         found if found > arguments.limit => {
-            complain(format_args!(
+            print_diagnostic(format_args!(
                 "{} more; use --limit {found} to see all",
                 found - arguments.limit
             ));

@@ -16,7 +16,7 @@ pub use self::arguments::CheckArguments;
 use self::arguments::in_file;
 use self::summary::{Summary, Verdict, run_suffix};
 use crate::input::{is_stdin, open};
-use crate::output::{Format, MaybeUnread, complain, stdout};
+use crate::output::{Format, MaybeUnread, print_diagnostic, stdout};
 
 const PATTERNS_HINT: &str = "\
 To read it, write a pattern file with an event and a regular expression on each line:
@@ -60,14 +60,14 @@ pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
     fail_if_unreadable(arguments, &outcome)?;
     let summary = Summary { arguments, outcome: &outcome, texts: &texts };
     match arguments.format {
-        Format::Text => summary.lines().iter().for_each(|line| complain(format_args!("{line}"))),
+        Format::Text => summary.lines().iter().for_each(|line| print_diagnostic(format_args!("{line}"))),
         Format::Json => writeln!(out, "{}", summary.to_json())?,
     }
     out.flush()?;
     if summary.verdict() == Verdict::Unchecked {
         bail!("nothing could be checked: no event has the fields that a rule needs");
     }
-    complain(format_args!("{}", summary.conclusion()));
+    print_diagnostic(format_args!("{}", summary.conclusion()));
     Ok(ExitCode::from(u8::from(found > 0)))
 }
 

@@ -19,7 +19,7 @@ use tokio::time;
 
 use super::clock::now_ms;
 use super::store::{self, Store};
-use crate::output::complain;
+use crate::output::print_diagnostic;
 
 /// The capacity of each page's outgoing queue. A page whose queue is full catches up later.
 const PAGE_QUEUE_CAPACITY: usize = 16;
@@ -206,7 +206,7 @@ impl HostThread {
         self.host = loop {
             let message = describe(&error);
             if message != logged {
-                complain(format_args!("rooms are unavailable, retrying: {message}"));
+                print_diagnostic(format_args!("rooms are unavailable, retrying: {message}"));
                 logged = message;
             }
             self.outage.send_replace(Some(store::classify(&error)));
@@ -226,14 +226,14 @@ impl HostThread {
             }
         };
         self.outage.send_replace(None);
-        complain(format_args!("rooms are available again"));
+        print_diagnostic(format_args!("rooms are available again"));
     }
 
     /// Logs the number of rooms when it changes. Names and codes of live rooms are never logged.
     fn log_counts(&mut self) {
         let (rooms, pages) = self.host.counts();
         if rooms != self.logged_rooms {
-            complain(format_args!("rooms: {rooms}, connected pages: {pages}"));
+            print_diagnostic(format_args!("rooms: {rooms}, connected pages: {pages}"));
             self.logged_rooms = rooms;
         }
     }

@@ -49,7 +49,7 @@ const CARGO: &str = r#"cargo() {
 #[test]
 fn every_shell_example_runs() {
     let blocks = blocks();
-    let calls: Vec<&CodeBlock> = blocks.iter().filter(|block| block.has_calls()).collect();
+    let calls: Vec<&CodeBlock> = blocks.iter().filter(|block| block.has_commands()).collect();
     assert!(calls.len() > 15, "too few shell examples were found");
     for page in calls.chunk_by(|one, next| one.page() == next.page()) {
         let folder = folder_with_files(&blocks);

@@ -24,4 +24,3 @@ pub use stage::note_view::NoteView;
 pub use stage::notes::{PIECES_US, Pieces, Placed, Showing, Size, Widths, place, routes};
 pub use stage::rings::{Ring, RingKind, rings};
 pub use stage::sheet::{CELLS, Cell, Changes, Membership, Pencil, Pip, Sheet};
-pub use timeline as tape;

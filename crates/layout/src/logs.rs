@@ -148,7 +148,7 @@ pub enum ConflictFate {
     /// This entry is committed.
     Stays,
     /// A conflicting entry is committed, so this one will be overwritten.
-    GivesWay,
+    Overwritten,
     /// None of the entries is committed. Even the newest leader's entry may still be overwritten
     /// (Figure 8).
     Open,
@@ -248,7 +248,7 @@ impl AllLogs<'_> {
     fn fate(&self, index: Index, term: Term) -> ConflictFate {
         match self.committed_term(index) {
             Some(committed) if committed == term => ConflictFate::Stays,
-            Some(_) => ConflictFate::GivesWay,
+            Some(_) => ConflictFate::Overwritten,
             None => ConflictFate::Open,
         }
     }

@@ -1,10 +1,10 @@
 //! The timeline: a run's terms as in Figure 5 of the paper, and the events along them.
 //!
-//! The timeline shows a [`TapeWindow`] on a [`Strip`] of a given width. Items that are too close
+//! The timeline shows a [`TimelineWindow`] on a [`Strip`] of a given width. Items that are too close
 //! together are merged, so the number of shapes is bounded by the width, however long the run is.
 //!
 //! The axis normally measures time. While messages are held no time passes and all events would
-//! coincide, so the axis counts events instead ([`TapeUnit`]).
+//! coincide, so the axis counts events instead ([`TimelineUnit`]).
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -73,7 +73,7 @@ const TICK_STEPS_EVENTS: [u64; 19] = [
 
 /// The unit of the timeline's axis.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum TapeUnit {
+pub enum TimelineUnit {
     /// Microseconds.
     #[default]
     Time,
@@ -84,7 +84,7 @@ pub enum TapeUnit {
 /// The width of one event on an event axis, expressed in microseconds.
 pub const EVENT_US: Micros = 10_000;
 
-impl TapeUnit {
+impl TimelineUnit {
     /// Returns a moment's position on the axis.
     #[must_use]
     pub fn position(self, place: u64, at: Micros) -> Micros {
@@ -97,14 +97,14 @@ impl TapeUnit {
 
 /// The visible range of the axis.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct TapeWindow {
+pub struct TimelineWindow {
     /// The position at the left edge.
     pub from: Micros,
     /// The position at the right edge.
     pub to: Micros,
 }
 
-impl TapeWindow {
+impl TimelineWindow {
     /// Returns a window for a whole run up to `end`, with some slack so that it does not change
     /// every time `end` grows.
     #[must_use]
@@ -188,18 +188,18 @@ impl TapeWindow {
 
 /// The zoom and pan state of the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct TapeView {
-    unit: TapeUnit,
+pub struct TimelineView {
+    unit: TimelineUnit,
     /// The visible window, or `None` for the whole run.
-    window: Option<TapeWindow>,
+    window: Option<TimelineWindow>,
     /// The current time at the moment when the user panned away from it.
     left: Option<Micros>,
 }
 
-impl TapeView {
+impl TimelineView {
     /// Sets the unit of the axis. Changing it resets the view to the whole run.
     #[must_use]
-    pub fn on_axis(self, unit: TapeUnit) -> Self {
+    pub fn on_axis(self, unit: TimelineUnit) -> Self {
         if self.unit == unit { self } else { Self { unit, ..Self::default() } }
     }
 
@@ -218,8 +218,8 @@ impl TapeView {
 
     /// Returns the visible window for a run that ends at `end`.
     #[must_use]
-    pub fn window(&self, end: Micros) -> TapeWindow {
-        self.window.unwrap_or(TapeWindow::whole(end))
+    pub fn window(&self, end: Micros) -> TimelineWindow {
+        self.window.unwrap_or(TimelineWindow::whole(end))
     }
 
     /// Shows the whole run.
@@ -229,23 +229,23 @@ impl TapeView {
 
     /// Shows the last `span` before `now`.
     pub fn show_last(&mut self, span: Micros, now: Micros) {
-        *self = Self { window: Some(TapeWindow::last(span, now)), left: None, ..*self };
+        *self = Self { window: Some(TimelineWindow::last(span, now)), left: None, ..*self };
     }
 
     /// Scales the span by `times`, keeping `around` fixed.
     pub fn zoom(&mut self, times: f64, around: Micros, now: Micros, end: Micros) {
-        let window = self.window(end).zoomed(times, around, TapeWindow::whole(end));
+        let window = self.window(end).zoomed(times, around, TimelineWindow::whole(end));
         self.set_window(window, now, end);
     }
 
     /// Pans by this fraction of the visible span.
     pub fn pan(&mut self, share: f64, now: Micros, end: Micros) {
-        let window = self.window(end).moved(share, TapeWindow::whole(end));
+        let window = self.window(end).moved(share, TimelineWindow::whole(end));
         self.set_window(window, now, end);
     }
 
-    fn set_window(&mut self, window: TapeWindow, now: Micros, end: Micros) {
-        let part = (window != TapeWindow::whole(end)).then_some(window);
+    fn set_window(&mut self, window: TimelineWindow, now: Micros, end: Micros) {
+        let part = (window != TimelineWindow::whole(end)).then_some(window);
         let left = (!window.contains(now)).then_some(now);
         *self = Self { window: part, left, ..*self };
     }
@@ -330,7 +330,7 @@ pub struct Tick {
 
 /// A point where another branch forks from this one, or where this one forked from its parent.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Parting {
+pub struct ForkPoint {
     /// The number of moments that the two branches share.
     pub place: u64,
     /// The virtual time.
@@ -341,7 +341,7 @@ pub struct Parting {
     pub name: Rc<str>,
 }
 
-impl Parting {
+impl ForkPoint {
     /// Returns the forks of the current branch, in order.
     #[must_use]
     pub fn all(texts: &Texts, history: &History) -> Vec<Self> {
@@ -399,23 +399,23 @@ pub struct Tape {
 
 /// The input for laying out a timeline.
 #[derive(Clone, Copy, Debug)]
-pub struct TapeRun<'a> {
+pub struct TimelineRun<'a> {
     /// The branch to show.
     pub branch: &'a Branch,
     /// The branch's forks, in order.
-    pub partings: &'a [Parting],
+    pub partings: &'a [ForkPoint],
     /// The unit of the axis.
-    pub unit: TapeUnit,
+    pub unit: TimelineUnit,
 }
 
-impl<'a> From<&'a Branch> for TapeRun<'a> {
+impl<'a> From<&'a Branch> for TimelineRun<'a> {
     /// Uses a time axis and shows no forks.
     fn from(branch: &'a Branch) -> Self {
-        Self { branch, partings: &[], unit: TapeUnit::Time }
+        Self { branch, partings: &[], unit: TimelineUnit::Time }
     }
 }
 
-impl<'a> TapeRun<'a> {
+impl<'a> TimelineRun<'a> {
     fn position(&self, mark: &Mark) -> Micros {
         self.unit.position(mark.place, mark.at)
     }
@@ -423,16 +423,16 @@ impl<'a> TapeRun<'a> {
     /// Returns the marks at or after a position.
     fn marks_from(&self, from: Micros) -> Box<dyn Iterator<Item = &'a Mark> + 'a> {
         match self.unit {
-            TapeUnit::Time => Box::new(self.branch.marks_between(from, Micros::MAX)),
+            TimelineUnit::Time => Box::new(self.branch.marks_between(from, Micros::MAX)),
             // A mark's place counts from 1, and `marks_after` excludes the place that it is given.
-            TapeUnit::Events => {
+            TimelineUnit::Events => {
                 Box::new(self.branch.marks_after(from.div_ceil(EVENT_US).saturating_sub(1)))
             }
         }
     }
 
     /// Returns the marks in a window that have an icon.
-    fn signs_in(&self, window: TapeWindow) -> impl Iterator<Item = &'a Mark> {
+    fn signs_in(&self, window: TimelineWindow) -> impl Iterator<Item = &'a Mark> {
         let (unit, marks) = (self.unit, self.marks_from(window.from));
         let in_window = move |mark: &&Mark| unit.position(mark.place, mark.at) <= window.to;
         marks.take_while(in_window).filter(has_sign)
@@ -442,8 +442,8 @@ impl<'a> TapeRun<'a> {
     fn term_at(&self, position: Micros) -> Option<&'a Mark> {
         let begins = |mark: &&Mark| matches!(mark.kind, MarkKind::Term(_));
         match self.unit {
-            TapeUnit::Time => self.branch.marks_between(0, position).rev().find(begins),
-            TapeUnit::Events => {
+            TimelineUnit::Time => self.branch.marks_between(0, position).rev().find(begins),
+            TimelineUnit::Events => {
                 self.branch.marks_before(position / EVENT_US + 1).rev().find(begins)
             }
         }
@@ -455,8 +455,8 @@ impl Tape {
     #[must_use]
     pub fn new<'a>(
         texts: &Texts,
-        run: impl Into<TapeRun<'a>>,
-        window: TapeWindow,
+        run: impl Into<TimelineRun<'a>>,
+        window: TimelineWindow,
         strip: Strip,
     ) -> Self {
         let run = &run.into();
@@ -486,7 +486,7 @@ struct TermSpan {
 }
 
 /// Returns the terms that overlap a window, with their outcomes.
-fn spans(run: &TapeRun<'_>, window: TapeWindow) -> Vec<TermSpan> {
+fn spans(run: &TimelineRun<'_>, window: TimelineWindow) -> Vec<TermSpan> {
     let first = run.term_at(window.from).map_or(window.from, |mark| run.position(mark));
     let mut spans: Vec<TermSpan> = Vec::new();
     for mark in run.marks_from(first) {
@@ -518,7 +518,7 @@ fn spans(run: &TapeRun<'_>, window: TapeWindow) -> Vec<TermSpan> {
     spans
 }
 
-fn bands(spans: &[TermSpan], window: TapeWindow, strip: Strip) -> Vec<Band> {
+fn bands(spans: &[TermSpan], window: TimelineWindow, strip: Strip) -> Vec<Band> {
     let x = |at: Micros| window.x(at, strip.width).clamp(0.0, strip.width);
     let mut bands: Vec<Band> = Vec::new();
     for span in spans {
@@ -573,7 +573,7 @@ fn has_sign(mark: &&Mark) -> bool {
     importance(mark.kind) > 0
 }
 
-fn signs(run: &TapeRun<'_>, window: TapeWindow, strip: Strip) -> Vec<MarkGroup> {
+fn signs(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<MarkGroup> {
     let mut signs: Vec<MarkGroup> = Vec::new();
     for mark in run.signs_in(window) {
         let x = strip.middle(window.x(run.position(mark), strip.width));
@@ -591,7 +591,7 @@ fn signs(run: &TapeRun<'_>, window: TapeWindow, strip: Strip) -> Vec<MarkGroup> 
     signs
 }
 
-fn strokes(run: &TapeRun<'_>, window: TapeWindow, strip: Strip) -> Vec<f64> {
+fn strokes(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<f64> {
     let mut strokes: Vec<f64> = Vec::new();
     for mark in run.signs_in(window) {
         let x = window.x(run.position(mark), strip.width);
@@ -602,7 +602,7 @@ fn strokes(run: &TapeRun<'_>, window: TapeWindow, strip: Strip) -> Vec<f64> {
     strokes
 }
 
-fn flags(run: &TapeRun<'_>, window: TapeWindow, strip: Strip) -> Vec<Flag> {
+fn flags(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<Flag> {
     let flag = |(place, at, name): (u64, Micros, &Rc<str>), branch| {
         let position = run.unit.position(place, at);
         let x = strip.middle(window.x(position, strip.width));
@@ -635,22 +635,22 @@ fn flags(run: &TapeRun<'_>, window: TapeWindow, strip: Strip) -> Vec<Flag> {
 
 fn ticks(
     texts: &Texts,
-    unit: TapeUnit,
-    window: TapeWindow,
+    unit: TimelineUnit,
+    window: TimelineWindow,
     strip: Strip,
     flags: &[Flag],
 ) -> Vec<Tick> {
     let (steps, unit_us, longest): (&[Micros], _, _) = match unit {
-        TapeUnit::Time => (&TICK_STEPS_US, 1, "00:00:00 s".to_owned()),
-        TapeUnit::Events => (&TICK_STEPS_EVENTS, EVENT_US, event_text(texts, window.to / EVENT_US)),
+        TimelineUnit::Time => (&TICK_STEPS_US, 1, "00:00:00 s".to_owned()),
+        TimelineUnit::Events => (&TICK_STEPS_EVENTS, EVENT_US, event_text(texts, window.to / EVENT_US)),
     };
     let widest = strip.text_width(&longest);
     let room = |step: Micros| (step * unit_us) as f64 * strip.width / window.span() as f64;
     let fitting = steps.iter().copied().find(|&step| room(step) >= 1.2 * widest);
     let step = fitting.unwrap_or(steps[steps.len() - 1]) * unit_us;
     let written = |position: Micros| match unit {
-        TapeUnit::Time => tick_text(texts, position, step),
-        TapeUnit::Events => event_text(texts, position / EVENT_US),
+        TimelineUnit::Time => tick_text(texts, position, step),
+        TimelineUnit::Events => event_text(texts, position / EVENT_US),
     };
     let flag_end = |flag: &Flag| {
         let text = flag.text.as_deref().unwrap_or_default();

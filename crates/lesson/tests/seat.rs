@@ -12,42 +12,42 @@ use raft::{
     ReadIndexReply, RoleKind, Rule, ServerSet, TimeoutNow,
 };
 use test_support::cases::cases;
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{
     accepted, append_entries, at, chunk, compacted, denied, granted, installed, log, refused_at,
-    request_vote, s, servers, sheet, simple,
+    request_vote, s, servers, persistent_state, simple,
 };
 
 /// Returns a cluster in which S1 has just won an election with S2's vote.
-fn with_leader(states: &[Persistent]) -> Table {
-    let mut table = Table::booted(states);
-    table.does(Command::Timeout(s(1)));
+fn with_leader(states: &[Persistent]) -> TestCluster {
+    let mut table = TestCluster::booted(states);
+    table.apply(Command::Timeout(s(1)));
     let term = states[0].current_term + 1;
     deliver_forged(&mut table, 2, 1, granted(term));
     table
 }
 
 /// Forges a message and returns the command that delivers it.
-fn forged(table: &mut Table, from: usize, to: usize, message: Message) -> Command {
-    table.does(Command::Forge(s(from), s(to), message));
+fn forged(table: &mut TestCluster, from: usize, to: usize, message: Message) -> Command {
+    table.apply(Command::Forge(s(from), s(to), message));
     Command::Deliver(
         table.cluster.network().envelopes().last().expect("the message is in flight").id,
     )
 }
 
-fn deliver_forged(table: &mut Table, from: usize, to: usize, message: Message) {
+fn deliver_forged(table: &mut TestCluster, from: usize, to: usize, message: Message) {
     let deliver = forged(table, from, to, message);
-    table.does(deliver);
+    table.apply(deliver);
 }
 
 /// Returns the turn for delivering this message.
-fn turn(table: &mut Table, from: usize, to: usize, message: Message) -> Turn {
+fn turn(table: &mut TestCluster, from: usize, to: usize, message: Message) -> Turn {
     let deliver = forged(table, from, to, message);
     turn_for(table, &deliver).expect("the message arrives")
 }
 
 /// Returns the turn for this command, with the reader playing every server.
-fn turn_for(table: &Table, command: &Command) -> Option<Turn> {
+fn turn_for(table: &TestCluster, command: &Command) -> Option<Turn> {
     Turn::new(ServerSet::first(9), &Rc::new(table.cluster.clone()), command)
 }
 
@@ -91,12 +91,12 @@ fn logs(present: &[u64], right: &[u64], rule: Rule) -> Case {
 }
 
 fn three(term: u64, voted: Option<usize>, terms: &[u64]) -> [Persistent; 3] {
-    [sheet(term, None, terms), sheet(term, None, terms), sheet(term, voted, terms)]
+    [persistent_state(term, None, terms), persistent_state(term, None, terms), persistent_state(term, voted, terms)]
 }
 
 #[test]
 fn request_vote_asks_for_the_reply_term_and_vote() {
-    let mut table = Table::booted(&three(1, Some(2), &[1]));
+    let mut table = TestCluster::booted(&three(1, Some(2), &[1]));
     let turn = turn(&mut table, 1, 3, request_vote(2, at(1, 1)));
     assert_questions(
         &turn,
@@ -112,7 +112,7 @@ fn request_vote_asks_for_the_reply_term_and_vote() {
 /// The voter adopts the new term even though it denies the vote. Many learners get this wrong.
 #[test]
 fn a_denied_vote_still_advances_the_term() {
-    let mut table = Table::booted(&three(1, Some(2), &[1]));
+    let mut table = TestCluster::booted(&three(1, Some(2), &[1]));
     let turn = turn(&mut table, 1, 3, request_vote(2, at(0, 0)));
     assert_questions(
         &turn,
@@ -126,7 +126,7 @@ fn a_denied_vote_still_advances_the_term() {
 
 #[test]
 fn the_term_is_asked_for_only_if_it_differs() {
-    let mut table = Table::booted(&three(3, None, &[1]));
+    let mut table = TestCluster::booted(&three(3, None, &[1]));
     let old = turn(&mut table, 1, 3, request_vote(2, at(1, 1)));
     assert_questions(
         &old,
@@ -142,8 +142,8 @@ fn the_term_is_asked_for_only_if_it_differs() {
 
 #[test]
 fn a_candidate_is_asked_for_its_role() {
-    let mut table = Table::booted(&three(1, None, &[1]));
-    table.does(Command::Timeout(s(1)));
+    let mut table = TestCluster::booted(&three(1, None, &[1]));
+    table.apply(Command::Timeout(s(1)));
     let rival = turn(&mut table, 2, 1, request_vote(2, at(1, 1)));
     assert_questions(
         &rival,
@@ -195,8 +195,8 @@ impl AnyRule for Case {
 #[test]
 fn a_pre_vote_changes_no_persistent_state() {
     let raft = Config { pre_vote: true, ..Config::default() };
-    let mut table = Table::with(Settings { servers: 3, raft, ..Settings::default() });
-    table.does(Command::Hold);
+    let mut table = TestCluster::with(Settings { servers: 3, raft, ..Settings::default() });
+    table.apply(Command::Hold);
     let message = Message::PreVote(PreVote { term: 1, last: at(0, 0) });
     let turn = turn(&mut table, 1, 3, message);
     assert_questions(
@@ -207,7 +207,7 @@ fn a_pre_vote_changes_no_persistent_state() {
             vote(None, None, Rule::GrantPreVote),
         ],
     );
-    table.does(Command::Timeout(s(1)));
+    table.apply(Command::Timeout(s(1)));
     let pre_vote = Message::PreVoteReply(PreVoteReply { term: 1, granted: true });
     let turn = self::turn(&mut table, 2, 1, pre_vote);
     assert_questions(
@@ -223,7 +223,7 @@ fn a_pre_vote_changes_no_persistent_state() {
 
 #[test]
 fn append_entries_asks_for_the_reply_log_and_commit_index() {
-    let mut table = Table::booted(&three(3, None, &[1, 1, 2]));
+    let mut table = TestCluster::booted(&three(3, None, &[1, 1, 2]));
     let conflict = turn(&mut table, 1, 3, append_entries(3, at(2, 1), &[3], 2));
     assert_questions(
         &conflict,
@@ -262,7 +262,7 @@ fn a_deposed_leader_is_asked_for_its_term_and_role() {
 #[test]
 fn an_append_reply_asks_for_the_follower_s_progress() {
     let mut table = with_leader(&three(1, None, &[1]));
-    table.does(test_support::request("x"));
+    table.apply(test_support::request("x"));
     let success = turn(&mut table, 3, 1, accepted(2, 2));
     assert_questions(
         &success,
@@ -302,7 +302,7 @@ fn an_append_reply_asks_for_the_follower_s_progress() {
 
 #[test]
 fn a_snapshot_asks_for_the_log() {
-    let mut table = Table::booted(&three(3, None, &[1, 2]));
+    let mut table = TestCluster::booted(&three(3, None, &[1, 2]));
     let message = chunk(3, &[1, 1, 3], (0, 3), simple(&[1, 2, 3]));
     let turn = turn(&mut table, 1, 3, message);
     let [response, log, commit] = turn.questions() else { panic!("three questions: {turn:?}") };
@@ -315,7 +315,7 @@ fn a_snapshot_asks_for_the_log() {
 #[test]
 fn a_snapshot_reply_asks_for_the_follower_s_progress() {
     let old = compacted(1, &[1, 1], 2, simple(&[1, 2, 3]));
-    let mut table = with_leader(&[old, sheet(1, None, &[1, 1]), sheet(1, None, &[])]);
+    let mut table = with_leader(&[old, persistent_state(1, None, &[1, 1]), persistent_state(1, None, &[])]);
     let turn = turn(&mut table, 3, 1, installed(2, at(2, 1), 2, true));
     let topics: Vec<Topic> = turn.questions().iter().map(|question| question.topic).collect();
     assert_eq!(topics, [Topic::Match(s(3)), Topic::Next(s(3)), Topic::Commit, Topic::Sends]);
@@ -324,7 +324,7 @@ fn a_snapshot_reply_asks_for_the_follower_s_progress() {
 
 #[test]
 fn timeout_now_starts_an_election() {
-    let mut table = Table::booted(&three(1, None, &[1]));
+    let mut table = TestCluster::booted(&three(1, None, &[1]));
     let turn = turn(&mut table, 1, 3, Message::TimeoutNow(TimeoutNow { term: 1 }));
     assert_questions(
         &turn,
@@ -359,19 +359,19 @@ fn read_index_asks_for_the_confirmation() {
 
 #[test]
 fn a_lost_message_has_no_turn() {
-    let mut table = Table::booted(&three(1, None, &[1]));
+    let mut table = TestCluster::booted(&three(1, None, &[1]));
     let deliver = forged(&mut table, 1, 3, request_vote(2, at(1, 1)));
-    table.does(Command::Crash(s(3)));
+    table.apply(Command::Crash(s(3)));
     assert_eq!(turn_for(&table, &deliver), None);
     let deliver = forged(&mut table, 1, 2, request_vote(2, at(1, 1)));
-    table.does(Command::Split(vec![servers(&[1]), servers(&[2, 3])]));
+    table.apply(Command::Split(vec![servers(&[1]), servers(&[2, 3])]));
     assert_eq!(turn_for(&table, &deliver), None);
     assert_eq!(turn_for(&table, &Command::Crash(s(2))), None);
 }
 
 #[test]
 fn a_server_without_a_seat_has_no_turn() {
-    let mut table = Table::booted(&three(1, None, &[1]));
+    let mut table = TestCluster::booted(&three(1, None, &[1]));
     let deliver = forged(&mut table, 1, 3, request_vote(2, at(1, 1)));
     let cluster = Rc::new(table.cluster);
     for command in [deliver, Command::Timeout(s(3))] {
@@ -390,7 +390,7 @@ fn service(right: Service, rule: Rule) -> Case {
 
 #[test]
 fn an_election_timeout_asks_about_the_candidacy() {
-    let mut table = Table::booted(&three(1, None, &[1]));
+    let mut table = TestCluster::booted(&three(1, None, &[1]));
     let becomes_candidate = [
         role(RoleKind::Follower, RoleKind::Candidate, Rule::ElectionTimeout),
         number(Topic::Term, 1, 2, Rule::ElectionTimeout),
@@ -401,8 +401,8 @@ fn an_election_timeout_asks_about_the_candidacy() {
     assert_eq!((forced.server(), forced.call()), (s(3), &Call::Timeout));
     assert_questions(&forced, &becomes_candidate);
     assert!(!forced.is_routine());
-    table.does(Command::SetTimer(s(3), 1_000));
-    table.does(Command::Flow);
+    table.apply(Command::SetTimer(s(3), 1_000));
+    table.apply(Command::Flow);
     assert_questions(
         &turn_for(&table, &Command::Step).expect("the timer expires"),
         &becomes_candidate,
@@ -412,8 +412,8 @@ fn an_election_timeout_asks_about_the_candidacy() {
 #[test]
 fn with_pre_vote_a_timeout_starts_a_pre_vote() {
     let raft = Config { pre_vote: true, ..Config::default() };
-    let mut table = Table::with(Settings { servers: 3, raft, ..Settings::default() });
-    table.does(Command::Hold);
+    let mut table = TestCluster::with(Settings { servers: 3, raft, ..Settings::default() });
+    table.apply(Command::Hold);
     assert_questions(
         &turn_for(&table, &Command::Timeout(s(3))).expect("the timeout has a turn"),
         &[
@@ -503,7 +503,7 @@ fn a_read_asks_whether_the_leader_confirms_its_leadership() {
         // A leader does not know the commit index until it has committed an entry of its own term.
         &[service(Service::Take, Rule::ReadIndex), sends_kind(None, Rule::ReadIndex)],
     );
-    table.does(test_support::request("x"));
+    table.apply(test_support::request("x"));
     deliver_forged(&mut table, 3, 1, accepted(2, 2));
     assert_questions(
         &turn_for(&table, &read).expect("S1 is asked"),
@@ -518,7 +518,7 @@ fn a_read_asks_whether_the_leader_confirms_its_leadership() {
 
 #[test]
 fn a_turn_is_scored_once() {
-    let mut table = Table::booted(&three(1, None, &[1]));
+    let mut table = TestCluster::booted(&three(1, None, &[1]));
     let first = turn(&mut table, 1, 3, request_vote(2, at(1, 1)));
     let second = turn(&mut table, 2, 3, request_vote(2, at(1, 1)));
     let mut score = Score::default();
@@ -539,7 +539,7 @@ fn a_turn_is_scored_once() {
         let read = turn_for(&table, &Command::Read(Some(s(2)))).expect("S2 is asked");
         reads.count(&read, &[true, true]);
         reads.count(&read, &[false, false]);
-        table.does(Command::Read(Some(s(2))));
+        table.apply(Command::Read(Some(s(2))));
     }
     assert_eq!(reads.total(), Points { right: 4, asked: 4 });
 }
@@ -572,7 +572,7 @@ proptest! {
                 let right: Vec<Answer> = turn.questions().iter().map(|it| it.right.clone()).collect();
                 prop_assert!(turn.marks(&right).iter().all(|&right| right));
             }
-            act.carry_out(&mut cluster, &mut Vec::new(), &mut |_, _| {});
+            act.apply(&mut cluster, &mut Vec::new(), &mut |_, _| {});
         }
     }
 }

@@ -19,9 +19,9 @@ impl CodeBlock {
     }
 
     /// Returns whether the block's first line runs `raft-workshop` or `cargo`.
-    pub fn has_calls(&self) -> bool {
+    pub fn has_commands(&self) -> bool {
         let first = self.text.lines().next().unwrap_or_default();
-        ["raft-workshop", "cargo"].iter().any(|program| !calls_in(program, first).is_empty())
+        ["raft-workshop", "cargo"].iter().any(|program| !invocations_in(program, first).is_empty())
     }
 
     /// Returns whether the block is an `<iframe>` that embeds the app.
@@ -31,7 +31,7 @@ impl CodeBlock {
 }
 
 /// A command line in the documentation that runs one of this project's binaries.
-pub struct DocCall {
+pub struct Invocation {
     /// The location, as `page:line`.
     pub place: String,
     /// The arguments, without the program name.
@@ -94,15 +94,15 @@ fn blocks_of(name: &str, page: &str) -> Vec<CodeBlock> {
 
 /// Returns every invocation of a program, such as `cargo xtask`, in indented blocks and inline
 /// code.
-pub fn calls_of(program: &str) -> Vec<DocCall> {
+pub fn invocations_of(program: &str) -> Vec<Invocation> {
     let mut calls = Vec::new();
     for (name, page) in pages() {
         for (number, line) in (1..).zip(page.lines()) {
             let in_block = line.strip_prefix("    ").into_iter();
             for code in in_block.chain(line.split('`').skip(1).step_by(2)) {
                 let place = format!("{name}:{number}");
-                let found = calls_in(program, code).into_iter();
-                calls.extend(found.map(|arguments| DocCall { place: place.clone(), arguments }));
+                let found = invocations_in(program, code).into_iter();
+                calls.extend(found.map(|arguments| Invocation { place: place.clone(), arguments }));
             }
         }
     }
@@ -111,7 +111,7 @@ pub fn calls_of(program: &str) -> Vec<DocCall> {
 
 /// Returns the arguments of each invocation of a program in a shell command line. Supports quotes,
 /// pipes, a trailing redirection and a comment.
-pub fn calls_in(program: &str, line: &str) -> Vec<Vec<String>> {
+pub fn invocations_in(program: &str, line: &str) -> Vec<Vec<String>> {
     let mut commands = vec![vec![String::new()]];
     let mut quote = None;
     for c in line.chars() {
@@ -144,8 +144,8 @@ mod tests {
     #[test]
     fn parses_quotes_pipes_redirections_and_comments() {
         let line = "echo 'until | leader' | xt play -  --to \"a b\" > out.txt # says xt too";
-        assert_eq!(calls_in("xt", line), [["play", "-", "--to", "a b"]]);
-        assert_eq!(calls_in("cargo xt", "cargo xt test | cargo xt"), [vec!["test"], vec![]]);
-        assert!(calls_in("cargo xt", "cargo install --path cli").is_empty());
+        assert_eq!(invocations_in("xt", line), [["play", "-", "--to", "a b"]]);
+        assert_eq!(invocations_in("cargo xt", "cargo xt test | cargo xt"), [vec!["test"], vec![]]);
+        assert!(invocations_in("cargo xt", "cargo install --path cli").is_empty());
     }
 }

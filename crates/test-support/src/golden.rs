@@ -21,7 +21,7 @@ pub const ERROR: &str = "#!";
 ///
 /// # Errors
 /// Describes the first line that differs.
-pub fn hold(golden: &Path, actual: &str) -> Result<(), String> {
+pub fn check(golden: &Path, actual: &str) -> Result<(), String> {
     if ["UPDATE_EXPECT", "UPDATE_GOLDENS"].iter().any(|name| std::env::var_os(name).is_some()) {
         fs::write(golden, actual).map_err(|error| format!("{}: {error}", golden.display()))?;
         return Ok(());

@@ -10,12 +10,12 @@ pub mod docs;
 pub mod golden;
 pub mod host;
 pub mod lessons;
-pub mod lone;
+pub mod single;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod programs;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod schedule;
-pub mod table;
+pub mod harness;
 pub mod transcripts;
 
 use std::sync::Arc;
@@ -85,7 +85,7 @@ pub fn terms(log: &Log) -> Vec<Term> {
 }
 
 /// Builds a persistent state from a term, a vote and the terms of the log.
-pub fn sheet(current_term: Term, voted_for: Option<usize>, terms: &[Term]) -> Persistent {
+pub fn persistent_state(current_term: Term, voted_for: Option<usize>, terms: &[Term]) -> Persistent {
     Persistent { current_term, voted_for: voted_for.map(s), log: log(terms), snapshot: None }
 }
 
@@ -177,7 +177,7 @@ pub fn compacted(
     upto: usize,
     configuration: Configuration,
 ) -> Persistent {
-    let mut persistent = sheet(current_term, None, terms);
+    let mut persistent = persistent_state(current_term, None, terms);
     let last = at(upto as Index, terms[upto - 1]);
     let state = StateMachine::of(values(&terms[..upto]));
     persistent.log.compact(last);

@@ -10,7 +10,7 @@ use super::{s, value};
 /// One action in a schedule. A `usize` selects a server or message, modulo the number that exist
 /// when the action runs.
 #[derive(Clone, Debug)]
-pub enum RandomAct {
+pub enum RandomAction {
     /// Takes this many steps.
     Steps(u8),
     /// Runs for this duration.
@@ -88,7 +88,7 @@ pub enum RandomAct {
 #[derive(Clone, Debug)]
 pub struct Schedule {
     pub settings: Settings,
-    pub acts: Vec<RandomAct>,
+    pub acts: Vec<RandomAction>,
 }
 
 /// Generates general schedules whose number of actions is in the range `acts`.
@@ -99,15 +99,15 @@ pub fn schedules(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule
 
 /// Generates schedules in which leaders change before their entries are fully replicated, as in
 /// Figure 8. Logs diverge, which puts committed entries at risk.
-pub fn churns(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
+pub fn leader_churn(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let action = prop_oneof![
-        6 => Just(RandomAct::Request),
-        6 => (0..60_000_u64).prop_map(RandomAct::Run),
-        2 => (200_000..500_000_u64).prop_map(RandomAct::Run),
-        2 => Just(RandomAct::CrashLeader),
-        4 => (0..1_000_usize).prop_map(RandomAct::Restart),
-        1 => prop::array::uniform9(0..2_u8).prop_map(RandomAct::Split),
-        1 => Just(RandomAct::Heal),
+        6 => Just(RandomAction::Request),
+        6 => (0..60_000_u64).prop_map(RandomAction::Run),
+        2 => (200_000..500_000_u64).prop_map(RandomAction::Run),
+        2 => Just(RandomAction::CrashLeader),
+        4 => (0..1_000_usize).prop_map(RandomAction::Restart),
+        1 => prop::array::uniform9(0..2_u8).prop_map(RandomAction::Split),
+        1 => Just(RandomAction::Heal),
     ];
     let settings = (any_settings(), 3..=5_usize, 1..=2_usize);
     let settings = settings.prop_map(|(settings, servers, max_entries)| Settings {
@@ -121,21 +121,21 @@ pub fn churns(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
 
 /// Generates schedules in which clients read from all servers while leaders crash or are
 /// partitioned.
-pub fn readings(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
+pub fn concurrent_reads(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
     let action = prop_oneof![
-        4 => Just(RandomAct::Request),
-        2 => Just(RandomAct::Read),
-        4 => number().prop_map(RandomAct::ReadFrom),
-        6 => number().prop_map(RandomAct::ReadHere),
-        6 => (0..60_000_u64).prop_map(RandomAct::Run),
-        2 => (200_000..500_000_u64).prop_map(RandomAct::Run),
-        1 => Just(RandomAct::CrashLeader),
-        2 => number().prop_map(RandomAct::Crash),
-        4 => number().prop_map(RandomAct::Restart),
-        2 => prop::array::uniform9(0..2_u8).prop_map(RandomAct::Split),
-        1 => Just(RandomAct::Heal),
-        1 => number().prop_map(RandomAct::Transfer),
+        4 => Just(RandomAction::Request),
+        2 => Just(RandomAction::Read),
+        4 => number().prop_map(RandomAction::ReadFrom),
+        6 => number().prop_map(RandomAction::ReadHere),
+        6 => (0..60_000_u64).prop_map(RandomAction::Run),
+        2 => (200_000..500_000_u64).prop_map(RandomAction::Run),
+        1 => Just(RandomAction::CrashLeader),
+        2 => number().prop_map(RandomAction::Crash),
+        4 => number().prop_map(RandomAction::Restart),
+        2 => prop::array::uniform9(0..2_u8).prop_map(RandomAction::Split),
+        1 => Just(RandomAction::Heal),
+        1 => number().prop_map(RandomAction::Transfer),
     ];
     let settings = (any_settings(), 3..=5_usize);
     let settings = settings.prop_map(|(settings, servers)| Settings {
@@ -153,12 +153,12 @@ pub fn slow_disks(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedul
     let disk = prop::option::weighted(0.8, times);
     let action = prop_oneof![
         30 => any_action(),
-        4 => number().prop_map(RandomAct::Crash),
-        2 => Just(RandomAct::CrashLeader),
-        6 => number().prop_map(RandomAct::Restart),
-        2 => number().prop_map(RandomAct::FinishWrite),
-        1 => number().prop_map(RandomAct::FailWrite),
-        1 => disk.clone().prop_map(RandomAct::Disk),
+        4 => number().prop_map(RandomAction::Crash),
+        2 => Just(RandomAction::CrashLeader),
+        6 => number().prop_map(RandomAction::Restart),
+        2 => number().prop_map(RandomAction::FinishWrite),
+        1 => number().prop_map(RandomAction::FailWrite),
+        1 => disk.clone().prop_map(RandomAction::Disk),
     ];
     let settings = (any_settings(), disk);
     let settings = settings.prop_map(|(settings, disk_us)| Settings { disk_us, ..settings });
@@ -166,17 +166,17 @@ pub fn slow_disks(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedul
 }
 
 /// Generates schedules with competing candidates and voters that crash between requests.
-pub fn duels(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
+pub fn contested_elections(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
     let action = prop_oneof![
-        6 => number().prop_map(RandomAct::Timeout),
-        8 => (1..=12_u8).prop_map(RandomAct::Steps),
-        3 => number().prop_map(RandomAct::Deliver),
-        1 => number().prop_map(RandomAct::Duplicate),
-        2 => number().prop_map(RandomAct::Crash),
-        3 => number().prop_map(RandomAct::Restart),
-        2 => Just(RandomAct::Request),
-        1 => (0..30_000_u64).prop_map(RandomAct::Run),
+        6 => number().prop_map(RandomAction::Timeout),
+        8 => (1..=12_u8).prop_map(RandomAction::Steps),
+        3 => number().prop_map(RandomAction::Deliver),
+        1 => number().prop_map(RandomAction::Duplicate),
+        2 => number().prop_map(RandomAction::Crash),
+        3 => number().prop_map(RandomAction::Restart),
+        2 => Just(RandomAction::Request),
+        1 => (0..30_000_u64).prop_map(RandomAction::Run),
     ];
     let settings = (any_settings(), 2..=5_usize);
     let settings = settings.prop_map(|(settings, servers)| Settings {
@@ -189,22 +189,22 @@ pub fn duels(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
 }
 
 /// Generates schedules with repeated membership changes, a lossy network and crashing leaders.
-pub fn moves(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
+pub fn membership_changes(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
     let action = prop_oneof![
-        4 => Just(RandomAct::Request),
-        1 => Just(RandomAct::Read),
-        6 => (0..80_000_u64).prop_map(RandomAct::Run),
-        2 => (200_000..600_000_u64).prop_map(RandomAct::Run),
-        3 => number().prop_map(RandomAct::Add),
-        2 => number().prop_map(RandomAct::Remove),
-        2 => any::<u16>().prop_map(RandomAct::Members),
-        1 => Just(RandomAct::CrashLeader),
-        1 => number().prop_map(RandomAct::Crash),
-        5 => number().prop_map(RandomAct::Restart),
-        1 => prop::array::uniform9(0..2_u8).prop_map(RandomAct::Split),
-        2 => Just(RandomAct::Heal),
-        1 => number().prop_map(RandomAct::Transfer),
+        4 => Just(RandomAction::Request),
+        1 => Just(RandomAction::Read),
+        6 => (0..80_000_u64).prop_map(RandomAction::Run),
+        2 => (200_000..600_000_u64).prop_map(RandomAction::Run),
+        3 => number().prop_map(RandomAction::Add),
+        2 => number().prop_map(RandomAction::Remove),
+        2 => any::<u16>().prop_map(RandomAction::Members),
+        1 => Just(RandomAction::CrashLeader),
+        1 => number().prop_map(RandomAction::Crash),
+        5 => number().prop_map(RandomAction::Restart),
+        1 => prop::array::uniform9(0..2_u8).prop_map(RandomAction::Split),
+        2 => Just(RandomAction::Heal),
+        1 => number().prop_map(RandomAction::Transfer),
     ];
     let settings = (any_settings(), 1..=5_usize).prop_map(|(settings, servers)| Settings {
         servers,
@@ -214,30 +214,30 @@ pub fn moves(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     (settings, vec(action, acts)).prop_map(|(settings, acts)| Schedule { settings, acts })
 }
 
-/// Like `moves`, but learners are also added, promoted and demoted (dissertation §4.2.1).
-pub fn learnings(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
-    let with_learners = |action: RandomAct| match action {
-        RandomAct::Members(bits) => RandomAct::Learner(usize::from(bits)),
-        RandomAct::Remove(number) => RandomAct::Learner(number),
+/// Like `membership_changes`, but learners are also added, promoted and demoted (dissertation §4.2.1).
+pub fn learner_changes(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
+    let with_learners = |action: RandomAction| match action {
+        RandomAction::Members(bits) => RandomAction::Learner(usize::from(bits)),
+        RandomAction::Remove(number) => RandomAction::Learner(number),
         other => other,
     };
-    moves(acts).prop_map(move |Schedule { settings, acts }| Schedule {
+    membership_changes(acts).prop_map(move |Schedule { settings, acts }| Schedule {
         settings,
         acts: acts.into_iter().map(with_learners).collect(),
     })
 }
 
-/// Like `moves`, but mostly with single-server changes (dissertation §4.1). Frequent partitions
+/// Like `membership_changes`, but mostly with single-server changes (dissertation §4.1). Frequent partitions
 /// keep leaders from seeing each other's changes.
-pub fn single_moves(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
-    let single_server = |action: RandomAct| match action {
-        RandomAct::Members(bits) => {
-            RandomAct::Split(std::array::from_fn(|slot| (bits >> slot & 1) as u8))
+pub fn one_server_changes(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
+    let single_server = |action: RandomAction| match action {
+        RandomAction::Members(bits) => {
+            RandomAction::Split(std::array::from_fn(|slot| (bits >> slot & 1) as u8))
         }
-        RandomAct::Transfer(number) => RandomAct::SingleServerChanges(number % 4 > 0),
+        RandomAction::Transfer(number) => RandomAction::SingleServerChanges(number % 4 > 0),
         other => other,
     };
-    (moves(acts), 3..=5_usize).prop_map(move |(Schedule { settings, acts }, servers)| Schedule {
+    (membership_changes(acts), 3..=5_usize).prop_map(move |(Schedule { settings, acts }, servers)| Schedule {
         settings: Settings {
             servers,
             raft: Config { single_server_changes: true, ..settings.raft },
@@ -248,20 +248,20 @@ pub fn single_moves(acts: std::ops::Range<usize>) -> impl Strategy<Value = Sched
 }
 
 /// Generates schedules in which servers crash and need snapshots, on a lossy network.
-pub fn gaps(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
+pub fn snapshot_transfers(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
     let action = prop_oneof![
-        8 => Just(RandomAct::Request),
-        6 => (0..80_000_u64).prop_map(RandomAct::Run),
-        2 => (200_000..500_000_u64).prop_map(RandomAct::Run),
-        3 => number().prop_map(RandomAct::Snapshot),
-        2 => number().prop_map(RandomAct::Crash),
-        1 => Just(RandomAct::CrashLeader),
-        5 => number().prop_map(RandomAct::Restart),
-        2 => number().prop_map(RandomAct::Duplicate),
-        1 => prop::array::uniform9(0..2_u8).prop_map(RandomAct::Split),
-        2 => Just(RandomAct::Heal),
-        1 => number().prop_map(RandomAct::Add),
+        8 => Just(RandomAction::Request),
+        6 => (0..80_000_u64).prop_map(RandomAction::Run),
+        2 => (200_000..500_000_u64).prop_map(RandomAction::Run),
+        3 => number().prop_map(RandomAction::Snapshot),
+        2 => number().prop_map(RandomAction::Crash),
+        1 => Just(RandomAction::CrashLeader),
+        5 => number().prop_map(RandomAction::Restart),
+        2 => number().prop_map(RandomAction::Duplicate),
+        1 => prop::array::uniform9(0..2_u8).prop_map(RandomAction::Split),
+        2 => Just(RandomAction::Heal),
+        1 => number().prop_map(RandomAction::Add),
     ];
     let settings = (any_settings(), 2..=5_usize, 1..=3_usize, 1..=6_usize);
     let settings = settings.prop_map(|(settings, servers, snapshot_chunk, length)| Settings {
@@ -281,19 +281,19 @@ pub fn all_features(acts: std::ops::Range<usize>) -> impl Strategy<Value = Sched
     let number = || 0..1_000_usize;
     let action = prop_oneof![
         20 => any_action(),
-        8 => Just(RandomAct::Request),
-        6 => (0..120_000_u64).prop_map(RandomAct::Run),
-        3 => number().prop_map(RandomAct::Add),
-        2 => number().prop_map(RandomAct::Remove),
-        2 => Just(RandomAct::CancelChange),
-        3 => number().prop_map(RandomAct::Learner),
-        2 => Just(RandomAct::DropAll),
+        8 => Just(RandomAction::Request),
+        6 => (0..120_000_u64).prop_map(RandomAction::Run),
+        3 => number().prop_map(RandomAction::Add),
+        2 => number().prop_map(RandomAction::Remove),
+        2 => Just(RandomAction::CancelChange),
+        3 => number().prop_map(RandomAction::Learner),
+        2 => Just(RandomAction::DropAll),
         1 => (number(), prop::option::of(Just((20_000, 40_000))))
-            .prop_map(|(server, latency)| RandomAct::DiskOf(server, latency)),
-        1 => number().prop_map(RandomAct::ReadHere),
-        1 => number().prop_map(RandomAct::FailWrite),
-        2 => number().prop_map(RandomAct::Restart),
-        2 => Just(RandomAct::Heal),
+            .prop_map(|(server, latency)| RandomAction::DiskOf(server, latency)),
+        1 => number().prop_map(RandomAction::ReadHere),
+        1 => number().prop_map(RandomAction::FailWrite),
+        2 => number().prop_map(RandomAction::Restart),
+        2 => Just(RandomAction::Heal),
     ];
     let disk = prop::option::weighted(0.3, Just((1_000, 10_000)));
     (any_settings(), 1..=4_usize, 1..=4_usize, any::<[bool; 3]>(), disk, vec(action, acts))
@@ -315,18 +315,18 @@ pub fn all_features(acts: std::ops::Range<usize>) -> impl Strategy<Value = Sched
 pub fn lease_hazards(acts: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
     let action = prop_oneof![
-        8 => Just(RandomAct::Request),
-        12 => number().prop_map(RandomAct::ReadFrom),
-        14 => (1..=12_u8).prop_map(RandomAct::Steps),
-        2 => (0..400_000_u64).prop_map(RandomAct::Run),
-        4 => number().prop_map(RandomAct::Timeout),
-        2 => (number(), 0..20_000_u64).prop_map(|(server, in_us)| RandomAct::SetTimer(server, in_us)),
-        4 => prop::array::uniform9(0..2_u8).prop_map(RandomAct::Split),
-        1 => Just(RandomAct::Heal),
-        1 => Just(RandomAct::SplitVote),
-        1 => number().prop_map(RandomAct::Transfer),
-        1 => prop::bool::weighted(0.8).prop_map(RandomAct::Lease),
-        1 => (100_000..600_000_u64).prop_map(RandomAct::ElectionTimeout),
+        8 => Just(RandomAction::Request),
+        12 => number().prop_map(RandomAction::ReadFrom),
+        14 => (1..=12_u8).prop_map(RandomAction::Steps),
+        2 => (0..400_000_u64).prop_map(RandomAction::Run),
+        4 => number().prop_map(RandomAction::Timeout),
+        2 => (number(), 0..20_000_u64).prop_map(|(server, in_us)| RandomAction::SetTimer(server, in_us)),
+        4 => prop::array::uniform9(0..2_u8).prop_map(RandomAction::Split),
+        1 => Just(RandomAction::Heal),
+        1 => Just(RandomAction::SplitVote),
+        1 => number().prop_map(RandomAction::Transfer),
+        1 => prop::bool::weighted(0.8).prop_map(RandomAction::Lease),
+        1 => (100_000..600_000_u64).prop_map(RandomAction::ElectionTimeout),
     ];
     (any_settings(), vec(action, acts)).prop_map(|(settings, acts)| {
         let raft = Config { lease: true, no_op: true, ..settings.raft };
@@ -377,48 +377,48 @@ fn client_retry() -> impl Strategy<Value = Option<Micros>> {
     prop_oneof![1 => Just(None), 1 => (30_000..600_000_u64).prop_map(Some)]
 }
 
-fn any_action() -> impl Strategy<Value = RandomAct> {
+fn any_action() -> impl Strategy<Value = RandomAction> {
     let number = || 0..1_000_usize;
     prop_oneof![
-        30 => (1..=40_u8).prop_map(RandomAct::Steps),
-        8 => (0..400_000_u64).prop_map(RandomAct::Run),
-        4 => number().prop_map(RandomAct::Timeout),
-        1 => (number(), 0..300_000_u64).prop_map(|(server, in_us)| RandomAct::SetTimer(server, in_us)),
-        2 => number().prop_map(RandomAct::Heartbeat),
-        16 => Just(RandomAct::Request),
-        4 => number().prop_map(RandomAct::RequestTo),
-        8 => number().prop_map(RandomAct::Deliver),
-        3 => number().prop_map(RandomAct::Drop),
-        3 => number().prop_map(RandomAct::Duplicate),
-        3 => number().prop_map(RandomAct::Crash),
-        6 => number().prop_map(RandomAct::Restart),
-        3 => number().prop_map(RandomAct::Pause),
-        6 => number().prop_map(RandomAct::Resume),
-        2 => prop::array::uniform9(0..3_u8).prop_map(RandomAct::Split),
-        2 => (number(), number()).prop_map(|(from, to)| RandomAct::Cut(from, to)),
-        3 => Just(RandomAct::Heal),
-        1 => Just(RandomAct::Hold),
-        2 => Just(RandomAct::Flow),
-        1 => Just(RandomAct::SplitVote),
-        1 => (0..=40_u8, 0..=40_u8).prop_map(|(loss, copies)| RandomAct::Network(loss, copies)),
-        1 => (1..=3_usize).prop_map(RandomAct::MaxEntries),
-        1 => any::<bool>().prop_map(RandomAct::NoOp),
-        3 => Just(RandomAct::Read),
-        1 => number().prop_map(RandomAct::ReadFrom),
-        2 => number().prop_map(RandomAct::Add),
-        2 => number().prop_map(RandomAct::Remove),
-        1 => any::<u16>().prop_map(RandomAct::Members),
-        2 => number().prop_map(RandomAct::Snapshot),
-        2 => number().prop_map(RandomAct::Transfer),
-        1 => any::<bool>().prop_map(RandomAct::PreVote),
-        1 => any::<bool>().prop_map(RandomAct::CheckQuorum),
-        1 => any::<bool>().prop_map(RandomAct::LeaderStickiness),
-        1 => any::<bool>().prop_map(RandomAct::BackUpByTerms),
-        1 => (1..=5_usize).prop_map(RandomAct::Pipeline),
-        1 => any::<bool>().prop_map(RandomAct::SingleServerChanges),
-        1 => snapshot_at().prop_map(RandomAct::SnapshotAt),
-        1 => (1..=4_usize).prop_map(RandomAct::SnapshotChunk),
-        1 => client_retry().prop_map(RandomAct::ClientRetry),
+        30 => (1..=40_u8).prop_map(RandomAction::Steps),
+        8 => (0..400_000_u64).prop_map(RandomAction::Run),
+        4 => number().prop_map(RandomAction::Timeout),
+        1 => (number(), 0..300_000_u64).prop_map(|(server, in_us)| RandomAction::SetTimer(server, in_us)),
+        2 => number().prop_map(RandomAction::Heartbeat),
+        16 => Just(RandomAction::Request),
+        4 => number().prop_map(RandomAction::RequestTo),
+        8 => number().prop_map(RandomAction::Deliver),
+        3 => number().prop_map(RandomAction::Drop),
+        3 => number().prop_map(RandomAction::Duplicate),
+        3 => number().prop_map(RandomAction::Crash),
+        6 => number().prop_map(RandomAction::Restart),
+        3 => number().prop_map(RandomAction::Pause),
+        6 => number().prop_map(RandomAction::Resume),
+        2 => prop::array::uniform9(0..3_u8).prop_map(RandomAction::Split),
+        2 => (number(), number()).prop_map(|(from, to)| RandomAction::Cut(from, to)),
+        3 => Just(RandomAction::Heal),
+        1 => Just(RandomAction::Hold),
+        2 => Just(RandomAction::Flow),
+        1 => Just(RandomAction::SplitVote),
+        1 => (0..=40_u8, 0..=40_u8).prop_map(|(loss, copies)| RandomAction::Network(loss, copies)),
+        1 => (1..=3_usize).prop_map(RandomAction::MaxEntries),
+        1 => any::<bool>().prop_map(RandomAction::NoOp),
+        3 => Just(RandomAction::Read),
+        1 => number().prop_map(RandomAction::ReadFrom),
+        2 => number().prop_map(RandomAction::Add),
+        2 => number().prop_map(RandomAction::Remove),
+        1 => any::<u16>().prop_map(RandomAction::Members),
+        2 => number().prop_map(RandomAction::Snapshot),
+        2 => number().prop_map(RandomAction::Transfer),
+        1 => any::<bool>().prop_map(RandomAction::PreVote),
+        1 => any::<bool>().prop_map(RandomAction::CheckQuorum),
+        1 => any::<bool>().prop_map(RandomAction::LeaderStickiness),
+        1 => any::<bool>().prop_map(RandomAction::BackUpByTerms),
+        1 => (1..=5_usize).prop_map(RandomAction::Pipeline),
+        1 => any::<bool>().prop_map(RandomAction::SingleServerChanges),
+        1 => snapshot_at().prop_map(RandomAction::SnapshotAt),
+        1 => (1..=4_usize).prop_map(RandomAction::SnapshotChunk),
+        1 => client_retry().prop_map(RandomAction::ClientRetry),
     ]
 }
 
@@ -429,7 +429,7 @@ impl Schedule {
     }
 }
 
-impl RandomAct {
+impl RandomAction {
     /// Returns whether the action uses only the basic algorithm of Figure 2.
     pub fn is_of_figure_2(&self) -> bool {
         !matches!(
@@ -463,7 +463,7 @@ impl RandomAct {
 
     /// Applies the action's commands one at a time, skipping rejected ones. Calls `after` with the
     /// events of each command.
-    pub fn carry_out(
+    pub fn apply(
         &self,
         cluster: &mut Cluster,
         events: &mut Vec<Event>,

@@ -4,7 +4,7 @@
 use cluster::{Cluster, Command, Event, Settings};
 use raft::{Config, ServerSet};
 
-use super::{append_entries, at, request, s, servers, sheet};
+use super::{append_entries, at, request, s, servers, persistent_state};
 
 /// A run's name, the function that performs it, and the digest of its events.
 type FixedRun = (&'static str, fn() -> Vec<Event>, u64);
@@ -158,8 +158,8 @@ fn manual_delivery() -> Vec<Event> {
 
 fn initial_states_and_forged_messages() -> Vec<Event> {
     let mut runner = RunRecorder::new(Settings { servers: 3, seed: 5, ..Settings::default() });
-    runner.apply(&Command::Boot(s(1), sheet(3, Some(2), &[1, 1, 3])));
-    runner.apply(&Command::Boot(s(2), sheet(4, None, &[1, 2, 2, 2])));
+    runner.apply(&Command::Boot(s(1), persistent_state(3, Some(2), &[1, 1, 3])));
+    runner.apply(&Command::Boot(s(2), persistent_state(4, None, &[1, 2, 2, 2])));
     runner.run(700_000);
     runner.apply(&request("x"));
     runner.run(300_000);

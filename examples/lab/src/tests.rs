@@ -49,7 +49,7 @@ fn every_mistake_shows_in_one_line_of_its_trace() {
         assert!(matches!(found[..], [(_, it)] if it == rule), "{mistake}: {found:?}");
         let file = format!("{}/traces/{mistake}.jsonl", env!("CARGO_MANIFEST_DIR"));
         let trace = run.trace.join("\n") + "\n";
-        golden::hold(Path::new(&file), &trace).unwrap_or_else(|error| panic!("{error}"));
+        golden::check(Path::new(&file), &trace).unwrap_or_else(|error| panic!("{error}"));
     }
     assert_eq!(SHOWN.map(|(mistake, ..)| mistake), MISTAKES);
 }

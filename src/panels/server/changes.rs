@@ -50,7 +50,7 @@ fn latest(ServerProps { cluster, past, server }: &ServerProps) -> Option<(usize,
 fn change(shared: &Shared, moment: &Moment, after: &Node) -> Html {
     let texts = &shared.texts;
     let before = moment.before.node(after.id());
-    let lines = explain::tell_step_after(texts, &moment.before, &moment.events);
+    let lines = explain::explain_step_after(texts, &moment.before, &moment.events);
     let own = lines.iter().filter(|line| line.server == Some(after.id()));
     html! {
         <>

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::Moment;
-use explain::{NoteOutcome, Received};
+use explain::{MessageOutcome, Received};
 use raft::ServerId;
 use text::key;
 use yew::prelude::*;
@@ -47,10 +47,10 @@ fn item(shared: &Shared, received: &Received) -> Html {
     let is_reply = received.note.message.kind().is_reply();
     let (class, sign, key) = match received.outcome {
         // A reply requests nothing, so it cannot be accepted or rejected.
-        NoteOutcome::Accepted if is_reply => ("noted", "·", key!("inspector-noted")),
-        NoteOutcome::Accepted => ("accepted", "✓", key!("inspector-accepted")),
-        NoteOutcome::Refused => ("refused", "✗", key!("inspector-refused")),
-        NoteOutcome::Ignored => ("ignored", "–", key!("inspector-ignored")),
+        MessageOutcome::Accepted if is_reply => ("noted", "·", key!("inspector-noted")),
+        MessageOutcome::Accepted => ("accepted", "✓", key!("inspector-accepted")),
+        MessageOutcome::Refused => ("refused", "✗", key!("inspector-refused")),
+        MessageOutcome::Ignored => ("ignored", "–", key!("inspector-ignored")),
     };
     let from = shared.texts.with(key!("inspector-from"), &[("from", received.note.from.into())]);
     html! {

@@ -87,7 +87,7 @@ fn node(
 
 /// Renders a transition's condition.
 fn condition(shared: &Shared, way: &RoleArrow, roles: &Roles, last: Option<Transition>) -> Html {
-    let key = explain::way_key(way.from, way.to);
+    let key = explain::transition_key(way.from, way.to);
     let taken = last.is_some_and(|last| last.takes(way));
     let description = way.from.map(|from| change(shared, from, way.to));
     html! {

@@ -40,7 +40,7 @@ const SIGNS: [(Sample, Key); 11] = [
     (Sample::Committed, key!("diagram-sign-committed")),
     (Sample::Received, key!("trace-sign-joined")),
     (Sample::Lost, key!("diagram-sign-lost")),
-    (Sample::UnderWay, key!("trace-sign-one-end")),
+    (Sample::InFlight, key!("trace-sign-one-end")),
 ];
 
 /// Properties of [`TraceDiagram`].

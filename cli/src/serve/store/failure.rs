@@ -5,7 +5,7 @@ use std::io::{self, ErrorKind};
 use async_nats::jetstream::{self, ErrorCode};
 use room::{Outage, RoomHost};
 
-use crate::output::complain;
+use crate::output::print_diagnostic;
 
 /// Returns the outage to report to pages for a store error.
 pub fn classify(error: &anyhow::Error) -> Outage {
@@ -37,7 +37,7 @@ pub fn is_stream_full(error: &jetstream::Error) -> bool {
 /// name or a token.
 pub fn set_aside(host: &mut RoomHost, code: &str) {
     if host.set_aside(code) {
-        complain(format_args!(
+        print_diagnostic(format_args!(
             "warning: skipping room {}: its records are damaged or were written by a newer version; \
              they remain in the store",
             code.escape_debug()

@@ -10,7 +10,7 @@ use redb::{Database, ReadableDatabase, ReadableTable, TableDefinition, WriteTran
 use room::{RoomHost, ToKeep};
 
 use super::failure::set_aside;
-use crate::output::complain;
+use crate::output::print_diagnostic;
 use crate::serve::clock::now_ms;
 
 /// The current file format. Format 1 has the same room tables but no [`META`] table.
@@ -112,7 +112,7 @@ impl FileStore {
             Err(error) => {
                 let _ = fs::remove_file(&temporary);
                 self.next_erase = Instant::now() + ERASE_RETRY_DELAY;
-                complain(format_args!(
+                print_diagnostic(format_args!(
                     "warning: cannot erase ended rooms from {}, retrying in a minute: {error:#}",
                     self.path.display()
                 ));
@@ -162,7 +162,7 @@ fn migrate(database: &Database, path: &Path) -> Result<bool> {
     initialize(&transaction, has_tables).map_err(convert)?;
     transaction.commit().map_err(convert)?;
     if let Err(error) = restrict_to_owner(path) {
-        complain(format_args!("warning: cannot make {} private: {error}", path.display()));
+        print_diagnostic(format_args!("warning: cannot make {} private: {error}", path.display()));
     }
     Ok(has_tables)
 }

@@ -17,22 +17,22 @@ fn a_step_is_executed_when_its_animation_ends() {
     let mut page = Page::animated(5);
     let (at, _) = page.cluster().next().expect("timers run");
     let before = page.cluster().clone();
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert_eq!((page.cluster(), page.depth()), (&before, 0));
     assert_eq!((animation(&page).until, animation(&page).message), (at, None));
-    page.does(ClockAction::FinishStep(animation(&page).number));
+    page.apply(ClockAction::FinishStep(animation(&page).number));
     assert_eq!((page.0.playback().animation(), page.depth(), page.cluster().now()), (None, 1, at));
 }
 
 #[test]
 fn a_held_delivery_is_animated() {
     let mut page = Page::held_election();
-    page.does(ClockAction::Animate(true));
+    page.apply(ClockAction::Animate(true));
     let (now, notes) = (page.cluster().now(), page.notes());
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     let StepAnimation { step, until, message: note, .. } = animation(&page);
     assert_eq!((step, *until, *note), (&PendingStep::Command(Command::Step), now, Some(notes[0])));
-    page.does(ClusterAction::Deliver(notes[3]));
+    page.apply(ClusterAction::Deliver(notes[3]));
     assert_eq!(page.cluster().network().envelope(notes[0]), None, "the step before is taken");
     let StepAnimation { step, message: note, .. } = animation(&page);
     let deliver = PendingStep::Command(Command::Deliver(notes[3]));
@@ -47,11 +47,11 @@ fn the_clock_pauses_during_a_manual_delivery() {
         page.waits(1_000);
     }
     let last = *page.notes().last().expect("a candidate asks");
-    page.does(ClusterAction::Deliver(last));
+    page.apply(ClusterAction::Deliver(last));
     let shown = page.0.clone();
     page.waits(500_000);
     assert_eq!(page.0, shown);
-    page.does(ClockAction::FinishStep(animation(&page).number));
+    page.apply(ClockAction::FinishStep(animation(&page).number));
     assert_eq!(page.cluster().network().envelope(last), None);
     assert!(page.0.is_playing(), "and then it runs on");
 }
@@ -61,52 +61,52 @@ fn a_second_step_finishes_the_animation_first() {
     let mut page = Page::animated(5);
     for steps in 0..20 {
         assert_eq!(page.depth(), steps);
-        page.does(ClockAction::Step);
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
+        page.apply(ClockAction::Step);
         assert_eq!(page.depth(), steps + 1);
-        page.does(ClockAction::FinishStep(animation(&page).number));
-        page.does(TravelAction::Back);
+        page.apply(ClockAction::FinishStep(animation(&page).number));
+        page.apply(TravelAction::Back);
     }
 }
 
 #[test]
 fn back_only_cancels_the_animation() {
     let mut page = Page::animated(5);
-    page.does(ClockAction::Step);
-    page.does(ClockAction::FinishStep(animation(&page).number));
+    page.apply(ClockAction::Step);
+    page.apply(ClockAction::FinishStep(animation(&page).number));
     let before = page.cluster().clone();
-    page.does(ClockAction::Step);
-    page.does(TravelAction::Back);
+    page.apply(ClockAction::Step);
+    page.apply(TravelAction::Back);
     assert_eq!((page.0.playback().animation(), page.cluster(), page.depth()), (None, &before, 1));
-    page.does(TravelAction::Back);
+    page.apply(TravelAction::Back);
     assert_eq!(page.depth(), 0);
 }
 
 #[test]
 fn back_can_cancel_the_very_first_animation() {
     let mut page = Page::animated(5);
-    page.does(ClockAction::Step);
-    page.does(TravelAction::Back);
+    page.apply(ClockAction::Step);
+    page.apply(TravelAction::Back);
     assert_eq!(page.0.playback().animation(), None);
 }
 
 #[test]
 fn the_end_of_a_stale_animation_is_ignored() {
     let mut page = Page::animated(5);
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     let first = animation(&page).number;
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     let shown = page.0.clone();
     for number in [0, first, first + 2, u64::MAX] {
-        page.does(ClockAction::FinishStep(number));
+        page.apply(ClockAction::FinishStep(number));
         assert_eq!(page.0, shown);
     }
     // A stale number is also ignored after a new cluster has started.
     let number = animation(&page).number;
-    page.does(RunAction::NewCluster(*page.cluster().settings()));
-    page.does(ClockAction::Step);
+    page.apply(RunAction::NewCluster(*page.cluster().settings()));
+    page.apply(ClockAction::Step);
     assert!(animation(&page).number > number);
-    page.does(ClockAction::FinishStep(number));
+    page.apply(ClockAction::FinishStep(number));
     assert_eq!(page.depth(), 0);
 }
 
@@ -121,15 +121,15 @@ fn a_user_action_finishes_the_animation_first() {
     ];
     for action in actions {
         let (mut page, _) = Page::with_leader(5);
-        page.does(ClockAction::Animate(true));
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Animate(true));
+        page.apply(ClockAction::Step);
         let (number, until) = (animation(&page).number, animation(&page).until);
         let depth = page.depth();
-        page.does(action.clone());
+        page.apply(action.clone());
         assert_eq!(page.0.playback().animation(), None, "{action:?}");
         assert!(page.depth() > depth, "{action:?}");
         assert_eq!(page.cluster().now(), until, "{action:?}");
-        page.does(ClockAction::FinishStep(number));
+        page.apply(ClockAction::FinishStep(number));
     }
 }
 
@@ -137,23 +137,23 @@ fn a_user_action_finishes_the_animation_first() {
 fn a_step_without_motion_is_executed_at_once() {
     let mut page = Page::held_election();
     // The message is delivered at once, because animations are off.
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert_eq!(page.0.playback().animation(), None);
 
     let mut page = Page::animated(5);
     let (at, next) = page.cluster().next().expect("timers run");
     assert!(matches!(next, Next::Timer(..)));
-    page.does(ClockAction::Tick(at - 1));
-    page.does(ClockAction::PlayPause);
-    page.does(ClusterAction::Do(Command::Run(at - 1)));
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Tick(at - 1));
+    page.apply(ClockAction::PlayPause);
+    page.apply(ClusterAction::Do(Command::Run(at - 1)));
+    page.apply(ClockAction::Step);
     assert_eq!(animation(&page).until, at);
 }
 
 #[test]
 fn interface_actions_leave_the_animation_running() {
     let mut page = Page::animated(5);
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     let shown = animation(&page).clone();
     for action in [
         Action::Clock(ClockAction::Slower),
@@ -161,7 +161,7 @@ fn interface_actions_leave_the_animation_running() {
         Action::Ui(UiAction::Close),
         Action::Ui(UiAction::Type("x".to_owned())),
     ] {
-        page.does(action);
+        page.apply(action);
         assert_eq!(animation(&page), &shown);
     }
 }

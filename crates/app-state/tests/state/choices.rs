@@ -12,7 +12,7 @@ fn speeds_end_at_real_time_and_a_thousand_times_slower() {
     let mut seen = vec![page.0.playback().slowness()];
     assert_eq!(page.0.playback().at_speed_end(), (false, false));
     for _ in 0..SPEEDS.len() {
-        page.does(ClockAction::Slower);
+        page.apply(ClockAction::Slower);
         seen.push(page.0.playback().slowness());
     }
     assert_eq!(
@@ -21,27 +21,27 @@ fn speeds_end_at_real_time_and_a_thousand_times_slower() {
     );
     assert!(seen.is_sorted());
     for _ in 0..SPEEDS.len() {
-        page.does(ClockAction::Faster);
+        page.apply(ClockAction::Faster);
     }
     assert_eq!(
         (page.0.playback().slowness(), page.0.playback().at_speed_end()),
         (1, (false, true))
     );
-    page.does(ClockAction::Slower);
+    page.apply(ClockAction::Slower);
     assert_eq!(page.0.playback().slowness(), 2);
 }
 
 #[test]
 fn one_panel_is_open_at_a_time() {
     let mut page = Page::of(3);
-    page.does(UiAction::TogglePanel(Panel::Split));
+    page.apply(UiAction::TogglePanel(Panel::Split));
     assert_eq!(page.0.ui().panel(), Some(Panel::Split));
-    page.does(UiAction::TogglePanel(Panel::Keys));
+    page.apply(UiAction::TogglePanel(Panel::Keys));
     assert_eq!(page.0.ui().panel(), Some(Panel::Keys));
-    page.does(UiAction::TogglePanel(Panel::Keys));
+    page.apply(UiAction::TogglePanel(Panel::Keys));
     assert_eq!(page.0.ui().panel(), None);
-    page.does(UiAction::TogglePanel(Panel::NewCluster));
-    page.does(UiAction::Close);
+    page.apply(UiAction::TogglePanel(Panel::NewCluster));
+    page.apply(UiAction::Close);
     assert_eq!(page.0.ui().panel(), None);
 }
 
@@ -49,27 +49,27 @@ fn one_panel_is_open_at_a_time() {
 fn a_selected_message_is_deselected_when_it_disappears() {
     let mut page = Page::held_election();
     let notes = page.notes();
-    page.does(UiAction::SelectMessage(Some(notes[1])));
-    page.does(ClusterAction::Do(Command::Drop(notes[0])));
+    page.apply(UiAction::SelectMessage(Some(notes[1])));
+    page.apply(ClusterAction::Do(Command::Drop(notes[0])));
     assert_eq!(page.0.ui().selected_message(), Some(notes[1]), "it is still there");
-    page.does(ClusterAction::Do(Command::Drop(notes[1])));
+    page.apply(ClusterAction::Do(Command::Drop(notes[1])));
     assert_eq!(page.0.ui().selected_message(), None);
 
-    page.does(UiAction::SelectMessage(Some(notes[2])));
-    page.does(UiAction::Close);
+    page.apply(UiAction::SelectMessage(Some(notes[2])));
+    page.apply(UiAction::Close);
     assert_eq!(page.0.ui().selected_message(), None);
-    page.does(UiAction::SelectMessage(Some(notes[2])));
-    page.does(UiAction::SelectMessage(None));
+    page.apply(UiAction::SelectMessage(Some(notes[2])));
+    page.apply(UiAction::SelectMessage(None));
     assert_eq!(page.0.ui().selected_message(), None);
-    page.does(UiAction::SelectMessage(Some(notes[2])));
-    page.does(TravelAction::Back);
+    page.apply(UiAction::SelectMessage(Some(notes[2])));
+    page.apply(TravelAction::Back);
     assert_eq!(page.0.ui().selected_message(), None);
 }
 
 #[test]
 fn a_server_can_be_selected() {
     let mut page = Page::of(5);
-    page.does(UiAction::SelectServer(s(4)));
+    page.apply(UiAction::SelectServer(s(4)));
     assert_eq!(page.0.ui().selected_server(), s(4));
 }
 
@@ -88,7 +88,7 @@ fn interface_actions_are_not_steps() {
         Action::Ui(UiAction::Type("x".to_owned())),
         Action::Clock(ClockAction::Animate(true)),
     ] {
-        page.does(action);
+        page.apply(action);
     }
     assert_eq!((page.cluster(), page.depth()), (&before, depth));
 }

@@ -11,7 +11,7 @@ use super::page::Page;
 fn due_events_run_in_order() {
     let mut page = Page::of(5);
     let start = page.cluster().now();
-    page.does(ClockAction::Tick(start + 300_000));
+    page.apply(ClockAction::Tick(start + 300_000));
     let moments = page.0.past();
     assert!(moments.len() > 10);
     let steps: Vec<u64> = moments.iter().map(|moment| moment.events[0].step).collect();
@@ -28,9 +28,9 @@ fn frames_do_not_matter() {
     let mut coarse = Page::of(5);
     let mut fine = Page::of(5);
     let start = coarse.cluster().now();
-    coarse.does(ClockAction::Tick(start + 200_000));
+    coarse.apply(ClockAction::Tick(start + 200_000));
     for frame in 1..=2_000 {
-        fine.does(ClockAction::Tick(start + frame * 100));
+        fine.apply(ClockAction::Tick(start + frame * 100));
     }
     assert_eq!(coarse.cluster(), fine.cluster());
     assert_eq!(coarse.depth(), fine.depth());
@@ -41,17 +41,17 @@ fn the_clock_stops_while_paused_or_held_and_never_goes_back() {
     let mut page = Page::of(5);
     page.waits(30_000);
     let before = page.0.clone();
-    page.does(ClockAction::Tick(before.cluster().now()));
-    page.does(ClockAction::Tick(0));
+    page.apply(ClockAction::Tick(before.cluster().now()));
+    page.apply(ClockAction::Tick(0));
     assert_eq!(page.0, before);
 
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     let paused = page.0.clone();
     page.waits(1_000_000);
     assert_eq!(page.0, paused);
 
-    page.does(ClockAction::PlayPause);
-    page.does(ClockAction::ToggleHold);
+    page.apply(ClockAction::PlayPause);
+    page.apply(ClockAction::ToggleHold);
     let held = page.0.clone();
     page.waits(1_000_000);
     assert_eq!(page.0, held);
@@ -60,9 +60,9 @@ fn the_clock_stops_while_paused_or_held_and_never_goes_back() {
 #[test]
 fn play_and_pause() {
     let mut page = Page::of(3);
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     assert!(!page.0.is_playing());
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     assert!(page.0.is_playing());
     assert_eq!(page.depth(), 0, "neither is a step");
 }
@@ -78,12 +78,12 @@ fn the_clock_resumes_after_sharing() {
     for close in closings {
         let mut page = Page::of(5);
         page.waits(30_000);
-        page.does(UiAction::TogglePanel(Panel::Share));
+        page.apply(UiAction::TogglePanel(Panel::Share));
         let shared = page.cluster().clone();
         page.waits(50_000);
         assert_eq!((page.cluster(), page.0.is_playing()), (&shared, false));
-        page.does(ClusterAction::Do(Command::Crash(s(1))));
-        page.does(close);
+        page.apply(ClusterAction::Do(Command::Crash(s(1))));
+        page.apply(close);
         assert!(page.0.is_playing());
         page.waits(50_000);
         assert_eq!(page.cluster().now(), shared.now() + 50_000);
@@ -94,26 +94,26 @@ fn the_clock_resumes_after_sharing() {
 fn sharing_does_not_resume_a_paused_clock() {
     let share = UiAction::TogglePanel(Panel::Share);
     let mut page = Page::of(5);
-    page.does(ClockAction::PlayPause);
-    page.does(share.clone());
-    page.does(share.clone());
+    page.apply(ClockAction::PlayPause);
+    page.apply(share.clone());
+    page.apply(share.clone());
     assert!(!page.0.is_playing(), "it was paused before");
-    page.does(ClockAction::PlayPause);
-    page.does(share.clone());
-    page.does(ClockAction::Step);
-    page.does(share.clone());
+    page.apply(ClockAction::PlayPause);
+    page.apply(share.clone());
+    page.apply(ClockAction::Step);
+    page.apply(share.clone());
     assert!(!page.0.is_playing(), "a step stops the clock");
-    page.does(ClockAction::PlayPause);
-    page.does(share.clone());
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
+    page.apply(share.clone());
+    page.apply(ClockAction::PlayPause);
     assert!(page.0.is_playing(), "it can run beside the panel");
-    page.does(ClockAction::PlayPause);
-    page.does(share);
+    page.apply(ClockAction::PlayPause);
+    page.apply(share);
     assert!(!page.0.is_playing());
-    page.does(ClockAction::PlayPause);
-    page.does(UiAction::TogglePanel(Panel::Share));
-    page.does(UiAction::TogglePanel(Panel::Props));
-    page.does(UiAction::Close);
+    page.apply(ClockAction::PlayPause);
+    page.apply(UiAction::TogglePanel(Panel::Share));
+    page.apply(UiAction::TogglePanel(Panel::Props));
+    page.apply(UiAction::Close);
     assert!(!page.0.is_playing(), "the print view pauses the clock");
 }
 
@@ -130,7 +130,7 @@ fn a_frame_has_a_limit() {
     let mut frames = 0;
     while page.cluster().now() < until {
         let before = page.depth();
-        page.does(ClockAction::Tick(until));
+        page.apply(ClockAction::Tick(until));
         assert!(page.depth() - before <= 500, "{} events in one frame", page.depth() - before);
         frames += 1;
         assert!(frames < 100, "the clock advances");
@@ -142,16 +142,16 @@ fn a_frame_has_a_limit() {
 #[test]
 fn the_clock_stops_at_a_safety_violation() {
     let mut page = Page::of(3);
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     // S1 and S2 start an election in the same term, and forged votes elect both.
     for server in [1, 2] {
-        page.does(ClusterAction::Do(Command::Timeout(s(server))));
+        page.apply(ClusterAction::Do(Command::Timeout(s(server))));
     }
     let granted = Message::RequestVoteReply(RequestVoteReply { term: 1, granted: true });
     for server in [1, 2] {
-        page.does(ClusterAction::Do(Command::Forge(s(3), s(server), granted.clone())));
+        page.apply(ClusterAction::Do(Command::Forge(s(3), s(server), granted.clone())));
     }
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     let start = page.cluster().now();
     page.waits(500_000);
     assert!(!page.0.is_playing());
@@ -167,16 +167,16 @@ fn the_clock_stops_at_a_safety_violation() {
         Action::Clock(ClockAction::Step),
         Action::Cluster(ClusterAction::Request(Some(s(1)))),
     ] {
-        page.refuses(action, stopped.clone());
+        page.assert_refused(action, stopped.clone());
     }
     // Releasing the messages does not start the clock.
-    page.does(ClockAction::ToggleHold);
-    page.does(ClockAction::ToggleHold);
+    page.apply(ClockAction::ToggleHold);
+    page.apply(ClockAction::ToggleHold);
     assert!(!page.0.is_playing());
     // The run can continue from before the violation.
-    page.does(TravelAction::Back);
+    page.apply(TravelAction::Back);
     assert_eq!(page.cluster().violation(), None);
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     assert!(page.0.is_playing());
 }
 
@@ -184,13 +184,13 @@ fn the_clock_stops_at_a_safety_violation() {
 fn a_violation_caused_by_the_user_stops_the_clock_at_once() {
     let mut page = Page::of(3);
     for server in [1, 2] {
-        page.does(ClusterAction::Do(Command::Timeout(s(server))));
+        page.apply(ClusterAction::Do(Command::Timeout(s(server))));
     }
     let granted = Message::RequestVoteReply(RequestVoteReply { term: 1, granted: true });
     for server in [1, 2] {
-        page.does(ClusterAction::Do(Command::Forge(s(3), s(server), granted.clone())));
+        page.apply(ClusterAction::Do(Command::Forge(s(3), s(server), granted.clone())));
         let forged = *page.notes().last().expect("the message is in flight");
-        page.does(ClusterAction::Deliver(forged));
+        page.apply(ClusterAction::Deliver(forged));
     }
     assert!(page.cluster().violation().is_some() && !page.0.is_playing());
 }
@@ -199,9 +199,9 @@ fn a_violation_caused_by_the_user_stops_the_clock_at_once() {
 fn reaching_the_time_limit_is_reported() {
     let mut page = Page::of(3);
     for server in 1..=3 {
-        page.does(ClusterAction::Do(Command::Crash(s(server))));
+        page.apply(ClusterAction::Do(Command::Crash(s(server))));
     }
-    page.does(ClockAction::Tick(MAX_TIME_US));
+    page.apply(ClockAction::Tick(MAX_TIME_US));
     assert!(page.0.is_playing());
     page.tries(ClockAction::Tick(MAX_TIME_US + 1));
     assert_eq!(page.0.ui().notice(), Some(&Notice::Refused(Refusal::TimeTooLong)));
@@ -213,7 +213,7 @@ fn reaching_the_time_limit_is_reported() {
 fn the_clock_runs_where_nothing_can_happen() {
     let mut page = Page::of(3);
     for server in 1..=3 {
-        page.does(ClusterAction::Do(Command::Crash(s(server))));
+        page.apply(ClusterAction::Do(Command::Crash(s(server))));
     }
     let now = page.cluster().now();
     page.waits(500_000);
@@ -228,7 +228,7 @@ fn a_notice_stays_while_the_clock_runs() {
     assert!(notice.is_some());
     page.waits(50_000);
     assert_eq!(page.0.ui().notice(), notice.as_ref());
-    page.does(ClockAction::Slower);
+    page.apply(ClockAction::Slower);
 }
 
 /// A slowdown of 30 is applied exactly, not rounded to a preset.
@@ -252,14 +252,14 @@ fn any_slowness_can_be_set_and_the_buttons_move_to_the_next_preset() {
 #[test]
 fn fault_injection_runs_with_the_clock_and_repairs_when_turned_off() {
     let mut page = Page::of(5);
-    page.does(ClockAction::InjectFaults(Some(100)));
+    page.apply(ClockAction::InjectFaults(Some(100)));
     for _ in 0..50 {
         page.waits(50_000);
     }
     let run = page.0.history().branch().run();
     assert!(run.acts.len() > 10, "{:?}", run.acts);
     assert!(run.acts.iter().all(|act| !matches!(act.command, Command::Set(_))));
-    page.does(ClockAction::InjectFaults(None));
+    page.apply(ClockAction::InjectFaults(None));
     assert!(page.cluster().network().is_whole());
     assert!(page.cluster().nodes().iter().all(cluster::Node::is_up));
     let acts = page.0.history().branch().acts().len();

@@ -15,36 +15,36 @@ fn cuts(page: &Page) -> Vec<(usize, usize)> {
 #[test]
 fn a_link_is_cut_and_healed_one_way_or_both() {
     let mut page = Page::of(5);
-    page.does(ClusterAction::ToggleLink(s(1), s(3), Ways::One));
+    page.apply(ClusterAction::ToggleLink(s(1), s(3), Ways::One));
     assert_eq!(cuts(&page), [(1, 3)]);
-    page.does(ClusterAction::ToggleLink(s(3), s(1), Ways::Both));
+    page.apply(ClusterAction::ToggleLink(s(3), s(1), Ways::Both));
     assert_eq!(cuts(&page), [(1, 3), (3, 1)], "what is cut already stays so");
-    page.does(ClusterAction::ToggleLink(s(2), s(4), Ways::Both));
-    page.does(ClusterAction::ToggleLink(s(1), s(3), Ways::One));
+    page.apply(ClusterAction::ToggleLink(s(2), s(4), Ways::Both));
+    page.apply(ClusterAction::ToggleLink(s(1), s(3), Ways::One));
     assert_eq!(cuts(&page), [(2, 4), (3, 1), (4, 2)], "the others stay cut");
-    page.does(ClusterAction::ToggleLink(s(4), s(2), Ways::Both));
+    page.apply(ClusterAction::ToggleLink(s(4), s(2), Ways::Both));
     assert_eq!(cuts(&page), [(3, 1)]);
 }
 
 #[test]
 fn one_undo_reverts_a_cut_in_both_directions() {
     let mut page = Page::of(5);
-    page.does(ClusterAction::ToggleLink(s(1), s(3), Ways::Both));
-    page.does(TravelAction::Undo);
+    page.apply(ClusterAction::ToggleLink(s(1), s(3), Ways::Both));
+    page.apply(TravelAction::Undo);
     assert_eq!(cuts(&page), []);
     let cut = UndoLabel::Command(Command::Cut(s(1), s(3)).into());
     assert_eq!(page.0.ui().notice(), Some(&Notice::Undone(cut)));
-    page.does(TravelAction::Redo);
+    page.apply(TravelAction::Redo);
     assert_eq!(cuts(&page), [(1, 3), (3, 1)]);
 }
 
 #[test]
 fn the_leader_sends_its_heartbeat_now() {
     let mut page = Page::of(3);
-    page.refuses(ClusterAction::SendHeartbeat, Notice::Refused(Refusal::NoLeader));
+    page.assert_refused(ClusterAction::SendHeartbeat, Notice::Refused(Refusal::NoLeader));
     let (mut page, leader) = Page::with_leader(5);
     let before = page.notes();
-    page.does(ClusterAction::SendHeartbeat);
+    page.apply(ClusterAction::SendHeartbeat);
     let notes = page.cluster().network().envelopes().iter();
     let sent: Vec<_> = notes.filter(|note| !before.contains(&note.id)).collect();
     assert_eq!(sent.len(), 4);
@@ -57,18 +57,18 @@ fn isolating_the_leader_offers_to_skip_to_the_second_leader() {
         for holds in [false, true] {
             let (mut page, first) = Page::with_leader(5);
             if holds {
-                page.does(ClockAction::ToggleHold);
+                page.apply(ClockAction::ToggleHold);
             }
-            page.does(ClusterAction::SplitPreset(preset));
+            page.apply(ClusterAction::SplitPreset(preset));
             let majority = preset.sides(page.0.cluster())[1];
             assert_eq!(page.0.ui().notice(), Some(&Notice::Leaderless { first, majority }));
-            page.does(ClusterAction::Request(None));
+            page.apply(ClusterAction::Request(None));
             assert_eq!(
                 page.0.ui().notice(),
                 Some(&Notice::Leaderless { first, majority }),
                 "still"
             );
-            page.does(ClusterAction::GoToSecondLeader);
+            page.apply(ClusterAction::GoToSecondLeader);
             let leaders: Vec<_> = page.cluster().leaders().map(|leader| leader.id()).collect();
             assert!(
                 matches!(leaders[..], [second, old] if majority.contains(second) && old == first)
@@ -76,7 +76,7 @@ fn isolating_the_leader_offers_to_skip_to_the_second_leader() {
             assert_eq!(page.0.timeline().is_holding(), holds);
             let again = page.0.history().branch().run().play(|_, _| {});
             assert!(again.is_ok(), "it can be saved: {again:?}");
-            page.does(TravelAction::Undo);
+            page.apply(TravelAction::Undo);
             assert_eq!(page.cluster().leader(), Some(first), "one undo is enough");
             assert!(!page.cluster().network().sides().is_empty());
         }
@@ -86,25 +86,25 @@ fn isolating_the_leader_offers_to_skip_to_the_second_leader() {
 #[test]
 fn the_offer_disappears_once_there_is_a_second_leader() {
     let (mut page, _) = Page::with_leader(5);
-    page.does(ClockAction::PlayPause);
-    page.does(ClusterAction::SplitPreset(Preset::LeaderAlone));
+    page.apply(ClockAction::PlayPause);
+    page.apply(ClusterAction::SplitPreset(Preset::LeaderAlone));
     page.waits(1_000);
     assert!(matches!(page.0.ui().notice(), Some(Notice::Leaderless { .. })));
     page.waits(5_000_000);
     assert_eq!(page.cluster().leaders().count(), 2);
     assert_eq!(page.0.ui().notice(), None);
-    page.refuses(ClusterAction::GoToSecondLeader, Notice::NoSuchMoment);
+    page.assert_refused(ClusterAction::GoToSecondLeader, Notice::NoSuchMoment);
 }
 
 #[test]
 fn nothing_is_offered_if_no_side_can_elect_a_leader() {
     let (mut page, _) = Page::with_leader(4);
-    page.does(ClusterAction::SplitPreset(Preset::Halves));
+    page.apply(ClusterAction::SplitPreset(Preset::Halves));
     assert_eq!(page.0.ui().notice(), None);
     let (mut page, leader) = Page::with_leader(5);
     let others = page.cluster().servers().without(leader);
-    others.iter().take(2).for_each(|server| page.does(ClusterAction::Do(Command::Crash(server))));
-    page.does(ClusterAction::SplitPreset(Preset::LeaderAlone));
+    others.iter().take(2).for_each(|server| page.apply(ClusterAction::Do(Command::Crash(server))));
+    page.apply(ClusterAction::SplitPreset(Preset::LeaderAlone));
     assert_eq!(page.0.ui().notice(), None);
 }
 
@@ -112,13 +112,13 @@ fn nothing_is_offered_if_no_side_can_elect_a_leader() {
 fn from_a_fresh_page_a_leader_in_the_minority_loses_its_entry_within_twelve_seconds() {
     for seed in 0..20 {
         let mut page = Page::with(cluster::Settings { seed, ..Default::default() });
-        page.does(ClusterAction::SplitPreset(Preset::LeaderInMinority));
+        page.apply(ClusterAction::SplitPreset(Preset::LeaderInMinority));
         let old = page.cluster().leader().expect("the election is not waited for");
-        page.does(ClusterAction::Request(None));
+        page.apply(ClusterAction::Request(None));
         let log = |page: &Page| page.cluster().nodes()[old.slot()].persistent().log.clone();
         let lost = log(&page);
-        page.does(ClusterAction::AskSecondLeader);
-        page.does(ClusterAction::Do(Command::Heal));
+        page.apply(ClusterAction::AskSecondLeader);
+        page.apply(ClusterAction::Do(Command::Heal));
         // The five actions are assumed to take one second each.
         page.waits(7_000_000 / u64::from(page.0.playback().slowness()));
         assert_eq!((lost.last_index(), log(&page).last_index()), (1, 1), "seed {seed}");
@@ -130,7 +130,7 @@ fn from_a_fresh_page_a_leader_in_the_minority_loses_its_entry_within_twelve_seco
 fn undoing_a_split_also_undoes_the_election_that_it_skipped_to() {
     let mut page = Page::of(5);
     let before = page.cluster().clone();
-    page.does(ClusterAction::SplitPreset(Preset::LeaderInMinority));
-    page.does(TravelAction::Undo);
+    page.apply(ClusterAction::SplitPreset(Preset::LeaderInMinority));
+    page.apply(TravelAction::Undo);
     assert_eq!(page.cluster(), &before);
 }

@@ -9,9 +9,9 @@ use super::page::Page;
 #[test]
 fn holding_stops_the_clock_and_releasing_restarts_it() {
     let mut page = Page::of(5);
-    page.does(ClockAction::ToggleHold);
+    page.apply(ClockAction::ToggleHold);
     assert!(page.0.timeline().is_holding() && !page.0.is_playing());
-    page.does(ClockAction::ToggleHold);
+    page.apply(ClockAction::ToggleHold);
     assert!(!page.0.timeline().is_holding() && page.0.is_playing());
     assert_eq!(page.depth(), 0, "neither is a step");
 }
@@ -19,9 +19,9 @@ fn holding_stops_the_clock_and_releasing_restarts_it() {
 #[test]
 fn releasing_leaves_a_paused_clock_paused() {
     let mut page = Page::of(5);
-    page.does(ClockAction::PlayPause);
-    page.does(ClockAction::ToggleHold);
-    page.does(ClockAction::ToggleHold);
+    page.apply(ClockAction::PlayPause);
+    page.apply(ClockAction::ToggleHold);
+    page.apply(ClockAction::ToggleHold);
     assert!(!page.0.timeline().is_holding() && !page.0.is_playing());
 }
 
@@ -31,9 +31,9 @@ fn releasing_after_a_step_leaves_the_clock_paused() {
     for action in [Action::Clock(ClockAction::Step), Action::Travel(TravelAction::Back)] {
         let mut page = Page::of(5);
         page.waits(20_000);
-        page.does(ClockAction::ToggleHold);
-        page.does(action);
-        page.does(ClockAction::ToggleHold);
+        page.apply(ClockAction::ToggleHold);
+        page.apply(action);
+        page.apply(ClockAction::ToggleHold);
         assert!(!page.0.timeline().is_holding() && !page.0.is_playing());
     }
 }
@@ -41,9 +41,9 @@ fn releasing_after_a_step_leaves_the_clock_paused() {
 #[test]
 fn play_releases_the_messages() {
     let mut page = Page::of(5);
-    page.does(ClockAction::PlayPause);
-    page.does(ClockAction::ToggleHold);
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
+    page.apply(ClockAction::ToggleHold);
+    page.apply(ClockAction::PlayPause);
     assert!(!page.0.timeline().is_holding() && page.0.is_playing());
 }
 
@@ -55,7 +55,7 @@ fn a_step_in_hold_delivers_the_oldest_message_without_advancing_time() {
     assert_eq!(notes.len(), 4, "the candidate asks all others");
     for note in notes {
         assert_eq!(page.cluster().next(), Some((now, Next::Envelope(note))));
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
         assert_eq!(page.cluster().network().envelope(note), None);
     }
     assert_eq!(page.cluster().now(), now);
@@ -65,13 +65,13 @@ fn a_step_in_hold_delivers_the_oldest_message_without_advancing_time() {
 fn any_message_can_be_delivered_dropped_or_duplicated() {
     let mut page = Page::held_election();
     let notes = page.notes();
-    page.does(ClusterAction::Deliver(notes[2]));
-    page.does(ClusterAction::Do(Command::Drop(notes[0])));
-    page.does(ClusterAction::Do(Command::Duplicate(notes[3])));
+    page.apply(ClusterAction::Deliver(notes[2]));
+    page.apply(ClusterAction::Do(Command::Drop(notes[0])));
+    page.apply(ClusterAction::Do(Command::Duplicate(notes[3])));
     let left = page.notes();
     assert_eq!(&left[..2], &[notes[1], notes[3]]);
     assert_eq!(left.len(), 4, "an answer and a copy");
-    page.refuses(
+    page.assert_refused(
         ClusterAction::Deliver(notes[0]),
         Notice::Refused(Refusal::NoSuchEnvelope(notes[0])),
     );
@@ -81,8 +81,8 @@ fn any_message_can_be_delivered_dropped_or_duplicated() {
 fn a_message_to_a_paused_server_cannot_be_delivered() {
     let mut page = Page::held_election();
     let note = page.cluster().network().envelopes()[0].clone();
-    page.does(ClusterAction::Do(Command::Pause(note.to)));
-    page.refuses(
+    page.apply(ClusterAction::Do(Command::Pause(note.to)));
+    page.assert_refused(
         ClusterAction::Deliver(note.id),
         Notice::Refused(Refusal::ReceiverPaused(note.id, note.to)),
     );
@@ -91,9 +91,9 @@ fn a_message_to_a_paused_server_cannot_be_delivered() {
 #[test]
 fn timeouts_can_be_triggered_manually() {
     let mut page = Page::of(5);
-    page.does(ClockAction::ToggleHold);
+    page.apply(ClockAction::ToggleHold);
     let now = page.cluster().now();
-    page.does(ClusterAction::Do(Command::Timeout(s(3))));
-    page.does(ClusterAction::Do(Command::Timeout(s(5))));
+    page.apply(ClusterAction::Do(Command::Timeout(s(3))));
+    page.apply(ClusterAction::Do(Command::Timeout(s(5))));
     assert_eq!((page.cluster().now(), page.notes().len()), (now, 8));
 }

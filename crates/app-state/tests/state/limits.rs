@@ -35,9 +35,9 @@ fn acts(page: &Page) -> usize {
 fn a_run_at_the_command_limit_can_still_step_and_play() {
     let mut page = with_acts(MAX_ACTS);
     for _ in 0..100 {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
     }
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     page.waits(500_000);
     assert!(page.0.is_playing() && page.0.ui().notice().is_none());
     assert!(page.0.place() > MAX_ACTS as u64 + 100);
@@ -49,13 +49,13 @@ fn a_run_at_the_command_limit_rejects_only_commands() {
     let mut page = with_acts(MAX_ACTS);
     let full = Notice::Full(Full::Acts);
     let crash = ClusterAction::Do(Command::Crash(s(2)));
-    page.refuses(crash.clone(), full.clone());
+    page.assert_refused(crash.clone(), full.clone());
     // A change of mode is recorded as a command with the next event.
-    page.refuses(ClockAction::ToggleHold, full.clone());
-    page.does(TravelAction::Seek(5_000));
+    page.assert_refused(ClockAction::ToggleHold, full.clone());
+    page.apply(TravelAction::Seek(5_000));
     assert_eq!(page.0.place(), 5_000);
     // The past still has capacity, because a command there starts a new branch.
-    page.does(crash);
+    page.apply(crash);
     assert_eq!((page.0.place(), acts(&page)), (5_001, 5_001));
     assert_eq!(page.0.history().branches().len(), 2);
 }
@@ -63,16 +63,16 @@ fn a_run_at_the_command_limit_rejects_only_commands() {
 #[test]
 fn the_command_limit_can_be_reached_exactly() {
     let mut page = with_acts(MAX_ACTS - 2);
-    page.does(ClockAction::ToggleHold);
-    page.does(ClusterAction::Do(Command::Crash(s(2))));
+    page.apply(ClockAction::ToggleHold);
+    page.apply(ClusterAction::Do(Command::Crash(s(2))));
     assert_eq!(acts(&page), MAX_ACTS);
-    page.refuses(ClusterAction::Do(Command::Crash(s(3))), Notice::Full(Full::Acts));
-    page.does(ClockAction::Step);
+    page.assert_refused(ClusterAction::Do(Command::Crash(s(3))), Notice::Full(Full::Acts));
+    page.apply(ClockAction::Step);
     // Changing the mode would be another command, but staying in it is not.
-    page.refuses(ClockAction::ToggleHold, Notice::Full(Full::Acts));
-    page.refuses(ClockAction::PlayPause, Notice::Full(Full::Acts));
+    page.assert_refused(ClockAction::ToggleHold, Notice::Full(Full::Acts));
+    page.assert_refused(ClockAction::PlayPause, Notice::Full(Full::Acts));
     assert!(page.0.timeline().is_holding());
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
 }
 
 /// A single server that leads produces one event per heartbeat.
@@ -83,17 +83,17 @@ fn the_event_limit_stops_the_clock_but_keeps_the_past() {
     let mut page =
         opened(Run { settings, start: None, acts: Vec::new(), moments: MAX_MOMENTS - 2 });
     let full = Notice::Full(Full::Events);
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     page.waits(1_000_000);
     assert_eq!((page.0.place(), page.0.ui().notice()), (MAX_MOMENTS, Some(&full)));
     assert!(!page.0.is_playing());
-    page.refuses(ClockAction::PlayPause, full.clone());
-    page.refuses(ClockAction::Step, full.clone());
-    page.refuses(ClusterAction::Do(Command::Crash(s(1))), full);
-    page.does(TravelAction::Back);
-    page.does(ClockAction::Step);
-    page.does(TravelAction::Seek(1_000_000));
-    page.does(ClockAction::PlayPause);
+    page.assert_refused(ClockAction::PlayPause, full.clone());
+    page.assert_refused(ClockAction::Step, full.clone());
+    page.assert_refused(ClusterAction::Do(Command::Crash(s(1))), full);
+    page.apply(TravelAction::Back);
+    page.apply(ClockAction::Step);
+    page.apply(TravelAction::Seek(1_000_000));
+    page.apply(ClockAction::PlayPause);
     page.waits(1_000_000);
     assert!(page.0.place() > 1_000_000 && page.0.is_playing());
     assert_eq!(page.0.saved().run.moments, MAX_MOMENTS);
@@ -115,14 +115,14 @@ fn table(page: &Page) -> impl PartialEq + std::fmt::Debug + use<> {
 /// Returns a cluster with a partition, a crash, a pause and held messages.
 fn busy() -> Page {
     let (mut page, leader) = Page::with_leader(5);
-    page.does(ClusterAction::Request(None));
+    page.apply(ClusterAction::Request(None));
     let halves = vec![test_support::servers(&[1, 2]), test_support::servers(&[3, 4, 5])];
-    page.does(ClusterAction::Do(Command::Split(halves)));
+    page.apply(ClusterAction::Do(Command::Split(halves)));
     let other = s(leader.number() % 5 + 1);
-    page.does(ClusterAction::Do(Command::Crash(other)));
-    page.does(ClusterAction::Do(Command::Pause(s(other.number() % 5 + 1))));
-    page.does(ClockAction::ToggleHold);
-    page.does(ClusterAction::Request(None));
+    page.apply(ClusterAction::Do(Command::Crash(other)));
+    page.apply(ClusterAction::Do(Command::Pause(s(other.number() % 5 + 1))));
+    page.apply(ClockAction::ToggleHold);
+    page.apply(ClusterAction::Request(None));
     page
 }
 
@@ -131,17 +131,17 @@ fn a_new_run_from_here_keeps_the_whole_cluster_state() {
     let mut page = busy();
     let before = table(&page);
     let run = page.0.history().branch().id();
-    page.does(RunAction::FromHere);
+    page.apply(RunAction::FromHere);
     assert_eq!(table(&page), before);
     assert_eq!((page.0.place(), page.cluster().steps(), acts(&page)), (0, 0, 0));
     assert!(page.0.history().branch().id() != run && page.0.history().branch().goes_on());
     for _ in 0..10 {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
     }
-    page.does(TravelAction::Seek(0));
+    page.apply(TravelAction::Seek(0));
     assert_eq!(table(&page), before);
-    page.does(ClockAction::ToggleHold);
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::ToggleHold);
+    page.apply(ClockAction::PlayPause);
     page.waits(2_000_000);
     assert!(page.0.is_playing() && page.0.place() > 50);
 }
@@ -151,8 +151,8 @@ fn a_new_run_from_a_full_one_has_capacity_again() {
     let mut page = with_acts(MAX_ACTS);
     page.tries(ClusterAction::Do(Command::Crash(s(2))));
     assert!(page.0.ui().notice().is_some_and(Notice::calls_for_new_run));
-    page.does(RunAction::FromHere);
-    page.does(ClusterAction::Do(Command::Crash(s(2))));
+    page.apply(RunAction::FromHere);
+    page.apply(ClusterAction::Do(Command::Crash(s(2))));
     assert_eq!(acts(&page), 1);
 }
 
@@ -160,20 +160,20 @@ fn a_new_run_from_a_full_one_has_capacity_again() {
 fn undo_returns_from_a_new_run_to_its_origin() {
     let mut page = busy();
     let (before, place) = (page.0.clone(), page.0.place());
-    page.does(RunAction::FromHere);
-    page.does(ClockAction::Step);
-    page.does(TravelAction::Undo);
+    page.apply(RunAction::FromHere);
+    page.apply(ClockAction::Step);
+    page.apply(TravelAction::Undo);
     assert_eq!(page.0.ui().notice(), Some(&Notice::Undone(UndoLabel::FromHere)));
     assert_eq!((page.cluster(), page.0.place()), (&**before.cluster(), place));
-    page.does(TravelAction::Redo);
+    page.apply(TravelAction::Redo);
     assert!(page.0.history().branch().goes_on() && page.0.place() == 1);
 }
 
 #[test]
 fn a_run_from_here_survives_a_file_and_a_reload() {
     let mut page = busy();
-    page.does(RunAction::FromHere);
-    page.does(ClockAction::Step);
+    page.apply(RunAction::FromHere);
+    page.apply(ClockAction::Step);
     let saved = page.0.saved();
     let file = share::file::to_json(&saved).expect("it can be saved");
     let opened = share::file::from_json(file.as_bytes()).expect("it can be opened");
@@ -190,13 +190,13 @@ fn a_run_from_here_survives_a_file_and_a_reload() {
 fn no_new_run_starts_after_a_violation() {
     let mut page = Page::of(3);
     for server in [1, 2] {
-        page.does(ClusterAction::Do(Command::Timeout(s(server))));
-        page.does(ClusterAction::Do(Command::Forge(s(3), s(server), test_support::granted(1))));
+        page.apply(ClusterAction::Do(Command::Timeout(s(server))));
+        page.apply(ClusterAction::Do(Command::Forge(s(3), s(server), test_support::granted(1))));
         let forged = *page.notes().last().expect("the message is in flight");
-        page.does(ClusterAction::Deliver(forged));
+        page.apply(ClusterAction::Deliver(forged));
     }
     let reason = page.0.timeline().stop_reason().expect("two lead one term");
-    page.refuses(Action::from(RunAction::FromHere), Notice::Refused(reason));
+    page.assert_refused(Action::from(RunAction::FromHere), Notice::Refused(reason));
 }
 
 /// The current run alone exceeds the replay budget.
@@ -205,10 +205,10 @@ fn short_branches_are_restored_along_with_a_long_run() {
     let mut settings = Settings { servers: 1, ..Settings::default() };
     settings.raft.heartbeat_us = 10_000;
     let mut page = opened(Run { settings, start: None, acts: Vec::new(), moments: 600_000 });
-    page.does(TravelAction::Seek(5));
-    page.does(ClusterAction::Do(Command::Crash(s(1))));
+    page.apply(TravelAction::Seek(5));
+    page.apply(ClusterAction::Do(Command::Crash(s(1))));
     let short = page.0.history().branch().id();
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     let long = page.0.history().branch().id();
     assert!(short != long && page.0.history().branch().len() == 600_000);
     let (restored, left_out) =
@@ -217,7 +217,7 @@ fn short_branches_are_restored_along_with_a_long_run() {
     assert!(restored.history().get(short).is_some());
     // Conversely, the long run is left out and reported.
     let mut page = Page(restored);
-    page.does(app_state::BranchAction::LookAt(short));
+    page.apply(app_state::BranchAction::LookAt(short));
     let (restored, left_out) =
         AppState::restored(&page.0.stored()).expect("the run can be replayed");
     assert_eq!((restored.history().branch().id(), left_out), (short, 1));

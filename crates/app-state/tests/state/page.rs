@@ -21,15 +21,15 @@ impl Page {
     /// Like `of`, with animated steps.
     pub fn animated(servers: usize) -> Self {
         let mut page = Self::of(servers);
-        page.does(ClockAction::Animate(true));
+        page.apply(ClockAction::Animate(true));
         page
     }
 
     /// Creates five servers with held messages, just after the first election has started.
     pub fn held_election() -> Self {
         let mut page = Self::of(5);
-        page.does(ClockAction::ToggleHold);
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::ToggleHold);
+        page.apply(ClockAction::Step);
         page
     }
 
@@ -47,7 +47,7 @@ impl Page {
 
     /// Applies an action that must succeed.
     #[track_caller]
-    pub fn does(&mut self, action: impl Into<Action>) {
+    pub fn apply(&mut self, action: impl Into<Action>) {
         let action = action.into();
         self.tries(action.clone());
         let is_informational = matches!(
@@ -73,7 +73,7 @@ impl Page {
 
     /// Applies an action that must fail with this notice and leave the cluster unchanged.
     #[track_caller]
-    pub fn refuses(&mut self, action: impl Into<Action>, notice: Notice) {
+    pub fn assert_refused(&mut self, action: impl Into<Action>, notice: Notice) {
         let before = self.cluster().clone();
         let depth = self.depth();
         self.tries(action);
@@ -88,7 +88,7 @@ impl Page {
             if holds(self) {
                 return;
             }
-            self.does(ClockAction::Step);
+            self.apply(ClockAction::Step);
         }
         panic!("the condition never held");
     }

@@ -23,7 +23,7 @@ fn letters_cycle_through_the_alphabet() {
     let mut all = String::new();
     for _ in 0..28 {
         let next = page.0.ui().next_letter();
-        page.does(ClusterAction::Request(None));
+        page.apply(ClusterAction::Request(None));
         assert_eq!(asked(&page), next);
         all += &next;
     }
@@ -33,11 +33,11 @@ fn letters_cycle_through_the_alphabet() {
 #[test]
 fn a_typed_value_is_sent_once_and_uses_no_letter() {
     let (mut page, leader) = Page::with_leader(3);
-    page.does(UiAction::Type("  x=5 ".to_owned()));
-    page.does(ClusterAction::Request(None));
+    page.apply(UiAction::Type("  x=5 ".to_owned()));
+    page.apply(ClusterAction::Request(None));
     assert_eq!((asked(&page).as_str(), page.0.ui().typed_value()), ("x=5", ""));
-    page.does(UiAction::Type("  ".to_owned()));
-    page.does(ClusterAction::Request(Some(leader)));
+    page.apply(UiAction::Type("  ".to_owned()));
+    page.apply(ClusterAction::Request(Some(leader)));
     assert_eq!((asked(&page).as_str(), page.0.ui().next_letter().as_str()), ("a", "b"));
 }
 
@@ -49,7 +49,7 @@ fn a_request_to_a_follower_is_redirected() {
         page.cluster().nodes().iter().all(|node| node.persistent().voted_for.is_some())
     });
     page.until(|page| page.notes().is_empty());
-    page.does(ClusterAction::Request(Some(other)));
+    page.apply(ClusterAction::Request(Some(other)));
     let events = &page.0.timeline().latest().expect("something happened").events;
     let sent_on = EventKind::Client(ClientEvent::SentOn(other, leader, value("a")));
     assert!(events.iter().any(|event| event.kind == sent_on), "{events:?}");
@@ -66,25 +66,25 @@ fn an_invalid_value_is_reported_and_stays_in_the_field() {
         ("no-op".to_owned(), ValueError::Reserved),
     ];
     for (typed, error) in wrong {
-        page.does(UiAction::Type(typed.clone()));
-        page.refuses(ClusterAction::Request(None), Notice::Value(error));
+        page.apply(UiAction::Type(typed.clone()));
+        page.assert_refused(ClusterAction::Request(None), Notice::Value(error));
         assert_eq!(
             (page.0.ui().typed_value(), page.0.ui().next_letter().as_str()),
             (typed.as_str(), "a")
         );
     }
-    page.does(UiAction::Type("<b>&amp;".to_owned()));
-    page.does(ClusterAction::Request(None));
+    page.apply(UiAction::Type("<b>&amp;".to_owned()));
+    page.apply(ClusterAction::Request(None));
     assert_eq!(asked(&page), "<b>&amp;");
 }
 
 #[test]
 fn a_rejected_request_keeps_its_value() {
     let mut page = Page::of(3);
-    page.does(UiAction::Type("x".to_owned()));
-    page.refuses(ClusterAction::Request(None), Notice::Refused(Refusal::NoLeader));
+    page.apply(UiAction::Type("x".to_owned()));
+    page.assert_refused(ClusterAction::Request(None), Notice::Refused(Refusal::NoLeader));
     assert_eq!((page.0.ui().typed_value(), page.0.ui().next_letter().as_str()), ("x", "a"));
-    page.does(UiAction::Type(String::new()));
-    page.refuses(ClusterAction::Request(None), Notice::Refused(Refusal::NoLeader));
+    page.apply(UiAction::Type(String::new()));
+    page.assert_refused(ClusterAction::Request(None), Notice::Refused(Refusal::NoLeader));
     assert_eq!(page.0.ui().next_letter(), "a");
 }

@@ -46,7 +46,7 @@ impl Together {
     }
 
     /// Applies a presenter's action and publishes the result.
-    fn does(&mut self, action: impl Into<Action>) {
+    fn apply(&mut self, action: impl Into<Action>) {
         self.presenter.tries(action);
         while let Some(shown) = self.publish() {
             let act = RoomAct::Show(shown);
@@ -94,7 +94,7 @@ proptest! {
         let mut room = Together::of(5);
         for choice in choices {
             let action = action(&room.presenter.0, choice);
-            room.does(action);
+            room.apply(action);
             room.shows_the_same();
         }
     }
@@ -103,10 +103,10 @@ proptest! {
 #[test]
 fn a_page_that_navigates_stops_following_until_it_rejoins() {
     let mut room = Together::of(3);
-    room.does(ClockAction::PlayPause);
-    room.does(ClockAction::Step);
+    room.apply(ClockAction::PlayPause);
+    room.apply(ClockAction::Step);
     assert!(room.page.0.room().shown_until().is_some());
-    room.page.does(TravelAction::Back);
+    room.page.apply(TravelAction::Back);
     assert_eq!(room.page.0.room().shown_until(), None);
     room.follow();
     room.shows_the_same();
@@ -117,12 +117,12 @@ fn a_page_that_navigates_stops_following_until_it_rejoins() {
 fn asked() -> Together {
     let mut room = Together::of(3);
     room.seat = Some(s(3));
-    room.does(SeatAction::Take(s(3)));
-    room.does(ClockAction::ToggleHold);
-    room.does(ClusterAction::Do(Command::Timeout(s(1))));
+    room.apply(SeatAction::Take(s(3)));
+    room.apply(ClockAction::ToggleHold);
+    room.apply(ClusterAction::Do(Command::Timeout(s(1))));
     let notes = room.presenter.cluster().network().envelopes();
     let note = notes.iter().find(|note| note.to == s(3)).expect("the prompt or message exists").id;
-    room.does(ClusterAction::Deliver(note));
+    room.apply(ClusterAction::Deliver(note));
     room
 }
 
@@ -138,9 +138,9 @@ fn a_prompt_appears_on_the_page_of_the_seats_player() {
     for (nth, question) in other.turn.questions().iter().enumerate() {
         let text = question.write_answer(&question.right).expect("it can be given");
         assert_eq!(question.read_answer(&text).as_ref(), Some(&question.right));
-        room.page.does(SeatAction::Choose(nth, question.right.clone()));
+        room.page.apply(SeatAction::Choose(nth, question.right.clone()));
     }
-    room.page.does(SeatAction::Answer);
+    room.page.apply(SeatAction::Answer);
     room.follower.answered(&room.room.tables[0].shown);
     room.follow();
     assert!(room.page.0.playback().prompt().is_none() && room.page.0.seats().verdict().is_some());
@@ -152,9 +152,9 @@ fn a_prompt_appears_on_the_page_of_the_seats_player() {
     (room.page.0, room.follower) = (page, follower);
 
     for (nth, question) in one.turn.questions().iter().enumerate() {
-        room.does(SeatAction::Choose(nth, question.right.clone()));
+        room.apply(SeatAction::Choose(nth, question.right.clone()));
     }
-    room.does(SeatAction::Answer);
+    room.apply(SeatAction::Answer);
     room.shows_the_same();
     assert!(room.page.0.seats().verdict().is_some(), "it can still be read");
     assert_eq!(room.page.0.seats().score().of(s(3)), Points { right: 3, asked: 3 });
@@ -169,7 +169,7 @@ fn a_reload_keeps_the_prompt_open() {
     let question =
         room.page.0.playback().prompt().expect("the prompt or message exists").turn.questions()[0]
             .clone();
-    room.page.does(SeatAction::Choose(0, question.right));
+    room.page.apply(SeatAction::Choose(0, question.right));
     assert!(room.page.0.playback().prompt().is_some(), "it can be answered");
 }
 
@@ -195,7 +195,7 @@ impl Conducted {
     /// Creates a room in which `people` participants play S3, which S1 has asked for its vote.
     fn asked(people: u32, answering: Answering) -> Self {
         let mut page = Page::of(3);
-        page.does(ClockAction::ToggleHold);
+        page.apply(ClockAction::ToggleHold);
         let here = (1..=people).map(ParticipantId).collect();
         let room = Room::default();
         let mut it = Self { page, conductor: Conductor::of(0), room, here, now_ms: 1_000 };
@@ -205,11 +205,11 @@ impl Conducted {
         }
         it.receives(None, RoomAct::Seat(it.here.iter().map(|id| (*id, seat)).collect()));
         it.receives(None, RoomAct::Answering(answering));
-        it.page.does(ClusterAction::Do(Command::Timeout(s(1))));
+        it.page.apply(ClusterAction::Do(Command::Timeout(s(1))));
         let notes = it.page.cluster().network().envelopes();
         let note =
             notes.iter().find(|note| note.to == s(3)).expect("the prompt or message exists").id;
-        it.page.does(ClusterAction::Deliver(note));
+        it.page.apply(ClusterAction::Deliver(note));
         it.settle();
         it
     }
@@ -364,7 +364,7 @@ fn a_table_with_a_leader_is_ahead_of_one_without() {
 #[test]
 fn a_table_that_has_committed_more_is_ahead() {
     let (led, mut busy) = (Page::with_leader(3).0, Page::with_leader(3).0);
-    busy.does(ClusterAction::Request(None));
+    busy.apply(ClusterAction::Request(None));
     busy.until(|page| page.cluster().safety().is_some_and(|it| it.committed_len() > 0));
     assert_eq!(ahead([led.cluster(), busy.cluster()]), Some(1));
 }
@@ -379,7 +379,7 @@ fn a_delivery_that_would_derail_the_lesson_waits() {
         RoomAct::Seat(vec![(ParticipantId(1), Some(RoomSeat { table: 0, server: 1 }))]),
     );
     room.receives(None, RoomAct::Seat(vec![(ParticipantId(2), None)]));
-    room.page.does(LessonAction::Forward);
+    room.page.apply(LessonAction::Forward);
     room.settle();
     room.answers(1, true);
     let note = |room: &Conducted, to| {
@@ -395,7 +395,7 @@ fn a_delivery_that_would_derail_the_lesson_waits() {
     assert_eq!(note(&room, 2), None);
     assert!(!room.page.0.is_off_the_path());
     // Once the lesson is closed, the message no longer has to wait.
-    room.page.does(LessonAction::Leave);
+    room.page.apply(LessonAction::Leave);
     room.settle();
     assert_eq!(note(&room, 3), None);
 }
@@ -447,16 +447,16 @@ fn an_unplayed_server_delivers_its_messages_at_a_side_table() {
 fn a_new_run_selects_the_participants_own_server() {
     let mut room = asked();
     room.presenter = Page::of(5);
-    room.does(ClockAction::ToggleHold);
+    room.apply(ClockAction::ToggleHold);
     assert_eq!(room.page.0.ui().selected_server(), s(3));
 }
 
 #[test]
 fn a_prompt_keeps_a_covering_panel_open() {
     let mut page = Page::of(1);
-    page.does(SeatAction::Take(s(1)));
-    page.does(UiAction::Open(Panel::Plan));
-    page.does(ClockAction::Tick(1_000_000));
+    page.apply(SeatAction::Take(s(1)));
+    page.apply(UiAction::Open(Panel::Plan));
+    page.apply(ClockAction::Tick(1_000_000));
     assert!(page.0.playback().prompt().is_some());
     assert_eq!(page.0.ui().panel(), Some(Panel::Plan));
 }
@@ -470,7 +470,7 @@ fn game(answering: Answering) -> (Conducted, Rc<Lesson>) {
     room.page = Page(reader.after(LessonAction::Open(lesson.clone(), 0)));
     for _ in 0..2 {
         room.settle();
-        room.page.does(LessonAction::Forward);
+        room.page.apply(LessonAction::Forward);
     }
     room.settle();
     (room, lesson)
@@ -481,14 +481,14 @@ fn a_presenter_who_reloads_mid_line_resumes_at_the_open_prompt() {
     let (mut room, lesson) = game(Answering::default());
     room.answers(1, true);
     while room.page.0.playback().prompt().is_none() {
-        room.page.does(LessonAction::Forward);
+        room.page.apply(LessonAction::Forward);
     }
     room.settle();
     let shown = room.room.tables[0].shown.clone();
     let (restored, _) = AppState::restored(&room.page.0.stored()).expect("the input is valid");
     (room.page.0, room.conductor) = (restored, Conductor::of(0));
     room.settle();
-    room.page.does(LessonAction::Resume(Some(lesson)));
+    room.page.apply(LessonAction::Resume(Some(lesson)));
     room.settle();
     assert_eq!(room.room.tables[0].shown, shown);
     room.answers(1, true);
@@ -501,7 +501,7 @@ fn a_wrong_answer_can_be_executed_during_a_lesson() {
     room.answers(1, false);
     assert_eq!(room.vote(), None);
     assert!(room.page.0.is_off_the_path());
-    room.page.does(LessonAction::Forward);
+    room.page.apply(LessonAction::Forward);
     assert!(!room.page.0.is_off_the_path(), "one key leads back to the game");
 }
 

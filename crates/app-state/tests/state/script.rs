@@ -11,7 +11,7 @@ const ELECTION: &str = "cluster 3\nhold\n\ntimeout S1 # a comment\ndeliver S1->S
 
 fn playing(script: &str) -> Page {
     let mut page = Page::of(5);
-    page.does(Action::play_script(script));
+    page.apply(Action::play_script(script));
     page
 }
 
@@ -29,7 +29,7 @@ fn the_setup_runs_at_once_and_the_rest_step_by_step() {
     assert_eq!((page.cluster().nodes().len(), page.cluster().mode()), (3, Mode::Hold));
     assert_eq!((page.cluster().steps(), page.0.is_playing()), (0, false));
     assert_eq!((place(&page), next(&page).as_deref()), (Some((2, 9)), Some("timeout S1")));
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert_eq!((page.notes().len(), next(&page).as_deref()), (2, Some("deliver S1->S2")));
 }
 
@@ -55,14 +55,14 @@ fn an_unreachable_cluster_state_is_rejected_before_it_is_shown() {
 #[test]
 fn a_scenario_loads_without_its_script() {
     let mut page = Page::of(5);
-    page.does(Action::load_scenario("cluster 3\nboot S1 term 2 log a@2\n"));
+    page.apply(Action::load_scenario("cluster 3\nboot S1 term 2 log a@2\n"));
     assert_eq!((page.cluster().nodes().len(), page.0.timeline().program()), (3, None));
 }
 
 #[test]
 fn expectations_are_checked_with_the_preceding_line() {
     let mut page = playing(ELECTION);
-    (0..3).for_each(|_| page.does(ClockAction::Step));
+    (0..3).for_each(|_| page.apply(ClockAction::Step));
     assert_eq!((page.0.ui().notice(), next(&page).as_deref()), (None, Some("crash S1")));
     page.tries(ClockAction::Step);
     let Some(Notice::Script(error)) = page.0.ui().notice() else {
@@ -75,30 +75,30 @@ fn expectations_are_checked_with_the_preceding_line() {
 fn back_goes_back_in_the_script_too() {
     let mut page = playing(ELECTION);
     let start = page.cluster().clone();
-    page.does(ClockAction::Step);
-    page.does(ClockAction::Step);
-    page.does(TravelAction::Back);
+    page.apply(ClockAction::Step);
+    page.apply(ClockAction::Step);
+    page.apply(TravelAction::Back);
     assert_eq!(next(&page).as_deref(), Some("deliver S1->S2"));
-    page.does(TravelAction::Back);
+    page.apply(TravelAction::Back);
     assert_eq!((next(&page).as_deref(), page.cluster()), (Some("timeout S1"), &start));
 }
 
 #[test]
 fn the_user_can_intervene_between_lines() {
     let mut page = playing(ELECTION);
-    page.does(ClockAction::Step);
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
+    page.apply(ClockAction::Step);
     let vote = page.notes()[1];
-    page.does(ClusterAction::Do(cluster::Command::Drop(vote)));
-    page.does(ClusterAction::Do(cluster::Command::Drop(page.notes()[0])));
+    page.apply(ClusterAction::Do(cluster::Command::Drop(vote)));
+    page.apply(ClusterAction::Do(cluster::Command::Drop(page.notes()[0])));
     page.tries(ClockAction::Step);
     assert!(
         matches!(page.0.ui().notice(), Some(Notice::Script(_))),
         "there is no such note any more"
     );
-    page.does(TravelAction::Back);
-    page.does(TravelAction::Back);
-    page.does(ClockAction::Step);
+    page.apply(TravelAction::Back);
+    page.apply(TravelAction::Back);
+    page.apply(ClockAction::Step);
     let goes_on = matches!(page.0.ui().notice(), Some(Notice::NewBranch { .. }));
     assert_eq!((goes_on, next(&page).as_deref()), (true, Some("crash S1")));
 }
@@ -106,26 +106,26 @@ fn the_user_can_intervene_between_lines() {
 #[test]
 fn a_lines_delivery_is_animated() {
     let mut page = playing(ELECTION);
-    page.does(ClockAction::Animate(true));
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Animate(true));
+    page.apply(ClockAction::Step);
     let (notes, before) = (page.notes(), place(&page));
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     let animation = page.0.playback().animation().expect("the delivery is animated").clone();
     assert_eq!((animation.message, place(&page)), (Some(notes[0]), before));
-    page.does(ClockAction::FinishStep(animation.number));
+    page.apply(ClockAction::FinishStep(animation.number));
     assert_eq!(next(&page).as_deref(), Some("deliver S2->S1"));
 }
 
 #[test]
 fn step_runs_events_again_after_the_script_ends_or_is_left() {
     let mut page = playing("cluster 3\nhold\ntimeout S1");
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert_eq!(next(&page), None);
     let notes = page.notes().len();
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert_ne!(page.notes().len(), notes + 2, "no timer runs out again: a note is handed over");
     let mut page = playing(ELECTION);
-    page.does(RunAction::LeaveScript);
+    page.apply(RunAction::LeaveScript);
     assert_eq!(place(&page), None);
 }
 
@@ -172,7 +172,7 @@ fn a_line_can_advance_time_while_messages_are_held() {
          deliver S2->S1\nrun 136363us\ntimer S2 0ms\nrun 0ms\nexpect S1 leader and S2 term 2\n",
     );
     while next(&page).is_some() {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
     }
     assert_eq!(page.cluster().now(), 136_363);
     let again = page.0.history().branch().run().play(|_, _| {}).expect("it is a run");

@@ -17,9 +17,9 @@ use super::page::Page;
 /// Returns three servers with held messages. S1 has started an election and the user plays S3.
 fn seated() -> Page {
     let mut page = Page::of(3);
-    page.does(SeatAction::Take(s(3)));
-    page.does(ClockAction::ToggleHold);
-    page.does(ClusterAction::Do(Command::Timeout(s(1))));
+    page.apply(SeatAction::Take(s(3)));
+    page.apply(ClockAction::ToggleHold);
+    page.apply(ClusterAction::Do(Command::Timeout(s(1))));
     page
 }
 
@@ -44,7 +44,7 @@ fn choose(page: &mut Page, right: bool) {
                 (Answer::Number(number), None) => Answer::Number(number + 7),
                 (other, None) => panic!("{other:?} is the only choice"),
             };
-        page.does(SeatAction::Choose(nth, if right { question.right.clone() } else { wrong }));
+        page.apply(SeatAction::Choose(nth, if right { question.right.clone() } else { wrong }));
     }
 }
 
@@ -57,7 +57,7 @@ fn points(page: &Page, server: usize) -> (usize, usize) {
 fn a_message_to_a_seat_prompts_before_it_is_delivered() {
     let mut page = seated();
     let (before, depth) = (page.cluster().clone(), page.depth());
-    page.does(note_to(&page, 3));
+    page.apply(note_to(&page, 3));
     let asked = page.0.playback().prompt().expect("the prompt or message exists").clone();
     assert_eq!((page.cluster(), page.depth()), (&before, depth));
     assert_eq!(asked.turn.server(), s(3));
@@ -65,9 +65,9 @@ fn a_message_to_a_seat_prompts_before_it_is_delivered() {
     assert!(page.0.ui().selected_message().is_some());
     let present: Vec<bool> = asked.answers.iter().map(Option::is_some).collect();
     assert_eq!(present, [false, true, true], "the current state is filled in");
-    page.does(SeatAction::Answer);
+    page.apply(SeatAction::Answer);
     assert!(is_asked(&page), "one question has no answer yet");
-    page.does(note_to(&page, 2));
+    page.apply(note_to(&page, 2));
     assert!(!is_asked(&page) && page.depth() == depth + 1, "nobody sits at S2");
 }
 
@@ -75,12 +75,12 @@ fn a_message_to_a_seat_prompts_before_it_is_delivered() {
 fn the_server_follows_raft_whatever_the_answer() {
     for right in [true, false] {
         let (mut page, mut alone) = (seated(), seated());
-        alone.does(SeatAction::TakeOnly(ServerSet::default()));
+        alone.apply(SeatAction::TakeOnly(ServerSet::default()));
         let deliver = note_to(&page, 3);
-        page.does(deliver.clone());
+        page.apply(deliver.clone());
         choose(&mut page, right);
-        page.does(SeatAction::Answer);
-        alone.does(deliver);
+        page.apply(SeatAction::Answer);
+        alone.apply(deliver);
         assert_eq!(page.cluster(), alone.cluster());
         assert_eq!(page.0.history(), alone.0.history());
         let verdict = page.0.seats().verdict().expect("there is a verdict").clone();
@@ -93,7 +93,7 @@ fn the_server_follows_raft_whatever_the_answer() {
             .collect();
         assert_eq!(marks, [right; 3]);
         assert_eq!(points(&page, 3), (if right { 3 } else { 0 }, 3));
-        page.does(SeatAction::Continue);
+        page.apply(SeatAction::Continue);
         assert_eq!(page.0.prompted_server(), None);
     }
 }
@@ -103,8 +103,8 @@ fn revealing_or_stepping_scores_nothing() {
     for action in [Action::Seat(SeatAction::ShowMe), Action::Clock(ClockAction::Step)] {
         let mut page = seated();
         let depth = page.depth();
-        page.does(note_to(&page, 3));
-        page.does(action);
+        page.apply(note_to(&page, 3));
+        page.apply(action);
         assert_eq!((page.depth(), points(&page, 3)), (depth + 1, (0, 0)));
         assert_eq!(page.0.seats().verdict().expect("there is a verdict").answers, None);
     }
@@ -116,10 +116,10 @@ fn manual_steps_prompt_even_for_routine_inputs() {
     page.until(is_asked);
     assert_eq!(page.0.prompted_server(), Some(s(3)));
     let mut page = Page::of(3);
-    page.does(SeatAction::TakeOnly(ServerSet::first(3)));
-    page.does(ClockAction::PlayPause);
+    page.apply(SeatAction::TakeOnly(ServerSet::first(3)));
+    page.apply(ClockAction::PlayPause);
     for _ in 0..60 {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
         if let Some(asked) = page.0.playback().prompt() {
             assert_eq!(page.cluster().now() + 1, asked.turn.events()[0].at);
         }
@@ -130,8 +130,8 @@ fn manual_steps_prompt_even_for_routine_inputs() {
 #[test]
 fn the_clock_stops_just_before_a_prompt_and_resumes_after_a_correct_answer() {
     let mut page = Page::of(3);
-    page.does(SeatAction::Take(s(3)));
-    page.does(SeatAction::Take(s(2)));
+    page.apply(SeatAction::Take(s(3)));
+    page.apply(SeatAction::Take(s(2)));
     let mut stops = 0;
     while page.cluster().now() < 1_000_000 {
         page.waits(5_000);
@@ -144,9 +144,9 @@ fn the_clock_stops_just_before_a_prompt_and_resumes_after_a_correct_answer() {
         assert_eq!(page.cluster().now() + 1, asked.turn.events()[0].at);
         let right = stops % 2 == 0;
         choose(&mut page, right);
-        page.does(SeatAction::Answer);
+        page.apply(SeatAction::Answer);
         assert_eq!(page.0.is_playing(), right, "a wrong answer pauses the clock");
-        page.does(SeatAction::Continue);
+        page.apply(SeatAction::Continue);
         assert!(page.0.is_playing());
     }
     assert!((2..20).contains(&stops), "heartbeats go on by themselves: {stops}");
@@ -157,20 +157,20 @@ fn a_prompt_scores_once_and_the_past_does_not_prompt() {
     let mut page = seated();
     let deliver = note_to(&page, 3);
     for _ in 0..2 {
-        page.does(deliver.clone());
+        page.apply(deliver.clone());
         choose(&mut page, true);
-        page.does(SeatAction::Answer);
+        page.apply(SeatAction::Answer);
         assert_eq!(points(&page, 3), (3, 3));
-        page.does(TravelAction::Back);
-        page.does(TravelAction::Back);
+        page.apply(TravelAction::Back);
+        page.apply(TravelAction::Back);
         assert_eq!(page.0.prompted_server(), None);
     }
     page.until(is_asked);
-    page.does(SeatAction::ShowMe);
+    page.apply(SeatAction::ShowMe);
     let end = page.depth() as u64;
-    page.does(TravelAction::Seek(0));
+    page.apply(TravelAction::Seek(0));
     while page.0.place() < end {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
         assert!(!is_asked(&page), "this is the recorded past");
     }
 }
@@ -179,15 +179,15 @@ fn a_prompt_scores_once_and_the_past_does_not_prompt() {
 fn back_cancels_a_prompt_and_undo_reverts_the_delivery() {
     let mut page = seated();
     let (before, depth) = (page.cluster().clone(), page.depth());
-    page.does(note_to(&page, 3));
-    page.does(TravelAction::Back);
+    page.apply(note_to(&page, 3));
+    page.apply(TravelAction::Back);
     assert_eq!((page.cluster(), page.depth(), is_asked(&page)), (&before, depth, false));
-    page.does(note_to(&page, 3));
+    page.apply(note_to(&page, 3));
     choose(&mut page, false);
-    page.does(SeatAction::Answer);
-    page.does(TravelAction::Undo);
+    page.apply(SeatAction::Answer);
+    page.apply(TravelAction::Undo);
     assert_eq!((page.cluster(), page.depth(), points(&page, 3)), (&before, depth, (0, 3)));
-    page.does(TravelAction::Redo);
+    page.apply(TravelAction::Redo);
     assert_eq!(page.depth(), depth + 1);
     assert!(!is_asked(&page));
 }
@@ -205,34 +205,34 @@ fn reloaded(page: &Page) -> Page {
 fn seats_score_and_prompt_survive_a_reload() {
     let mut page = seated();
     let deliver = note_to(&page, 3);
-    page.does(deliver.clone());
+    page.apply(deliver.clone());
     choose(&mut page, false);
-    page.does(SeatAction::Answer);
-    page.does(SeatAction::Continue);
-    page.does(SeatAction::Take(s(1)));
+    page.apply(SeatAction::Answer);
+    page.apply(SeatAction::Continue);
+    page.apply(SeatAction::Take(s(1)));
     let mut page = reloaded(&page);
     assert_eq!((page.0.seats().taken(), points(&page, 3)), (servers(&[1, 3]), (0, 3)));
     assert!(!is_asked(&page));
-    page.does(TravelAction::Back);
-    page.does(deliver);
+    page.apply(TravelAction::Back);
+    page.apply(deliver);
     choose(&mut page, true);
-    page.does(SeatAction::Answer);
+    page.apply(SeatAction::Answer);
     assert_eq!(points(&page, 3), (0, 3), "it has been counted before the reload");
-    page.does(SeatAction::Continue);
-    page.does(note_to(&page, 1));
+    page.apply(SeatAction::Continue);
+    page.apply(note_to(&page, 1));
     let asked = page.0.playback().prompt().expect("the prompt or message exists").clone();
     let mut page = reloaded(&page);
     let again = page.0.playback().prompt().expect("the prompt is restored");
     assert_eq!((&again.turn, &again.answers), (&asked.turn, &asked.answers));
     choose(&mut page, true);
-    page.does(SeatAction::Answer);
+    page.apply(SeatAction::Answer);
     assert!(points(&page, 1).0 > 0);
 }
 
 #[test]
 fn a_prompt_from_the_running_clock_survives_a_reload() {
     let mut page = Page::of(3);
-    page.does(SeatAction::TakeOnly(ServerSet::first(3)));
+    page.apply(SeatAction::TakeOnly(ServerSet::first(3)));
     while !is_asked(&page) {
         page.waits(5_000);
     }
@@ -249,40 +249,40 @@ fn a_prompt_from_the_running_clock_survives_a_reload() {
 #[test]
 fn back_leads_from_the_verdict_to_the_prompt_and_then_before_it() {
     let mut page = seated();
-    page.does(note_to(&page, 3));
+    page.apply(note_to(&page, 3));
     let asked = page.0.playback().prompt().expect("the prompt or message exists").clone();
     for act in [Action::Seat(SeatAction::Answer), Action::Seat(SeatAction::ShowMe)] {
         let (before, depth) = (page.cluster().clone(), page.depth());
         choose(&mut page, false);
-        page.does(act);
+        page.apply(act);
         assert_eq!(page.depth(), depth + 1);
-        page.does(TravelAction::Back);
+        page.apply(TravelAction::Back);
         assert_eq!(page.0.playback().prompt(), Some(&asked), "nothing is answered");
         assert_eq!((page.cluster(), page.depth()), (&before, depth));
     }
     // Answering again leads to the same cluster on the same branch.
     choose(&mut page, true);
-    page.does(SeatAction::Answer);
+    page.apply(SeatAction::Answer);
     assert_eq!(page.0.history().branches().len(), 1);
-    page.does(SeatAction::Continue);
-    page.does(TravelAction::Back);
+    page.apply(SeatAction::Continue);
+    page.apply(TravelAction::Back);
     assert!(!is_asked(&page), "after continuing, Back skips the prompt");
-    page.does(note_to(&page, 3));
+    page.apply(note_to(&page, 3));
     assert!(is_asked(&page));
-    page.does(TravelAction::Back);
+    page.apply(TravelAction::Back);
     assert!(!is_asked(&page));
 }
 
 #[test]
 fn back_returns_to_a_prompt_from_the_running_clock() {
     let mut page = Page::of(3);
-    page.does(SeatAction::TakeOnly(ServerSet::first(3)));
+    page.apply(SeatAction::TakeOnly(ServerSet::first(3)));
     while !is_asked(&page) {
         page.waits(5_000);
     }
     let (asked, cluster) = (page.0.playback().prompt().cloned(), page.cluster().clone());
-    page.does(SeatAction::ShowMe);
-    page.does(TravelAction::Back);
+    page.apply(SeatAction::ShowMe);
+    page.apply(TravelAction::Back);
     assert_eq!(
         (page.0.playback().prompt().map(|it| &it.turn), page.cluster()),
         (asked.as_ref().map(|it| &it.turn), &cluster)
@@ -294,12 +294,12 @@ fn back_returns_to_a_prompt_from_the_running_clock() {
 /// Returns three servers with held messages. S1 leads, and the user plays S1 and S2.
 fn led() -> Page {
     let mut page = seated();
-    page.does(SeatAction::TakeOnly(ServerSet::default()));
+    page.apply(SeatAction::TakeOnly(ServerSet::default()));
     page.until(|page| page.cluster().leader() == Some(s(1)));
     while let Some(&note) = page.notes().first() {
-        page.does(ClusterAction::Deliver(note));
+        page.apply(ClusterAction::Deliver(note));
     }
-    page.does(SeatAction::TakeOnly(servers(&[1, 2])));
+    page.apply(SeatAction::TakeOnly(servers(&[1, 2])));
     page
 }
 
@@ -317,17 +317,17 @@ fn client_requests_and_timeouts_also_prompt() {
     for (act, call) in acts {
         for right in [true, false] {
             let (mut page, mut alone) = (led(), led());
-            alone.does(SeatAction::TakeOnly(ServerSet::default()));
-            alone.does(act.clone());
+            alone.apply(SeatAction::TakeOnly(ServerSet::default()));
+            alone.apply(act.clone());
             let (before, depth) = (page.cluster().clone(), page.depth());
-            page.does(act.clone());
+            page.apply(act.clone());
             let asked = page.0.playback().prompt().expect("the prompt or message exists").clone();
             assert_eq!((asked.turn.call(), page.0.ui().selected_message()), (&call, None));
             assert_eq!((page.cluster(), page.depth()), (&before, depth));
             choose(&mut page, right);
-            page.does(SeatAction::Answer);
+            page.apply(SeatAction::Answer);
             assert_eq!((page.cluster(), page.0.history()), (alone.cluster(), alone.0.history()));
-            page.does(TravelAction::Undo);
+            page.apply(TravelAction::Undo);
             assert_eq!((page.cluster(), page.depth()), (&before, depth));
         }
     }
@@ -336,7 +336,7 @@ fn client_requests_and_timeouts_also_prompt() {
 #[test]
 fn an_election_timeout_prompts_just_before_it_fires() {
     let mut page = Page::of(3);
-    page.does(SeatAction::TakeOnly(ServerSet::first(3)));
+    page.apply(SeatAction::TakeOnly(ServerSet::first(3)));
     while !is_asked(&page) {
         page.waits(5_000);
     }
@@ -362,22 +362,22 @@ fn another_action_cancels_the_prompt() {
         ]
     };
     let mut page = seated();
-    page.does(note_to(&page, 3));
+    page.apply(note_to(&page, 3));
     for action in others(&page) {
         let mut page = Page(page.0.clone());
-        page.does(action.clone());
+        page.apply(action.clone());
         assert!(!is_asked(&page), "{action:?}");
     }
-    page.does(note_to(&page, 3));
+    page.apply(note_to(&page, 3));
     assert!(is_asked(&page), "the same note once more is the same question");
 }
 
 #[test]
 fn a_seat_requires_an_existing_server() {
     let mut page = Page::of(3);
-    page.does(SeatAction::TakeOnly(servers(&[2, 7])));
+    page.apply(SeatAction::TakeOnly(servers(&[2, 7])));
     assert_eq!(page.0.seats().taken(), servers(&[2]));
-    page.does(SeatAction::Leave(s(2)));
+    page.apply(SeatAction::Leave(s(2)));
     assert!(page.0.seats().taken().is_empty());
 }
 
@@ -385,14 +385,14 @@ fn a_seat_requires_an_existing_server() {
 fn a_script_line_prompts_for_each_message_and_remains_one_line() {
     let script = "cluster 3\nhold\ntimeout S1\nsettle\nexpect leader S1\ncrash S2";
     let mut page = Page::of(3);
-    page.does(Action::play_script(script));
-    page.does(SeatAction::TakeOnly(servers(&[1, 3])));
-    page.does(ClockAction::Step);
+    page.apply(Action::play_script(script));
+    page.apply(SeatAction::TakeOnly(servers(&[1, 3])));
+    page.apply(ClockAction::Step);
     assert_eq!(page.0.playback().prompt().map(|asked| asked.turn.call()), Some(&Call::Timeout));
-    page.does(SeatAction::ShowMe);
+    page.apply(SeatAction::ShowMe);
     let start = page.0.place();
     let mut asked = 0;
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     let kind = |page: &Page| Some(page.0.playback().prompt()?.turn.note()?.message.kind());
     while let Some(kind) = kind(&page) {
         assert_eq!(
@@ -404,14 +404,14 @@ fn a_script_line_prompts_for_each_message_and_remains_one_line() {
         }
         asked += 1;
         choose(&mut page, asked % 2 == 0);
-        page.does(SeatAction::Answer);
-        page.does(SeatAction::Continue);
+        page.apply(SeatAction::Answer);
+        page.apply(SeatAction::Continue);
     }
     assert!(asked > 3, "a vote, a leader, its first heartbeats: {asked}");
     let next =
         page.0.timeline().program().and_then(|program| program.next_line()).expect("one is left");
     assert_eq!((next.number, page.cluster().leader()), (6, Some(s(1))));
-    page.does(TravelAction::Back);
+    page.apply(TravelAction::Back);
     assert_eq!(page.0.place(), start, "back goes to before the line");
 }
 
@@ -419,35 +419,35 @@ fn a_script_line_prompts_for_each_message_and_remains_one_line() {
 fn an_abandoned_line_leaves_the_messages_held() {
     let script = "cluster 3\nhold\ntimeout S1\nuntil leader S1";
     let mut page = Page::of(3);
-    page.does(Action::play_script(script));
-    page.does(SeatAction::TakeOnly(servers(&[3])));
-    page.does(ClockAction::Step);
-    page.does(ClockAction::Step);
+    page.apply(Action::play_script(script));
+    page.apply(SeatAction::TakeOnly(servers(&[3])));
+    page.apply(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert!(is_asked(&page));
-    page.does(TravelAction::Back);
+    page.apply(TravelAction::Back);
     assert_eq!((page.cluster().mode(), page.0.prompted_server()), (Mode::Hold, None));
 }
 
 #[test]
 fn a_delivery_is_animated_before_its_prompt() {
     let mut page = seated();
-    page.does(ClockAction::Animate(true));
+    page.apply(ClockAction::Animate(true));
     let deliver = note_to(&page, 3);
-    page.does(deliver);
+    page.apply(deliver);
     let animation = page.0.playback().animation().expect("the delivery is animated").number;
-    page.does(ClockAction::FinishStep(animation));
+    page.apply(ClockAction::FinishStep(animation));
     assert!(is_asked(&page));
-    page.does(TravelAction::Back);
-    page.does(note_to(&page, 3));
-    page.does(ClockAction::Step);
+    page.apply(TravelAction::Back);
+    page.apply(note_to(&page, 3));
+    page.apply(ClockAction::Step);
     assert!(is_asked(&page), "skipping the animation still prompts");
 }
 
 fn finish(page: &mut Page, right: bool) {
     while is_asked(page) {
         choose(page, right);
-        page.does(SeatAction::Answer);
-        page.does(SeatAction::Continue);
+        page.apply(SeatAction::Answer);
+        page.apply(SeatAction::Continue);
     }
 }
 
@@ -481,7 +481,7 @@ proptest! {
     #[test]
     fn answers_change_nothing(acts in vec((0..14_u8, any::<u8>()), 0..120), right: bool) {
         let (mut page, mut alone) = (Page::of(5), Page::of(5));
-        page.does(SeatAction::TakeOnly(ServerSet::first(5)));
+        page.apply(SeatAction::TakeOnly(ServerSet::first(5)));
         for it in acts {
             let action = act(&alone.0, it);
             alone.tries(action.clone());
@@ -509,7 +509,7 @@ proptest! {
 #[test]
 fn questions_start_with_the_current_values() {
     let mut page = seated();
-    page.does(note_to(&page, 3));
+    page.apply(note_to(&page, 3));
     let asked = page.0.playback().prompt().expect("the prompt or message exists");
     let topics: Vec<Topic> = asked.turn.questions().iter().map(|question| question.topic).collect();
     assert_eq!(topics, [Topic::Response, Topic::Term, Topic::Vote]);
@@ -521,30 +521,30 @@ fn questions_start_with_the_current_values() {
 fn a_wrong_answer_can_be_executed_and_undone() {
     let mut page = seated();
     let before = page.cluster().clone();
-    page.does(note_to(&page, 3));
+    page.apply(note_to(&page, 3));
     choose(&mut page, false);
-    page.does(SeatAction::Answer);
+    page.apply(SeatAction::Answer);
     assert_eq!(page.cluster().node(s(3)).expect("it exists").persistent().voted_for, Some(s(1)));
-    page.does(SeatAction::Deviate);
+    page.apply(SeatAction::Deviate);
     assert!(page.cluster().deviators().contains(s(3)), "the server is marked as deviating");
     assert_eq!(page.cluster().node(s(3)).expect("it exists").persistent().voted_for, None);
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert_eq!(page.cluster(), &before);
-    page.does(note_to(&page, 3));
+    page.apply(note_to(&page, 3));
     assert!(is_asked(&page), "back at the question");
 }
 
 #[test]
 fn a_new_run_from_here_remembers_the_deviation() {
     let mut page = seated();
-    page.does(note_to(&page, 3));
+    page.apply(note_to(&page, 3));
     choose(&mut page, false);
-    page.does(SeatAction::Answer);
-    page.does(SeatAction::Deviate);
-    page.does(RunAction::FromHere);
+    page.apply(SeatAction::Answer);
+    page.apply(SeatAction::Deviate);
+    page.apply(RunAction::FromHere);
     assert_eq!(page.0.place(), 0, "it is a new run");
     assert_eq!(page.cluster().deviators(), servers(&[3]));
-    page.does(ClusterAction::Do(Command::Crash(s(3))));
+    page.apply(ClusterAction::Do(Command::Crash(s(3))));
     assert_eq!(page.cluster().deviators(), servers(&[3]), "for ever");
 }
 
@@ -552,23 +552,23 @@ fn a_new_run_from_here_remembers_the_deviation() {
 fn a_script_can_continue_from_a_deviation() {
     let mut page = Page::of(5);
     assert!(page.0.timeline().latest_deviation().is_none());
-    page.does(Action::play_script(
+    page.apply(Action::play_script(
         "cluster 5\nhold\ntimeout S1 S2\ndeliver S1->S3\ndeviate S3 granted\ndeliver S2->S3\ntimeout S5\n",
     ));
-    (0..4).for_each(|_| page.does(ClockAction::Step));
+    (0..4).for_each(|_| page.apply(ClockAction::Step));
     let deviated = page.0.timeline().latest_deviation().expect("S3 has voted twice");
     let after = page.cluster().clone();
     assert_eq!(
         (deviated.server, deviated.place.1, &*deviated.after),
         (s(3), page.0.place(), &after)
     );
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert_eq!(page.0.timeline().latest_deviation(), Some(deviated.clone()), "it is remembered");
     let there = page.cluster().clone();
-    page.does(Action::continue_with_script(deviated.place.1, "hold\ncrash S4\ncrash S5\n"));
+    page.apply(Action::continue_with_script(deviated.place.1, "hold\ncrash S4\ncrash S5\n"));
     assert_eq!(page.cluster(), &after, "and gone back to");
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert!(page.cluster().node(s(4)).expect("it exists").is_crashed());
-    (0..2).for_each(|_| page.does(TravelAction::Undo));
+    (0..2).for_each(|_| page.apply(TravelAction::Undo));
     assert_eq!(page.cluster(), &there, "what came then is kept");
 }

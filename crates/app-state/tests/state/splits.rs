@@ -48,8 +48,8 @@ fn sides_of_presets_are_neighbors() {
 #[test]
 fn a_preset_splits_the_network_and_closes_the_panel() {
     let (mut page, leader) = Page::with_leader(5);
-    page.does(UiAction::TogglePanel(Panel::Split));
-    page.does(ClusterAction::SplitPreset(Preset::LeaderAlone));
+    page.apply(UiAction::TogglePanel(Panel::Split));
+    page.apply(ClusterAction::SplitPreset(Preset::LeaderAlone));
     assert_eq!(page.0.ui().panel(), None);
     let others = page.cluster().members().without(leader);
     let sides = page.cluster().network().sides();
@@ -60,11 +60,11 @@ fn a_preset_splits_the_network_and_closes_the_panel() {
 fn without_a_leader_a_preset_uses_the_first_running_server() {
     let mut page = Page::of(5);
     assert_eq!(Preset::LeaderAlone.sides(page.0.cluster())[0], servers(&[1]));
-    page.does(ClusterAction::Do(Command::Crash(s(1))));
-    page.does(ClusterAction::Do(Command::Pause(s(2))));
+    page.apply(ClusterAction::Do(Command::Crash(s(1))));
+    page.apply(ClusterAction::Do(Command::Pause(s(2))));
     assert_eq!(Preset::LeaderAlone.sides(page.0.cluster())[0], servers(&[3]));
     for server in 3..=5 {
-        page.does(ClusterAction::Do(Command::Crash(s(server))));
+        page.apply(ClusterAction::Do(Command::Crash(s(server))));
     }
     assert_eq!(Preset::LeaderAlone.sides(page.0.cluster())[0], servers(&[1]));
 }
@@ -72,13 +72,13 @@ fn without_a_leader_a_preset_uses_the_first_running_server() {
 #[test]
 fn a_single_server_cannot_be_partitioned() {
     let mut page = Page::of(1);
-    page.does(UiAction::TogglePanel(Panel::Split));
+    page.apply(UiAction::TogglePanel(Panel::Split));
     let one_side = Notice::Refused(Refusal::OneSideOnly);
     for preset in PRESETS {
-        page.refuses(ClusterAction::SplitPreset(preset), one_side.clone());
+        page.assert_refused(ClusterAction::SplitPreset(preset), one_side.clone());
     }
-    page.does(UiAction::NextSide(s(1)));
-    page.refuses(ClusterAction::SplitAsPrepared, one_side);
+    page.apply(UiAction::NextSide(s(1)));
+    page.assert_refused(ClusterAction::SplitAsPrepared, one_side);
     assert_eq!(page.0.ui().panel(), Some(Panel::Split), "it stays open");
 }
 
@@ -86,19 +86,19 @@ fn a_single_server_cannot_be_partitioned() {
 fn a_partition_needs_two_sides() {
     let mut page = Page::of(5);
     assert_eq!(page.0.ui().prepared_sides(page.0.cluster()), [ServerSet::first(5)]);
-    page.refuses(ClusterAction::SplitAsPrepared, Notice::Refused(Refusal::OneSideOnly));
+    page.assert_refused(ClusterAction::SplitAsPrepared, Notice::Refused(Refusal::OneSideOnly));
 }
 
 #[test]
 fn a_server_goes_to_the_other_side_and_back() {
     let mut page = Page::of(5);
-    page.does(UiAction::NextSide(s(2)));
+    page.apply(UiAction::NextSide(s(2)));
     assert_eq!(page.0.ui().sides(), [0, 1, 0, 0, 0]);
-    page.does(UiAction::NextSide(s(3)));
-    page.does(UiAction::NextSide(s(2)));
-    page.does(UiAction::NextSide(s(2)));
+    page.apply(UiAction::NextSide(s(3)));
+    page.apply(UiAction::NextSide(s(2)));
+    page.apply(UiAction::NextSide(s(2)));
     assert_eq!(page.0.ui().sides(), [0, 0, 1, 0, 0], "by way of a third side");
-    page.does(ClusterAction::SplitAsPrepared);
+    page.apply(ClusterAction::SplitAsPrepared);
     let sides = page.cluster().network().sides();
     assert_eq!(sides, [servers(&[1, 2, 4, 5]), servers(&[3])]);
 }
@@ -112,7 +112,7 @@ fn any_number_of_sides_can_be_made() {
                 let side = (server - 1) % wanted + slot;
                 let mut presses = 0;
                 while page.0.ui().sides()[server - 1] != side {
-                    page.does(UiAction::NextSide(s(server)));
+                    page.apply(UiAction::NextSide(s(server)));
                     presses += 1;
                     assert!(presses <= count, "{count} servers, {wanted} sides: it is never met");
                 }
@@ -126,7 +126,7 @@ fn any_number_of_sides_can_be_made() {
 fn moving_a_nonexistent_server_does_nothing() {
     let mut page = Page::of(3);
     let before = page.0.clone();
-    page.does(UiAction::NextSide(s(7)));
+    page.apply(UiAction::NextSide(s(7)));
     assert_eq!(page.0, before);
 }
 
@@ -134,10 +134,10 @@ fn moving_a_nonexistent_server_does_nothing() {
 fn prepared_sides_are_kept_for_the_next_time() {
     let mut page = Page::of(4);
     for server in [2, 4] {
-        page.does(UiAction::NextSide(s(server)));
+        page.apply(UiAction::NextSide(s(server)));
     }
-    page.does(ClusterAction::SplitAsPrepared);
-    page.does(ClusterAction::Do(Command::Heal));
+    page.apply(ClusterAction::SplitAsPrepared);
+    page.apply(ClusterAction::Do(Command::Heal));
     assert_eq!(page.0.ui().prepared_sides(page.0.cluster()), [servers(&[1, 3]), servers(&[2, 4])]);
     let walls: Vec<ServerId> =
         page.cluster().network().sides().iter().flat_map(|side| side.iter()).collect();

@@ -95,12 +95,12 @@ fn a_new_cluster_keeps_only_the_speed_and_the_history() {
         Action::Clock(ClockAction::ToggleHold),
         Action::Ui(UiAction::TogglePanel(Panel::NewCluster)),
     ] {
-        page.does(action);
+        page.apply(action);
     }
     let settings = Settings { servers: 7, seed: 3, ..Settings::default() };
-    page.does(RunAction::NewCluster(settings));
+    page.apply(RunAction::NewCluster(settings));
     let mut fresh = Page::with(settings);
-    fresh.does(ClockAction::Slower);
+    fresh.apply(ClockAction::Slower);
     let old = page.0.history().branches()[0].id();
     assert_eq!((page.cluster(), page.0.place()), (fresh.cluster(), 0));
     assert_eq!(
@@ -109,7 +109,7 @@ fn a_new_cluster_keeps_only_the_speed_and_the_history() {
     );
     assert_eq!((page.0.ui().sides(), page.0.ui().selected_server()), (fresh.0.ui().sides(), s(1)));
     assert_eq!((page.0.playback().slowness(), page.0.ui().next_letter().as_str()), (200, "a"));
-    page.does(BranchAction::LookAt(old));
+    page.apply(BranchAction::LookAt(old));
     assert!(page.cluster().node(leader).is_some_and(|node| node.is_crashed()));
 }
 
@@ -125,7 +125,7 @@ fn invalid_settings_for_a_new_cluster_are_reported() {
         ),
     ];
     for (settings, error) in wrong {
-        page.refuses(RunAction::NewCluster(settings), Notice::Refused(Refusal::Settings(error)));
+        page.assert_refused(RunAction::NewCluster(settings), Notice::Refused(Refusal::Settings(error)));
     }
 }
 

@@ -12,7 +12,7 @@ fn a_step_is_one_event_and_stops_the_clock() {
     let mut page = Page::of(5);
     for step in 1..=200 {
         let (at, next) = page.cluster().next().expect("timers run");
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
         assert_eq!((page.cluster().steps(), page.depth()), (step, step as usize));
         assert_eq!(page.cluster().now(), at);
         assert!(!page.0.is_playing());
@@ -28,7 +28,7 @@ fn a_step_continues_from_the_current_time() {
     let mut page = Page::of(5);
     page.waits(60_000);
     let (at, _) = page.cluster().next().expect("an event is due");
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert_eq!(page.cluster().now(), at);
 }
 
@@ -36,9 +36,9 @@ fn a_step_continues_from_the_current_time() {
 fn a_step_with_no_next_event_is_reported() {
     let mut page = Page::of(3);
     for server in 1..=3 {
-        page.does(ClusterAction::Do(Command::Crash(s(server))));
+        page.apply(ClusterAction::Do(Command::Crash(s(server))));
     }
-    page.refuses(ClockAction::Step, Notice::Refused(Refusal::NothingCanHappen));
+    page.assert_refused(ClockAction::Step, Notice::Refused(Refusal::NothingCanHappen));
 }
 
 #[test]
@@ -48,7 +48,7 @@ fn back_is_one_event_back_and_stops_the_clock() {
     let before = page.0.timeline().latest().expect("something happened").before.clone();
     let depth = page.depth();
     assert!(page.0.is_playing());
-    page.does(TravelAction::Back);
+    page.apply(TravelAction::Back);
     assert_eq!((page.cluster(), page.depth()), (&*before, depth - 1));
     assert!(!page.0.is_playing());
 }
@@ -56,14 +56,14 @@ fn back_is_one_event_back_and_stops_the_clock() {
 #[test]
 fn ten_steps_forward_and_back_restore_the_state() {
     let (mut page, _) = Page::with_leader(5);
-    page.does(ClusterAction::Do(Command::Split(vec![ServerSet::first(2)])));
+    page.apply(ClusterAction::Do(Command::Split(vec![ServerSet::first(2)])));
     let before = page.0.clone();
     for _ in 0..10 {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
     }
     assert_ne!(page.cluster(), &**before.cluster());
     for _ in 0..10 {
-        page.does(TravelAction::Back);
+        page.apply(TravelAction::Back);
     }
     assert_eq!((page.cluster(), page.0.place()), (&**before.cluster(), before.place()));
     assert_eq!(page.0.past(), before.past());
@@ -74,14 +74,14 @@ fn ten_steps_forward_and_back_restore_the_state() {
 fn stepping_forward_after_back_repeats_the_same_events() {
     let mut page = Page::of(5);
     for _ in 0..30 {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
     }
     let ahead = page.0.clone();
     for _ in 0..20 {
-        page.does(TravelAction::Back);
+        page.apply(TravelAction::Back);
     }
     for _ in 0..20 {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
     }
     assert_eq!(page.0, ahead);
 }
@@ -89,10 +89,10 @@ fn stepping_forward_after_back_repeats_the_same_events() {
 #[test]
 fn back_at_the_start_is_reported() {
     let mut page = Page::of(5);
-    page.refuses(TravelAction::Back, Notice::NothingBefore);
-    page.does(ClockAction::Step);
-    page.does(TravelAction::Back);
-    page.refuses(TravelAction::Back, Notice::NothingBefore);
+    page.assert_refused(TravelAction::Back, Notice::NothingBefore);
+    page.apply(ClockAction::Step);
+    page.apply(TravelAction::Back);
+    page.assert_refused(TravelAction::Back, Notice::NothingBefore);
 }
 
 #[test]
@@ -113,20 +113,20 @@ fn back_also_reverses_commands() {
     ];
     for action in interventions {
         let (before, depth) = (page.cluster().clone(), page.depth());
-        page.does(action.clone());
+        page.apply(action.clone());
         assert_eq!(page.depth(), depth + 1, "{action:?} is one step");
-        page.does(TravelAction::Back);
+        page.apply(TravelAction::Back);
         assert_eq!(page.cluster(), &before, "{action:?}");
-        page.does(action);
+        page.apply(action);
     }
 }
 
 #[test]
 fn a_rejected_command_is_not_a_step() {
     let mut page = Page::of(5);
-    page.refuses(ClusterAction::Do(Command::Heal), Notice::Refused(Refusal::NothingToHeal));
-    page.refuses(ClusterAction::CrashLeader, Notice::Refused(Refusal::NoLeader));
-    page.refuses(ClusterAction::Request(None), Notice::Refused(Refusal::NoLeader));
+    page.assert_refused(ClusterAction::Do(Command::Heal), Notice::Refused(Refusal::NothingToHeal));
+    page.assert_refused(ClusterAction::CrashLeader, Notice::Refused(Refusal::NoLeader));
+    page.assert_refused(ClusterAction::Request(None), Notice::Refused(Refusal::NoLeader));
     assert!(page.0.is_playing(), "the clock runs on");
 }
 
@@ -134,15 +134,15 @@ fn a_rejected_command_is_not_a_step() {
 fn back_keeps_the_current_mode() {
     let mut page = Page::of(5);
     for _ in 0..8 {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
     }
-    page.does(ClockAction::ToggleHold);
+    page.apply(ClockAction::ToggleHold);
     let before = page.0.timeline().latest().expect("eight steps").before.clone();
-    page.does(TravelAction::Back);
+    page.apply(TravelAction::Back);
     assert!(page.0.timeline().is_holding());
     assert_eq!(page.cluster(), &in_mode(&before, page.cluster().mode()));
-    page.does(ClockAction::ToggleHold);
-    page.does(TravelAction::Back);
+    page.apply(ClockAction::ToggleHold);
+    page.apply(TravelAction::Back);
     assert!(!page.0.timeline().is_holding());
 }
 
@@ -153,16 +153,16 @@ fn back_works_beyond_the_cached_moments() {
     let start = page.cluster().clone();
     let steps = 5 * RECENT_MOMENTS;
     for _ in 0..steps {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
         assert!(page.0.past().len() <= RECENT_MOMENTS);
     }
     let end = page.cluster().clone();
     for _ in 0..steps {
-        page.does(TravelAction::Back);
+        page.apply(TravelAction::Back);
     }
     assert_eq!(page.cluster().steps(), 0);
     assert_eq!(page.cluster().nodes(), start.nodes());
-    page.refuses(TravelAction::Back, Notice::NothingBefore);
-    page.does(TravelAction::Seek(steps as u64));
+    page.assert_refused(TravelAction::Back, Notice::NothingBefore);
+    page.apply(TravelAction::Seek(steps as u64));
     assert_eq!(page.cluster(), &end);
 }

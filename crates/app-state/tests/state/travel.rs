@@ -20,17 +20,17 @@ fn branches(page: &Page) -> usize {
 #[test]
 fn one_undo_reverts_a_command() {
     let (mut page, leader) = Page::with_leader(5);
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     page.waits(3_000);
     let (before, place) = (page.cluster().clone(), page.0.place());
-    page.does(ClusterAction::CrashLeader);
+    page.apply(ClusterAction::CrashLeader);
     page.waits(400_000);
     assert!(page.0.place() > place + 10);
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert_eq!((page.cluster(), page.0.place()), (&before, place));
     assert!(!page.0.is_playing());
     // The undone crash is not replayed.
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     page.waits(400_000);
     assert!(page.cluster().node(leader).is_some_and(|node| node.is_up()));
     assert_eq!(branches(&page), 2, "and what came of it is kept");
@@ -48,19 +48,19 @@ fn undone_commands_can_be_redone() {
     ];
     let mut states = vec![page.cluster().clone()];
     for act in acts {
-        page.does(act);
+        page.apply(act);
         states.push(page.cluster().clone());
     }
     for state in states.iter().rev().skip(1) {
-        page.does(TravelAction::Undo);
+        page.apply(TravelAction::Undo);
         assert_eq!(page.cluster(), state);
     }
-    page.refuses(TravelAction::Undo, Notice::NothingToUndo);
+    page.assert_refused(TravelAction::Undo, Notice::NothingToUndo);
     for state in &states[1..] {
-        page.does(TravelAction::Redo);
+        page.apply(TravelAction::Redo);
         assert_eq!(page.cluster(), state);
     }
-    page.refuses(TravelAction::Redo, Notice::NothingToRedo);
+    page.assert_refused(TravelAction::Redo, Notice::NothingToRedo);
     assert_eq!(branches(&page), 1, "nothing else was done");
 }
 
@@ -68,9 +68,9 @@ fn undone_commands_can_be_redone() {
 fn a_new_cluster_can_be_undone() {
     let (mut page, _) = Page::with_leader(5);
     let before = page.cluster().clone();
-    page.does(RunAction::NewCluster(cluster::Settings::default()));
+    page.apply(RunAction::NewCluster(cluster::Settings::default()));
     assert_eq!((page.cluster().steps(), branches(&page)), (0, 2));
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert_eq!(page.cluster(), &before);
 }
 
@@ -78,21 +78,21 @@ fn a_new_cluster_can_be_undone() {
 #[test]
 fn the_past_replays_as_recorded() {
     let (mut page, leader) = Page::with_leader(5);
-    page.does(ClusterAction::CrashLeader);
+    page.apply(ClusterAction::CrashLeader);
     let crashed = page.0.place();
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     page.waits(300_000);
     let (end, len) = (page.cluster().clone(), page.0.place());
-    page.does(TravelAction::Seek(crashed - 5));
+    page.apply(TravelAction::Seek(crashed - 5));
     assert!(page.cluster().node(leader).is_some_and(|node| node.is_up()));
     assert!(!page.0.is_playing());
     for _ in crashed - 5..len {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
     }
     assert_eq!((page.0.place(), branches(&page)), (len, 1));
     assert_eq!(page.cluster().nodes(), end.nodes());
-    page.does(TravelAction::Seek(0));
-    page.does(ClockAction::PlayPause);
+    page.apply(TravelAction::Seek(0));
+    page.apply(ClockAction::PlayPause);
     page.waits(end.now());
     assert!(page.cluster().node(leader).is_some_and(|node| node.is_crashed()), "it crashes again");
     assert!(page.0.place() >= len);
@@ -103,51 +103,51 @@ fn the_past_replays_as_recorded() {
 fn a_replay_holds_messages_where_the_run_did() {
     let mut page = Page::held_election();
     let held = page.cluster().clone();
-    page.does(ClockAction::Step);
-    page.does(ClockAction::Step);
-    page.does(TravelAction::Seek(0));
+    page.apply(ClockAction::Step);
+    page.apply(ClockAction::Step);
+    page.apply(TravelAction::Seek(0));
     assert_eq!(page.cluster().mode(), Mode::Flow);
-    page.does(ClockAction::PlayPause);
+    page.apply(ClockAction::PlayPause);
     page.waits(10_000_000);
     assert!(page.0.timeline().is_holding() && !page.0.is_playing());
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert_eq!((page.cluster(), branches(&page)), (&held, 1));
 }
 
 #[test]
 fn a_command_in_the_past_starts_a_branch() {
     let (mut page, leader) = Page::with_leader(5);
-    page.does(ClusterAction::CrashLeader);
+    page.apply(ClusterAction::CrashLeader);
     let (old, place) = (page.0.history().branch().id(), page.0.place());
-    page.does(TravelAction::Seek(place - 3));
-    page.does(ClusterAction::Request(Some(s(1))));
+    page.apply(TravelAction::Seek(place - 3));
+    page.apply(ClusterAction::Request(Some(s(1))));
     assert_ne!(page.0.history().branch().id(), old);
     let fork = page.0.history().branch().fork().expect("it left the other one");
     assert_eq!((fork.branch, fork.place, page.0.place()), (old, place - 3, place - 2));
-    page.does(BranchAction::LookAt(old));
+    page.apply(BranchAction::LookAt(old));
     assert_eq!(page.0.place(), place);
     assert!(page.cluster().node(leader).is_some_and(|node| node.is_crashed()));
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert_eq!((page.0.place(), branches(&page)), (place - 2, 2));
 }
 
 #[test]
 fn a_branch_can_be_renamed_deleted_and_restored() {
     let (mut page, _) = Page::with_leader(5);
-    page.does(ClusterAction::CrashLeader);
+    page.apply(ClusterAction::CrashLeader);
     let old = page.0.history().branch().id();
-    page.does(TravelAction::Back);
-    page.does(ClusterAction::Request(None));
-    page.does(BranchAction::Rename(old, format!("  crash {} ", "x".repeat(99))));
+    page.apply(TravelAction::Back);
+    page.apply(ClusterAction::Request(None));
+    page.apply(BranchAction::Rename(old, format!("  crash {} ", "x".repeat(99))));
     let name = |page: &Page| page.0.history().get(old)?.name().map(str::to_owned);
     assert_eq!(name(&page).map(|name| name.chars().count()), Some(MAX_NAME_CHARS));
-    page.does(BranchAction::Delete(old));
+    page.apply(BranchAction::Delete(old));
     assert_eq!((name(&page), branches(&page)), (None, 1));
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert!(name(&page).is_some());
-    page.does(TravelAction::Redo);
+    page.apply(TravelAction::Redo);
     assert_eq!(branches(&page), 1);
-    page.does(BranchAction::Delete(page.0.history().branch().id()));
+    page.apply(BranchAction::Delete(page.0.history().branch().id()));
     assert_eq!(branches(&page), 1, "the one that is looked at stays");
 }
 
@@ -158,42 +158,42 @@ fn seeking_can_land_between_two_moments() {
     let moments: Vec<u64> = page.0.past().iter().map(|moment| moment.events[0].at).collect();
     let (earlier, later) = (moments[10], moments[11]);
     let between = earlier.midpoint(later);
-    page.does(TravelAction::SeekTime(between));
+    page.apply(TravelAction::SeekTime(between));
     assert_eq!((page.0.place(), page.cluster().now()), (11, between));
-    page.does(TravelAction::SeekTime(u64::MAX));
+    page.apply(TravelAction::SeekTime(u64::MAX));
     assert!(page.0.timeline().is_at_end());
 }
 
 #[test]
 fn jumps_go_to_elections_commits_and_events_of_a_server() {
     let (mut page, _) = Page::with_leader(5);
-    page.does(ClusterAction::Request(None));
+    page.apply(ClusterAction::Request(None));
     page.until(|page| page.0.timeline().goal(Goal::Commit, false).is_some());
-    page.does(ClockAction::Step);
-    page.does(TravelAction::Jump(Goal::Commit, false));
+    page.apply(ClockAction::Step);
+    page.apply(TravelAction::Jump(Goal::Commit, false));
     assert_eq!(page.cluster().safety().map(|safety| safety.committed_len()), Some(1));
-    page.does(TravelAction::Jump(Goal::Election, false));
+    page.apply(TravelAction::Jump(Goal::Election, false));
     assert!(page.cluster().leader().is_some());
-    page.does(TravelAction::Jump(Goal::Election, false));
+    page.apply(TravelAction::Jump(Goal::Election, false));
     assert_eq!(page.cluster().leader(), None);
-    page.refuses(TravelAction::Jump(Goal::Violation, true), Notice::NoSuchMoment);
-    page.does(TravelAction::Seek(0));
-    page.does(TravelAction::Jump(Goal::EventOf(s(3)), true));
-    page.refuses(TravelAction::Jump(Goal::EventOf(s(3)), false), Notice::NoSuchMoment);
+    page.assert_refused(TravelAction::Jump(Goal::Violation, true), Notice::NoSuchMoment);
+    page.apply(TravelAction::Seek(0));
+    page.apply(TravelAction::Jump(Goal::EventOf(s(3)), true));
+    page.assert_refused(TravelAction::Jump(Goal::EventOf(s(3)), false), Notice::NoSuchMoment);
 }
 
 #[test]
 fn bookmarks_can_be_added_and_removed() {
     let (mut page, _) = Page::with_leader(5);
     let place = page.0.place();
-    page.does(BranchAction::Bookmark("a leader".to_owned()));
-    page.does(ClockAction::Step);
+    page.apply(BranchAction::Bookmark("a leader".to_owned()));
+    page.apply(ClockAction::Step);
     let names = |page: &Page| {
         let bookmarks = page.0.history().branch().bookmarks().iter();
         bookmarks.map(|bookmark| (bookmark.place, bookmark.name.to_string())).collect::<Vec<_>>()
     };
     assert_eq!(names(&page), [(place, "a leader".to_owned())]);
-    page.does(BranchAction::RemoveBookmark(place));
+    page.apply(BranchAction::RemoveBookmark(place));
     assert_eq!(names(&page), []);
 }
 
@@ -203,10 +203,10 @@ fn bookmarks_can_be_added_and_removed() {
 fn seeking_reuses_cached_moments() {
     let (mut page, _) = Page::with_leader(5);
     page.until(|page| page.0.place() >= 1_000);
-    page.does(TravelAction::Seek(600));
+    page.apply(TravelAction::Seek(600));
     for place in [600, 613, 590, 20, 45, 0, 900] {
         let before = page.0.past().clone();
-        page.does(TravelAction::Seek(place));
+        page.apply(TravelAction::Seek(place));
         let first = place.saturating_sub(RECENT_MOMENTS as u64);
         let branch = page.0.history().branch();
         assert!(page.0.past().iter().eq(branch.moments(first..place).iter()));
@@ -223,22 +223,22 @@ fn seeking_reuses_cached_moments() {
 fn the_cache_refills_when_scrubbing_slows_or_stops() {
     let (mut page, _) = Page::with_leader(5);
     page.until(|page| page.0.place() >= 1_000);
-    page.does(TravelAction::Seek(600));
+    page.apply(TravelAction::Seek(600));
     let all = page.0.past().clone();
     let race_to = |page: &mut Page, place: u64| {
-        page.does(UiAction::Scrub(true));
+        page.apply(UiAction::Scrub(true));
         for place in [place + 100, place + 1, place] {
-            page.does(TravelAction::Seek(place));
+            page.apply(TravelAction::Seek(place));
             assert!(!page.0.is_readable(), "one short move is no slowing down");
             assert_eq!(page.0.past().len(), 1);
         }
     };
     race_to(&mut page, 600);
-    page.does(UiAction::Scrub(false));
+    page.apply(UiAction::Scrub(false));
     assert!(page.0.is_readable() && *page.0.past() == all);
     race_to(&mut page, 620);
     for place in (600..620).rev() {
-        page.does(TravelAction::Seek(place));
+        page.apply(TravelAction::Seek(place));
     }
     assert!(page.0.is_readable() && *page.0.past() == all);
 }
@@ -246,19 +246,19 @@ fn the_cache_refills_when_scrubbing_slows_or_stops() {
 #[test]
 fn scrubbing_belongs_to_the_page_and_not_to_a_hidden_table() {
     let mut aside = Page::of(3);
-    aside.does(UiAction::Scrub(true));
+    aside.apply(UiAction::Scrub(true));
     assert!(!aside.0.on_page_of(&Page::of(3).0).timeline().is_scrubbing());
 }
 
 /// Returns a run in which S3 has voted for S1 and denies S2 its vote.
 fn where_a_vote_is_refused() -> (Page, u64) {
     let mut page = Page::of(3);
-    page.does(ClockAction::ToggleHold);
+    page.apply(ClockAction::ToggleHold);
     for server in [1, 2] {
-        page.does(ClusterAction::Do(Command::Timeout(s(server))));
+        page.apply(ClusterAction::Do(Command::Timeout(s(server))));
     }
     for _ in 0..4 {
-        page.does(ClockAction::Step);
+        page.apply(ClockAction::Step);
     }
     let of_s3 = |mark: &&cluster::history::Mark| mark.kind == MarkKind::Refused(s(3));
     let refusal = page.0.history().branch().marks().find(of_s3).expect("S3 votes once").place;
@@ -274,18 +274,18 @@ fn what_if_replays_a_moment_with_a_rule_toggled() {
     let voted = |page: &Page| page.cluster().node(s(3)).and_then(|it| it.persistent().voted_for);
     assert_eq!(voted(&page), Some(s(1)));
 
-    page.does(TravelAction::WhatIf(place, BreakableRule::VoteOnce));
+    page.apply(TravelAction::WhatIf(place, BreakableRule::VoteOnce));
     assert_eq!(voted(&page), Some(s(2)));
     assert!(!page.0.is_playing() && page.0.timeline().is_holding());
     assert_eq!(branches(&page), 2, "the run is kept");
     assert_eq!(page.0.history().branch().len(), place + 2, "the rule, and the vote");
 
     // Toggling the rule again restores it.
-    page.does(TravelAction::WhatIf(place + 1, BreakableRule::VoteOnce));
+    page.apply(TravelAction::WhatIf(place + 1, BreakableRule::VoteOnce));
     assert_eq!(voted(&page), Some(s(1)));
 
-    page.does(TravelAction::Undo);
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert_eq!((page.cluster(), page.0.history().branch().id()), (&before, run.id()));
 }
 
@@ -294,22 +294,22 @@ fn what_if_replays_a_moment_with_a_rule_toggled() {
 fn a_new_branch_is_announced_once() {
     let (mut page, leader) = Page::with_leader(3);
     let run = page.0.history().branch().id();
-    page.does(TravelAction::Seek(3));
+    page.apply(TravelAction::Seek(3));
     assert_eq!(page.0.ui().notice(), None, "looking back changes nothing");
-    page.does(ClusterAction::Do(Command::Crash(leader)));
+    page.apply(ClusterAction::Do(Command::Crash(leader)));
     let Some(Notice::NewBranch { begun, kept }) = page.0.ui().notice() else {
         panic!("{:?}", page.0.ui().notice());
     };
     assert_eq!((begun.id(), kept.id()), (page.0.history().branch().id(), run));
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert_eq!(page.0.ui().notice(), None);
-    page.does(BranchAction::LookAt(run));
+    page.apply(BranchAction::LookAt(run));
     assert_eq!(page.0.ui().notice(), None, "that one is known");
 
     // An undone command is not replayed, so running the clock starts a new branch.
-    page.does(ClusterAction::CrashLeader);
-    page.does(TravelAction::Undo);
-    page.does(ClockAction::PlayPause);
+    page.apply(ClusterAction::CrashLeader);
+    page.apply(TravelAction::Undo);
+    page.apply(ClockAction::PlayPause);
     page.waits(400_000);
     assert!(
         matches!(page.0.ui().notice(), Some(Notice::NewBranch { kept, .. }) if kept.id() == run)

@@ -29,7 +29,7 @@ impl TwoPages {
     }
 
     /// Applies an action on one page, which takes over if it is not the conductor.
-    fn does(&mut self, who: usize, action: impl Into<Action>) {
+    fn apply(&mut self, who: usize, action: impl Into<Action>) {
         let page = self.pages[who].clone().after(action);
         self.pages[who] = if page.room().wants_to_conduct() {
             (self.conductor, self.writer) = (who, RunWriter::default());
@@ -83,7 +83,7 @@ proptest! {
             for choice in choices {
                 let action = action(&both.pages[who], choice);
                 let is_time = matches!(action, Action::Clock(ClockAction::Tick(_)));
-                both.does(if is_time { both.conductor } else { who }, action);
+                both.apply(if is_time { both.conductor } else { who }, action);
                 both.show_the_same();
             }
         }
@@ -96,14 +96,14 @@ fn a_lesson_can_be_navigated_from_either_page() {
     let page = || following(&catalog, "terms,game-1").after(LessonAction::Present(true));
     let mut both = TwoPages::of([page(), page()]);
     let first = catalog.get("terms").expect("there is such a lesson").clone();
-    both.does(0, LessonAction::Open(first, 0));
+    both.apply(0, LessonAction::Open(first, 0));
     let mut trail = vec![place(&both)];
     for turn in 0..500 {
         if both.pages[0].forward() == Some(Forward::EndPlan) {
             break;
         }
         // Alternate between the pages every three steps.
-        both.does(turn / 3 % 2, LessonAction::Forward);
+        both.apply(turn / 3 % 2, LessonAction::Forward);
         trail.push(place(&both));
     }
     assert!((20..500).contains(&trail.len()));
@@ -114,7 +114,7 @@ fn a_lesson_can_be_navigated_from_either_page() {
         if back.last() == trail.first() {
             break;
         }
-        both.does(turn / 4 % 2, TravelAction::Back);
+        both.apply(turn / 4 % 2, TravelAction::Back);
         back.push(place(&both));
     }
     back.dedup();
@@ -127,14 +127,14 @@ fn repeated_forward_presses_on_standby_count_once() {
     let page = || following(&catalog("en"), "terms,game-1").after(LessonAction::Present(true));
     let mut both = TwoPages::of([page(), page()]);
     let first = catalog("en").get("terms").expect("there is such a lesson").clone();
-    both.does(0, LessonAction::Open(first, 0));
+    both.apply(0, LessonAction::Open(first, 0));
     let mut impatient = both.pages[1].clone();
     for _ in 0..5 {
         impatient = impatient.after(LessonAction::Forward);
     }
     let impatient =
         both.followers[1].take_over(&impatient, &both.room, 0).expect("the published run is valid");
-    both.does(0, LessonAction::Forward);
+    both.apply(0, LessonAction::Forward);
     assert_eq!(impatient.place(), both.pages[0].place());
     let steps =
         |page: &AppState| page.lessons().reading().map(|reading| (reading.page(), reading.steps()));

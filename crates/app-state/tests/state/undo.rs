@@ -49,13 +49,13 @@ fn table(page: &Page) -> (String, u64) {
 fn assert_undoable(page: &mut Page, action: impl Into<Action>) {
     let action = action.into();
     let before = (made(page), table(page));
-    page.does(action.clone());
+    page.apply(action.clone());
     let after = (made(page), table(page));
     assert_ne!(after, before, "{action:?} changes something");
     for _ in 0..2 {
-        page.does(TravelAction::Undo);
+        page.apply(TravelAction::Undo);
         assert_eq!(table(page), before.1, "{action:?} is undone");
-        page.does(TravelAction::Redo);
+        page.apply(TravelAction::Redo);
         assert_eq!(table(page), after.1, "{action:?} is redone");
         assert_eq!(made(page), after.0, "{action:?} is redone");
     }
@@ -66,15 +66,15 @@ fn assert_undoable(page: &mut Page, action: impl Into<Action>) {
 fn assert_undoable_later(page: &mut Page, action: impl Into<Action>) {
     let action = action.into();
     assert_undoable(page, action.clone());
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     let before = made(page);
-    page.does(TravelAction::Redo);
+    page.apply(TravelAction::Redo);
     if !page.0.is_playing() {
-        page.does(ClockAction::PlayPause);
+        page.apply(ClockAction::PlayPause);
     }
     page.waits(100_000);
     let (cluster, place) = (page.cluster().clone(), page.0.place());
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert_eq!((page.cluster(), page.0.place()), (&cluster, place), "the cluster is unchanged");
     assert!(page.0.is_playing(), "and the clock runs on");
     let names = |made: &str| made.matches("name: \"").count();
@@ -108,11 +108,11 @@ fn bookmarks_can_be_undone() {
     let (mut page, _) = Page::with_leader(5);
     let place = page.0.place();
     assert_undoable_later(&mut page, Action::Branch(BranchAction::Bookmark("a leader".to_owned())));
-    page.does(TravelAction::Redo);
-    page.does(BranchAction::RenameBookmark(place, "first leader".to_owned()));
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Redo);
+    page.apply(BranchAction::RenameBookmark(place, "first leader".to_owned()));
+    page.apply(TravelAction::Undo);
     assert_eq!(&*page.0.history().branch().bookmarks()[0].name, "a leader");
-    page.does(TravelAction::Redo);
+    page.apply(TravelAction::Redo);
     assert_eq!(&*page.0.history().branch().bookmarks()[0].name, "first leader");
     assert_undoable_later(&mut page, Action::Branch(BranchAction::RemoveBookmark(place)));
 }
@@ -122,13 +122,13 @@ fn bookmarks_can_be_undone() {
 fn an_unchanged_name_adds_no_undo_entry() {
     let (mut page, _) = Page::with_leader(5);
     let here = page.0.history().branch().id();
-    page.does(BranchAction::Bookmark("a leader".to_owned()));
-    page.does(BranchAction::Rename(here, "mine".to_owned()));
-    page.does(BranchAction::Bookmark(" a leader ".to_owned()));
-    page.does(BranchAction::Rename(here, "mine".to_owned()));
-    page.does(BranchAction::RemoveBookmark(0));
-    page.does(TravelAction::Undo);
-    page.does(TravelAction::Undo);
+    page.apply(BranchAction::Bookmark("a leader".to_owned()));
+    page.apply(BranchAction::Rename(here, "mine".to_owned()));
+    page.apply(BranchAction::Bookmark(" a leader ".to_owned()));
+    page.apply(BranchAction::Rename(here, "mine".to_owned()));
+    page.apply(BranchAction::RemoveBookmark(0));
+    page.apply(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert_eq!((page.0.history().branch().name(), page.0.can_undo_redo()), (None, (false, true)));
 }
 
@@ -144,16 +144,16 @@ fn renaming_a_branch_can_be_undone() {
 #[test]
 fn a_deleted_branch_is_restored_with_its_name_and_bookmarks() {
     let (mut page, _) = Page::with_leader(5);
-    page.does(ClusterAction::CrashLeader);
+    page.apply(ClusterAction::CrashLeader);
     let old = page.0.history().branch().id();
-    page.does(BranchAction::Bookmark("the crash".to_owned()));
-    page.does(BranchAction::Rename(old, "crash".to_owned()));
-    page.does(RunAction::NewCluster(Settings::default()));
+    page.apply(BranchAction::Bookmark("the crash".to_owned()));
+    page.apply(BranchAction::Rename(old, "crash".to_owned()));
+    page.apply(RunAction::NewCluster(Settings::default()));
     let before = made(&page);
     assert_undoable(&mut page, Action::Branch(BranchAction::Delete(old)));
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert_eq!(made(&page), before);
-    page.does(BranchAction::LookAt(old));
+    page.apply(BranchAction::LookAt(old));
     assert_eq!(page.0.history().branch().name(), Some("crash"));
     assert_eq!(&*page.0.history().branch().bookmarks()[0].name, "the crash");
 }
@@ -168,7 +168,7 @@ fn a_new_cluster_can_be_undone() {
         Action::Ui(UiAction::ToggleMember(s(4))),
         Action::Ui(UiAction::Type("typed".to_owned())),
     ] {
-        page.does(action);
+        page.apply(action);
     }
     assert_undoable(
         &mut page,
@@ -179,15 +179,15 @@ fn a_new_cluster_can_be_undone() {
 #[test]
 fn opening_a_run_or_script_can_be_undone() {
     let (mut other, _) = Page::with_leader(3);
-    other.does(UiAction::ToggleView(View::Diagram));
-    other.does(BranchAction::Bookmark("there".to_owned()));
+    other.apply(UiAction::ToggleView(View::Diagram));
+    other.apply(BranchAction::Bookmark("there".to_owned()));
     let (mut page, _) = Page::with_leader(5);
-    page.does(UiAction::Type("typed".to_owned()));
+    page.apply(UiAction::Type("typed".to_owned()));
     assert_undoable(&mut page, Action::Run(RunAction::Open(Rc::new(other.0.saved()))));
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     let script = "cluster 3\nseed 1\nhold\ntimeout S1\n";
     assert_undoable(&mut page, Action::play_script(script));
-    page.does(ClockAction::Step);
+    page.apply(ClockAction::Step);
     assert_undoable(&mut page, Action::Run(RunAction::LeaveScript));
     assert_undoable(&mut page, Action::Run(RunAction::Open(Rc::new(other.0.saved()))));
 }
@@ -196,17 +196,17 @@ fn opening_a_run_or_script_can_be_undone() {
 #[test]
 fn restoring_a_saved_state_can_be_undone() {
     let (mut other, _) = Page::with_leader(3);
-    other.does(BranchAction::Rename(other.0.history().branch().id(), "last week".to_owned()));
+    other.apply(BranchAction::Rename(other.0.history().branch().id(), "last week".to_owned()));
     let (mut page, _) = Page::with_leader(5);
-    page.does(ClusterAction::CrashLeader);
+    page.apply(ClusterAction::CrashLeader);
     let crashed = table(&page);
-    page.does(BranchAction::Bookmark("the crash".to_owned()));
+    page.apply(BranchAction::Bookmark("the crash".to_owned()));
     assert_undoable(&mut page, Action::Run(RunAction::Restore(Rc::new(other.0))));
-    page.does(TravelAction::Undo);
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert_eq!(table(&page), crashed, "and what was done before it can still be taken back");
-    page.does(TravelAction::Redo);
-    page.does(TravelAction::Redo);
+    page.apply(TravelAction::Redo);
+    page.apply(TravelAction::Redo);
     assert_eq!(page.0.history().branch().name(), Some("last week"));
 }
 
@@ -215,9 +215,9 @@ fn restoring_a_saved_state_can_be_undone() {
 fn opening_a_lesson_can_be_undone() {
     let (mut page, _) = Page::with_leader(5);
     assert_undoable(&mut page, Action::Lesson(LessonAction::Open(lesson("terms"), 1)));
-    page.does(LessonAction::Forward);
+    page.apply(LessonAction::Forward);
     assert_undoable(&mut page, Action::Lesson(LessonAction::Open(lesson("votes"), 2)));
-    page.does(LessonAction::Forward);
+    page.apply(LessonAction::Forward);
     assert_undoable(&mut page, Action::Lesson(LessonAction::Open(lesson("votes"), 0)));
 }
 
@@ -226,7 +226,7 @@ fn lesson_steps_can_be_undone_and_redone() {
     let mut page = Page(Page::of(5).0.after(LessonAction::Open(lesson("terms"), 0)));
     let mut seen = vec![table(&page)];
     while page.0.lesson_has_next() {
-        page.does(LessonAction::Forward);
+        page.apply(LessonAction::Forward);
         seen.push(table(&page));
     }
     assert!(seen.len() > 4);
@@ -236,14 +236,14 @@ fn lesson_steps_can_be_undone_and_redone() {
         Action::Lesson(LessonAction::Backward),
     ] {
         for state in seen.iter().rev().skip(1) {
-            page.does(back.clone());
+            page.apply(back.clone());
             assert_eq!(&table(&page), state);
         }
         for state in &seen[1..] {
-            page.does(TravelAction::Redo);
+            page.apply(TravelAction::Redo);
             assert_eq!(&table(&page), state);
         }
-        page.refuses(TravelAction::Redo, Notice::NothingToRedo);
+        page.assert_refused(TravelAction::Redo, Notice::NothingToRedo);
     }
 }
 
@@ -251,10 +251,10 @@ fn lesson_steps_can_be_undone_and_redone() {
 #[test]
 fn a_lesson_task_can_be_undone() {
     let mut page = Page(Page::of(5).0.after(LessonAction::Open(lesson("terms"), 1)));
-    page.does(LessonAction::Forward);
+    page.apply(LessonAction::Forward);
     assert_undoable(&mut page, Action::Cluster(ClusterAction::Do(Command::Crash(s(1)))));
     for _ in 0..3 {
-        page.does(TravelAction::Undo);
+        page.apply(TravelAction::Undo);
     }
     assert_eq!(page.0.lessons().reading(), None, "then the lesson itself is undone");
 }
@@ -263,7 +263,7 @@ fn a_lesson_task_can_be_undone() {
 fn leaving_a_lesson_can_be_undone() {
     let mut page = Page(Page::of(5).0.after(LessonAction::Open(lesson("terms"), 1)));
     assert_undoable(&mut page, Action::Lesson(LessonAction::Leave));
-    page.does(ClusterAction::Do(Command::Crash(s(2))));
+    page.apply(ClusterAction::Do(Command::Crash(s(2))));
     assert_undoable(&mut page, Action::Lesson(LessonAction::Return));
 }
 
@@ -271,22 +271,22 @@ fn leaving_a_lesson_can_be_undone() {
 #[test]
 fn undo_keeps_the_current_language() {
     let mut page = Page(Page::of(5).0.after(LessonAction::Open(lesson("terms"), 1)));
-    page.does(LessonAction::Forward);
+    page.apply(LessonAction::Forward);
     let translated = Lesson { title: "Термы".to_owned(), ..Lesson::clone(&lesson("terms")) };
-    page.does(LessonAction::Translate(Rc::new(translated)));
-    page.does(TravelAction::Undo);
+    page.apply(LessonAction::Translate(Rc::new(translated)));
+    page.apply(TravelAction::Undo);
     assert_eq!(page.0.lessons().reading().map(|it| it.lesson().title.as_str()), Some("Термы"));
-    page.does(TravelAction::Redo);
+    page.apply(TravelAction::Redo);
     assert_eq!(page.0.lessons().reading().map(|it| it.lesson().title.as_str()), Some("Термы"));
 }
 
 #[test]
 fn switching_branches_can_be_undone() {
     let (mut page, _) = Page::with_leader(5);
-    page.does(ClusterAction::CrashLeader);
+    page.apply(ClusterAction::CrashLeader);
     let old = page.0.history().branch().id();
-    page.does(TravelAction::Back);
-    page.does(ClusterAction::Request(None));
+    page.apply(TravelAction::Back);
+    page.apply(ClusterAction::Request(None));
     assert_undoable(&mut page, Action::Branch(BranchAction::LookAt(old)));
 }
 
@@ -294,16 +294,16 @@ fn switching_branches_can_be_undone() {
 #[test]
 fn undoing_a_command_in_the_past_restores_its_branch() {
     let (mut page, _) = Page::with_leader(5);
-    page.does(ClusterAction::CrashLeader);
+    page.apply(ClusterAction::CrashLeader);
     let (here, end) = (page.0.history().branch().id(), page.0.place());
     for slip in [
         Action::Run(RunAction::NewCluster(Settings::default())),
         Action::Cluster(ClusterAction::Do(Command::Pause(s(1)))),
         Action::Clock(ClockAction::ToggleHold),
     ] {
-        page.does(TravelAction::Seek(end - 3));
+        page.apply(TravelAction::Seek(end - 3));
         assert_undoable(&mut page, slip);
-        page.does(TravelAction::Undo);
+        page.apply(TravelAction::Undo);
         let branch = page.0.history().branch();
         assert_eq!((branch.id(), branch.len(), page.0.place()), (here, end, end - 3));
     }
@@ -313,15 +313,15 @@ fn undoing_a_command_in_the_past_restores_its_branch() {
 #[test]
 fn an_undone_command_is_not_replayed() {
     let (mut page, leader) = Page::with_leader(5);
-    page.does(ClusterAction::Request(None));
-    page.does(ClusterAction::CrashLeader);
+    page.apply(ClusterAction::Request(None));
+    page.apply(ClusterAction::CrashLeader);
     for action in [
         Action::Travel(TravelAction::Undo),
         Action::Travel(TravelAction::Undo),
         Action::Travel(TravelAction::Redo),
         Action::Clock(ClockAction::PlayPause),
     ] {
-        page.does(action);
+        page.apply(action);
     }
     page.waits(100_000);
     assert!(page.cluster().node(leader).is_some_and(|node| node.is_up()));
@@ -342,25 +342,25 @@ fn a_named_branch_is_kept_when_it_is_left() {
     let on_a_new_future = || {
         let (mut page, _) = Page::with_leader(5);
         let first = page.0.history().branch().id();
-        page.does(ClusterAction::CrashLeader);
-        page.does(TravelAction::Undo);
+        page.apply(ClusterAction::CrashLeader);
+        page.apply(TravelAction::Undo);
         (page, first)
     };
     let (mut page, first) = on_a_new_future();
-    page.does(BranchAction::LookAt(first));
+    page.apply(BranchAction::LookAt(first));
     assert_eq!(names(&page).len(), 1);
 
     let (mut page, first) = on_a_new_future();
-    page.does(BranchAction::Bookmark("before".to_owned()));
-    page.does(BranchAction::LookAt(first));
+    page.apply(BranchAction::Bookmark("before".to_owned()));
+    page.apply(BranchAction::LookAt(first));
     assert_eq!(names(&page), [(None, vec![]), (None, vec!["before".to_owned()])]);
-    page.does(TravelAction::Undo);
+    page.apply(TravelAction::Undo);
     assert_eq!(page.0.history().branch().bookmarks().len(), 1);
 
     let (mut page, first) = on_a_new_future();
-    page.does(BranchAction::Rename(page.0.history().branch().id(), "calm".to_owned()));
-    page.does(TravelAction::Back);
-    page.does(BranchAction::LookAt(first));
+    page.apply(BranchAction::Rename(page.0.history().branch().id(), "calm".to_owned()));
+    page.apply(TravelAction::Back);
+    page.apply(BranchAction::LookAt(first));
     assert_eq!(names(&page), [(None, vec![]), (Some("calm".to_owned()), vec![])]);
 }
 
@@ -369,9 +369,9 @@ fn a_named_branch_is_kept_when_it_is_left() {
 fn undo_returns_to_the_past_of_an_empty_branch() {
     let (mut page, _) = Page::with_leader(5);
     let first = page.0.history().branch().id();
-    page.does(ClusterAction::CrashLeader);
-    page.does(TravelAction::Undo);
-    page.does(TravelAction::Seek(page.0.place() - 3));
+    page.apply(ClusterAction::CrashLeader);
+    page.apply(TravelAction::Undo);
+    page.apply(TravelAction::Seek(page.0.place() - 3));
     assert_undoable(&mut page, Action::Branch(BranchAction::LookAt(first)));
 }
 
@@ -379,10 +379,10 @@ fn undo_returns_to_the_past_of_an_empty_branch() {
 #[test]
 fn undo_cancels_an_animated_delivery() {
     let mut page = Page::held_election();
-    page.does(ClockAction::Animate(true));
+    page.apply(ClockAction::Animate(true));
     let (note, before) = (page.notes()[0], page.cluster().clone());
-    page.does(ClusterAction::Deliver(note));
-    page.does(TravelAction::Undo);
+    page.apply(ClusterAction::Deliver(note));
+    page.apply(TravelAction::Undo);
     let handed_over = UndoLabel::Command(Command::Deliver(note).into());
     assert_eq!(page.0.ui().notice(), Some(&Notice::Undone(handed_over)));
     assert_eq!((page.0.playback().animation(), page.cluster()), (None, &before));
@@ -392,13 +392,13 @@ fn undo_cancels_an_animated_delivery() {
 #[test]
 fn undo_keeps_later_inputs() {
     let (mut page, _) = Page::with_leader(3);
-    page.does(UiAction::Type("x".to_owned()));
-    page.does(ClusterAction::Request(None));
-    page.does(UiAction::ToggleView(View::Logs));
-    page.does(UiAction::ToggleMember(s(3)));
+    page.apply(UiAction::Type("x".to_owned()));
+    page.apply(ClusterAction::Request(None));
+    page.apply(UiAction::ToggleView(View::Logs));
+    page.apply(UiAction::ToggleMember(s(3)));
     let chosen = (View::Logs, servers(&[1, 2]));
     for (action, typed) in [(TravelAction::Undo, "x"), (TravelAction::Redo, "")] {
-        page.does(action);
+        page.apply(action);
         let ui = page.0.ui();
         assert_eq!(ui.typed_value(), typed);
         assert_eq!((ui.view(), ui.proposed_members(page.cluster())), chosen);

@@ -2,11 +2,11 @@
 
 use cluster::{ClientEvent, Command, EventKind, NetworkEvent, OperatorEvent, Refusal, ServerEvent};
 use raft::{Effect, ServerId};
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{append_entries, at, request, s, value};
 
-fn ask(sim: &mut Table, server: ServerId, text: &str) -> Vec<EventKind> {
-    let events = sim.does(Command::Request(Some(server), value(text)));
+fn ask(sim: &mut TestCluster, server: ServerId, text: &str) -> Vec<EventKind> {
+    let events = sim.apply(Command::Request(Some(server), value(text)));
     events
         .into_iter()
         .filter(|kind| {
@@ -21,8 +21,8 @@ fn ask(sim: &mut Table, server: ServerId, text: &str) -> Vec<EventKind> {
 
 #[test]
 fn the_leader_answers_when_the_entry_is_committed() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
     assert_eq!(ask(&mut sim, s(1), "x"), [EventKind::Client(ClientEvent::Asked(s(1), value("x")))]);
     assert_eq!(sim.cluster.clients().waiting(), 1);
     sim.deliver(1, 2);
@@ -33,19 +33,19 @@ fn the_leader_answers_when_the_entry_is_committed() {
 
 #[test]
 fn a_request_without_a_server_goes_to_the_leader_of_the_newest_term() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.split_off(&[1]);
-    sim.does(Command::Timeout(s(2)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.partition(&[1]);
+    sim.apply(Command::Timeout(s(2)));
     sim.settle();
     assert_eq!(sim.cluster.leaders().map(|server| server.id()).collect::<Vec<_>>(), [s(2), s(1)]);
-    assert_eq!(sim.does(request("x"))[0], EventKind::Client(ClientEvent::Asked(s(2), value("x"))));
+    assert_eq!(sim.apply(request("x"))[0], EventKind::Client(ClientEvent::Asked(s(2), value("x"))));
 }
 
 #[test]
 fn a_follower_redirects_the_client_to_the_leader() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
     let events = ask(&mut sim, s(3), "x");
     let expected = [
         EventKind::Client(ClientEvent::Asked(s(3), value("x"))),
@@ -64,7 +64,7 @@ fn a_follower_redirects_the_client_to_the_leader() {
 
 #[test]
 fn a_server_reports_that_it_knows_no_leader() {
-    let mut sim = Table::held(3);
+    let mut sim = TestCluster::in_hold_mode(3);
     assert_eq!(
         ask(&mut sim, s(3), "x"),
         [
@@ -72,7 +72,7 @@ fn a_server_reports_that_it_knows_no_leader() {
             EventKind::Client(ClientEvent::NoLeaderKnown(s(3), value("x")))
         ]
     );
-    sim.does(Command::Timeout(s(2)));
+    sim.apply(Command::Timeout(s(2)));
     assert_eq!(
         ask(&mut sim, s(2), "x"),
         [
@@ -80,15 +80,15 @@ fn a_server_reports_that_it_knows_no_leader() {
             EventKind::Client(ClientEvent::NoLeaderKnown(s(2), value("x")))
         ]
     );
-    sim.refuses(request("x"), Refusal::NoLeader);
+    sim.assert_refused(request("x"), Refusal::NoLeader);
 }
 
 #[test]
 fn a_redirect_to_an_unavailable_leader_goes_unanswered() {
     for fault in [Command::Crash(s(1)), Command::Pause(s(1))] {
-        let mut sim = Table::held(3);
-        sim.elect_by_hand(1);
-        sim.does(fault);
+        let mut sim = TestCluster::in_hold_mode(3);
+        sim.elect_manually(1);
+        sim.apply(fault);
         let events = ask(&mut sim, s(2), "x");
         let expected = [
             EventKind::Client(ClientEvent::Asked(s(2), value("x"))),
@@ -102,7 +102,7 @@ fn a_redirect_to_an_unavailable_leader_goes_unanswered() {
 
 #[test]
 fn a_client_gives_up_on_a_redirect_loop() {
-    let mut sim = Table::held(3);
+    let mut sim = TestCluster::in_hold_mode(3);
     // Only forged messages can make two servers each believe that the other is the leader.
     sim.forge(2, 1, append_entries(1, at(0, 0), &[], 0));
     sim.forge(1, 2, append_entries(1, at(0, 0), &[], 0));
@@ -116,25 +116,25 @@ fn a_client_gives_up_on_a_redirect_loop() {
 
 #[test]
 fn a_crash_leaves_the_clients_without_an_answer() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("x"));
-    sim.does(request("y"));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("x"));
+    sim.apply(request("y"));
     let expected = [
         EventKind::Operator(OperatorEvent::Crashed(s(1))),
         EventKind::Client(ClientEvent::Unanswered(s(1), value("x"))),
         EventKind::Client(ClientEvent::Unanswered(s(1), value("y"))),
     ];
-    assert_eq!(sim.does(Command::Crash(s(1))), expected);
+    assert_eq!(sim.apply(Command::Crash(s(1))), expected);
 }
 
 #[test]
 fn a_leader_that_steps_down_leaves_its_clients_without_an_answer() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("x"));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("x"));
     sim.clear();
-    sim.does(Command::Timeout(s(2)));
+    sim.apply(Command::Timeout(s(2)));
     let events = sim.deliver(2, 1);
     assert!(events.contains(&EventKind::Client(ClientEvent::Unanswered(s(1), value("x")))));
     sim.settle();
@@ -147,14 +147,14 @@ fn a_leader_that_steps_down_leaves_its_clients_without_an_answer() {
 
 #[test]
 fn an_unanswered_command_may_still_be_committed() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("x"));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("x"));
     sim.deliver(1, 2);
     sim.crash(&[1]);
     sim.clear();
-    sim.elect_by_hand(2);
-    sim.does(request("y"));
+    sim.elect_manually(2);
+    sim.apply(request("y"));
     sim.settle();
     assert_eq!(sim.server(2).applied().map(ToString::to_string).collect::<Vec<_>>(), ["x", "y"]);
     let answered: Vec<_> = sim
@@ -168,15 +168,15 @@ fn an_unanswered_command_may_still_be_committed() {
 
 #[test]
 fn every_request_ends_exactly_once() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     for round in 0..20 {
         let leader = sim.elect();
         for nth in 0..3 {
-            sim.does(request(&format!("{round}.{nth}")));
+            sim.apply(request(&format!("{round}.{nth}")));
         }
         sim.run(15_000 + round * 1_000);
-        sim.does(Command::Crash(leader));
-        sim.does(Command::Restart(leader));
+        sim.apply(Command::Crash(leader));
+        sim.apply(Command::Restart(leader));
     }
     sim.run(3_000_000);
     assert_eq!(sim.cluster.clients().waiting(), 0);

@@ -4,16 +4,16 @@ use cluster::{
     ClockDrifts, Command, Deviation, EventKind, Mode, NetworkEvent, Next, ServerEvent, Settings,
 };
 use raft::Timer;
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{request, s};
 
 #[test]
 fn a_step_in_flow_mode_processes_the_earliest_event() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     let mut last = 0;
     for steps in 1..=500 {
         let (at, next) = sim.cluster.next().expect("an event is always pending");
-        let events = sim.does(Command::Step);
+        let events = sim.apply(Command::Step);
         assert_eq!((sim.cluster.now(), sim.cluster.steps()), (at, steps));
         assert!(at >= last);
         last = at;
@@ -31,27 +31,27 @@ fn a_step_in_flow_mode_processes_the_earliest_event() {
 
 #[test]
 fn running_is_equivalent_to_stepping() {
-    let mut running = Table::of(5);
+    let mut running = TestCluster::of(5);
     running.run(2_000_000);
-    let mut stepping = Table::of(5);
+    let mut stepping = TestCluster::of(5);
     while stepping.cluster.next().is_some_and(|(at, _)| at <= 2_000_000) {
-        stepping.does(Command::Step);
+        stepping.apply(Command::Step);
     }
-    stepping.does(Command::Run(2_000_000));
+    stepping.apply(Command::Run(2_000_000));
     assert_eq!(running.events, stepping.events);
     assert_eq!(running.cluster, stepping.cluster);
 }
 
 #[test]
 fn hold_mode_pauses_the_clock_while_messages_are_in_flight() {
-    let mut sim = Table::held(5);
+    let mut sim = TestCluster::in_hold_mode(5);
     assert_eq!(sim.cluster.mode(), Mode::Hold);
-    sim.does(Command::Timeout(s(1)));
-    sim.does(Command::Timeout(s(4)));
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(Command::Timeout(s(4)));
     let mut steps = 0;
     while let Some(oldest) = sim.envelopes().first().map(|envelope| envelope.id) {
         assert_eq!(sim.cluster.next(), Some((0, Next::Envelope(oldest))));
-        let events = sim.does(Command::Step);
+        let events = sim.apply(Command::Step);
         assert!(
             matches!(&events[0], EventKind::Network(NetworkEvent::Delivered(envelope)) if envelope.id == oldest)
         );
@@ -65,9 +65,9 @@ fn hold_mode_pauses_the_clock_while_messages_are_in_flight() {
 
 #[test]
 fn hold_mode_can_deliver_messages_in_any_order() {
-    let mut sim = Table::held(3);
-    sim.does(Command::Timeout(s(1)));
-    sim.does(Command::Timeout(s(2)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(Command::Timeout(s(2)));
     sim.deliver(2, 3);
     sim.deliver(1, 3);
     sim.deliver(3, 2);
@@ -76,7 +76,7 @@ fn hold_mode_can_deliver_messages_in_any_order() {
 
 #[test]
 fn run_advances_the_clock_even_in_hold_mode() {
-    let mut sim = Table::held(3);
+    let mut sim = TestCluster::in_hold_mode(3);
     sim.run(1_000_000);
     assert_eq!((sim.cluster.now(), sim.cluster.mode()), (1_000_000, Mode::Hold));
     assert!(sim.cluster.leader().is_some());
@@ -84,25 +84,25 @@ fn run_advances_the_clock_even_in_hold_mode() {
 
 #[test]
 fn switching_to_flow_mode_delivers_messages_on_schedule() {
-    let mut sim = Table::held(3);
-    sim.does(Command::Timeout(s(1)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.apply(Command::Timeout(s(1)));
     let times: Vec<u64> = sim.envelopes().iter().map(|envelope| envelope.arrives_at).collect();
-    assert_eq!(sim.does(Command::Flow), []);
-    sim.does(Command::Step);
+    assert_eq!(sim.apply(Command::Flow), []);
+    sim.apply(Command::Step);
     assert_eq!(Some(&sim.cluster.now()), times.iter().min());
 }
 
 #[test]
 fn messages_precede_timers_that_are_due_at_the_same_time() {
-    let mut sim = Table::with(Settings {
+    let mut sim = TestCluster::with(Settings {
         latency_min_us: 5_000,
         latency_max_us: 5_000,
         ..Settings::default()
     });
-    sim.does(Command::Timeout(s(1)));
-    sim.does(Command::SetTimer(s(2), 5_000));
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(Command::SetTimer(s(2), 5_000));
     sim.run(4_999);
-    let firsts: Vec<EventKind> = (0..5).map(|_| sim.does(Command::Step).swap_remove(0)).collect();
+    let firsts: Vec<EventKind> = (0..5).map(|_| sim.apply(Command::Step).swap_remove(0)).collect();
     assert!(
         firsts.iter().all(|kind| !matches!(
             kind,
@@ -115,12 +115,12 @@ fn messages_precede_timers_that_are_due_at_the_same_time() {
 #[test]
 fn a_clone_is_a_complete_snapshot() {
     let mut sim =
-        Table::with(Settings { loss_percent: 5, duplication_percent: 5, ..Settings::default() });
+        TestCluster::with(Settings { loss_percent: 5, duplication_percent: 5, ..Settings::default() });
     sim.run(700_000);
     let mut copy = sim.clone();
     for sim in [&mut sim, &mut copy] {
         if sim.cluster.leader().is_some() {
-            sim.does(request("x"));
+            sim.apply(request("x"));
         }
         sim.run(2_000_000);
     }
@@ -131,7 +131,7 @@ fn a_clone_is_a_complete_snapshot() {
 #[test]
 fn the_seed_determines_the_run() {
     let run = |seed| {
-        let mut sim = Table::with(Settings { seed, ..Settings::default() });
+        let mut sim = TestCluster::with(Settings { seed, ..Settings::default() });
         sim.run(2_000_000);
         sim.events
     };
@@ -141,7 +141,7 @@ fn the_seed_determines_the_run() {
 
 #[test]
 fn a_command_is_one_step_and_a_check_is_none() {
-    let mut sim = Table::held(3);
+    let mut sim = TestCluster::in_hold_mode(3);
     let commands = [
         Command::Timeout(s(1)),
         Command::Crash(s(3)),
@@ -157,7 +157,7 @@ fn a_command_is_one_step_and_a_check_is_none() {
         assert_eq!(sim.cluster.check(&command), Ok(()));
         assert_eq!(sim.cluster.steps(), steps - 1, "a check changes nothing");
         let before = sim.events.len();
-        sim.does(command);
+        sim.apply(command);
         assert!(sim.events[before..].iter().all(|event| event.step == steps));
         assert_eq!(sim.cluster.steps(), steps);
     }
@@ -167,11 +167,11 @@ fn a_command_is_one_step_and_a_check_is_none() {
 #[test]
 fn a_server_that_deviates_keeps_its_clock() {
     let clocks = ClockDrifts::default().with(s(2), 50);
-    let mut sim = Table::with(Settings { servers: 3, clocks, ..Settings::default() });
-    sim.does(Command::Hold);
+    let mut sim = TestCluster::with(Settings { servers: 3, clocks, ..Settings::default() });
+    sim.apply(Command::Hold);
     let before = *sim.server(2).config();
-    sim.does(Command::Timeout(s(1)));
-    sim.does(Command::Deviate(s(2), Deviation::Yes));
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(Command::Deviate(s(2), Deviation::Yes));
     sim.deliver(1, 2);
     assert_eq!(*sim.server(2).config(), before);
 }

@@ -2,11 +2,11 @@
 
 use cluster::{Command, Refusal, Settings, SettingsError};
 use raft::{Config, RoleKind};
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{request, s, servers, value};
 
-fn cluster_with(servers: usize, raft: Config) -> Table {
-    Table::with(Settings { servers, raft, ..Settings::default() })
+fn cluster_with(servers: usize, raft: Config) -> TestCluster {
+    TestCluster::with(Settings { servers, raft, ..Settings::default() })
 }
 
 fn with_leases() -> Config {
@@ -14,12 +14,12 @@ fn with_leases() -> Config {
 }
 
 /// Returns a cluster in hold mode in which S1 has a lease that only S2 has confirmed.
-fn leased() -> Table {
+fn leased() -> TestCluster {
     let mut sim = cluster_with(3, with_leases());
-    sim.does(Command::Hold);
-    sim.split_off(&[3]);
-    sim.elect_by_hand(1);
-    sim.does(Command::Read(Some(s(1))));
+    sim.apply(Command::Hold);
+    sim.partition(&[3]);
+    sim.elect_manually(1);
+    sim.apply(Command::Read(Some(s(1))));
     sim.settle();
     assert!(sim.server(1).lease_ends_at(sim.cluster.now()).is_some());
     assert!(!sim.cluster.met_corrected_rule());
@@ -30,8 +30,8 @@ fn leased() -> Table {
 fn a_server_that_confirmed_a_lease_wins_no_election_until_it_expires() {
     for start in [Command::Timeout(s(2)), Command::SetTimer(s(2), 0)] {
         let mut sim = leased();
-        sim.split_off(&[1]);
-        sim.does(start);
+        sim.partition(&[1]);
+        sim.apply(start);
         sim.run(100_000);
         assert_eq!(sim.role(2), RoleKind::Candidate, "S3's vote is not enough");
         assert!(sim.cluster.met_corrected_rule());
@@ -43,8 +43,8 @@ fn a_server_that_confirmed_a_lease_wins_no_election_until_it_expires() {
 #[test]
 fn a_leadership_transfer_does_not_wait_for_the_lease() {
     let mut sim = leased();
-    sim.does(Command::Heal);
-    sim.does(Command::Transfer(s(1), s(2)));
+    sim.apply(Command::Heal);
+    sim.apply(Command::Transfer(s(1), s(2)));
     sim.settle();
     assert_eq!(sim.leader(), s(2));
     assert!(!sim.cluster.met_corrected_rule());
@@ -53,10 +53,10 @@ fn a_leadership_transfer_does_not_wait_for_the_lease() {
 #[test]
 fn an_election_forced_before_leases_were_switched_on_is_not_forced_afterwards() {
     let mut sim = cluster_with(3, Config { lease: false, ..with_leases() });
-    sim.does(Command::Hold);
-    sim.elect_by_hand(1);
-    sim.does(Command::Timeout(s(2)));
-    sim.does(Command::Set(Settings { raft: with_leases(), ..*sim.cluster.settings() }));
+    sim.apply(Command::Hold);
+    sim.elect_manually(1);
+    sim.apply(Command::Timeout(s(2)));
+    sim.apply(Command::Set(Settings { raft: with_leases(), ..*sim.cluster.settings() }));
     sim.deliver(2, 3);
     assert_eq!(sim.term(3), 1, "S3 ignores the request");
     assert!(sim.cluster.met_corrected_rule());
@@ -65,13 +65,13 @@ fn an_election_forced_before_leases_were_switched_on_is_not_forced_afterwards() 
 #[test]
 fn a_round_that_began_under_other_timeouts_grants_no_lease() {
     let mut sim = cluster_with(3, with_leases());
-    sim.does(Command::Hold);
-    sim.elect_by_hand(1);
-    sim.does(Command::Read(Some(s(1))));
+    sim.apply(Command::Hold);
+    sim.elect_manually(1);
+    sim.apply(Command::Read(Some(s(1))));
     let (min, max) = (5_000_000, 6_000_000);
     let raft =
         Config { election_timeout_min_us: min, election_timeout_max_us: max, ..with_leases() };
-    sim.does(Command::Set(Settings { raft, ..*sim.cluster.settings() }));
+    sim.apply(Command::Set(Settings { raft, ..*sim.cluster.settings() }));
     sim.settle();
     assert_eq!(sim.server(1).lease_ends_at(sim.cluster.now()), None);
     assert!(sim.cluster.met_corrected_rule());
@@ -80,27 +80,27 @@ fn a_round_that_began_under_other_timeouts_grants_no_lease() {
 #[test]
 fn a_server_that_is_added_again_starts_with_an_empty_pipeline() {
     let mut sim = cluster_with(1, Config { pipeline: 2, max_entries: 1, ..Config::default() });
-    sim.does(Command::Timeout(s(1)));
-    sim.does(request("a"));
-    sim.does(request("b"));
-    sim.does(Command::ChangeMembers(servers(&[1, 2])));
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(request("a"));
+    sim.apply(request("b"));
+    sim.apply(Command::ChangeMembers(servers(&[1, 2])));
     sim.clear();
-    sim.does(Command::ChangeMembers(servers(&[1])));
+    sim.apply(Command::ChangeMembers(servers(&[1])));
     sim.run(100_000);
     assert!(!sim.cluster.met_corrected_rule());
-    sim.does(Command::ChangeMembers(servers(&[1, 2])));
+    sim.apply(Command::ChangeMembers(servers(&[1, 2])));
     sim.until("S2 is a member", |sim| sim.members() == servers(&[1, 2]));
     assert!(sim.cluster.met_corrected_rule());
 }
 
 #[test]
 fn a_server_that_is_added_again_must_prove_what_it_has() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(Command::ChangeMembers(servers(&[1, 2])));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(Command::ChangeMembers(servers(&[1, 2])));
     sim.settle();
-    sim.does(Command::Wipe(s(3)));
-    sim.does(Command::ChangeMembers(servers(&[1, 2, 3])));
+    sim.apply(Command::Wipe(s(3)));
+    sim.apply(Command::ChangeMembers(servers(&[1, 2, 3])));
     assert_eq!(sim.members(), servers(&[1, 2]), "S3 has no vote while its log is empty");
     sim.settle();
     assert_eq!((sim.members(), sim.log(3)), (servers(&[1, 2, 3]), sim.log(1)));
@@ -110,17 +110,17 @@ fn a_server_that_is_added_again_must_prove_what_it_has() {
 fn a_follower_catches_up_while_the_leader_keeps_taking_snapshots() {
     let raft = Config { snapshot_at: Some(2), snapshot_chunk: 1, ..Config::default() };
     let mut sim = cluster_with(3, raft);
-    sim.elect_by_hand(1);
+    sim.elect_manually(1);
     sim.crash(&[3]);
-    let load = |sim: &mut Table, requests| {
+    let load = |sim: &mut TestCluster, requests| {
         for _ in 0..requests {
-            sim.does(Command::Request(Some(s(1)), value("a")));
+            sim.apply(Command::Request(Some(s(1)), value("a")));
             sim.run(30_000);
         }
     };
     load(&mut sim, 20);
     assert!(!sim.cluster.met_corrected_rule(), "a crashed follower pins no snapshot");
-    sim.does(Command::Restart(s(3)));
+    sim.apply(Command::Restart(s(3)));
     load(&mut sim, 30);
     assert!(sim.commit(3) + 3 >= sim.commit(1), "S3 is at {}", sim.commit(3));
     assert!(sim.cluster.met_corrected_rule());
@@ -130,19 +130,19 @@ fn a_follower_catches_up_while_the_leader_keeps_taking_snapshots() {
 
 #[test]
 fn one_slow_disk_delays_only_its_own_server() {
-    let mut sim = Table::of(3);
-    sim.elect_by_hand(1);
-    sim.does(Command::SetDisk(s(2), Some((100_000, 120_000))));
-    sim.does(request("a"));
+    let mut sim = TestCluster::of(3);
+    sim.elect_manually(1);
+    sim.apply(Command::SetDisk(s(2), Some((100_000, 120_000))));
+    sim.apply(request("a"));
     sim.run(60_000);
-    let written = |sim: &Table| [1, 2, 3].map(|id| sim.cluster.written_index(s(id)));
+    let written = |sim: &TestCluster| [1, 2, 3].map(|id| sim.cluster.written_index(s(id)));
     assert_eq!((sim.commit(1), written(&sim)), (1, [Some(1), Some(0), Some(1)]));
     sim.run(100_000);
     assert_eq!(written(&sim), [Some(1); 3]);
-    sim.does(Command::SetDisk(s(2), None));
-    sim.does(request("b"));
+    sim.apply(Command::SetDisk(s(2), None));
+    sim.apply(request("b"));
     sim.run(20_000);
     assert_eq!(written(&sim), [Some(2); 3]);
     let reversed = Command::SetDisk(s(2), Some((2, 1)));
-    sim.refuses(reversed, Refusal::Settings(SettingsError::DiskRange));
+    sim.assert_refused(reversed, Refusal::Settings(SettingsError::DiskRange));
 }

@@ -7,24 +7,24 @@ use cluster::{
     NetworkEvent, Refusal, Settings,
 };
 use raft::{AppendEntriesReply, Config, InstallSnapshot, Message, Value, ValueError};
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{
     accepted, append, append_entries, at, chunk, granted, joint, log, members_entry, refused,
-    request, request_vote, s, sheet, simple,
+    request, request_vote, s, persistent_state, simple,
 };
 
 #[test]
 fn messages_in_flight_are_limited() {
-    let mut sim = Table::held(3);
-    sim.does(Command::Timeout(s(1)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.apply(Command::Timeout(s(1)));
     let envelope = sim.envelope(1, 2);
     while sim.envelopes().len() < MAX_ENVELOPES {
-        sim.does(Command::Duplicate(envelope));
+        sim.apply(Command::Duplicate(envelope));
     }
-    sim.refuses(Command::Duplicate(envelope), Refusal::TooManyEnvelopes);
-    sim.refuses(Command::Forge(s(1), s(2), granted(1)), Refusal::TooManyEnvelopes);
+    sim.assert_refused(Command::Duplicate(envelope), Refusal::TooManyEnvelopes);
+    sim.assert_refused(Command::Forge(s(1), s(2), granted(1)), Refusal::TooManyEnvelopes);
     // Messages that do not fit are reported and discarded, which Raft tolerates.
-    let events = sim.does(Command::Timeout(s(2)));
+    let events = sim.apply(Command::Timeout(s(2)));
     assert_eq!(
         events
             .iter()
@@ -33,51 +33,51 @@ fn messages_in_flight_are_limited() {
         2
     );
     assert_eq!(sim.envelopes().len(), MAX_ENVELOPES);
-    sim.does(Command::Flow);
+    sim.apply(Command::Flow);
     sim.elect();
 }
 
 #[test]
 fn the_log_length_is_limited() {
-    let mut sim = Table::held(1);
-    sim.does(Command::Timeout(s(1)));
+    let mut sim = TestCluster::in_hold_mode(1);
+    sim.apply(Command::Timeout(s(1)));
     for _ in 0..MAX_LOG_ENTRIES {
-        sim.does(request("x"));
+        sim.apply(request("x"));
         sim.events.clear();
     }
-    sim.refuses(request("x"), Refusal::LogFull(s(1)));
+    sim.assert_refused(request("x"), Refusal::LogFull(s(1)));
     assert_eq!(sim.commit(1), MAX_LOG_ENTRIES as u64);
 }
 
 #[test]
 fn the_length_of_an_initial_log_is_limited() {
-    let mut sim = Table::held(3);
+    let mut sim = TestCluster::in_hold_mode(3);
     let full = |entries: usize| {
-        let mut state = sheet(1, None, &[]);
+        let mut state = persistent_state(1, None, &[]);
         state.log = log(&vec![1; entries]);
         Command::Boot(s(1), state)
     };
-    sim.refuses(full(MAX_LOG_ENTRIES + 1), Refusal::ImpossibleState);
-    sim.does(full(MAX_LOG_ENTRIES));
-    sim.elect_by_hand(1);
-    sim.refuses(request("x"), Refusal::LogFull(s(1)));
+    sim.assert_refused(full(MAX_LOG_ENTRIES + 1), Refusal::ImpossibleState);
+    sim.apply(full(MAX_LOG_ENTRIES));
+    sim.elect_manually(1);
+    sim.assert_refused(request("x"), Refusal::LogFull(s(1)));
 }
 
 #[test]
 fn a_full_log_on_any_server_blocks_requests() {
-    let mut sim = Table::held(3);
-    let mut full = sheet(1, None, &[]);
+    let mut sim = TestCluster::in_hold_mode(3);
+    let mut full = persistent_state(1, None, &[]);
     full.log = log(&vec![1; MAX_LOG_ENTRIES]);
-    sim.does(Command::Boot(s(3), full));
+    sim.apply(Command::Boot(s(3), full));
     sim.crash(&[3]);
-    sim.elect_by_hand(1);
-    sim.refuses(request("x"), Refusal::LogFull(s(3)));
+    sim.elect_manually(1);
+    sim.assert_refused(request("x"), Refusal::LogFull(s(3)));
 }
 
 #[test]
 fn terms_are_limited() {
-    let mut sim = Table::held(3);
-    sim.refuses(Command::Boot(s(1), sheet(MAX_TERM + 1, None, &[])), Refusal::TermTooHigh);
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.assert_refused(Command::Boot(s(1), persistent_state(MAX_TERM + 1, None, &[])), Refusal::TermTooHigh);
     for message in [
         granted(MAX_TERM + 1),
         request_vote(1, at(1, u64::MAX)),
@@ -85,16 +85,16 @@ fn terms_are_limited() {
         append_entries(u64::MAX, at(0, 0), &[], 0),
         append_entries(1, at(0, 0), &[MAX_TERM + 1], 0),
     ] {
-        sim.refuses(Command::Forge(s(1), s(2), message), Refusal::TermTooHigh);
+        sim.assert_refused(Command::Forge(s(1), s(2), message), Refusal::TermTooHigh);
     }
-    sim.does(Command::Boot(s(1), sheet(MAX_TERM, None, &[])));
-    sim.elect_by_hand(1);
+    sim.apply(Command::Boot(s(1), persistent_state(MAX_TERM, None, &[])));
+    sim.elect_manually(1);
     assert_eq!(sim.term(3), MAX_TERM + 1);
 }
 
 #[test]
 fn indexes_in_forged_messages_are_limited() {
-    let mut sim = Table::held(3);
+    let mut sim = TestCluster::in_hold_mode(3);
     let members = simple(&[1, 2, 3]);
     let snapshot = |index| {
         Message::InstallSnapshot(InstallSnapshot {
@@ -107,11 +107,11 @@ fn indexes_in_forged_messages_are_limited() {
         })
     };
     for message in [append_entries(1, at(MAX_INDEX + 1, 1), &[1], 0), snapshot(MAX_INDEX + 1)] {
-        sim.refuses(Command::Forge(s(1), s(2), message), Refusal::IndexTooHigh);
+        sim.assert_refused(Command::Forge(s(1), s(2), message), Refusal::IndexTooHigh);
     }
     sim.forge(1, 2, snapshot(MAX_INDEX));
     assert_eq!(sim.node(2).persistent().log.last_index(), MAX_INDEX);
-    sim.does(Command::Timeout(s(2)));
+    sim.apply(Command::Timeout(s(2)));
     sim.settle();
     sim.run(1_000_000);
 }
@@ -119,16 +119,16 @@ fn indexes_in_forged_messages_are_limited() {
 /// Members are sent messages, so a configuration may only name servers that exist.
 #[test]
 fn a_configuration_cannot_name_an_unknown_server() {
-    let mut sim = Table::held(3);
+    let mut sim = TestCluster::in_hold_mode(3);
     let invalid = members_entry(1, joint(&[1, 2], &[1, 7]));
-    let mut state = sheet(1, None, &[]);
+    let mut state = persistent_state(1, None, &[]);
     state.log.push(invalid);
     let refusal = Refusal::NoSuchServer(s(7));
-    sim.refuses(Command::Boot(s(1), state), refusal);
+    sim.assert_refused(Command::Boot(s(1), state), refusal);
     let message = append(1, at(0, 0), &[invalid], 0);
-    sim.refuses(Command::Forge(s(1), s(2), message), refusal);
+    sim.assert_refused(Command::Forge(s(1), s(2), message), refusal);
     let message = chunk(1, &[1], (0, 1), simple(&[2, 7]));
-    sim.refuses(Command::Forge(s(1), s(2), message), refusal);
+    sim.assert_refused(Command::Forge(s(1), s(2), message), refusal);
     sim.forge(1, 2, append(1, at(0, 0), &[members_entry(1, simple(&[2, 3]))], 0));
     assert_eq!(sim.server(2).configuration(), simple(&[2, 3]));
 }
@@ -136,8 +136,8 @@ fn a_configuration_cannot_name_an_unknown_server() {
 #[test]
 fn a_forged_message_may_claim_anything_else() {
     let mut sim =
-        Table::booted(&[sheet(2, None, &[1, 2]), sheet(2, None, &[1]), sheet(2, None, &[])]);
-    sim.elect_by_hand(1);
+        TestCluster::booted(&[persistent_state(2, None, &[1, 2]), persistent_state(2, None, &[1]), persistent_state(2, None, &[])]);
+    sim.elect_manually(1);
     for (to, message) in [
         (
             1,
@@ -169,25 +169,25 @@ fn a_forged_message_may_claim_anything_else() {
 #[test]
 fn virtual_time_is_limited() {
     let rarely = Config { heartbeat_us: 60_000_000, ..Config::default() };
-    let mut sim = Table::with(Settings { servers: 1, raft: rarely, ..Settings::default() });
-    sim.does(Command::Run(MAX_TIME_US));
-    sim.refuses(Command::Run(MAX_TIME_US + 1), Refusal::TimeTooLong);
+    let mut sim = TestCluster::with(Settings { servers: 1, raft: rarely, ..Settings::default() });
+    sim.apply(Command::Run(MAX_TIME_US));
+    sim.assert_refused(Command::Run(MAX_TIME_US + 1), Refusal::TimeTooLong);
     while sim.cluster.next().is_some_and(|(at, _)| at <= MAX_TIME_US) {
-        sim.does(Command::Step);
+        sim.apply(Command::Step);
     }
-    sim.refuses(Command::Step, Refusal::TimeTooLong);
+    sim.assert_refused(Command::Step, Refusal::TimeTooLong);
 }
 
 #[test]
 fn the_steps_of_one_run_command_are_limited() {
     let often = Config { heartbeat_us: 1_000, ..Config::default() };
-    let mut sim = Table::with(Settings { servers: 1, raft: often, ..Settings::default() });
+    let mut sim = TestCluster::with(Settings { servers: 1, raft: often, ..Settings::default() });
     let refused = sim.cluster.apply(&Command::Run(2_000_000_000), &mut sim.events);
     assert_eq!(refused, Err(Refusal::TooManyEvents));
     assert_eq!(sim.cluster.steps(), 1_000_000);
     let now = sim.cluster.now();
     assert!((1_000_000_000..1_001_000_000).contains(&now), "the clock stopped at the limit: {now}");
-    sim.does(Command::Step);
+    sim.apply(Command::Step);
 }
 
 #[test]
@@ -213,11 +213,11 @@ fn a_value_is_short_and_visible() {
 /// A read appends nothing, so a full log does not block it.
 #[test]
 fn a_full_log_can_be_read() {
-    let mut sim = Table::held(1);
-    let mut full = sheet(1, None, &[]);
+    let mut sim = TestCluster::in_hold_mode(1);
+    let mut full = persistent_state(1, None, &[]);
     full.log = log(&vec![1; MAX_LOG_ENTRIES]);
-    sim.does(Command::Boot(s(1), full));
-    sim.does(Command::Timeout(s(1)));
-    sim.does(Command::Read(None));
+    sim.apply(Command::Boot(s(1), full));
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(Command::Read(None));
     assert_eq!(sim.cluster.clients().waiting(), 1, "it waits for an entry of the term");
 }

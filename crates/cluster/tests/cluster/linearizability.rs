@@ -2,33 +2,33 @@
 
 use cluster::{ClientEvent, Command, EventKind, Property, ReadNews, Settings, Violation};
 use raft::{BreakableRule, Config};
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{request, s, value};
 
 /// Returns a cluster in which S1 is the leader and "a" is committed.
-fn with_leader() -> Table {
+fn with_leader() -> TestCluster {
     let raft = Config { no_op: true, ..Config::default() };
-    let mut sim = Table::with(Settings { servers: 3, raft, ..Settings::default() });
-    sim.does(Command::Hold);
-    sim.elect_by_hand(1);
-    sim.does(request("a"));
+    let mut sim = TestCluster::with(Settings { servers: 3, raft, ..Settings::default() });
+    sim.apply(Command::Hold);
+    sim.elect_manually(1);
+    sim.apply(request("a"));
     sim.settle();
     sim
 }
 
 /// Returns a cluster in which S1 does not know that S2 has replaced it, with read confirmation
 /// disabled.
-fn deposed() -> Table {
+fn deposed() -> TestCluster {
     let mut sim = with_leader();
-    sim.does(Command::Break(BreakableRule::ReadConfirmation));
-    sim.split_off(&[1]);
-    sim.does(Command::Timeout(s(2)));
+    sim.apply(Command::Break(BreakableRule::ReadConfirmation));
+    sim.partition(&[1]);
+    sim.apply(Command::Timeout(s(2)));
     sim.settle();
     sim
 }
 
-fn reads(sim: &mut Table, number: usize) -> Vec<EventKind> {
-    sim.does(Command::Read(Some(s(number))))
+fn reads(sim: &mut TestCluster, number: usize) -> Vec<EventKind> {
+    sim.apply(Command::Read(Some(s(number))))
 }
 
 fn answered(kind: &EventKind) -> Option<&str> {
@@ -45,7 +45,7 @@ fn answered(kind: &EventKind) -> Option<&str> {
 #[test]
 fn a_stale_read_is_a_violation_that_names_both_operations() {
     let mut sim = deposed();
-    sim.does(Command::Request(Some(s(2)), value("b")));
+    sim.apply(Command::Request(Some(s(2)), value("b")));
     sim.settle();
     let written_at = sim.cluster.now();
     sim.run(5_000);
@@ -70,7 +70,7 @@ fn a_stale_read_is_a_violation_that_names_both_operations() {
 fn a_read_that_sees_less_than_an_earlier_read_is_a_violation() {
     let mut sim = deposed();
     assert_eq!(reads(&mut sim, 1).iter().find_map(answered), Some("a"));
-    sim.does(Command::Request(Some(s(2)), value("b")));
+    sim.apply(Command::Request(Some(s(2)), value("b")));
     sim.deliver(2, 3);
     sim.deliver(3, 2);
     let events = reads(&mut sim, 2);
@@ -86,7 +86,7 @@ fn a_read_that_sees_less_than_an_earlier_read_is_a_violation() {
 #[test]
 fn a_read_may_miss_an_unacknowledged_write() {
     let mut sim = deposed();
-    sim.does(Command::Request(Some(s(2)), value("b")));
+    sim.apply(Command::Request(Some(s(2)), value("b")));
     reads(&mut sim, 1);
     assert_eq!(sim.cluster.violation(), None);
 }
@@ -107,9 +107,9 @@ fn overlapping_operations_may_take_effect_in_any_order() {
     let mut sim = with_leader();
     reads(&mut sim, 1);
     sim.deliver(1, 2);
-    sim.does(Command::Timeout(s(3)));
+    sim.apply(Command::Timeout(s(3)));
     sim.settle_among(&[2, 3]);
-    sim.does(Command::Request(Some(s(3)), value("b")));
+    sim.apply(Command::Request(Some(s(3)), value("b")));
     sim.settle_among(&[2, 3]);
     assert!(sim.server(3).applied().any(|it| *it == value("b")));
     assert_eq!(sim.deliver(2, 1).iter().find_map(answered), Some("a"));
@@ -121,12 +121,12 @@ fn overlapping_operations_may_take_effect_in_any_order() {
 fn a_repeated_command_counts_once() {
     let raft = Config { no_op: true, ..Config::default() };
     let settings = Settings { client_retry_us: Some(40_000), raft, ..Settings::default() };
-    let mut sim = Table::with(settings);
+    let mut sim = TestCluster::with(settings);
     let leader = sim.elect();
     sim.run(50_000);
-    sim.does(Command::Request(Some(leader), value("a")));
+    sim.apply(Command::Request(Some(leader), value("a")));
     sim.run(1_000_000);
-    sim.does(Command::Read(Some(leader)));
+    sim.apply(Command::Read(Some(leader)));
     sim.run(1_000_000);
     assert_eq!(sim.cluster.clients().last_read(), Some("a"));
     assert_eq!(sim.cluster.violation(), None);
@@ -136,7 +136,7 @@ fn a_repeated_command_counts_once() {
 #[test]
 fn a_continued_run_remembers_earlier_responses() {
     let mut sim = deposed();
-    sim.does(Command::Request(Some(s(2)), value("b")));
+    sim.apply(Command::Request(Some(s(2)), value("b")));
     sim.settle();
     let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
     sim.cluster = cluster::Cluster::starting_from(settings, &state).expect("the state is valid");

@@ -7,18 +7,18 @@ use cluster::{
     Settings,
 };
 use raft::ServerSet;
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{request, s, servers};
 
 /// Returns a cluster that has run for one second of virtual time with these settings.
-fn after_a_second(settings: Settings) -> Table {
-    let mut sim = Table::with(settings);
+fn after_a_second(settings: Settings) -> TestCluster {
+    let mut sim = TestCluster::with(settings);
     sim.run(1_000_000);
     sim
 }
 
 /// Returns when each message was delivered or lost, and the cause if it was lost.
-fn ends(sim: &Table) -> BTreeMap<EnvelopeId, (u64, Option<Loss>)> {
+fn ends(sim: &TestCluster) -> BTreeMap<EnvelopeId, (u64, Option<Loss>)> {
     let ends = sim.events.iter().filter_map(|event| match &event.kind {
         EventKind::Network(NetworkEvent::Delivered(envelope)) => {
             Some((envelope.id, (event.at, None)))
@@ -49,7 +49,7 @@ fn a_message_arrives_after_its_latency() {
 
 #[test]
 fn without_faults_every_message_arrives_once_and_intact() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     sim.run(3_000_000);
     let mut in_flight = BTreeMap::new();
     for event in &sim.events {
@@ -96,7 +96,7 @@ fn a_lost_message_disappears_halfway() {
 #[test]
 fn loss_and_duplication_match_their_configured_rates() {
     let mut sim =
-        Table::with(Settings { loss_percent: 20, duplication_percent: 10, ..Settings::default() });
+        TestCluster::with(Settings { loss_percent: 20, duplication_percent: 10, ..Settings::default() });
     sim.run(60_000_000);
     let count = |which: fn(&EventKind) -> bool| {
         sim.events.iter().filter(|event| which(&event.kind)).count() as f64
@@ -113,10 +113,10 @@ fn loss_and_duplication_match_their_configured_rates() {
 #[test]
 fn a_duplicate_names_its_original_and_has_its_own_latency() {
     let mut sim = after_a_second(Settings { duplication_percent: 100, ..Settings::default() });
-    sim.does(Command::Hold);
+    sim.apply(Command::Hold);
     sim.clear();
     let Some(leader) = sim.cluster.leader() else { panic!("duplicates are harmless") };
-    sim.does(Command::Heartbeat(leader));
+    sim.apply(Command::Heartbeat(leader));
     assert_eq!(sim.envelopes().len(), 8);
     for pair in sim.envelopes().chunks(2) {
         let [original, copy] = pair else { panic!("every message is duplicated") };
@@ -135,7 +135,7 @@ fn a_duplicate_names_its_original_and_has_its_own_latency() {
 #[test]
 fn messages_can_be_reordered() {
     let mut sim =
-        Table::with(Settings { latency_min_us: 0, latency_max_us: 90_000, ..Settings::default() });
+        TestCluster::with(Settings { latency_min_us: 0, latency_max_us: 90_000, ..Settings::default() });
     sim.run(5_000_000);
     let mut newest = BTreeMap::new();
     let mut overtaken = 0;
@@ -151,14 +151,14 @@ fn messages_can_be_reordered() {
 
 #[test]
 fn a_cut_stops_one_direction_only() {
-    let mut sim = Table::held(3);
-    sim.does(Command::Cut(s(1), s(2)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.apply(Command::Cut(s(1), s(2)));
     let network = sim.cluster.network();
     assert!(network.is_cut(s(1), s(2)) && network.is_link_cut(s(1), s(2)));
     assert!(!network.is_cut(s(2), s(1)));
     assert!(!network.is_whole());
-    sim.does(Command::Timeout(s(1)));
-    sim.does(Command::Timeout(s(2)));
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(Command::Timeout(s(2)));
     let lost = sim.deliver(1, 2);
     assert!(matches!(lost[..], [EventKind::Network(NetworkEvent::Lost(_, Loss::AtWall))]));
     let arrived = sim.deliver(2, 1);
@@ -168,13 +168,13 @@ fn a_cut_stops_one_direction_only() {
 
 #[test]
 fn one_direction_is_healed_and_the_others_stay_cut() {
-    let mut sim = Table::of(3);
-    sim.split_off(&[3]);
+    let mut sim = TestCluster::of(3);
+    sim.partition(&[3]);
     for (from, to) in [(1, 2), (2, 1)] {
-        sim.does(Command::Cut(s(from), s(to)));
+        sim.apply(Command::Cut(s(from), s(to)));
     }
     let healed = EventKind::Operator(OperatorEvent::LinkHealed(s(1), s(2)));
-    assert_eq!(sim.does(Command::HealLink(s(1), s(2))), [healed]);
+    assert_eq!(sim.apply(Command::HealLink(s(1), s(2))), [healed]);
     let network = sim.cluster.network();
     assert!(!network.is_cut(s(1), s(2)) && network.is_cut(s(2), s(1)));
     assert!(network.is_cut(s(1), s(3)), "the partition remains");
@@ -182,15 +182,15 @@ fn one_direction_is_healed_and_the_others_stay_cut() {
 
 #[test]
 fn a_leader_that_can_receive_but_not_send_is_replaced() {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     let mute = sim.elect();
     for other in sim.members().without(mute).iter() {
-        sim.does(Command::Cut(mute, other));
+        sim.apply(Command::Cut(mute, other));
     }
     sim.until("a leader in a newer term", |sim| {
         sim.cluster.leader().is_some_and(|new| new != mute)
     });
-    sim.does(Command::Heal);
+    sim.apply(Command::Heal);
     assert!(sim.cluster.network().is_whole());
     sim.elect();
     assert!(sim.cluster.violation().is_none());
@@ -198,9 +198,9 @@ fn a_leader_that_can_receive_but_not_send_is_replaced() {
 
 /// Returns a cluster with one message in flight from S1 to S2, and that message's ID, midpoint and
 /// arrival time.
-fn message_in_flight() -> (Table, EnvelopeId, u64, u64) {
-    let mut sim = Table::of(2);
-    sim.does(Command::Timeout(s(1)));
+fn message_in_flight() -> (TestCluster, EnvelopeId, u64, u64) {
+    let mut sim = TestCluster::of(2);
+    sim.apply(Command::Timeout(s(1)));
     let envelope = sim.envelopes()[0].clone();
     (sim, envelope.id, envelope.halfway_at(), envelope.arrives_at)
 }
@@ -209,9 +209,9 @@ fn message_in_flight() -> (Table, EnvelopeId, u64, u64) {
 fn a_partition_stops_a_message_before_its_midpoint() {
     let (mut sim, id, halfway_at, _) = message_in_flight();
     sim.run(halfway_at - 1);
-    sim.split_off(&[1]);
+    sim.partition(&[1]);
     assert_eq!(sim.envelopes()[0].fate, Fate::LostAtWall);
-    sim.does(Command::Step);
+    sim.apply(Command::Step);
     assert_eq!(ends(&sim)[&id], (halfway_at, Some(Loss::AtWall)));
 }
 
@@ -219,58 +219,58 @@ fn a_partition_stops_a_message_before_its_midpoint() {
 fn a_partition_does_not_stop_a_message_after_its_midpoint() {
     let (mut sim, id, halfway_at, arrives_at) = message_in_flight();
     sim.run(halfway_at + 1);
-    sim.split_off(&[1]);
+    sim.partition(&[1]);
     assert_eq!(sim.envelopes()[0].fate, Fate::Arrives);
-    sim.does(Command::Step);
+    sim.apply(Command::Step);
     assert_eq!(ends(&sim)[&id], (arrives_at, None));
 }
 
 #[test]
 fn a_message_arrives_if_the_partition_heals_before_its_midpoint() {
     let (mut sim, id, halfway_at, arrives_at) = message_in_flight();
-    sim.split_off(&[1]);
+    sim.partition(&[1]);
     sim.run(halfway_at - 1);
-    sim.does(Command::Heal);
+    sim.apply(Command::Heal);
     assert_eq!(sim.envelopes()[0].fate, Fate::Arrives);
-    sim.does(Command::Step);
+    sim.apply(Command::Step);
     assert_eq!(ends(&sim)[&id], (arrives_at, None));
 }
 
 #[test]
 fn healing_a_partition_does_not_undo_random_loss() {
-    let mut sim = Table::with(Settings { servers: 2, loss_percent: 100, ..Settings::default() });
-    sim.does(Command::Timeout(s(1)));
-    sim.split_off(&[1]);
-    sim.does(Command::Heal);
+    let mut sim = TestCluster::with(Settings { servers: 2, loss_percent: 100, ..Settings::default() });
+    sim.apply(Command::Timeout(s(1)));
+    sim.partition(&[1]);
+    sim.apply(Command::Heal);
     assert_eq!(sim.envelopes()[0].fate, Fate::LostByChance);
 }
 
 #[test]
 fn a_message_sent_across_a_partition_is_lost() {
-    let mut sim = Table::of(2);
-    sim.split_off(&[1]);
-    sim.does(Command::Timeout(s(1)));
+    let mut sim = TestCluster::of(2);
+    sim.partition(&[1]);
+    sim.apply(Command::Timeout(s(1)));
     let halfway_at = sim.envelopes()[0].halfway_at();
-    sim.does(Command::Step);
+    sim.apply(Command::Step);
     assert_eq!(ends(&sim).into_values().collect::<Vec<_>>(), [(halfway_at, Some(Loss::AtWall))]);
 }
 
 #[test]
 fn a_partition_also_stops_messages_to_a_paused_server() {
-    let mut sim = Table::of(2);
-    sim.does(Command::Pause(s(2)));
-    sim.split_off(&[1]);
-    sim.does(Command::Timeout(s(1)));
+    let mut sim = TestCluster::of(2);
+    sim.apply(Command::Pause(s(2)));
+    sim.partition(&[1]);
+    sim.apply(Command::Timeout(s(1)));
     let halfway_at = sim.envelopes()[0].halfway_at();
     sim.run(halfway_at);
-    sim.does(Command::Heal);
+    sim.apply(Command::Heal);
     assert_eq!(ends(&sim).into_values().collect::<Vec<_>>(), [(halfway_at, Some(Loss::AtWall))]);
 }
 
 #[test]
 fn a_partition_has_any_number_of_groups_and_unlisted_servers_form_one() {
-    let mut sim = Table::of(9);
-    sim.does(Command::Split(vec![servers(&[1, 2, 3]), servers(&[4, 5, 6])]));
+    let mut sim = TestCluster::of(9);
+    sim.apply(Command::Split(vec![servers(&[1, 2, 3]), servers(&[4, 5, 6])]));
     let sides = [servers(&[1, 2, 3]), servers(&[4, 5, 6]), servers(&[7, 8, 9])];
     let network = sim.cluster.network();
     assert_eq!(network.sides(), sides);
@@ -283,33 +283,33 @@ fn a_partition_has_any_number_of_groups_and_unlisted_servers_form_one() {
     // No group of three has a majority of nine.
     sim.run(5_000_000);
     assert_eq!(sim.cluster.leader(), None);
-    sim.does(Command::Split(vec![servers(&[1, 2, 3, 4, 5])]));
+    sim.apply(Command::Split(vec![servers(&[1, 2, 3, 4, 5])]));
     assert_eq!(sim.cluster.network().sides().len(), 2, "a new partition replaces the old one");
     sim.run(5_000_000);
     assert!(sim.leader().number() <= 5);
-    sim.does(Command::Heal);
+    sim.apply(Command::Heal);
     assert!(sim.cluster.network().is_whole());
     sim.elect();
 }
 
 #[test]
 fn a_minority_commits_nothing_and_catches_up_after_healing() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     let old = sim.elect();
-    sim.does(request("before"));
+    sim.apply(request("before"));
     sim.run(200_000);
     let follower = sim.members().without(old).iter().next().expect("there are others");
-    sim.split_off(&[old.number(), follower.number()]);
-    sim.does(Command::Request(Some(old), test_support::value("lost")));
+    sim.partition(&[old.number(), follower.number()]);
+    sim.apply(Command::Request(Some(old), test_support::value("lost")));
     sim.run(3_000_000);
     assert_eq!(sim.cluster.leaders().count(), 2, "the old leader does not know");
     let new = sim.leader();
     assert_ne!(new, old);
     assert_eq!(sim.commit(old.number()), 1);
-    sim.does(request("kept"));
+    sim.apply(request("kept"));
     sim.run(200_000);
     assert_eq!(sim.commit(new.number()), 2);
-    sim.does(Command::Heal);
+    sim.apply(Command::Heal);
     sim.run(1_000_000);
     assert_eq!(sim.cluster.leaders().count(), 1);
     let applied =
@@ -323,14 +323,14 @@ fn a_minority_commits_nothing_and_catches_up_after_healing() {
 
 #[test]
 fn partitions_and_cut_links_combine_and_heal_removes_both() {
-    let mut sim = Table::of(3);
-    sim.split_off(&[1]);
-    sim.does(Command::Cut(s(2), s(3)));
+    let mut sim = TestCluster::of(3);
+    sim.partition(&[1]);
+    sim.apply(Command::Cut(s(2), s(3)));
     let network = sim.cluster.network();
     assert!(
         network.is_cut(s(1), s(2)) && network.is_cut(s(2), s(3)) && !network.is_cut(s(3), s(2))
     );
-    assert_eq!(sim.does(Command::Heal), [EventKind::Operator(OperatorEvent::Healed)]);
+    assert_eq!(sim.apply(Command::Heal), [EventKind::Operator(OperatorEvent::Healed)]);
     let cut = |from: ServerSet, to: ServerSet| {
         from.iter().any(|from| to.iter().any(|to| sim.cluster.network().is_cut(from, to)))
     };
@@ -339,27 +339,27 @@ fn partitions_and_cut_links_combine_and_heal_removes_both() {
 
 #[test]
 fn messages_can_be_dropped_and_duplicated_manually() {
-    let mut sim = Table::held(3);
-    sim.does(Command::Timeout(s(1)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.apply(Command::Timeout(s(1)));
     let (to_2, to_3) = (sim.envelope(1, 2), sim.envelope(1, 3));
-    let lost = sim.does(Command::Drop(to_2));
+    let lost = sim.apply(Command::Drop(to_2));
     assert!(
         matches!(&lost[..], [EventKind::Network(NetworkEvent::Lost(envelope, Loss::Dropped))] if envelope.id == to_2)
     );
-    let copied = sim.does(Command::Duplicate(to_3));
+    let copied = sim.apply(Command::Duplicate(to_3));
     let [EventKind::Network(NetworkEvent::Duplicated(original, copy))] = copied[..] else {
         panic!("{copied:?}")
     };
-    assert_eq!((original, sim.notes_between(1, 3)), (to_3, vec![to_3, copy]));
-    sim.does(Command::Deliver(copy));
-    sim.does(Command::Deliver(to_3));
-    assert_eq!(sim.notes_between(3, 1).len(), 2, "both copies are answered");
+    assert_eq!((original, sim.messages_between(1, 3)), (to_3, vec![to_3, copy]));
+    sim.apply(Command::Deliver(copy));
+    sim.apply(Command::Deliver(to_3));
+    assert_eq!(sim.messages_between(3, 1).len(), 2, "both copies are answered");
 }
 
 #[test]
 fn a_manually_delivered_message_is_not_lost_at_random() {
-    let mut sim = Table::with(Settings { loss_percent: 100, ..Settings::default() });
-    sim.does(Command::Hold);
-    sim.does(Command::Timeout(s(1)));
+    let mut sim = TestCluster::with(Settings { loss_percent: 100, ..Settings::default() });
+    sim.apply(Command::Hold);
+    sim.apply(Command::Timeout(s(1)));
     assert!(matches!(sim.deliver(1, 2)[0], EventKind::Network(NetworkEvent::Delivered(_))));
 }

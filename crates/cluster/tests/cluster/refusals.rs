@@ -2,15 +2,15 @@
 
 use cluster::{Cluster, Command, EnvelopeId, Refusal, Settings, SettingsError};
 use raft::{BreakableRule, ChangeRefusal, Config, ConfigError, MAX_PIPELINE, TransferRefusal};
-use test_support::table::Table;
-use test_support::{granted, joint, request, s, servers, sheet, value};
+use test_support::harness::TestCluster;
+use test_support::{granted, joint, request, s, servers, persistent_state, value};
 
 #[test]
 fn commands_on_an_unknown_server() {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     let absent = s(4);
     for command in [
-        Command::Boot(absent, sheet(0, None, &[])),
+        Command::Boot(absent, persistent_state(0, None, &[])),
         Command::Timeout(absent),
         Command::SetTimer(absent, 1),
         Command::Heartbeat(absent),
@@ -26,26 +26,26 @@ fn commands_on_an_unknown_server() {
         Command::Cut(absent, s(1)),
         Command::HealLink(absent, s(1)),
     ] {
-        sim.refuses(command, Refusal::NoSuchServer(absent));
+        sim.assert_refused(command, Refusal::NoSuchServer(absent));
     }
 }
 
 #[test]
 fn commands_on_an_unknown_message() {
-    let mut sim = Table::held(3);
-    sim.does(Command::Timeout(s(1)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.apply(Command::Timeout(s(1)));
     let gone = sim.envelope(1, 2);
-    sim.does(Command::Drop(gone));
+    sim.apply(Command::Drop(gone));
     for id in [gone, EnvelopeId(0), EnvelopeId(u64::MAX)] {
         for command in [Command::Deliver(id), Command::Drop(id), Command::Duplicate(id)] {
-            sim.refuses(command, Refusal::NoSuchEnvelope(id));
+            sim.assert_refused(command, Refusal::NoSuchEnvelope(id));
         }
     }
 }
 
 #[test]
 fn commands_on_a_crashed_server() {
-    let mut sim = Table::held(3);
+    let mut sim = TestCluster::in_hold_mode(3);
     sim.crash(&[1]);
     for command in [
         Command::Crash(s(1)),
@@ -55,16 +55,16 @@ fn commands_on_a_crashed_server() {
         Command::Heartbeat(s(1)),
         Command::Request(Some(s(1)), value("x")),
     ] {
-        sim.refuses(command, Refusal::IsCrashed(s(1)));
+        sim.assert_refused(command, Refusal::IsCrashed(s(1)));
     }
-    sim.refuses(Command::Resume(s(1)), Refusal::IsNotPaused(s(1)));
+    sim.assert_refused(Command::Resume(s(1)), Refusal::IsNotPaused(s(1)));
 }
 
 #[test]
 fn commands_on_a_paused_server() {
-    let mut sim = Table::held(3);
-    sim.does(Command::Timeout(s(2)));
-    sim.does(Command::Pause(s(1)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.apply(Command::Timeout(s(2)));
+    sim.apply(Command::Pause(s(1)));
     for command in [
         Command::Pause(s(1)),
         Command::Timeout(s(1)),
@@ -72,78 +72,78 @@ fn commands_on_a_paused_server() {
         Command::Heartbeat(s(1)),
         Command::Request(Some(s(1)), value("x")),
     ] {
-        sim.refuses(command, Refusal::IsPaused(s(1)));
+        sim.assert_refused(command, Refusal::IsPaused(s(1)));
     }
     let envelope = sim.envelope(2, 1);
-    sim.refuses(Command::Deliver(envelope), Refusal::ReceiverPaused(envelope, s(1)));
-    sim.refuses(Command::Restart(s(1)), Refusal::IsNotCrashed(s(1)));
-    sim.does(Command::Crash(s(1)));
+    sim.assert_refused(Command::Deliver(envelope), Refusal::ReceiverPaused(envelope, s(1)));
+    sim.assert_refused(Command::Restart(s(1)), Refusal::IsNotCrashed(s(1)));
+    sim.apply(Command::Crash(s(1)));
 }
 
 #[test]
 fn commands_on_a_running_follower() {
-    let mut sim = Table::of(3);
-    sim.refuses(Command::Restart(s(1)), Refusal::IsNotCrashed(s(1)));
-    sim.refuses(Command::Resume(s(1)), Refusal::IsNotPaused(s(1)));
-    sim.refuses(Command::Heartbeat(s(1)), Refusal::IsNotLeader(s(1)));
-    sim.refuses(request("x"), Refusal::NoLeader);
+    let mut sim = TestCluster::of(3);
+    sim.assert_refused(Command::Restart(s(1)), Refusal::IsNotCrashed(s(1)));
+    sim.assert_refused(Command::Resume(s(1)), Refusal::IsNotPaused(s(1)));
+    sim.assert_refused(Command::Heartbeat(s(1)), Refusal::IsNotLeader(s(1)));
+    sim.assert_refused(request("x"), Refusal::NoLeader);
 }
 
 #[test]
 fn timer_commands_on_a_leader() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.refuses(Command::Timeout(s(1)), Refusal::IsLeader(s(1)));
-    sim.refuses(Command::SetTimer(s(1), 1_000), Refusal::IsLeader(s(1)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.assert_refused(Command::Timeout(s(1)), Refusal::IsLeader(s(1)));
+    sim.assert_refused(Command::SetTimer(s(1), 1_000), Refusal::IsLeader(s(1)));
 }
 
 #[test]
 fn boot_after_the_run_has_started() {
-    let boot = Command::Boot(s(1), sheet(1, None, &[]));
-    let mut sim = Table::of(3);
-    sim.does(boot.clone());
-    sim.does(boot.clone());
+    let boot = Command::Boot(s(1), persistent_state(1, None, &[]));
+    let mut sim = TestCluster::of(3);
+    sim.apply(boot.clone());
+    sim.apply(boot.clone());
     let mut later = sim.clone();
-    later.does(Command::Run(1));
-    later.refuses(boot.clone(), Refusal::AlreadyRunning);
-    sim.does(Command::Timeout(s(2)));
-    sim.refuses(boot, Refusal::AlreadyRunning);
+    later.apply(Command::Run(1));
+    later.assert_refused(boot.clone(), Refusal::AlreadyRunning);
+    sim.apply(Command::Timeout(s(2)));
+    sim.assert_refused(boot, Refusal::AlreadyRunning);
 }
 
 #[test]
 fn boot_with_an_impossible_state() {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     for impossible in [
-        sheet(1, None, &[2]),
-        sheet(3, None, &[2, 1]),
-        sheet(3, None, &[0, 1]),
-        sheet(3, Some(4), &[]),
+        persistent_state(1, None, &[2]),
+        persistent_state(3, None, &[2, 1]),
+        persistent_state(3, None, &[0, 1]),
+        persistent_state(3, Some(4), &[]),
     ] {
-        sim.refuses(Command::Boot(s(1), impossible), Refusal::ImpossibleState);
+        sim.assert_refused(Command::Boot(s(1), impossible), Refusal::ImpossibleState);
     }
-    for possible in [sheet(2, Some(3), &[1, 1, 2]), sheet(0, None, &[]), sheet(5, Some(1), &[])] {
-        sim.does(Command::Boot(s(1), possible));
+    for possible in [persistent_state(2, Some(3), &[1, 1, 2]), persistent_state(0, None, &[]), persistent_state(5, Some(1), &[])] {
+        sim.apply(Command::Boot(s(1), possible));
     }
 }
 
 #[test]
 fn invalid_partitions_and_cuts() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     for (sides, refusal) in [
         (vec![], Refusal::OneSideOnly),
         (vec![servers(&[])], Refusal::OneSideOnly),
         (vec![servers(&[1, 2, 3, 4, 5])], Refusal::OneSideOnly),
         (vec![servers(&[1, 2]), servers(&[2, 3])], Refusal::OnTwoSides(s(2))),
     ] {
-        sim.refuses(Command::Split(sides), refusal);
+        sim.assert_refused(Command::Split(sides), refusal);
     }
-    sim.refuses(Command::Heal, Refusal::NothingToHeal);
-    sim.refuses(Command::Cut(s(1), s(1)), Refusal::AlreadyCut);
-    sim.does(Command::Cut(s(1), s(2)));
-    sim.refuses(Command::Cut(s(1), s(2)), Refusal::AlreadyCut);
-    sim.refuses(Command::HealLink(s(2), s(1)), Refusal::IsNotCut);
-    sim.does(Command::Cut(s(2), s(1)));
-    sim.does(Command::Heal);
+    sim.assert_refused(Command::Heal, Refusal::NothingToHeal);
+    sim.assert_refused(Command::Cut(s(1), s(1)), Refusal::AlreadyCut);
+    sim.apply(Command::Cut(s(1), s(2)));
+    sim.assert_refused(Command::Cut(s(1), s(2)), Refusal::AlreadyCut);
+    sim.assert_refused(Command::HealLink(s(2), s(1)), Refusal::IsNotCut);
+    sim.apply(Command::Cut(s(2), s(1)));
+    sim.apply(Command::Heal);
 }
 
 #[test]
@@ -184,63 +184,63 @@ fn invalid_settings() {
     for (settings, error) in cases {
         assert_eq!(Cluster::new(settings).err(), Some(error));
         if (1..=9).contains(&settings.servers) {
-            Table::of(3).refuses(Command::Set(settings), Refusal::Settings(error));
+            TestCluster::of(3).assert_refused(Command::Set(settings), Refusal::Settings(error));
         }
     }
 }
 
 #[test]
 fn time_and_timers_out_of_range() {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     sim.run(1_000);
-    sim.refuses(Command::Run(999), Refusal::TimeGoesOnlyForward);
-    sim.refuses(Command::Run(u64::MAX), Refusal::TimeTooLong);
-    sim.refuses(Command::SetTimer(s(1), 60_000_001), Refusal::TimerTooLong);
-    sim.does(Command::SetTimer(s(1), 60_000_000));
+    sim.assert_refused(Command::Run(999), Refusal::TimeGoesOnlyForward);
+    sim.assert_refused(Command::Run(u64::MAX), Refusal::TimeTooLong);
+    sim.assert_refused(Command::SetTimer(s(1), 60_000_001), Refusal::TimerTooLong);
+    sim.apply(Command::SetTimer(s(1), 60_000_000));
 }
 
 #[test]
 fn a_step_when_nothing_can_happen() {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     sim.crash(&[1, 2]);
-    sim.does(Command::Pause(s(3)));
-    sim.refuses(Command::Step, Refusal::NothingCanHappen);
+    sim.apply(Command::Pause(s(3)));
+    sim.assert_refused(Command::Step, Refusal::NothingCanHappen);
     sim.run(1_000_000);
 }
 
 #[test]
 fn timer_commands_on_a_non_voter() {
-    let mut sim = Table::held(2);
-    sim.elect_by_hand(1);
-    sim.does(request("a"));
+    let mut sim = TestCluster::in_hold_mode(2);
+    sim.elect_manually(1);
+    sim.apply(request("a"));
     sim.settle();
-    sim.does(Command::ChangeMembers(servers(&[1, 2, 3])));
-    sim.refuses(Command::Timeout(s(3)), Refusal::NotAVoter(s(3)));
-    sim.refuses(Command::SetTimer(s(3), 1_000), Refusal::NotAVoter(s(3)));
+    sim.apply(Command::ChangeMembers(servers(&[1, 2, 3])));
+    sim.assert_refused(Command::Timeout(s(3)), Refusal::NotAVoter(s(3)));
+    sim.assert_refused(Command::SetTimer(s(3), 1_000), Refusal::NotAVoter(s(3)));
 }
 
 #[test]
 fn a_snapshot_with_nothing_to_compact() {
-    let mut sim = Table::held(1);
-    sim.refuses(Command::TakeSnapshot(s(1)), Refusal::NothingToCompact(s(1)));
-    sim.elect_by_hand(1);
-    sim.does(request("a"));
-    sim.does(Command::TakeSnapshot(s(1)));
-    sim.refuses(Command::TakeSnapshot(s(1)), Refusal::NothingToCompact(s(1)));
+    let mut sim = TestCluster::in_hold_mode(1);
+    sim.assert_refused(Command::TakeSnapshot(s(1)), Refusal::NothingToCompact(s(1)));
+    sim.elect_manually(1);
+    sim.apply(request("a"));
+    sim.apply(Command::TakeSnapshot(s(1)));
+    sim.assert_refused(Command::TakeSnapshot(s(1)), Refusal::NothingToCompact(s(1)));
     sim.crash(&[1]);
-    sim.refuses(Command::TakeSnapshot(s(1)), Refusal::IsCrashed(s(1)));
+    sim.assert_refused(Command::TakeSnapshot(s(1)), Refusal::IsCrashed(s(1)));
 }
 
 #[test]
 fn disabling_or_restoring_a_rule_twice() {
-    let mut sim = Table::of(1);
+    let mut sim = TestCluster::of(1);
     for rule in BreakableRule::ALL {
-        sim.refuses(Command::Mend(rule), Refusal::IsNotBroken(rule));
-        sim.does(Command::Break(rule));
-        sim.refuses(Command::Break(rule), Refusal::IsBroken(rule));
-        sim.does(Command::Set(Settings { loss_percent: 1, ..Settings::default() }));
+        sim.assert_refused(Command::Mend(rule), Refusal::IsNotBroken(rule));
+        sim.apply(Command::Break(rule));
+        sim.assert_refused(Command::Break(rule), Refusal::IsBroken(rule));
+        sim.apply(Command::Set(Settings { loss_percent: 1, ..Settings::default() }));
         assert!(sim.cluster.settings().raft.broken.contains(rule), "new settings keep it");
-        sim.does(Command::Mend(rule));
+        sim.apply(Command::Mend(rule));
     }
     assert!(sim.cluster.settings().raft.broken.is_empty());
 }

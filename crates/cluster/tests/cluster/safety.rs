@@ -4,12 +4,12 @@
 use cluster::{Command, EventKind, Property, Refusal, Violation};
 use raft::RoleKind::Leader;
 use raft::{AppendEntries, Entry, Message, Payload, Persistent};
-use test_support::table::Table;
-use test_support::{accepted, append_entries, at, entry, granted, request, s, sheet, value};
+use test_support::harness::TestCluster;
+use test_support::{accepted, append_entries, at, entry, granted, request, s, persistent_state, value};
 
 /// Asserts that this violation stopped the run and that its message mentions all of `names`.
 #[track_caller]
-fn assert_violated(sim: &mut Table, violation: Violation, names: &[&str]) {
+fn assert_violated(sim: &mut TestCluster, violation: Violation, names: &[&str]) {
     assert_eq!(sim.cluster.violation(), Some(&violation));
     assert_eq!(sim.events.last().map(|event| &event.kind), Some(&EventKind::Violated(violation)));
     let text = violation.to_string();
@@ -27,18 +27,18 @@ fn assert_violated(sim: &mut Table, violation: Violation, names: &[&str]) {
         Command::Boot(s(1), Persistent::default()),
         request("x"),
     ] {
-        sim.refuses(command, stopped);
+        sim.assert_refused(command, stopped);
     }
     if let Some(envelope) = sim.envelopes().first().map(|envelope| envelope.id) {
-        sim.refuses(Command::Deliver(envelope), stopped);
+        sim.assert_refused(Command::Deliver(envelope), stopped);
     }
 }
 
 #[test]
 fn a_forged_vote_violates_election_safety() {
-    let mut sim = Table::held(5);
-    sim.does(Command::Timeout(s(1)));
-    sim.does(Command::Timeout(s(2)));
+    let mut sim = TestCluster::in_hold_mode(5);
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(Command::Timeout(s(2)));
     for voter in [3, 4] {
         sim.deliver(1, voter);
         sim.deliver(voter, 1);
@@ -53,10 +53,10 @@ fn a_forged_vote_violates_election_safety() {
 
 #[test]
 fn electing_one_server_in_two_terms_is_not_a_violation() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.elect_by_hand(2);
-    sim.elect_by_hand(1);
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.elect_manually(2);
+    sim.elect_manually(1);
     let safety = sim.cluster.safety().expect("the checks are on");
     assert_eq!(
         (1..=4).map(|term| safety.leader_of(term)).collect::<Vec<_>>(),
@@ -67,11 +67,11 @@ fn electing_one_server_in_two_terms_is_not_a_violation() {
 #[test]
 fn overwriting_a_leaders_log_violates_leader_append_only() {
     let mut sim =
-        Table::booted(&[sheet(1, None, &[1, 1]), sheet(1, None, &[1]), sheet(1, None, &[])]);
-    sim.elect_by_hand(1);
-    sim.does(request("x"));
+        TestCluster::booted(&[persistent_state(1, None, &[1, 1]), persistent_state(1, None, &[1]), persistent_state(1, None, &[])]);
+    sim.elect_manually(1);
+    sim.apply(request("x"));
     sim.crash(&[1]);
-    sim.does(Command::Restart(s(1)));
+    sim.apply(Command::Restart(s(1)));
     sim.forge(2, 1, append_entries(2, at(1, 1), &[2], 0));
     let violation = Violation::LeaderRewrote { leader: s(1), term: 2, index: 2 };
     assert_violated(&mut sim, violation, &["S1", "term 2", "index 2"]);
@@ -79,11 +79,11 @@ fn overwriting_a_leaders_log_violates_leader_append_only() {
 
 #[test]
 fn different_entries_with_one_id_violate_log_matching() {
-    let mut sim = Table::held(3);
-    let mut other = sheet(2, None, &[1, 1, 2]);
+    let mut sim = TestCluster::in_hold_mode(3);
+    let mut other = persistent_state(2, None, &[1, 1, 2]);
     other.log = [other_entry(1), entry(2, 1), entry(3, 2)].into_iter().collect();
-    sim.does(Command::Boot(s(1), sheet(2, None, &[1, 1, 2])));
-    sim.does(Command::Boot(s(3), other));
+    sim.apply(Command::Boot(s(1), persistent_state(2, None, &[1, 1, 2])));
+    sim.apply(Command::Boot(s(3), other));
     let violation = Violation::LogsDiffer { first: s(1), second: s(3), id: at(1, 1) };
     assert_violated(&mut sim, violation, &["S1", "S3", "1@1"]);
 }
@@ -94,54 +94,54 @@ fn other_entry(term: u64) -> Entry {
 
 #[test]
 fn equal_entries_with_different_prefixes_violate_log_matching() {
-    let mut sim = Table::held(2);
-    sim.does(Command::Boot(s(1), sheet(3, None, &[1, 3])));
-    sim.does(Command::Boot(s(2), sheet(3, None, &[2, 3])));
+    let mut sim = TestCluster::in_hold_mode(2);
+    sim.apply(Command::Boot(s(1), persistent_state(3, None, &[1, 3])));
+    sim.apply(Command::Boot(s(2), persistent_state(3, None, &[2, 3])));
     let violation = Violation::LogsDiffer { first: s(1), second: s(2), id: at(2, 3) };
     assert_violated(&mut sim, violation, &["S1", "S2", "2@3"]);
 }
 
 #[test]
 fn a_forged_entry_violates_log_matching() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("x"));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("x"));
     sim.settle();
     let entries = [other_entry(1)].into_iter().collect();
     let forged =
         Message::AppendEntries(AppendEntries { term: 1, prev: at(1, 1), entries, commit: 0 });
     sim.forge(1, 3, forged);
     assert_eq!(sim.cluster.violation(), None, "no other log has that index");
-    sim.does(request("y"));
+    sim.apply(request("y"));
     let violation = Violation::LogsDiffer { first: s(1), second: s(3), id: at(2, 1) };
     assert_violated(&mut sim, violation, &["S1", "S3", "2@1"]);
 }
 
 #[test]
 fn a_second_boot_replaces_the_first_state() {
-    let mut sim = Table::held(2);
-    let mut wrong = sheet(1, None, &[1, 1]);
+    let mut sim = TestCluster::in_hold_mode(2);
+    let mut wrong = persistent_state(1, None, &[1, 1]);
     wrong.log = [entry(1, 1), other_entry(1)].into_iter().collect();
-    sim.does(Command::Boot(s(1), wrong.clone()));
-    sim.does(Command::Boot(s(1), sheet(1, None, &[1, 1])));
-    sim.does(Command::Boot(s(2), sheet(1, None, &[1, 1])));
+    sim.apply(Command::Boot(s(1), wrong.clone()));
+    sim.apply(Command::Boot(s(1), persistent_state(1, None, &[1, 1])));
+    sim.apply(Command::Boot(s(2), persistent_state(1, None, &[1, 1])));
     assert_eq!(sim.cluster.violation(), None, "the first state was replaced");
-    sim.does(Command::Boot(s(2), wrong));
+    sim.apply(Command::Boot(s(2), wrong));
     let violation = Violation::LogsDiffer { first: s(1), second: s(2), id: at(2, 1) };
     assert_violated(&mut sim, violation, &["2@1"]);
 }
 
 #[test]
 fn a_forged_acknowledgment_violates_leader_completeness() {
-    let mut sim = Table::held(5);
-    sim.elect_by_hand(1);
-    sim.does(request("x"));
+    let mut sim = TestCluster::in_hold_mode(5);
+    sim.elect_manually(1);
+    sim.apply(request("x"));
     sim.clear();
     sim.forge(2, 1, accepted(1, 1));
     sim.forge(3, 1, accepted(1, 1));
     assert_eq!(sim.commit(1), 1);
     sim.crash(&[1]);
-    sim.does(Command::Timeout(s(4)));
+    sim.apply(Command::Timeout(s(4)));
     sim.settle();
     let violation = Violation::LeaderLacks { leader: s(4), term: 2, id: at(1, 1), committed_in: 1 };
     assert_violated(&mut sim, violation, &["S4", "term 2", "1@1", "term 1"]);
@@ -149,11 +149,11 @@ fn a_forged_acknowledgment_violates_leader_completeness() {
 
 #[test]
 fn a_late_commit_by_an_old_leader_violates_leader_completeness() {
-    let mut sim = Table::held(5);
-    sim.elect_by_hand(1);
-    sim.does(request("x"));
+    let mut sim = TestCluster::in_hold_mode(5);
+    sim.elect_manually(1);
+    sim.apply(request("x"));
     sim.clear();
-    sim.does(Command::Timeout(s(5)));
+    sim.apply(Command::Timeout(s(5)));
     sim.settle_among(&[2, 3, 4, 5]);
     assert_eq!((sim.role(1), sim.role(5)), (Leader, Leader));
     sim.forge(2, 1, accepted(1, 1));
@@ -164,9 +164,9 @@ fn a_late_commit_by_an_old_leader_violates_leader_completeness() {
 
 #[test]
 fn a_forged_commit_violates_state_machine_safety() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("x"));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("x"));
     sim.deliver(1, 2);
     sim.deliver(2, 1);
     assert_eq!(sim.commit(1), 1);
@@ -196,9 +196,9 @@ fn the_properties_are_named_as_in_figure_3() {
 
 #[test]
 fn fault_commands_still_work_after_a_violation() {
-    let mut sim = Table::held(2);
-    sim.does(Command::Boot(s(1), sheet(3, None, &[1, 3])));
-    sim.does(Command::Boot(s(2), sheet(3, None, &[2, 3])));
+    let mut sim = TestCluster::in_hold_mode(2);
+    sim.apply(Command::Boot(s(1), persistent_state(3, None, &[1, 3])));
+    sim.apply(Command::Boot(s(2), persistent_state(3, None, &[2, 3])));
     let violation = sim.cluster.violation().copied();
     assert!(violation.is_some());
     for command in [
@@ -211,19 +211,19 @@ fn fault_commands_still_work_after_a_violation() {
         Command::Forge(s(1), s(2), granted(3)),
         Command::Flow,
     ] {
-        sim.does(command);
+        sim.apply(command);
         assert_eq!(sim.cluster.violation().copied(), violation);
     }
 }
 
 #[test]
 fn turning_off_the_checks_does_not_change_a_run() {
-    let checked = Table::of(5);
+    let checked = TestCluster::of(5);
     let mut unchecked = checked.clone();
     unchecked.cluster = unchecked.cluster.without_checks();
     let [checked, unchecked] = [checked, unchecked].map(|mut sim| {
         sim.elect();
-        sim.does(request("x"));
+        sim.apply(request("x"));
         sim.run(1_000_000);
         sim
     });

@@ -4,103 +4,103 @@
 use cluster::{Command, EventKind, OperatorEvent, Refusal, ServerEvent, Settings};
 use raft::RoleKind::Leader;
 use raft::{Config, Effect, Message, RequestVote, Term, Timer};
-use test_support::table::Table;
-use test_support::{granted, request, s, sheet};
+use test_support::harness::TestCluster;
+use test_support::{granted, request, s, persistent_state};
 
 /// A named way to set up a cluster before the vote is split.
-type Preparation = (&'static str, fn(usize) -> Table);
+type Preparation = (&'static str, fn(usize) -> TestCluster);
 
 const PREPARATIONS: [Preparation; 12] = [
-    ("fresh", Table::of),
+    ("fresh", TestCluster::of),
     ("with a leader", |servers| {
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         sim.elect();
         sim
     }),
     ("with a leader and entries", |servers| {
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         sim.elect();
         for text in ["a", "b", "c"] {
-            sim.does(request(text));
+            sim.apply(request(text));
             sim.run(7_000);
         }
         sim
     }),
     ("leader crashed", |servers| {
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         let leader = sim.elect();
-        sim.does(request("a"));
+        sim.apply(request("a"));
         sim.run(20_000);
         // A cluster of two needs both servers for a majority.
         if servers > 2 {
-            sim.does(Command::Crash(leader));
+            sim.apply(Command::Crash(leader));
         }
         sim
     }),
     ("leader paused", |servers| {
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         let leader = sim.elect();
         if servers > 2 {
-            sim.does(Command::Pause(leader));
+            sim.apply(Command::Pause(leader));
         }
         sim
     }),
     ("a minority crashed", |servers| {
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         sim.elect();
         let minority: Vec<usize> = (1..=(servers - 1) / 2).collect();
         sim.crash(&minority);
         sim
     }),
     ("an election in progress", |servers| {
-        let mut sim = Table::of(servers);
-        sim.does(Command::Timeout(s(1)));
+        let mut sim = TestCluster::of(servers);
+        sim.apply(Command::Timeout(s(1)));
         sim.run(12_000);
         sim
     }),
     ("partitioned", |servers| {
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         sim.elect();
         if servers > 2 {
-            sim.split_off(&(1..=(servers - 1) / 2).collect::<Vec<_>>());
+            sim.partition(&(1..=(servers - 1) / 2).collect::<Vec<_>>());
             sim.run(1_000_000);
         }
         sim
     }),
     ("partitioned, a leader on each side", |servers| {
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         let leader = sim.elect();
         if servers > 2 {
-            sim.split_off(&[leader.number()]);
+            sim.partition(&[leader.number()]);
             sim.run(1_000_000);
         }
         sim
     }),
     ("one direction cut", |servers| {
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         sim.elect();
         if servers > 2 {
-            sim.does(Command::Cut(s(1), s(2)));
+            sim.apply(Command::Cut(s(1), s(2)));
             sim.run(300_000);
         }
         sim
     }),
     ("mixed terms and logs", |servers| {
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         let logs: [&[Term]; 5] = [&[1, 1, 4], &[1, 2, 2, 2], &[1], &[], &[1, 1, 3]];
         for server in 1..=servers {
             let log = logs[server % logs.len()];
-            let state = sheet(4 + (server % 4) as Term, None, log);
-            sim.does(Command::Boot(s(server), state));
+            let state = persistent_state(4 + (server % 4) as Term, None, log);
+            sim.apply(Command::Boot(s(server), state));
         }
         sim
     }),
     ("healed after a split", |servers| {
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         let leader = sim.elect();
-        sim.split_off(&[leader.number()]);
+        sim.partition(&[leader.number()]);
         sim.run(500_000);
-        sim.does(Command::Heal);
+        sim.apply(Command::Heal);
         sim
     }),
 ];
@@ -108,9 +108,9 @@ const PREPARATIONS: [Preparation; 12] = [
 /// Forces a split vote and waits for the term to end. Checks from the events alone that no leader
 /// was elected in it.
 #[track_caller]
-fn split_the_vote(sim: &mut Table) -> Term {
+fn split_the_vote(sim: &mut TestCluster) -> Term {
     let before = sim.events.len();
-    let events = sim.does(Command::SplitVote);
+    let events = sim.apply(Command::SplitVote);
     let EventKind::Operator(OperatorEvent::SplittingVote(term, candidates)) = events[0] else {
         panic!("expected SplittingVote first: {events:?}")
     };
@@ -146,10 +146,10 @@ fn a_term_ends_without_a_leader_for_every_size_and_from_every_state() {
         for (name, prepare) in PREPARATIONS {
             for mode in [Command::Flow, Command::Hold] {
                 let mut sim = prepare(servers);
-                sim.does(mode.clone());
+                sim.apply(mode.clone());
                 let term = split_the_vote(&mut sim);
                 // The cluster then recovers and elects a leader.
-                sim.does(Command::Flow);
+                sim.apply(Command::Flow);
                 sim.until(&format!("a leader of {servers}, {name}, {mode:?}"), |sim| {
                     sim.cluster.leaders().any(|server| server.current_term() > term)
                 });
@@ -163,9 +163,9 @@ fn a_term_ends_without_a_leader_for_every_size_and_from_every_state() {
 #[test]
 fn an_existing_candidate_gets_a_rival() {
     for servers in 3..=9 {
-        let mut sim = Table::of(servers);
-        sim.does(Command::Timeout(s(1)));
-        let events = sim.does(Command::SplitVote);
+        let mut sim = TestCluster::of(servers);
+        sim.apply(Command::Timeout(s(1)));
+        let events = sim.apply(Command::SplitVote);
         let EventKind::Operator(OperatorEvent::SplittingVote(_, candidates)) = events[0] else {
             panic!("expected SplittingVote first: {events:?}")
         };
@@ -177,11 +177,11 @@ fn an_existing_candidate_gets_a_rival() {
 fn a_vote_splits_at_any_moment_of_a_run() {
     for servers in [2, 3, 4, 5, 9] {
         for seed in 0..20 {
-            let mut sim = Table::with(Settings { servers, seed, ..Settings::default() });
+            let mut sim = TestCluster::with(Settings { servers, seed, ..Settings::default() });
             for nth in 0..3 {
                 sim.run(37_000 + seed * 41_000 + nth * 13_000);
                 if sim.cluster.leader().is_some() {
-                    sim.does(request("x"));
+                    sim.apply(request("x"));
                     sim.run(seed * 1_500);
                 }
                 split_the_vote(&mut sim);
@@ -194,7 +194,7 @@ fn a_vote_splits_at_any_moment_of_a_run() {
 fn a_vote_splits_on_a_bad_network() {
     for servers in [3, 4, 5, 7, 9] {
         for seed in 0..20 {
-            let mut sim = Table::with(Settings {
+            let mut sim = TestCluster::with(Settings {
                 servers,
                 seed,
                 latency_min_us: 0,
@@ -213,8 +213,8 @@ fn a_vote_splits_on_a_bad_network() {
 fn votes_are_divided_evenly_when_all_servers_are_running() {
     // Each cluster size, with the number of candidates that it needs.
     for (servers, candidates) in [(2, 2), (3, 3), (4, 2), (5, 3), (6, 2), (7, 3), (8, 2), (9, 3)] {
-        let mut sim = Table::of(servers);
-        sim.does(Command::SplitVote);
+        let mut sim = TestCluster::of(servers);
+        sim.apply(Command::SplitVote);
         let split = sim.cluster.split_vote().expect("a split vote is in progress").clone();
         assert_eq!(split.candidates.len(), candidates, "of {servers}");
         let term = split.term;
@@ -240,8 +240,8 @@ fn votes_are_divided_evenly_when_all_servers_are_running() {
 
 #[test]
 fn held_back_messages_are_visible_but_cannot_be_delivered() {
-    let mut sim = Table::held(5);
-    sim.does(Command::SplitVote);
+    let mut sim = TestCluster::in_hold_mode(5);
+    sim.apply(Command::SplitVote);
     let split = sim.cluster.split_vote().expect("a split vote is in progress").clone();
     let held: Vec<_> = sim
         .envelopes()
@@ -254,7 +254,7 @@ fn held_back_messages_are_visible_but_cannot_be_delivered() {
         assert!(
             matches!(envelope.message, Message::RequestVote(RequestVote { term, .. }) if term == split.term)
         );
-        sim.refuses(Command::Deliver(envelope.id), Refusal::HeldBack(envelope.id));
+        sim.assert_refused(Command::Deliver(envelope.id), Refusal::HeldBack(envelope.id));
     }
     // Once a voter has voted, the requests held back from it are harmless and are released.
     let free = sim
@@ -264,7 +264,7 @@ fn held_back_messages_are_visible_but_cannot_be_delivered() {
     let (id, voter) = free
         .map(|envelope| (envelope.id, envelope.to))
         .expect("one request to each voter is deliverable");
-    sim.does(Command::Deliver(id));
+    sim.apply(Command::Deliver(id));
     assert!(
         held.iter()
             .filter(|envelope| envelope.to == voter)
@@ -274,30 +274,30 @@ fn held_back_messages_are_visible_but_cannot_be_delivered() {
 
 #[test]
 fn a_held_back_message_can_be_dropped() {
-    let mut sim = Table::held(5);
-    sim.does(Command::SplitVote);
+    let mut sim = TestCluster::in_hold_mode(5);
+    sim.apply(Command::SplitVote);
     let held = sim
         .envelopes()
         .iter()
         .find(|envelope| sim.cluster.is_held_back(envelope))
         .map(|envelope| envelope.id);
-    sim.does(Command::Drop(held.expect("a message is held back")));
+    sim.apply(Command::Drop(held.expect("a message is held back")));
 }
 
 #[test]
 fn the_timers_expire_simultaneously() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     sim.elect();
     let now = sim.cluster.now();
     let before = sim.timeouts().len();
-    sim.does(Command::SplitVote);
+    sim.apply(Command::SplitVote);
     let timeouts = sim.timeouts()[before..].to_vec();
     assert!(timeouts.len() >= 3 && timeouts.iter().all(|(at, _)| *at == now), "{timeouts:?}");
 }
 
 #[test]
 fn held_back_messages_are_released_after_the_term() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     split_the_vote(&mut sim);
     sim.elect();
     sim.run(100_000);
@@ -311,48 +311,48 @@ fn held_back_messages_are_released_after_the_term() {
 
 #[test]
 fn one_server_cannot_split_a_vote() {
-    Table::of(1).refuses(Command::SplitVote, Refusal::SplitVoteAlone);
+    TestCluster::of(1).assert_refused(Command::SplitVote, Refusal::SplitVoteAlone);
 }
 
 #[test]
 fn without_a_majority_no_vote_is_split() {
     for servers in 2..=9 {
         let missing = servers - servers / 2;
-        let mut sim = Table::of(servers);
+        let mut sim = TestCluster::of(servers);
         sim.crash(&(1..=missing).collect::<Vec<_>>());
-        sim.refuses(Command::SplitVote, Refusal::SplitVoteNoMajority);
-        let mut sim = Table::of(servers);
-        (1..=missing).for_each(|server| drop(sim.does(Command::Pause(s(server)))));
-        sim.refuses(Command::SplitVote, Refusal::SplitVoteNoMajority);
+        sim.assert_refused(Command::SplitVote, Refusal::SplitVoteNoMajority);
+        let mut sim = TestCluster::of(servers);
+        (1..=missing).for_each(|server| drop(sim.apply(Command::Pause(s(server)))));
+        sim.assert_refused(Command::SplitVote, Refusal::SplitVoteNoMajority);
     }
-    let mut sim = Table::of(4);
-    sim.split_off(&[1, 2]);
-    sim.refuses(Command::SplitVote, Refusal::SplitVoteNoMajority);
+    let mut sim = TestCluster::of(4);
+    sim.partition(&[1, 2]);
+    sim.assert_refused(Command::SplitVote, Refusal::SplitVoteNoMajority);
 }
 
 #[test]
 fn only_one_split_vote_runs_at_a_time() {
-    let mut sim = Table::of(5);
-    sim.does(Command::SplitVote);
-    sim.refuses(Command::SplitVote, Refusal::SplitVoteUnderWay);
+    let mut sim = TestCluster::of(5);
+    sim.apply(Command::SplitVote);
+    sim.assert_refused(Command::SplitVote, Refusal::SplitVoteUnderWay);
     sim.until("the end of the term", |sim| sim.cluster.split_vote().is_none());
-    sim.does(Command::SplitVote);
+    sim.apply(Command::SplitVote);
 }
 
 #[test]
 fn a_server_too_many_terms_behind_is_not_a_candidate() {
-    let mut sim = Table::booted(&[sheet(30, None, &[]), sheet(30, None, &[]), sheet(0, None, &[])]);
-    sim.does(Command::Timeout(s(1)));
+    let mut sim = TestCluster::booted(&[persistent_state(30, None, &[]), persistent_state(30, None, &[]), persistent_state(0, None, &[])]);
+    sim.apply(Command::Timeout(s(1)));
     sim.settle_among(&[1, 2]);
     assert_eq!(sim.role(1), Leader);
     sim.crash(&[2]);
-    sim.refuses(Command::SplitVote, Refusal::SplitVoteNoCandidate);
+    sim.assert_refused(Command::SplitVote, Refusal::SplitVoteNoCandidate);
 }
 
 #[test]
 fn a_lagging_server_times_out_until_it_reaches_the_term() {
-    let mut sim = Table::booted(&[sheet(5, None, &[]), sheet(5, None, &[]), sheet(2, None, &[])]);
-    sim.does(Command::Timeout(s(1)));
+    let mut sim = TestCluster::booted(&[persistent_state(5, None, &[]), persistent_state(5, None, &[]), persistent_state(2, None, &[])]);
+    sim.apply(Command::Timeout(s(1)));
     sim.settle_among(&[1, 2]);
     sim.crash(&[2]);
     sim.clear();
@@ -363,8 +363,8 @@ fn a_lagging_server_times_out_until_it_reaches_the_term() {
 
 #[test]
 fn a_leader_elected_by_forged_votes_ends_the_split_vote() {
-    let mut sim = Table::held(5);
-    sim.does(Command::SplitVote);
+    let mut sim = TestCluster::in_hold_mode(5);
+    sim.apply(Command::SplitVote);
     let split = sim.cluster.split_vote().expect("a split vote is in progress").clone();
     let candidate = split.candidates.iter().next().expect("there is a candidate").number();
     for voter in [4, 5] {
@@ -383,15 +383,15 @@ fn a_leader_elected_by_forged_votes_ends_the_split_vote() {
 
 #[test]
 fn a_term_is_not_leaderless_before_it_is_over() {
-    let mut sim = Table::held(5);
+    let mut sim = TestCluster::in_hold_mode(5);
     assert!(!sim.cluster.is_leaderless(1), "it has not begun");
-    sim.does(Command::Timeout(s(1)));
+    sim.apply(Command::Timeout(s(1)));
     assert!(!sim.cluster.is_leaderless(1), "S1 is a candidate in it");
     assert!(!sim.cluster.is_leaderless(0), "a majority is still in it");
     sim.settle();
     assert!(!sim.cluster.is_leaderless(1), "S1 leads it");
     assert!(sim.cluster.is_leaderless(0));
-    sim.elect_by_hand(2);
+    sim.elect_manually(2);
     assert!(!sim.cluster.is_leaderless(1), "S1 led it");
     let timer = EventKind::Server(ServerEvent::TimedOut(s(2), Timer::Election));
     assert!(sim.events.iter().any(|event| event.kind == timer));
@@ -403,17 +403,17 @@ fn a_term_is_not_leaderless_before_it_is_over() {
 fn with_pre_vote_a_vote_splits_once_there_is_no_leader() {
     for servers in 2..=9 {
         let raft = Config { pre_vote: true, ..Config::default() };
-        let mut fresh = Table::with(Settings { servers, raft, ..Settings::default() });
+        let mut fresh = TestCluster::with(Settings { servers, raft, ..Settings::default() });
         let mut leader_lost = fresh.clone();
         let leader = leader_lost.elect();
         leader_lost.run(200_000);
-        leader_lost.refuses(Command::SplitVote, Refusal::SplitVotePreVote);
-        leader_lost.does(Command::Crash(leader));
+        leader_lost.assert_refused(Command::SplitVote, Refusal::SplitVotePreVote);
+        leader_lost.apply(Command::Crash(leader));
         for sim in [&mut fresh, &mut leader_lost] {
             if sim.cluster.nodes().iter().filter(|node| node.is_up()).count() <= servers / 2 {
                 continue;
             }
-            sim.does(Command::SplitVote);
+            sim.apply(Command::SplitVote);
             let term = sim.cluster.split_vote().expect("a split vote is in progress").term;
             sim.until("the end of the term", |sim| {
                 sim.events.last().is_some_and(|event| {
@@ -429,22 +429,22 @@ fn with_pre_vote_a_vote_splits_once_there_is_no_leader() {
 /// keep the split vote from ever ending.
 #[test]
 fn a_server_unaware_of_its_membership_is_not_a_candidate() {
-    let mut sim = Table::held(1);
-    sim.does(Command::Timeout(s(1)));
-    sim.does(Command::ChangeMembers(test_support::servers(&[1, 2, 3])));
+    let mut sim = TestCluster::in_hold_mode(1);
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(Command::ChangeMembers(test_support::servers(&[1, 2, 3])));
     for _ in 0..20 {
         sim.settle_among(&[1, 2]);
-        if let Some(&envelope) = sim.notes_between(1, 3).first() {
+        if let Some(&envelope) = sim.messages_between(1, 3).first() {
             // Let S3 catch up just far enough for the leader to append C-old,new.
             let joint = sim.server(1).configuration().is_joint() || sim.commit(1) > 0;
-            sim.does(if joint { Command::Drop(envelope) } else { Command::Deliver(envelope) });
+            sim.apply(if joint { Command::Drop(envelope) } else { Command::Deliver(envelope) });
         }
-        if let Some(&envelope) = sim.notes_between(3, 1).first() {
-            sim.does(Command::Deliver(envelope));
+        if let Some(&envelope) = sim.messages_between(3, 1).first() {
+            sim.apply(Command::Deliver(envelope));
         }
     }
     assert_eq!(sim.server(1).configuration(), test_support::simple(&[1, 2, 3]));
     assert!(!sim.server(3).may_campaign());
     sim.crash(&[2]);
-    sim.refuses(Command::SplitVote, Refusal::SplitVoteNoCandidate);
+    sim.assert_refused(Command::SplitVote, Refusal::SplitVoteNoCandidate);
 }

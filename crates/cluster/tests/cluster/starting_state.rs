@@ -7,16 +7,16 @@ use cluster::{
 use raft::{
     BreakableRule, Log, MAX_TIMER_US, Persistent, Role, ServerId, ServerSet, Unsound, Volatile,
 };
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{at, entry, granted, request, s, servers};
 
 /// Returns the state of a cluster with a leader, one fully replicated entry and one in flight.
 fn state() -> (Settings, StartingState) {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     sim.elect();
-    sim.does(request("x"));
+    sim.apply(request("x"));
     sim.run(200_000);
-    sim.does(request("y"));
+    sim.apply(request("y"));
     sim.cluster.starting_state().expect("there is no violation")
 }
 
@@ -36,7 +36,7 @@ fn volatile(state: &mut StartingState, at: usize) -> &mut Volatile {
 
 /// Asserts that the state is rejected with `error` after this change.
 #[track_caller]
-fn refuses(error: StartError, change: impl FnOnce(&mut StartingState)) {
+fn assert_refused(error: StartError, change: impl FnOnce(&mut StartingState)) {
     let (settings, mut state) = state();
     assert!(Cluster::starting_from(settings, &state).is_ok());
     change(&mut state);
@@ -45,7 +45,7 @@ fn refuses(error: StartError, change: impl FnOnce(&mut StartingState)) {
 
 #[test]
 fn the_clock_is_moved_back_and_deadlines_are_preserved() {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     sim.elect();
     sim.run(50_000_000);
     let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
@@ -63,24 +63,24 @@ fn the_clock_is_moved_back_and_deadlines_are_preserved() {
 
 #[test]
 fn a_server_paused_for_a_long_time_can_be_resumed() {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     let leader = sim.elect();
-    sim.does(Command::Pause(leader));
+    sim.apply(Command::Pause(leader));
     sim.run(10 * MAX_TIMER_US);
     let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
     assert_eq!(state.now, MAX_START_US);
     let cluster = Cluster::starting_from(settings, &state).expect("the state is valid");
-    let mut continued = Table { cluster, events: Vec::new() };
-    continued.does(Command::Resume(leader));
+    let mut continued = TestCluster { cluster, events: Vec::new() };
+    continued.apply(Command::Resume(leader));
     continued.run(1_000_000);
     assert_eq!(continued.cluster.leaders().count(), 1);
 }
 
 #[test]
 fn a_server_that_joined_later_is_part_of_the_starting_state() {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     sim.elect();
-    sim.does(Command::ChangeMembers(ServerSet::first(4)));
+    sim.apply(Command::ChangeMembers(ServerSet::first(4)));
     sim.run(1_000_000);
     let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
     assert_eq!((settings.servers, state.nodes.len()), (4, 4));
@@ -92,27 +92,27 @@ fn a_server_that_joined_later_is_part_of_the_starting_state() {
 fn boot_is_rejected_in_a_continued_run() {
     let (settings, state) = state();
     let cluster = Cluster::starting_from(settings, &state).expect("the state is valid");
-    let mut sim = Table { cluster, events: Vec::new() };
-    sim.refuses(Command::Boot(s(1), Persistent::default()), Refusal::AlreadyRunning);
+    let mut sim = TestCluster { cluster, events: Vec::new() };
+    sim.assert_refused(Command::Boot(s(1), Persistent::default()), Refusal::AlreadyRunning);
 }
 
 #[test]
 fn earlier_leaders_are_remembered() {
-    let mut sim = Table::held(3);
-    sim.does(Command::Timeout(s(1)));
-    sim.does(Command::Forge(s(2), s(1), granted(1)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(Command::Forge(s(2), s(1), granted(1)));
     let forged = sim.envelope(2, 1);
-    sim.does(Command::Deliver(forged));
+    sim.apply(Command::Deliver(forged));
     assert!(sim.cluster.nodes()[0].is_leader());
-    sim.does(Command::Crash(s(1)));
-    sim.does(Command::Timeout(s(2)));
+    sim.apply(Command::Crash(s(1)));
+    sim.apply(Command::Timeout(s(2)));
     let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
     assert!(state.account.elected.contains(&(1, s(1))), "{:?}", state.account);
     let cluster = Cluster::starting_from(settings, &state).expect("the state is valid");
-    let mut continued = Table { cluster, events: Vec::new() };
-    continued.does(Command::Forge(s(3), s(2), granted(1)));
+    let mut continued = TestCluster { cluster, events: Vec::new() };
+    continued.apply(Command::Forge(s(3), s(2), granted(1)));
     let forged = continued.envelope(3, 2);
-    continued.does(Command::Deliver(forged));
+    continued.apply(Command::Deliver(forged));
     let violated = continued.cluster.violation().map(|violation| violation.property());
     assert_eq!(violated, Some(Property::ElectionSafety));
 }
@@ -120,12 +120,12 @@ fn earlier_leaders_are_remembered() {
 /// The leader needs this flag when the follower rejects entries that it once acknowledged.
 #[test]
 fn the_doubted_flag_carries_over() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("a"));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("a"));
     sim.settle();
-    sim.does(Command::Break(BreakableRule::PersistLog));
-    sim.does(Command::Crash(s(2)));
+    sim.apply(Command::Break(BreakableRule::PersistLog));
+    sim.apply(Command::Crash(s(2)));
     let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
     let cluster = Cluster::starting_from(settings, &state).expect("the state is valid");
     let progress = |cluster: &Cluster| {

@@ -5,16 +5,16 @@ use std::rc::Rc;
 use cluster::{Cluster, Command, Envelope, Settings};
 use proptest::prelude::*;
 use raft::{BreakableRule, BrokenRules, Config};
-use test_support::schedule::{RandomAct, Schedule, churns, duels, gaps, moves, schedules};
+use test_support::schedule::{RandomAction, Schedule, leader_churn, contested_elections, snapshot_transfers, membership_changes, schedules};
 
 use super::cases;
 
 /// Returns the cluster after the first part of a schedule, and the remaining actions.
-fn halfway(schedule: &Schedule, at: f64) -> (Cluster, &[RandomAct]) {
+fn halfway(schedule: &Schedule, at: f64) -> (Cluster, &[RandomAction]) {
     let (before, after) = schedule.acts.split_at((schedule.acts.len() as f64 * at) as usize);
     let mut cluster = schedule.cluster();
     for act in before {
-        act.carry_out(&mut cluster, &mut Vec::new(), &mut |_, _| {});
+        act.apply(&mut cluster, &mut Vec::new(), &mut |_, _| {});
     }
     (cluster, after)
 }
@@ -31,7 +31,7 @@ fn continue_from(cluster: &Cluster) -> Option<Cluster> {
 
 fn all_schedules() -> impl Strategy<Value = Schedule> {
     let acts = || 40..160_usize;
-    prop_oneof![schedules(acts()), churns(acts()), duels(acts()), gaps(acts()), moves(acts())]
+    prop_oneof![schedules(acts()), leader_churn(acts()), contested_elections(acts()), snapshot_transfers(acts()), membership_changes(acts())]
 }
 
 /// Returns a cluster's servers and messages, omitting anything that depends on randomness or on
@@ -57,29 +57,29 @@ fn observable_state(cluster: &Cluster) -> impl PartialEq + std::fmt::Debug + use
 }
 
 /// Returns whether an action's outcome is independent of randomness and waiting clients.
-fn is_deterministic(act: &RandomAct) -> bool {
+fn is_deterministic(act: &RandomAction) -> bool {
     matches!(
         act,
-        RandomAct::Timeout(_)
-            | RandomAct::Heartbeat(_)
-            | RandomAct::Request
-            | RandomAct::RequestTo(_)
-            | RandomAct::Deliver(_)
-            | RandomAct::Drop(_)
-            | RandomAct::Duplicate(_)
-            | RandomAct::Crash(_)
-            | RandomAct::CrashLeader
-            | RandomAct::Restart(_)
-            | RandomAct::Pause(_)
-            | RandomAct::Resume(_)
-            | RandomAct::Split(_)
-            | RandomAct::Cut(..)
-            | RandomAct::Heal
-            | RandomAct::Add(_)
-            | RandomAct::Remove(_)
-            | RandomAct::Members(_)
-            | RandomAct::Snapshot(_)
-            | RandomAct::Transfer(_)
+        RandomAction::Timeout(_)
+            | RandomAction::Heartbeat(_)
+            | RandomAction::Request
+            | RandomAction::RequestTo(_)
+            | RandomAction::Deliver(_)
+            | RandomAction::Drop(_)
+            | RandomAction::Duplicate(_)
+            | RandomAction::Crash(_)
+            | RandomAction::CrashLeader
+            | RandomAction::Restart(_)
+            | RandomAction::Pause(_)
+            | RandomAction::Resume(_)
+            | RandomAction::Split(_)
+            | RandomAction::Cut(..)
+            | RandomAction::Heal
+            | RandomAction::Add(_)
+            | RandomAction::Remove(_)
+            | RandomAction::Members(_)
+            | RandomAction::Snapshot(_)
+            | RandomAction::Transfer(_)
     )
 }
 
@@ -93,13 +93,13 @@ fn without_randomness(mut schedule: Schedule, broken: BrokenRules) -> Schedule {
         client_retry_us: None,
         ..schedule.settings
     };
-    let is_kept = |act: &RandomAct| {
+    let is_kept = |act: &RandomAction| {
         !matches!(
             act,
-            RandomAct::Network(..)
-                | RandomAct::ClientRetry(_)
-                | RandomAct::Read
-                | RandomAct::ReadFrom(_)
+            RandomAction::Network(..)
+                | RandomAction::ClientRetry(_)
+                | RandomAction::Read
+                | RandomAction::ReadFrom(_)
         )
     };
     schedule.acts.retain(is_kept);
@@ -122,7 +122,7 @@ proptest! {
         let (cluster, after) = halfway(&schedule, at);
         let mut continued = continue_from(&cluster).expect("the run has no violation");
         for act in after.iter().chain(&schedule.acts) {
-            act.carry_out(&mut continued, &mut Vec::new(), &mut |_, _| {});
+            act.apply(&mut continued, &mut Vec::new(), &mut |_, _| {});
             prop_assert_eq!(continued.violation(), None);
         }
     }

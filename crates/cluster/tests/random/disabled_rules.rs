@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, BrokenRules, Config, Micros};
-use test_support::schedule::{RandomAct, Schedule, churns, duels, moves, readings};
+use test_support::schedule::{RandomAction, Schedule, leader_churn, contested_elections, membership_changes, concurrent_reads};
 
 use super::cases;
 
@@ -24,20 +24,20 @@ fn schedules_for(rule: BreakableRule) -> Option<(BoxedStrategy<Schedule>, Vec<Pr
     let logs = vec![LogMatching, StateMachineSafety, LeaderCompleteness, LeaderAppendOnly];
     Some(match rule {
         BreakableRule::VoteOnce | BreakableRule::PersistVote | BreakableRule::Majority => {
-            (duels(20..120).boxed(), elections)
+            (contested_elections(20..120).boxed(), elections)
         }
-        BreakableRule::StepDownOnNewerTerm => (duels(20..120).boxed(), vec![ElectionSafety]),
+        BreakableRule::StepDownOnNewerTerm => (contested_elections(20..120).boxed(), vec![ElectionSafety]),
         BreakableRule::LogMatchingCheck
         | BreakableRule::TruncateOnlyOnConflict
         | BreakableRule::UpToDateCheck
         | BreakableRule::CurrentTermCommit
-        | BreakableRule::PersistLog => (churns(100..300).boxed(), logs),
-        BreakableRule::JointConsensus => (moves(100..250).boxed(), elections),
+        | BreakableRule::PersistLog => (leader_churn(100..300).boxed(), logs),
+        BreakableRule::JointConsensus => (membership_changes(100..250).boxed(), elections),
         BreakableRule::SessionDedup => {
-            (with_quick_retries(churns(100..300)).boxed(), vec![ExactlyOnce])
+            (with_quick_retries(leader_churn(100..300)).boxed(), vec![ExactlyOnce])
         }
         BreakableRule::ReadConfirmation | BreakableRule::CommitBeforeRead => {
-            (readings(60..150).boxed(), vec![Linearizability])
+            (concurrent_reads(60..150).boxed(), vec![Linearizability])
         }
         // Random testing is too slow here. The model checker covers it in the `search` crate's
         // tests.
@@ -65,8 +65,8 @@ fn violated_property(schedule: &Schedule, broken: BrokenRules) -> Option<Propert
     for act in &schedule.acts {
         // Bounds the time that a run without a leader, or with two, can take.
         let act =
-            if let RandomAct::Run(span) = act { &RandomAct::Run(*span.min(&500_000)) } else { act };
-        act.carry_out(&mut cluster, &mut events, &mut |_, _| {});
+            if let RandomAction::Run(span) = act { &RandomAction::Run(*span.min(&500_000)) } else { act };
+        act.apply(&mut cluster, &mut events, &mut |_, _| {});
         events.clear();
         if let Some(violation) = cluster.violation() {
             return Some(violation.property());

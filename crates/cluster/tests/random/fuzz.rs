@@ -12,7 +12,7 @@ use raft::{
     PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply, ServerId,
     ServerSet, StateMachine, Term, TimeoutNow,
 };
-use test_support::schedule::{RandomAct, schedules};
+use test_support::schedule::{RandomAction, schedules};
 use test_support::{s, value};
 
 use super::cases;
@@ -216,8 +216,8 @@ proptest! {
         for input in inputs {
             match input {
                 FuzzInput::Scheduled(number) => {
-                    let act: &RandomAct = &schedule.acts[number % schedule.acts.len()];
-                    act.carry_out(&mut cluster, &mut events, &mut |_, _| {});
+                    let act: &RandomAction = &schedule.acts[number % schedule.acts.len()];
+                    act.apply(&mut cluster, &mut events, &mut |_, _| {});
                 }
                 FuzzInput::Command(command) => {
                     // Skip long runs: a day of 1 ms heartbeats would take too long.

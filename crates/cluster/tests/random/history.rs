@@ -5,7 +5,7 @@ use std::rc::Rc;
 use cluster::history::{History, Run};
 use cluster::{Cluster, Command, Event};
 use proptest::prelude::*;
-use test_support::schedule::{RandomAct, Schedule, schedules};
+use test_support::schedule::{RandomAction, Schedule, schedules};
 
 use super::cases;
 
@@ -25,7 +25,7 @@ impl Recorder {
         Self { history, cluster, states }
     }
 
-    fn run_action(&mut self, act: &RandomAct) {
+    fn run_action(&mut self, act: &RandomAction) {
         for command in act.commands(&self.cluster) {
             self.apply(&command);
         }

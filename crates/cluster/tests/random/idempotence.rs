@@ -9,7 +9,7 @@ use raft::{
     Countdown, Effect, Input, InstallSnapshotReply, Message, Micros, Role, Rule, Server, ServerId,
     StepEvent, Volatile,
 };
-use test_support::schedule::{Schedule, churns, duels, gaps, moves, readings, schedules};
+use test_support::schedule::{Schedule, leader_churn, contested_elections, snapshot_transfers, membership_changes, concurrent_reads, schedules};
 
 use super::cases;
 
@@ -123,7 +123,7 @@ fn try_schedule(schedule: &Schedule) -> Tried {
     let (mut cluster, mut events) = (schedule.cluster(), Vec::new());
     let mut tried = Tried::default();
     for act in &schedule.acts {
-        act.carry_out(&mut cluster, &mut events, &mut |cluster, _| {
+        act.apply(&mut cluster, &mut events, &mut |cluster, _| {
             try_messages(cluster, &mut tried)
         });
         events.clear();
@@ -140,27 +140,27 @@ proptest! {
     }
 
     #[test]
-    fn duplicate_delivery_is_idempotent_during_leader_churn(schedule in churns(60..150)) {
+    fn duplicate_delivery_is_idempotent_during_leader_churn(schedule in leader_churn(60..150)) {
         try_schedule(&schedule);
     }
 
     #[test]
-    fn duplicate_delivery_is_idempotent_during_contested_elections(schedule in duels(50..150)) {
+    fn duplicate_delivery_is_idempotent_during_contested_elections(schedule in contested_elections(50..150)) {
         try_schedule(&schedule);
     }
 
     #[test]
-    fn duplicate_delivery_is_idempotent_during_membership_changes(schedule in moves(60..150)) {
+    fn duplicate_delivery_is_idempotent_during_membership_changes(schedule in membership_changes(60..150)) {
         try_schedule(&schedule);
     }
 
     #[test]
-    fn duplicate_delivery_is_idempotent_during_snapshot_transfers(schedule in gaps(60..150)) {
+    fn duplicate_delivery_is_idempotent_during_snapshot_transfers(schedule in snapshot_transfers(60..150)) {
         try_schedule(&schedule);
     }
 
     #[test]
-    fn duplicate_delivery_is_idempotent_during_reads(schedule in readings(60..150)) {
+    fn duplicate_delivery_is_idempotent_during_reads(schedule in concurrent_reads(60..150)) {
         try_schedule(&schedule);
     }
 }

@@ -6,8 +6,8 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::Config;
-use test_support::schedule::{Schedule, lease_hazards, readings};
-use test_support::table::Table;
+use test_support::schedule::{Schedule, lease_hazards, concurrent_reads};
+use test_support::harness::TestCluster;
 use test_support::{s, value};
 
 use super::cases;
@@ -20,7 +20,7 @@ fn run_with_leases(schedule: &Schedule, clocks: ClockDrifts) -> (Option<Property
     let mut cluster = Schedule { settings, acts: Vec::new() }.cluster();
     let (mut events, mut by_lease) = (Vec::new(), 0);
     for act in &schedule.acts {
-        act.carry_out(&mut cluster, &mut events, &mut |_, new_events| {
+        act.apply(&mut cluster, &mut events, &mut |_, new_events| {
             by_lease += new_events.iter().filter(|event| is_by_lease(event)).count();
         });
         events.clear();
@@ -41,7 +41,7 @@ proptest! {
     #![proptest_config(cases(600))]
 
     #[test]
-    fn without_clock_drift_no_read_is_stale(schedule in readings(60..200)) {
+    fn without_clock_drift_no_read_is_stale(schedule in concurrent_reads(60..200)) {
         prop_assert_eq!(run_with_leases(&schedule, ClockDrifts::default()).0, None);
     }
 
@@ -55,19 +55,19 @@ proptest! {
 /// write.
 fn read_from_deposed_leader(seed: u64, clocks: ClockDrifts) -> Option<Property> {
     let raft = Config { lease: true, no_op: true, ..Config::default() };
-    let mut sim = Table::with(Settings { servers: 3, seed, raft, clocks, ..Settings::default() });
-    sim.does(Command::SetTimer(s(1), 1_000));
+    let mut sim = TestCluster::with(Settings { servers: 3, seed, raft, clocks, ..Settings::default() });
+    sim.apply(Command::SetTimer(s(1), 1_000));
     sim.until("S1 leads", |sim| sim.cluster.leader() == Some(s(1)));
     sim.run(100_000);
-    sim.does(Command::Read(Some(s(1))));
+    sim.apply(Command::Read(Some(s(1))));
     sim.run(30_000);
-    sim.split_off(&[1]);
+    sim.partition(&[1]);
     sim.run(170_000);
     if let Some(new) = sim.cluster.leader().filter(|leader| *leader != s(1)) {
-        sim.does(Command::Request(Some(new), value("b")));
+        sim.apply(Command::Request(Some(new), value("b")));
         sim.run(40_000);
     }
-    sim.does(Command::Read(Some(s(1))));
+    sim.apply(Command::Read(Some(s(1))));
     sim.cluster.violation().map(Violation::property)
 }
 
@@ -85,7 +85,7 @@ fn with_clock_drift_some_reads_are_stale() {
 fn the_schedules_exercise_lease_reads() {
     let mut runner = TestRunner::new(cases(1));
     let reads = (0..100).map(|_| {
-        let tree = readings(60..200).new_tree(&mut runner).expect("a schedule is generated");
+        let tree = concurrent_reads(60..200).new_tree(&mut runner).expect("a schedule is generated");
         run_with_leases(&tree.current(), ClockDrifts::default()).1
     });
     let by_lease: usize = reads.sum();

@@ -4,7 +4,7 @@ use cluster::{ClientEvent, Cluster, Command, EventKind, Node, Settings};
 use proptest::prelude::*;
 use raft::{Config, Configuration, Micros};
 use test_support::request;
-use test_support::schedule::{Schedule, all_features, gaps, learnings, moves, readings, schedules};
+use test_support::schedule::{Schedule, all_features, snapshot_transfers, learner_changes, membership_changes, concurrent_reads, schedules};
 
 use super::audit::{has_agreed, has_one_leader};
 use super::cases;
@@ -99,7 +99,7 @@ fn has_caught_up(cluster: &Cluster) -> bool {
 fn check_recovery(schedule: &Schedule) {
     let mut cluster = schedule.cluster();
     for act in &schedule.acts {
-        act.carry_out(&mut cluster, &mut Vec::new(), &mut |_, _| {});
+        act.apply(&mut cluster, &mut Vec::new(), &mut |_, _| {});
     }
     repair(&mut cluster);
     run_until(&mut cluster, RECOVERY_US, has_one_leader);
@@ -147,22 +147,22 @@ proptest! {
     }
 
     #[test]
-    fn the_cluster_recovers_after_membership_changes(schedule in moves(20..200)) {
+    fn the_cluster_recovers_after_membership_changes(schedule in membership_changes(20..200)) {
         check_recovery(&schedule);
     }
 
     #[test]
-    fn the_cluster_recovers_after_learner_changes(schedule in learnings(20..200)) {
+    fn the_cluster_recovers_after_learner_changes(schedule in learner_changes(20..200)) {
         check_recovery(&schedule);
     }
 
     #[test]
-    fn after_the_last_fault_every_read_is_answered(schedule in readings(20..200)) {
+    fn after_the_last_fault_every_read_is_answered(schedule in concurrent_reads(20..200)) {
         check_recovery(&schedule);
     }
 
     #[test]
-    fn after_the_last_fault_lagging_servers_catch_up(schedule in gaps(20..200)) {
+    fn after_the_last_fault_lagging_servers_catch_up(schedule in snapshot_transfers(20..200)) {
         check_recovery(&schedule);
     }
 }

@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 use test_support::schedule::{
-    Schedule, all_features, churns, duels, gaps, learnings, moves, schedules, single_moves,
+    Schedule, all_features, leader_churn, contested_elections, snapshot_transfers, learner_changes, membership_changes, schedules, one_server_changes,
     slow_disks,
 };
 
@@ -16,7 +16,7 @@ fn audited(schedule: &Schedule) -> Seen {
     let mut events = Vec::new();
     audit.check(&cluster, &[]);
     for act in &schedule.acts {
-        act.carry_out(&mut cluster, &mut events, &mut |cluster, new_events| {
+        act.apply(&mut cluster, &mut events, &mut |cluster, new_events| {
             audit.check(cluster, new_events)
         });
         events.clear();
@@ -38,29 +38,29 @@ proptest! {
     }
 
     #[test]
-    fn every_property_holds_during_leader_churn(schedule in churns(100..300)) {
+    fn every_property_holds_during_leader_churn(schedule in leader_churn(100..300)) {
         audited(&schedule);
     }
 
     #[test]
-    fn every_property_holds_during_contested_elections(schedule in duels(50..200)) {
+    fn every_property_holds_during_contested_elections(schedule in contested_elections(50..200)) {
         audited(&schedule);
     }
 
     #[test]
-    fn every_property_holds_during_membership_changes(schedule in moves(100..250)) {
+    fn every_property_holds_during_membership_changes(schedule in membership_changes(100..250)) {
         audited(&schedule);
     }
 
     #[test]
     fn every_property_holds_during_single_server_changes(
-        schedule in single_moves(100..250),
+        schedule in one_server_changes(100..250),
     ) {
         audited(&schedule);
     }
 
     #[test]
-    fn every_property_holds_during_learner_changes(schedule in learnings(100..250)) {
+    fn every_property_holds_during_learner_changes(schedule in learner_changes(100..250)) {
         audited(&schedule);
     }
 
@@ -70,7 +70,7 @@ proptest! {
     }
 
     #[test]
-    fn every_property_holds_during_snapshot_transfers(schedule in gaps(100..250)) {
+    fn every_property_holds_during_snapshot_transfers(schedule in snapshot_transfers(100..250)) {
         audited(&schedule);
     }
 }
@@ -83,7 +83,7 @@ fn the_schedules_cover_every_feature() {
 
     let mut runner = TestRunner::new(cases(1));
     let mut all: Vec<Seen> = Vec::new();
-    for kind in [schedules(100..250).boxed(), moves(100..250).boxed(), gaps(100..250).boxed()] {
+    for kind in [schedules(100..250).boxed(), membership_changes(100..250).boxed(), snapshot_transfers(100..250).boxed()] {
         for _ in 0..20 {
             let tree = kind.new_tree(&mut runner).expect("a schedule is generated");
             all.push(audited(&tree.current()));

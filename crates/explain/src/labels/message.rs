@@ -29,7 +29,7 @@ const MAX_SHORT_CHARS: usize = 12;
 
 /// The texts shown on a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct NoteText {
+pub struct MessageLabel {
     /// The kind of message.
     pub title: String,
     /// The most important fields, or the reason if the message is a rejection.
@@ -44,7 +44,7 @@ pub struct NoteText {
 
 /// Returns the texts shown on a message.
 #[must_use]
-pub fn note(texts: &Texts, envelope: &Envelope) -> NoteText {
+pub fn note(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     let writer = LabelWriter { texts, envelope };
     let mut text = match envelope.message {
         Message::RequestVote(RequestVote { last, forced, .. }) => writer.request_vote(last, forced),
@@ -208,14 +208,14 @@ impl LabelWriter<'_> {
         }
     }
 
-    fn request_vote(&self, last: EntryId, forced: bool) -> NoteText {
+    fn request_vote(&self, last: EntryId, forced: bool) -> MessageLabel {
         let args = [("last", entry_or_none(last))];
         let mark = |text: String, key| {
             if forced { self.texts.with(key, &[("text", text.into())]) } else { text }
         };
         let detail = self.format(key!("note-request-vote-detail"), &args);
         let label = self.format(key!("label-request-vote"), &args);
-        NoteText {
+        MessageLabel {
             title: self.texts.get(key!("note-request-vote")),
             detail: mark(detail, key!("note-forced")),
             short: String::new(),
@@ -225,8 +225,8 @@ impl LabelWriter<'_> {
     }
 
     /// Returns the texts for a message that shows only its kind and term.
-    fn plain(&self, consent: Option<bool>, [title, detail, label]: [Key; 3]) -> NoteText {
-        NoteText {
+    fn plain(&self, consent: Option<bool>, [title, detail, label]: [Key; 3]) -> MessageLabel {
+        MessageLabel {
             title: self.texts.get(title),
             detail: self.format(detail, &[]),
             short: String::new(),
@@ -235,9 +235,9 @@ impl LabelWriter<'_> {
         }
     }
 
-    fn pre_vote(&self, last: EntryId) -> NoteText {
+    fn pre_vote(&self, last: EntryId) -> MessageLabel {
         let args = [("last", entry_or_none(last))];
-        NoteText {
+        MessageLabel {
             title: self.texts.get(key!("note-pre-vote")),
             detail: self.format(key!("note-pre-vote-detail"), &args),
             short: String::new(),
@@ -246,7 +246,7 @@ impl LabelWriter<'_> {
         }
     }
 
-    fn pre_vote_granted(&self) -> NoteText {
+    fn pre_vote_granted(&self) -> MessageLabel {
         self.plain(
             Some(true),
             [key!("note-promised"), key!("note-promised-detail"), key!("label-promised")],
@@ -259,7 +259,7 @@ impl LabelWriter<'_> {
         offset: u64,
         chunk: &StateMachine,
         done: bool,
-    ) -> NoteText {
+    ) -> MessageLabel {
         let count = chunk.values().len() as u64;
         let args = [
             ("last", last.into()),
@@ -268,7 +268,7 @@ impl LabelWriter<'_> {
             ("count", count.into()),
             ("done", if done { "yes" } else { "no" }.into()),
         ];
-        NoteText {
+        MessageLabel {
             title: self.texts.get(key!("note-snapshot")),
             detail: self.format(key!("note-snapshot-detail"), &args),
             short: String::new(),
@@ -277,7 +277,7 @@ impl LabelWriter<'_> {
         }
     }
 
-    fn chunk_stored(&self, last: EntryId, received: u64, done: bool) -> NoteText {
+    fn chunk_stored(&self, last: EntryId, received: u64, done: bool) -> MessageLabel {
         let why = self
             .envelope
             .reason
@@ -291,7 +291,7 @@ impl LabelWriter<'_> {
             ("received", received.into()),
             ("done", if done { "yes" } else { "no" }.into()),
         ];
-        NoteText {
+        MessageLabel {
             title: self.texts.get(key!("note-stored")),
             detail: self.format(key!("note-stored-detail"), &args),
             short: String::new(),
@@ -300,8 +300,8 @@ impl LabelWriter<'_> {
         }
     }
 
-    fn granted(&self) -> NoteText {
-        NoteText {
+    fn granted(&self) -> MessageLabel {
+        MessageLabel {
             title: self.texts.get(key!("note-vote-granted")),
             detail: self.format(key!("note-term"), &[]),
             short: String::new(),
@@ -310,9 +310,9 @@ impl LabelWriter<'_> {
         }
     }
 
-    fn accepted(&self, match_index: Index) -> NoteText {
+    fn accepted(&self, match_index: Index) -> MessageLabel {
         let args = [("match", match_index.into())];
-        NoteText {
+        MessageLabel {
             title: self.texts.get(key!("note-accepted")),
             detail: self.format(key!("note-accepted-detail"), &args),
             short: String::new(),
@@ -321,9 +321,9 @@ impl LabelWriter<'_> {
         }
     }
 
-    fn read_index_granted(&self, index: Index) -> NoteText {
+    fn read_index_granted(&self, index: Index) -> MessageLabel {
         let args = [("index", index.into())];
-        NoteText {
+        MessageLabel {
             title: self.texts.get(key!("note-index-told")),
             detail: self.format(key!("note-index-told-detail"), &args),
             short: String::new(),
@@ -332,14 +332,14 @@ impl LabelWriter<'_> {
         }
     }
 
-    fn rejected(&self, title: Key, label: Key) -> NoteText {
+    fn rejected(&self, title: Key, label: Key) -> MessageLabel {
         let why = self
             .envelope
             .reason
             .as_ref()
             .and_then(|reason| rejection::detail(self.texts, **reason));
         let named = why.clone().map_or_else(|| "none".into(), Arg::from);
-        NoteText {
+        MessageLabel {
             title: self.texts.get(title),
             detail: why.unwrap_or_else(|| self.format(key!("note-term"), &[])),
             short: String::new(),
@@ -349,7 +349,7 @@ impl LabelWriter<'_> {
     }
 
     /// Adds the follower's back-up hint to a rejection.
-    fn hinted(&self, rejected: NoteText, hint: BackUpHint) -> NoteText {
+    fn hinted(&self, rejected: MessageLabel, hint: BackUpHint) -> MessageLabel {
         let detail = match hint {
             BackUpHint::Conflict(first) => {
                 let args = [("other", first.term.into()), ("first", first.index.into())];
@@ -358,10 +358,10 @@ impl LabelWriter<'_> {
             BackUpHint::End(last) => self.format(key!("note-hint-end"), &[("last", last.into())]),
         };
         let args = [("label", rejected.label.into()), ("hint", detail.clone().into())];
-        NoteText { detail, label: self.format(key!("label-hinted"), &args), ..rejected }
+        MessageLabel { detail, label: self.format(key!("label-hinted"), &args), ..rejected }
     }
 
-    fn append_entries(&self, prev: EntryId, entries: &[Entry], commit: Index) -> NoteText {
+    fn append_entries(&self, prev: EntryId, entries: &[Entry], commit: Index) -> MessageLabel {
         let format = |key, max_chars| {
             let values = payloads(entries.iter().map(|entry| &entry.payload), max_chars);
             let args = [
@@ -381,7 +381,7 @@ impl LabelWriter<'_> {
             let named = room.map(|room| format(key!("note-entries-detail"), room)).find(fits);
             named.unwrap_or_else(|| format(key!("note-entries-count"), 0))
         };
-        NoteText {
+        MessageLabel {
             title: self.texts.get(key!("note-append-entries")),
             detail,
             short: String::new(),

@@ -8,7 +8,7 @@ use text::Texts;
 
 use crate::explanation::Explanation;
 use crate::labels::message::note;
-use crate::protocol::step::{tell_step, tell_step_after};
+use crate::protocol::step::{explain_step, explain_step_after};
 
 /// A message that a server received.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -20,14 +20,14 @@ pub struct Received {
     /// The message's title and details, in one line.
     pub says: String,
     /// The outcome of the delivery.
-    pub outcome: NoteOutcome,
+    pub outcome: MessageOutcome,
     /// The explanation of the server's reaction.
     pub text: String,
 }
 
 /// The outcome of delivering a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum NoteOutcome {
+pub enum MessageOutcome {
     /// The server granted the request or processed the reply.
     Accepted,
     /// The server rejected the request.
@@ -55,8 +55,8 @@ pub fn received(
         })?;
         // The preceding cluster state is known only for the first step.
         let lines = match nth {
-            0 => tell_step_after(texts, before, events),
-            _ => tell_step(texts, events),
+            0 => explain_step_after(texts, before, events),
+            _ => explain_step(texts, events),
         };
         let own = |line: &&Explanation| line.server == Some(server);
         let text: Vec<&str> = lines.iter().filter(own).map(|line| line.text.as_str()).collect();
@@ -74,14 +74,14 @@ pub fn received(
     messages
 }
 
-fn outcome(events: &[Event], server: ServerId) -> NoteOutcome {
+fn outcome(events: &[Event], server: ServerId) -> MessageOutcome {
     let mut outcomes = events.iter().rev().filter_map(|event| match &event.kind {
         EventKind::Server(ServerEvent::Acted(id, acted)) if *id == server => match acted.effect {
-            Effect::Refused { .. } => Some(NoteOutcome::Refused),
-            Effect::Ignored { .. } => Some(NoteOutcome::Ignored),
+            Effect::Refused { .. } => Some(MessageOutcome::Refused),
+            Effect::Ignored { .. } => Some(MessageOutcome::Ignored),
             _ => None,
         },
         _ => None,
     });
-    outcomes.next().unwrap_or(NoteOutcome::Accepted)
+    outcomes.next().unwrap_or(MessageOutcome::Accepted)
 }

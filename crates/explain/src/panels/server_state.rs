@@ -94,7 +94,7 @@ pub fn role_key(role: RoleKind) -> Key {
 /// Returns the key of the label for a role transition in Figure 4. `from` is `None` for a server
 /// that is starting up.
 #[must_use]
-pub fn way_key(from: Option<RoleKind>, to: RoleKind) -> Key {
+pub fn transition_key(from: Option<RoleKind>, to: RoleKind) -> Key {
     match (from, to) {
         (None, _) => key!("way-starts"),
         (Some(RoleKind::PreCandidate), RoleKind::Candidate) => key!("way-promised"),

@@ -13,7 +13,7 @@ use raft::Rule;
 use text::Texts;
 
 use crate::explanation::Explanation;
-use crate::protocol::step::tell_step_after;
+use crate::protocol::step::explain_step_after;
 
 /// The maximum number of recent explanations shown.
 const MAX_LATEST: usize = 40;
@@ -91,7 +91,7 @@ pub enum Tense {
 
 /// An explanation in the column.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct GivenReason {
+pub struct WhyEntry {
     /// The position in the run just after the explained moment.
     pub place: u64,
     /// The index among that moment's explanations.
@@ -106,7 +106,7 @@ pub struct GivenReason {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReasonLine {
     /// An explained event.
-    Said(Box<GivenReason>),
+    Entry(Box<WhyEntry>),
     /// A summary of the moments between the two lines around it.
     Folded {
         /// The number of times that a heartbeat timer fired.
@@ -120,7 +120,7 @@ pub enum ReasonLine {
 
 /// The input for the column: the run, the current position and the display options.
 #[derive(Clone, Copy, Debug)]
-pub struct ReasonsOf<'a> {
+pub struct WhyQuery<'a> {
     /// The branch being shown.
     pub branch: &'a Branch,
     /// The current position, as the number of moments before it.
@@ -151,7 +151,7 @@ pub struct Reasons {
 
 impl Reasons {
     /// Returns the lines of the column, newest first.
-    pub fn lines(&mut self, texts: &Texts, of: &ReasonsOf<'_>) -> Vec<ReasonLine> {
+    pub fn lines(&mut self, texts: &Texts, of: &WhyQuery<'_>) -> Vec<ReasonLine> {
         let run = Some((of.branch.id(), of.branch.fork()));
         let start = of.branch.start();
         if self.run != run || !self.start.as_ref().is_some_and(|known| Rc::ptr_eq(known, start)) {
@@ -179,7 +179,7 @@ impl Reasons {
         }
         self.forget_unseen(&reasons, first_explained(of));
         if of.topic.is_some() {
-            return reasons.into_iter().map(|it| ReasonLine::Said(Box::new(it))).collect();
+            return reasons.into_iter().map(|it| ReasonLine::Entry(Box::new(it))).collect();
         }
         self.folded(of.branch, reasons, &selection.left_out)
     }
@@ -194,7 +194,7 @@ impl Reasons {
     }
 
     /// Drops the cache entries that are no longer shown.
-    fn forget_unseen(&mut self, reasons: &[GivenReason], first_explained: u64) {
+    fn forget_unseen(&mut self, reasons: &[WhyEntry], first_explained: u64) {
         let shown: BTreeSet<u64> = reasons.iter().map(|reason| reason.place).collect();
         self.explained.retain(|&place, _| place >= first_explained || shown.contains(&(place + 1)));
         self.heartbeats.retain(|&place, _| shown.contains(&place) || shown.contains(&(place + 1)));
@@ -204,7 +204,7 @@ impl Reasons {
     fn folded(
         &mut self,
         branch: &Branch,
-        reasons: Vec<GivenReason>,
+        reasons: Vec<WhyEntry>,
         left_out: &[u64],
     ) -> Vec<ReasonLine> {
         let mut lines = Vec::new();
@@ -215,7 +215,7 @@ impl Reasons {
                 lines.extend(self.fold(branch, place, newer - 1, left_out));
             }
             newer = Some(place);
-            lines.push(ReasonLine::Said(Box::new(reason)));
+            lines.push(ReasonLine::Entry(Box::new(reason)));
         }
         lines
     }
@@ -240,7 +240,7 @@ impl Reasons {
 }
 
 /// Marks the latest explanation as current, for when routine steps are not shown.
-fn mark_latest(reasons: &mut [GivenReason]) {
+fn mark_latest(reasons: &mut [WhyEntry]) {
     let latest = reasons.iter().find(|reason| reason.tense != Tense::Later);
     if let Some(place) = latest.map(|reason| reason.place) {
         let of_latest = reasons.iter_mut().filter(|reason| reason.place == place);
@@ -249,11 +249,11 @@ fn mark_latest(reasons: &mut [GivenReason]) {
 }
 
 fn explain_moment(texts: &Texts, moment: &Moment) -> Rc<[Explanation]> {
-    tell_step_after(texts, &moment.before, &moment.events).into()
+    explain_step_after(texts, &moment.before, &moment.events).into()
 }
 
 /// Returns the moments that are explained in full, newest first.
-fn nearby_moments(of: &ReasonsOf<'_>) -> Vec<(Rc<Moment>, Tense)> {
+fn nearby_moments(of: &WhyQuery<'_>) -> Vec<(Rc<Moment>, Tense)> {
     let later = if of.with_later {
         of.branch.moments(of.place..of.place + LATER_MOMENTS)
     } else {
@@ -265,7 +265,7 @@ fn nearby_moments(of: &ReasonsOf<'_>) -> Vec<(Rc<Moment>, Tense)> {
 }
 
 /// Returns the positions of the first notable moments after those explained in full, newest first.
-fn marked_later(of: &ReasonsOf<'_>) -> Vec<u64> {
+fn marked_later(of: &WhyQuery<'_>) -> Vec<u64> {
     if !of.with_later {
         return Vec::new();
     }
@@ -281,7 +281,7 @@ fn marked_later(of: &ReasonsOf<'_>) -> Vec<u64> {
 }
 
 /// Returns the position of the first moment that is explained in full.
-fn first_explained(of: &ReasonsOf<'_>) -> u64 {
+fn first_explained(of: &WhyQuery<'_>) -> u64 {
     of.past.front().map_or(of.place, |moment| moment.place)
 }
 
@@ -305,7 +305,7 @@ fn topic_quota(wanted: Option<ReasonTopic>) -> usize {
 struct Selection {
     topic: Option<ReasonTopic>,
     readable: bool,
-    reasons: Vec<GivenReason>,
+    reasons: Vec<WhyEntry>,
     /// The number of selected explanations per topic.
     kept: [usize; ReasonTopic::ALL.len()],
     /// The positions of notable explanations that are not shown.
@@ -313,7 +313,7 @@ struct Selection {
 }
 
 impl Selection {
-    fn new(of: &ReasonsOf<'_>) -> Self {
+    fn new(of: &WhyQuery<'_>) -> Self {
         let (topic, readable) = (of.topic, of.readable);
         Self {
             topic,
@@ -341,12 +341,12 @@ impl Selection {
                 continue;
             }
             kept.into_iter().for_each(|kept| *kept += 1);
-            self.reasons.push(GivenReason { place, nth, tense, explanation: line.clone() });
+            self.reasons.push(WhyEntry { place, nth, tense, explanation: line.clone() });
         }
     }
 
     /// Returns the moments before `place` that cover topics still below their quota, newest first.
-    fn marks_before(&self, of: &ReasonsOf<'_>, place: u64) -> Vec<u64> {
+    fn marks_before(&self, of: &WhyQuery<'_>, place: u64) -> Vec<u64> {
         let mut missing = self.kept.map(|kept| topic_quota(self.topic).saturating_sub(kept));
         let mut places = Vec::new();
         for mark in of.branch.marks_before(place + 1).rev().take(MAX_MARKS) {

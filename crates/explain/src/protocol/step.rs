@@ -15,14 +15,14 @@ use crate::format::{self, join_sentences};
 
 /// Explains the events of one step in one to three sentences per server.
 #[must_use]
-pub fn tell_step(texts: &Texts, events: &[Event]) -> Vec<Explanation> {
+pub fn explain_step(texts: &Texts, events: &[Event]) -> Vec<Explanation> {
     explain(Narrator { texts, before: None, acted: ServerSet::default() }, events)
 }
 
-/// Explains a step like [`tell_step`], adding details from the cluster just before it: how long a
+/// Explains a step like [`explain_step`], adding details from the cluster just before it: how long a
 /// server waited, what it had persisted, and whether it stepped down as leader or as candidate.
 #[must_use]
-pub fn tell_step_after(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<Explanation> {
+pub fn explain_step_after(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<Explanation> {
     explain(Narrator { texts, before: Some(before), acted: ServerSet::default() }, events)
 }
 

@@ -57,7 +57,7 @@ fn a_rejection_shows_the_follower_s_hint() {
     }
     let reply =
         runner.cluster().network().envelopes().last().expect("S2 has sent a rejection").clone();
-    let text = explain::note(&texts, &reply);
+    let text = explain::message_label(&texts, &reply);
     assert_lines(
         [text.detail, text.label],
         expect![[r#"

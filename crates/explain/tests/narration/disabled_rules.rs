@@ -8,7 +8,7 @@ use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, Config as RaftConfig, ServerId};
 use test_support::cases::cases;
-use test_support::schedule::{Schedule, churns, duels, moves, readings, schedules};
+use test_support::schedule::{Schedule, leader_churn, contested_elections, membership_changes, concurrent_reads, schedules};
 use text::{Texts, key};
 
 use super::support::{assert_captions, assert_narration, explanations, where_s1_leads};
@@ -315,7 +315,7 @@ fn check_violations(schedule: &Schedule, rule: BreakableRule) -> usize {
                 continue;
             }
             violations += 1;
-            let lines = explain::tell_step_after(&texts, &before, &events);
+            let lines = explain::explain_step_after(&texts, &before, &events);
             let is_named = lines.iter().any(|line| line.broken.contains(rule));
             assert!(is_named, "{rule:?}: {lines:#?}");
             let of_server = lines.iter().filter(|line| !line.broken.is_empty());
@@ -338,11 +338,11 @@ fn every_step_that_depends_on_a_disabled_rule_is_explained_as_a_violation() {
         for case in 0..runner.config().cases {
             let acts = 60..120;
             let strategy = match case % 5 {
-                4 => readings(acts).boxed(),
+                4 => concurrent_reads(acts).boxed(),
                 0 => schedules(acts).boxed(),
-                1 => churns(acts).boxed(),
-                2 => duels(acts).boxed(),
-                _ => moves(acts).boxed(),
+                1 => leader_churn(acts).boxed(),
+                2 => contested_elections(acts).boxed(),
+                _ => membership_changes(acts).boxed(),
             };
             let tree = strategy.new_tree(&mut runner).expect("a schedule is generated");
             let mut schedule = tree.current();

@@ -30,8 +30,8 @@ impl ExplainedSoFar {
     /// Explains a step and checks all its texts.
     fn check_step(&mut self, texts: &Texts, before: &Cluster, after: &Cluster, events: &[Event]) {
         self.steps += 1;
-        let lines = explain::tell_step_after(texts, before, events);
-        let without_state = explain::tell_step(texts, events);
+        let lines = explain::explain_step_after(texts, before, events);
+        let without_state = explain::explain_step(texts, events);
         check_lines(&lines, events);
         check_lines(&without_state, events);
         assert_eq!(
@@ -41,7 +41,7 @@ impl ExplainedSoFar {
         self.rules.extend(lines.iter().filter_map(|line| line.rule));
         check_captions(texts, before, events);
         for envelope in after.network().envelopes().iter().rev().take(9) {
-            let text = explain::note(texts, envelope);
+            let text = explain::message_label(texts, envelope);
             assert!(text.title.chars().count() <= 16, "{text:?}");
             assert!(text.detail.chars().count() <= 40, "{text:?}");
             assert!(text.short.chars().count() <= 12, "{text:?}");
@@ -166,7 +166,7 @@ fn check_schedule(schedule: &Schedule, texts: &Texts, so_far: &mut ExplainedSoFa
         let mut keep = |after: &Cluster, _: &[Event]| {
             steps.push((std::mem::replace(&mut before, after.clone()), after.clone()));
         };
-        act.carry_out(&mut cluster, &mut events, &mut keep);
+        act.apply(&mut cluster, &mut events, &mut keep);
         if schedule.settings.client_retry_us.is_some()
             && let Some(command) = extra_command(nth, &cluster)
             && cluster.apply(&command, &mut events).is_ok()

@@ -250,7 +250,7 @@ fn envelope(message: Message, reason: Option<Reason>) -> Envelope {
 fn explained(kinds: Vec<EventKind>) -> String {
     let event = |kind| cluster::Event { at: 1_000, step: 1, kind };
     let events: Vec<_> = kinds.into_iter().map(event).collect();
-    let lines = explain::tell_step(&Texts::english(), &events);
+    let lines = explain::explain_step(&Texts::english(), &events);
     let sentences: Vec<String> = lines.into_iter().map(|line| line.text).collect();
     sentences.join(" ")
 }
@@ -337,7 +337,7 @@ fn every_reason_is_explained_for_rejected_and_ignored_messages() {
                 EventKind::Server(ServerEvent::Acted(s(1), acted)),
             ]));
         }
-        let text = explain::note(&texts, &envelope(refused(3), Some(reason)));
+        let text = explain::message_label(&texts, &envelope(refused(3), Some(reason)));
         assert_filled(&text.label);
         assert!(text.detail.chars().count() <= 32, "{text:?}");
     }
@@ -374,7 +374,7 @@ fn append_entries_labels_list_as_many_values_as_fit() {
         };
         let entries = values.iter().map(entry).collect();
         let message = Message::AppendEntries(AppendEntries { term: 3, prev, entries, commit: 0 });
-        explain::note(&texts, &envelope(message, None)).detail
+        explain::message_label(&texts, &envelope(message, None)).detail
     };
     let all = [
         detail(at(3, 2), &[]),
@@ -474,14 +474,14 @@ fn a_short_label_stays_short_for_configuration_entries() {
         let entries = std::iter::repeat_n(entry, count).collect();
         let message =
             Message::AppendEntries(AppendEntries { term: 3, prev: at(3, 2), entries, commit: 0 });
-        explain::note(&Texts::english(), &envelope(message, None)).short
+        explain::message_label(&Texts::english(), &envelope(message, None)).short
     };
     assert_eq!([short(1), short(10), short(11)], ["C-old,new", "C-old,new +9", "C-old,new …"]);
 }
 
 /// Returns a message's title, detail, screen reader label and outcome on one line.
 fn describe(envelope: &Envelope) -> String {
-    let text = explain::note(&Texts::english(), envelope);
+    let text = explain::message_label(&Texts::english(), envelope);
     format!("{} | {} | {} | {:?}", text.title, text.detail, text.label, text.consent)
 }
 

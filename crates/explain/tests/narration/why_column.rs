@@ -8,7 +8,7 @@ use app_state::{
 use cluster::history::{BranchId, Mark, MarkKind};
 use cluster::{Command, EventKind, ServerEvent, Settings};
 use expect_test::expect;
-use explain::{GivenReason, ReasonLine, ReasonTopic, Reasons, ReasonsOf, Tense};
+use explain::{WhyEntry, ReasonLine, ReasonTopic, Reasons, WhyQuery, Tense};
 use raft::{Micros, Rule, Timer};
 use test_support::s;
 use text::Texts;
@@ -46,7 +46,7 @@ fn lines_with(
     topic: Option<ReasonTopic>,
     with_later: bool,
 ) -> Vec<ReasonLine> {
-    let of = ReasonsOf {
+    let of = WhyQuery {
         branch: state.history().branch(),
         place: state.place(),
         past: state.past(),
@@ -57,19 +57,19 @@ fn lines_with(
     TEXTS.with(|texts| reasons.lines(texts, &of))
 }
 
-fn shown(lines: &[ReasonLine]) -> impl Iterator<Item = &GivenReason> {
+fn shown(lines: &[ReasonLine]) -> impl Iterator<Item = &WhyEntry> {
     lines.iter().filter_map(|line| match line {
-        ReasonLine::Said(reason) => Some(&**reason),
+        ReasonLine::Entry(reason) => Some(&**reason),
         ReasonLine::Folded { .. } => None,
     })
 }
 
-fn is_candidacy(reason: &GivenReason) -> bool {
+fn is_candidacy(reason: &WhyEntry) -> bool {
     reason.explanation.rule == Some(Rule::ElectionTimeout)
 }
 
 /// Returns whether this is the winning vote, the only counted vote that is a key moment.
-fn is_election_win(reason: &GivenReason) -> bool {
+fn is_election_win(reason: &WhyEntry) -> bool {
     reason.explanation.rule == Some(Rule::CountVotes) && reason.explanation.key_moment
 }
 
@@ -102,7 +102,7 @@ fn heartbeats_between_explanations_collapse_into_a_count() {
     let lines = lines(&mut Reasons::default(), &state, None);
     let folded = lines.iter().position(|line| matches!(line, ReasonLine::Folded { .. }));
     let at = folded.expect("there were heartbeats");
-    let (ReasonLine::Said(above), ReasonLine::Said(below)) = (&lines[at - 1], &lines[at + 1])
+    let (ReasonLine::Entry(above), ReasonLine::Entry(below)) = (&lines[at - 1], &lines[at + 1])
     else {
         panic!("{lines:#?}");
     };
@@ -133,7 +133,7 @@ fn the_column_can_be_filtered_by_topic() {
         };
         expected.assert_eq(&Vec::from_iter(BTreeSet::from_iter(rules)).join(" "));
         assert_eq!(lines.is_empty(), topic == ReasonTopic::Refusal, "{topic:?}");
-        assert!(lines.iter().all(|line| matches!(line, ReasonLine::Said(_))));
+        assert!(lines.iter().all(|line| matches!(line, ReasonLine::Entry(_))));
     }
 }
 
@@ -148,12 +148,12 @@ fn later_events_can_be_shown_while_viewing_the_past() {
     let before_win = state.after(TravelAction::Seek(place - 2));
     let lines = lines_with(&mut Reasons::default(), &before_win, None, true);
     let tense_of =
-        |wanted: fn(&GivenReason) -> bool| shown(&lines).find(|it| wanted(it)).map(|it| it.tense);
+        |wanted: fn(&WhyEntry) -> bool| shown(&lines).find(|it| wanted(it)).map(|it| it.tense);
     assert_eq!(tense_of(is_election_win), Some(Tense::Later));
     let without_later = lines_with(&mut Reasons::default(), &before_win, None, false);
     assert!(!shown(&without_later).any(is_election_win));
     assert_eq!(tense_of(is_candidacy), Some(Tense::Earlier));
-    let is_commit = |it: &GivenReason| it.explanation.rule == Some(Rule::AdvanceCommitIndex);
+    let is_commit = |it: &WhyEntry| it.explanation.rule == Some(Rule::AdvanceCommitIndex);
     assert_eq!(tense_of(is_commit), Some(Tense::Later), "the commit comes seconds later");
 }
 

@@ -32,7 +32,7 @@ pub enum End {
     /// The message was lost in this row.
     Lost(u64, Loss),
     /// The message is still in flight at the end of the run.
-    UnderWay,
+    InFlight,
     /// The arrow ends more than [`REACH`] rows after its start.
     Far,
 }
@@ -42,7 +42,7 @@ impl End {
     pub(super) fn row(self) -> Option<u64> {
         match self {
             Self::Received(row) | Self::Lost(row, _) => Some(row),
-            Self::UnderWay | Self::Far => None,
+            Self::InFlight | Self::Far => None,
         }
     }
 }
@@ -56,7 +56,7 @@ impl Arrow {
     fn span(&self, len: u64) -> (u64, u64) {
         match (self.start, self.end, self.end.row()) {
             (Some(start), _, Some(end)) => (start, end),
-            (Some(start), End::UnderWay, None) => (start, len),
+            (Some(start), End::InFlight, None) => (start, len),
             (Some(start), _, None) => (start, start + STUB_ROWS),
             (None, _, end) => {
                 let end = end.unwrap_or(0);
@@ -100,7 +100,7 @@ pub fn arrows(rows: &[Row], range: Range<u64>, len: u64) -> Vec<Arrow> {
     }
     for arrow in started.values_mut().filter(|arrow| arrow.end == End::Far) {
         if arrow.start.is_some_and(|start| start + REACH >= len) {
-            arrow.end = End::UnderWay;
+            arrow.end = End::InFlight;
         }
     }
     let mut arrows: Vec<Arrow> = started.into_values().chain(without_start).collect();

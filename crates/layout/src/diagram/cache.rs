@@ -19,12 +19,12 @@ type BlockKey = (BranchId, Option<u64>, u64);
 
 /// An LRU cache of blocks of rows.
 #[derive(Debug, Default)]
-pub struct Book {
+pub struct RowCache {
     /// The blocks, most recently used last.
     blocks: VecDeque<(BlockKey, Vec<Row>)>,
 }
 
-impl Book {
+impl RowCache {
     /// Returns the rows of a branch in this range, up to the end of the branch.
     pub fn rows(&mut self, branch: &Branch, range: Range<u64>) -> Vec<Row> {
         let end = range.end.min(branch.len());

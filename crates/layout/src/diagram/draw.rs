@@ -144,7 +144,7 @@ impl Drawing<'_> {
                 Some(Point { x: to, y: self.grid().y(row) })
             }
             End::Lost(row, _) => Some(Point { x: along_path(0.5), y: self.grid().y(row) }),
-            End::UnderWay => Some(Point {
+            End::InFlight => Some(Point {
                 x: along_path(self.progress(arrow)),
                 y: self.grid().y(self.len) - self.geometry.row * 0.6,
             }),
@@ -181,7 +181,7 @@ impl Drawing<'_> {
         match arrow.end {
             End::Received(_) => parts.push(self.grid().pen().head(start, end, term)),
             End::Lost(..) => parts.extend(self.grid().pen().cross(end, font * 0.4)),
-            End::UnderWay | End::Far => {}
+            End::InFlight | End::Far => {}
         }
         Shape::Note(arrow.note.id, parts)
     }
@@ -193,7 +193,7 @@ impl Drawing<'_> {
         let Geometry { font, pitch, .. } = *self.geometry;
         let (_, end) = self.endpoints(arrow);
         let (from, to) = self.edges(arrow);
-        let text = explain::note(self.texts, &arrow.note);
+        let text = explain::message_label(self.texts, &arrow.note);
         let (title, gist) = (&text.title, explain::gist(&arrow.note));
         let short = explain::short_name(arrow.note.message.kind(), text.consent);
         if let End::Lost(_, loss) = arrow.end {
@@ -324,14 +324,14 @@ impl Drawing<'_> {
             _ => vec![caption.to_owned(), first.to_owned()],
         };
         match sign {
-            Sign::Leads(term) | Sign::Stands(term) | Sign::WouldStand(term) => {
+            Sign::Leads(term) | Sign::Campaigns(term) | Sign::PreVotes(term) => {
                 forms.push(self.texts.with(key!("diagram-term"), &[("term", term.into())]));
             }
             Sign::Commits(index) => forms.push(index.to_string()),
             _ => {}
         }
         let place = (server.slot(), self.grid().y(row.place()));
-        self.grid().lane_label(place, side, forms, sign <= Sign::Wakes)
+        self.grid().lane_label(place, side, forms, sign <= Sign::Resumes)
     }
 
     /// Draws an event that affects the whole cluster as a labeled line across all lanes.
@@ -349,7 +349,7 @@ impl Drawing<'_> {
             across,
             Stroke::new(ink, font * if is_violation { 0.2 } else { 0.1 }),
         ));
-        let lines = explain::tell_step_after(self.texts, &row.moment.before, events);
+        let lines = explain::explain_step_after(self.texts, &row.moment.before, events);
         let line = if is_violation { lines.last() } else { lines.first() };
         let text = line.map_or("", |line| line.text.as_str());
         let room = self.geometry.letters(self.geometry.right() - gutter - font * 2.0);

@@ -50,11 +50,11 @@ pub enum Sample {
     /// A duplicated or forged message.
     Copy,
     /// A message in flight.
-    UnderWay,
+    InFlight,
     /// A client request or reply.
     Client,
     /// A network partition.
-    Wall,
+    Partition,
 }
 
 /// Renders a symbol as an SVG element that uses the page's colors.
@@ -94,13 +94,13 @@ fn shapes(of: Sample) -> Vec<Shape> {
             shapes.push(Shape::Disk(Point { x: 8.0, y: 6.0 }, 4.0, Ink::Ground, rim));
             shapes
         }
-        Sample::UnderWay => arrow(pen, Some((2.0, 5.0)), WIDTH * 0.7, false),
+        Sample::InFlight => arrow(pen, Some((2.0, 5.0)), WIDTH * 0.7, false),
         Sample::Client => {
             let (start, end) = (Point { x: 6.0, ..MIDDLE }, Point { x: WIDTH - 6.0, ..MIDDLE });
             let stroke = Stroke::new(Ink::Ink, 1.8).dashed(3.0, 4.0);
             vec![Shape::Line(vec![start, end], stroke), pen.head(start, end, Ink::Ink)]
         }
-        Sample::Wall => pen.partition(MIDDLE.x, 0.0, HEIGHT).into(),
+        Sample::Partition => pen.partition(MIDDLE.x, 0.0, HEIGHT).into(),
     }
 }
 

@@ -21,7 +21,7 @@ mod svg;
 mod trace;
 
 pub use arrow::{Arrow, End, arrows};
-pub use cache::{BLOCK_ROWS, Book};
+pub use cache::{BLOCK_ROWS, RowCache};
 pub use compare::{Difference, MAX_COMPARED, first_difference, shared_rows};
 pub use draw::{Drawing, draw};
 pub use geometry::{Extent, Geometry, MAX_CONTENT_PX};

@@ -124,14 +124,14 @@ impl Pen {
         };
         match sign {
             Sign::Leads(_) => area(&STAR, Ink::Ink, halo),
-            Sign::TimedOut | Sign::Stands(_) | Sign::WouldStand(_) => {
+            Sign::TimedOut | Sign::Campaigns(_) | Sign::PreVotes(_) => {
                 face(&[&[(0.0, -0.36), (0.0, 0.0), (0.28, 0.12)]])
             }
-            Sign::Sleeps => {
+            Sign::Pauses => {
                 face(&[&[(-0.18, -0.28), (-0.18, 0.28)], &[(0.18, -0.28), (0.18, 0.28)]])
             }
             Sign::StepsDown(_) => area(&DOWN, Ink::Ground, rim),
-            Sign::Restarts | Sign::Wakes | Sign::Joins => area(&RIGHT, Ink::Ground, rim),
+            Sign::Restarts | Sign::Resumes | Sign::Joins => area(&RIGHT, Ink::Ground, rim),
             Sign::Crashes => self.cross(at, font * 0.5).into(),
             Sign::Votes(_) => vec![self.disk(at, term)],
             Sign::Commits(_) => {

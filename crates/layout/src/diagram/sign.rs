@@ -13,9 +13,9 @@ pub enum Sign {
     /// The server's election timer expired.
     TimedOut,
     /// The server became a candidate.
-    Stands(Term),
+    Campaigns(Term),
     /// The server started a pre-vote.
-    WouldStand(Term),
+    PreVotes(Term),
     /// The server stepped down.
     StepsDown(Term),
     /// The server crashed.
@@ -23,9 +23,9 @@ pub enum Sign {
     /// The server restarted from its persistent state.
     Restarts,
     /// The server was paused.
-    Sleeps,
+    Pauses,
     /// The server was resumed.
-    Wakes,
+    Resumes,
     /// The server was added to the simulation.
     Joins,
     /// The server voted for this candidate.
@@ -55,8 +55,8 @@ fn sign(event: &Event) -> Option<(ServerId, Sign)> {
         }
         EventKind::Operator(OperatorEvent::Crashed(server)) => (*server, Sign::Crashes),
         EventKind::Operator(OperatorEvent::Restarted(server)) => (*server, Sign::Restarts),
-        EventKind::Operator(OperatorEvent::Paused(server)) => (*server, Sign::Sleeps),
-        EventKind::Operator(OperatorEvent::Resumed(server)) => (*server, Sign::Wakes),
+        EventKind::Operator(OperatorEvent::Paused(server)) => (*server, Sign::Pauses),
+        EventKind::Operator(OperatorEvent::Resumed(server)) => (*server, Sign::Resumes),
         EventKind::Operator(OperatorEvent::Joined(server)) => (*server, Sign::Joins),
         EventKind::Server(ServerEvent::Acted(server, acted)) => (*server, sign_of(&acted.effect)?),
         _ => return None,
@@ -66,8 +66,8 @@ fn sign(event: &Event) -> Option<(ServerId, Sign)> {
 fn sign_of(effect: &Effect) -> Option<Sign> {
     Some(match *effect {
         Effect::BecameLeader { term, .. } => Sign::Leads(term),
-        Effect::BecameCandidate { term } => Sign::Stands(term),
-        Effect::BecamePreCandidate { term } => Sign::WouldStand(term),
+        Effect::BecameCandidate { term } => Sign::Campaigns(term),
+        Effect::BecamePreCandidate { term } => Sign::PreVotes(term),
         Effect::SteppedDown { term } => Sign::StepsDown(term),
         Effect::Voted { candidate } => Sign::Votes(candidate),
         Effect::CommitAdvanced { to, .. } => Sign::Commits(to),

@@ -311,7 +311,7 @@ impl TraceDrawing<'_> {
                 self.texts.with(key!("mark-restarted"), &[server])
             }
             (Some(Sign::Crashes), _) => self.texts.get(key!("state-crashed")),
-            (Some(Sign::Leads(term) | Sign::Stands(term)), Some(role)) => {
+            (Some(Sign::Leads(term) | Sign::Campaigns(term)), Some(role)) => {
                 let term = self.texts.with(key!("diagram-term"), &[("term", term.into())]);
                 format!("{} · {term}", self.texts.get(role_key(role)))
             }
@@ -322,7 +322,7 @@ impl TraceDrawing<'_> {
         let edges = moment.message().and_then(|message| self.edges(message));
         let from_right = edges.is_some_and(|(from, to)| (from > to) == is_received(moment));
         let side = if from_right { Side::Left } else { Side::Right };
-        let is_important = sign.is_some_and(|sign| sign <= Sign::Wakes);
+        let is_important = sign.is_some_and(|sign| sign <= Sign::Resumes);
         // Bold and Cyrillic letters are wider than estimated, and the screen may end after the last
         // lane.
         let geometry =
@@ -371,7 +371,7 @@ fn sign(moment: &ObservedMoment, change: &StateChange) -> Option<Sign> {
     let term = after.term.unwrap_or_default();
     let is_follower = after.role == Some(ObservedRole::Follower);
     Some(match moment.event {
-        ObservedEvent::TimedOut => Sign::Stands(term),
+        ObservedEvent::TimedOut => Sign::Campaigns(term),
         ObservedEvent::Restarted => Sign::Restarts,
         ObservedEvent::Crashed => Sign::Crashes,
         _ if moment.begins_to_lead() => Sign::Leads(term),

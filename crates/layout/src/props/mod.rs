@@ -150,7 +150,7 @@ impl PropKind {
 
     /// Returns whether spare copies are useful. They are not for lots and rules.
     #[must_use]
-    pub fn can_be_more(self) -> bool {
+    pub fn allows_spares(self) -> bool {
         !matches!(self, Self::Rules | Self::Lots)
     }
 
@@ -333,7 +333,7 @@ impl PrintOrder {
     /// effect on kinds that need no spare copies.
     #[must_use]
     pub fn with_pages(mut self, kind: PropKind, pages: usize) -> Self {
-        if kind.can_be_more() {
+        if kind.allows_spares() {
             self.quantities[kind as usize].pages = Some(pages.clamp(1, MAX_PAGES));
         }
         self
@@ -367,7 +367,7 @@ impl PrintOrder {
     /// whole pages.
     #[must_use]
     pub fn pieces_of(&self, kind: PropKind) -> usize {
-        if kind.can_be_more() {
+        if kind.allows_spares() {
             self.pages_of(kind) * kind.on_a_page()
         } else {
             kind.needed(self.players)

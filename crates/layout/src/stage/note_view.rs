@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cluster::Envelope;
-use explain::NoteText;
+use explain::MessageLabel;
 use text::letters;
 
 use super::notes::BUTTONS_REM;
@@ -15,7 +15,7 @@ pub struct NoteView {
     /// The note.
     pub note: Rc<Envelope>,
     /// The text on the note.
-    pub text: NoteText,
+    pub text: MessageLabel,
     /// How wide it is.
     pub widths: Widths,
 }
@@ -33,7 +33,7 @@ impl NoteView {
 
     /// Finds out how wide a note is from what it says.
     #[must_use]
-    pub fn new(note: &Rc<Envelope>, text: NoteText) -> Self {
+    pub fn new(note: &Rc<Envelope>, text: MessageLabel) -> Self {
         let width = |text: &str| letters(text) as f64 * Self::LETTER_REM;
         let title = Self::ADDRESS_REM + Self::GAP_REM + width(&text.title);
         let gist = match text.short.as_str() {

@@ -114,7 +114,7 @@ pub enum Pip {
     /// No answer yet.
     Open,
     /// The vote is given, the note with it under way.
-    UnderWay,
+    InFlight,
     /// The vote is here.
     Have,
     /// The vote is refused.
@@ -340,7 +340,7 @@ fn pips(cluster: &Cluster, server: &Server) -> Vec<(ServerId, Pip)> {
     let pip = |peer: ServerId| match () {
         () if candidate.votes.contains(peer) => Pip::Have,
         () if candidate.refusals.contains(peer) => Pip::Refused,
-        () if granted_under_way(peer) => Pip::UnderWay,
+        () if granted_under_way(peer) => Pip::InFlight,
         () => Pip::Open,
     };
     server.peers().iter().map(|peer| (peer, pip(peer))).collect()

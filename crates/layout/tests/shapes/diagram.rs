@@ -10,7 +10,7 @@ use cluster::{Cluster, Command, EnvelopeId, EventKind, Loss, Settings};
 use expect_test::{Expect, expect};
 use layout::Point;
 use layout::diagram::{
-    Arrow, BLOCK_ROWS, Book, Difference, Drawing, End, Extent, Geometry, Heading, Ink, LIGHT,
+    Arrow, BLOCK_ROWS, RowCache, Difference, Drawing, End, Extent, Geometry, Heading, Ink, LIGHT,
     MAX_CONTENT_PX, PAGE, REACH, Row, Shape, Sign, arrows, draw, first_difference, picture,
     shared_rows, signs, strip,
 };
@@ -89,7 +89,7 @@ impl RecordedRun {
 
     fn rows(&self, range: Range<u64>) -> Vec<Row> {
         let around = range.start.saturating_sub(REACH)..range.end + REACH;
-        Book::default().rows(self.branch(), around)
+        RowCache::default().rows(self.branch(), around)
     }
 
     fn arrows(&self, range: Range<u64>) -> Vec<Arrow> {
@@ -174,7 +174,7 @@ fn an_arrow_runs_from_the_send_row_to_the_delivery_row() {
     let arrow = run.arrow(to_2);
     assert_eq!((arrow.start, arrow.end), (Some(timeout), End::Received(received)));
     assert_eq!((arrow.note.from, arrow.note.to), (s(1), s(2)));
-    assert_eq!(run.arrow(to_3).end, End::UnderWay);
+    assert_eq!(run.arrow(to_3).end, End::InFlight);
     // The reply starts where the request ends.
     assert_eq!(run.arrow(run.message(2, 1)).start, Some(received));
 
@@ -279,7 +279,7 @@ fn signs_mark_notable_server_events() {
     let timeout = run.apply(Command::Timeout(s(1)));
     assert_eq!(
         run.signs(timeout),
-        [(s(1), Sign::TimedOut), (s(1), Sign::Stands(1)), (s(1), Sign::Votes(s(1)))]
+        [(s(1), Sign::TimedOut), (s(1), Sign::Campaigns(1)), (s(1), Sign::Votes(s(1)))]
     );
     let votes = run.apply(Command::Deliver(run.message(1, 2)));
     assert_eq!(run.signs(votes), [(s(2), Sign::Votes(s(1)))]);
@@ -440,12 +440,12 @@ fn a_very_long_arrow_is_drawn_as_two_stubs() {
     run.apply(Command::Pause(s(4)));
     run.steps(40);
     let mut arrows = run.all_arrows().into_iter();
-    assert!(arrows.any(|arrow| arrow.end == End::UnderWay && arrow.note.to == s(4)));
+    assert!(arrows.any(|arrow| arrow.end == End::InFlight && arrow.note.to == s(4)));
 }
 
 #[test]
 fn cached_rows_stay_current_when_a_run_grows_or_forks() {
-    let mut book = Book::default();
+    let mut book = RowCache::default();
     let mut run = long_run();
     let mut check = |run: &RecordedRun| {
         let branch = run.branch();

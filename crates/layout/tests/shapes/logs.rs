@@ -3,10 +3,10 @@
 use cluster::Command;
 use layout::{CellStatus, ConflictFate, LogEntry, LogRow, LogWindow, Logs};
 use raft::Index;
-use test_support::table::Table;
-use test_support::{compacted, request, s, servers, sheet, simple, value};
+use test_support::harness::TestCluster;
+use test_support::{compacted, request, s, servers, persistent_state, simple, value};
 
-fn logs(table: &Table, columns: usize) -> Logs {
+fn logs(table: &TestCluster, columns: usize) -> Logs {
     Logs::new(&table.cluster, None, columns, &[])
 }
 
@@ -73,10 +73,10 @@ fn a_window_scrolled_to_the_end_follows_it() {
 
 #[test]
 fn rows_are_aligned_and_end_where_the_logs_end() {
-    let table = Table::booted(&[
-        sheet(1, None, &[1; 30]),
-        sheet(1, None, &[1; 4]),
-        sheet(1, None, &[1; 29]),
+    let table = TestCluster::booted(&[
+        persistent_state(1, None, &[1; 30]),
+        persistent_state(1, None, &[1; 4]),
+        persistent_state(1, None, &[1; 29]),
     ]);
     let logs = logs(&table, 10);
     let indexes: Vec<Index> = logs.columns.iter().map(|column| column.index).collect();
@@ -94,9 +94,9 @@ fn rows_are_aligned_and_end_where_the_logs_end() {
 
 #[test]
 fn each_row_uses_its_own_server_s_commit_and_applied_index() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
+    table.apply(request("x"));
     table.deliver(1, 2);
     table.deliver(2, 1);
     let logs = logs(&table, 8);
@@ -114,9 +114,9 @@ fn each_row_uses_its_own_server_s_commit_and_applied_index() {
 
 #[test]
 fn follower_rows_show_the_newest_leader_s_progress() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
+    table.apply(request("x"));
     table.deliver(1, 2);
     table.deliver(2, 1);
     let logs = logs(&table, 8);
@@ -127,16 +127,16 @@ fn follower_rows_show_the_newest_leader_s_progress() {
 
 /// Returns a cluster in which S1, the leader of term 1, has two entries that it cannot commit,
 /// while the other side of a partition has elected S3, which appended a conflicting entry.
-fn split() -> Table {
-    let mut table = Table::held(5);
-    table.elect_by_hand(1);
-    table.does(Command::Split(vec![servers(&[1, 2]), servers(&[3, 4, 5])]));
-    table.does(Command::Request(Some(s(1)), value("a")));
-    table.does(Command::Request(Some(s(1)), value("b")));
+fn split() -> TestCluster {
+    let mut table = TestCluster::in_hold_mode(5);
+    table.elect_manually(1);
+    table.apply(Command::Split(vec![servers(&[1, 2]), servers(&[3, 4, 5])]));
+    table.apply(Command::Request(Some(s(1)), value("a")));
+    table.apply(Command::Request(Some(s(1)), value("b")));
     table.settle();
-    table.does(Command::Timeout(s(3)));
+    table.apply(Command::Timeout(s(3)));
     table.settle();
-    table.does(Command::Request(Some(s(3)), value("c")));
+    table.apply(Command::Request(Some(s(3)), value("c")));
     table
 }
 
@@ -154,22 +154,22 @@ fn a_conflict_is_open_until_one_entry_is_committed() {
 fn an_entry_that_any_server_has_committed_stays() {
     let mut table = split();
     table.settle();
-    table.does(Command::Heartbeat(s(3)));
+    table.apply(Command::Heartbeat(s(3)));
     table.settle();
     table.crash(&[1, 3]);
     let logs = logs(&table, 8);
     let fates = [1, 2, 3, 4].map(|number| entry(&logs, number, 1).fate);
-    let (stays, overwritten) = (Some(ConflictFate::Stays), Some(ConflictFate::GivesWay));
+    let (stays, overwritten) = (Some(ConflictFate::Stays), Some(ConflictFate::Overwritten));
     assert_eq!(fates, [overwritten, overwritten, stays, stays]);
 }
 
 #[test]
 fn compacted_entries_are_shown_as_a_snapshot() {
     let members = simple(&[1, 2, 3]);
-    let table = Table::booted(&[
+    let table = TestCluster::booted(&[
         compacted(2, &[1, 1, 2, 2], 3, members),
-        sheet(2, None, &[1, 1, 2]),
-        sheet(2, None, &[1, 1]),
+        persistent_state(2, None, &[1, 1, 2]),
+        persistent_state(2, None, &[1, 1]),
     ]);
     let logs = logs(&table, 6);
     assert_eq!(
@@ -185,12 +185,12 @@ fn compacted_entries_are_shown_as_a_snapshot() {
 #[test]
 fn an_entry_can_conflict_with_the_end_of_a_snapshot() {
     let table =
-        Table::booted(&[compacted(3, &[1, 3], 2, simple(&[1, 2])), sheet(2, None, &[1, 2])]);
+        TestCluster::booted(&[compacted(3, &[1, 3], 2, simple(&[1, 2])), persistent_state(2, None, &[1, 2])]);
     let logs = logs(&table, 6);
     assert_eq!(logs.conflicts, Some((2, 2)));
     assert_eq!(
         entry(&logs, 2, 2).fate,
-        Some(ConflictFate::GivesWay),
+        Some(ConflictFate::Overwritten),
         "entries in a snapshot are committed"
     );
 }
@@ -200,9 +200,9 @@ fn an_entry_can_conflict_with_the_end_of_a_snapshot() {
 fn a_thousand_entries_are_no_more_work_to_draw_than_ten() {
     let mut other = vec![1; 700];
     other.extend([2; 300]);
-    let mut states = vec![sheet(3, None, &[1; 1_000]); 4];
-    states.push(sheet(3, None, &other));
-    let table = Table::booted(&states);
+    let mut states = vec![persistent_state(3, None, &[1; 1_000]); 4];
+    states.push(persistent_state(3, None, &other));
+    let table = TestCluster::booted(&states);
     let logs = logs(&table, 20);
     assert_eq!((logs.window.earlier(), logs.window.later()), (981, 0));
     assert!(logs.rows.iter().all(|row| row.places.len() == 20));
@@ -213,11 +213,11 @@ fn a_thousand_entries_are_no_more_work_to_draw_than_ten() {
 
 #[test]
 fn entries_from_the_latest_step_are_marked() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
+    table.apply(request("x"));
     let before = table.events.len();
-    table.does(request("y"));
+    table.apply(request("y"));
     let latest = &table.events[before..];
     let logs = Logs::new(&table.cluster, None, 8, latest);
     let changed = [1, 2].map(|index| entry(&logs, 1, index).changed);

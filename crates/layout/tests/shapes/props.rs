@@ -52,7 +52,7 @@ fn there_are_enough_notes_for_the_elections_of_all_games() {
 #[test]
 fn props_with_spares_fill_their_pages() {
     for order in orders() {
-        for page in order.pages().iter().filter(|page| page.kind.can_be_more()) {
+        for page in order.pages().iter().filter(|page| page.kind.allows_spares()) {
             assert_eq!(page.pieces.len(), page.kind.on_a_page());
         }
     }

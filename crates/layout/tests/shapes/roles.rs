@@ -4,29 +4,29 @@ use cluster::{Cluster, Command, Event, Settings};
 use layout::{Roles, Transition, last_transition};
 use raft::{Config, RoleKind, Rule, ServerId};
 use test_support::s;
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 
 /// A cluster that records every step with the state before it.
 struct Recording {
-    table: Table,
+    table: TestCluster,
     steps: Vec<(Cluster, Vec<Event>)>,
 }
 
 impl Recording {
-    fn of(table: Table) -> Self {
+    fn of(table: TestCluster) -> Self {
         Self { table, steps: Vec::new() }
     }
 
-    fn does(&mut self, command: Command) {
+    fn apply(&mut self, command: Command) {
         let before = self.table.cluster.clone();
         let events = self.table.events.len();
-        self.table.does(command);
+        self.table.apply(command);
         self.steps.push((before, self.table.events[events..].to_vec()));
     }
 
     fn settle(&mut self) {
         while let Some(envelope) = self.table.envelopes().first() {
-            self.does(Command::Deliver(envelope.id));
+            self.apply(Command::Deliver(envelope.id));
         }
     }
 
@@ -45,14 +45,14 @@ impl Recording {
 
 #[test]
 fn the_last_transition_follows_the_server_s_role() {
-    let mut recording = Recording::of(Table::held(3));
+    let mut recording = Recording::of(TestCluster::in_hold_mode(3));
     assert_eq!(recording.last_transition_of(1), None);
-    recording.does(Command::Timeout(s(1)));
+    recording.apply(Command::Timeout(s(1)));
     assert_eq!(
         recording.last_transition_of(1),
         Some((Some("follower"), "candidate", Rule::ElectionTimeout))
     );
-    recording.does(Command::Timeout(s(1)));
+    recording.apply(Command::Timeout(s(1)));
     assert_eq!(
         recording.last_transition_of(1),
         Some((Some("candidate"), "candidate", Rule::ElectionTimeout))
@@ -62,7 +62,7 @@ fn the_last_transition_follows_the_server_s_role() {
         recording.last_transition_of(1),
         Some((Some("candidate"), "leader", Rule::CountVotes))
     );
-    recording.does(Command::Timeout(s(2)));
+    recording.apply(Command::Timeout(s(2)));
     recording.settle();
     assert_eq!(
         recording.last_transition_of(1),
@@ -73,23 +73,23 @@ fn the_last_transition_follows_the_server_s_role() {
         Some((Some("candidate"), "leader", Rule::CountVotes))
     );
     assert_eq!(recording.last_transition_of(3), None, "S3 was always a follower");
-    recording.does(Command::Crash(s(2)));
-    recording.does(Command::Restart(s(2)));
+    recording.apply(Command::Crash(s(2)));
+    recording.apply(Command::Restart(s(2)));
     assert_eq!(recording.last_transition_of(2), Some((None, "follower", Rule::Start)));
 }
 
 #[test]
 fn pre_vote_adds_the_pre_candidate_role() {
     let raft = Config { pre_vote: true, ..Config::default() };
-    let mut table = Table::with(Settings { servers: 3, raft, ..Settings::default() });
-    table.does(Command::Hold);
+    let mut table = TestCluster::with(Settings { servers: 3, raft, ..Settings::default() });
+    table.apply(Command::Hold);
     let mut recording = Recording::of(table);
-    recording.does(Command::Timeout(s(1)));
+    recording.apply(Command::Timeout(s(1)));
     assert_eq!(
         recording.last_transition_of(1),
         Some((Some("follower"), "pre-candidate", Rule::PreVote))
     );
-    recording.does(Command::Timeout(s(1)));
+    recording.apply(Command::Timeout(s(1)));
     assert_eq!(
         recording.last_transition_of(1),
         Some((Some("pre-candidate"), "pre-candidate", Rule::PreVote))

@@ -7,7 +7,7 @@ use cluster::history::{Bookmark, Branch, History, Mark, MarkKind};
 use cluster::{Cluster, Command, Settings};
 use expect_test::expect;
 use layout::timeline::{
-    EVENT_US, MIN_SPAN_US, Parting, Strip, Tape, TapeRun, TapeUnit, TapeView, TapeWindow,
+    EVENT_US, MIN_SPAN_US, ForkPoint, Strip, Tape, TimelineRun, TimelineUnit, TimelineView, TimelineWindow,
 };
 use proptest::prelude::*;
 use raft::{Micros, ServerSet};
@@ -68,8 +68,8 @@ impl RecordedRun {
         self.history.branch()
     }
 
-    fn whole(&self) -> TapeWindow {
-        TapeWindow::whole(self.cluster.now())
+    fn whole(&self) -> TimelineWindow {
+        TimelineWindow::whole(self.cluster.now())
     }
 
     fn tape(&self) -> Tape {
@@ -137,7 +137,7 @@ fn a_term_shows_its_outcome_in_every_window() {
     recorded.elect();
     recorded.steps_until(|cluster| cluster.now() > 900_000);
     let now = recorded.cluster.now();
-    let window = TapeWindow { from: now - 20_000, to: now - 10_000 };
+    let window = TimelineWindow { from: now - 20_000, to: now - 10_000 };
     let tape = Tape::new(&Texts::english(), recorded.branch(), window, PROJECTOR);
     let [band] = &tape.bands[..] else { panic!("one term: {:?}", tape.bands) };
     assert_eq!((band.from, band.elected, band.to), (0.0, 0.0, PROJECTOR.width));
@@ -145,7 +145,7 @@ fn a_term_shows_its_outcome_in_every_window() {
 
     let term_start = recorded.branch().marks().find(|mark| matches!(mark.kind, MarkKind::Term(_)));
     let term_start = term_start.expect("an election started").at;
-    let window = TapeWindow { from: term_start.saturating_sub(9_000), to: term_start + 1_000 };
+    let window = TimelineWindow { from: term_start.saturating_sub(9_000), to: term_start + 1_000 };
     let tape = Tape::new(&Texts::english(), recorded.branch(), window, PROJECTOR);
     let [band] = &tape.bands[..] else { panic!("one term: {:?}", tape.bands) };
     assert!(is_near(band.elected, PROJECTOR.width), "the election ends after the window");
@@ -215,8 +215,8 @@ fn a_branch_marks_its_fork() {
     recorded.history.fork(place);
     let at = recorded.branch().fork().expect("the branch is a fork").at;
     let fork =
-        Tape::new(&Texts::english(), recorded.branch(), TapeWindow::whole(now), PROJECTOR).fork;
-    assert_eq!(fork, Some((TapeWindow::whole(now).x(at, PROJECTOR.width), at)));
+        Tape::new(&Texts::english(), recorded.branch(), TimelineWindow::whole(now), PROJECTOR).fork;
+    assert_eq!(fork, Some((TimelineWindow::whole(now).x(at, PROJECTOR.width), at)));
 }
 
 /// No time passes while messages are held, so on a time axis all events would coincide.
@@ -234,8 +234,8 @@ fn an_event_axis_spreads_out_simultaneous_events() {
     let by_time = recorded.tape();
     assert_eq!((by_time.signs.len(), by_time.bands.len()), (1, 2), "{by_time:?}");
 
-    let run = TapeRun { unit: TapeUnit::Events, ..TapeRun::from(recorded.branch()) };
-    let window = TapeWindow::whole(recorded.branch().len() * EVENT_US);
+    let run = TimelineRun { unit: TimelineUnit::Events, ..TimelineRun::from(recorded.branch()) };
+    let window = TimelineWindow::whole(recorded.branch().len() * EVENT_US);
     let tape = Tape::new(&Texts::english(), run, window, PROJECTOR);
     assert!(tape.signs.len() >= 6, "{:?}", tape.signs);
     assert_eq!(tape.bands.len(), 3);
@@ -259,8 +259,8 @@ fn other_branches_are_flagged_at_their_forks() {
     for (other, name) in [(first, expect!["Run 1"]), (recorded.branch().id(), expect!["Future 2"])]
     {
         let texts = Texts::english();
-        let partings = Parting::all(&texts, &recorded.history);
-        let run = TapeRun { partings: &partings, ..TapeRun::from(recorded.branch()) };
+        let partings = ForkPoint::all(&texts, &recorded.history);
+        let run = TimelineRun { partings: &partings, ..TimelineRun::from(recorded.branch()) };
         let flags = Tape::new(&texts, run, recorded.whole(), PROJECTOR).flags;
         let [flag] = &flags[..] else { panic!("expected one fork: {flags:?}") };
         assert_eq!((flag.branch, flag.place), (Some(other), 3));
@@ -274,7 +274,7 @@ fn other_branches_are_flagged_at_their_forks() {
 fn ticks_are_evenly_spaced_from_milliseconds_to_hours() {
     let recorded = RecordedRun::new(3, 1);
     let texts = |from: Micros, span: Micros| {
-        let window = TapeWindow { from, to: from + span };
+        let window = TimelineWindow { from, to: from + span };
         let ticks = Tape::new(&Texts::english(), recorded.branch(), window, PROJECTOR).ticks;
         assert!((3..=16).contains(&ticks.len()), "{span}: {ticks:?}");
         ticks.into_iter().filter_map(|tick| tick.text).take(2).collect::<Vec<_>>().join(", ")
@@ -288,7 +288,7 @@ fn ticks_are_evenly_spaced_from_milliseconds_to_hours() {
 
 #[test]
 fn zooming_keeps_the_point_under_the_pointer_fixed() {
-    let whole = TapeWindow::whole(10_000_000);
+    let whole = TimelineWindow::whole(10_000_000);
     let around = 3_000_000;
     let x = whole.x(around, 1000.0);
     let mut window = whole;
@@ -307,15 +307,15 @@ fn zooming_keeps_the_point_under_the_pointer_fixed() {
 }
 
 /// Updates the view for this time and returns its window.
-fn at(view: &mut TapeView, now: Micros, end: Micros, playing: bool) -> TapeWindow {
+fn at(view: &mut TimelineView, now: Micros, end: Micros, playing: bool) -> TimelineWindow {
     *view = view.following(now, playing);
     view.window(end)
 }
 
 #[test]
 fn the_window_follows_the_time_unless_the_user_panned_away() {
-    let (mut view, end) = (TapeView::default(), 10_000_000);
-    assert_eq!(at(&mut view, 0, end, true), TapeWindow::whole(end));
+    let (mut view, end) = (TimelineView::default(), 10_000_000);
+    assert_eq!(at(&mut view, 0, end, true), TimelineWindow::whole(end));
     view.show_last(1_000_000, 5_000_000);
     let first = at(&mut view, 5_000_000, end, true);
     assert_eq!(at(&mut view, 5_100_000, end, true), first, "the window stays still");
@@ -329,7 +329,7 @@ fn the_window_follows_the_time_unless_the_user_panned_away() {
     assert_eq!(at(&mut view, 2_400_000, end, true), away, "playback does not move it back");
     assert!(at(&mut view, 1_000_000, end, false).contains(1_000_000), "a jump moves it");
     view.show_whole();
-    assert_eq!(at(&mut view, 1_000_000, end, false), TapeWindow::whole(end));
+    assert_eq!(at(&mut view, 1_000_000, end, false), TimelineWindow::whole(end));
 }
 
 /// Generates a simulation step, a client request or a fault.
@@ -362,20 +362,20 @@ proptest! {
             recorded.try_apply(command);
         }
         let strip = if phone { PHONE } else { PROJECTOR };
-        for unit in [TapeUnit::Time, TapeUnit::Events] {
+        for unit in [TimelineUnit::Time, TimelineUnit::Events] {
             let end = unit.position(recorded.branch().len(), recorded.cluster.now());
-            let whole = TapeWindow::whole(end);
+            let whole = TimelineWindow::whole(end);
             let from = (ends.0 * whole.to as f64) as Micros;
             let span = (ends.1 * (whole.to - from) as f64) as Micros;
-            for window in [whole, TapeWindow { from, to: from + span.max(MIN_SPAN_US) }] {
+            for window in [whole, TimelineWindow { from, to: from + span.max(MIN_SPAN_US) }] {
                 check(&recorded, unit, window, strip);
             }
         }
     }
 }
 
-fn check(recorded: &RecordedRun, unit: TapeUnit, window: TapeWindow, strip: Strip) {
-    let run = TapeRun { unit, ..TapeRun::from(recorded.branch()) };
+fn check(recorded: &RecordedRun, unit: TimelineUnit, window: TimelineWindow, strip: Strip) {
+    let run = TimelineRun { unit, ..TimelineRun::from(recorded.branch()) };
     let tape = TEXTS.with(|texts| Tape::new(texts, run, window, strip));
     let inside = |x: f64| (-1e-6..=strip.width + 1e-6).contains(&x);
 
@@ -422,7 +422,7 @@ fn a_very_long_run_is_laid_out_quickly_with_few_shapes() {
     let texts = Texts::english();
     for (name, window) in [
         ("whole", whole),
-        ("last second", TapeWindow::last(1_000_000, recorded.cluster.now())),
+        ("last second", TimelineWindow::last(1_000_000, recorded.cluster.now())),
         ("closest", whole.zoomed(0.0, 5_000_000, whole)),
     ] {
         let start = Instant::now();

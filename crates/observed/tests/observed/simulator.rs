@@ -18,7 +18,7 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, BrokenRules, Effect, EntryId, Message, Payload, Role, ServerSet, Timer};
 use script::{Played, Runner};
-use test_support::schedule::{RandomAct, Schedule, churns, duels, readings};
+use test_support::schedule::{RandomAction, Schedule, leader_churn, contested_elections, concurrent_reads};
 use text::Texts;
 
 /// Checks a run with these rules disabled. Returns the violated rules and the line count.
@@ -32,7 +32,7 @@ fn found(schedule: &Schedule, broken: BrokenRules) -> (BTreeSet<&'static str>, u
         TraceOptions::default().with(TraceOption::Etcd, false).with(TraceOption::Snapshots, false),
     );
     for act in &schedule.acts {
-        act.carry_out(&mut cluster, &mut Vec::new(), &mut |cluster, events| {
+        act.apply(&mut cluster, &mut Vec::new(), &mut |cluster, events| {
             for observation in observations(cluster, events) {
                 lines += 1;
                 names.extend(checker.observe(&observation).iter().map(|breach| breach.rule.name));
@@ -133,7 +133,7 @@ fn message(message: &Message) -> Option<(u64, ObservedRpc)> {
     Some((message.term(), rpc))
 }
 
-/// Removes the state variables whose bits are set in `gaps`.
+/// Removes the state variables whose bits are set in `snapshot_transfers`.
 fn with_gaps(mut line: Observation, gaps: u8) -> Observation {
     line.state.term.take_if(|_| gaps & 1 > 0);
     line.state.role.take_if(|_| gaps & 2 > 0);
@@ -144,7 +144,7 @@ fn with_gaps(mut line: Observation, gaps: u8) -> Observation {
 }
 
 fn runs() -> impl Strategy<Value = Schedule> {
-    prop_oneof![churns(20..120), duels(20..120), readings(20..120)]
+    prop_oneof![leader_churn(20..120), contested_elections(20..120), concurrent_reads(20..120)]
 }
 
 proptest! {
@@ -161,7 +161,7 @@ proptest! {
         let (mut cluster, mut checker) = (schedule.cluster(), TraceChecker::default());
         let mut gaps = gaps.into_iter().cycle();
         for act in &schedule.acts {
-            act.carry_out(&mut cluster, &mut Vec::new(), &mut |cluster, events| {
+            act.apply(&mut cluster, &mut Vec::new(), &mut |cluster, events| {
                 for (line, gaps) in observations(cluster, events).into_iter().zip(&mut gaps) {
                     let found = checker.observe(&with_gaps(line, gaps));
                     assert!(found.is_empty(), "{found:?}");
@@ -222,7 +222,7 @@ fn first_in_script(name: &str) -> Option<String> {
                 commands.iter().try_for_each(|command| cluster.apply(command, &mut events)).ok()?;
             }
             Played::Command(Command::Run(until)) => {
-                RandomAct::Run(until - cluster.now()).carry_out(
+                RandomAction::Run(until - cluster.now()).apply(
                     &mut cluster,
                     &mut events,
                     &mut observe,

@@ -1,14 +1,14 @@
 //! Backing up by whole terms (§5.3, end).
 
 use raft::{AppendEntriesReply, BackUpHint, Config, Message, refusals_until_logs_meet};
-use test_support::lone::Lone;
-use test_support::table::Table;
-use test_support::{append_entries, at, request, sheet};
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
+use test_support::{append_entries, at, request, persistent_state};
 
 /// Returns the hint that a follower with this log sends when it rejects this `prevLogIndex` and
 /// `prevLogTerm`.
 fn hint(log: &[u64], (index, term): (u64, u64)) -> Option<BackUpHint> {
-    let mut follower = Lone::configured(3, by_terms(), sheet(8, None, log));
+    let mut follower = TestServer::configured(3, by_terms(), persistent_state(8, None, log));
     let sent = follower.receive(2, append_entries(8, at(index, term), &[8], 0));
     match sent[..] {
         [(2, Message::AppendEntriesReply(AppendEntriesReply { accepted: false, hint, .. }))] => {
@@ -45,7 +45,7 @@ fn the_leader_skips_the_conflicting_term() {
         (BackUpHint::End(99), 10),
         (BackUpHint::Conflict(at(0, 0)), 1),
     ] {
-        let mut leader = Lone::configured_leader(3, by_terms(), 8, &log);
+        let mut leader = TestServer::configured_leader(3, by_terms(), 8, &log);
         let (term, accepted, match_index) = (8, false, 10);
         let refusal = AppendEntriesReply { term, accepted, match_index, hint: Some(hint) };
         leader.receive(2, Message::AppendEntriesReply(refusal));
@@ -59,13 +59,13 @@ fn the_leader_skips_the_conflicting_term() {
 fn backing_up_takes_one_rejection_per_term() {
     let logs = [&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6][..], &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]];
     let refusals = [true, false].map(|back_up_by_terms| {
-        let mut sim = Table::booted(&logs.map(|log| sheet(6, None, log)));
+        let mut sim = TestCluster::booted(&logs.map(|log| persistent_state(6, None, log)));
         let mut settings = *sim.cluster.settings();
         settings.raft.back_up_by_terms = back_up_by_terms;
-        sim.does(cluster::Command::Set(settings));
+        sim.apply(cluster::Command::Set(settings));
         let [leader, follower] = [1, 2].map(|n| sim.node(n).persistent().log.clone());
-        sim.elect_by_hand(1);
-        sim.does(request("x"));
+        sim.elect_manually(1);
+        sim.apply(request("x"));
         sim.settle();
         assert_eq!(sim.log(1), sim.log(2));
         let (by_terms, by_entries) = refusals_until_logs_meet(&leader, &follower, 11);

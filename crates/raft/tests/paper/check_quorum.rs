@@ -3,8 +3,8 @@
 use cluster::Settings;
 use raft::RoleKind::{Follower, Leader};
 use raft::{Config, Message, ReadIndexReply, Rule, Timer};
-use test_support::lone::Lone;
-use test_support::table::Table;
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
 use test_support::{accepted, refused, refused_at, s};
 
 fn with_check_quorum() -> Config {
@@ -14,10 +14,10 @@ fn with_check_quorum() -> Config {
 /// A leader steps down if an election timeout passes without replies from a majority. diss. §6.2
 #[test]
 fn a_leader_without_replies_from_a_majority_steps_down() {
-    let mut leader = Lone::configured_leader(5, with_check_quorum(), 2, &[]);
+    let mut leader = TestServer::configured_leader(5, with_check_quorum(), 2, &[]);
     let elected_at = leader.now;
     leader.receive(2, accepted(2, 0));
-    assert_eq!(leader.run_out(Timer::CheckQuorum), []);
+    assert_eq!(leader.fire(Timer::CheckQuorum), []);
     assert_eq!(leader.now, elected_at + 300_000);
     assert_eq!((leader.role(), leader.term(), leader.voted_for()), (Follower, 2, Some(s(1))));
     assert!(leader.fired(Rule::CheckQuorum));
@@ -28,19 +28,19 @@ fn a_leader_without_replies_from_a_majority_steps_down() {
 /// election timeout after the last replies from a majority. diss. §6.2
 #[test]
 fn replies_from_a_majority_keep_a_leader_for_an_election_timeout() {
-    let mut leader = Lone::configured_leader(5, with_check_quorum(), 2, &[1]);
+    let mut leader = TestServer::configured_leader(5, with_check_quorum(), 2, &[1]);
     let elected_at = leader.now;
     leader.now += 100_000;
     leader.receive(2, accepted(2, 0));
     leader.now += 20_000;
     leader.receive(3, refused_at(2, 1));
-    leader.run_out(Timer::CheckQuorum);
+    leader.fire(Timer::CheckQuorum);
     assert_eq!((leader.now, leader.role()), (elected_at + 300_000, Leader));
     leader.receive(2, Message::ReadIndexReply(ReadIndexReply { term: 2, round: 7, commit: None }));
     leader.receive(4, refused(1));
     leader.receive(5, refused(2));
     while leader.server.is_leader() {
-        leader.run_out(Timer::CheckQuorum);
+        leader.fire(Timer::CheckQuorum);
     }
     assert_eq!(
         leader.now,
@@ -52,9 +52,9 @@ fn replies_from_a_majority_keep_a_leader_for_an_election_timeout() {
 /// A single server is a majority. diss. §6.2
 #[test]
 fn a_single_server_never_steps_down() {
-    let mut leader = Lone::configured_leader(1, with_check_quorum(), 2, &[]);
+    let mut leader = TestServer::configured_leader(1, with_check_quorum(), 2, &[]);
     for _ in 0..3 {
-        leader.run_out(Timer::CheckQuorum);
+        leader.fire(Timer::CheckQuorum);
         assert!(leader.server.is_leader());
     }
 }
@@ -64,9 +64,9 @@ fn a_single_server_never_steps_down() {
 fn a_minority_leader_steps_down_only_with_check_quorum() {
     for check_quorum in [true, false] {
         let raft = Config { check_quorum, ..Config::default() };
-        let mut sim = Table::with(Settings { raft, ..Settings::default() });
+        let mut sim = TestCluster::with(Settings { raft, ..Settings::default() });
         let leader = sim.elect();
-        sim.split_off(&[leader.number()]);
+        sim.partition(&[leader.number()]);
         sim.run(2_000_000);
         assert_eq!(sim.server(leader.number()).is_leader(), !check_quorum);
         let leaders = sim.cluster.leaders().count();
@@ -78,7 +78,7 @@ fn a_minority_leader_steps_down_only_with_check_quorum() {
 /// §6.2
 #[test]
 fn enabling_check_quorum_uses_the_new_timeout() {
-    let mut leader = Lone::leader(3, 2, &[]);
+    let mut leader = TestServer::leader(3, 2, &[]);
     let config = Config { election_timeout_max_us: 900_000, ..with_check_quorum() };
     leader.server.reconfigure(leader.now, config);
     assert_eq!(leader.ends_at(Timer::CheckQuorum), Some(leader.now + 900_000));

@@ -3,11 +3,11 @@
 use cluster::{Command, Settings};
 use raft::RoleKind::Follower;
 use raft::{Config, Effect, Message, Reason, Rule, Term, Timer};
-use test_support::lone::Lone;
-use test_support::table::Table;
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
 use test_support::{
     accepted, append, append_entries, at, chunk, compacted, entry, granted, installed, joint,
-    members_entry, refused_at, request, request_vote, s, sheet, simple, values,
+    members_entry, refused_at, request, request_vote, s, persistent_state, simple, values,
 };
 
 fn in_chunks_of(snapshot_chunk: usize) -> Config {
@@ -15,10 +15,10 @@ fn in_chunks_of(snapshot_chunk: usize) -> Config {
 }
 
 /// Returns `S1` of three as leader of term 4, with the first four of its five entries compacted.
-fn leader(snapshot_chunk: usize) -> Lone {
+fn leader(snapshot_chunk: usize) -> TestServer {
     let state = compacted(3, &[1, 1, 2, 2, 3], 4, simple(&[1, 2, 3]));
-    let mut leader = Lone::configured(3, in_chunks_of(snapshot_chunk), state);
-    leader.run_out(Timer::Election);
+    let mut leader = TestServer::configured(3, in_chunks_of(snapshot_chunk), state);
+    leader.fire(Timer::Election);
     leader.receive(2, granted(4));
     assert!(leader.server.is_leader());
     leader
@@ -29,15 +29,15 @@ fn part(from: usize, to: usize) -> Message {
     chunk(4, &[1, 1, 2, 2], (from, to), simple(&[1, 2, 3]))
 }
 
-fn follower(term: Term, log: &[Term]) -> Lone {
-    Lone::with(3, sheet(term, None, log))
+fn follower(term: Term, log: &[Term]) -> TestServer {
+    TestServer::with(3, persistent_state(term, None, log))
 }
 
-fn applied(server: &Lone) -> Vec<raft::Value> {
+fn applied(server: &TestServer) -> Vec<raft::Value> {
     server.server.applied().copied().collect()
 }
 
-fn kept_log(server: &Lone) -> Option<bool> {
+fn kept_log(server: &TestServer) -> Option<bool> {
     server.step_events.iter().find_map(|event| match event.effect {
         Effect::SnapshotInstalled { kept_log, .. } => Some(kept_log),
         _ => None,
@@ -62,7 +62,7 @@ fn a_snapshot_replaces_the_applied_entries() {
 /// A snapshot holds the configuration as of its last entry, not a later one. §7
 #[test]
 fn a_snapshot_holds_the_configuration_as_of_its_last_entry() {
-    let mut server = Lone::of(3);
+    let mut server = TestServer::of(3);
     let old = members_entry(1, joint(&[1, 2, 3], &[1, 2]));
     let new = members_entry(1, simple(&[1, 2]));
     server.receive(2, append(1, at(0, 0), &[entry(1, 1), old, new], 2));
@@ -82,7 +82,7 @@ fn a_snapshot_holds_the_configuration_as_of_its_last_entry() {
 #[test]
 fn servers_take_snapshots_independently() {
     let config = Config { snapshot_at: Some(2), ..Config::default() };
-    let mut server = Lone::configured(3, config, sheet(1, None, &[1, 1, 1, 1, 1]));
+    let mut server = TestServer::configured(3, config, persistent_state(1, None, &[1, 1, 1, 1, 1]));
     server.receive(2, append_entries(1, at(5, 1), &[], 1));
     assert_eq!(server.snapshot(), 0);
     server.receive(2, append_entries(1, at(5, 1), &[], 2));
@@ -97,7 +97,7 @@ fn servers_take_snapshots_independently() {
 /// §7
 #[test]
 fn the_consistency_check_works_after_a_snapshot() {
-    let mut server = Lone::with(3, compacted(2, &[1, 1, 2], 3, simple(&[1, 2, 3])));
+    let mut server = TestServer::with(3, compacted(2, &[1, 1, 2], 3, simple(&[1, 2, 3])));
     assert_eq!(server.receive(2, append_entries(2, at(3, 2), &[2], 3)), [(2, accepted(2, 4))]);
     assert_eq!(server.receive(2, append_entries(2, at(9, 2), &[2], 3)), [(2, refused_at(2, 9))]);
     // An old request that starts before the snapshot: the compacted entries are skipped.
@@ -112,9 +112,9 @@ fn the_consistency_check_works_after_a_snapshot() {
 /// §5.4.1
 #[test]
 fn a_snapshot_counts_as_the_end_of_the_log_in_elections() {
-    let mut server = Lone::with(3, compacted(2, &[1, 1, 2], 3, simple(&[1, 2, 3])));
-    assert_eq!(server.run_out(Timer::Election)[0], (2, request_vote(3, at(3, 2))));
-    let mut voter = Lone::with(3, compacted(2, &[1, 1, 2], 3, simple(&[1, 2, 3])));
+    let mut server = TestServer::with(3, compacted(2, &[1, 1, 2], 3, simple(&[1, 2, 3])));
+    assert_eq!(server.fire(Timer::Election)[0], (2, request_vote(3, at(3, 2))));
+    let mut voter = TestServer::with(3, compacted(2, &[1, 1, 2], 3, simple(&[1, 2, 3])));
     voter.receive(2, request_vote(3, at(2, 2)));
     assert_eq!(voter.voted_for(), None);
     voter.receive(3, request_vote(3, at(3, 2)));
@@ -126,8 +126,8 @@ fn a_snapshot_counts_as_the_end_of_the_log_in_elections() {
 #[test]
 fn a_follower_that_needs_compacted_entries_gets_the_snapshot() {
     let mut leader = leader(8);
-    assert_eq!(leader.hear_refusal(3, 4), [(3, append_entries(4, at(4, 2), &[3], 4))]);
-    assert_eq!(leader.hear_refusal(3, 4), [(3, part(0, 4))]);
+    assert_eq!(leader.receive_rejection(3, 4), [(3, append_entries(4, at(4, 2), &[3], 4))]);
+    assert_eq!(leader.receive_rejection(3, 4), [(3, part(0, 4))]);
     let sent = leader.receive(3, installed(4, at(4, 2), 4, true));
     assert_eq!(sent, [(3, append_entries(4, at(4, 2), &[3], 4))], "the later entries follow");
     assert_eq!(leader.progress(3), (5, 4));
@@ -137,8 +137,8 @@ fn a_follower_that_needs_compacted_entries_gets_the_snapshot() {
 #[test]
 fn a_snapshot_is_sent_in_ordered_chunks() {
     let mut leader = leader(3);
-    leader.hear_refusal(3, 4);
-    assert_eq!(leader.hear_refusal(3, 4), [(3, part(0, 3))]);
+    leader.receive_rejection(3, 4);
+    assert_eq!(leader.receive_rejection(3, 4), [(3, part(0, 3))]);
     assert_eq!(leader.receive(3, installed(4, at(4, 2), 3, false)), [(3, part(3, 4))]);
 
     let mut follower = follower(4, &[1]);
@@ -175,8 +175,8 @@ fn chunks_may_be_duplicated_delayed_and_reordered() {
 #[test]
 fn delayed_chunk_replies_are_ignored() {
     let mut leader = leader(1);
-    leader.hear_refusal(3, 4);
-    leader.hear_refusal(3, 4);
+    leader.receive_rejection(3, 4);
+    leader.receive_rejection(3, 4);
     for received in 1..=3 {
         leader.receive(3, installed(4, at(4, 2), received, false));
     }
@@ -194,8 +194,8 @@ fn delayed_chunk_replies_are_ignored() {
 #[test]
 fn a_transfer_restarts_after_the_follower_crashes() {
     let mut leader = leader(1);
-    leader.hear_refusal(3, 4);
-    let first = leader.hear_refusal(3, 4);
+    leader.receive_rejection(3, 4);
+    let first = leader.receive_rejection(3, 4);
     let mut follower = follower(4, &[]);
     let mut messages = first.clone();
     for _ in 0..2 {
@@ -210,7 +210,7 @@ fn a_transfer_restarts_after_the_follower_crashes() {
         let reply = follower.receive(1, messages[0].1.clone());
         messages = leader.receive(3, reply[0].1.clone());
         if messages.is_empty() {
-            messages = leader.run_out(Timer::Retry);
+            messages = leader.fire(Timer::Retry);
         }
         messages.retain(|(to, _)| *to == 3);
         if follower.snapshot() == 4 {
@@ -224,11 +224,11 @@ fn a_transfer_restarts_after_the_follower_crashes() {
 #[test]
 fn a_lost_chunk_is_sent_again() {
     let mut leader = leader(3);
-    leader.hear_refusal(3, 4);
-    let sent = leader.hear_refusal(3, 4);
-    let again = leader.run_out(Timer::Retry);
+    leader.receive_rejection(3, 4);
+    let sent = leader.receive_rejection(3, 4);
+    let again = leader.fire(Timer::Retry);
     assert!(again.contains(&sent[0]), "{again:?}");
-    let heartbeat = leader.run_out(Timer::Heartbeat);
+    let heartbeat = leader.fire(Timer::Heartbeat);
     assert!(heartbeat.contains(&sent[0]), "a heartbeat carries it too: {heartbeat:?}");
 }
 
@@ -289,7 +289,7 @@ fn an_install_snapshot_resets_the_election_timer() {
     assert!((250_000..=400_000).contains(&ends_at));
     assert!(server.fired(Rule::Heartbeat));
 
-    let mut candidate = Lone::candidate(3, 4, &[]);
+    let mut candidate = TestServer::candidate(3, 4, &[]);
     candidate.receive(2, part(0, 2));
     assert_eq!((candidate.role(), candidate.server.known_leader()), (Follower, Some(s(2))));
 }
@@ -297,7 +297,7 @@ fn an_install_snapshot_resets_the_election_timer() {
 /// A server adopts the snapshot's configuration, unless its log has a later one. §7, §6
 #[test]
 fn a_snapshot_carries_the_configuration() {
-    let mut joining = Lone::stranger();
+    let mut joining = TestServer::joining();
     let members = simple(&[1, 2, 3, 4]);
     joining.receive(2, chunk(4, &[1, 1], (0, 2), members));
     assert_eq!(joining.server.configuration(), members);
@@ -309,7 +309,7 @@ fn a_snapshot_carries_the_configuration() {
 /// The snapshot is on stable storage, so a restarted server begins with its state. §7
 #[test]
 fn a_restart_begins_with_the_snapshot() {
-    let mut server = Lone::with(3, compacted(3, &[1, 1, 2, 2, 3], 4, simple(&[1, 2, 3])));
+    let mut server = TestServer::with(3, compacted(3, &[1, 1, 2, 2, 3], 4, simple(&[1, 2, 3])));
     server.receive(2, append_entries(3, at(5, 3), &[], 5));
     assert_eq!(applied(&server), values(&[1, 1, 2, 2, 3]));
     server.restart();
@@ -321,19 +321,19 @@ fn a_restart_begins_with_the_snapshot() {
 /// A snapshot includes the client sessions, so its commands are not applied again. §7, §8
 #[test]
 fn a_snapshot_keeps_the_sessions() {
-    let mut sim = Table::with(Settings {
+    let mut sim = TestCluster::with(Settings {
         servers: 3,
         client_retry_us: Some(5_000_000),
         ..Settings::default()
     });
-    sim.does(Command::Hold);
-    sim.elect_by_hand(1);
-    sim.split_off(&[3]);
-    sim.does(request("a"));
+    sim.apply(Command::Hold);
+    sim.elect_manually(1);
+    sim.partition(&[3]);
+    sim.apply(request("a"));
     sim.settle();
-    sim.does(Command::TakeSnapshot(s(1)));
-    sim.does(Command::Heal);
-    sim.does(Command::Heartbeat(s(1)));
+    sim.apply(Command::TakeSnapshot(s(1)));
+    sim.apply(Command::Heal);
+    sim.apply(Command::Heartbeat(s(1)));
     sim.settle();
     let session = test_support::session(1, 1);
     assert_eq!(sim.node(3).persistent().log.start(), at(1, 1));

@@ -5,18 +5,18 @@ use std::collections::BTreeSet;
 
 use cluster::{Command, Settings};
 use raft::{Config, Effect, Message, Micros, RequestVoteReply, Rule, Term, Timer};
-use test_support::lone::Lone;
-use test_support::table::Table;
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
 use test_support::{
     accepted, append_entries, at, denied, granted, refused, refused_at, request_vote, s, servers,
-    sheet,
+    persistent_state,
 };
 
 /// A server starts as a follower. §5.2
 #[test]
 fn a_server_starts_as_follower() {
-    assert_eq!(Lone::of(3).role(), Follower);
-    assert_eq!(Lone::with(3, sheet(7, Some(1), &[1, 7])).role(), Follower);
+    assert_eq!(TestServer::of(3).role(), Follower);
+    assert_eq!(TestServer::with(3, persistent_state(7, Some(1), &[1, 7])).role(), Follower);
 }
 
 /// A server remains a follower as long as it hears from a leader or grants a vote before its
@@ -30,7 +30,7 @@ fn heartbeats_and_granted_votes_reset_the_election_timer() {
         (|term| request_vote(term, at(0, 0)), Rule::GrantVote),
     ];
     for (message, rule) in messages {
-        let mut server = Lone::of(3);
+        let mut server = TestServer::of(3);
         for nth in 1..=20 {
             server.now =
                 server.ends_at(Timer::Election).expect("a follower has an election timer") - 1;
@@ -49,7 +49,7 @@ fn heartbeats_and_granted_votes_reset_the_election_timer() {
 /// receive replies would keep others from starting an election. §5.5
 #[test]
 fn a_repeated_vote_request_does_not_reset_the_election_timer() {
-    let mut server = Lone::of(3);
+    let mut server = TestServer::of(3);
     server.receive(3, request_vote(1, at(0, 0)));
     let voted = server.server.clone();
     server.now = server.ends_at(Timer::Election).expect("a follower has an election timer") - 1;
@@ -61,7 +61,7 @@ fn a_repeated_vote_request_does_not_reset_the_election_timer() {
 #[test]
 fn a_rejected_request_does_not_reset_the_election_timer() {
     for message in [request_vote(2, at(0, 0)), append_entries(1, at(0, 0), &[], 0)] {
-        let mut server = Lone::with(3, sheet(2, None, &[1]));
+        let mut server = TestServer::with(3, persistent_state(2, None, &[1]));
         let ends_at = server.ends_at(Timer::Election);
         server.now = 100_000;
         server.receive(2, message);
@@ -73,12 +73,12 @@ fn a_rejected_request_does_not_reset_the_election_timer() {
 /// authority. §5.2
 #[test]
 fn a_leader_sends_heartbeats_to_all_followers() {
-    let mut server = Lone::leader(5, 1, &[]);
+    let mut server = TestServer::leader(5, 1, &[]);
     let elected_at = server.now;
     for beat in 1..=3 {
         let heartbeat = append_entries(1, at(0, 0), &[], 0);
         let to_all: Vec<_> = (2..=5).map(|follower| (follower, heartbeat.clone())).collect();
-        assert_eq!(server.run_out(Timer::Heartbeat), to_all);
+        assert_eq!(server.fire(Timer::Heartbeat), to_all);
         assert!(server.fired(Rule::Heartbeat));
         assert_eq!(server.now, elected_at + beat * 50_000);
     }
@@ -88,11 +88,11 @@ fn a_leader_sends_heartbeats_to_all_followers() {
 /// votes for itself and requests votes from all other servers. §5.2
 #[test]
 fn a_follower_that_times_out_starts_an_election() {
-    let mut server = Lone::with(5, sheet(3, Some(4), &[1, 3]));
+    let mut server = TestServer::with(5, persistent_state(3, Some(4), &[1, 3]));
     assert_eq!(server.server.next_timer().map(|(_, timer)| timer), Some(Timer::Election));
     let ask = request_vote(4, at(2, 3));
     let to_all: Vec<_> = (2..=5).map(|voter| (voter, ask.clone())).collect();
-    assert_eq!(server.run_out(Timer::Election), to_all);
+    assert_eq!(server.fire(Timer::Election), to_all);
     assert_eq!((server.role(), server.term()), (Candidate, 4));
     assert_eq!(server.voted_for(), Some(s(1)));
     let votes = server.server.role().as_candidate().map(|candidate| candidate.votes);
@@ -102,11 +102,11 @@ fn a_follower_that_times_out_starts_an_election() {
 /// A candidate that times out starts a new election in the next term, with only its own vote. §5.2
 #[test]
 fn a_candidate_that_times_out_starts_a_new_election() {
-    let mut server = Lone::candidate(5, 1, &[]);
+    let mut server = TestServer::candidate(5, 1, &[]);
     server.receive(2, granted(1));
     server.receive(3, denied(1));
     for term in 2..=4 {
-        assert_eq!(server.run_out(Timer::Election).len(), 4, "all peers are asked");
+        assert_eq!(server.fire(Timer::Election).len(), 4, "all peers are asked");
         assert_eq!((server.role(), server.term()), (Candidate, term));
         let candidate = server.server.role().as_candidate().expect("a candidate");
         assert_eq!((candidate.votes, candidate.refusals), (servers(&[1]), servers(&[])));
@@ -120,8 +120,8 @@ fn a_candidate_that_times_out_starts_a_new_election() {
 fn a_candidate_with_a_majority_becomes_leader() {
     for (count, needed) in [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5), (9, 5)]
     {
-        let mut server = Lone::of(count);
-        server.run_out(Timer::Election);
+        let mut server = TestServer::of(count);
+        server.fire(Timer::Election);
         for voter in 2..=needed {
             assert_eq!(server.role(), Candidate, "{} votes of {count}", voter - 1);
             server.receive(voter, granted(1));
@@ -133,7 +133,7 @@ fn a_candidate_with_a_majority_becomes_leader() {
 /// A candidate that a majority denies remains a candidate. §5.2
 #[test]
 fn a_candidate_denied_by_a_majority_does_not_become_leader() {
-    let mut server = Lone::candidate(5, 1, &[]);
+    let mut server = TestServer::candidate(5, 1, &[]);
     for voter in 2..=5 {
         assert_eq!(server.receive(voter, denied(1)), []);
         assert_eq!(server.role(), Candidate);
@@ -143,7 +143,7 @@ fn a_candidate_denied_by_a_majority_does_not_become_leader() {
 /// A duplicated vote counts once. §5.2
 #[test]
 fn a_vote_counts_once() {
-    let mut server = Lone::candidate(5, 1, &[]);
+    let mut server = TestServer::candidate(5, 1, &[]);
     for _ in 0..5 {
         server.receive(2, granted(1));
     }
@@ -153,7 +153,7 @@ fn a_vote_counts_once() {
 /// A vote that arrives after the election is won or lost changes nothing. §5.2
 #[test]
 fn a_late_vote_changes_nothing() {
-    for server in [Lone::leader(5, 1, &[]), Lone::with(5, sheet(1, Some(1), &[]))] {
+    for server in [TestServer::leader(5, 1, &[]), TestServer::with(5, persistent_state(1, Some(1), &[]))] {
         for vote in [granted(1), denied(1)] {
             let mut after = server.clone();
             assert_eq!(after.receive(4, vote), []);
@@ -175,7 +175,7 @@ fn a_server_grants_one_vote_per_term() {
         (Some(3), 2, denied(1)),
         (Some(1), 2, denied(1)),
     ] {
-        let mut server = Lone::with(3, sheet(1, voted_for, &[]));
+        let mut server = TestServer::with(3, persistent_state(1, voted_for, &[]));
         let answer = server.receive(candidate, request_vote(1, at(0, 0)));
         assert_eq!(answer, [(candidate, vote)], "to S{candidate} after {voted_for:?}");
         assert_eq!(server.voted_for(), Some(s(voted_for.unwrap_or(candidate))));
@@ -185,7 +185,7 @@ fn a_server_grants_one_vote_per_term() {
 /// A server can vote again in a new term. §5.2
 #[test]
 fn a_server_votes_again_in_the_next_term() {
-    let mut server = Lone::with(3, sheet(1, Some(2), &[]));
+    let mut server = TestServer::with(3, persistent_state(1, Some(2), &[]));
     assert_eq!(server.receive(3, request_vote(2, at(0, 0))), [(3, granted(2))]);
     assert_eq!((server.term(), server.voted_for()), (2, Some(s(3))));
 }
@@ -193,7 +193,7 @@ fn a_server_votes_again_in_the_next_term() {
 /// The winner immediately sends heartbeats to all servers to prevent new elections. §5.2
 #[test]
 fn a_new_leader_announces_itself_to_all_servers() {
-    let mut server = Lone::candidate(5, 1, &[]);
+    let mut server = TestServer::candidate(5, 1, &[]);
     server.receive(2, granted(1));
     let heartbeat = append_entries(1, at(0, 0), &[], 0);
     let to_all: Vec<_> = (2..=5).map(|follower| (follower, heartbeat.clone())).collect();
@@ -210,7 +210,7 @@ fn a_candidate_follows_the_leader_of_its_term() {
         (3, at(1, 1), accepted(3, 1)),
         (2, at(9, 2), refused_at(2, 9)),
     ] {
-        let mut server = Lone::candidate(3, 2, &[1]);
+        let mut server = TestServer::candidate(3, 2, &[1]);
         assert_eq!(server.receive(3, append_entries(term, prev, &[], 0)), [(3, answer)]);
         assert_eq!((server.role(), server.term()), (Follower, term));
         let found = Effect::FoundLeader { leader: s(3) };
@@ -221,7 +221,7 @@ fn a_candidate_follows_the_leader_of_its_term() {
 /// A candidate rejects a leader from an earlier term and remains a candidate. §5.2
 #[test]
 fn a_candidate_rejects_the_leader_of_an_earlier_term() {
-    let mut server = Lone::candidate(3, 2, &[1]);
+    let mut server = TestServer::candidate(3, 2, &[1]);
     assert_eq!(server.receive(3, append_entries(1, at(1, 1), &[], 0)), [(3, refused(2))]);
     assert_eq!((server.role(), server.term()), (Candidate, 2));
 }
@@ -229,7 +229,7 @@ fn a_candidate_rejects_the_leader_of_an_earlier_term() {
 /// A deposed leader must campaign again like any other server. §5.2
 #[test]
 fn a_deposed_leader_waits_for_an_election_timeout_again() {
-    let mut server = Lone::leader(3, 1, &[]);
+    let mut server = TestServer::leader(3, 1, &[]);
     assert_eq!(server.ends_at(Timer::Election), None, "a leader has no election timer");
     server.receive(2, refused(2));
     let wait =
@@ -242,7 +242,7 @@ fn a_deposed_leader_waits_for_an_election_timeout_again() {
 fn election_timeouts_are_drawn_from_the_whole_interval() {
     let mut tenths = BTreeSet::new();
     for seed in 0..500 {
-        let server = Lone::seeded(seed, 3, Config::default(), sheet(0, None, &[]));
+        let server = TestServer::seeded(seed, 3, Config::default(), persistent_state(0, None, &[]));
         let timeout = server.ends_at(Timer::Election).expect("a follower has an election timer");
         assert!((150_000..=300_000).contains(&timeout));
         tenths.insert((timeout - 150_000) / 15_001);
@@ -257,12 +257,12 @@ fn each_timer_reset_draws_a_new_timeout() {
         let drawn: BTreeSet<_> = (0..50).map(|_| next()).collect();
         drawn.len()
     };
-    let mut candidate = Lone::of(3);
+    let mut candidate = TestServer::of(3);
     let elections = spans(Box::new(move || {
-        candidate.run_out(Timer::Election);
+        candidate.fire(Timer::Election);
         candidate.ends_at(Timer::Election).map(|ends_at| ends_at - candidate.now)
     }));
-    let mut follower = Lone::of(3);
+    let mut follower = TestServer::of(3);
     let heartbeats = spans(Box::new(move || {
         follower.receive(2, append_entries(1, at(0, 0), &[], 0));
         follower.ends_at(Timer::Election).map(|ends_at| ends_at - follower.now)
@@ -276,7 +276,7 @@ fn each_timer_reset_draws_a_new_timeout() {
 fn most_elections_are_won_in_the_first_round() {
     for count in [3, 5, 7] {
         let first_round = (0..100).filter(|&seed| {
-            let mut sim = Table::with(Settings { servers: count, seed, ..Default::default() });
+            let mut sim = TestCluster::with(Settings { servers: count, seed, ..Default::default() });
             sim.elect();
             sim.term(1) == 1
         });
@@ -288,14 +288,14 @@ fn most_elections_are_won_in_the_first_round() {
 /// A split vote is resolved by the first server to time out in a later round. §5.2
 #[test]
 fn a_split_vote_is_resolved_in_a_later_term() {
-    let mut sim = Table::held(4);
-    sim.does(Command::Timeout(s(1)));
-    sim.does(Command::Timeout(s(2)));
+    let mut sim = TestCluster::in_hold_mode(4);
+    sim.apply(Command::Timeout(s(1)));
+    sim.apply(Command::Timeout(s(2)));
     sim.deliver(1, 3);
     sim.deliver(2, 4);
     sim.settle();
     assert_eq!(sim.cluster.leader(), None, "two votes each");
-    sim.does(Command::Flow);
+    sim.apply(Command::Flow);
     sim.elect();
     assert!(sim.term(1) > 1);
 }
@@ -303,15 +303,15 @@ fn a_split_vote_is_resolved_in_a_later_term() {
 /// A cluster of one is its own majority. §5.2
 #[test]
 fn a_single_server_elects_itself() {
-    let mut server = Lone::of(1);
-    assert_eq!(server.run_out(Timer::Election), []);
+    let mut server = TestServer::of(1);
+    assert_eq!(server.fire(Timer::Election), []);
     assert_eq!((server.role(), server.term()), (Leader, 1));
 }
 
 /// A leader neither votes for nor follows another server in its own term. §5.2
 #[test]
 fn a_leader_accepts_no_rival_in_its_term() {
-    let mut server = Lone::leader(3, 2, &[1]);
+    let mut server = TestServer::leader(3, 2, &[1]);
     assert_eq!(server.receive(2, request_vote(2, at(9, 2))), [(2, denied(2))]);
     assert_eq!(server.receive(2, append_entries(2, at(0, 0), &[], 0)), []);
     assert_eq!((server.role(), server.log()), (Leader, vec![1]));
@@ -320,7 +320,7 @@ fn a_leader_accepts_no_rival_in_its_term() {
 /// A vote carries the term in which it was granted. §5.2
 #[test]
 fn a_vote_carries_its_term() {
-    let mut server = Lone::of(3);
+    let mut server = TestServer::of(3);
     let sent = server.receive(2, request_vote(6, at(0, 0)));
     assert!(matches!(
         sent[..],

@@ -2,9 +2,9 @@
 
 use cluster::{ClientEvent, Command, EventKind, ReadNews};
 use raft::{Effect, Input, Message, ReadIndex, ReadIndexReply, Timer};
-use test_support::lone::Lone;
-use test_support::table::Table;
-use test_support::{append_entries, at, request, s, sheet};
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
+use test_support::{append_entries, at, request, s, persistent_state};
 
 fn ask(term: u64, id: u64) -> Message {
     Message::ReadIndex(ReadIndex { term, round: id, follower: true })
@@ -14,7 +14,7 @@ fn index_reply(term: u64, id: u64, commit: u64) -> Message {
     Message::ReadIndexReply(ReadIndexReply { term, round: id, commit: Some(commit) })
 }
 
-fn answered(server: &Lone) -> Vec<u64> {
+fn answered(server: &TestServer) -> Vec<u64> {
     let answers = server.step_events.iter().filter_map(|event| match event.effect {
         Effect::ReadFromApplied { id, .. } => Some(id),
         _ => None,
@@ -23,8 +23,8 @@ fn answered(server: &Lone) -> Vec<u64> {
 }
 
 /// Returns `S1` of three, following `S2` in term 2, with one of its two entries applied.
-fn follower() -> Lone {
-    let mut follower = Lone::with(3, sheet(2, None, &[1, 2]));
+fn follower() -> TestServer {
+    let mut follower = TestServer::with(3, persistent_state(2, None, &[1, 2]));
     follower.receive(2, append_entries(2, at(2, 2), &[], 1));
     follower
 }
@@ -45,10 +45,10 @@ fn a_follower_answers_once_it_has_applied_the_read_index() {
 /// The leader confirms its leadership before it returns a read index. §6.4
 #[test]
 fn a_leader_confirms_its_leadership_before_returning_a_read_index() {
-    let mut leader = Lone::leader(5, 2, &[1]);
+    let mut leader = TestServer::leader(5, 2, &[1]);
     leader.request("a");
-    leader.match_all(2);
-    leader.match_all(3);
+    leader.ack_all(2);
+    leader.ack_all(3);
     let round = Message::ReadIndex(ReadIndex { term: 2, round: 1, follower: false });
     let asked = leader.receive(4, ask(2, 7));
     assert_eq!(asked, (2..=5).map(|to| (to, round.clone())).collect::<Vec<_>>());
@@ -62,14 +62,14 @@ fn a_leader_confirms_its_leadership_before_returning_a_read_index() {
 /// leader. §6.4
 #[test]
 fn a_former_leader_returns_no_read_index() {
-    let mut restarted = Lone::with(3, sheet(2, Some(1), &[1]));
+    let mut restarted = TestServer::with(3, persistent_state(2, Some(1), &[1]));
     assert_eq!(restarted.receive(3, ask(2, 7)), []);
     assert_eq!(restarted.server.known_leader(), None);
 }
 
 #[test]
 fn a_follower_without_a_leader_rejects_the_read() {
-    let mut follower = Lone::with(3, sheet(2, None, &[1]));
+    let mut follower = TestServer::with(3, persistent_state(2, None, &[1]));
     assert_eq!(follower.step(Input::ReadHere(7)), []);
     let is_redirect = |event: &raft::StepEvent| {
         matches!(event.effect, Effect::ReadRedirected { id: 7, leader: None })
@@ -94,14 +94,14 @@ fn a_lost_read_index_request_is_retried() {
 /// In hold mode no time passes, so a heartbeat alone must trigger the retry.
 #[test]
 fn a_lost_read_index_request_is_retried_while_the_clock_is_paused() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("a"));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("a"));
     sim.settle();
-    sim.does(Command::ReadHere(s(3)));
+    sim.apply(Command::ReadHere(s(3)));
     let request_id = sim.envelope(3, 1);
-    sim.does(Command::Drop(request_id));
-    sim.does(Command::Heartbeat(s(1)));
+    sim.apply(Command::Drop(request_id));
+    sim.apply(Command::Heartbeat(s(1)));
     sim.settle();
     assert_eq!(sim.cluster.clients().last_read(), Some("a"));
 }
@@ -111,15 +111,15 @@ fn a_lost_read_index_request_is_retried_while_the_clock_is_paused() {
 fn a_new_candidate_abandons_its_reads() {
     let mut follower = follower();
     follower.step(Input::ReadHere(7));
-    follower.run_out(Timer::Election);
+    follower.fire(Timer::Election);
     assert!(follower.step_events.iter().any(|event| event.effect == Effect::ReadGivenUp { id: 7 }));
     assert!(follower.server.volatile().reads.is_empty());
 
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(Command::ReadHere(s(3)));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(Command::ReadHere(s(3)));
     sim.clear();
-    let events = sim.does(Command::Timeout(s(3)));
+    let events = sim.apply(Command::Timeout(s(3)));
     let unanswered = ClientEvent::Read(1, s(3), ReadNews::Unanswered);
     assert!(events.contains(&EventKind::Client(unanswered)), "{events:?}");
     assert_eq!(sim.cluster.clients().waiting(), 0);
@@ -128,19 +128,19 @@ fn a_new_candidate_abandons_its_reads() {
 /// A lagging follower waits instead of returning stale data. §6.4
 #[test]
 fn a_lagging_follower_answers_after_catching_up() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("a"));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("a"));
     sim.deliver(1, 2);
     sim.deliver(2, 1);
     sim.clear();
     assert_eq!((sim.commit(1), sim.commit(3)), (1, 0));
-    sim.does(Command::ReadHere(s(3)));
+    sim.apply(Command::ReadHere(s(3)));
     sim.settle();
     assert_eq!(sim.cluster.clients().last_read(), None);
-    sim.does(Command::Heartbeat(s(1)));
+    sim.apply(Command::Heartbeat(s(1)));
     sim.settle();
-    sim.does(Command::Heartbeat(s(1)));
+    sim.apply(Command::Heartbeat(s(1)));
     sim.settle();
     assert_eq!(sim.cluster.clients().last_read(), Some("a"));
     assert_eq!(sim.cluster.violation(), None);

@@ -2,20 +2,20 @@
 
 use cluster::{Command, Refusal};
 use raft::{ChangeRefusal, Input, LearnerChange, TransferRefusal};
-use test_support::lone::Lone;
-use test_support::table::Table;
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
 use test_support::{append, at, joint, members_entry, request, s, servers, simple};
 
 /// Returns `S1` of three as leader of term 2, with `S4` committed as a learner.
-fn with_learner() -> Lone {
-    let mut leader = Lone::leader(3, 2, &[]);
+fn with_learner() -> TestServer {
+    let mut leader = TestServer::leader(3, 2, &[]);
     change(&mut leader, LearnerChange::Add, 4);
-    leader.match_all(2);
+    leader.ack_all(2);
     assert!(leader.server.is_configuration_committed());
     leader
 }
 
-fn change(leader: &mut Lone, change: LearnerChange, server: usize) {
+fn change(leader: &mut TestServer, change: LearnerChange, server: usize) {
     leader.step(Input::ChangeLearner(change, s(server)));
 }
 
@@ -34,9 +34,9 @@ fn a_learner_does_not_count_toward_commits() {
     let mut leader = with_learner();
     let sent: Vec<usize> = leader.request("a").iter().map(|(to, _)| *to).collect();
     assert_eq!(sent, [2, 3, 4], "it gets the log");
-    leader.match_all(4);
+    leader.ack_all(4);
     assert_eq!(leader.commit(), 1, "S1 and S4 hold the entry: that is one vote of three");
-    leader.match_all(3);
+    leader.ack_all(3);
     assert_eq!(leader.commit(), 2);
 }
 
@@ -51,7 +51,7 @@ fn a_learner_confirms_no_read() {
 /// A learner never campaigns, however long it hears nothing. diss. §4.2.1
 #[test]
 fn a_learner_starts_no_election() {
-    let mut learner = Lone::stranger();
+    let mut learner = TestServer::joining();
     let members = simple(&[2, 3, 4]).with_learners(servers(&[1]));
     learner.receive(2, append(1, at(0, 0), &[members_entry(1, members)], 1));
     assert!(!learner.server.may_campaign());
@@ -65,21 +65,21 @@ fn promoting_a_learner_uses_joint_consensus() {
     let mut leader = with_learner();
     change(&mut leader, LearnerChange::Promote, 4);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3]).with_learners(servers(&[4])));
-    leader.match_all(4);
+    leader.ack_all(4);
     assert_eq!(leader.server.configuration(), joint(&[1, 2, 3], &[1, 2, 3, 4]));
-    leader.match_all(2);
-    leader.match_all(3);
+    leader.ack_all(2);
+    leader.ack_all(3);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3, 4]));
 }
 
 /// A demoted voter keeps its vote until both majorities have committed the change. diss. §4.2.1
 #[test]
 fn demoting_a_voter_uses_joint_consensus() {
-    let mut leader = Lone::leader(3, 2, &[]);
+    let mut leader = TestServer::leader(3, 2, &[]);
     change(&mut leader, LearnerChange::Demote, 3);
     let learners = servers(&[3]);
     assert_eq!(leader.server.configuration(), joint(&[1, 2, 3], &[1, 2]).with_learners(learners));
-    leader.match_all(2);
+    leader.ack_all(2);
     assert_eq!(leader.server.configuration(), simple(&[1, 2]).with_learners(learners));
     assert_eq!(leader.server.receivers(), servers(&[2, 3]), "it still receives the log");
 }
@@ -87,45 +87,45 @@ fn demoting_a_voter_uses_joint_consensus() {
 /// An impossible learner change is rejected with a reason. diss. §4.2.1
 #[test]
 fn invalid_learner_changes_are_rejected() {
-    let mut sim = Table::held(3);
+    let mut sim = TestCluster::in_hold_mode(3);
     let refused = |refusal| Refusal::Change(refusal);
     let learner = |change, server| Command::ChangeLearner(change, s(server));
-    sim.refuses(learner(LearnerChange::Add, 4), Refusal::NoLeader);
-    sim.elect_by_hand(1);
-    sim.refuses(learner(LearnerChange::Add, 5), Refusal::NextServer(s(4)));
-    sim.refuses(learner(LearnerChange::Add, 2), refused(ChangeRefusal::Votes(s(2))));
-    sim.refuses(learner(LearnerChange::Promote, 2), refused(ChangeRefusal::IsNoLearner(s(2))));
-    sim.refuses(learner(LearnerChange::Demote, 4), refused(ChangeRefusal::HasNoVote(s(4))));
-    sim.does(learner(LearnerChange::Add, 4));
+    sim.assert_refused(learner(LearnerChange::Add, 4), Refusal::NoLeader);
+    sim.elect_manually(1);
+    sim.assert_refused(learner(LearnerChange::Add, 5), Refusal::NextServer(s(4)));
+    sim.assert_refused(learner(LearnerChange::Add, 2), refused(ChangeRefusal::Votes(s(2))));
+    sim.assert_refused(learner(LearnerChange::Promote, 2), refused(ChangeRefusal::IsNoLearner(s(2))));
+    sim.assert_refused(learner(LearnerChange::Demote, 4), refused(ChangeRefusal::HasNoVote(s(4))));
+    sim.apply(learner(LearnerChange::Add, 4));
     let pending = simple(&[1, 2, 3]).with_learners(servers(&[4]));
     let not_committed = refused(ChangeRefusal::NotCommitted(pending));
-    sim.refuses(learner(LearnerChange::Promote, 4), not_committed);
+    sim.assert_refused(learner(LearnerChange::Promote, 4), not_committed);
     sim.settle();
-    sim.refuses(learner(LearnerChange::Add, 4), refused(ChangeRefusal::NoChange));
+    sim.assert_refused(learner(LearnerChange::Add, 4), refused(ChangeRefusal::NoChange));
     let no_voter = Refusal::Transfer(s(1), TransferRefusal::NotAVoter(s(4)));
-    sim.refuses(Command::Transfer(s(1), s(4)), no_voter);
+    sim.assert_refused(Command::Transfer(s(1), s(4)), no_voter);
 }
 
 /// The last voter cannot be demoted. diss. §4.2.1
 #[test]
 fn the_last_voter_cannot_be_demoted() {
-    let mut sim = Table::held(1);
-    sim.elect_by_hand(1);
+    let mut sim = TestCluster::in_hold_mode(1);
+    sim.elect_manually(1);
     let demote = Command::ChangeLearner(LearnerChange::Demote, s(1));
-    sim.refuses(demote, Refusal::Change(ChangeRefusal::NoMembers));
+    sim.assert_refused(demote, Refusal::Change(ChangeRefusal::NoMembers));
 }
 
 /// A demoted leader leads until the change is committed, then receives the log from its successor.
 /// diss. §4.2.1, §4.2.2
 #[test]
 fn a_leader_can_become_a_learner() {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     let leader = sim.elect();
-    sim.does(Command::ChangeLearner(LearnerChange::Demote, leader));
+    sim.apply(Command::ChangeLearner(LearnerChange::Demote, leader));
     sim.run(2_000_000);
     assert_eq!(sim.members(), servers(&[1, 2, 3]).without(leader));
     assert_ne!(sim.leader(), leader);
-    sim.does(request("a"));
+    sim.apply(request("a"));
     sim.run(200_000);
     assert_eq!(sim.server(leader.number()).applied().count(), 1);
 }

@@ -2,9 +2,9 @@
 
 use cluster::{Command, Property, Settings, Violation};
 use raft::{Config, Effect, Input, Message, Micros, ReadIndex, ReadIndexReply, Reason, Timer};
-use test_support::lone::Lone;
-use test_support::table::Table;
-use test_support::{at, request, request_vote, s, sheet, value};
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
+use test_support::{at, request, request_vote, s, persistent_state, value};
 
 fn with_lease() -> Config {
     Config { lease: true, no_op: true, ..Config::default() }
@@ -12,9 +12,9 @@ fn with_lease() -> Config {
 
 /// Returns `S1` of three as leader of term 2, with its no-op committed and a round confirmed that
 /// started at 400 ms.
-fn confirmed() -> Lone {
-    let mut leader = Lone::configured_leader(3, with_lease(), 2, &[1]);
-    leader.match_all(2);
+fn confirmed() -> TestServer {
+    let mut leader = TestServer::configured_leader(3, with_lease(), 2, &[1]);
+    leader.ack_all(2);
     leader.now = 400_000;
     leader.step(Input::Read(1));
     leader.now = 420_000;
@@ -22,7 +22,7 @@ fn confirmed() -> Lone {
     leader
 }
 
-fn starts_round(leader: &mut Lone, id: u64) -> bool {
+fn starts_round(leader: &mut TestServer, id: u64) -> bool {
     let is_round = |(_, message): &(usize, Message)| {
         matches!(message, Message::ReadIndex(ReadIndex { follower: false, .. }))
     };
@@ -57,14 +57,14 @@ fn a_leadership_transfer_ends_the_lease() {
     leader.step(Input::Transfer(s(2)));
     assert!(starts_round(&mut leader, 2), "its lease is over");
     leader.receive(3, Message::ReadIndexReply(ReadIndexReply { term: 2, round: 2, commit: None }));
-    leader.run_out(Timer::Transfer);
+    leader.fire(Timer::Transfer);
     assert!(starts_round(&mut leader, 3), "the target may still start an election");
 }
 
 /// A restarted server may have confirmed a lease just before it crashed.
 #[test]
 fn a_restarted_server_grants_no_vote_for_an_election_timeout() {
-    let mut restarted = Lone::configured(3, with_lease(), sheet(1, None, &[1]));
+    let mut restarted = TestServer::configured(3, with_lease(), persistent_state(1, None, &[1]));
     restarted.now = 149_999;
     assert_eq!(restarted.receive(3, request_vote(2, at(1, 1))), []);
     let ignores = |event: &raft::StepEvent| {
@@ -84,18 +84,18 @@ fn a_manual_election_breaks_a_lease_only_without_leader_stickiness() {
 }
 
 fn violation_after_manual_election(raft: Config) -> Option<Property> {
-    let mut sim = Table::with(Settings { servers: 3, raft, ..Settings::default() });
-    sim.does(Command::Hold);
-    sim.elect_by_hand(1);
-    sim.does(request("a"));
+    let mut sim = TestCluster::with(Settings { servers: 3, raft, ..Settings::default() });
+    sim.apply(Command::Hold);
+    sim.elect_manually(1);
+    sim.apply(request("a"));
     sim.settle();
-    sim.does(Command::Read(Some(s(1))));
+    sim.apply(Command::Read(Some(s(1))));
     sim.settle();
-    sim.split_off(&[1]);
-    sim.does(Command::Timeout(s(2)));
+    sim.partition(&[1]);
+    sim.apply(Command::Timeout(s(2)));
     sim.settle();
-    sim.does(Command::Request(Some(s(2)), value("b")));
+    sim.apply(Command::Request(Some(s(2)), value("b")));
     sim.settle();
-    sim.does(Command::Read(Some(s(1))));
+    sim.apply(Command::Read(Some(s(1))));
     sim.cluster.violation().map(Violation::property)
 }

@@ -5,20 +5,20 @@ use raft::RoleKind::{Candidate, Follower};
 use raft::{
     ChangeRefusal, Config, Effect, Persistent, Reason, Role, Rule, Server, Tally, TimeoutNow, Timer,
 };
-use test_support::lone::Lone;
-use test_support::table::Table;
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
 use test_support::{
     accepted, append, append_entries, at, entry, forced_request_vote, granted, joint,
-    members_entry, refused, request, request_vote, s, servers, sheet, simple,
+    members_entry, refused, request, request_vote, s, servers, persistent_state, simple,
 };
 
 /// Returns `S1` of three as leader of term 2, with everything committed and a change to `members`
 /// requested.
-fn changing(members: &[usize]) -> Lone {
-    let mut leader = Lone::leader(3, 2, &[]);
+fn changing(members: &[usize]) -> TestServer {
+    let mut leader = TestServer::leader(3, 2, &[]);
     leader.request("a");
     for follower in [2, 3] {
-        leader.match_all(follower);
+        leader.ack_all(follower);
     }
     assert_eq!(leader.commit(), 1);
     leader.change(members);
@@ -27,7 +27,7 @@ fn changing(members: &[usize]) -> Lone {
 
 /// Returns a persistent state whose log ends with this configuration.
 fn state_with(configuration: raft::Configuration) -> raft::Persistent {
-    let mut state = sheet(1, None, &[1]);
+    let mut state = persistent_state(1, None, &[1]);
     state.log.push(members_entry(1, configuration));
     state
 }
@@ -48,12 +48,12 @@ fn c_old_new_takes_effect_when_it_is_appended() {
     let leader = changing(&[1, 2]);
     assert_eq!((leader.server.configuration(), leader.commit()), (joint(&[1, 2, 3], &[1, 2]), 1));
 
-    let mut follower = Lone::of(3);
+    let mut follower = TestServer::of(3);
     let new = members_entry(1, joint(&[1, 2, 3], &[1, 2, 3, 4]));
     follower.receive(2, append(1, at(0, 0), &[new], 0));
     assert_eq!(follower.server.configuration(), joint(&[1, 2, 3], &[1, 2, 3, 4]));
     assert!(!follower.server.is_configuration_committed());
-    let asked: Vec<usize> = follower.run_out(Timer::Election).iter().map(|(to, _)| *to).collect();
+    let asked: Vec<usize> = follower.fire(Timer::Election).iter().map(|(to, _)| *to).collect();
     assert_eq!(asked, [2, 3, 4], "it requests votes from both configurations");
 }
 
@@ -62,18 +62,18 @@ fn c_old_new_takes_effect_when_it_is_appended() {
 fn commits_need_both_majorities() {
     // From S1 S2 S3 to S1 S4 S5, which have caught up.
     let mut leader = changing(&[1, 4, 5]);
-    leader.match_all(4);
-    leader.match_all(5);
+    leader.ack_all(4);
+    leader.ack_all(5);
     assert_eq!(leader.server.configuration(), joint(&[1, 2, 3], &[1, 4, 5]));
     let mut new_only = leader.clone();
-    new_only.match_all(4);
-    new_only.match_all(5);
+    new_only.ack_all(4);
+    new_only.ack_all(5);
     assert_eq!(new_only.commit(), 1, "the new members are not enough");
     let mut old_only = leader.clone();
-    old_only.match_all(2);
-    old_only.match_all(3);
+    old_only.ack_all(2);
+    old_only.ack_all(3);
     assert_eq!(old_only.commit(), 1, "the old members are not enough");
-    old_only.match_all(4);
+    old_only.ack_all(4);
     assert_eq!(old_only.commit(), 2, "a majority of each is enough");
 }
 
@@ -84,8 +84,8 @@ fn elections_need_both_majorities() {
     for (voters, wins) in
         [(&[2_usize, 3][..], false), (&[4, 5], false), (&[2, 4], true), (&[3, 5], true)]
     {
-        let mut candidate = Lone::with(3, state.clone());
-        candidate.run_out(Timer::Election);
+        let mut candidate = TestServer::with(3, state.clone());
+        candidate.fire(Timer::Election);
         for &voter in voters {
             candidate.receive(voter, granted(2));
         }
@@ -96,8 +96,8 @@ fn elections_need_both_majorities() {
 /// Votes are tallied separately for the old and the new configuration. §6
 #[test]
 fn votes_are_counted_in_both_configurations() {
-    let mut candidate = Lone::with(3, state_with(joint(&[1, 2, 3], &[1, 4, 5, 6])));
-    candidate.run_out(Timer::Election);
+    let mut candidate = TestServer::with(3, state_with(joint(&[1, 2, 3], &[1, 4, 5, 6])));
+    candidate.fire(Timer::Election);
     candidate.receive(4, granted(2));
     let tallies = candidate.step_events.iter().find_map(|event| match &event.effect {
         Effect::VoteCounted { tallies, .. } => Some(tallies.to_vec()),
@@ -110,7 +110,7 @@ fn votes_are_counted_in_both_configurations() {
 #[test]
 fn entries_go_to_the_servers_of_both_configurations() {
     let mut leader = changing(&[1, 4]);
-    leader.match_all(4);
+    leader.ack_all(4);
     let to: Vec<usize> = leader.request("b").iter().map(|(to, _)| *to).collect();
     assert_eq!(to, [2, 3, 4]);
 }
@@ -119,7 +119,7 @@ fn entries_go_to_the_servers_of_both_configurations() {
 #[test]
 fn a_server_of_either_configuration_may_campaign() {
     for configuration in [joint(&[1, 2, 3], &[2, 3]), joint(&[2, 3], &[1, 2, 3])] {
-        let server = Lone::with(3, state_with(configuration));
+        let server = TestServer::with(3, state_with(configuration));
         assert!(server.server.may_campaign());
         assert_eq!(server.server.next_timer().map(|(_, timer)| timer), Some(Timer::Election));
     }
@@ -129,7 +129,7 @@ fn a_server_of_either_configuration_may_campaign() {
 #[test]
 fn c_new_follows_when_c_old_new_is_committed() {
     let mut leader = changing(&[1, 2]);
-    leader.match_all(2);
+    leader.ack_all(2);
     assert_eq!(leader.entries()[1..], ["members:S1,S2,S3/S1,S2@2", "members:S1,S2@2"]);
     assert!(leader.fired(Rule::LeaveJoint));
     assert_eq!(leader.server.configuration(), simple(&[1, 2]));
@@ -140,15 +140,15 @@ fn c_new_follows_when_c_old_new_is_committed() {
 fn c_new_is_committed_by_the_new_members_alone() {
     let mut leader = changing(&[1, 4, 5]);
     for learner in [4, 5] {
-        leader.match_all(learner);
+        leader.ack_all(learner);
     }
-    leader.match_all(4);
-    leader.match_all(2);
+    leader.ack_all(4);
+    leader.ack_all(2);
     assert_eq!(leader.server.configuration(), simple(&[1, 4, 5]));
-    leader.match_all(2);
-    leader.match_all(3);
+    leader.ack_all(2);
+    leader.ack_all(3);
     assert!(!leader.server.is_configuration_committed(), "the old members no longer count");
-    leader.match_all(4);
+    leader.ack_all(4);
     assert!(leader.server.is_configuration_committed());
 }
 
@@ -156,12 +156,12 @@ fn c_new_is_committed_by_the_new_members_alone() {
 #[test]
 fn nothing_is_resent_to_a_removed_server() {
     let mut leader = changing(&[1, 2]);
-    leader.match_all(2);
+    leader.ack_all(2);
     assert_eq!(leader.server.configuration(), simple(&[1, 2]));
-    leader.match_all(2);
-    let sent = leader.run_out(Timer::Retry);
+    leader.ack_all(2);
+    let sent = leader.fire(Timer::Retry);
     assert!(sent.iter().all(|(to, _)| *to != 3), "{sent:?}");
-    assert_eq!(leader.run_out(Timer::Heartbeat).len(), 1);
+    assert_eq!(leader.fire(Timer::Heartbeat).len(), 1);
     let (at, timer) = leader.server.next_timer().expect("a leader has a heartbeat");
     assert_eq!(timer, Timer::Heartbeat, "no retry is pending");
     assert!(at > leader.now);
@@ -176,7 +176,7 @@ fn new_servers_have_no_vote_until_they_have_caught_up() {
     assert_eq!(leader.server.receivers(), servers(&[2, 3, 4]));
     leader.request("b");
     leader.receive(4, accepted(2, 0));
-    leader.match_all(2);
+    leader.ack_all(2);
     assert_eq!(leader.commit(), 2, "two of the three are a majority");
     leader.receive(4, accepted(2, 1));
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3]), "one entry is still missing");
@@ -187,7 +187,7 @@ fn new_servers_have_no_vote_until_they_have_caught_up() {
 /// A server without a vote starts no election. §6
 #[test]
 fn a_non_voter_starts_no_election() {
-    let mut server = Lone::stranger();
+    let mut server = TestServer::joining();
     assert_eq!(server.server.next_timer(), None);
     server.receive(1, append_entries(1, at(0, 0), &[1, 1], 0));
     assert_eq!((server.log(), server.server.next_timer()), (vec![1, 1], None));
@@ -209,7 +209,7 @@ fn a_new_server_catches_up_from_the_first_entry() {
     let mut leader = changing(&[1, 2, 3, 4]);
     assert_eq!(leader.progress(4), (1, 0), "unchanged since the election");
     assert_eq!(leader.receive(4, refused(2)), [], "it cannot back up further");
-    leader.match_all(4);
+    leader.ack_all(4);
     assert_eq!(leader.progress(4), (2, 1));
     assert_eq!(leader.server.configuration(), joint(&[1, 2, 3], &[1, 2, 3, 4]));
 }
@@ -222,7 +222,7 @@ fn a_change_can_be_canceled_during_catch_up() {
     assert!(
         leader.step_events.iter().any(|event| matches!(event.effect, Effect::CatchUpEnded { .. }))
     );
-    leader.match_all(4);
+    leader.ack_all(4);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3]));
     assert_eq!(leader.server.receivers(), servers(&[2, 3]));
     let (at, timer) = leader.server.next_timer().expect("a leader has a heartbeat");
@@ -233,13 +233,13 @@ fn a_change_can_be_canceled_during_catch_up() {
 #[test]
 fn one_change_at_a_time() {
     let mut leader = changing(&[1, 2]);
-    let refusal = |leader: &Lone| leader.server.reason_to_refuse_change(servers(&[1, 3]));
+    let refusal = |leader: &TestServer| leader.server.reason_to_refuse_change(servers(&[1, 3]));
     let pending = joint(&[1, 2, 3], &[1, 2]);
     assert_eq!(refusal(&leader), Some(ChangeRefusal::NotCommitted(pending)));
     assert_eq!(leader.change(&[1, 3]), []);
-    leader.match_all(2);
+    leader.ack_all(2);
     assert_eq!(refusal(&leader), Some(ChangeRefusal::NotCommitted(simple(&[1, 2]))));
-    leader.match_all(2);
+    leader.ack_all(2);
     assert_eq!(refusal(&leader), None);
 
     let waiting = changing(&[1, 2, 3, 4]);
@@ -250,13 +250,13 @@ fn one_change_at_a_time() {
 /// An invalid membership change is rejected with a reason. §6
 #[test]
 fn invalid_membership_changes_are_rejected() {
-    let mut sim = Table::of(3);
-    sim.refuses(Command::ChangeMembers(servers(&[1, 2])), Refusal::NoLeader);
+    let mut sim = TestCluster::of(3);
+    sim.assert_refused(Command::ChangeMembers(servers(&[1, 2])), Refusal::NoLeader);
     sim.elect();
     let refused = |refusal| Refusal::Change(refusal);
-    sim.refuses(Command::ChangeMembers(servers(&[])), refused(ChangeRefusal::NoMembers));
-    sim.refuses(Command::ChangeMembers(servers(&[1, 2, 3])), refused(ChangeRefusal::NoChange));
-    sim.refuses(Command::ChangeMembers(servers(&[1, 2, 5])), Refusal::NextServer(s(4)));
+    sim.assert_refused(Command::ChangeMembers(servers(&[])), refused(ChangeRefusal::NoMembers));
+    sim.assert_refused(Command::ChangeMembers(servers(&[1, 2, 3])), refused(ChangeRefusal::NoChange));
+    sim.assert_refused(Command::ChangeMembers(servers(&[1, 2, 5])), Refusal::NextServer(s(4)));
     let follower = sim.members().without(sim.leader()).iter().next().expect("there are followers");
     let server = sim.server(follower.number());
     assert_eq!(server.reason_to_refuse_change(servers(&[1])), Some(ChangeRefusal::NotLeader));
@@ -266,11 +266,11 @@ fn invalid_membership_changes_are_rejected() {
 #[test]
 fn a_leader_that_is_not_in_c_new_does_not_count_itself() {
     let mut leader = changing(&[2, 3]);
-    leader.match_all(2);
-    leader.match_all(3);
+    leader.ack_all(2);
+    leader.ack_all(3);
     assert_eq!(leader.server.configuration(), simple(&[2, 3]));
     assert!(leader.server.is_leader(), "it remains leader until C-new is committed");
-    leader.match_all(2);
+    leader.ack_all(2);
     assert!(!leader.server.is_configuration_committed(), "only one of S2 and S3 has the entry");
 }
 
@@ -278,10 +278,10 @@ fn a_leader_that_is_not_in_c_new_does_not_count_itself() {
 #[test]
 fn a_leader_that_is_not_in_c_new_steps_down_when_it_is_committed() {
     let mut leader = changing(&[2, 3]);
-    leader.match_all(2);
-    leader.match_all(3);
-    leader.match_all(2);
-    let sent = leader.match_all(3);
+    leader.ack_all(2);
+    leader.ack_all(3);
+    leader.ack_all(2);
+    let sent = leader.ack_all(3);
     assert_eq!(leader.role(), Follower);
     assert!(leader.fired(Rule::LeaveCluster));
     assert_eq!(sent.len(), 2, "the new members hear that it is committed");
@@ -293,7 +293,7 @@ fn a_leader_that_is_not_in_c_new_steps_down_when_it_is_committed() {
 /// only one with an up-to-date log. diss. §4.2.2
 #[test]
 fn a_server_outside_c_new_may_campaign_until_c_new_is_committed() {
-    let mut server = Lone::stranger();
+    let mut server = TestServer::joining();
     let entries = [
         members_entry(1, simple(&[1, 2])),
         members_entry(1, joint(&[1, 2], &[2])),
@@ -304,11 +304,11 @@ fn a_server_outside_c_new_may_campaign_until_c_new_is_committed() {
     server.restart();
     assert_eq!(server.commit(), 0);
     assert!(server.server.may_campaign(), "after a restart it does not know what is committed");
-    server.run_out(Timer::Election);
+    server.fire(Timer::Election);
     server.receive(2, granted(2));
     assert!(server.server.is_leader(), "with the vote of S2, the only member of C-new");
     assert_eq!(server.entries()[3..], ["no-op@2"]);
-    server.match_all(2);
+    server.ack_all(2);
     assert_eq!(server.role(), Follower, "it has completed the change");
     assert!(!server.server.may_campaign());
 }
@@ -316,7 +316,7 @@ fn a_server_outside_c_new_may_campaign_until_c_new_is_committed() {
 /// A server reverts to the previous configuration if an uncommitted one is truncated. §6
 #[test]
 fn a_truncated_configuration_is_rolled_back() {
-    let mut server = Lone::with(3, state_with(joint(&[1, 2, 3], &[1, 2])));
+    let mut server = TestServer::with(3, state_with(joint(&[1, 2, 3], &[1, 2])));
     server.receive(2, append_entries(2, at(1, 1), &[2], 0));
     assert_eq!(server.server.configuration(), simple(&[1, 2, 3]));
     assert!(server.fired(Rule::RollBackMembers));
@@ -327,7 +327,7 @@ fn a_truncated_configuration_is_rolled_back() {
 fn the_latest_configuration_in_the_log_applies() {
     let mut state = state_with(joint(&[1, 2, 3], &[1, 2]));
     state.log.push(members_entry(1, simple(&[1, 2])));
-    let mut server = Lone::with(3, state);
+    let mut server = TestServer::with(3, state);
     assert_eq!(server.server.configuration(), simple(&[1, 2]));
     server.restart();
     assert_eq!(server.server.configuration(), simple(&[1, 2]));
@@ -339,26 +339,26 @@ fn the_latest_configuration_in_the_log_applies() {
 /// own term for that, because older entries are not committed by counting replicas. §6, §5.4.2
 #[test]
 fn the_next_leader_completes_a_change() {
-    let mut leader = Lone::with(3, state_with(joint(&[1, 2, 3], &[1, 2])));
-    leader.run_out(Timer::Election);
+    let mut leader = TestServer::with(3, state_with(joint(&[1, 2, 3], &[1, 2])));
+    leader.fire(Timer::Election);
     leader.receive(2, granted(2));
     assert!(leader.server.is_leader());
     assert_eq!(leader.entries()[2..], ["no-op@2"]);
-    leader.match_all(2);
+    leader.ack_all(2);
     assert_eq!(leader.entries()[3..], ["members:S1,S2@2"]);
 }
 
 /// The next leader also completes a change if it already knows that C-old,new is committed. §6
 #[test]
 fn the_next_leader_leaves_a_joint_configuration_that_is_committed() {
-    let mut follower = Lone::of(3);
+    let mut follower = TestServer::of(3);
     let entries = [entry(1, 1), members_entry(1, joint(&[1, 2, 3], &[1, 2]))];
     follower.receive(2, append(1, at(0, 0), &entries, 2));
     assert!(follower.server.is_configuration_committed());
-    follower.run_out(Timer::Election);
+    follower.fire(Timer::Election);
     follower.receive(2, granted(2));
     assert!(follower.server.is_leader());
-    follower.match_all(2);
+    follower.ack_all(2);
     assert_eq!(follower.server.configuration(), simple(&[1, 2]), "C-new follows automatically");
 }
 
@@ -367,7 +367,7 @@ fn the_next_leader_leaves_a_joint_configuration_that_is_committed() {
 #[test]
 fn a_removed_server_cannot_disrupt_a_live_leader() {
     let outsider = request_vote(9, at(9, 9));
-    let mut follower = Lone::of(3);
+    let mut follower = TestServer::of(3);
     follower.receive(2, append_entries(1, at(0, 0), &[], 0));
     follower.now += 149_999;
     assert_eq!(follower.receive(4, outsider.clone()), []);
@@ -376,7 +376,7 @@ fn a_removed_server_cannot_disrupt_a_live_leader() {
     follower.now += 1;
     assert_eq!(follower.receive(4, outsider.clone()), [(4, granted(9))], "the leader is silent");
 
-    let mut leader = Lone::leader(3, 2, &[]);
+    let mut leader = TestServer::leader(3, 2, &[]);
     assert_eq!(leader.receive(4, outsider), []);
     assert!(leader.server.is_leader());
 }
@@ -387,7 +387,7 @@ fn a_removed_server_cannot_disrupt_a_live_leader() {
 fn leader_stickiness_also_applies_to_members() {
     for leader_stickiness in [true, false] {
         let config = Config { leader_stickiness, ..Config::default() };
-        let mut follower = Lone::configured(3, config, Persistent::default());
+        let mut follower = TestServer::configured(3, config, Persistent::default());
         follower.receive(2, append_entries(1, at(0, 0), &[], 0));
         let in_the_same_term = follower.clone().receive(3, request_vote(1, at(0, 0)));
         let in_a_newer_term = follower.receive(3, request_vote(2, at(0, 0)));
@@ -406,16 +406,16 @@ fn leader_stickiness_also_applies_to_members() {
 #[test]
 fn a_forced_election_overrides_leader_stickiness() {
     let ask = forced_request_vote(2, at(0, 0));
-    let mut follower = Lone::of(3);
+    let mut follower = TestServer::of(3);
     follower.receive(2, append_entries(1, at(0, 0), &[], 0));
     assert_eq!(follower.receive(3, ask.clone()), [(3, granted(2))]);
 
     let requests = [(2, ask.clone()), (3, ask)];
-    let mut manual = Lone::with(3, sheet(1, None, &[]));
+    let mut manual = TestServer::with(3, persistent_state(1, None, &[]));
     assert_eq!(manual.step(raft::Input::ForceElection), requests);
-    assert_eq!(manual.run_out(Timer::Retry), requests);
-    assert_eq!(manual.run_out(Timer::Election)[0], (2, request_vote(3, at(0, 0))), "not forced");
-    let mut successor = Lone::with(3, sheet(1, None, &[]));
+    assert_eq!(manual.fire(Timer::Retry), requests);
+    assert_eq!(manual.fire(Timer::Election)[0], (2, request_vote(3, at(0, 0))), "not forced");
+    let mut successor = TestServer::with(3, persistent_state(1, None, &[]));
     assert_eq!(successor.receive(2, TimeoutNow { term: 1 }.into()), requests);
 }
 
@@ -423,19 +423,19 @@ fn a_forced_election_overrides_leader_stickiness() {
 #[test]
 fn all_members_can_be_replaced_under_load() {
     let settings = Settings { servers: 3, ..Settings::default() };
-    let mut sim = Table::with(Settings {
+    let mut sim = TestCluster::with(Settings {
         client_retry_us: Some(200_000),
         raft: Config { no_op: true, ..settings.raft },
         ..settings
     });
     sim.elect();
     for nth in 0..10 {
-        sim.does(request(&format!("v{nth}")));
+        sim.apply(request(&format!("v{nth}")));
         sim.run(20_000);
     }
-    sim.does(Command::ChangeMembers(servers(&[4, 5, 6])));
+    sim.apply(Command::ChangeMembers(servers(&[4, 5, 6])));
     for nth in 10..100 {
-        sim.does(Command::Request(None, test_support::value(&format!("v{nth}"))));
+        sim.apply(Command::Request(None, test_support::value(&format!("v{nth}"))));
         sim.run(20_000);
     }
     sim.run(2_000_000);
@@ -459,11 +459,11 @@ fn all_members_can_be_replaced_under_load() {
 /// During joint consensus, neither the old nor the new members can decide alone. §6
 #[test]
 fn neither_configuration_decides_alone_during_a_change() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("a"));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("a"));
     sim.settle();
-    sim.does(Command::ChangeMembers(servers(&[1, 4, 5])));
+    sim.apply(Command::ChangeMembers(servers(&[1, 4, 5])));
     // The new members catch up, and the leader appends C-old,new.
     sim.settle_among(&[1, 4, 5]);
     assert_eq!(sim.cluster.configuration(), joint(&[1, 2, 3], &[1, 4, 5]));
@@ -471,7 +471,7 @@ fn neither_configuration_decides_alone_during_a_change() {
     sim.clear();
     sim.crash(&[1]);
     // The old members have not seen C-old,new and can elect a leader. The new members cannot.
-    sim.does(Command::Timeout(s(2)));
+    sim.apply(Command::Timeout(s(2)));
     sim.settle_among(&[2, 3]);
     assert_eq!(
         sim.cluster.leader(),
@@ -479,7 +479,7 @@ fn neither_configuration_decides_alone_during_a_change() {
         "S2 and S3 don't know of the change: they are C-old"
     );
     sim.clear();
-    sim.does(Command::Timeout(s(4)));
+    sim.apply(Command::Timeout(s(4)));
     sim.settle_among(&[4, 5]);
     assert_eq!(sim.role(4), Candidate, "S4 needs a majority of the old members too");
 }
@@ -488,19 +488,19 @@ fn neither_configuration_decides_alone_during_a_change() {
 /// rejoin later. §6
 #[test]
 fn a_removed_server_is_notified_and_can_rejoin() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     let leader = sim.elect();
     let removed = sim.members().without(leader).iter().last().expect("there are followers");
     let members = sim.members();
-    sim.does(request("a"));
+    sim.apply(request("a"));
     sim.run(200_000);
-    sim.does(Command::ChangeMembers(members.without(removed)));
+    sim.apply(Command::ChangeMembers(members.without(removed)));
     sim.run(200_000);
     assert!(!sim.server(removed.number()).may_campaign());
     sim.run(3_000_000);
-    sim.does(request("b"));
+    sim.apply(request("b"));
     sim.run(100_000);
-    sim.does(Command::ChangeMembers(members));
+    sim.apply(Command::ChangeMembers(members));
     sim.run(1_000_000);
     assert_eq!((sim.members(), sim.leader()), (members, leader));
     assert_eq!(sim.term(leader.number()), sim.term(removed.number()));
@@ -510,8 +510,8 @@ fn a_removed_server_is_notified_and_can_rejoin() {
 #[test]
 fn a_reply_from_a_removed_server_does_not_depose_the_leader() {
     let mut leader = changing(&[1, 2]);
-    leader.match_all(2);
-    leader.match_all(2);
+    leader.ack_all(2);
+    leader.ack_all(2);
     assert!(leader.sent().iter().any(|(to, _)| *to == 3), "S3 is notified");
     leader.receive(3, refused(9));
     assert!(leader.server.is_leader() && leader.fired(Rule::StickToLeader));

@@ -1,12 +1,12 @@
 //! Pipelined replication (dissertation §10.2.2).
 
 use raft::{AppendEntries, Config, Message, Reason, Rule, Timer};
-use test_support::lone::Lone;
+use test_support::single::TestServer;
 use test_support::{accepted, refused_at, s};
 
-fn leader(depth: usize) -> Lone {
+fn leader(depth: usize) -> TestServer {
     let config = Config { pipeline: depth, max_entries: 1, ..Config::default() };
-    Lone::configured_leader(3, config, 1, &[])
+    TestServer::configured_leader(3, config, 1, &[])
 }
 
 /// Returns the `prevLogIndex` and entry count of each `AppendEntries` sent to `S2`.
@@ -20,7 +20,7 @@ fn to_s2(sent: &[(usize, Message)]) -> Vec<(u64, usize)> {
     batches
 }
 
-fn requests(leader: &mut Lone, texts: &[&str]) -> Vec<(u64, usize)> {
+fn requests(leader: &mut TestServer, texts: &[&str]) -> Vec<(u64, usize)> {
     texts.iter().flat_map(|text| to_s2(&leader.request(text))).collect()
 }
 
@@ -47,7 +47,7 @@ fn without_a_pipeline_next_index_waits_for_the_reply() {
 #[test]
 fn nothing_is_pipelined_while_the_leader_probes() {
     let config = Config { pipeline: 3, max_entries: 1, ..Config::default() };
-    let mut leader = Lone::configured_leader(3, config, 2, &[1, 1]);
+    let mut leader = TestServer::configured_leader(3, config, 2, &[1, 1]);
     assert_eq!(requests(&mut leader, &["a", "b"]), [(2, 1), (2, 1)]);
     assert_eq!(to_s2(&leader.receive(2, refused_at(2, 2))), [(1, 1)]);
     assert_eq!(to_s2(&leader.receive(2, accepted(2, 2))), [(2, 1), (3, 1)]);
@@ -73,7 +73,7 @@ fn a_timeout_resets_next_index() {
     let mut leader = leader(4);
     requests(&mut leader, &["a", "b", "c"]);
     leader.receive(2, accepted(1, 1));
-    assert_eq!(to_s2(&leader.run_out(Timer::Retry)), [(1, 1)]);
+    assert_eq!(to_s2(&leader.fire(Timer::Retry)), [(1, 1)]);
     assert!(leader.ends_at(Timer::Retry) > Some(leader.now), "the retry timer restarted");
 }
 
@@ -95,9 +95,9 @@ fn a_follower_that_lost_its_log_receives_it_again() {
 fn a_heartbeat_is_anchored_at_match_index() {
     let mut leader = leader(2);
     requests(&mut leader, &["a", "b", "c"]);
-    assert_eq!(to_s2(&leader.run_out(Timer::Heartbeat)), [(0, 0)]);
+    assert_eq!(to_s2(&leader.fire(Timer::Heartbeat)), [(0, 0)]);
     leader.receive(2, accepted(1, 1));
-    assert_eq!(to_s2(&leader.run_out(Timer::Heartbeat)), [(1, 0)]);
+    assert_eq!(to_s2(&leader.fire(Timer::Heartbeat)), [(1, 0)]);
 }
 
 /// Reordered replies do not undo progress.

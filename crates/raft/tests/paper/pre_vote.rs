@@ -3,9 +3,9 @@
 use cluster::{Command, Settings};
 use raft::RoleKind::{Candidate, Follower, Leader, PreCandidate};
 use raft::{Config, Effect, EntryId, Message, PreVote, PreVoteReply, Reason, Rule, Term, Timer};
-use test_support::lone::Lone;
-use test_support::table::Table;
-use test_support::{append_entries, at, request_vote, s, sheet};
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
+use test_support::{append_entries, at, request_vote, s, persistent_state};
 
 fn with_pre_vote() -> Config {
     Config { pre_vote: true, ..Config::default() }
@@ -24,9 +24,9 @@ fn pre_vote_denied(term: Term) -> Message {
 }
 
 /// Returns `S1` of three as a pre-candidate for term 4.
-fn pre_candidate() -> Lone {
-    let mut server = Lone::configured(3, with_pre_vote(), sheet(3, Some(2), &[1, 3]));
-    server.run_out(Timer::Election);
+fn pre_candidate() -> TestServer {
+    let mut server = TestServer::configured(3, with_pre_vote(), persistent_state(3, Some(2), &[1, 3]));
+    server.fire(Timer::Election);
     server
 }
 
@@ -37,7 +37,7 @@ fn requesting_pre_votes_changes_neither_term_nor_vote() {
     assert_eq!((server.role(), server.term(), server.voted_for()), (PreCandidate, 3, Some(s(2))));
     let ask = pre_vote(4, at(2, 3));
     assert_eq!(server.sent(), [(2, ask.clone()), (3, ask.clone())]);
-    assert_eq!(server.run_out(Timer::Retry), [(2, ask.clone()), (3, ask)], "§5.5");
+    assert_eq!(server.fire(Timer::Retry), [(2, ask.clone()), (3, ask)], "§5.5");
 }
 
 /// A server increments its term and starts a real election only once a majority would vote for it.
@@ -66,7 +66,7 @@ fn pre_votes_do_not_count_as_votes() {
 /// A pre-vote is not binding: the voter's term, vote and timer stay the same. diss. §9.6
 #[test]
 fn granting_a_pre_vote_changes_no_state() {
-    let mut server = Lone::with(3, sheet(3, Some(2), &[1, 3]));
+    let mut server = TestServer::with(3, persistent_state(3, Some(2), &[1, 3]));
     let before = server.server.clone();
     assert_eq!(server.receive(3, pre_vote(4, at(2, 3))), [(3, pre_vote_granted(4))]);
     assert_eq!(server.receive(2, pre_vote(9, at(2, 3))), [(2, pre_vote_granted(9))]);
@@ -76,7 +76,7 @@ fn granting_a_pre_vote_changes_no_state() {
 /// The election restriction applies to pre-votes too. diss. §9.6, §5.4.1
 #[test]
 fn a_less_up_to_date_log_gets_no_pre_vote() {
-    let mut server = Lone::with(3, sheet(3, None, &[1, 3]));
+    let mut server = TestServer::with(3, persistent_state(3, None, &[1, 3]));
     for last in [at(1, 3), at(9, 1), at(0, 0)] {
         assert_eq!(server.receive(3, pre_vote(4, last)), [(3, pre_vote_denied(3))]);
     }
@@ -86,7 +86,7 @@ fn a_less_up_to_date_log_gets_no_pre_vote() {
 /// §9.6, §6.2
 #[test]
 fn pre_votes_are_denied_while_there_is_a_leader() {
-    let mut server = Lone::of(3);
+    let mut server = TestServer::of(3);
     server.receive(2, append_entries(1, at(0, 0), &[], 0));
     server.now += 149_999;
     assert_eq!(server.receive(3, pre_vote(2, at(0, 0))), [(3, pre_vote_denied(1))]);
@@ -98,7 +98,7 @@ fn pre_votes_are_denied_while_there_is_a_leader() {
     server.now += 1;
     assert_eq!(server.receive(3, pre_vote(2, at(0, 0))), [(3, pre_vote_granted(2))]);
 
-    let mut leader = Lone::leader(3, 2, &[]);
+    let mut leader = TestServer::leader(3, 2, &[]);
     assert_eq!(leader.receive(3, pre_vote(3, at(9, 9))), [(3, pre_vote_denied(2))]);
 }
 
@@ -106,7 +106,7 @@ fn pre_votes_are_denied_while_there_is_a_leader() {
 /// diss. §9.6, §5.1
 #[test]
 fn a_denial_carries_the_newer_term() {
-    let mut voter = Lone::with(3, sheet(7, None, &[]));
+    let mut voter = TestServer::with(3, persistent_state(7, None, &[]));
     assert_eq!(voter.receive(3, pre_vote(4, at(9, 9))), [(3, pre_vote_denied(7))]);
     assert_eq!(voter.receive(3, pre_vote(7, at(9, 9))), [(3, pre_vote_denied(7))]);
 
@@ -143,8 +143,8 @@ fn pre_votes_count_only_for_their_term() {
 /// A single server needs no pre-votes from others. diss. §9.6
 #[test]
 fn a_single_server_elects_itself_with_pre_vote_too() {
-    let mut server = Lone::configured(1, with_pre_vote(), sheet(0, None, &[]));
-    server.run_out(Timer::Election);
+    let mut server = TestServer::configured(1, with_pre_vote(), persistent_state(0, None, &[]));
+    server.fire(Timer::Election);
     assert_eq!((server.role(), server.term()), (Leader, 1));
 }
 
@@ -154,14 +154,14 @@ fn a_single_server_elects_itself_with_pre_vote_too() {
 fn a_partitioned_server_rejoins_without_an_election() {
     for pre_vote in [true, false] {
         let raft = Config { pre_vote, ..Config::default() };
-        let mut sim = Table::with(Settings { servers: 5, raft, ..Settings::default() });
+        let mut sim = TestCluster::with(Settings { servers: 5, raft, ..Settings::default() });
         let leader = sim.elect();
         let term = sim.term(leader.number());
         let cut_off = sim.members().without(leader).iter().next().expect("there are followers");
-        sim.split_off(&[cut_off.number()]);
+        sim.partition(&[cut_off.number()]);
         sim.run(3_000_000);
         assert_eq!(sim.term(cut_off.number()) == term, pre_vote);
-        sim.does(Command::Heal);
+        sim.apply(Command::Heal);
         sim.run(1_000_000);
         assert_eq!(sim.leader() == leader && sim.term(leader.number()) == term, pre_vote);
     }

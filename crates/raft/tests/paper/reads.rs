@@ -3,9 +3,9 @@
 use cluster::{ClientEvent, Command, EventKind, Refusal};
 use raft::RoleKind::Follower;
 use raft::{Config, Effect, Input, Message, ReadIndex, ReadIndexReply, Rule, Term, Timer};
-use test_support::lone::Lone;
-use test_support::table::Table;
-use test_support::{accepted, append_entries, at, request, s, sheet};
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
+use test_support::{accepted, append_entries, at, request, s, persistent_state};
 
 fn ask(term: Term, round: u64) -> Message {
     Message::ReadIndex(ReadIndex { term, round, follower: false })
@@ -16,7 +16,7 @@ fn confirm(term: Term, round: u64) -> Message {
 }
 
 /// Returns the ID and read index of each read answered in the last step.
-fn answered(server: &Lone) -> Vec<(u64, u64)> {
+fn answered(server: &TestServer) -> Vec<(u64, u64)> {
     let ready = server.step_events.iter().filter_map(|event| match event.effect {
         Effect::ReadReady { id, index } => Some((id, index)),
         _ => None,
@@ -25,11 +25,11 @@ fn answered(server: &Lone) -> Vec<(u64, u64)> {
 }
 
 /// Returns `S1` of five as leader of term 2, with one committed entry of its own.
-fn leader() -> Lone {
-    let mut leader = Lone::leader(5, 2, &[1]);
+fn leader() -> TestServer {
+    let mut leader = TestServer::leader(5, 2, &[1]);
     leader.request("a");
-    leader.match_all(2);
-    leader.match_all(3);
+    leader.ack_all(2);
+    leader.ack_all(3);
     assert_eq!(leader.commit(), 2);
     leader
 }
@@ -52,19 +52,19 @@ fn a_read_is_answered_once_a_majority_has_confirmed_the_leader() {
 /// the purpose of the no-op. §8
 #[test]
 fn a_read_waits_until_an_entry_of_the_term_is_committed() {
-    let mut leader = Lone::leader(3, 2, &[1]);
-    leader.match_all(2);
+    let mut leader = TestServer::leader(3, 2, &[1]);
+    leader.ack_all(2);
     assert_eq!(leader.step(Input::Read(1)), [], "entry 1 may or may not be committed");
     leader.request("a");
-    let sent = leader.match_all(2);
+    let sent = leader.ack_all(2);
     assert_eq!(sent, [(2, ask(2, 1)), (3, ask(2, 1))]);
     leader.receive(3, confirm(2, 1));
     assert_eq!(answered(&leader), [(1, 2)]);
 
     let config = Config { no_op: true, ..Config::default() };
-    let mut leader = Lone::configured_leader(3, config, 2, &[1]);
+    let mut leader = TestServer::configured_leader(3, config, 2, &[1]);
     leader.step(Input::Read(1));
-    assert_eq!(leader.match_all(2), [(2, ask(2, 1)), (3, ask(2, 1))], "the no-op suffices");
+    assert_eq!(leader.ack_all(2), [(2, ask(2, 1)), (3, ask(2, 1))], "the no-op suffices");
 }
 
 /// Only replies to requests sent after the read arrived can confirm it. diss. §6.4
@@ -114,18 +114,18 @@ fn a_retried_read_is_the_same_read() {
 fn a_lost_confirmation_request_is_resent_with_the_next_heartbeat() {
     let mut leader = leader();
     leader.step(Input::Read(1));
-    let heartbeat = leader.run_out(Timer::Heartbeat);
+    let heartbeat = leader.fire(Timer::Heartbeat);
     assert!(heartbeat.contains(&(5, ask(2, 1))));
     leader.receive(2, confirm(2, 1));
     leader.receive(3, confirm(2, 1));
-    let heartbeat = leader.run_out(Timer::Heartbeat);
+    let heartbeat = leader.fire(Timer::Heartbeat);
     assert!(!heartbeat.contains(&(5, ask(2, 1))), "no read is pending");
 }
 
 /// A single server is a majority. §8
 #[test]
 fn a_single_server_answers_immediately() {
-    let mut leader = Lone::leader(1, 2, &[]);
+    let mut leader = TestServer::leader(1, 2, &[]);
     leader.step(Input::Read(1));
     assert_eq!(answered(&leader), [], "nothing of its term is committed");
     leader.request("a");
@@ -137,7 +137,7 @@ fn a_single_server_answers_immediately() {
 /// A deposed leader never answers, because servers in a later term do not confirm it. §8
 #[test]
 fn a_deposed_leader_does_not_answer() {
-    let mut follower = Lone::with(3, sheet(3, None, &[1]));
+    let mut follower = TestServer::with(3, persistent_state(3, None, &[1]));
     assert_eq!(follower.receive(2, ask(2, 1)), [(2, confirm(3, 0))]);
     assert!(follower.fired(Rule::StaleTerm));
 
@@ -151,13 +151,13 @@ fn a_deposed_leader_does_not_answer() {
 /// A leader in a minority partition answers no reads. §8
 #[test]
 fn a_leader_in_the_minority_answers_no_read() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     let old = sim.elect();
-    sim.does(request("a"));
+    sim.apply(request("a"));
     sim.run(200_000);
     let other = sim.members().without(old).iter().next().expect("there are followers");
-    sim.split_off(&[old.number(), other.number()]);
-    sim.does(Command::Read(Some(old)));
+    sim.partition(&[old.number(), other.number()]);
+    sim.apply(Command::Read(Some(old)));
     let events = sim.run(3_000_000);
     assert!(sim.server(old.number()).is_leader(), "it has not heard of its successor");
     assert_eq!(sim.cluster.leaders().count(), 2);
@@ -171,7 +171,7 @@ fn a_leader_in_the_minority_answers_no_read() {
 /// A `ReadIndex` from the leader resets the follower's election timer. §8, §5.2
 #[test]
 fn a_read_index_request_resets_the_election_timer() {
-    let mut follower = Lone::with(3, sheet(2, None, &[1]));
+    let mut follower = TestServer::with(3, persistent_state(2, None, &[1]));
     follower.now = 100_000;
     assert_eq!(follower.receive(2, ask(2, 3)), [(2, confirm(2, 3))]);
     assert_eq!(follower.server.known_leader(), Some(s(2)));
@@ -181,7 +181,7 @@ fn a_read_index_request_resets_the_election_timer() {
 /// A server that is not the leader redirects a read to the leader. §8
 #[test]
 fn a_follower_redirects_reads() {
-    let mut follower = Lone::with(3, sheet(2, None, &[1]));
+    let mut follower = TestServer::with(3, persistent_state(2, None, &[1]));
     follower.step(Input::Read(1));
     assert!(follower.fired(Rule::RedirectClient));
     follower.receive(2, append_entries(2, at(1, 1), &[], 0));
@@ -190,21 +190,21 @@ fn a_follower_redirects_reads() {
         event.effect,
         Effect::ReadRedirected { id: 2, leader: Some(leader) } if leader == s(2)
     )));
-    let mut sim = Table::of(3);
-    sim.refuses(Command::Read(None), Refusal::NoLeader);
+    let mut sim = TestCluster::of(3);
+    sim.assert_refused(Command::Read(None), Refusal::NoLeader);
 }
 
 /// A read that is waiting for a removed server is confirmed by the remaining voters, even if only
 /// the leader remains. §8, §6
 #[test]
 fn a_read_does_not_wait_for_a_removed_server() {
-    let mut leader = Lone::leader(2, 2, &[]);
+    let mut leader = TestServer::leader(2, 2, &[]);
     leader.request("a");
-    leader.match_all(2);
+    leader.ack_all(2);
     leader.step(Input::Read(1));
     leader.change(&[1]);
     assert_eq!(answered(&leader), []);
-    leader.match_all(2);
+    leader.ack_all(2);
     assert_eq!(leader.server.configuration(), test_support::simple(&[1]));
     assert_eq!(answered(&leader), [(1, 1)]);
 }
@@ -212,9 +212,9 @@ fn a_read_does_not_wait_for_a_removed_server() {
 /// In a joint configuration, both majorities must confirm a read. §8, §6
 #[test]
 fn in_a_joint_configuration_both_majorities_confirm_a_read() {
-    let mut leader = Lone::leader(3, 2, &[]);
+    let mut leader = TestServer::leader(3, 2, &[]);
     leader.request("a");
-    leader.match_all(2);
+    leader.ack_all(2);
     leader.change(&[1, 4, 5]);
     for learner in [4, 5] {
         leader.receive(learner, accepted(2, 1));

@@ -3,16 +3,16 @@
 use cluster::{ClientEvent, Command, EventKind};
 use raft::RoleKind::Leader;
 use raft::{AppendEntries, Config, Effect, Message, MessageKind, Reason, Rule, Timer};
-use test_support::lone::Lone;
-use test_support::table::Table;
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
 use test_support::{
     FIGURE_7, accepted, append_entries, at, entry, refused, refused_at, request, request_vote, s,
-    sheet, terms, value,
+    persistent_state, terms, value,
 };
 
 /// Returns a newly elected leader whose followers all have its entire log.
-fn leader_with_followers(count: usize, term: u64, log: &[u64]) -> Lone {
-    let mut server = Lone::leader(count, term, log);
+fn leader_with_followers(count: usize, term: u64, log: &[u64]) -> TestServer {
+    let mut server = TestServer::leader(count, term, log);
     for follower in 2..=count {
         server.receive(follower, accepted(term, log.len() as u64));
     }
@@ -82,7 +82,7 @@ fn an_acknowledgment_counts_once() {
 #[test]
 fn a_committed_entry_commits_all_before_it() {
     for log in [&[][..], &[2], &[1, 2], &[1]] {
-        let mut server = Lone::leader(3, 3, log);
+        let mut server = TestServer::leader(3, 3, log);
         server.request("x");
         let last = log.len() as u64 + 1;
         server.receive(2, accepted(3, last));
@@ -99,11 +99,11 @@ fn the_commit_index_reaches_followers_with_the_next_append_entries() {
     server.request("x");
     assert_eq!(server.receive(2, accepted(1, 1)), [], "a commit sends no message");
     assert_eq!(server.commit(), 1);
-    for (_, message) in server.run_out(Timer::Heartbeat) {
+    for (_, message) in server.fire(Timer::Heartbeat) {
         assert!(matches!(message, Message::AppendEntries(AppendEntries { commit: 1, .. })));
     }
 
-    let mut follower = Lone::of(3);
+    let mut follower = TestServer::of(3);
     follower.receive(2, append_entries(1, at(0, 0), &[1, 1, 1], 0));
     assert!(follower.just_applied().is_empty());
     follower.receive(2, append_entries(1, at(3, 1), &[], 2));
@@ -115,7 +115,7 @@ fn the_commit_index_reaches_followers_with_the_next_append_entries() {
 /// A lower `commitIndex` in a delayed message has no effect. §5.3
 #[test]
 fn the_commit_index_never_decreases() {
-    let mut follower = Lone::with(3, sheet(1, None, &[1, 1, 1]));
+    let mut follower = TestServer::with(3, persistent_state(1, None, &[1, 1, 1]));
     follower.receive(2, append_entries(1, at(3, 1), &[], 3));
     follower.receive(2, append_entries(1, at(3, 1), &[], 1));
     assert_eq!((follower.commit(), follower.just_applied()), (3, vec![]));
@@ -127,7 +127,7 @@ fn a_heartbeat_carries_the_entries_from_next_index() {
     let mut server = leader_with_followers(3, 1, &[]);
     server.request("x");
     server.receive(2, accepted(1, 1));
-    let sent = server.run_out(Timer::Heartbeat);
+    let sent = server.fire(Timer::Heartbeat);
     let contents: Vec<_> = sent.iter().map(|(to, message)| (*to, content(message))).collect();
     assert_eq!(contents, [(2, (1, vec![])), (3, (0, vec![1]))]);
 }
@@ -135,11 +135,11 @@ fn a_heartbeat_carries_the_entries_from_next_index() {
 /// A minority of slow followers does not delay a command. §5
 #[test]
 fn a_slow_minority_does_not_delay_a_command() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     let leader = sim.elect();
     let slow: Vec<_> = sim.members().without(leader).iter().take(2).collect();
-    slow.iter().for_each(|&server| drop(sim.does(Command::Pause(server))));
-    sim.does(request("x"));
+    slow.iter().for_each(|&server| drop(sim.apply(Command::Pause(server))));
+    sim.apply(request("x"));
     let events = sim.run(30_000);
     assert!(
         events.contains(&EventKind::Client(ClientEvent::Answered(leader, value("x")))),
@@ -156,7 +156,7 @@ fn a_leader_retries_until_all_followers_store_all_entries() {
     server.receive(2, accepted(1, 1));
     assert_eq!(server.just_applied(), [1], "the client is answered");
     for _ in 0..10 {
-        let sent = server.run_out(Timer::Retry);
+        let sent = server.fire(Timer::Retry);
         assert_eq!(sent.iter().map(|(to, _)| *to).collect::<Vec<_>>(), [3]);
     }
     server.receive(3, accepted(1, 1));
@@ -178,7 +178,7 @@ fn a_follower_rejects_entries_that_fail_the_consistency_check() {
         (at(4, 2), Some(Reason::PrevEntryMissing { prev: at(4, 2), ours: at(3, 2) })),
         (at(9, 3), Some(Reason::PrevEntryMissing { prev: at(9, 3), ours: at(3, 2) })),
     ] {
-        let mut server = Lone::with(3, sheet(3, None, &ours));
+        let mut server = TestServer::with(3, persistent_state(3, None, &ours));
         let answer = server.receive(2, append_entries(3, prev, &[], 0));
         let given = server.step_events.iter().find_map(|event| match event.effect {
             Effect::Refused { reason, .. } => Some(reason),
@@ -195,7 +195,7 @@ fn a_follower_rejects_entries_that_fail_the_consistency_check() {
 /// A rejected request leaves even a conflicting log unchanged. §5.3
 #[test]
 fn a_rejected_request_truncates_nothing() {
-    let mut server = Lone::with(3, sheet(3, None, &[1, 2, 2]));
+    let mut server = TestServer::with(3, persistent_state(3, None, &[1, 2, 2]));
     server.receive(2, append_entries(3, at(3, 3), &[3], 0));
     assert_eq!(server.log(), [1, 2, 2]);
 }
@@ -211,7 +211,7 @@ fn the_leaders_entries_replace_conflicting_ones() {
         (&[1, 2, 2, 2], at(1, 1), &[2, 3], &[1, 2, 3]),
         (&[1, 2, 2], at(1, 1), &[2, 2, 4], &[1, 2, 2, 4]),
     ] {
-        let mut server = Lone::with(3, sheet(4, None, ours));
+        let mut server = TestServer::with(3, persistent_state(4, None, ours));
         let answer = server.receive(2, append_entries(4, prev, new, 0));
         assert_eq!(answer, [(2, accepted(4, prev.index + new.len() as u64))]);
         assert_eq!(server.log(), after, "{ours:?} and {new:?} after {prev}");
@@ -222,7 +222,7 @@ fn the_leaders_entries_replace_conflicting_ones() {
 /// Figure 2
 #[test]
 fn a_late_append_entries_that_matches_does_not_truncate() {
-    let mut server = Lone::with(3, sheet(1, None, &[]));
+    let mut server = TestServer::with(3, persistent_state(1, None, &[]));
     let early = append_entries(1, at(0, 0), &[1], 0);
     server.receive(2, early.clone());
     server.receive(2, append_entries(1, at(0, 0), &[1, 1, 1], 3));
@@ -241,7 +241,7 @@ fn a_late_append_entries_that_matches_does_not_truncate() {
 /// 0. §5.3, Figure 2
 #[test]
 fn next_index_starts_after_the_leaders_last_entry() {
-    let server = Lone::leader(5, 3, &[1, 2, 2]);
+    let server = TestServer::leader(5, 3, &[1, 2, 2]);
     for follower in 2..=5 {
         assert_eq!(server.progress(follower), (4, 0));
     }
@@ -251,15 +251,15 @@ fn next_index_starts_after_the_leaders_last_entry() {
 /// After a rejection the leader decrements `nextIndex` and retries, until the logs match. §5.3
 #[test]
 fn the_leader_backs_up_one_entry_per_rejection() {
-    let mut server = Lone::leader(3, 3, &[1, 1, 2, 2]);
+    let mut server = TestServer::leader(3, 3, &[1, 1, 2, 2]);
     for prev in (0..=3).rev() {
-        let sent = server.hear_refusal(2, 3);
+        let sent = server.receive_rejection(2, 3);
         let [(2, message)] = &sent[..] else { panic!("expected a retry to S2: {sent:?}") };
         assert_eq!(content(message), (prev, [1, 1, 2, 2][prev as usize..].to_vec()));
         assert_eq!(server.progress(2), (prev + 1, 0));
         assert!(server.fired(Rule::BackUp));
     }
-    assert_eq!(server.hear_refusal(2, 3), [], "it cannot back up further");
+    assert_eq!(server.receive_rejection(2, 3), [], "it cannot back up further");
     assert_eq!(server.progress(2), (1, 0));
     server.receive(2, accepted(3, 4));
     assert_eq!(server.progress(2), (5, 4));
@@ -270,11 +270,11 @@ fn the_leader_backs_up_one_entry_per_rejection() {
 #[test]
 fn after_a_success_the_leader_sends_the_remaining_entries() {
     let config = Config { max_entries: 2, ..Config::default() };
-    let mut server = Lone::configured_leader(3, config, 3, &[1, 1, 1, 2, 2]);
+    let mut server = TestServer::configured_leader(3, config, 3, &[1, 1, 1, 2, 2]);
     server.receive(2, accepted(3, 0));
     assert_eq!(server.progress(2), (6, 0), "an acknowledgment of nothing moves nothing");
     for _ in 0..5 {
-        server.hear_refusal(2, 3);
+        server.receive_rejection(2, 3);
     }
     assert_eq!(server.progress(2), (1, 0));
     for (matched, left) in [(2, Some((2, vec![1, 2]))), (4, Some((4, vec![2]))), (5, None)] {
@@ -289,11 +289,11 @@ fn after_a_success_the_leader_sends_the_remaining_entries() {
 fn an_append_entries_carries_no_more_than_max_entries() {
     for max_entries in 1..=3 {
         let config = Config { max_entries, ..Config::default() };
-        let mut server = Lone::configured_leader(3, config, 1, &[]);
+        let mut server = TestServer::configured_leader(3, config, 1, &[]);
         for text in ["a", "b", "c", "d"] {
             server.request(text);
         }
-        let sent = server.run_out(Timer::Heartbeat);
+        let sent = server.fire(Timer::Heartbeat);
         for (_, message) in sent {
             assert_eq!(content(&message), (0, vec![1; max_entries]));
         }
@@ -318,7 +318,7 @@ fn a_late_success_does_not_move_match_index_back() {
 #[test]
 fn a_late_rejection_changes_nothing() {
     let mut server = leader_with_followers(3, 2, &[1, 1]);
-    assert_eq!(server.hear_refusal(2, 2), []);
+    assert_eq!(server.receive_rejection(2, 2), []);
     assert_eq!(server.progress(2), (3, 2));
     assert!(server.fired(Rule::LateReply));
     let has_reason = server.step_events.iter().any(|event| {
@@ -332,7 +332,7 @@ fn a_late_rejection_changes_nothing() {
 /// Repeated rejections of the same index back up only once. Figure 2, §5.5
 #[test]
 fn repeated_rejections_back_up_once() {
-    let mut server = Lone::leader(3, 3, &[1, 2, 2]);
+    let mut server = TestServer::leader(3, 3, &[1, 2, 2]);
     assert_eq!(server.receive(2, refused_at(3, 3)).len(), 1);
     for _ in 0..3 {
         assert_eq!(server.receive(2, refused_at(3, 3)), []);
@@ -347,9 +347,9 @@ fn repeated_rejections_back_up_once() {
 #[test]
 fn a_duplicated_success_triggers_no_request() {
     let config = Config { max_entries: 1, ..Config::default() };
-    let mut server = Lone::configured_leader(3, config, 3, &[1, 1, 1]);
+    let mut server = TestServer::configured_leader(3, config, 3, &[1, 1, 1]);
     for _ in 0..3 {
-        server.hear_refusal(2, 3);
+        server.receive_rejection(2, 3);
     }
     assert_eq!(server.receive(2, accepted(3, 1)).len(), 1);
     assert_eq!(server.receive(2, accepted(3, 1)), []);
@@ -359,7 +359,7 @@ fn a_duplicated_success_triggers_no_request() {
 /// A reply to a server that is no longer leader changes nothing. §5.3
 #[test]
 fn a_reply_to_a_former_leader_changes_nothing() {
-    let mut server = Lone::with(3, sheet(2, None, &[1]));
+    let mut server = TestServer::with(3, persistent_state(2, None, &[1]));
     let before = server.server.clone();
     for reply in [accepted(2, 1), refused(2)] {
         assert_eq!(server.receive(2, reply), []);
@@ -371,7 +371,7 @@ fn a_reply_to_a_former_leader_changes_nothing() {
 /// A leader never overwrites or removes entries of its own log: it only appends. §5.3
 #[test]
 fn a_leader_only_appends_to_its_own_log() {
-    let mut server = Lone::leader(3, 2, &[1, 1]);
+    let mut server = TestServer::leader(3, 2, &[1, 1]);
     for message in [
         append_entries(2, at(0, 0), &[2], 0),
         append_entries(1, at(0, 0), &[1, 1, 1], 0),
@@ -399,10 +399,10 @@ fn figure_7_the_leader_repairs_every_log() {
         ("e", 4, &[1, 1, 1, 4, 4, 4, 4]),
         ("f", 3, &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]),
     ];
-    let mut states = vec![sheet(7, None, &leader)];
-    states.extend(followers.iter().map(|(_, term, log)| sheet(*term, None, log)));
-    let mut sim = Table::booted(&states);
-    sim.elect_by_hand(1);
+    let mut states = vec![persistent_state(7, None, &leader)];
+    states.extend(followers.iter().map(|(_, term, log)| persistent_state(*term, None, log)));
+    let mut sim = TestCluster::booted(&states);
+    sim.elect_manually(1);
     assert_eq!(sim.term(1), 8);
     let voters: Vec<usize> =
         (1..=7).filter(|&n| sim.node(n).persistent().voted_for == Some(s(1))).collect();
@@ -410,9 +410,9 @@ fn figure_7_the_leader_repairs_every_log() {
     // Until the leader has an entry of its own, nothing conflicts with the extra entries of (c) and
     // (d).
     assert_eq!((sim.log(4).len(), sim.log(5).len()), (11, 12));
-    sim.does(request("x"));
+    sim.apply(request("x"));
     sim.settle();
-    sim.does(Command::Heartbeat(s(1)));
+    sim.apply(Command::Heartbeat(s(1)));
     sim.settle();
     for (nth, (name, ..)) in followers.iter().enumerate() {
         let follower = nth + 2;
@@ -433,13 +433,13 @@ fn figure_7_holds_on_a_bad_network() {
     let [leader, followers @ ..] = FIGURE_7;
     for (seed, follower) in (1..).zip(followers) {
         // The third server only helps the leader win.
-        let mut sim = Table::booted(&[
-            sheet(7, None, leader),
-            sheet(7, None, follower),
-            sheet(7, None, leader),
+        let mut sim = TestCluster::booted(&[
+            persistent_state(7, None, leader),
+            persistent_state(7, None, follower),
+            persistent_state(7, None, leader),
         ]);
-        sim.elect_by_hand(1);
-        sim.does(request("x"));
+        sim.elect_manually(1);
+        sim.apply(request("x"));
         let mut settings = *sim.cluster.settings();
         settings.latency_min_us = 0;
         settings.latency_max_us = 60_000;
@@ -450,9 +450,9 @@ fn figure_7_holds_on_a_bad_network() {
         settings.raft.election_timeout_min_us = 50_000_000;
         settings.raft.election_timeout_max_us = 60_000_000;
         settings.seed = seed;
-        sim.does(Command::Set(settings));
-        sim.does(Command::Heartbeat(s(1)));
-        sim.does(Command::Flow);
+        sim.apply(Command::Set(settings));
+        sim.apply(Command::Heartbeat(s(1)));
+        sim.apply(Command::Flow);
         sim.until("equal logs", |sim| sim.log(2) == sim.log(1) && sim.commit(2) == 11);
         assert_eq!((sim.term(1), sim.role(1)), (8, Leader));
     }
@@ -462,10 +462,10 @@ fn figure_7_holds_on_a_bad_network() {
 /// log match up to `matchIndex`. §5.3
 #[test]
 fn logs_agree_up_to_match_index() {
-    let mut server = Lone::leader(3, 3, &[1, 2, 2]);
-    server.hear_refusal(2, 3);
-    let sent = server.hear_refusal(2, 3);
-    let mut follower = Lone::with(3, sheet(3, None, &[1, 1, 1]));
+    let mut server = TestServer::leader(3, 3, &[1, 2, 2]);
+    server.receive_rejection(2, 3);
+    let sent = server.receive_rejection(2, 3);
+    let mut follower = TestServer::with(3, persistent_state(3, None, &[1, 1, 1]));
     let replies = follower.receive(1, sent[0].1.clone());
     assert_eq!(replies, [(1, accepted(3, 3))]);
     assert_eq!(follower.server.persistent().log, server.server.persistent().log);
@@ -477,8 +477,8 @@ fn logs_agree_up_to_match_index() {
 /// know it. §5, §8
 #[test]
 fn only_a_leader_accepts_commands() {
-    let mut follower = Lone::of(3);
-    let redirect = |server: &mut Lone| {
+    let mut follower = TestServer::of(3);
+    let redirect = |server: &mut TestServer| {
         assert_eq!(server.request("x"), []);
         assert!(server.log().is_empty());
         server.step_events.iter().find_map(|event| match event.effect {
@@ -489,5 +489,5 @@ fn only_a_leader_accepts_commands() {
     assert_eq!(redirect(&mut follower), Some(None));
     follower.receive(3, append_entries(1, at(0, 0), &[], 0));
     assert_eq!(redirect(&mut follower), Some(Some(s(3))));
-    assert_eq!(redirect(&mut Lone::candidate(3, 1, &[])), Some(None));
+    assert_eq!(redirect(&mut TestServer::candidate(3, 1, &[])), Some(None));
 }

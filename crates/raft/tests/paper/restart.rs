@@ -3,17 +3,17 @@
 use cluster::{Command, Node};
 use raft::RoleKind::Follower;
 use raft::{Role, Timer, Volatile};
-use test_support::lone::Lone;
-use test_support::table::Table;
-use test_support::{append_entries, at, denied, granted, request, request_vote, s, sheet};
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
+use test_support::{append_entries, at, denied, granted, request, request_vote, s, persistent_state};
 
 /// `currentTerm`, `votedFor` and the log are on stable storage and survive a restart. Figure 2
 #[test]
 fn a_restart_keeps_exactly_term_vote_and_log() {
     for mut server in [
-        Lone::with(3, sheet(4, Some(2), &[1, 1, 4])),
-        Lone::candidate(3, 4, &[1, 2]),
-        Lone::leader(3, 4, &[1, 2]),
+        TestServer::with(3, persistent_state(4, Some(2), &[1, 1, 4])),
+        TestServer::candidate(3, 4, &[1, 2]),
+        TestServer::leader(3, 4, &[1, 2]),
     ] {
         let written = server.server.persistent().clone();
         server.restart();
@@ -26,7 +26,7 @@ fn a_restart_keeps_exactly_term_vote_and_log() {
 /// Figure 2
 #[test]
 fn a_restart_resets_the_volatile_state() {
-    let mut server = Lone::with(3, sheet(2, None, &[1, 1]));
+    let mut server = TestServer::with(3, persistent_state(2, None, &[1, 1]));
     server.receive(2, append_entries(2, at(2, 1), &[2], 3));
     assert_eq!((server.commit(), server.server.applied().count()), (3, 3));
     server.restart();
@@ -40,7 +40,7 @@ fn a_restart_resets_the_volatile_state() {
 /// commit index. §5.3
 #[test]
 fn committed_entries_are_reapplied_after_a_restart() {
-    let mut server = Lone::with(3, sheet(2, None, &[1, 1, 2]));
+    let mut server = TestServer::with(3, persistent_state(2, None, &[1, 1, 2]));
     server.receive(2, append_entries(2, at(3, 2), &[], 3));
     let before = server.just_applied();
     server.restart();
@@ -52,7 +52,7 @@ fn committed_entries_are_reapplied_after_a_restart() {
 /// A voter that restarts remembers its vote. Figure 2, §5.2
 #[test]
 fn a_restart_does_not_allow_a_second_vote() {
-    let mut server = Lone::of(3);
+    let mut server = TestServer::of(3);
     assert_eq!(server.receive(2, request_vote(1, at(0, 0))), [(2, granted(1))]);
     server.restart();
     assert_eq!(server.receive(3, request_vote(1, at(0, 0))), [(3, denied(1))]);
@@ -62,31 +62,31 @@ fn a_restart_does_not_allow_a_second_vote() {
 /// A candidate restarts as a follower that has already voted for itself. §5.2
 #[test]
 fn a_restarted_candidate_has_used_its_own_vote() {
-    let mut server = Lone::candidate(3, 2, &[1]);
+    let mut server = TestServer::candidate(3, 2, &[1]);
     server.restart();
     assert_eq!(server.receive(2, request_vote(2, at(1, 1))), [(2, denied(2))]);
     server.receive(3, granted(2));
     assert_eq!(server.role(), Follower, "votes for the old candidacy are ignored");
-    server.run_out(Timer::Election);
+    server.fire(Timer::Election);
     assert_eq!(server.term(), 3);
 }
 
 /// Requests to a crashed server are retried until it restarts and replies. §5.5
 #[test]
 fn a_crashed_follower_catches_up_after_restarting() {
-    let mut sim = Table::of(3);
+    let mut sim = TestCluster::of(3);
     let leader = sim.elect();
     let follower = sim.members().without(leader).iter().next().expect("there are others");
-    sim.does(Command::Crash(follower));
+    sim.apply(Command::Crash(follower));
     for text in ["a", "b", "c"] {
-        sim.does(request(text));
+        sim.apply(request(text));
         sim.run(30_000);
     }
     assert_eq!(sim.leader(), leader, "two of three are enough");
     assert_eq!(sim.commit(leader.number()), 3);
     sim.run(2_000_000);
     assert!(matches!(sim.node(follower.number()), Node::Crashed { .. }));
-    sim.does(Command::Restart(follower));
+    sim.apply(Command::Restart(follower));
     sim.run(500_000);
     assert_eq!(sim.log(follower.number()), sim.log(leader.number()));
     assert_eq!(sim.commit(follower.number()), 3);
@@ -96,14 +96,14 @@ fn a_crashed_follower_catches_up_after_restarting() {
 /// harmless. §5.5
 #[test]
 fn a_request_handled_before_a_crash_can_be_repeated() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("a"));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("a"));
     sim.deliver(1, 2);
     sim.crash(&[2]);
     sim.clear();
-    sim.does(Command::Restart(s(2)));
-    sim.does(Command::Heartbeat(s(1)));
+    sim.apply(Command::Restart(s(2)));
+    sim.apply(Command::Heartbeat(s(1)));
     sim.settle();
     assert_eq!((sim.log(2), sim.commit(1)), (vec![1], 1));
 }

@@ -3,19 +3,19 @@
 use cluster::Command;
 use raft::RoleKind::{Candidate, Leader};
 use raft::{AppendEntries, Config, Effect, Message, Rule, Timer, is_up_to_date};
-use test_support::lone::Lone;
-use test_support::table::Table;
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
 use test_support::{
-    accepted, append_entries, at, denied, granted, request, request_vote, s, sheet,
+    accepted, append_entries, at, denied, granted, request, request_vote, s, persistent_state,
 };
 
 /// A `RequestVote` carries the index and term of the candidate's last entry. §5.4.1
 #[test]
 fn a_vote_request_carries_the_last_log_entry() {
     for (log, last) in [(&[][..], at(0, 0)), (&[1], at(1, 1)), (&[1, 1, 3], at(3, 3))] {
-        let mut server = Lone::with(3, sheet(3, None, log));
+        let mut server = TestServer::with(3, persistent_state(3, None, log));
         let ask = request_vote(4, last);
-        assert_eq!(server.run_out(Timer::Election), [(2, ask.clone()), (3, ask)]);
+        assert_eq!(server.fire(Timer::Election), [(2, ask.clone()), (3, ask)]);
     }
 }
 
@@ -40,7 +40,7 @@ fn a_voter_denies_a_candidate_with_a_less_up_to_date_log() {
         (&[1, 2], at(1, 1), false),
         (&[1, 2], at(9, 1), false),
     ] {
-        let mut server = Lone::with(3, sheet(2, None, voter));
+        let mut server = TestServer::with(3, persistent_state(2, None, voter));
         let answer = if vote { granted(3) } else { denied(3) };
         assert_eq!(server.receive(2, request_vote(3, candidate)), [(2, answer)]);
         assert_eq!(server.voted_for(), vote.then(|| s(2)), "{voter:?}, {candidate}");
@@ -51,7 +51,7 @@ fn a_voter_denies_a_candidate_with_a_less_up_to_date_log() {
 /// A voter that denied a candidate because of its log can still vote for another. §5.4.1
 #[test]
 fn a_denied_vote_can_go_to_another_candidate() {
-    let mut server = Lone::with(3, sheet(2, None, &[1, 2]));
+    let mut server = TestServer::with(3, persistent_state(2, None, &[1, 2]));
     assert_eq!(server.receive(2, request_vote(3, at(1, 1))), [(2, denied(3))]);
     assert_eq!(server.receive(3, request_vote(3, at(2, 2))), [(3, granted(3))]);
 }
@@ -60,16 +60,16 @@ fn a_denied_vote_can_go_to_another_candidate() {
 /// holds it. §5.4.1
 #[test]
 fn a_candidate_that_lacks_a_committed_entry_is_not_elected() {
-    let with = sheet(2, None, &[1, 2]);
-    let without = sheet(2, None, &[1]);
+    let with = persistent_state(2, None, &[1, 2]);
+    let without = persistent_state(2, None, &[1]);
     let states = [without.clone(), with.clone(), with.clone(), with, without];
-    let mut sim = Table::booted(&states);
+    let mut sim = TestCluster::booted(&states);
     for _ in 0..3 {
-        sim.does(Command::Timeout(s(1)));
+        sim.apply(Command::Timeout(s(1)));
         sim.settle();
         assert_eq!(sim.role(1), Candidate);
     }
-    sim.does(Command::Timeout(s(2)));
+    sim.apply(Command::Timeout(s(2)));
     sim.settle();
     assert_eq!(sim.role(2), Leader);
 }
@@ -78,7 +78,7 @@ fn a_candidate_that_lacks_a_committed_entry_is_not_elected() {
 #[test]
 fn only_entries_of_the_current_term_are_committed_by_counting() {
     for (acknowledged, committed) in [(1, 0), (2, 0), (3, 3)] {
-        let mut server = Lone::leader(3, 3, &[1, 2]);
+        let mut server = TestServer::leader(3, 3, &[1, 2]);
         server.request("x");
         server.receive(2, accepted(3, acknowledged));
         assert_eq!(server.commit(), committed, "with {acknowledged} acknowledged");
@@ -93,7 +93,7 @@ fn only_entries_of_the_current_term_are_committed_by_counting() {
 /// Committing an entry of the current term commits all preceding entries. §5.4.2
 #[test]
 fn entries_of_earlier_terms_are_committed_along_with_one_of_the_current_term() {
-    let mut server = Lone::leader(5, 4, &[1, 2, 2, 3]);
+    let mut server = TestServer::leader(5, 4, &[1, 2, 2, 3]);
     server.request("x");
     server.receive(2, accepted(4, 5));
     assert_eq!(server.commit(), 0);
@@ -104,26 +104,26 @@ fn entries_of_earlier_terms_are_committed_along_with_one_of_the_current_term() {
 
 /// Builds Figure 8 up to (c). At index 2, S1 has an entry of term 2 and S5 one of term 3. S1 leads
 /// term 4 and has replicated its entry on a majority.
-fn figure_8() -> Table {
-    let mut sim = Table::booted(&vec![sheet(1, None, &[1]); 5]);
+fn figure_8() -> TestCluster {
+    let mut sim = TestCluster::booted(&vec![persistent_state(1, None, &[1]); 5]);
     // (a) S1 leads term 2 and replicates its entry to S2 only.
-    sim.elect_by_hand(1);
-    sim.does(request("two"));
+    sim.elect_manually(1);
+    sim.apply(request("two"));
     sim.deliver(1, 2);
     sim.clear();
     assert_eq!((sim.log(1), sim.log(2), sim.log(3)), (vec![1, 2], vec![1, 2], vec![1]));
     // (b) S1 crashes. S5 wins term 3 with votes from S3 and S4, and accepts a different entry.
     sim.crash(&[1]);
-    sim.elect_by_hand(5);
-    sim.does(request("three"));
+    sim.elect_manually(5);
+    sim.apply(request("three"));
     sim.clear();
     assert_eq!((sim.term(5), sim.log(5)), (3, vec![1, 3]));
     // (c) S5 crashes. S1 wins term 4 and continues replicating.
     sim.crash(&[5]);
-    sim.does(Command::Restart(s(1)));
-    sim.does(Command::Timeout(s(1)));
+    sim.apply(Command::Restart(s(1)));
+    sim.apply(Command::Timeout(s(1)));
     sim.clear();
-    sim.does(Command::Timeout(s(1)));
+    sim.apply(Command::Timeout(s(1)));
     sim.settle_among(&[1, 2, 3]);
     sim.clear();
     assert_eq!((sim.role(1), sim.term(1)), (Leader, 4));
@@ -139,10 +139,10 @@ fn figure_8_an_old_entry_on_a_majority_can_still_be_overwritten() {
     let mut sim = figure_8();
     assert_eq!(sim.commit(1), 0, "the entry is not committed by counting");
     sim.crash(&[1]);
-    sim.does(Command::Restart(s(5)));
-    sim.does(Command::Timeout(s(5)));
+    sim.apply(Command::Restart(s(5)));
+    sim.apply(Command::Timeout(s(5)));
     sim.clear();
-    sim.does(Command::Timeout(s(5)));
+    sim.apply(Command::Timeout(s(5)));
     sim.settle();
     assert_eq!((sim.role(5), sim.term(5)), (Leader, 5));
     assert_eq!([sim.log(2), sim.log(3), sim.log(4)], [[1, 3], [1, 3], [1, 3]]);
@@ -154,13 +154,13 @@ fn figure_8_an_old_entry_on_a_majority_can_still_be_overwritten() {
 #[test]
 fn figure_8_an_entry_of_the_current_term_makes_the_old_one_safe() {
     let mut sim = figure_8();
-    sim.does(request("four"));
+    sim.apply(request("four"));
     sim.settle_among(&[1, 2, 3]);
     assert_eq!(sim.commit(1), 3);
     sim.crash(&[1]);
-    sim.does(Command::Restart(s(5)));
+    sim.apply(Command::Restart(s(5)));
     for _ in 0..5 {
-        sim.does(Command::Timeout(s(5)));
+        sim.apply(Command::Timeout(s(5)));
         sim.settle();
         assert_ne!(sim.role(5), Leader, "in term {}", sim.term(5));
     }
@@ -172,7 +172,7 @@ fn figure_8_an_entry_of_the_current_term_makes_the_old_one_safe() {
 #[test]
 fn a_no_op_commits_the_entries_of_earlier_terms() {
     let config = Config { no_op: true, ..Default::default() };
-    let mut server = Lone::configured_leader(3, config, 3, &[1, 2]);
+    let mut server = TestServer::configured_leader(3, config, 3, &[1, 2]);
     assert_eq!(server.log(), [1, 2, 3]);
     assert_eq!(
         server.server.persistent().log.get(3).map(ToString::to_string).as_deref(),
@@ -182,7 +182,7 @@ fn a_no_op_commits_the_entries_of_earlier_terms() {
     assert_eq!(server.commit(), 3);
     assert_eq!(server.server.applied().count(), 2, "the no-op adds no value");
 
-    let mut server = Lone::leader(3, 3, &[1, 2]);
+    let mut server = TestServer::leader(3, 3, &[1, 2]);
     assert_eq!(server.log(), [1, 2], "off by default");
     server.receive(2, accepted(3, 2));
     assert_eq!(server.commit(), 0);
@@ -192,7 +192,7 @@ fn a_no_op_commits_the_entries_of_earlier_terms() {
 #[test]
 fn the_first_append_entries_carries_the_no_op() {
     let config = Config { no_op: true, ..Default::default() };
-    let server = Lone::configured_leader(3, config, 3, &[1, 2]);
+    let server = TestServer::configured_leader(3, config, 3, &[1, 2]);
     let sent = server.sent();
     assert_eq!(sent.len(), 2);
     for (_, message) in sent {
@@ -215,7 +215,7 @@ fn a_follower_commits_only_entries_known_to_match() {
         (at(1, 1), &[1], 9, 2),
         (at(3, 1), &[2, 2], 9, 5),
     ] {
-        let mut server = Lone::with(3, sheet(2, None, &[1, 1, 1]));
+        let mut server = TestServer::with(3, persistent_state(2, None, &[1, 1, 1]));
         server.receive(2, append_entries(2, prev, new, leader_commit));
         assert_eq!(server.commit(), commit, "prev {prev}, {new:?}, commit {leader_commit}");
         assert_eq!(server.just_applied().len() as u64, commit);

@@ -2,25 +2,25 @@
 
 use cluster::{ClientEvent, Command, EventKind, Property, Settings, Violation};
 use raft::{BreakableRule, Effect, Input, Rule};
-use test_support::lone::Lone;
-use test_support::table::Table;
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
 use test_support::{append_entries, at, request, s, session, value};
 
 /// Returns three servers whose clients retry after `retry_ms` milliseconds.
-fn with_retries(retry_ms: u64) -> Table {
-    Table::with(Settings {
+fn with_retries(retry_ms: u64) -> TestCluster {
+    TestCluster::with(Settings {
         servers: 3,
         client_retry_us: Some(retry_ms * 1_000),
         ..Settings::default()
     })
 }
 
-fn answers(sim: &Table) -> usize {
+fn answers(sim: &TestCluster) -> usize {
     let answered = |kind: &EventKind| matches!(kind, EventKind::Client(ClientEvent::Answered(..)));
     sim.events.iter().filter(|event| answered(&event.kind)).count()
 }
 
-fn applied(sim: &Table, number: usize) -> Vec<&str> {
+fn applied(sim: &TestCluster, number: usize) -> Vec<&str> {
     sim.server(number).applied().map(raft::Value::as_str).collect()
 }
 
@@ -28,8 +28,8 @@ fn applied(sim: &Table, number: usize) -> Vec<&str> {
 /// often it appears in the log. §8
 #[test]
 fn a_duplicated_command_is_applied_once() {
-    let mut leader = Lone::leader(1, 1, &[]);
-    let twice = Lone::leader(3, 1, &[]);
+    let mut leader = TestServer::leader(1, 1, &[]);
+    let twice = TestServer::leader(3, 1, &[]);
     leader.step(Input::Command(session(1, 1), value("a")));
     assert_eq!(leader.just_applied(), [1]);
 
@@ -38,7 +38,7 @@ fn a_duplicated_command_is_applied_once() {
         leader.step(Input::Command(session(1, 1), value("a")));
     }
     leader.step(Input::Command(session(2, 1), value("a")));
-    leader.match_all(2);
+    leader.ack_all(2);
     assert_eq!(leader.just_applied(), [1, 3], "another client's command is distinct");
     assert!(leader.step_events.iter().any(|event| matches!(
         event.effect,
@@ -49,7 +49,7 @@ fn a_duplicated_command_is_applied_once() {
 /// A command that was already applied is answered immediately, without being executed again. §8
 #[test]
 fn an_applied_command_is_answered_immediately() {
-    let mut leader = Lone::leader(1, 1, &[]);
+    let mut leader = TestServer::leader(1, 1, &[]);
     leader.step(Input::Command(session(1, 1), value("a")));
     assert_eq!(leader.step(Input::Command(session(1, 1), value("a"))), []);
     assert!(leader.fired(Rule::Deduplicate));
@@ -64,7 +64,7 @@ fn an_applied_command_is_answered_immediately() {
 fn a_retry_after_a_leader_crash_is_applied_once() {
     let mut sim = with_retries(400);
     let leader = sim.elect();
-    sim.does(Command::Request(Some(leader), value("a")));
+    sim.apply(Command::Request(Some(leader), value("a")));
     // Crash the leader once a follower has the entry, before the acknowledgment arrives.
     sim.until("the entry is on a follower", |sim| {
         (1..=3).filter(|&number| sim.log(number).len() == 1).count() >= 2
@@ -88,9 +88,9 @@ fn a_client_finds_the_leader() {
     let mut sim = with_retries(100);
     let leader = sim.elect();
     let follower = sim.members().without(leader).iter().next().expect("there are followers");
-    sim.does(Command::Request(Some(follower), value("a")));
+    sim.apply(Command::Request(Some(follower), value("a")));
     sim.crash(&[follower.number()]);
-    sim.does(Command::Request(Some(follower), value("b")));
+    sim.apply(Command::Request(Some(follower), value("b")));
     sim.run(1_000_000);
     assert_eq!((answers(&sim), sim.cluster.clients().waiting()), (2, 0));
     assert_eq!(applied(&sim, leader.number()), ["a", "b"]);
@@ -100,8 +100,8 @@ fn a_client_finds_the_leader() {
 #[test]
 fn a_client_retries_until_there_is_a_leader() {
     let mut sim = with_retries(100);
-    sim.does(request("a"));
-    sim.does(Command::Read(None));
+    sim.apply(request("a"));
+    sim.apply(Command::Read(None));
     sim.run(3_000_000);
     assert_eq!((answers(&sim), sim.cluster.clients().waiting()), (1, 0));
     assert_eq!(sim.cluster.clients().last_read(), Some("a"));
@@ -111,17 +111,17 @@ fn a_client_retries_until_there_is_a_leader() {
 #[test]
 fn a_client_tries_each_server_despite_stale_redirects() {
     let mut sim =
-        Table::with(Settings { servers: 5, client_retry_us: Some(100_000), ..Settings::default() });
-    sim.does(Command::Hold);
-    sim.elect_by_hand(1);
+        TestCluster::with(Settings { servers: 5, client_retry_us: Some(100_000), ..Settings::default() });
+    sim.apply(Command::Hold);
+    sim.elect_manually(1);
     // S2 and S5 each believe that the other is the leader.
-    sim.split_off(&[1, 3, 4]);
+    sim.partition(&[1, 3, 4]);
     sim.forge(2, 5, append_entries(1, at(0, 0), &[], 0));
     sim.forge(5, 2, append_entries(1, at(0, 0), &[], 0));
-    sim.does(Command::Pause(s(3)));
-    sim.does(Command::Pause(s(4)));
-    sim.does(Command::Request(Some(s(2)), value("a")));
-    let asked = |sim: &Table| {
+    sim.apply(Command::Pause(s(3)));
+    sim.apply(Command::Pause(s(4)));
+    sim.apply(Command::Request(Some(s(2)), value("a")));
+    let asked = |sim: &TestCluster| {
         let retries = sim.events.iter().filter_map(|event| match event.kind {
             EventKind::Client(ClientEvent::AskedAgain(server, ..)) => Some(server.number()),
             _ => None,
@@ -136,14 +136,14 @@ fn a_client_tries_each_server_despite_stale_redirects() {
 #[test]
 fn without_sessions_a_repeated_command_is_applied_twice() {
     let mut sim = with_retries(60);
-    sim.does(Command::Break(BreakableRule::SessionDedup));
+    sim.apply(Command::Break(BreakableRule::SessionDedup));
     let leader = sim.elect();
     let others: Vec<_> = sim.members().without(leader).iter().collect();
-    others.iter().for_each(|&other| drop(sim.does(Command::Pause(other))));
-    sim.does(Command::Request(Some(leader), value("a")));
+    others.iter().for_each(|&other| drop(sim.apply(Command::Pause(other))));
+    sim.apply(Command::Request(Some(leader), value("a")));
     sim.run(250_000);
     assert!(sim.log(leader.number()).len() > 1, "the command was appended more than once");
-    others.iter().for_each(|&other| drop(sim.does(Command::Resume(other))));
+    others.iter().for_each(|&other| drop(sim.apply(Command::Resume(other))));
     sim.run(1_000_000);
     let violated = sim.cluster.violation().map(Violation::property);
     assert_eq!(violated, Some(Property::ExactlyOnce));

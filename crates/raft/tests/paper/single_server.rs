@@ -3,8 +3,8 @@
 use cluster::{Command, Settings};
 use raft::RoleKind::Follower;
 use raft::{BreakableRule, BrokenRules, ChangeRefusal, Config, Input, LearnerChange};
-use test_support::lone::Lone;
-use test_support::table::Table;
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
 use test_support::{joint, s, servers, simple};
 
 fn single_server() -> Config {
@@ -12,17 +12,17 @@ fn single_server() -> Config {
 }
 
 /// Returns `S1` of four as leader of term 2, with nothing committed yet.
-fn just_elected(config: Config) -> Lone {
-    let leader = Lone::configured_leader(4, config, 2, &[]);
+fn just_elected(config: Config) -> TestServer {
+    let leader = TestServer::configured_leader(4, config, 2, &[]);
     assert_eq!((leader.entries(), leader.commit()), (vec!["no-op@2".to_owned()], 0));
     leader
 }
 
 /// Returns the leader from `just_elected` with its first entry committed.
-fn settled() -> Lone {
+fn settled() -> TestServer {
     let mut leader = just_elected(single_server());
-    leader.match_all(2);
-    leader.match_all(3);
+    leader.ack_all(2);
+    leader.ack_all(3);
     assert_eq!(leader.commit(), 1);
     leader
 }
@@ -35,7 +35,7 @@ fn one_entry_is_enough_for_one_server() {
     leader.change(&[1, 2, 3]);
     assert_eq!(leader.entries(), ["no-op@2", "members:S1,S2,S3@2"]);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3]));
-    leader.match_all(2);
+    leader.ack_all(2);
     assert_eq!(leader.commit(), 2, "two of three are a majority");
     assert!(leader.server.is_configuration_committed());
 }
@@ -78,10 +78,10 @@ fn a_new_server_catches_up_first() {
     let mut leader = settled();
     leader.change(&[1, 2, 3, 4, 5]);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3, 4]));
-    leader.match_all(5);
+    leader.ack_all(5);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3, 4, 5]));
-    leader.match_all(2);
-    leader.match_all(3);
+    leader.ack_all(2);
+    leader.ack_all(3);
     leader.step(Input::ChangeLearner(LearnerChange::Demote, s(5)));
     let with_learner = simple(&[1, 2, 3, 4]).with_learners(servers(&[5]));
     assert_eq!(leader.server.configuration(), with_learner);
@@ -92,20 +92,20 @@ fn a_new_server_catches_up_first() {
 fn a_removed_leader_steps_down_once_its_removal_is_committed() {
     let mut leader = settled();
     leader.change(&[2, 3, 4]);
-    leader.match_all(2);
+    leader.ack_all(2);
     assert!(leader.server.is_leader(), "one of three is not a majority");
-    leader.match_all(3);
+    leader.ack_all(3);
     assert_eq!((leader.role(), leader.commit()), (Follower, 2));
 }
 
 /// A larger change requested before the switch to single-server changes uses joint consensus.
 #[test]
 fn a_pending_larger_change_uses_joint_consensus() {
-    let mut sim = Table::with(Settings { servers: 3, ..Settings::default() });
+    let mut sim = TestCluster::with(Settings { servers: 3, ..Settings::default() });
     let leader = sim.elect();
-    sim.does(Command::Pause(if leader == s(3) { s(2) } else { s(3) }));
-    sim.does(Command::ChangeMembers(servers(&[1, 2, 3, 4, 5])));
-    sim.does(Command::Set(Settings { raft: single_server(), ..Settings::default() }));
+    sim.apply(Command::Pause(if leader == s(3) { s(2) } else { s(3) }));
+    sim.apply(Command::ChangeMembers(servers(&[1, 2, 3, 4, 5])));
+    sim.apply(Command::Set(Settings { raft: single_server(), ..Settings::default() }));
     sim.until("the joint configuration", |sim| {
         sim.server(leader.number()).configuration() == joint(&[1, 2, 3], &[1, 2, 3, 4, 5])
     });
@@ -114,13 +114,13 @@ fn a_pending_larger_change_uses_joint_consensus() {
 /// A cluster of four shrinks until only S1 remains.
 #[test]
 fn a_cluster_shrinks_one_by_one() {
-    let mut sim = Table::held(4);
+    let mut sim = TestCluster::in_hold_mode(4);
     let raft = single_server();
-    sim.does(Command::Set(Settings { servers: 4, raft, ..Settings::default() }));
-    sim.elect_by_hand(1);
+    sim.apply(Command::Set(Settings { servers: 4, raft, ..Settings::default() }));
+    sim.elect_manually(1);
     for members in [&[1, 2, 3][..], &[1, 2], &[1]] {
         sim.settle();
-        sim.does(Command::ChangeMembers(servers(members)));
+        sim.apply(Command::ChangeMembers(servers(members)));
     }
     assert_eq!(sim.members(), servers(&[1]));
     assert!(sim.server(1).is_configuration_committed());

@@ -5,18 +5,18 @@ use raft::{
     AppendEntries, AppendEntriesReply, EntryId, Message, MessageKind, RequestVote,
     RequestVoteReply, Rule, Timer,
 };
-use test_support::lone::Lone;
+use test_support::single::TestServer;
 use test_support::{
     accepted, append_entries, at, denied, entry, forced_request_vote, granted, refused,
-    request_vote, sheet, terms,
+    request_vote, persistent_state, terms,
 };
 
 /// Returns a follower, a candidate and a leader in this term.
-fn each_role(term: u64) -> [Lone; 3] {
+fn each_role(term: u64) -> [TestServer; 3] {
     [
-        Lone::with(3, sheet(term, None, &[1])),
-        Lone::candidate(3, term, &[1]),
-        Lone::leader(3, term, &[1]),
+        TestServer::with(3, persistent_state(term, None, &[1])),
+        TestServer::candidate(3, term, &[1]),
+        TestServer::leader(3, term, &[1]),
     ]
 }
 
@@ -121,14 +121,14 @@ fn the_current_term_increases_monotonically() {
 /// A candidate retries its request to the voters that have not replied in time. §5.1
 #[test]
 fn a_candidate_retries_unanswered_requests() {
-    let mut server = Lone::candidate(5, 2, &[1]);
+    let mut server = TestServer::candidate(5, 2, &[1]);
     server.receive(2, granted(2));
     server.receive(3, denied(2));
     let again = request_vote(2, at(1, 1));
-    assert_eq!(server.run_out(Timer::Retry), [(4, again.clone()), (5, again.clone())]);
+    assert_eq!(server.fire(Timer::Retry), [(4, again.clone()), (5, again.clone())]);
     assert!(server.fired(Rule::Retry));
     assert_eq!(server.term(), 2, "it is the same election");
-    assert_eq!(server.run_out(Timer::Retry), [(4, again.clone()), (5, again)], "and again");
+    assert_eq!(server.fire(Timer::Retry), [(4, again.clone()), (5, again)], "and again");
     server.receive(4, denied(2));
     server.receive(5, denied(2));
     assert_eq!(server.ends_at(Timer::Retry), None, "all voters have replied");
@@ -137,14 +137,14 @@ fn a_candidate_retries_unanswered_requests() {
 /// A leader resends entries that have not been acknowledged in time. §5.1
 #[test]
 fn a_leader_resends_unacknowledged_entries() {
-    let mut server = Lone::leader(3, 2, &[1]);
+    let mut server = TestServer::leader(3, 2, &[1]);
     server.receive(2, accepted(2, 1));
     server.receive(3, accepted(2, 1));
     assert_eq!(server.ends_at(Timer::Retry), None, "nothing is unanswered");
     server.request("x");
     server.receive(2, accepted(2, 2));
     for _ in 0..3 {
-        let sent = server.run_out(Timer::Retry);
+        let sent = server.fire(Timer::Retry);
         let [(3, Message::AppendEntries(AppendEntries { prev, entries, .. }))] = &sent[..] else {
             panic!("only S3 is asked again: {sent:?}");
         };
@@ -159,10 +159,10 @@ fn a_leader_resends_unacknowledged_entries() {
 fn requests_are_sent_in_parallel() {
     let to_all: Vec<usize> = (2..=9).collect();
     let receivers = |sent: Vec<(usize, Message)>| sent.into_iter().map(|(to, _)| to).collect();
-    let mut server = Lone::of(9);
-    let asked: Vec<usize> = receivers(server.run_out(Timer::Election));
+    let mut server = TestServer::of(9);
+    let asked: Vec<usize> = receivers(server.fire(Timer::Election));
     assert_eq!(asked, to_all);
-    let mut server = Lone::leader(9, 1, &[]);
+    let mut server = TestServer::leader(9, 1, &[]);
     let addressed: Vec<usize> = receivers(server.request("x"));
     assert_eq!(addressed, to_all);
 }
@@ -171,7 +171,7 @@ fn requests_are_sent_in_parallel() {
 /// §5.5
 #[test]
 fn a_repeated_request_does_no_harm() {
-    let mut server = Lone::with(3, sheet(2, None, &[1]));
+    let mut server = TestServer::with(3, persistent_state(2, None, &[1]));
     let append = append_entries(2, at(1, 1), &[2, 2], 2);
     let answer = server.receive(2, append.clone());
     let before = server.server.persistent().clone();
@@ -181,7 +181,7 @@ fn a_repeated_request_does_no_harm() {
     assert_eq!(before.log.get(3), Some(&entry(3, 2)));
     assert!(server.just_applied().is_empty(), "nothing is applied twice");
 
-    let mut server = Lone::with(3, sheet(2, None, &[1]));
+    let mut server = TestServer::with(3, persistent_state(2, None, &[1]));
     let ask = request_vote(3, at(1, 1));
     let answer = server.receive(2, ask.clone());
     assert_eq!(server.receive(2, ask), answer);

@@ -5,25 +5,25 @@ use raft::RoleKind::{Candidate, Follower};
 use raft::{
     ChangeRefusal, Effect, Input, Message, Reason, Rule, Term, TimeoutNow, Timer, TransferRefusal,
 };
-use test_support::lone::Lone;
-use test_support::table::Table;
+use test_support::single::TestServer;
+use test_support::harness::TestCluster;
 use test_support::{
-    accepted, append_entries, at, forced_request_vote, granted, refused, request, s, sheet, value,
+    accepted, append_entries, at, forced_request_vote, granted, refused, request, s, persistent_state, value,
 };
 
 fn timeout_now(term: Term) -> Message {
     Message::TimeoutNow(TimeoutNow { term })
 }
 
-fn transfer(leader: &mut Lone, target: usize) -> Vec<(usize, Message)> {
+fn transfer(leader: &mut TestServer, target: usize) -> Vec<(usize, Message)> {
     leader.step(Input::Transfer(s(target)))
 }
 
 /// The leader immediately sends `TimeoutNow` to a target that has its entire log. diss. §3.10
 #[test]
 fn an_up_to_date_target_gets_timeout_now_immediately() {
-    let mut leader = Lone::leader(3, 2, &[1]);
-    leader.match_all(2);
+    let mut leader = TestServer::leader(3, 2, &[1]);
+    leader.ack_all(2);
     assert_eq!(transfer(&mut leader, 2), [(2, timeout_now(2))]);
     assert!(leader.server.is_leader(), "it leads until it hears of the new term");
     leader.receive(2, forced_request_vote(3, at(1, 1)));
@@ -33,24 +33,24 @@ fn an_up_to_date_target_gets_timeout_now_immediately() {
 /// The leader first brings the target's log up to date. diss. §3.10
 #[test]
 fn a_lagging_target_catches_up_first() {
-    let mut leader = Lone::leader(3, 2, &[1]);
+    let mut leader = TestServer::leader(3, 2, &[1]);
     leader.request("a");
     assert_eq!(transfer(&mut leader, 2).len(), 1);
     assert_eq!(leader.receive(2, accepted(2, 1)).len(), 1, "still one entry to send");
     assert_eq!(leader.receive(2, accepted(2, 2)), [(2, timeout_now(2))]);
     assert_eq!(leader.receive(2, accepted(2, 2)), [], "a duplicate reply changes nothing");
     // The next heartbeat repeats `TimeoutNow` in case it was lost.
-    assert!(leader.run_out(Timer::Heartbeat).contains(&(2, timeout_now(2))));
-    assert_eq!(leader.match_all(3), [], "S3 gets no TimeoutNow");
+    assert!(leader.fire(Timer::Heartbeat).contains(&(2, timeout_now(2))));
+    assert_eq!(leader.ack_all(3), [], "S3 gets no TimeoutNow");
 }
 
 /// The leader appends nothing until the transfer completes or is aborted. A new membership change
 /// is rejected, and one that is in progress waits. diss. §3.10
 #[test]
 fn nothing_is_appended_during_a_transfer() {
-    let mut leader = Lone::leader(3, 2, &[]);
+    let mut leader = TestServer::leader(3, 2, &[]);
     leader.request("a");
-    leader.match_all(2);
+    leader.ack_all(2);
     let mut asked_later = leader.clone();
     transfer(&mut asked_later, 2);
     let target = test_support::servers(&[1, 2]);
@@ -65,22 +65,22 @@ fn nothing_is_appended_during_a_transfer() {
     catches_up.receive(4, refused(2));
     catches_up.receive(4, accepted(2, 1));
     assert_eq!(catches_up.log(), [2], "S4 has caught up, and C-old,new waits");
-    catches_up.run_out(Timer::Transfer);
+    catches_up.fire(Timer::Transfer);
     assert_eq!(catches_up.log(), [2, 2]);
 
     let mut is_joint = leader;
     is_joint.change(&[1, 2]);
     transfer(&mut is_joint, 2);
-    is_joint.match_all(2);
+    is_joint.ack_all(2);
     assert_eq!((is_joint.commit(), is_joint.log()), (2, vec![2, 2]), "C-new waits");
-    is_joint.run_out(Timer::Transfer);
+    is_joint.fire(Timer::Transfer);
     assert_eq!(is_joint.log(), [2, 2, 2]);
 }
 
 /// The leader accepts no client commands during a transfer. diss. §3.10
 #[test]
 fn the_leader_rejects_commands_during_a_transfer() {
-    let mut leader = Lone::leader(3, 2, &[1]);
+    let mut leader = TestServer::leader(3, 2, &[1]);
     transfer(&mut leader, 2);
     assert_eq!(leader.request("a"), []);
     assert!(
@@ -95,15 +95,15 @@ fn the_leader_rejects_commands_during_a_transfer() {
 /// The leader aborts a transfer after an election timeout and resumes normal operation. diss. §3.10
 #[test]
 fn a_transfer_that_times_out_is_aborted() {
-    let mut leader = Lone::leader(3, 2, &[1]);
+    let mut leader = TestServer::leader(3, 2, &[1]);
     let began_at = leader.now;
     transfer(&mut leader, 2);
-    leader.run_out(Timer::Transfer);
+    leader.fire(Timer::Transfer);
     assert_eq!(leader.now, began_at + 300_000);
     assert!(
         leader.step_events.iter().any(|event| matches!(event.effect, Effect::TransferEnded { .. }))
     );
-    assert_eq!(leader.match_all(2), [], "TimeoutNow is no longer sent");
+    assert_eq!(leader.ack_all(2), [], "TimeoutNow is no longer sent");
     leader.request("a");
     assert_eq!(leader.log(), [1, 2]);
 }
@@ -113,7 +113,7 @@ fn a_transfer_that_times_out_is_aborted() {
 #[test]
 fn the_target_campaigns_immediately_and_skips_pre_vote() {
     let config = raft::Config { pre_vote: true, ..Default::default() };
-    let mut target = Lone::configured(3, config, sheet(2, None, &[1]));
+    let mut target = TestServer::configured(3, config, persistent_state(2, None, &[1]));
     target.receive(2, append_entries(2, at(1, 1), &[], 0));
     let ask = forced_request_vote(3, at(1, 1));
     assert_eq!(target.receive(2, timeout_now(2)), [(2, ask.clone()), (3, ask)]);
@@ -125,11 +125,11 @@ fn the_target_campaigns_immediately_and_skips_pre_vote() {
 /// `TimeoutNow` is ignored if it is from an old term or reaches a leader. diss. §3.10, §5.1
 #[test]
 fn a_stale_timeout_now_is_ignored() {
-    let mut server = Lone::with(3, sheet(2, None, &[1]));
+    let mut server = TestServer::with(3, persistent_state(2, None, &[1]));
     assert_eq!(server.receive(2, timeout_now(1)), []);
     assert!(server.fired(Rule::StaleTerm));
     assert_eq!(server.role(), Follower);
-    let mut leader = Lone::leader(3, 2, &[1]);
+    let mut leader = TestServer::leader(3, 2, &[1]);
     assert_eq!(leader.receive(2, timeout_now(2)), []);
     let ignored = |event: &raft::StepEvent| {
         matches!(event.effect, Effect::Ignored { reason: Reason::LeadsItself, .. })
@@ -140,35 +140,35 @@ fn a_stale_timeout_now_is_ignored() {
 /// An impossible leadership transfer is rejected with a reason. diss. §3.10
 #[test]
 fn invalid_transfers_are_rejected() {
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
     let refused = |server, refusal| Refusal::Transfer(s(server), refusal);
-    sim.refuses(Command::Transfer(s(2), s(3)), refused(2, TransferRefusal::NotLeader));
-    sim.refuses(Command::Transfer(s(1), s(1)), refused(1, TransferRefusal::ToItself));
-    sim.refuses(Command::Transfer(s(1), s(4)), Refusal::NoSuchServer(s(4)));
-    sim.does(Command::Transfer(s(1), s(2)));
-    sim.refuses(Command::Transfer(s(1), s(3)), refused(1, TransferRefusal::UnderWay(s(2))));
-    let mut sim = Table::held(3);
-    sim.elect_by_hand(1);
-    sim.does(request("a"));
+    sim.assert_refused(Command::Transfer(s(2), s(3)), refused(2, TransferRefusal::NotLeader));
+    sim.assert_refused(Command::Transfer(s(1), s(1)), refused(1, TransferRefusal::ToItself));
+    sim.assert_refused(Command::Transfer(s(1), s(4)), Refusal::NoSuchServer(s(4)));
+    sim.apply(Command::Transfer(s(1), s(2)));
+    sim.assert_refused(Command::Transfer(s(1), s(3)), refused(1, TransferRefusal::UnderWay(s(2))));
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("a"));
     sim.settle();
-    sim.does(Command::ChangeMembers(test_support::servers(&[1, 2])));
-    sim.refuses(Command::Transfer(s(1), s(3)), refused(1, TransferRefusal::NotAVoter(s(3))));
+    sim.apply(Command::ChangeMembers(test_support::servers(&[1, 2])));
+    sim.assert_refused(Command::Transfer(s(1), s(3)), refused(1, TransferRefusal::NotAVoter(s(3))));
 }
 
 /// A planned transfer takes about a round trip and loses nothing that was committed. diss. §3.10
 #[test]
 fn a_transfer_takes_less_time_than_an_election_timeout() {
-    let mut sim = Table::of(5);
+    let mut sim = TestCluster::of(5);
     let leader = sim.elect();
-    sim.does(request("a"));
+    sim.apply(request("a"));
     sim.run(100_000);
     let target = sim.members().without(leader).iter().next().expect("there are followers");
     let began_at = sim.cluster.now();
-    sim.does(Command::Transfer(leader, target));
+    sim.apply(Command::Transfer(leader, target));
     sim.until("the target leads", |sim| sim.cluster.leader() == Some(target));
     assert!(sim.cluster.now() - began_at < 100_000);
-    sim.does(Command::Request(None, value("b")));
+    sim.apply(Command::Request(None, value("b")));
     let events = sim.run(200_000);
     assert!(events.iter().any(|kind| matches!(kind, EventKind::Client(ClientEvent::Answered(..)))));
     assert_eq!(sim.log(target.number()).len(), 2);

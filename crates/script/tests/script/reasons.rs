@@ -17,7 +17,7 @@ fn rank(word: &str) -> (u64, u64) {
 fn transcript_of(schedule: &Schedule) -> String {
     let (mut cluster, mut events) = (schedule.cluster(), Vec::new());
     for act in &schedule.acts {
-        act.carry_out(&mut cluster, &mut events, &mut |_, _| {});
+        act.apply(&mut cluster, &mut events, &mut |_, _| {});
     }
     transcript::text(&events)
 }

@@ -12,7 +12,7 @@ use script::Sentence;
 use share::lines::write_beginning;
 use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_MOMENTS, from_fragment, open, to_fragment};
 use share::{Opened, Saved, Shown, View};
-use test_support::{at, granted, s, servers, sheet, value};
+use test_support::{at, granted, s, servers, persistent_state, value};
 use text::key;
 
 use super::runs::{Recorder, events_of, presented, saved, shown_at_the_end};
@@ -143,7 +143,7 @@ fn every_command() -> Saved {
     let mended = Config { broken: BrokenRules::default(), ..raft };
     let changed = Config { no_op: false, snapshot_at: None, ..mended };
     let acts = [
-        Command::Boot(s(1), sheet(2, Some(3), &[1, 2])),
+        Command::Boot(s(1), persistent_state(2, Some(3), &[1, 2])),
         Command::Mend(BreakableRule::VoteOnce),
         Command::Break(BreakableRule::SessionDedup),
         Command::Mend(BreakableRule::SessionDedup),

@@ -16,7 +16,7 @@ use raft::{
     StateMachine, TimeoutNow,
 };
 use share::{Saved, Shown, View};
-use test_support::schedule::{self, RandomAct};
+use test_support::schedule::{self, RandomAction};
 use test_support::{s, servers, value};
 
 /// Returns all events of a run.
@@ -87,7 +87,7 @@ impl Recorder {
 /// One step of a random run.
 #[derive(Clone, Debug)]
 enum RunStep {
-    Act(RandomAct),
+    Act(RandomAction),
     Command(Command),
     /// Starts a new run from the current state.
     RestartFromHere,
@@ -136,12 +136,12 @@ fn recorded(lengths: std::ops::Range<usize>, with: Vec<RunStep>) -> impl Strateg
 impl RunStep {
     fn execute(&self, recorder: &mut Recorder) {
         match self {
-            Self::Act(RandomAct::Steps(count)) => {
+            Self::Act(RandomAction::Steps(count)) => {
                 for _ in 0..*count {
                     recorder.apply(&Command::Step);
                 }
             }
-            Self::Act(RandomAct::Run(span_us)) => recorder.runs(*span_us),
+            Self::Act(RandomAction::Run(span_us)) => recorder.runs(*span_us),
             Self::Act(act) => {
                 if let Some(command) = act.command(&recorder.cluster) {
                     recorder.apply(&command);

@@ -9,7 +9,7 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use serde_json::Value;
 use test_support::cases::cases;
-use test_support::schedule::{RandomAct, Schedule, churns, schedules};
+use test_support::schedule::{RandomAction, Schedule, leader_churn, schedules};
 use trace::{Record, Tracer};
 
 use super::line::{Line, State};
@@ -27,7 +27,7 @@ fn traceable(mut schedule: Schedule) -> Schedule {
     };
     schedule.settings = Settings { raft, client_retry_us: None, ..schedule.settings };
     schedule.acts.retain(|act| {
-        act.is_of_figure_2() && !matches!(act, RandomAct::MaxEntries(_) | RandomAct::NoOp(_))
+        act.is_of_figure_2() && !matches!(act, RandomAction::MaxEntries(_) | RandomAction::NoOp(_))
     });
     schedule
 }
@@ -46,7 +46,7 @@ fn replay(schedule: Schedule) -> Replayed {
     let mut replayed = Replayed { lines: Vec::new(), kinds: BTreeMap::new() };
     let mut events = Vec::new();
     for act in &schedule.acts {
-        act.carry_out(&mut cluster, &mut events, &mut |_, _| {});
+        act.apply(&mut cluster, &mut events, &mut |_, _| {});
         let mut emit = |record: Record| {
             let json = serde_json::from_str(&record.to_string()).expect("a line is JSON");
             replayed.take(&mut model, json);
@@ -123,7 +123,7 @@ proptest! {
     }
 
     #[test]
-    fn every_line_is_allowed_while_leaders_come_and_go(schedule in churns(100..300)) {
+    fn every_line_is_allowed_while_leaders_come_and_go(schedule in leader_churn(100..300)) {
         replay(schedule);
     }
 }
@@ -134,7 +134,7 @@ fn the_schedules_cover_every_kind_of_line() {
     let mut runner = TestRunner::new(cases(1));
     let mut kinds: BTreeMap<String, usize> = BTreeMap::new();
     for _ in 0..20 {
-        for schedules in [schedules(100..250).boxed(), churns(100..300).boxed()] {
+        for schedules in [schedules(100..250).boxed(), leader_churn(100..300).boxed()] {
             let tree = schedules.new_tree(&mut runner).expect("schedules can be drawn");
             for (kind, count) in replay(tree.current()).kinds {
                 *kinds.entry(kind).or_default() += count;

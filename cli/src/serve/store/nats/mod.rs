@@ -27,7 +27,7 @@ use tokio::time;
 use self::ledger::{Change, END_MARKER_LIFETIME_MS, Kind, Ledger, Message, Verdict};
 use self::setup::ROOM_SUBJECTS;
 use super::failure::set_aside;
-use crate::output::complain;
+use crate::output::print_diagnostic;
 use crate::serve::clock::now_ms;
 
 /// The subject prefix on which hosts list their connected pages. The host's id follows it.
@@ -312,7 +312,7 @@ async fn purge(stream: Stream, purges: Vec<(String, u64)>) {
             match stream.purge().filter(format!("{ROOM_SUBJECTS}{code}")).sequence(below).await {
                 Ok(_) => break,
                 Err(error) if attempt == PURGE_ATTEMPTS => {
-                    complain(format_args!("warning: cannot purge old messages from NATS: {error}"));
+                    print_diagnostic(format_args!("warning: cannot purge old messages from NATS: {error}"));
                 }
                 Err(_) => time::sleep(REQUEST_TIMEOUT).await,
             }

@@ -11,7 +11,7 @@ use percent_encoding::percent_decode_str;
 use tokio::time;
 
 use super::ledger::FORMAT;
-use crate::output::complain;
+use crate::output::print_diagnostic;
 use crate::serve::store::failure::is_stream_full;
 
 const STREAM: &str = "raft-workshop";
@@ -196,7 +196,7 @@ async fn migrate(jetstream: &Context, info: &Info) {
     }
     for (action, config) in steps {
         if let Err(error) = jetstream.update_stream(config).await {
-            complain(format_args!("warning: cannot {action} the NATS stream {STREAM}: {error}"));
+            print_diagnostic(format_args!("warning: cannot {action} the NATS stream {STREAM}: {error}"));
         }
     }
 }

@@ -6,7 +6,7 @@ use layout::{
     legend_spot, rings,
 };
 use raft::{BreakableRule, MAX_SERVERS, ServerId};
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{s, servers, value};
 
 const ROOMS: [Space; 3] = [
@@ -38,9 +38,9 @@ fn clients_and_counts_lie_on_no_sheet_and_in_the_room() {
 
 #[test]
 fn a_ring_goes_round_its_members_and_no_others() {
-    let mut table = Table::held(5);
-    table.elect_by_hand(1);
-    table.does(Command::ChangeMembers(servers(&[1, 2, 3])));
+    let mut table = TestCluster::in_hold_mode(5);
+    table.elect_manually(1);
+    table.apply(Command::ChangeMembers(servers(&[1, 2, 3])));
     let rings = rings(&table.cluster);
     let kinds: Vec<_> = rings.iter().map(|ring| (ring.kind, ring.have, ring.needed)).collect();
     assert_eq!(kinds, [(RingKind::Old, 1, 3), (RingKind::New, 1, 2)]);
@@ -58,11 +58,11 @@ fn a_ring_goes_round_its_members_and_no_others() {
 
 #[test]
 fn votes_are_what_rings_count_while_somebody_stands() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(Command::ChangeMembers(servers(&[1, 2, 3, 4])));
-    table.does(Command::Crash(s(1)));
-    table.does(Command::Timeout(s(2)));
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
+    table.apply(Command::ChangeMembers(servers(&[1, 2, 3, 4])));
+    table.apply(Command::Crash(s(1)));
+    table.apply(Command::Timeout(s(2)));
     // S2 has not heard of the change: its own members are all who vote.
     let ring = &rings(&table.cluster)[0];
     assert_eq!((ring.kind, ring.have, ring.needed), (RingKind::Old, 1, 2));
@@ -71,11 +71,11 @@ fn votes_are_what_rings_count_while_somebody_stands() {
 /// Figure 10: three become five in one step, and S1 and S2 have not heard of it when S1 and S5 stand.
 #[test]
 fn where_two_lists_are_in_use_each_server_and_each_ring_goes_by_its_own() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(3);
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(3);
     table.settle();
-    table.does(Command::Break(BreakableRule::JointConsensus));
-    table.does(Command::ChangeMembers(servers(&[1, 2, 3, 4, 5])));
+    table.apply(Command::Break(BreakableRule::JointConsensus));
+    table.apply(Command::ChangeMembers(servers(&[1, 2, 3, 4, 5])));
     // They catch up, and S3 writes the new list, which S4 and S5 copy.
     for new in [4, 5] {
         table.deliver(3, new);
@@ -85,7 +85,7 @@ fn where_two_lists_are_in_use_each_server_and_each_ring_goes_by_its_own() {
         table.deliver(3, new);
     }
     for (stands, voter) in [(1, 2), (5, 4)] {
-        table.does(Command::Timeout(s(stands)));
+        table.apply(Command::Timeout(s(stands)));
         table.deliver(stands, voter);
         table.deliver(voter, stands);
     }
@@ -99,32 +99,32 @@ fn where_two_lists_are_in_use_each_server_and_each_ring_goes_by_its_own() {
 
 #[test]
 fn a_learner_catches_up_until_it_is_a_member() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(Command::Request(None, value("a")));
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
+    table.apply(Command::Request(None, value("a")));
     table.settle();
-    let membership = |table: &Table| {
+    let membership = |table: &TestCluster| {
         let sheet = layout::Sheet::new(&table.cluster, table.node(4), &[]);
         sheet.membership
     };
-    table.does(Command::ChangeMembers(servers(&[1, 2, 3, 4])));
+    table.apply(Command::ChangeMembers(servers(&[1, 2, 3, 4])));
     assert_eq!(membership(&table), Membership::CatchingUp);
     table.settle();
     assert_eq!(membership(&table), Membership::Member);
-    table.does(Command::ChangeMembers(servers(&[1, 2, 3])));
+    table.apply(Command::ChangeMembers(servers(&[1, 2, 3])));
     table.settle();
     assert_eq!(membership(&table), Membership::Outsider);
 }
 
 #[test]
 fn a_snapshot_takes_the_places_of_its_entries() {
-    let mut table = Table::held(1);
-    table.elect_by_hand(1);
+    let mut table = TestCluster::in_hold_mode(1);
+    table.elect_manually(1);
     for _ in 0..4 {
-        table.does(Command::Request(None, value("a")));
+        table.apply(Command::Request(None, value("a")));
     }
-    table.does(Command::TakeSnapshot(s(1)));
-    table.does(Command::Request(None, value("b")));
+    table.apply(Command::TakeSnapshot(s(1)));
+    table.apply(Command::Request(None, value("b")));
     let sheet = layout::Sheet::new(&table.cluster, table.node(1), &[]);
     assert_eq!(sheet.snapshot.map(|last| last.index), Some(4));
     assert_eq!((sheet.in_snapshot, sheet.cells.len()), (4, 1));
@@ -133,9 +133,9 @@ fn a_snapshot_takes_the_places_of_its_entries() {
 
 #[test]
 fn what_was_said_to_clients_comes_latest_first() {
-    let mut table = Table::held(1);
-    table.elect_by_hand(1);
-    table.does(Command::Request(None, value("a")));
+    let mut table = TestCluster::in_hold_mode(1);
+    table.elect_manually(1);
+    table.apply(Command::Request(None, value("a")));
     let now = table.cluster.now();
     let news = client_news(table.events.iter(), now, 2);
     let said: Vec<_> = news.iter().map(|news| (news.server, news.said.clone())).collect();

@@ -4,7 +4,7 @@ use cluster::Command;
 use layout::{Rect, cut_links};
 use raft::MAX_SERVERS;
 use test_support::s;
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 
 use super::tables::{ROOMS, distance, layout, links};
 
@@ -15,8 +15,8 @@ fn the_cut_of_every_link_is_in_sight_between_its_servers() {
     {
         let layout = layout(space, servers);
         for (from, to) in links(servers) {
-            let mut table = Table::held(servers);
-            table.does(Command::Cut(from, to));
+            let mut table = TestCluster::in_hold_mode(servers);
+            table.apply(Command::Cut(from, to));
             let [cut] = &cut_links(&table.cluster, &layout)[..] else { panic!("one is cut") };
             assert_eq!((cut.from, cut.to, cut.both_ways, cut.bars.len()), (from, to, false, 1));
             assert!(distance(cut.before.at(1.0), cut.beyond.at(0.0)) < 1e-9, "it is one way");
@@ -32,9 +32,9 @@ fn the_cut_of_every_link_is_in_sight_between_its_servers() {
 #[test]
 fn a_link_that_is_cut_both_ways_is_one() {
     let layout = layout(ROOMS[0], 5);
-    let mut table = Table::held(5);
+    let mut table = TestCluster::in_hold_mode(5);
     for (from, to) in [(4, 2), (2, 4), (1, 3)] {
-        table.does(Command::Cut(s(from), s(to)));
+        table.apply(Command::Cut(s(from), s(to)));
     }
     let cuts = cut_links(&table.cluster, &layout);
     let drawn: Vec<_> =

@@ -3,7 +3,7 @@
 use cluster::{Cluster, Command, Fate, Loss, Settings};
 use layout::{Layout, Pieces, Placed, Rect, Showing, Size};
 use raft::Micros;
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{granted, s};
 use text::Texts;
 
@@ -74,9 +74,9 @@ fn no_note_flies_under_a_sheet() {
     for space in ROOMS {
         for servers in 3..=9 {
             let layout = layout(space, servers);
-            let mut table = Table::of(servers);
+            let mut table = TestCluster::of(servers);
             for (from, to) in links(servers) {
-                table.does(Command::Forge(from, to, granted(1)));
+                table.apply(Command::Forge(from, to, granted(1)));
             }
             let arrived = table.envelopes().iter().map(|note| note.arrives_at).max();
             let times = table.cluster.now()..=arrived.expect("there are notes");
@@ -127,8 +127,8 @@ fn a_picture_follows_from_the_cluster_and_the_time_alone() {
 }
 
 /// A table with one note on its way: a late vote of three.
-fn lone_note() -> Table {
-    let mut table = Table::of(3);
+fn lone_note() -> TestCluster {
+    let mut table = TestCluster::of(3);
     table.until("one note left", |table| table.envelopes().len() == 1);
     table
 }
@@ -169,10 +169,10 @@ fn a_note_with_the_table_to_itself_shows_its_fields_on_most_of_its_way() {
 fn the_note_that_is_held_out_stays_large_in_a_crowd() {
     let texts = Texts::english();
     let layout = layout(SMALL, 9);
-    let mut table = Table::of(9);
-    table.does(Command::Timeout(s(1)));
+    let mut table = TestCluster::of(9);
+    table.apply(Command::Timeout(s(1)));
     for note in table.envelopes().iter().map(|note| note.id).collect::<Vec<_>>() {
-        table.does(Command::Duplicate(note));
+        table.apply(Command::Duplicate(note));
     }
     let selected = table.envelopes()[3].id;
     let showing = Showing { selected: Some(selected), ..FLOWING };
@@ -186,8 +186,8 @@ fn the_note_that_is_held_out_stays_large_in_a_crowd() {
 fn a_note_that_will_be_lost_grows_pale() {
     let texts = Texts::english();
     let layout = layout(PROJECTOR, 3);
-    let mut table = Table::with(Settings { servers: 3, loss_percent: 100, ..Settings::default() });
-    table.does(Command::Timeout(s(1)));
+    let mut table = TestCluster::with(Settings { servers: 3, loss_percent: 100, ..Settings::default() });
+    table.apply(Command::Timeout(s(1)));
     let note = table.envelopes()[0].clone();
     assert_eq!(note.fate, Fate::LostByChance);
     let opacity =
@@ -196,7 +196,7 @@ fn a_note_that_will_be_lost_grows_pale() {
     assert!(opacity(note.halfway_at()) < 0.6);
 }
 
-fn broken(layout: &Layout, table: &Table, nth: usize, loss: Loss, at: Micros) -> Pieces {
+fn broken(layout: &Layout, table: &TestCluster, nth: usize, loss: Loss, at: Micros) -> Pieces {
     Pieces::new(table.envelopes()[nth].clone(), loss, at, layout)
 }
 
@@ -205,8 +205,8 @@ fn a_note_breaks_where_it_was() {
     let texts = Texts::english();
     for space in ROOMS {
         let layout = layout(space, 5);
-        let mut table = Table::of(5);
-        table.does(Command::Timeout(s(1)));
+        let mut table = TestCluster::of(5);
+        table.apply(Command::Timeout(s(1)));
         let now = table.envelopes()[0].sent_at;
         for nth in 0..4 {
             let note = table.envelopes()[nth].clone();

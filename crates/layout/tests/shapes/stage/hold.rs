@@ -3,7 +3,7 @@
 use cluster::{Cluster, Command, Settings};
 use layout::{Lane, Layout, Rect, Showing, Size, Space};
 use raft::MAX_SERVERS;
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{request, s};
 use text::Texts;
 
@@ -76,13 +76,13 @@ fn a_note_has_room_for_its_three_buttons() {
 #[test]
 fn beyond_that_no_two_lie_in_the_same_place() {
     let texts = Texts::english();
-    let mut table = Table::held(9);
+    let mut table = TestCluster::in_hold_mode(9);
     for server in 1..=9 {
-        table.does(Command::Timeout(s(server)));
+        table.apply(Command::Timeout(s(server)));
     }
     for _ in 0..3 {
         for note in table.envelopes().iter().map(|note| note.id).collect::<Vec<_>>() {
-            table.does(Command::Duplicate(note));
+            table.apply(Command::Duplicate(note));
         }
     }
     assert!(table.envelopes().len() > 500);
@@ -96,8 +96,8 @@ fn beyond_that_no_two_lie_in_the_same_place() {
 fn where_there_is_room_every_note_can_be_read() {
     let texts = Texts::english();
     for (servers, least) in [(3, Size::Card), (5, Size::Tag)] {
-        let mut table = Table::held(servers);
-        table.does(Command::Timeout(s(1)));
+        let mut table = TestCluster::in_hold_mode(servers);
+        table.apply(Command::Timeout(s(1)));
         let layout = layout(PROJECTOR, servers);
         let spread = Spread::new(&texts, &table.cluster, table.cluster.now(), &layout, LYING);
         assert!(spread.placed.iter().all(|placed| placed.size >= least), "{servers} servers");
@@ -113,8 +113,8 @@ fn carries(lane: &Lane, note: &Rect) -> bool {
 #[test]
 fn few_notes_lie_in_their_lanes() {
     let texts = Texts::english();
-    let mut table = Table::held(5);
-    table.does(Command::Timeout(s(1)));
+    let mut table = TestCluster::in_hold_mode(5);
+    table.apply(Command::Timeout(s(1)));
     let layout = layout(PROJECTOR, 5);
     let spread = Spread::new(&texts, &table.cluster, table.cluster.now(), &layout, LYING);
     for (rect, note) in spread.rects.iter().zip(table.envelopes()) {
@@ -178,8 +178,8 @@ fn handed(cluster: &Cluster, layout: &Layout, nth: usize, share: f64) -> Spread 
 #[test]
 fn a_note_that_is_handed_over_goes_from_its_spot_to_its_receiver() {
     for space in [PROJECTOR, PHONE] {
-        let mut table = Table::held(5);
-        table.does(Command::Timeout(s(2)));
+        let mut table = TestCluster::in_hold_mode(5);
+        table.apply(Command::Timeout(s(2)));
         let layout = layout(space, 5);
         let lying =
             Spread::new(&Texts::english(), &table.cluster, table.cluster.now(), &layout, LYING);
@@ -204,7 +204,7 @@ fn a_note_that_is_handed_over_goes_from_its_spot_to_its_receiver() {
 fn a_note_on_its_way_stays_where_the_clock_stops() {
     let texts = Texts::english();
     let layout = layout(PROJECTOR, 5);
-    let mut table = Table::of(5);
+    let mut table = TestCluster::of(5);
     table.until("a vote", |table| table.envelopes().len() == 1);
     let note = table.envelopes()[0].clone();
     let now = note.sent_at.midpoint(note.arrives_at);
@@ -217,11 +217,11 @@ fn a_note_on_its_way_stays_where_the_clock_stops() {
 fn notes_that_wait_for_a_sleeper_lie_before_its_door_one_behind_the_other() {
     let texts = Texts::english();
     let layout = layout(PROJECTOR, 3);
-    let mut table = Table::of(3);
+    let mut table = TestCluster::of(3);
     let leader = table.elect();
     let sleeper = table.members().without(leader).iter().next().expect("there are two others");
-    table.does(Command::Pause(sleeper));
-    table.does(request("a"));
+    table.apply(Command::Pause(sleeper));
+    table.apply(request("a"));
     table.run(120_000);
     let waiting: Vec<usize> =
         (0..table.envelopes().len()).filter(|&nth| table.envelopes()[nth].to == sleeper).collect();
@@ -236,10 +236,10 @@ fn notes_that_wait_for_a_sleeper_lie_before_its_door_one_behind_the_other() {
 #[test]
 fn a_held_note_lies_at_its_receiver_s_door_however_far_it_had_come() {
     let layout = layout(PROJECTOR, 2);
-    let mut table = Table::of(2);
-    table.does(Command::Timeout(s(1)));
+    let mut table = TestCluster::of(2);
+    table.apply(Command::Timeout(s(1)));
     table.run(3_000);
-    table.does(Command::Hold);
+    table.apply(Command::Hold);
     let lying = Spread::new(&Texts::english(), &table.cluster, table.cluster.now(), &layout, LYING);
     let [sender, receiver] =
         [0, 1].map(|slot| distance(lying.placed[0].at, layout.places[slot].center));
@@ -260,11 +260,11 @@ fn every_note_lies_on_its_line_however_many_there_are() {
 #[test]
 fn no_note_lies_on_the_counts_of_the_rings() {
     let layout = layout(PROJECTOR, 4);
-    let mut table = Table::of(4);
+    let mut table = TestCluster::of(4);
     table.elect();
-    table.does(Command::Hold);
-    table.does(Command::ChangeMembers(test_support::servers(&[1, 2, 3])));
-    table.does(request("a"));
+    table.apply(Command::Hold);
+    table.apply(Command::ChangeMembers(test_support::servers(&[1, 2, 3])));
+    table.apply(request("a"));
     assert!(!layout::rings(&table.cluster).is_empty());
     let lying = Spread::new(&Texts::english(), &table.cluster, table.cluster.now(), &layout, LYING);
     assert!(lying.rects.iter().all(|rect| !rect.overlaps(&layout::legend_spot(&layout))));

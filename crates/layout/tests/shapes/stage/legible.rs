@@ -3,7 +3,7 @@
 use cluster::{Cluster, Command, Settings};
 use layout::{Layout, Lettering, Rect, Space};
 use raft::Micros;
-use test_support::table::Table;
+use test_support::harness::TestCluster;
 use test_support::{request, s};
 use text::Texts;
 
@@ -17,13 +17,13 @@ const BETWEEN_US: Micros = 3_700;
 
 /// A leader with a client that asks again and again, frame by frame.
 fn frames(leader: usize, servers: usize, mut look: impl FnMut(&Cluster)) {
-    let mut table = Table::with(Settings { servers, seed: 11, ..Settings::default() });
-    table.does(Command::Timeout(s(leader)));
+    let mut table = TestCluster::with(Settings { servers, seed: 11, ..Settings::default() });
+    table.apply(Command::Timeout(s(leader)));
     table.until("it leads", |table| table.cluster.leaders().next().is_some());
     table.run(60_000);
     for nth in 0..FRAMES {
         if nth % 12 == 0 {
-            table.does(request("a"));
+            table.apply(request("a"));
         }
         table.run(BETWEEN_US);
         look(&table.cluster);

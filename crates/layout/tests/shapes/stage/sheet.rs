@@ -3,34 +3,34 @@
 use cluster::{Command, Event, NodeState};
 use layout::{CELLS, Changes, Pip, Sheet};
 use raft::{Message, Payload, RoleKind, ServerId, Term};
-use test_support::table::Table;
-use test_support::{append_entries, at, denied, granted, request, s, servers, sheet};
+use test_support::harness::TestCluster;
+use test_support::{append_entries, at, denied, granted, request, s, servers, persistent_state};
 
 /// The sheet of a server, with what its latest step changed.
-fn after(table: &Table, number: usize, latest: &[Event]) -> Sheet {
+fn after(table: &TestCluster, number: usize, latest: &[Event]) -> Sheet {
     Sheet::new(&table.cluster, table.node(number), latest)
 }
 
-fn still(table: &Table, number: usize) -> Sheet {
+fn still(table: &TestCluster, number: usize) -> Sheet {
     after(table, number, &[])
 }
 
 /// Applies a command and returns the changes on a server's sheet.
-fn changes(table: &mut Table, number: usize, command: Command) -> Changes {
+fn changes(table: &mut TestCluster, number: usize, command: Command) -> Changes {
     let before = table.events.len();
-    table.does(command);
+    table.apply(command);
     let latest = table.events[before..].to_vec();
     after(table, number, &latest).changed
 }
 
 /// Three servers with logs of these lengths, all of term 1.
-fn with_logs(lengths: [usize; 3]) -> Table {
-    Table::booted(&lengths.map(|length| sheet(1, None, &vec![1; length])))
+fn with_logs(lengths: [usize; 3]) -> TestCluster {
+    TestCluster::booted(&lengths.map(|length| persistent_state(1, None, &vec![1; length])))
 }
 
 #[test]
 fn a_fresh_sheet_is_empty() {
-    let sheet = still(&Table::of(3), 2);
+    let sheet = still(&TestCluster::of(3), 2);
     assert_eq!((sheet.id, sheet.state, sheet.role), (s(2), NodeState::Up, RoleKind::Follower));
     assert_eq!((sheet.term, sheet.voted_for, sheet.commit), (0, None, Some(0)));
     assert_eq!((sheet.cells.len(), sheet.hidden, sheet.log_text().as_str()), (0, 0, ""));
@@ -72,9 +72,9 @@ fn all_sheets_show_the_same_part() {
 
 #[test]
 fn entries_are_committed_as_far_as_the_server_knows() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
+    table.apply(request("x"));
     table.deliver(1, 2);
     table.deliver(2, 1);
     let known = |number: usize| -> Vec<bool> {
@@ -90,9 +90,9 @@ fn entries_are_committed_as_far_as_the_server_knows() {
 
 #[test]
 fn a_crash_wipes_the_head_and_leaves_the_paper() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
-    table.does(request("x"));
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
+    table.apply(request("x"));
     table.settle();
     let before = still(&table, 1);
     assert!(before.votes.is_some() && before.commit == Some(1));
@@ -110,32 +110,32 @@ fn a_crash_wipes_the_head_and_leaves_the_paper() {
     );
     assert!(sheet.cells.iter().all(|cell| !cell.committed), "what it knew is gone");
 
-    table.does(Command::Restart(s(1)));
+    table.apply(Command::Restart(s(1)));
     let sheet = still(&table, 1);
     assert_eq!((sheet.state, sheet.commit), (NodeState::Up, Some(0)));
 }
 
 #[test]
 fn a_paused_server_forgets_nothing() {
-    let mut table = Table::held(3);
-    table.elect_by_hand(1);
+    let mut table = TestCluster::in_hold_mode(3);
+    table.elect_manually(1);
     let before = still(&table, 1);
-    table.does(Command::Pause(s(1)));
+    table.apply(Command::Pause(s(1)));
     assert_eq!(still(&table, 1), Sheet { state: NodeState::Paused, ..before });
 }
 
 #[test]
 fn a_candidate_shows_how_it_stands_with_each_peer() {
-    let mut table = Table::held(5);
-    table.does(Command::Timeout(s(5)));
-    table.does(Command::Timeout(s(1)));
-    let pips = |table: &Table| -> Vec<(ServerId, Pip)> { still(table, 1).pips };
+    let mut table = TestCluster::in_hold_mode(5);
+    table.apply(Command::Timeout(s(5)));
+    table.apply(Command::Timeout(s(1)));
+    let pips = |table: &TestCluster| -> Vec<(ServerId, Pip)> { still(table, 1).pips };
     let peers = |pips: [Pip; 4]| -> Vec<(ServerId, Pip)> { (2..=5).map(s).zip(pips).collect() };
     assert_eq!(pips(&table), peers([Pip::Open; 4]));
     assert_eq!(votes(&still(&table, 1)), [(1, 3)], "its own, of the three it needs");
 
     table.deliver(1, 2);
-    assert_eq!(pips(&table), peers([Pip::UnderWay, Pip::Open, Pip::Open, Pip::Open]));
+    assert_eq!(pips(&table), peers([Pip::InFlight, Pip::Open, Pip::Open, Pip::Open]));
     table.deliver(2, 1);
     assert_eq!(pips(&table), peers([Pip::Have, Pip::Open, Pip::Open, Pip::Open]));
     assert_eq!(votes(&still(&table, 1)), [(2, 3)]);
@@ -156,21 +156,21 @@ fn a_candidate_shows_how_it_stands_with_each_peer() {
 /// A vote of an earlier term is none for this one.
 #[test]
 fn a_late_vote_is_not_under_way() {
-    let mut table = Table::held(3);
-    table.does(Command::Timeout(s(1)));
+    let mut table = TestCluster::in_hold_mode(3);
+    table.apply(Command::Timeout(s(1)));
     table.deliver(1, 2);
-    assert_eq!(still(&table, 1).pips[0], (s(2), Pip::UnderWay));
-    table.does(Command::Timeout(s(1)));
+    assert_eq!(still(&table, 1).pips[0], (s(2), Pip::InFlight));
+    table.apply(Command::Timeout(s(1)));
     assert_eq!(still(&table, 1).pips[0], (s(2), Pip::Open));
 }
 
 #[test]
 fn marks_are_what_the_leader_holds_about_a_log() {
-    let mut table = Table::held(3);
+    let mut table = TestCluster::in_hold_mode(3);
     assert_eq!(still(&table, 2).marks, None, "nobody leads");
-    table.elect_by_hand(1);
+    table.elect_manually(1);
     assert_eq!([1, 2, 3].map(|n| still(&table, n).marks), [None, Some((1, 0, 1)), Some((1, 0, 1))]);
-    table.does(request("x"));
+    table.apply(request("x"));
     table.deliver(1, 2);
     table.deliver(2, 1);
     assert_eq!([2, 3].map(|n| still(&table, n).marks), [Some((2, 1, 1)), Some((1, 0, 1))]);
@@ -181,10 +181,10 @@ fn marks_are_what_the_leader_holds_about_a_log() {
 
 #[test]
 fn of_two_leaders_the_newer_one_s_marks_are_shown() {
-    let mut table = Table::held(5);
-    table.elect_by_hand(1);
+    let mut table = TestCluster::in_hold_mode(5);
+    table.elect_manually(1);
     table.clear();
-    table.does(Command::Timeout(s(2)));
+    table.apply(Command::Timeout(s(2)));
     table.settle_among(&[2, 3, 4]);
     assert_eq!(table.cluster.leaders().count(), 2);
     let term = |number: usize| still(&table, number).marks.map(|(.., term)| term);
@@ -193,17 +193,17 @@ fn of_two_leaders_the_newer_one_s_marks_are_shown() {
 
 #[test]
 fn sides_of_a_split_are_counted_from_0() {
-    let mut table = Table::of(5);
-    table.does(Command::Split(vec![servers(&[3, 4]), servers(&[1])]));
+    let mut table = TestCluster::of(5);
+    table.apply(Command::Split(vec![servers(&[3, 4]), servers(&[1])]));
     let sides = [1, 2, 3, 4, 5].map(|number| still(&table, number).side);
     assert_eq!(sides, [Some(1), Some(2), Some(0), Some(0), Some(2)]);
-    table.does(Command::Heal);
+    table.apply(Command::Heal);
     assert_eq!(still(&table, 1).side, None);
 }
 
 #[test]
 fn a_step_marks_what_it_changed() {
-    let mut table = Table::held(3);
+    let mut table = TestCluster::in_hold_mode(3);
     let none = Changes::default();
     let all_new = Changes { term: true, vote: true, role: true, ..none };
     assert_eq!(changes(&mut table, 1, Command::Timeout(s(1))), all_new);
@@ -214,10 +214,10 @@ fn a_step_marks_what_it_changed() {
     assert_eq!(changes(&mut table, 1, vote), Changes { role: true, ..none });
 
     assert_eq!(changes(&mut table, 1, request("x")), Changes { log_from: Some(1), ..none });
-    let entries = table.notes_between(1, 2);
+    let entries = table.messages_between(1, 2);
     let bring = Command::Deliver(entries[entries.len() - 1]);
     assert_eq!(changes(&mut table, 2, bring), Changes { log_from: Some(1), ..none });
-    let accept = table.notes_between(2, 1);
+    let accept = table.messages_between(2, 1);
     let accept = Command::Deliver(accept[accept.len() - 1]);
     assert_eq!(changes(&mut table, 1, accept), Changes { commit: true, ..none });
     assert_eq!(changes(&mut table, 1, Command::Crash(s(1))), Changes { role: true, ..none });
@@ -226,7 +226,7 @@ fn a_step_marks_what_it_changed() {
 
 #[test]
 fn what_others_did_is_no_change() {
-    let mut table = Table::held(3);
+    let mut table = TestCluster::in_hold_mode(3);
     assert_eq!(changes(&mut table, 2, Command::Timeout(s(1))), Changes::default());
     assert_eq!(changes(&mut table, 2, Command::Crash(s(1))), Changes::default());
 }
@@ -235,9 +235,9 @@ fn what_others_did_is_no_change() {
 #[test]
 fn a_log_that_was_cut_and_continued_has_changed_from_the_cut() {
     let mut table =
-        Table::booted(&[sheet(1, None, &[1, 1, 1]), sheet(1, None, &[1]), sheet(1, None, &[1])]);
+        TestCluster::booted(&[persistent_state(1, None, &[1, 1, 1]), persistent_state(1, None, &[1]), persistent_state(1, None, &[1])]);
     let message: Message = append_entries(2, at(1, 1), &[2, 2], 0);
-    table.does(Command::Forge(s(2), s(1), message));
+    table.apply(Command::Forge(s(2), s(1), message));
     let bring = Command::Deliver(table.envelope(2, 1));
     let changed = changes(&mut table, 1, bring);
     assert_eq!((changed.log_from, changed.term), (Some(2), true));
@@ -248,11 +248,11 @@ fn a_log_that_was_cut_and_continued_has_changed_from_the_cut() {
 /// Votes that nobody wrote count like others.
 #[test]
 fn forged_answers_are_seen_like_others() {
-    let mut table = Table::held(5);
-    table.does(Command::Timeout(s(1)));
-    table.does(Command::Forge(s(4), s(1), granted(1)));
-    assert_eq!(still(&table, 1).pips[2], (s(4), Pip::UnderWay));
-    table.does(Command::Forge(s(3), s(1), denied(1)));
+    let mut table = TestCluster::in_hold_mode(5);
+    table.apply(Command::Timeout(s(1)));
+    table.apply(Command::Forge(s(4), s(1), granted(1)));
+    assert_eq!(still(&table, 1).pips[2], (s(4), Pip::InFlight));
+    table.apply(Command::Forge(s(3), s(1), denied(1)));
     table.deliver(3, 1);
     assert_eq!(still(&table, 1).pips[1], (s(3), Pip::Refused));
 }
@@ -273,15 +273,15 @@ fn the_state_machine_shows_what_came_of_its_commands() {
         (&["counter", "longest-value"], "…ngest-value"),
     ];
     for (values, expected) in cases {
-        let mut table = Table::of(3);
+        let mut table = TestCluster::of(3);
         let leader = table.elect();
         for value in values {
-            table.does(request(value));
+            table.apply(request(value));
         }
         table.run(200_000);
         let sheet = still(&table, leader.number());
         assert_eq!(sheet.applied, expected);
-        table.does(Command::Crash(leader));
+        table.apply(Command::Crash(leader));
         assert_eq!(still(&table, leader.number()).applied, "");
     }
 }
@@ -295,7 +295,7 @@ fn what_is_torn_off_stays_beside_the_log() {
 fn tears_off_the_last_of(length: u64) {
     let log = |last| [vec![1; length as usize - 1], vec![last]].concat();
     let mut table =
-        Table::booted(&[sheet(3, None, &log(3)), sheet(2, None, &log(2)), sheet(1, None, &[1])]);
+        TestCluster::booted(&[persistent_state(3, None, &log(3)), persistent_state(2, None, &log(2)), persistent_state(1, None, &[1])]);
     let before = std::rc::Rc::new(table.cluster.clone());
     let message = append_entries(3, at(length - 1, 1), &[3], 0);
     let events = table.events.len();

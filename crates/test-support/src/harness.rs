@@ -15,21 +15,21 @@ use super::{s, terms};
 
 /// A cluster and its event log.
 #[derive(Clone)]
-pub struct Table {
+pub struct TestCluster {
     pub cluster: Cluster,
     pub events: Vec<Event>,
 }
 
-impl Table {
+impl TestCluster {
     /// Creates a cluster of this size with the default settings.
     pub fn of(servers: usize) -> Self {
         Self::with(Settings { servers, ..Settings::default() })
     }
 
     /// Like `of`, but in hold mode.
-    pub fn held(servers: usize) -> Self {
+    pub fn in_hold_mode(servers: usize) -> Self {
         let mut sim = Self::of(servers);
-        sim.does(Command::Hold);
+        sim.apply(Command::Hold);
         sim
     }
 
@@ -40,16 +40,16 @@ impl Table {
 
     /// Creates a cluster in hold mode whose servers start from these persistent states.
     pub fn booted(states: &[Persistent]) -> Self {
-        let mut sim = Self::held(states.len());
+        let mut sim = Self::in_hold_mode(states.len());
         for (nth, state) in states.iter().enumerate() {
-            sim.does(Command::Boot(s(nth + 1), state.clone()));
+            sim.apply(Command::Boot(s(nth + 1), state.clone()));
         }
         sim
     }
 
     /// Applies a command and returns its events. Panics if the command is rejected.
     #[track_caller]
-    pub fn does(&mut self, command: Command) -> Vec<EventKind> {
+    pub fn apply(&mut self, command: Command) -> Vec<EventKind> {
         let before = self.events.len();
         if let Err(refusal) = self.cluster.apply(&command, &mut self.events) {
             panic!("{command:?} was refused: {refusal}");
@@ -59,7 +59,7 @@ impl Table {
 
     /// Asserts that a command is rejected with this refusal and changes nothing.
     #[track_caller]
-    pub fn refuses(&mut self, command: Command, refusal: Refusal) {
+    pub fn assert_refused(&mut self, command: Command, refusal: Refusal) {
         let before = self.cluster.clone();
         let events = self.events.len();
         assert_eq!(self.cluster.apply(&command, &mut self.events), Err(refusal), "{command:?}");
@@ -74,7 +74,7 @@ impl Table {
     /// Advances the clock by this duration.
     #[track_caller]
     pub fn run(&mut self, span_us: Micros) -> Vec<EventKind> {
-        self.does(Command::Run(self.cluster.now() + span_us))
+        self.apply(Command::Run(self.cluster.now() + span_us))
     }
 
     /// Steps until the condition holds. Panics after too many steps.
@@ -84,7 +84,7 @@ impl Table {
             if holds(self) {
                 return;
             }
-            self.does(Command::Step);
+            self.apply(Command::Step);
         }
         panic!("timed out waiting for {what} at {} us: {:?}", self.cluster.now(), self.cluster);
     }
@@ -98,8 +98,8 @@ impl Table {
 
     /// Elects this server in hold mode, by timing it out and delivering all messages.
     #[track_caller]
-    pub fn elect_by_hand(&mut self, server: usize) {
-        self.does(Command::Timeout(s(server)));
+    pub fn elect_manually(&mut self, server: usize) {
+        self.apply(Command::Timeout(s(server)));
         self.settle();
         assert_eq!(self.cluster.leader(), Some(s(server)));
     }
@@ -116,7 +116,7 @@ impl Table {
             else {
                 return;
             };
-            self.does(Command::Deliver(envelope.id));
+            self.apply(Command::Deliver(envelope.id));
         }
         panic!("the cluster never stopped sending messages");
     }
@@ -128,7 +128,7 @@ impl Table {
         let between =
             |envelope: &&Rc<Envelope>| group.contains(envelope.from) && group.contains(envelope.to);
         while let Some(envelope) = self.envelopes().iter().find(between) {
-            self.does(Command::Deliver(envelope.id));
+            self.apply(Command::Deliver(envelope.id));
         }
     }
 
@@ -187,7 +187,7 @@ impl Table {
     }
 
     /// Returns the messages in flight from one server to another.
-    pub fn notes_between(&self, from: usize, to: usize) -> Vec<EnvelopeId> {
+    pub fn messages_between(&self, from: usize, to: usize) -> Vec<EnvelopeId> {
         let between = |envelope: &&Rc<Envelope>| (envelope.from, envelope.to) == (s(from), s(to));
         self.envelopes().iter().filter(between).map(|envelope| envelope.id).collect()
     }
@@ -195,38 +195,38 @@ impl Table {
     /// Returns the oldest message in flight from one server to another.
     #[track_caller]
     pub fn envelope(&self, from: usize, to: usize) -> EnvelopeId {
-        *self.notes_between(from, to).first().expect("such a message is in flight")
+        *self.messages_between(from, to).first().expect("such a message is in flight")
     }
 
     /// Delivers the oldest message from one server to another.
     #[track_caller]
     pub fn deliver(&mut self, from: usize, to: usize) -> Vec<EventKind> {
-        self.does(Command::Deliver(self.envelope(from, to)))
+        self.apply(Command::Deliver(self.envelope(from, to)))
     }
 
     /// Forges a message and delivers it.
     #[track_caller]
     pub fn forge(&mut self, from: usize, to: usize, message: Message) -> Vec<EventKind> {
-        self.does(Command::Forge(s(from), s(to), message));
+        self.apply(Command::Forge(s(from), s(to), message));
         let forged = self.envelopes().last().expect("the forged message is in flight").id;
-        self.does(Command::Deliver(forged))
+        self.apply(Command::Deliver(forged))
     }
 
     /// Drops every message in flight.
     pub fn clear(&mut self) {
         while let Some(envelope) = self.envelopes().first() {
-            self.does(Command::Drop(envelope.id));
+            self.apply(Command::Drop(envelope.id));
         }
     }
 
     /// Crashes these servers.
     pub fn crash(&mut self, numbers: &[usize]) {
-        numbers.iter().for_each(|&number| drop(self.does(Command::Crash(s(number)))));
+        numbers.iter().for_each(|&number| drop(self.apply(Command::Crash(s(number)))));
     }
 
     /// Partitions these servers from the rest.
-    pub fn split_off(&mut self, numbers: &[usize]) {
-        self.does(Command::Split(vec![super::servers(numbers)]));
+    pub fn partition(&mut self, numbers: &[usize]) {
+        self.apply(Command::Split(vec![super::servers(numbers)]));
     }
 
     /// Returns the number of messages of this kind sent so far.

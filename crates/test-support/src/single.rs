@@ -10,7 +10,7 @@ use super::{granted, s, terms, value};
 
 /// Server `S1` and the events of its last step.
 #[derive(Clone)]
-pub struct Lone {
+pub struct TestServer {
     pub server: Server,
     pub now: Micros,
     pub step_events: Vec<StepEvent>,
@@ -18,7 +18,7 @@ pub struct Lone {
     config: Config,
 }
 
-impl Lone {
+impl TestServer {
     /// Starts `S1` in a cluster of `count` servers, with an empty state.
     pub fn of(count: usize) -> Self {
         Self::with(count, Persistent::default())
@@ -49,9 +49,9 @@ impl Lone {
 
     /// Like `leader`, with these settings.
     pub fn configured_leader(count: usize, config: Config, term: Term, log: &[Term]) -> Self {
-        let persistent = super::sheet(term - 1, None, log);
+        let persistent = super::persistent_state(term - 1, None, log);
         let mut lone = Self::configured(count, config, persistent);
-        lone.run_out(Timer::Election);
+        lone.fire(Timer::Election);
         for voter in 2..=count / 2 + 1 {
             lone.receive(voter, granted(term));
         }
@@ -61,19 +61,19 @@ impl Lone {
 
     /// Returns `S1` as a candidate in `term`, with a log of these terms.
     pub fn candidate(count: usize, term: Term, log: &[Term]) -> Self {
-        let mut lone = Self::with(count, super::sheet(term - 1, None, log));
-        lone.run_out(Timer::Election);
+        let mut lone = Self::with(count, super::persistent_state(term - 1, None, log));
+        lone.fire(Timer::Election);
         assert_eq!((lone.role(), lone.term()), (RoleKind::Candidate, term));
         lone
     }
 
     /// Starts `S1` as a joining server that does not know the configuration yet.
-    pub fn stranger() -> Self {
+    pub fn joining() -> Self {
         Self::of(0)
     }
 
     /// Delivers a reply in which `follower` acknowledges the entire log.
-    pub fn match_all(&mut self, follower: usize) -> Vec<(usize, Message)> {
+    pub fn ack_all(&mut self, follower: usize) -> Vec<(usize, Message)> {
         let last = self.server.persistent().log.last_index();
         self.receive(follower, super::accepted(self.term(), last))
     }
@@ -106,7 +106,7 @@ impl Lone {
     }
 
     /// Delivers a reply in which `follower` rejects the entries from its current `nextIndex`.
-    pub fn hear_refusal(&mut self, follower: usize, term: Term) -> Vec<(usize, Message)> {
+    pub fn receive_rejection(&mut self, follower: usize, term: Term) -> Vec<(usize, Message)> {
         let leader = self.server.role().as_leader();
         let next = leader.map_or(1, |leader| leader.progress[s(follower).slot()].next_index);
         self.receive(follower, super::refused_at(term, next - 1))
@@ -118,7 +118,7 @@ impl Lone {
     }
 
     /// Advances time to this timer's deadline and fires it, skipping any earlier timers.
-    pub fn run_out(&mut self, timer: Timer) -> Vec<(usize, Message)> {
+    pub fn fire(&mut self, timer: Timer) -> Vec<(usize, Message)> {
         self.now = self.now.max(self.ends_at(timer).expect("this timer is running"));
         self.step(Input::Timer(timer))
     }
