@@ -23,7 +23,7 @@ use test_support::docs::{CodeBlock, blocks, invocations_in, invocations_of};
 use super::Cli;
 use crate::check::in_words;
 use crate::output::Format;
-use crate::player::{Transcript, Outputs, play};
+use crate::player::{Outputs, Transcript, play};
 
 /// Runs a script from the docs, which must succeed, and returns its transcript.
 fn played(place: &str, script: &str, format: Format) -> String {

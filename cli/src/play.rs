@@ -11,8 +11,8 @@ use anyhow::{Context, Result, bail};
 
 use crate::diagnostic::{excerpt, whole_line};
 use crate::input::{is_saved_run, read};
-use crate::output::{Format, MaybeUnread, print_diagnostic, create, report_error, stdout};
-use crate::player::{Stop, Tracing, Transcript, Outputs, play, play_saved};
+use crate::output::{Format, MaybeUnread, create, print_diagnostic, report_error, stdout};
+use crate::player::{Outputs, Stop, Tracing, Transcript, play, play_saved};
 
 /// Run a script, lesson or saved run and print its transcript
 ///

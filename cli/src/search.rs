@@ -16,7 +16,7 @@ use search::{
 };
 use serde_json::{Value, json};
 
-use crate::output::{Format, MaybeUnread, print_diagnostic, create, stdout};
+use crate::output::{Format, MaybeUnread, create, print_diagnostic, stdout};
 
 /// The number of states generated between two progress lines.
 const STATES_PER_LINE: u64 = 250_000;

@@ -7,7 +7,7 @@ use anyhow::Result;
 
 use crate::output::stdout;
 use crate::play::PlaySource;
-use crate::player::{Tracing, Outputs, play};
+use crate::player::{Outputs, Tracing, play};
 
 /// Run a script and write a trace that can be validated against raft.tla
 ///

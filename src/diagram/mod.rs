@@ -19,7 +19,7 @@ use std::rc::Rc;
 use app_state::TravelAction;
 use cluster::Cluster;
 use cluster::history::History;
-use layout::diagram::{RowCache, Difference, Geometry};
+use layout::diagram::{Difference, Geometry, RowCache};
 use text::{Key, key};
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use layout::diagram::{RowCache, Geometry};
 use layout::diagram::{Drawing, REACH, Row, strip};
+use layout::diagram::{Geometry, RowCache};
 use text::key;
 use yew::prelude::*;
 

@@ -15,7 +15,8 @@ use app_state::{Action, AppState, Panel, TravelAction, UiAction};
 use cluster::Cluster;
 use cluster::history::{Branch, History};
 use layout::timeline::{
-    EVENT_US, MIN_SPAN_US, ForkPoint, Strip, Tape as Shapes, TimelineRun, TimelineUnit, TimelineView, TimelineWindow,
+    EVENT_US, ForkPoint, MIN_SPAN_US, Strip, Tape as Shapes, TimelineRun, TimelineUnit,
+    TimelineView, TimelineWindow,
 };
 use raft::{Micros, ServerId, Term};
 use text::{Texts, key};
@@ -141,7 +142,10 @@ pub fn Tape(props: &TimelineProps) -> Html {
     let width = strip.width;
     let shapes = use_shapes(&shared.texts, props, (unit, window), strip);
     let cursor = by_events.then(|| window.x(now, width));
-    use_tape_scale(&props.painter, TimelineScale { window, width, cursor, left: zoom.redraw.clone() });
+    use_tape_scale(
+        &props.painter,
+        TimelineScale { window, width, cursor, left: zoom.redraw.clone() },
+    );
     let shown = ShownSpan { unit, window, width, now, end };
     let gestures = use_gestures(&node, &zoom.view, &zoom.redraw, shown);
     let onkeydown = use_slider_keys(props, &shared);

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use app_state::TravelAction;
 use cluster::history::{Branch, Moment};
-use explain::{WhyEntry, ReasonLine, ReasonTopic, Reasons, WhyQuery, Tense};
+use explain::{ReasonLine, ReasonTopic, Reasons, Tense, WhyEntry, WhyQuery};
 use text::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlSelectElement};

@@ -8,7 +8,7 @@ use expect_test::expect;
 use raft_workshop::logs::Logs;
 use share::View;
 use test_support::harness::TestCluster;
-use test_support::{compacted, s, servers, persistent_state, simple, value};
+use test_support::{compacted, persistent_state, s, servers, simple, value};
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, en, name, page, words};
@@ -101,7 +101,10 @@ fn a_crashed_server_has_no_commit_index() {
 
 #[test]
 fn only_the_visible_part_of_a_long_log_is_rendered() {
-    let table = TestCluster::booted(&[persistent_state(1, None, &[1; 1_000]), persistent_state(1, None, &[1; 900])]);
+    let table = TestCluster::booted(&[
+        persistent_state(1, None, &[1; 1_000]),
+        persistent_state(1, None, &[1; 900]),
+    ]);
     let drawn = draw(&table);
     let columns = drawn.all("thead th").len() - 1;
     assert!((10..30).contains(&columns), "{columns}");
@@ -116,8 +119,10 @@ fn only_the_visible_part_of_a_long_log_is_rendered() {
 
 #[test]
 fn a_snapshot_shows_its_last_index() {
-    let table =
-        TestCluster::booted(&[compacted(1, &[1, 1, 1], 2, simple(&[1, 2])), persistent_state(1, None, &[1, 1])]);
+    let table = TestCluster::booted(&[
+        compacted(1, &[1, 1, 1], 2, simple(&[1, 2])),
+        persistent_state(1, None, &[1, 1]),
+    ]);
     let drawn = draw(&table);
     expect![[r#"
         [

@@ -8,7 +8,7 @@ use layout::NoteView;
 use raft::{Message, RequestVoteReply};
 use raft_workshop::stage::note::Note;
 use test_support::harness::TestCluster;
-use test_support::{append_entries, at, request, s, persistent_state};
+use test_support::{append_entries, at, persistent_state, request, s};
 use text::Texts;
 use yew::prelude::*;
 
@@ -109,7 +109,8 @@ fn entries_and_their_acceptance() {
 
 #[test]
 fn mismatched_entries_are_rejected() {
-    let mut table = TestCluster::booted(&[persistent_state(2, None, &[1, 2]), persistent_state(1, None, &[])]);
+    let mut table =
+        TestCluster::booted(&[persistent_state(2, None, &[1, 2]), persistent_state(1, None, &[])]);
     table.apply(Command::Forge(s(1), s(2), append_entries(2, at(1, 1), &[2], 0)));
     table.deliver(1, 2);
     let drawn = draw(&note(&table, 2, 1));

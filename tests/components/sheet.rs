@@ -8,7 +8,7 @@ use layout::{Point, Rect};
 use raft_workshop::stage::sheet::{Sheet, sign};
 use raft_workshop::ui::names::term_class;
 use test_support::harness::TestCluster;
-use test_support::{request, s, servers, persistent_state};
+use test_support::{persistent_state, request, s, servers};
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, en, name};
@@ -142,7 +142,10 @@ fn the_card_has_its_stable_attributes() {
     assert_eq!(hooks(&table, 3), ["S3", "follower", "up", "1", "S1", "0", ""]);
     table.crash(&[1]);
     assert_eq!(hooks(&table, 1), ["S1", "follower", "crashed", "1", "S1", "0", "x@1"]);
-    let table = TestCluster::booted(&[persistent_state(4, None, &[1, 1, 3]), persistent_state(0, None, &[])]);
+    let table = TestCluster::booted(&[
+        persistent_state(4, None, &[1, 1, 3]),
+        persistent_state(0, None, &[]),
+    ]);
     assert_eq!(hooks(&table, 1), ["S1", "follower", "up", "4", "", "0", "1.1@1 2.1@1 3.3@3"]);
 }
 
@@ -235,14 +238,18 @@ fn a_long_value_is_truncated_only_in_its_cell() {
 #[test]
 fn a_log_longer_than_its_row_shows_how_much_is_hidden() {
     for (length, hidden, cells) in [(6, None, 6), (7, Some("+2"), 5), (60, Some("+55"), 5)] {
-        let table = TestCluster::booted(&[persistent_state(1, None, &vec![1; length]), persistent_state(1, None, &[1; 4])]);
+        let table = TestCluster::booted(&[
+            persistent_state(1, None, &vec![1; length]),
+            persistent_state(1, None, &[1; 4]),
+        ]);
         let drawn = of(&table, 1);
         assert_eq!(drawn.all_words(".log-hidden").first().map(String::as_str), hidden);
         assert_eq!(drawn.all(".cell:not(.gap)").len(), cells);
         assert_eq!(drawn.all(".cell").len(), cells, "no gap is left");
     }
     // A log that ends before the visible range shows only gaps.
-    let table = TestCluster::booted(&[persistent_state(1, None, &[1; 9]), persistent_state(1, None, &[])]);
+    let table =
+        TestCluster::booted(&[persistent_state(1, None, &[1; 9]), persistent_state(1, None, &[])]);
     let drawn = of(&table, 2);
     assert_eq!((drawn.words(".log-hidden").as_str(), drawn.all(".cell.gap").len()), ("", 5));
 }
@@ -254,8 +261,11 @@ fn the_leaders_markers_are_under_their_indexes() {
         let style = drawn.attr(mark, "style").expect("it has a place");
         style.trim_start_matches("--sheet--place: ").parse::<u64>().expect("a number")
     };
-    let mut table =
-        TestCluster::booted(&[persistent_state(1, None, &[1; 9]), persistent_state(1, None, &[1; 2]), persistent_state(1, None, &[1; 9])]);
+    let mut table = TestCluster::booted(&[
+        persistent_state(1, None, &[1; 9]),
+        persistent_state(1, None, &[1; 2]),
+        persistent_state(1, None, &[1; 9]),
+    ]);
     table.apply(Command::Timeout(s(1)));
     table.deliver(1, 3);
     table.deliver(3, 1);

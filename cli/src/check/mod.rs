@@ -60,7 +60,9 @@ pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
     fail_if_unreadable(arguments, &outcome)?;
     let summary = Summary { arguments, outcome: &outcome, texts: &texts };
     match arguments.format {
-        Format::Text => summary.lines().iter().for_each(|line| print_diagnostic(format_args!("{line}"))),
+        Format::Text => {
+            summary.lines().iter().for_each(|line| print_diagnostic(format_args!("{line}")))
+        }
         Format::Json => writeln!(out, "{}", summary.to_json())?,
     }
     out.flush()?;

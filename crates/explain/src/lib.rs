@@ -30,12 +30,12 @@ pub use format::{decimal, in_seconds, seconds, time};
 pub use labels::branch::branch_name;
 pub use labels::caption::{MAX_CAPTION_CHARS, caption};
 pub use labels::mark::mark;
-pub use labels::message::{MessageLabel, gist, note, short_name};
+pub use labels::message::{MessageLabel, gist, message_label, short_name};
 pub use labels::task;
 pub use panels::evidence::{Evidence, evidence};
 pub use panels::received::{MessageOutcome, Received, received};
 pub use panels::server_state::{
     FactChange, ServerFact, changes as state_changes, facts, role_key, transition_key,
 };
-pub use panels::why::{WhyEntry, ReasonLine, ReasonTopic, Reasons, WhyQuery, Tense};
+pub use panels::why::{ReasonLine, ReasonTopic, Reasons, Tense, WhyEntry, WhyQuery};
 pub use protocol::step::{explain_step, explain_step_after};

@@ -642,7 +642,9 @@ fn ticks(
 ) -> Vec<Tick> {
     let (steps, unit_us, longest): (&[Micros], _, _) = match unit {
         TimelineUnit::Time => (&TICK_STEPS_US, 1, "00:00:00 s".to_owned()),
-        TimelineUnit::Events => (&TICK_STEPS_EVENTS, EVENT_US, event_text(texts, window.to / EVENT_US)),
+        TimelineUnit::Events => {
+            (&TICK_STEPS_EVENTS, EVENT_US, event_text(texts, window.to / EVENT_US))
+        }
     };
     let widest = strip.text_width(&longest);
     let room = |step: Micros| (step * unit_us) as f64 * strip.width / window.span() as f64;

@@ -14,8 +14,8 @@ use raft::{
 use test_support::cases::cases;
 use test_support::harness::TestCluster;
 use test_support::{
-    accepted, append_entries, at, chunk, compacted, denied, granted, installed, log, refused_at,
-    request_vote, s, servers, persistent_state, simple,
+    accepted, append_entries, at, chunk, compacted, denied, granted, installed, log,
+    persistent_state, refused_at, request_vote, s, servers, simple,
 };
 
 /// Returns a cluster in which S1 has just won an election with S2's vote.
@@ -91,7 +91,11 @@ fn logs(present: &[u64], right: &[u64], rule: Rule) -> Case {
 }
 
 fn three(term: u64, voted: Option<usize>, terms: &[u64]) -> [Persistent; 3] {
-    [persistent_state(term, None, terms), persistent_state(term, None, terms), persistent_state(term, voted, terms)]
+    [
+        persistent_state(term, None, terms),
+        persistent_state(term, None, terms),
+        persistent_state(term, voted, terms),
+    ]
 }
 
 #[test]
@@ -315,7 +319,8 @@ fn a_snapshot_asks_for_the_log() {
 #[test]
 fn a_snapshot_reply_asks_for_the_follower_s_progress() {
     let old = compacted(1, &[1, 1], 2, simple(&[1, 2, 3]));
-    let mut table = with_leader(&[old, persistent_state(1, None, &[1, 1]), persistent_state(1, None, &[])]);
+    let mut table =
+        with_leader(&[old, persistent_state(1, None, &[1, 1]), persistent_state(1, None, &[])]);
     let turn = turn(&mut table, 3, 1, installed(2, at(2, 1), 2, true));
     let topics: Vec<Topic> = turn.questions().iter().map(|question| question.topic).collect();
     assert_eq!(topics, [Topic::Match(s(3)), Topic::Next(s(3)), Topic::Commit, Topic::Sends]);

@@ -8,14 +8,14 @@ pub mod cases;
 pub mod docs;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod golden;
+pub mod harness;
 pub mod host;
 pub mod lessons;
-pub mod single;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod programs;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod schedule;
-pub mod harness;
+pub mod single;
 pub mod transcripts;
 
 use std::sync::Arc;
@@ -85,7 +85,11 @@ pub fn terms(log: &Log) -> Vec<Term> {
 }
 
 /// Builds a persistent state from a term, a vote and the terms of the log.
-pub fn persistent_state(current_term: Term, voted_for: Option<usize>, terms: &[Term]) -> Persistent {
+pub fn persistent_state(
+    current_term: Term,
+    voted_for: Option<usize>,
+    terms: &[Term],
+) -> Persistent {
     Persistent { current_term, voted_for: voted_for.map(s), log: log(terms), snapshot: None }
 }
 

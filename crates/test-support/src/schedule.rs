@@ -237,14 +237,16 @@ pub fn one_server_changes(acts: std::ops::Range<usize>) -> impl Strategy<Value =
         RandomAction::Transfer(number) => RandomAction::SingleServerChanges(number % 4 > 0),
         other => other,
     };
-    (membership_changes(acts), 3..=5_usize).prop_map(move |(Schedule { settings, acts }, servers)| Schedule {
-        settings: Settings {
-            servers,
-            raft: Config { single_server_changes: true, ..settings.raft },
-            ..settings
+    (membership_changes(acts), 3..=5_usize).prop_map(
+        move |(Schedule { settings, acts }, servers)| Schedule {
+            settings: Settings {
+                servers,
+                raft: Config { single_server_changes: true, ..settings.raft },
+                ..settings
+            },
+            acts: acts.into_iter().map(single_server).collect(),
         },
-        acts: acts.into_iter().map(single_server).collect(),
-    })
+    )
 }
 
 /// Generates schedules in which servers crash and need snapshots, on a lossy network.

@@ -4,7 +4,7 @@
 use cluster::{Cluster, Command, Event, Settings};
 use raft::{Config, ServerSet};
 
-use super::{append_entries, at, request, s, servers, persistent_state};
+use super::{append_entries, at, persistent_state, request, s, servers};
 
 /// A run's name, the function that performs it, and the digest of its events.
 type FixedRun = (&'static str, fn() -> Vec<Event>, u64);

@@ -2,7 +2,9 @@
 
 use share::{Saved, Shown};
 
-use super::base::{Outcome, cancel_animation, execute, execute_all, reset, resume_if, seek, start_run};
+use super::base::{
+    Outcome, cancel_animation, execute, execute_all, reset, resume_if, seek, start_run,
+};
 use super::step::finish_animation;
 use super::undo::swap_state;
 use crate::action::RunAction;

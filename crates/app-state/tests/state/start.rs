@@ -125,7 +125,10 @@ fn invalid_settings_for_a_new_cluster_are_reported() {
         ),
     ];
     for (settings, error) in wrong {
-        page.assert_refused(RunAction::NewCluster(settings), Notice::Refused(Refusal::Settings(error)));
+        page.assert_refused(
+            RunAction::NewCluster(settings),
+            Notice::Refused(Refusal::Settings(error)),
+        );
     }
 }
 

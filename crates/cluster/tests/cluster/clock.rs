@@ -114,8 +114,11 @@ fn messages_precede_timers_that_are_due_at_the_same_time() {
 
 #[test]
 fn a_clone_is_a_complete_snapshot() {
-    let mut sim =
-        TestCluster::with(Settings { loss_percent: 5, duplication_percent: 5, ..Settings::default() });
+    let mut sim = TestCluster::with(Settings {
+        loss_percent: 5,
+        duplication_percent: 5,
+        ..Settings::default()
+    });
     sim.run(700_000);
     let mut copy = sim.clone();
     for sim in [&mut sim, &mut copy] {

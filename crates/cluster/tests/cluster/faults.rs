@@ -4,7 +4,7 @@ use cluster::{Command, EventKind, Loss, NetworkEvent, Node, OperatorEvent, Serve
 use raft::RoleKind::{Candidate, Follower};
 use raft::{Effect, MessageKind, Timer};
 use test_support::harness::TestCluster;
-use test_support::{request, s, persistent_state};
+use test_support::{persistent_state, request, s};
 
 #[test]
 fn a_crash_preserves_only_the_persistent_state() {

@@ -9,8 +9,8 @@ use cluster::{
 use raft::{AppendEntriesReply, Config, InstallSnapshot, Message, Value, ValueError};
 use test_support::harness::TestCluster;
 use test_support::{
-    accepted, append, append_entries, at, chunk, granted, joint, log, members_entry, refused,
-    request, request_vote, s, persistent_state, simple,
+    accepted, append, append_entries, at, chunk, granted, joint, log, members_entry,
+    persistent_state, refused, request, request_vote, s, simple,
 };
 
 #[test]
@@ -77,7 +77,10 @@ fn a_full_log_on_any_server_blocks_requests() {
 #[test]
 fn terms_are_limited() {
     let mut sim = TestCluster::in_hold_mode(3);
-    sim.assert_refused(Command::Boot(s(1), persistent_state(MAX_TERM + 1, None, &[])), Refusal::TermTooHigh);
+    sim.assert_refused(
+        Command::Boot(s(1), persistent_state(MAX_TERM + 1, None, &[])),
+        Refusal::TermTooHigh,
+    );
     for message in [
         granted(MAX_TERM + 1),
         request_vote(1, at(1, u64::MAX)),
@@ -135,8 +138,11 @@ fn a_configuration_cannot_name_an_unknown_server() {
 
 #[test]
 fn a_forged_message_may_claim_anything_else() {
-    let mut sim =
-        TestCluster::booted(&[persistent_state(2, None, &[1, 2]), persistent_state(2, None, &[1]), persistent_state(2, None, &[])]);
+    let mut sim = TestCluster::booted(&[
+        persistent_state(2, None, &[1, 2]),
+        persistent_state(2, None, &[1]),
+        persistent_state(2, None, &[]),
+    ]);
     sim.elect_manually(1);
     for (to, message) in [
         (

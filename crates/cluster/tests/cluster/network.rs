@@ -95,8 +95,11 @@ fn a_lost_message_disappears_halfway() {
 
 #[test]
 fn loss_and_duplication_match_their_configured_rates() {
-    let mut sim =
-        TestCluster::with(Settings { loss_percent: 20, duplication_percent: 10, ..Settings::default() });
+    let mut sim = TestCluster::with(Settings {
+        loss_percent: 20,
+        duplication_percent: 10,
+        ..Settings::default()
+    });
     sim.run(60_000_000);
     let count = |which: fn(&EventKind) -> bool| {
         sim.events.iter().filter(|event| which(&event.kind)).count() as f64
@@ -134,8 +137,11 @@ fn a_duplicate_names_its_original_and_has_its_own_latency() {
 
 #[test]
 fn messages_can_be_reordered() {
-    let mut sim =
-        TestCluster::with(Settings { latency_min_us: 0, latency_max_us: 90_000, ..Settings::default() });
+    let mut sim = TestCluster::with(Settings {
+        latency_min_us: 0,
+        latency_max_us: 90_000,
+        ..Settings::default()
+    });
     sim.run(5_000_000);
     let mut newest = BTreeMap::new();
     let mut overtaken = 0;
@@ -238,7 +244,8 @@ fn a_message_arrives_if_the_partition_heals_before_its_midpoint() {
 
 #[test]
 fn healing_a_partition_does_not_undo_random_loss() {
-    let mut sim = TestCluster::with(Settings { servers: 2, loss_percent: 100, ..Settings::default() });
+    let mut sim =
+        TestCluster::with(Settings { servers: 2, loss_percent: 100, ..Settings::default() });
     sim.apply(Command::Timeout(s(1)));
     sim.partition(&[1]);
     sim.apply(Command::Heal);

@@ -4,11 +4,12 @@ use std::collections::{BTreeSet, HashSet};
 
 use cluster::{Cluster, Command, Settings, Unreachable};
 use raft::{Persistent, ServerId, Term, is_up_to_date};
-use test_support::{FIGURE_7, at, s, persistent_state};
+use test_support::{FIGURE_7, at, persistent_state, s};
 
 /// Runs the check on servers with these terms, votes and log terms.
 fn reason(servers: &[(Term, Option<usize>, &[Term])]) -> Option<Unreachable> {
-    let servers = servers.iter().map(|&(term, voted_for, log)| persistent_state(term, voted_for, log));
+    let servers =
+        servers.iter().map(|&(term, voted_for, log)| persistent_state(term, voted_for, log));
     booted(&servers.collect::<Vec<_>>()).reason_unreachable()
 }
 
@@ -133,7 +134,11 @@ fn reachable_states() -> HashSet<ModelState> {
 fn to_persistent_states(state: &[(u8, u8, Vec<u8>)]) -> Vec<Persistent> {
     let to_persistent = |(term, vote, log): &(u8, u8, Vec<u8>)| {
         let terms: Vec<Term> = log.iter().copied().map(Term::from).collect();
-        persistent_state((*term).into(), ServerId::new((*vote).into()).map(ServerId::number), &terms)
+        persistent_state(
+            (*term).into(),
+            ServerId::new((*vote).into()).map(ServerId::number),
+            &terms,
+        )
     };
     state.iter().map(to_persistent).collect()
 }

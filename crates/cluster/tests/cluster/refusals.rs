@@ -3,7 +3,7 @@
 use cluster::{Cluster, Command, EnvelopeId, Refusal, Settings, SettingsError};
 use raft::{BreakableRule, ChangeRefusal, Config, ConfigError, MAX_PIPELINE, TransferRefusal};
 use test_support::harness::TestCluster;
-use test_support::{granted, joint, request, s, servers, persistent_state, value};
+use test_support::{granted, joint, persistent_state, request, s, servers, value};
 
 #[test]
 fn commands_on_an_unknown_server() {
@@ -121,7 +121,11 @@ fn boot_with_an_impossible_state() {
     ] {
         sim.assert_refused(Command::Boot(s(1), impossible), Refusal::ImpossibleState);
     }
-    for possible in [persistent_state(2, Some(3), &[1, 1, 2]), persistent_state(0, None, &[]), persistent_state(5, Some(1), &[])] {
+    for possible in [
+        persistent_state(2, Some(3), &[1, 1, 2]),
+        persistent_state(0, None, &[]),
+        persistent_state(5, Some(1), &[]),
+    ] {
         sim.apply(Command::Boot(s(1), possible));
     }
 }

@@ -5,7 +5,9 @@ use cluster::{Command, EventKind, Property, Refusal, Violation};
 use raft::RoleKind::Leader;
 use raft::{AppendEntries, Entry, Message, Payload, Persistent};
 use test_support::harness::TestCluster;
-use test_support::{accepted, append_entries, at, entry, granted, request, s, persistent_state, value};
+use test_support::{
+    accepted, append_entries, at, entry, granted, persistent_state, request, s, value,
+};
 
 /// Asserts that this violation stopped the run and that its message mentions all of `names`.
 #[track_caller]
@@ -66,8 +68,11 @@ fn electing_one_server_in_two_terms_is_not_a_violation() {
 
 #[test]
 fn overwriting_a_leaders_log_violates_leader_append_only() {
-    let mut sim =
-        TestCluster::booted(&[persistent_state(1, None, &[1, 1]), persistent_state(1, None, &[1]), persistent_state(1, None, &[])]);
+    let mut sim = TestCluster::booted(&[
+        persistent_state(1, None, &[1, 1]),
+        persistent_state(1, None, &[1]),
+        persistent_state(1, None, &[]),
+    ]);
     sim.elect_manually(1);
     sim.apply(request("x"));
     sim.crash(&[1]);

@@ -5,7 +5,7 @@ use cluster::{Command, EventKind, OperatorEvent, Refusal, ServerEvent, Settings}
 use raft::RoleKind::Leader;
 use raft::{Config, Effect, Message, RequestVote, Term, Timer};
 use test_support::harness::TestCluster;
-use test_support::{granted, request, s, persistent_state};
+use test_support::{granted, persistent_state, request, s};
 
 /// A named way to set up a cluster before the vote is split.
 type Preparation = (&'static str, fn(usize) -> TestCluster);
@@ -341,7 +341,11 @@ fn only_one_split_vote_runs_at_a_time() {
 
 #[test]
 fn a_server_too_many_terms_behind_is_not_a_candidate() {
-    let mut sim = TestCluster::booted(&[persistent_state(30, None, &[]), persistent_state(30, None, &[]), persistent_state(0, None, &[])]);
+    let mut sim = TestCluster::booted(&[
+        persistent_state(30, None, &[]),
+        persistent_state(30, None, &[]),
+        persistent_state(0, None, &[]),
+    ]);
     sim.apply(Command::Timeout(s(1)));
     sim.settle_among(&[1, 2]);
     assert_eq!(sim.role(1), Leader);
@@ -351,7 +355,11 @@ fn a_server_too_many_terms_behind_is_not_a_candidate() {
 
 #[test]
 fn a_lagging_server_times_out_until_it_reaches_the_term() {
-    let mut sim = TestCluster::booted(&[persistent_state(5, None, &[]), persistent_state(5, None, &[]), persistent_state(2, None, &[])]);
+    let mut sim = TestCluster::booted(&[
+        persistent_state(5, None, &[]),
+        persistent_state(5, None, &[]),
+        persistent_state(2, None, &[]),
+    ]);
     sim.apply(Command::Timeout(s(1)));
     sim.settle_among(&[1, 2]);
     sim.crash(&[2]);

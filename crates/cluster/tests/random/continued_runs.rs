@@ -5,7 +5,10 @@ use std::rc::Rc;
 use cluster::{Cluster, Command, Envelope, Settings};
 use proptest::prelude::*;
 use raft::{BreakableRule, BrokenRules, Config};
-use test_support::schedule::{RandomAction, Schedule, leader_churn, contested_elections, snapshot_transfers, membership_changes, schedules};
+use test_support::schedule::{
+    RandomAction, Schedule, contested_elections, leader_churn, membership_changes, schedules,
+    snapshot_transfers,
+};
 
 use super::cases;
 
@@ -31,7 +34,13 @@ fn continue_from(cluster: &Cluster) -> Option<Cluster> {
 
 fn all_schedules() -> impl Strategy<Value = Schedule> {
     let acts = || 40..160_usize;
-    prop_oneof![schedules(acts()), leader_churn(acts()), contested_elections(acts()), snapshot_transfers(acts()), membership_changes(acts())]
+    prop_oneof![
+        schedules(acts()),
+        leader_churn(acts()),
+        contested_elections(acts()),
+        snapshot_transfers(acts()),
+        membership_changes(acts())
+    ]
 }
 
 /// Returns a cluster's servers and messages, omitting anything that depends on randomness or on

@@ -6,7 +6,9 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, BrokenRules, Config, Micros};
-use test_support::schedule::{RandomAction, Schedule, leader_churn, contested_elections, membership_changes, concurrent_reads};
+use test_support::schedule::{
+    RandomAction, Schedule, concurrent_reads, contested_elections, leader_churn, membership_changes,
+};
 
 use super::cases;
 
@@ -26,7 +28,9 @@ fn schedules_for(rule: BreakableRule) -> Option<(BoxedStrategy<Schedule>, Vec<Pr
         BreakableRule::VoteOnce | BreakableRule::PersistVote | BreakableRule::Majority => {
             (contested_elections(20..120).boxed(), elections)
         }
-        BreakableRule::StepDownOnNewerTerm => (contested_elections(20..120).boxed(), vec![ElectionSafety]),
+        BreakableRule::StepDownOnNewerTerm => {
+            (contested_elections(20..120).boxed(), vec![ElectionSafety])
+        }
         BreakableRule::LogMatchingCheck
         | BreakableRule::TruncateOnlyOnConflict
         | BreakableRule::UpToDateCheck
@@ -64,8 +68,11 @@ fn violated_property(schedule: &Schedule, broken: BrokenRules) -> Option<Propert
     let mut events = Vec::new();
     for act in &schedule.acts {
         // Bounds the time that a run without a leader, or with two, can take.
-        let act =
-            if let RandomAction::Run(span) = act { &RandomAction::Run(*span.min(&500_000)) } else { act };
+        let act = if let RandomAction::Run(span) = act {
+            &RandomAction::Run(*span.min(&500_000))
+        } else {
+            act
+        };
         act.apply(&mut cluster, &mut events, &mut |_, _| {});
         events.clear();
         if let Some(violation) = cluster.violation() {

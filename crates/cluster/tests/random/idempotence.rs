@@ -9,7 +9,10 @@ use raft::{
     Countdown, Effect, Input, InstallSnapshotReply, Message, Micros, Role, Rule, Server, ServerId,
     StepEvent, Volatile,
 };
-use test_support::schedule::{Schedule, leader_churn, contested_elections, snapshot_transfers, membership_changes, concurrent_reads, schedules};
+use test_support::schedule::{
+    Schedule, concurrent_reads, contested_elections, leader_churn, membership_changes, schedules,
+    snapshot_transfers,
+};
 
 use super::cases;
 
@@ -123,9 +126,7 @@ fn try_schedule(schedule: &Schedule) -> Tried {
     let (mut cluster, mut events) = (schedule.cluster(), Vec::new());
     let mut tried = Tried::default();
     for act in &schedule.acts {
-        act.apply(&mut cluster, &mut events, &mut |cluster, _| {
-            try_messages(cluster, &mut tried)
-        });
+        act.apply(&mut cluster, &mut events, &mut |cluster, _| try_messages(cluster, &mut tried));
         events.clear();
     }
     tried

@@ -6,8 +6,8 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::Config;
-use test_support::schedule::{Schedule, lease_hazards, concurrent_reads};
 use test_support::harness::TestCluster;
+use test_support::schedule::{Schedule, concurrent_reads, lease_hazards};
 use test_support::{s, value};
 
 use super::cases;
@@ -55,7 +55,8 @@ proptest! {
 /// write.
 fn read_from_deposed_leader(seed: u64, clocks: ClockDrifts) -> Option<Property> {
     let raft = Config { lease: true, no_op: true, ..Config::default() };
-    let mut sim = TestCluster::with(Settings { servers: 3, seed, raft, clocks, ..Settings::default() });
+    let mut sim =
+        TestCluster::with(Settings { servers: 3, seed, raft, clocks, ..Settings::default() });
     sim.apply(Command::SetTimer(s(1), 1_000));
     sim.until("S1 leads", |sim| sim.cluster.leader() == Some(s(1)));
     sim.run(100_000);
@@ -85,7 +86,8 @@ fn with_clock_drift_some_reads_are_stale() {
 fn the_schedules_exercise_lease_reads() {
     let mut runner = TestRunner::new(cases(1));
     let reads = (0..100).map(|_| {
-        let tree = concurrent_reads(60..200).new_tree(&mut runner).expect("a schedule is generated");
+        let tree =
+            concurrent_reads(60..200).new_tree(&mut runner).expect("a schedule is generated");
         run_with_leases(&tree.current(), ClockDrifts::default()).1
     });
     let by_lease: usize = reads.sum();

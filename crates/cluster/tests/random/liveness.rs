@@ -4,7 +4,10 @@ use cluster::{ClientEvent, Cluster, Command, EventKind, Node, Settings};
 use proptest::prelude::*;
 use raft::{Config, Configuration, Micros};
 use test_support::request;
-use test_support::schedule::{Schedule, all_features, snapshot_transfers, learner_changes, membership_changes, concurrent_reads, schedules};
+use test_support::schedule::{
+    Schedule, all_features, concurrent_reads, learner_changes, membership_changes, schedules,
+    snapshot_transfers,
+};
 
 use super::audit::{has_agreed, has_one_leader};
 use super::cases;

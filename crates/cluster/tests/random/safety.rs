@@ -2,8 +2,8 @@
 
 use proptest::prelude::*;
 use test_support::schedule::{
-    Schedule, all_features, leader_churn, contested_elections, snapshot_transfers, learner_changes, membership_changes, schedules, one_server_changes,
-    slow_disks,
+    Schedule, all_features, contested_elections, leader_churn, learner_changes, membership_changes,
+    one_server_changes, schedules, slow_disks, snapshot_transfers,
 };
 
 use super::audit::{Audit, Seen};
@@ -83,7 +83,11 @@ fn the_schedules_cover_every_feature() {
 
     let mut runner = TestRunner::new(cases(1));
     let mut all: Vec<Seen> = Vec::new();
-    for kind in [schedules(100..250).boxed(), membership_changes(100..250).boxed(), snapshot_transfers(100..250).boxed()] {
+    for kind in [
+        schedules(100..250).boxed(),
+        membership_changes(100..250).boxed(),
+        snapshot_transfers(100..250).boxed(),
+    ] {
         for _ in 0..20 {
             let tree = kind.new_tree(&mut runner).expect("a schedule is generated");
             all.push(audited(&tree.current()));

@@ -44,7 +44,7 @@ pub struct MessageLabel {
 
 /// Returns the texts shown on a message.
 #[must_use]
-pub fn note(texts: &Texts, envelope: &Envelope) -> MessageLabel {
+pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     let writer = LabelWriter { texts, envelope };
     let mut text = match envelope.message {
         Message::RequestVote(RequestVote { last, forced, .. }) => writer.request_vote(last, forced),

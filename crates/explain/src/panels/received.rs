@@ -7,7 +7,7 @@ use raft::{Effect, Micros, ServerId};
 use text::Texts;
 
 use crate::explanation::Explanation;
-use crate::labels::message::note;
+use crate::labels::message::message_label;
 use crate::protocol::step::{explain_step, explain_step_after};
 
 /// A message that a server received.
@@ -60,7 +60,7 @@ pub fn received(
         };
         let own = |line: &&Explanation| line.server == Some(server);
         let text: Vec<&str> = lines.iter().filter(own).map(|line| line.text.as_str()).collect();
-        let label = note(texts, delivered);
+        let label = message_label(texts, delivered);
         Some(Received {
             at,
             note: delivered.clone(),

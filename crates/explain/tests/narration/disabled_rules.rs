@@ -8,7 +8,9 @@ use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, Config as RaftConfig, ServerId};
 use test_support::cases::cases;
-use test_support::schedule::{Schedule, leader_churn, contested_elections, membership_changes, concurrent_reads, schedules};
+use test_support::schedule::{
+    Schedule, concurrent_reads, contested_elections, leader_churn, membership_changes, schedules,
+};
 use text::{Texts, key};
 
 use super::support::{assert_captions, assert_narration, explanations, where_s1_leads};

@@ -8,7 +8,7 @@ use app_state::{
 use cluster::history::{BranchId, Mark, MarkKind};
 use cluster::{Command, EventKind, ServerEvent, Settings};
 use expect_test::expect;
-use explain::{WhyEntry, ReasonLine, ReasonTopic, Reasons, WhyQuery, Tense};
+use explain::{ReasonLine, ReasonTopic, Reasons, Tense, WhyEntry, WhyQuery};
 use raft::{Micros, Rule, Timer};
 use test_support::s;
 use text::Texts;

@@ -10,9 +10,9 @@ use cluster::{Cluster, Command, EnvelopeId, EventKind, Loss, Settings};
 use expect_test::{Expect, expect};
 use layout::Point;
 use layout::diagram::{
-    Arrow, BLOCK_ROWS, RowCache, Difference, Drawing, End, Extent, Geometry, Heading, Ink, LIGHT,
-    MAX_CONTENT_PX, PAGE, REACH, Row, Shape, Sign, arrows, draw, first_difference, picture,
-    shared_rows, signs, strip,
+    Arrow, BLOCK_ROWS, Difference, Drawing, End, Extent, Geometry, Heading, Ink, LIGHT,
+    MAX_CONTENT_PX, PAGE, REACH, Row, RowCache, Shape, Sign, arrows, draw, first_difference,
+    picture, shared_rows, signs, strip,
 };
 use raft::ServerId;
 use test_support::{granted, request, s, servers, value};

@@ -4,7 +4,7 @@ use cluster::Command;
 use layout::{CellStatus, ConflictFate, LogEntry, LogRow, LogWindow, Logs};
 use raft::Index;
 use test_support::harness::TestCluster;
-use test_support::{compacted, request, s, servers, persistent_state, simple, value};
+use test_support::{compacted, persistent_state, request, s, servers, simple, value};
 
 fn logs(table: &TestCluster, columns: usize) -> Logs {
     Logs::new(&table.cluster, None, columns, &[])
@@ -184,8 +184,10 @@ fn compacted_entries_are_shown_as_a_snapshot() {
 /// The term of a snapshot's last entry is known, so a conflict with it is detected.
 #[test]
 fn an_entry_can_conflict_with_the_end_of_a_snapshot() {
-    let table =
-        TestCluster::booted(&[compacted(3, &[1, 3], 2, simple(&[1, 2])), persistent_state(2, None, &[1, 2])]);
+    let table = TestCluster::booted(&[
+        compacted(3, &[1, 3], 2, simple(&[1, 2])),
+        persistent_state(2, None, &[1, 2]),
+    ]);
     let logs = logs(&table, 6);
     assert_eq!(logs.conflicts, Some((2, 2)));
     assert_eq!(

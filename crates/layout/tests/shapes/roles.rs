@@ -3,8 +3,8 @@
 use cluster::{Cluster, Command, Event, Settings};
 use layout::{Roles, Transition, last_transition};
 use raft::{Config, RoleKind, Rule, ServerId};
-use test_support::s;
 use test_support::harness::TestCluster;
+use test_support::s;
 
 /// A cluster that records every step with the state before it.
 struct Recording {

@@ -7,7 +7,8 @@ use cluster::history::{Bookmark, Branch, History, Mark, MarkKind};
 use cluster::{Cluster, Command, Settings};
 use expect_test::expect;
 use layout::timeline::{
-    EVENT_US, MIN_SPAN_US, ForkPoint, Strip, Tape, TimelineRun, TimelineUnit, TimelineView, TimelineWindow,
+    EVENT_US, ForkPoint, MIN_SPAN_US, Strip, Tape, TimelineRun, TimelineUnit, TimelineView,
+    TimelineWindow,
 };
 use proptest::prelude::*;
 use raft::{Micros, ServerSet};

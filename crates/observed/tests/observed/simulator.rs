@@ -18,7 +18,9 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, BrokenRules, Effect, EntryId, Message, Payload, Role, ServerSet, Timer};
 use script::{Played, Runner};
-use test_support::schedule::{RandomAction, Schedule, leader_churn, contested_elections, concurrent_reads};
+use test_support::schedule::{
+    RandomAction, Schedule, concurrent_reads, contested_elections, leader_churn,
+};
 use text::Texts;
 
 /// Checks a run with these rules disabled. Returns the violated rules and the line count.

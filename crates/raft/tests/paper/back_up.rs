@@ -1,9 +1,9 @@
 //! Backing up by whole terms (§5.3, end).
 
 use raft::{AppendEntriesReply, BackUpHint, Config, Message, refusals_until_logs_meet};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
-use test_support::{append_entries, at, request, persistent_state};
+use test_support::single::TestServer;
+use test_support::{append_entries, at, persistent_state, request};
 
 /// Returns the hint that a follower with this log sends when it rejects this `prevLogIndex` and
 /// `prevLogTerm`.

@@ -3,8 +3,8 @@
 use cluster::Settings;
 use raft::RoleKind::{Follower, Leader};
 use raft::{Config, Message, ReadIndexReply, Rule, Timer};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
+use test_support::single::TestServer;
 use test_support::{accepted, refused, refused_at, s};
 
 fn with_check_quorum() -> Config {

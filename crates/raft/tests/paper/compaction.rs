@@ -3,11 +3,11 @@
 use cluster::{Command, Settings};
 use raft::RoleKind::Follower;
 use raft::{Config, Effect, Message, Reason, Rule, Term, Timer};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
+use test_support::single::TestServer;
 use test_support::{
     accepted, append, append_entries, at, chunk, compacted, entry, granted, installed, joint,
-    members_entry, refused_at, request, request_vote, s, persistent_state, simple, values,
+    members_entry, persistent_state, refused_at, request, request_vote, s, simple, values,
 };
 
 fn in_chunks_of(snapshot_chunk: usize) -> Config {

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use cluster::{Command, Settings};
 use raft::{Config, Effect, Message, Micros, RequestVoteReply, Rule, Term, Timer};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
+use test_support::single::TestServer;
 use test_support::{
-    accepted, append_entries, at, denied, granted, refused, refused_at, request_vote, s, servers,
-    persistent_state,
+    accepted, append_entries, at, denied, granted, persistent_state, refused, refused_at,
+    request_vote, s, servers,
 };
 
 /// A server starts as a follower. §5.2
@@ -153,7 +153,9 @@ fn a_vote_counts_once() {
 /// A vote that arrives after the election is won or lost changes nothing. §5.2
 #[test]
 fn a_late_vote_changes_nothing() {
-    for server in [TestServer::leader(5, 1, &[]), TestServer::with(5, persistent_state(1, Some(1), &[]))] {
+    for server in
+        [TestServer::leader(5, 1, &[]), TestServer::with(5, persistent_state(1, Some(1), &[]))]
+    {
         for vote in [granted(1), denied(1)] {
             let mut after = server.clone();
             assert_eq!(after.receive(4, vote), []);
@@ -276,7 +278,8 @@ fn each_timer_reset_draws_a_new_timeout() {
 fn most_elections_are_won_in_the_first_round() {
     for count in [3, 5, 7] {
         let first_round = (0..100).filter(|&seed| {
-            let mut sim = TestCluster::with(Settings { servers: count, seed, ..Default::default() });
+            let mut sim =
+                TestCluster::with(Settings { servers: count, seed, ..Default::default() });
             sim.elect();
             sim.term(1) == 1
         });

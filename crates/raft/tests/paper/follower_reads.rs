@@ -2,9 +2,9 @@
 
 use cluster::{ClientEvent, Command, EventKind, ReadNews};
 use raft::{Effect, Input, Message, ReadIndex, ReadIndexReply, Timer};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
-use test_support::{append_entries, at, request, s, persistent_state};
+use test_support::single::TestServer;
+use test_support::{append_entries, at, persistent_state, request, s};
 
 fn ask(term: u64, id: u64) -> Message {
     Message::ReadIndex(ReadIndex { term, round: id, follower: true })

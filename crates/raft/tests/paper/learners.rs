@@ -2,8 +2,8 @@
 
 use cluster::{Command, Refusal};
 use raft::{ChangeRefusal, Input, LearnerChange, TransferRefusal};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
+use test_support::single::TestServer;
 use test_support::{append, at, joint, members_entry, request, s, servers, simple};
 
 /// Returns `S1` of three as leader of term 2, with `S4` committed as a learner.
@@ -94,7 +94,10 @@ fn invalid_learner_changes_are_rejected() {
     sim.elect_manually(1);
     sim.assert_refused(learner(LearnerChange::Add, 5), Refusal::NextServer(s(4)));
     sim.assert_refused(learner(LearnerChange::Add, 2), refused(ChangeRefusal::Votes(s(2))));
-    sim.assert_refused(learner(LearnerChange::Promote, 2), refused(ChangeRefusal::IsNoLearner(s(2))));
+    sim.assert_refused(
+        learner(LearnerChange::Promote, 2),
+        refused(ChangeRefusal::IsNoLearner(s(2))),
+    );
     sim.assert_refused(learner(LearnerChange::Demote, 4), refused(ChangeRefusal::HasNoVote(s(4))));
     sim.apply(learner(LearnerChange::Add, 4));
     let pending = simple(&[1, 2, 3]).with_learners(servers(&[4]));

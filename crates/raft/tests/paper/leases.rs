@@ -2,9 +2,9 @@
 
 use cluster::{Command, Property, Settings, Violation};
 use raft::{Config, Effect, Input, Message, Micros, ReadIndex, ReadIndexReply, Reason, Timer};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
-use test_support::{at, request, request_vote, s, persistent_state, value};
+use test_support::single::TestServer;
+use test_support::{at, persistent_state, request, request_vote, s, value};
 
 fn with_lease() -> Config {
     Config { lease: true, no_op: true, ..Config::default() }

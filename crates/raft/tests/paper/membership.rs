@@ -5,11 +5,11 @@ use raft::RoleKind::{Candidate, Follower};
 use raft::{
     ChangeRefusal, Config, Effect, Persistent, Reason, Role, Rule, Server, Tally, TimeoutNow, Timer,
 };
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
+use test_support::single::TestServer;
 use test_support::{
     accepted, append, append_entries, at, entry, forced_request_vote, granted, joint,
-    members_entry, refused, request, request_vote, s, servers, persistent_state, simple,
+    members_entry, persistent_state, refused, request, request_vote, s, servers, simple,
 };
 
 /// Returns `S1` of three as leader of term 2, with everything committed and a change to `members`
@@ -255,7 +255,10 @@ fn invalid_membership_changes_are_rejected() {
     sim.elect();
     let refused = |refusal| Refusal::Change(refusal);
     sim.assert_refused(Command::ChangeMembers(servers(&[])), refused(ChangeRefusal::NoMembers));
-    sim.assert_refused(Command::ChangeMembers(servers(&[1, 2, 3])), refused(ChangeRefusal::NoChange));
+    sim.assert_refused(
+        Command::ChangeMembers(servers(&[1, 2, 3])),
+        refused(ChangeRefusal::NoChange),
+    );
     sim.assert_refused(Command::ChangeMembers(servers(&[1, 2, 5])), Refusal::NextServer(s(4)));
     let follower = sim.members().without(sim.leader()).iter().next().expect("there are followers");
     let server = sim.server(follower.number());

@@ -3,9 +3,9 @@
 use cluster::{Command, Settings};
 use raft::RoleKind::{Candidate, Follower, Leader, PreCandidate};
 use raft::{Config, Effect, EntryId, Message, PreVote, PreVoteReply, Reason, Rule, Term, Timer};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
-use test_support::{append_entries, at, request_vote, s, persistent_state};
+use test_support::single::TestServer;
+use test_support::{append_entries, at, persistent_state, request_vote, s};
 
 fn with_pre_vote() -> Config {
     Config { pre_vote: true, ..Config::default() }
@@ -25,7 +25,8 @@ fn pre_vote_denied(term: Term) -> Message {
 
 /// Returns `S1` of three as a pre-candidate for term 4.
 fn pre_candidate() -> TestServer {
-    let mut server = TestServer::configured(3, with_pre_vote(), persistent_state(3, Some(2), &[1, 3]));
+    let mut server =
+        TestServer::configured(3, with_pre_vote(), persistent_state(3, Some(2), &[1, 3]));
     server.fire(Timer::Election);
     server
 }

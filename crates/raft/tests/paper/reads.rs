@@ -3,9 +3,9 @@
 use cluster::{ClientEvent, Command, EventKind, Refusal};
 use raft::RoleKind::Follower;
 use raft::{Config, Effect, Input, Message, ReadIndex, ReadIndexReply, Rule, Term, Timer};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
-use test_support::{accepted, append_entries, at, request, s, persistent_state};
+use test_support::single::TestServer;
+use test_support::{accepted, append_entries, at, persistent_state, request, s};
 
 fn ask(term: Term, round: u64) -> Message {
     Message::ReadIndex(ReadIndex { term, round, follower: false })

@@ -3,11 +3,11 @@
 use cluster::{ClientEvent, Command, EventKind};
 use raft::RoleKind::Leader;
 use raft::{AppendEntries, Config, Effect, Message, MessageKind, Reason, Rule, Timer};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
+use test_support::single::TestServer;
 use test_support::{
-    FIGURE_7, accepted, append_entries, at, entry, refused, refused_at, request, request_vote, s,
-    persistent_state, terms, value,
+    FIGURE_7, accepted, append_entries, at, entry, persistent_state, refused, refused_at, request,
+    request_vote, s, terms, value,
 };
 
 /// Returns a newly elected leader whose followers all have its entire log.

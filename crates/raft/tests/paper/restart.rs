@@ -3,9 +3,11 @@
 use cluster::{Command, Node};
 use raft::RoleKind::Follower;
 use raft::{Role, Timer, Volatile};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
-use test_support::{append_entries, at, denied, granted, request, request_vote, s, persistent_state};
+use test_support::single::TestServer;
+use test_support::{
+    append_entries, at, denied, granted, persistent_state, request, request_vote, s,
+};
 
 /// `currentTerm`, `votedFor` and the log are on stable storage and survive a restart. Figure 2
 #[test]

@@ -3,10 +3,10 @@
 use cluster::Command;
 use raft::RoleKind::{Candidate, Leader};
 use raft::{AppendEntries, Config, Effect, Message, Rule, Timer, is_up_to_date};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
+use test_support::single::TestServer;
 use test_support::{
-    accepted, append_entries, at, denied, granted, request, request_vote, s, persistent_state,
+    accepted, append_entries, at, denied, granted, persistent_state, request, request_vote, s,
 };
 
 /// A `RequestVote` carries the index and term of the candidate's last entry. §5.4.1

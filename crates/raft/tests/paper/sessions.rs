@@ -2,8 +2,8 @@
 
 use cluster::{ClientEvent, Command, EventKind, Property, Settings, Violation};
 use raft::{BreakableRule, Effect, Input, Rule};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
+use test_support::single::TestServer;
 use test_support::{append_entries, at, request, s, session, value};
 
 /// Returns three servers whose clients retry after `retry_ms` milliseconds.
@@ -110,8 +110,11 @@ fn a_client_retries_until_there_is_a_leader() {
 /// A client tries each server in turn, so stale redirects cannot keep it from the leader. §8
 #[test]
 fn a_client_tries_each_server_despite_stale_redirects() {
-    let mut sim =
-        TestCluster::with(Settings { servers: 5, client_retry_us: Some(100_000), ..Settings::default() });
+    let mut sim = TestCluster::with(Settings {
+        servers: 5,
+        client_retry_us: Some(100_000),
+        ..Settings::default()
+    });
     sim.apply(Command::Hold);
     sim.elect_manually(1);
     // S2 and S5 each believe that the other is the leader.

@@ -3,8 +3,8 @@
 use cluster::{Command, Settings};
 use raft::RoleKind::Follower;
 use raft::{BreakableRule, BrokenRules, ChangeRefusal, Config, Input, LearnerChange};
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
+use test_support::single::TestServer;
 use test_support::{joint, s, servers, simple};
 
 fn single_server() -> Config {

@@ -7,8 +7,8 @@ use raft::{
 };
 use test_support::single::TestServer;
 use test_support::{
-    accepted, append_entries, at, denied, entry, forced_request_vote, granted, refused,
-    request_vote, persistent_state, terms,
+    accepted, append_entries, at, denied, entry, forced_request_vote, granted, persistent_state,
+    refused, request_vote, terms,
 };
 
 /// Returns a follower, a candidate and a leader in this term.

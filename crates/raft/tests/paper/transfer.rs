@@ -5,10 +5,11 @@ use raft::RoleKind::{Candidate, Follower};
 use raft::{
     ChangeRefusal, Effect, Input, Message, Reason, Rule, Term, TimeoutNow, Timer, TransferRefusal,
 };
-use test_support::single::TestServer;
 use test_support::harness::TestCluster;
+use test_support::single::TestServer;
 use test_support::{
-    accepted, append_entries, at, forced_request_vote, granted, refused, request, s, persistent_state, value,
+    accepted, append_entries, at, forced_request_vote, granted, persistent_state, refused, request,
+    s, value,
 };
 
 fn timeout_now(term: Term) -> Message {

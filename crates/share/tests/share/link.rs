@@ -12,7 +12,7 @@ use script::Sentence;
 use share::lines::write_beginning;
 use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_MOMENTS, from_fragment, open, to_fragment};
 use share::{Opened, Saved, Shown, View};
-use test_support::{at, granted, s, servers, persistent_state, value};
+use test_support::{at, granted, persistent_state, s, servers, value};
 use text::key;
 
 use super::runs::{Recorder, events_of, presented, saved, shown_at_the_end};

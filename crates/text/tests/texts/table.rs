@@ -43,17 +43,18 @@ fn the_two_tables_together_have_every_text() {
     assert_eq!(missing().count(), 0);
 }
 
-/// The first paint happens before the deferred code is loaded. `src/deferred/part.rs` lists that
+/// The first paint happens before the deferred code is loaded. `src/app/deferred/part.rs` lists that
 /// code.
 #[test]
 fn the_first_paint_uses_no_deferred_text() {
-    let parts = ["why", "evidence", "script_bar", "keys", "keep", "files"];
+    let parts = ["script_bar", "audience", "presenter", "render_tests"];
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../src");
-    let folders = ["shell", "table", "ui", "deferred"].map(|folder| source.join(folder));
+    let folders =
+        ["app", "app/deferred", "stage", "status", "ui"].map(|folder| source.join(folder));
     let files = folders.iter().flat_map(|folder| fs::read_dir(folder).expect("the folder exists"));
     let mut checked = 0;
     for file in files.map(|file| file.expect("the entry is readable").path()) {
-        if parts.iter().any(|part| file.file_stem().is_some_and(|it| it == *part)) {
+        if file.is_dir() || parts.iter().any(|part| file.file_stem() == Some(part.as_ref())) {
             continue;
         }
         let code = fs::read_to_string(&file).expect("the file is UTF-8");

@@ -312,7 +312,9 @@ async fn purge(stream: Stream, purges: Vec<(String, u64)>) {
             match stream.purge().filter(format!("{ROOM_SUBJECTS}{code}")).sequence(below).await {
                 Ok(_) => break,
                 Err(error) if attempt == PURGE_ATTEMPTS => {
-                    print_diagnostic(format_args!("warning: cannot purge old messages from NATS: {error}"));
+                    print_diagnostic(format_args!(
+                        "warning: cannot purge old messages from NATS: {error}"
+                    ));
                 }
                 Err(_) => time::sleep(REQUEST_TIMEOUT).await,
             }

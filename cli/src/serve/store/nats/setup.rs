@@ -196,7 +196,9 @@ async fn migrate(jetstream: &Context, info: &Info) {
     }
     for (action, config) in steps {
         if let Err(error) = jetstream.update_stream(config).await {
-            print_diagnostic(format_args!("warning: cannot {action} the NATS stream {STREAM}: {error}"));
+            print_diagnostic(format_args!(
+                "warning: cannot {action} the NATS stream {STREAM}: {error}"
+            ));
         }
     }
 }

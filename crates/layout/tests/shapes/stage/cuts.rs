@@ -3,8 +3,8 @@
 use cluster::Command;
 use layout::{Rect, cut_links};
 use raft::MAX_SERVERS;
-use test_support::s;
 use test_support::harness::TestCluster;
+use test_support::s;
 
 use super::tables::{ROOMS, distance, layout, links};
 

@@ -186,7 +186,8 @@ fn the_note_that_is_held_out_stays_large_in_a_crowd() {
 fn a_note_that_will_be_lost_grows_pale() {
     let texts = Texts::english();
     let layout = layout(PROJECTOR, 3);
-    let mut table = TestCluster::with(Settings { servers: 3, loss_percent: 100, ..Settings::default() });
+    let mut table =
+        TestCluster::with(Settings { servers: 3, loss_percent: 100, ..Settings::default() });
     table.apply(Command::Timeout(s(1)));
     let note = table.envelopes()[0].clone();
     assert_eq!(note.fate, Fate::LostByChance);

@@ -4,7 +4,7 @@ use cluster::{Command, Event, NodeState};
 use layout::{CELLS, Changes, Pip, Sheet};
 use raft::{Message, Payload, RoleKind, ServerId, Term};
 use test_support::harness::TestCluster;
-use test_support::{append_entries, at, denied, granted, request, s, servers, persistent_state};
+use test_support::{append_entries, at, denied, granted, persistent_state, request, s, servers};
 
 /// The sheet of a server, with what its latest step changed.
 fn after(table: &TestCluster, number: usize, latest: &[Event]) -> Sheet {
@@ -234,8 +234,11 @@ fn what_others_did_is_no_change() {
 /// From where a log was cut to its new end.
 #[test]
 fn a_log_that_was_cut_and_continued_has_changed_from_the_cut() {
-    let mut table =
-        TestCluster::booted(&[persistent_state(1, None, &[1, 1, 1]), persistent_state(1, None, &[1]), persistent_state(1, None, &[1])]);
+    let mut table = TestCluster::booted(&[
+        persistent_state(1, None, &[1, 1, 1]),
+        persistent_state(1, None, &[1]),
+        persistent_state(1, None, &[1]),
+    ]);
     let message: Message = append_entries(2, at(1, 1), &[2, 2], 0);
     table.apply(Command::Forge(s(2), s(1), message));
     let bring = Command::Deliver(table.envelope(2, 1));
@@ -294,8 +297,11 @@ fn what_is_torn_off_stays_beside_the_log() {
 
 fn tears_off_the_last_of(length: u64) {
     let log = |last| [vec![1; length as usize - 1], vec![last]].concat();
-    let mut table =
-        TestCluster::booted(&[persistent_state(3, None, &log(3)), persistent_state(2, None, &log(2)), persistent_state(1, None, &[1])]);
+    let mut table = TestCluster::booted(&[
+        persistent_state(3, None, &log(3)),
+        persistent_state(2, None, &log(2)),
+        persistent_state(1, None, &[1]),
+    ]);
     let before = std::rc::Rc::new(table.cluster.clone());
     let message = append_entries(3, at(length - 1, 1), &[3], 0);
     let events = table.events.len();

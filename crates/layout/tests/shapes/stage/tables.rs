@@ -72,7 +72,8 @@ pub fn distance(a: Point, b: Point) -> f64 {
 
 /// How wide the notes of a cluster are, in their order.
 pub fn widths(texts: &Texts, cluster: &Cluster) -> Vec<Widths> {
-    let width = |note: &Rc<Envelope>| NoteView::new(note, explain::message_label(texts, note)).widths;
+    let width =
+        |note: &Rc<Envelope>| NoteView::new(note, explain::message_label(texts, note)).widths;
     cluster.network().envelopes().iter().map(width).collect()
 }
 
