@@ -1,4 +1,4 @@
-//! Prepares release builds of the page for code splitting; see `xtask/src/split.rs`.
+//! Prepares release builds of the page for code splitting; see `xtask/src/hooks/split.rs`.
 
 use std::env;
 

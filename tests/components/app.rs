@@ -10,7 +10,7 @@ use raft::ServerId;
 use raft_workshop::lesson::points::selector;
 
 use super::draw::{Drawn, embedded, en, name, page, reason};
-use super::states::{does, fresh, many, with_leader};
+use super::states::{apply, fresh, many, with_leader};
 
 fn hook<'a>(element: scraper::ElementRef<'a>, hook: &str) -> &'a str {
     element.attr(&format!("data-{hook}")).unwrap_or_else(|| panic!("data-{hook} is missing"))
@@ -25,11 +25,11 @@ fn the_root_exposes_mode_clock_and_events() {
     };
     let state = fresh(5);
     assert_eq!(root(&state), ["flow", "true", "0"]);
-    let state = does(state, [ClockAction::Step, ClockAction::Step]);
+    let state = apply(state, [ClockAction::Step, ClockAction::Step]);
     assert_eq!(root(&state), ["flow", "false", "2"]);
-    let state = does(state, [ClockAction::ToggleHold]);
+    let state = apply(state, [ClockAction::ToggleHold]);
     assert_eq!(root(&state), ["hold", "false", "2"]);
-    let state = does(state, [TravelAction::Back]);
+    let state = apply(state, [TravelAction::Back]);
     assert_eq!(root(&state), ["hold", "false", "1"]);
 }
 
@@ -93,7 +93,7 @@ fn the_buttons_have_their_stable_names() {
     let running = names(&page(&fresh(5)));
     assert!(everywhere.iter().all(|name| running.contains(*name)), "{running:?}");
     assert!(running.contains(en!("button-pause")) && !running.contains(en!("button-play")));
-    let state = does(fresh(5), [ClockAction::ToggleHold, ClockAction::Step, ClockAction::Step]);
+    let state = apply(fresh(5), [ClockAction::ToggleHold, ClockAction::Step, ClockAction::Step]);
     let held = names(&page(&state));
     assert!(everywhere.iter().all(|name| held.contains(*name)), "{held:?}");
     assert!(held.contains(en!("button-play")) && !held.contains(en!("button-pause")));
@@ -118,7 +118,7 @@ fn every_button_has_a_name_and_every_disabled_one_says_why() {
 #[test]
 fn every_field_has_a_name() {
     for panel in [Panel::Split, Panel::NewCluster] {
-        let drawn = page(&does(fresh(5), [UiAction::TogglePanel(panel)]));
+        let drawn = page(&apply(fresh(5), [UiAction::TogglePanel(panel)]));
         let fields = drawn.all("input").len();
         assert_eq!(drawn.all("label input, input[aria-label]").len(), fields);
     }
@@ -127,7 +127,7 @@ fn every_field_has_a_name() {
 #[test]
 fn ids_are_unique() {
     for panel in [None, Some(Panel::Split), Some(Panel::NewCluster), Some(Panel::Keys)] {
-        let state = does(fresh(5), panel.map(UiAction::TogglePanel));
+        let state = apply(fresh(5), panel.map(UiAction::TogglePanel));
         let drawn = page(&state);
         let ids: Vec<&str> = drawn.all("[id]").iter().filter_map(|it| it.attr("id")).collect();
         assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len(), "{ids:?}");
@@ -172,7 +172,7 @@ fn no_text_is_missing() {
 
 #[test]
 fn a_panel_opens_next_to_the_stage() {
-    let drawn = page(&does(fresh(5), [UiAction::TogglePanel(Panel::Keys)]));
+    let drawn = page(&apply(fresh(5), [UiAction::TogglePanel(Panel::Keys)]));
     assert!(drawn.has("aside .panel") && !drawn.has("main .panel"));
     assert!(drawn.has(".app.has-panel"));
     assert!(!page(&fresh(5)).has(".has-panel"));
@@ -182,9 +182,9 @@ fn a_panel_opens_next_to_the_stage() {
 fn a_paused_page_shows_a_hint() {
     let still = |state: AppState| page(&state).all_words(".why-still");
     assert!(still(fresh(3)).is_empty());
-    let paused = still(does(fresh(3), [ClockAction::PlayPause]));
+    let paused = still(apply(fresh(3), [ClockAction::PlayPause]));
     assert_eq!(paused, [en!("still-paused")]);
-    let held = still(does(fresh(3), [ClockAction::ToggleHold]));
+    let held = still(apply(fresh(3), [ClockAction::ToggleHold]));
     expect!["The clock is stopped: choose which note is handed over, or whose timer runs out."]
         .assert_eq(&held[0]);
 }
@@ -203,15 +203,15 @@ fn an_embedded_page_has_only_the_stage_and_the_clock() {
 
 #[test]
 fn every_button_that_a_lesson_can_point_at_has_a_data_action() {
-    let state = does(with_leader(3).0, [UiAction::TogglePanel(Panel::Branches)]);
+    let state = apply(with_leader(3).0, [UiAction::TogglePanel(Panel::Branches)]);
     let drawn = page(&state);
     for (action, control) in Control::ALL {
         let button = drawn.one(&format!("button[data-action='{action}']"));
         assert!(drawn.all(&selector(&Target::Button(control))).contains(&button), "{action}");
     }
     let leader = state.cluster().leader().expect("there is a leader");
-    let paused = page(&does(state.clone(), [ClusterAction::Do(Command::Pause(leader))]));
-    let crashed = page(&does(state, [ClusterAction::CrashLeader]));
+    let paused = page(&apply(state.clone(), [ClusterAction::Do(Command::Pause(leader))]));
+    let crashed = page(&apply(state, [ClusterAction::CrashLeader]));
     let running =
         ["crash", "pause", "timeout", "heartbeat", "request", "more"].map(|it| (&drawn, it));
     for (drawn, part) in running.into_iter().chain([(&paused, "resume"), (&crashed, "restart")]) {

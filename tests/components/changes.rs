@@ -9,17 +9,17 @@ use test_support::{s, servers};
 use text::Texts;
 
 use super::draw::{en, name, page, words};
-use super::states::{does, fresh, violated, with_leader};
+use super::states::{apply, fresh, violated, with_leader};
 
 /// Returns three servers whose leader has just started adding a fourth.
 fn joint() -> AppState {
     let (state, _) = with_leader(3);
-    does(state, [ClusterAction::Do(Command::ChangeMembers(servers(&[1, 2, 3, 4])))])
+    apply(state, [ClusterAction::Do(Command::ChangeMembers(servers(&[1, 2, 3, 4])))])
 }
 
 /// Advances by `steps` steps.
 fn further(state: AppState, steps: usize) -> AppState {
-    does(state, std::iter::repeat_n(ClockAction::Step, steps))
+    apply(state, std::iter::repeat_n(ClockAction::Step, steps))
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn a_non_member_is_styled_and_labelled() {
     let (state, leader) = with_leader(3);
     let other = s(1 + leader.number() % 3);
     let others = state.cluster().members().without(other);
-    let state = further(does(state, [ClusterAction::Do(Command::ChangeMembers(others))]), 30);
+    let state = further(apply(state, [ClusterAction::Do(Command::ChangeMembers(others))]), 30);
     let drawn = page(&state);
     let sheet = drawn.one("[data-member=none]");
     assert_eq!(sheet.attr("data-server"), Some(other.to_string().as_str()));
@@ -83,15 +83,15 @@ fn a_configuration_entry_is_readable_in_the_log() {
 #[test]
 fn members_are_chosen_individually_and_rejected_with_a_reason() {
     let (state, _) = with_leader(3);
-    let state = does(state, [UiAction::TogglePanel(Panel::Members)]);
+    let state = apply(state, [UiAction::TogglePanel(Panel::Members)]);
     let drawn = page(&state);
     assert_eq!(drawn.reason(en!("members-add", server = s(4))), None);
     assert_eq!(drawn.reason(en!("members-apply")), Some(en!("refusal-change-no-change")));
     assert_eq!(drawn.button("S2").attr("aria-pressed"), Some("true"));
     assert_eq!(drawn.button("S4").attr("aria-pressed"), Some("false"));
-    let state = does(state, [UiAction::ToggleMember(s(2))]);
+    let state = apply(state, [UiAction::ToggleMember(s(2))]);
     assert_eq!(page(&state).reason(en!("members-apply")), None);
-    let state = does(state, [ClusterAction::ChangeMembers]);
+    let state = apply(state, [ClusterAction::ChangeMembers]);
     let drawn = page(&state);
     let paragraphs = drawn.all_words("section.panel > p");
     expect!["On the way from S1 S2 S3 to S1 S3: every decision needs both majorities."]
@@ -103,22 +103,22 @@ fn members_are_chosen_individually_and_rejected_with_a_reason() {
 #[test]
 fn a_learner_can_be_added_promoted_and_demoted() {
     let (state, _) = with_leader(3);
-    let state = does(state, [UiAction::TogglePanel(Panel::Members)]);
+    let state = apply(state, [UiAction::TogglePanel(Panel::Members)]);
     assert_eq!(page(&state).reason(en!("learner-add", server = s(4))), None);
     let change = |change| ClusterAction::Do(Command::ChangeLearner(change, s(4)));
     let part =
         |state: &AppState| page(state).attr("[data-server=S4]", "data-member").map(str::to_owned);
-    let state = further(does(state, [change(LearnerChange::Add)]), 40);
+    let state = further(apply(state, [change(LearnerChange::Add)]), 40);
     assert_eq!(part(&state).as_deref(), Some("learner"));
     let drawn = page(&state);
     assert!(name(drawn.one("[data-member=learner]")).contains(en!("state-learner")));
     assert_eq!(drawn.all("[data-member=voter]").len(), 3);
     assert_eq!(drawn.reason(en!("learner-promote", server = s(4))), None);
     assert_eq!(drawn.reason(en!("learner-remove", server = s(4))), None);
-    let state = further(does(state, [change(LearnerChange::Promote)]), 40);
+    let state = further(apply(state, [change(LearnerChange::Promote)]), 40);
     assert_eq!(part(&state).as_deref(), Some("voter"));
     assert_eq!(page(&state).reason(en!("learner-demote", server = s(4))), None);
-    let state = further(does(state, [change(LearnerChange::Demote)]), 40);
+    let state = further(apply(state, [change(LearnerChange::Demote)]), 40);
     assert_eq!(part(&state).as_deref(), Some("learner"));
 }
 
@@ -126,12 +126,12 @@ fn a_learner_can_be_added_promoted_and_demoted() {
 fn a_snapshot_replaces_its_entries() {
     let (state, leader) = with_leader(3);
     let state =
-        further(does(state, [ClusterAction::Request(None), ClusterAction::Request(None)]), 12);
-    let state = does(state, [UiAction::TogglePanel(Panel::Server(leader))]);
+        further(apply(state, [ClusterAction::Request(None), ClusterAction::Request(None)]), 12);
+    let state = apply(state, [UiAction::TogglePanel(Panel::Server(leader))]);
     let drawn = page(&state);
     assert_eq!(drawn.words("section.panel h2"), leader.to_string());
     assert_eq!(drawn.reason(en!("server-snapshot")), None);
-    let state = does(state, [ClusterAction::Do(Command::TakeSnapshot(leader))]);
+    let state = apply(state, [ClusterAction::Do(Command::TakeSnapshot(leader))]);
     let drawn = page(&state);
     assert_eq!(drawn.words(".snapshot"), "1–2");
     let sheet = format!("[data-server={leader}]");
@@ -151,7 +151,7 @@ fn unsynced_entries_are_marked_until_they_are_written() {
     let (state, leader) = with_leader(3);
     let other = s(1 + leader.number() % 3);
     let slow = Settings { disk_us: Some((5_000, 5_000)), ..*state.cluster().settings() };
-    let state = does(
+    let state = apply(
         state,
         [
             ClusterAction::Do(Command::Set(slow)),
@@ -159,20 +159,20 @@ fn unsynced_entries_are_marked_until_they_are_written() {
             ClusterAction::Request(None),
         ],
     );
-    let state = does(state, [UiAction::TogglePanel(Panel::Server(leader))]);
+    let state = apply(state, [UiAction::TogglePanel(Panel::Server(leader))]);
     let sheet = format!("[data-server={leader}]");
     let drawn = page(&state);
     assert_eq!(drawn.attr(&sheet, "data-unwritten"), Some("1"));
     assert!(drawn.has(".cell.pencil"));
     assert!(drawn.has(".log-cells[aria-label$='from entry 1 on not on the disk yet']"));
     assert_eq!(drawn.reason(en!("server-write")), None);
-    let state = does(state, [ClusterAction::Do(Command::FinishWrite(leader))]);
+    let state = apply(state, [ClusterAction::Do(Command::FinishWrite(leader))]);
     assert!(!page(&state).has(".cell.pencil"));
-    let state = does(state, [UiAction::TogglePanel(Panel::Server(other))]);
+    let state = apply(state, [UiAction::TogglePanel(Panel::Server(other))]);
     assert_eq!(page(&state).button(en!("server-disk-lies")).attr("aria-pressed"), Some("false"));
     let disk_lies = ServerSet::from_iter([other]);
     let settings = Settings { disk_lies, ..*state.cluster().settings() };
-    let state = does(state, [ClusterAction::Do(Command::Set(settings))]);
+    let state = apply(state, [ClusterAction::Do(Command::Set(settings))]);
     assert_eq!(page(&state).button(en!("server-disk-lies")).attr("aria-pressed"), Some("true"));
     expect![[r#"
         Some(
@@ -186,12 +186,12 @@ fn unsynced_entries_are_marked_until_they_are_written() {
 fn leadership_can_be_transferred_to_each_follower() {
     let (state, leader) = with_leader(3);
     let other = s(1 + leader.number() % 3);
-    let of_leader = page(&does(state.clone(), [UiAction::TogglePanel(Panel::Server(leader))]));
+    let of_leader = page(&apply(state.clone(), [UiAction::TogglePanel(Panel::Server(leader))]));
     let hand_over = en!("server-transfer", server = other);
     assert_eq!(of_leader.reason(hand_over), None);
-    let of_other = page(&does(state.clone(), [UiAction::TogglePanel(Panel::Server(other))]));
+    let of_other = page(&apply(state.clone(), [UiAction::TogglePanel(Panel::Server(other))]));
     assert_eq!(of_other.reason(hand_over), None);
-    let state = does(state, [ClusterAction::Do(Command::Transfer(leader, other))]);
+    let state = apply(state, [ClusterAction::Do(Command::Transfer(leader, other))]);
     assert!(page(&state).has("[data-kind=TimeoutNow]"));
 }
 
@@ -199,7 +199,7 @@ fn leadership_can_be_transferred_to_each_follower() {
 fn client_requests_and_replies_are_shown() {
     let (state, leader) = with_leader(3);
     assert_eq!(page(&state).all_words("[data-client] li"), Vec::<String>::new());
-    let state = does(state, [ClusterAction::Request(None)]);
+    let state = apply(state, [ClusterAction::Request(None)]);
     let drawn = page(&state);
     assert_eq!(drawn.attr("[data-client]", "data-waiting"), Some("1"));
     expect!["asks S2: “a”"].assert_eq(&drawn.words("[data-said=asks]"));
@@ -207,14 +207,14 @@ fn client_requests_and_replies_are_shown() {
     let drawn = page(&state);
     expect!["✓ S2: “a” is done"].assert_eq(&drawn.words("[data-said=answered]"));
     assert_eq!(drawn.attr("[data-client]", "data-waiting"), Some("0"));
-    let state = further(does(state, [ClusterAction::Read(None)]), 10);
+    let state = further(apply(state, [ClusterAction::Read(None)]), 10);
     assert_eq!(page(&state).words("[data-said=read-answered]"), format!("✓ {leader}: “a”"));
 }
 
 #[test]
 fn settings_are_switches_with_a_sentence_each() {
     let texts = Texts::english();
-    let state = does(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
+    let state = apply(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
     let drawn = page(&state);
     for (nth, switch) in Switch::ALL.into_iter().enumerate() {
         let (key, explanation) = switch.keys();
@@ -226,7 +226,7 @@ fn settings_are_switches_with_a_sentence_each() {
         assert_eq!(button.attr("aria-describedby"), Some(&*id));
         assert_eq!(drawn.words(&format!("p#{id}")), texts.get(explanation));
     }
-    let state = does(state, [ClusterAction::Switch(Switch::SnapshotAt, Some(4))]);
+    let state = apply(state, [ClusterAction::Switch(Switch::SnapshotAt, Some(4))]);
     assert_eq!(state.cluster().settings().raft.snapshot_at, Some(4));
     let drawn = page(&state);
     assert_eq!(drawn.attr(".setting input", "value"), Some("4"));
@@ -236,9 +236,9 @@ fn settings_are_switches_with_a_sentence_each() {
 
 #[test]
 fn fault_injection_has_a_switch_and_a_slider() {
-    let state = does(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
+    let state = apply(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
     assert_eq!(page(&state).button(en!("setting-trouble")).attr("aria-checked"), Some("false"));
-    let state = does(state, [ClockAction::InjectFaults(Some(20))]);
+    let state = apply(state, [ClockAction::InjectFaults(Some(20))]);
     let drawn = page(&state);
     assert_eq!(drawn.button(en!("setting-trouble")).attr("aria-checked"), Some("true"));
     assert_eq!(drawn.attr(".setting input[type=range]", "value"), Some("20"));
@@ -247,7 +247,7 @@ fn fault_injection_has_a_switch_and_a_slider() {
 #[test]
 fn every_disabled_rule_is_shown_in_the_banner_until_it_is_restored() {
     let texts = Texts::english();
-    let mut state = does(fresh(3), [UiAction::TogglePanel(Panel::Rules)]);
+    let mut state = apply(fresh(3), [UiAction::TogglePanel(Panel::Rules)]);
     assert!(!page(&state).has(".banner"));
     for rule in BreakableRule::ALL {
         let rule_name = explain::rule_name(&texts, rule);
@@ -255,14 +255,14 @@ fn every_disabled_rule_is_shown_in_the_banner_until_it_is_restored() {
             page(state).button(&rule_name).attr("aria-checked").map(str::to_owned)
         };
         assert_eq!(checked(&state).as_deref(), Some("true"), "{rule_name}");
-        state = does(state, [ClusterAction::ToggleRule(rule)]);
+        state = apply(state, [ClusterAction::ToggleRule(rule)]);
         assert_eq!(checked(&state).as_deref(), Some("false"), "{rule_name}");
         let banner = page(&state).words(".banner [role=status] p");
         assert!(banner.contains(&rule_name), "{banner}");
     }
-    let closed = does(state.clone(), [UiAction::Close]);
+    let closed = apply(state.clone(), [UiAction::Close]);
     expect!["This is not Raft: 15 rules are broken. Newer term: step down; One vote a term; Term and vote are written down; Decisions need a majority; Random election timeouts; Entries go only where logs agree; Only a conflict removes entries; Only a log that is as new gets a vote; Only the own term is counted; Two majorities during a change; A repeated command is applied once; Reads are confirmed by a majority; No reads before a commit in the own term; The log is written down; Commit in the own term, then change members."].assert_eq(&page(&closed).words(".banner p"));
-    let state = does(state, [ClusterAction::RestoreAllRules]);
+    let state = apply(state, [ClusterAction::RestoreAllRules]);
     assert!(!page(&state).has(".banner"));
     assert!(page(&state).all("[role=switch]").into_iter().all(|switch| {
         switch.attr("aria-checked") == Some("true") && words(switch).ends_with(en!("rule-holds"))
@@ -281,7 +281,7 @@ fn a_violation_is_reported_and_its_servers_are_marked() {
 
 #[test]
 fn a_pre_candidate_is_distinct_from_a_candidate() {
-    let state = does(
+    let state = apply(
         fresh(3),
         [
             Action::Cluster(ClusterAction::Switch(Switch::PreVote, Some(1))),

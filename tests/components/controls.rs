@@ -9,7 +9,7 @@ use raft_workshop::app::controls::actions;
 use test_support::{s, servers};
 
 use super::draw::{self, Drawn, en, name};
-use super::states::{does, fresh, violated, with_leader};
+use super::states::{apply, fresh, violated, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
     draw::part(state, actions(state))
@@ -63,7 +63,7 @@ fn back_crash_and_heal_start_out_disabled() {
 #[test]
 fn with_a_leader_all_buttons_are_enabled() {
     let (state, _) = with_leader(5);
-    let state = does(state, [ClusterAction::Do(Command::Split(vec![servers(&[1])]))]);
+    let state = apply(state, [ClusterAction::Do(Command::Split(vec![servers(&[1])]))]);
     let drawn = draw(&state);
     for button in drawn.all("button") {
         assert_eq!(draw::reason(button), None, "{}", name(button));
@@ -72,7 +72,7 @@ fn with_a_leader_all_buttons_are_enabled() {
 
 #[test]
 fn back_is_enabled_during_the_first_animation() {
-    let state = does(fresh(5), [ClockAction::Animate(true), ClockAction::Step]);
+    let state = apply(fresh(5), [ClockAction::Animate(true), ClockAction::Step]);
     assert!(state.past().is_empty());
     assert_eq!(draw(&state).reason(en!("button-back")), None);
 }
@@ -83,7 +83,7 @@ fn the_main_button_toggles_between_play_and_pause() {
     let drawn = draw(&state);
     assert!(drawn.all("button").into_iter().all(|button| name(button) != en!("button-play")));
     drawn.button(en!("button-pause"));
-    let drawn = draw(&does(state, [ClockAction::PlayPause]));
+    let drawn = draw(&apply(state, [ClockAction::PlayPause]));
     assert!(drawn.all("button").into_iter().all(|button| name(button) != en!("button-pause")));
     drawn.button(en!("button-play"));
 }
@@ -95,7 +95,7 @@ fn hold_is_a_switch() {
     };
     let state = fresh(3);
     assert_eq!(pressed(&state).as_deref(), Some("false"));
-    assert_eq!(pressed(&does(state, [ClockAction::ToggleHold])).as_deref(), Some("true"));
+    assert_eq!(pressed(&apply(state, [ClockAction::ToggleHold])).as_deref(), Some("true"));
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn the_speed_is_shown_and_its_limits_disable_the_buttons() {
 fn split_vote_explains_why_it_is_disabled() {
     let alone = en!("refusal-split-vote-alone");
     assert_eq!(draw(&fresh(1)).reason(en!("button-split-vote")), Some(alone));
-    let state = does(
+    let state = apply(
         fresh(3),
         [ClusterAction::Do(Command::Crash(s(1))), ClusterAction::Do(Command::Crash(s(2)))],
     );
@@ -135,7 +135,7 @@ fn split_vote_explains_why_it_is_disabled() {
 fn step_explains_that_nothing_can_happen() {
     let crashes =
         (1..=3).map(|server| Action::Cluster(ClusterAction::Do(Command::Crash(s(server)))));
-    let drawn = draw(&does(fresh(3), crashes));
+    let drawn = draw(&apply(fresh(3), crashes));
     let reason = en!("refusal-nothing-can-happen");
     assert_eq!(drawn.reason(en!("button-step")), Some(reason));
 }
@@ -161,7 +161,7 @@ fn the_value_of_a_request_can_be_typed_or_is_the_next_letter() {
     let field = drawn.one("input");
     assert_eq!((field.attr("value"), field.attr("placeholder")), (Some(""), Some("a")));
     assert_eq!(name(field), en!("request-value"));
-    let state = does(
+    let state = apply(
         state,
         [
             Action::Cluster(ClusterAction::Request(None)),

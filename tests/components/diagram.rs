@@ -8,7 +8,7 @@ use test_support::s;
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, en, name};
-use super::states::{does, fresh, with_leader};
+use super::states::{apply, fresh, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
     let inside = html! {
@@ -21,7 +21,7 @@ fn draw(state: &AppState) -> Drawn {
 /// Returns three servers with held messages, one of which starts an election and crashes.
 fn short() -> AppState {
     let crash = Action::Cluster(ClusterAction::Do(Command::Crash(s(1))));
-    does(
+    apply(
         fresh(3),
         [
             Action::Clock(ClockAction::ToggleHold),
@@ -60,7 +60,7 @@ fn an_empty_run_shows_a_placeholder() {
 fn distant_rows_are_not_rendered() {
     let (mut state, _) = with_leader(5);
     for _ in 0..400 {
-        state = does(state, [ClockAction::Step]);
+        state = apply(state, [ClockAction::Step]);
     }
     let drawn = draw(&state);
     assert!(drawn.all("[role=option]").len() <= 64, "only what is in view is drawn");
@@ -68,7 +68,7 @@ fn distant_rows_are_not_rendered() {
 
 #[test]
 fn another_run_can_be_compared() {
-    let state = does(
+    let state = apply(
         short(),
         [
             Action::Travel(TravelAction::Seek(1)),

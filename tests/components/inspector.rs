@@ -9,11 +9,11 @@ use script::switches::Switch;
 use test_support::s;
 
 use super::draw::{self, Drawn, en, words};
-use super::states::{does, fresh, many, with_leader};
+use super::states::{apply, fresh, many, with_leader};
 
 fn draw(state: &AppState, server: ServerId) -> Drawn {
     let open = Action::Ui(UiAction::TogglePanel(app_state::Panel::Server(server)));
-    let state = does(state.clone(), [open]);
+    let state = apply(state.clone(), [open]);
     draw::part(&state, panel(&state))
 }
 
@@ -26,7 +26,7 @@ fn rows(drawn: &Drawn, list: &str) -> Vec<String> {
 
 /// Returns a cluster with held messages in which S1 is a candidate.
 fn with_candidate() -> AppState {
-    does(
+    apply(
         fresh(3),
         [
             Action::Clock(ClockAction::ToggleHold),
@@ -37,7 +37,7 @@ fn with_candidate() -> AppState {
 
 /// Delivers the next message `times` times.
 fn deliver(state: AppState, times: usize) -> AppState {
-    (0..times).fold(state, |state, _| does(state, [ClockAction::Step]))
+    (0..times).fold(state, |state, _| apply(state, [ClockAction::Step]))
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn an_unaffected_server_shows_its_most_recent_change() {
 
 #[test]
 fn a_crash_clears_the_volatile_state() {
-    let state = does(with_candidate(), [ClusterAction::Do(Command::Crash(s(1)))]);
+    let state = apply(with_candidate(), [ClusterAction::Do(Command::Crash(s(1)))]);
     let drawn = draw(&state, s(1));
     let rows = rows(&drawn, ".changed-list");
     expect![[r#"
@@ -117,7 +117,7 @@ fn a_crash_clears_the_volatile_state() {
 #[test]
 fn a_leader_knows_about_each_follower() {
     let (state, leader) = with_leader(3);
-    let state = does(state, [ClusterAction::Request(None)]);
+    let state = apply(state, [ClusterAction::Request(None)]);
     let drawn = draw(&state, leader);
     let rows = rows(&drawn, ".holds");
     for follower in state.cluster().servers().without(leader).iter() {
@@ -135,7 +135,7 @@ fn a_leader_knows_about_each_follower() {
 #[test]
 fn received_messages_are_shown_with_their_outcome() {
     // S1 and S2 are both candidates, so S2 has already voted for itself when S1's request arrives.
-    let state = does(with_candidate(), [ClusterAction::Do(Command::Timeout(s(2)))]);
+    let state = apply(with_candidate(), [ClusterAction::Do(Command::Timeout(s(2)))]);
     let note = |from: usize, to: usize, state: &AppState| {
         let notes = state.cluster().network().envelopes();
         let found = notes.iter().find(|note| (note.from, note.to) == (s(from), s(to)));
@@ -144,14 +144,14 @@ fn received_messages_are_shown_with_their_outcome() {
     let drawn = draw(&state, s(2));
     assert_eq!(drawn.all(".received-note").len(), 0);
     assert!(drawn.html().contains(en!("inspector-received-none")));
-    let state = does(state.clone(), [ClusterAction::Deliver(note(1, 2, &state))]);
+    let state = apply(state.clone(), [ClusterAction::Deliver(note(1, 2, &state))]);
     let drawn = draw(&state, s(2));
     let received = drawn.words(".received-note");
     expect!["0.239 s · from S1RequestVote · term 1 · log empty !✗ refused. S2 refuses S1: it has voted for itself in term 1."].assert_eq(&received);
-    let state = does(state.clone(), [ClusterAction::Deliver(note(1, 3, &state))]);
+    let state = apply(state.clone(), [ClusterAction::Deliver(note(1, 3, &state))]);
     let received = draw(&state, s(3)).words(".received-note");
     expect!["0.239 s · from S1RequestVote · term 1 · log empty !✓ accepted. S3 votes for S1: first to ask in term 1, and its log is as new."].assert_eq(&received);
-    let state = does(state.clone(), [ClusterAction::Deliver(note(3, 1, &state))]);
+    let state = apply(state.clone(), [ClusterAction::Deliver(note(3, 1, &state))]);
     let received = draw(&state, s(1)).words(".received-note");
     expect!["0.239 s · from S3✓ vote granted · term 1· noted. S3’s vote is the second of three: S1 leads term 1. S1 tells all others at once, so that nobody else stands."].assert_eq(&received);
 }
@@ -161,7 +161,7 @@ fn the_last_five_messages_are_listed_newest_first() {
     let (state, leader) = with_leader(3);
     let mut state = state;
     for _ in 0..30 {
-        state = does(state, [ClockAction::Step]);
+        state = apply(state, [ClockAction::Step]);
     }
     let drawn = draw(&state, leader);
     let times: Vec<String> = drawn.all_words(".received-note small");
@@ -200,7 +200,7 @@ fn the_current_role_and_last_transition_are_highlighted() {
 
 #[test]
 fn pre_vote_has_a_role_of_its_own() {
-    let state = does(
+    let state = apply(
         fresh(3),
         [
             Action::Cluster(ClusterAction::Switch(Switch::PreVote, Some(1))),

@@ -10,7 +10,7 @@ use test_support::lessons::{QUESTIONS, lesson_file};
 use test_support::s;
 
 use super::draw::{self, Drawn, en, name};
-use super::states::{does, fresh};
+use super::states::{apply, fresh};
 
 const PAGES: [&str; 2] = [
     "S1 wants to lead.
@@ -34,7 +34,7 @@ expect S2 candidate
 fn reads() -> AppState {
     let lesson = Rc::new(lesson::read("t", &lesson_file(&PAGES)).expect("the lesson is valid"));
     let open = LessonAction::Open(lesson, 1);
-    does(fresh(3), [Action::Clock(ClockAction::Animate(false)), Action::Lesson(open)])
+    apply(fresh(3), [Action::Clock(ClockAction::Animate(false)), Action::Lesson(open)])
 }
 
 fn draw(state: &AppState) -> Drawn {
@@ -58,14 +58,14 @@ fn a_page_shows_its_task_and_reports_dropped_messages() {
 #[test]
 fn leaving_the_path_offers_to_undo() {
     let crash = Action::Cluster(ClusterAction::Do(Command::Crash(s(2))));
-    let crashed = does(reads(), [crash]);
+    let crashed = apply(reads(), [crash]);
     let drawn = draw(&crashed);
     expect!["The lesson can’t go on from here. Play freely, or take it back?"]
         .assert_eq(&drawn.words(".lesson-away"));
     assert_eq!(navigation_buttons(&drawn), [en!("story-free"), en!("lesson-take-back")]);
     assert!(!drawn.has(".lesson-task"));
 
-    let drawn = draw(&does(crashed, [Action::Lesson(LessonAction::PlayFreely)]));
+    let drawn = draw(&apply(crashed, [Action::Lesson(LessonAction::PlayFreely)]));
     expect!["You are playing freely. The lesson waits where you left it."]
         .assert_eq(&drawn.words(".lesson-away"));
     assert_eq!(navigation_buttons(&drawn), [en!("lesson-return")]);
@@ -76,7 +76,7 @@ fn asks(choices: &[LessonAction]) -> Drawn {
     let lesson =
         Rc::new(lesson::read("t", &lesson_file(&QUESTIONS[..1])).expect("the lesson is valid"));
     let actions = [LessonAction::Open(lesson, 0)].into_iter().chain(choices.iter().cloned());
-    draw(&does(fresh(3), actions.map(Action::Lesson)))
+    draw(&apply(fresh(3), actions.map(Action::Lesson)))
 }
 
 #[test]

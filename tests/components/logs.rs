@@ -12,7 +12,7 @@ use test_support::{compacted, persistent_state, s, servers, simple, value};
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, en, name, page, words};
-use super::states::{does, fresh, many, with_leader};
+use super::states::{apply, fresh, many, with_leader};
 
 fn draw(table: &TestCluster) -> Drawn {
     let cluster = Rc::new(table.cluster.clone());
@@ -137,13 +137,13 @@ fn a_snapshot_shows_its_last_index() {
 fn the_page_shows_the_stage_or_the_logs() {
     let (state, leader) = with_leader(3);
     assert!(page(&state).has(".stage") && !page(&state).has(".logs"));
-    let state = does(state, [UiAction::ToggleView(View::Logs)]);
+    let state = apply(state, [UiAction::ToggleView(View::Logs)]);
     let drawn = page(&state);
     assert!(drawn.has("main.logs") && !drawn.has(".stage"));
     assert_eq!(drawn.attr(&format!("[data-server={leader}]"), "data-role"), Some("leader"));
     assert_eq!(drawn.button(en!("view-logs")).attr("aria-pressed"), Some("true"));
     assert!(
-        page(&does(state, [UiAction::ToggleView(View::Logs)])).has(".stage"),
+        page(&apply(state, [UiAction::ToggleView(View::Logs)])).has(".stage"),
         "the key goes back"
     );
 }
@@ -151,7 +151,7 @@ fn the_page_shows_the_stage_or_the_logs() {
 #[test]
 fn the_logs_of_every_state_render() {
     for state in many() {
-        let drawn = page(&does(state.clone(), [UiAction::ToggleView(View::Logs)]));
+        let drawn = page(&apply(state.clone(), [UiAction::ToggleView(View::Logs)]));
         assert_eq!(drawn.all("tr[data-server]").len(), state.cluster().nodes().len());
     }
 }

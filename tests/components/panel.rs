@@ -13,14 +13,14 @@ use test_support::{s, servers};
 use text::Texts;
 
 use super::draw::{self, Drawn, en, name, words};
-use super::states::{does, fresh, violated, with_leader};
+use super::states::{apply, fresh, violated, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
     draw::part(state, panel(state))
 }
 
 fn open(panel: app_state::Panel) -> AppState {
-    does(fresh(5), [UiAction::TogglePanel(panel)])
+    apply(fresh(5), [UiAction::TogglePanel(panel)])
 }
 
 #[test]
@@ -69,8 +69,10 @@ fn a_partition_is_set_up_by_preset_or_server_by_server() {
     );
     let one_side = explain::refusal(&Texts::english(), &Refusal::OneSideOnly);
     assert_eq!(draw(&state).reason(en!("split-apply")), Some(one_side.as_str()));
-    let state =
-        does(state, [UiAction::NextSide(s(2)), UiAction::NextSide(s(4)), UiAction::NextSide(s(4))]);
+    let state = apply(
+        state,
+        [UiAction::NextSide(s(2)), UiAction::NextSide(s(4)), UiAction::NextSide(s(4))],
+    );
     assert_eq!(names(&state)[5..10], ["S1: A", "S2: B", "S3: A", "S4: C", "S5: A"]);
     assert_eq!(draw(&state).reason(en!("split-apply")), None);
 }
@@ -78,7 +80,7 @@ fn a_partition_is_set_up_by_preset_or_server_by_server() {
 /// The grid opens if a link is cut, and it marks the links that cross a partition.
 #[test]
 fn each_link_can_be_cut_and_shows_its_state() {
-    let state = does(
+    let state = apply(
         open(app_state::Panel::Split),
         [Command::Cut(s(1), s(3)), Command::Split(vec![servers(&[5])])].map(ClusterAction::Do),
     );
@@ -112,7 +114,7 @@ fn the_new_cluster_form_starts_with_the_current_settings() {
         ..Settings::default()
     };
     let state = AppState::new(settings).expect("the settings are valid");
-    let drawn = draw(&does(state, [UiAction::TogglePanel(app_state::Panel::NewCluster)]));
+    let drawn = draw(&apply(state, [UiAction::TogglePanel(app_state::Panel::NewCluster)]));
     let fields: Vec<(String, &str)> = drawn
         .all("label.field")
         .into_iter()
@@ -167,7 +169,7 @@ fn branches_form_a_tree_with_the_current_one_marked() {
     let (state, _) = with_leader(5);
     let place = state.place();
     let old = state.history().branch().id();
-    let state = does(
+    let state = apply(
         state,
         [
             Action::Cluster(ClusterAction::CrashLeader),
@@ -175,8 +177,8 @@ fn branches_form_a_tree_with_the_current_one_marked() {
             Action::Cluster(ClusterAction::Request(None)),
         ],
     );
-    let state = does(state, [BranchAction::Rename(old, "<b>crash".to_owned())]);
-    let drawn = draw(&does(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
+    let state = apply(state, [BranchAction::Rename(old, "<b>crash".to_owned())]);
+    let drawn = draw(&apply(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
     let names: Vec<String> = drawn.all(".future-name").into_iter().map(name).collect();
     expect![[r#"
         [
@@ -198,7 +200,7 @@ fn branches_form_a_tree_with_the_current_one_marked() {
 fn a_new_cluster_can_start_from_here_unless_a_property_is_violated() {
     let name = en!("new-from-here");
     assert_eq!(draw(&open(app_state::Panel::NewCluster)).reason(name), None);
-    let state = does(violated(), [UiAction::TogglePanel(app_state::Panel::NewCluster)]);
+    let state = apply(violated(), [UiAction::TogglePanel(app_state::Panel::NewCluster)]);
     let drawn = draw(&state);
     let reason = drawn.reason(name).expect("the button is disabled");
     assert!(reason.contains("stopped"), "{reason}");
@@ -206,14 +208,14 @@ fn a_new_cluster_can_start_from_here_unless_a_property_is_violated() {
 
 #[test]
 fn each_branch_describes_its_first_event() {
-    let mut state = does(fresh(3), [ClockAction::ToggleHold]);
-    state = does(state, [ClusterAction::Do(Command::Timeout(s(1)))]);
-    state = does(state, [ClockAction::Step, ClockAction::Step]);
+    let mut state = apply(fresh(3), [ClockAction::ToggleHold]);
+    state = apply(state, [ClusterAction::Do(Command::Timeout(s(1)))]);
+    state = apply(state, [ClockAction::Step, ClockAction::Step]);
     let answer = state.cluster().network().envelopes().last().expect("S3 voted").clone();
-    state = does(state, [ClockAction::Step]);
-    state = does(state, [TravelAction::Back]);
-    state = does(state, [ClusterAction::Do(Command::Drop(answer.id))]);
-    let drawn = draw(&does(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
+    state = apply(state, [ClockAction::Step]);
+    state = apply(state, [TravelAction::Back]);
+    state = apply(state, [ClusterAction::Do(Command::Drop(answer.id))]);
+    let drawn = draw(&apply(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
     let stories = drawn.all_words(".future p");
     expect![[r#"
         [

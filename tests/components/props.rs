@@ -9,7 +9,7 @@ use text::Texts;
 use yew::prelude::*;
 
 use super::draw::{Drawn, en, name, page, part, words};
-use super::states::{does, fresh};
+use super::states::{apply, fresh};
 
 fn props(players: usize) -> Drawn {
     let texts = Rc::new(Texts::english());
@@ -21,12 +21,12 @@ fn the_print_view_covers_the_page_and_pauses_it() {
     let closed = page(&fresh(5));
     assert!(!closed.has(".props") && closed.attr(".app", "inert").is_none());
     assert_eq!(closed.button(en!("props-button")).attr("aria-pressed"), Some("false"));
-    let state = does(fresh(5), [UiAction::TogglePanel(Panel::Props)]);
+    let state = apply(fresh(5), [UiAction::TogglePanel(Panel::Props)]);
     let open = page(&state);
     assert_eq!(name(open.one(".props h2")), en!("props-title"));
     assert!(open.attr(".app", "inert").is_some());
     assert!(!state.is_playing());
-    let closed = does(state.clone(), [UiAction::Close]);
+    let closed = apply(state.clone(), [UiAction::Close]);
     assert_eq!(closed.cluster(), state.cluster());
     assert!(!page(&closed).has(".props"));
 }

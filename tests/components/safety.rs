@@ -6,7 +6,7 @@ use raft_workshop::status::safety;
 use script::switches::Switch;
 
 use super::draw::{self, Drawn, en, name, words};
-use super::states::{does, fresh, violated};
+use super::states::{apply, fresh, violated};
 
 fn draw(state: &AppState) -> Drawn {
     draw::part(state, safety::lamps(state.cluster()))
@@ -52,9 +52,9 @@ fn a_violation_is_shown_by_symbol_and_text() {
 
 #[test]
 fn exactly_once_is_listed_while_clients_retry() {
-    let state = does(fresh(3), [ClusterAction::Switch(Switch::ClientRetry, Some(200))]);
+    let state = apply(fresh(3), [ClusterAction::Switch(Switch::ClientRetry, Some(200))]);
     let lamp = draw(&state).attr("[data-property=exactly-once]", "data-holds").map(str::to_owned);
     assert_eq!(lamp.as_deref(), Some("true"));
-    let state = does(state, [ClusterAction::Switch(Switch::ClientRetry, None)]);
+    let state = apply(state, [ClusterAction::Switch(Switch::ClientRetry, None)]);
     assert!(!draw(&state).has("[data-property=exactly-once]"));
 }

@@ -13,7 +13,7 @@ use search::{GoalPreset, Model, Outcome, Search, SearchGoal};
 use yew::prelude::*;
 
 use super::draw::{self, en, name};
-use super::states::{does, fresh};
+use super::states::{apply, fresh};
 
 #[test]
 fn the_default_search_is_any_violation_with_three_servers() {
@@ -102,9 +102,9 @@ fn a_found_schedule_can_be_played_and_shared() {
     let model = Model::for_goal(&goal, BrokenRules::default(), 3);
     let mut search = Search::until(goal, model).expect("the model is sound");
     let Some(Outcome::Found(found)) = search.advance(u64::MAX) else { panic!("it can happen") };
-    let mut state = does(fresh(5), [Action::play_script(&found.script)]);
+    let mut state = apply(fresh(5), [Action::play_script(&found.script)]);
     while state.timeline().program().is_some_and(|program| program.next_line().is_some()) {
-        state = does(state, [ClockAction::Step]);
+        state = apply(state, [ClockAction::Step]);
     }
     let fragment = share::link::to_fragment(&state.saved()).expect("it is short");
     let opened = share::link::from_fragment(&fragment).expect("a link opens");

@@ -9,7 +9,7 @@ use test_support::s;
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, en, name};
-use super::states::{does, fresh};
+use super::states::{apply, fresh};
 
 fn draw(state: &AppState) -> Drawn {
     draw::part(state, html! { <>{ seat_bar(state) }{ seat_panel(state) }</> })
@@ -22,11 +22,11 @@ fn asked() -> AppState {
         Action::Clock(ClockAction::ToggleHold),
         Action::Cluster(ClusterAction::Do(Command::Timeout(s(1)))),
     ];
-    let state = does(fresh(3), stands);
+    let state = apply(fresh(3), stands);
     let note = state.cluster().network().envelopes().iter().find(|note| note.to == s(3));
     let deliver =
         Action::Cluster(ClusterAction::Deliver(note.expect("the prompt or message exists").id));
-    does(state, [deliver])
+    apply(state, [deliver])
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn a_prompt_shows_the_message_the_server_and_the_questions() {
 #[test]
 fn the_verdict_shows_what_raft_does_and_why() {
     let choose = |nth, answer| Action::Seat(SeatAction::Choose(nth, answer));
-    let state = does(
+    let state = apply(
         asked(),
         [
             choose(0, Answer::Response(SeatResponse::No)),
@@ -94,12 +94,12 @@ fn led() -> AppState {
         Action::Clock(ClockAction::ToggleHold),
         Action::Cluster(ClusterAction::Do(Command::Timeout(s(1)))),
     ];
-    let mut state = does(fresh(3), start);
+    let mut state = apply(fresh(3), start);
     while let Some(note) = state.cluster().network().envelopes().first() {
         let deliver = Action::Cluster(ClusterAction::Deliver(note.id));
-        state = does(state, [deliver]);
+        state = apply(state, [deliver]);
     }
-    does(state, [SeatAction::Take(s(1)), SeatAction::Take(s(2))])
+    apply(state, [SeatAction::Take(s(1)), SeatAction::Take(s(2))])
 }
 
 fn names_of(drawn: &Drawn) -> Vec<String> {
@@ -108,7 +108,7 @@ fn names_of(drawn: &Drawn) -> Vec<String> {
 
 #[test]
 fn a_client_request_is_shown_with_its_choices() {
-    let drawn = draw(&does(led(), [ClusterAction::Request(None)]));
+    let drawn = draw(&apply(led(), [ClusterAction::Request(None)]));
     let papers = drawn.all_words(".seat-paper");
     expect!["Client requestfrom a client to S1valuea"].assert_eq(&papers[0]);
     expect![
@@ -134,7 +134,7 @@ fn a_client_request_is_shown_with_its_choices() {
     assert_eq!(names[..4], services);
     assert_eq!(names[4..7], [en!("seat-log-empty"), "a@1", "a@2"]);
     assert_eq!(names[9..], [en!("seat-message-none"), "RequestVote", "AppendEntries"]);
-    let done = draw(&does(
+    let done = draw(&apply(
         led(),
         [Action::Cluster(ClusterAction::Request(None)), Action::Seat(SeatAction::ShowMe)],
     ));
@@ -150,14 +150,14 @@ fn a_client_request_is_shown_with_its_choices() {
 
 #[test]
 fn a_read_and_an_election_timeout_are_labelled() {
-    let read = draw(&does(led(), [ClusterAction::Read(Some(s(2)))]));
+    let read = draw(&apply(led(), [ClusterAction::Read(Some(s(2)))]));
     expect!["Client readfrom a client to S2"].assert_eq(&read.all_words(".seat-paper")[0]);
     assert_eq!(names_of(&read)[0], en!("seat-client-make-sure"));
-    let timeout = draw(&does(led(), [ClusterAction::Do(Command::Timeout(s(2)))]));
+    let timeout = draw(&apply(led(), [ClusterAction::Do(Command::Timeout(s(2)))]));
     let paper = &timeout.all_words(".seat-paper")[0];
     expect!["Election timeoutS2 has heard from no leader for too long"].assert_eq(paper);
     assert_eq!(names_of(&timeout)[..3], ["follower", "candidate", "leader"]);
-    let done = draw(&does(
+    let done = draw(&apply(
         led(),
         [
             Action::Cluster(ClusterAction::Do(Command::Timeout(s(2)))),

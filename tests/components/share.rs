@@ -5,7 +5,7 @@ use layout::qr::{Code, MAX_QR_CHARS};
 use raft_workshop::panels::panel;
 
 use super::draw::{self, Drawn, en, name};
-use super::states::{does, with_leader};
+use super::states::{apply, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
     draw::part(state, panel(state))
@@ -13,7 +13,7 @@ fn draw(state: &AppState) -> Drawn {
 
 fn opened() -> AppState {
     let (state, _) = with_leader(5);
-    does(state, [UiAction::TogglePanel(app_state::Panel::Share)])
+    apply(state, [UiAction::TogglePanel(app_state::Panel::Share)])
 }
 
 #[test]
@@ -39,12 +39,12 @@ fn a_moment_has_a_link_of_its_own() {
     );
     assert!(!drawn.has("[role=dialog]"), "the code waits to be asked for");
     assert_eq!(drawn.words("[role=status]"), "");
-    assert_ne!(fragment, share::link::to_fragment(&does(state, [ClockAction::Step]).saved()));
+    assert_ne!(fragment, share::link::to_fragment(&apply(state, [ClockAction::Step]).saved()));
 }
 
 #[test]
 fn sharing_requires_a_paused_clock() {
-    let state = does(opened(), [ClockAction::PlayPause]);
+    let state = apply(opened(), [ClockAction::PlayPause]);
     let drawn = draw(&state);
     assert_eq!(drawn.words("section > p"), en!("share-playing"));
     assert!(!drawn.has("input"));

@@ -32,7 +32,7 @@ pub fn with_leader(servers: usize) -> (AppState, ServerId) {
             && up.all(|server| server.current_term() > 0)
     };
     while !follows(&state) {
-        state = does(state, [ClockAction::Step]);
+        state = apply(state, [ClockAction::Step]);
     }
     let leader = state.cluster().leader().expect("there is a leader");
     (state, leader)
@@ -40,16 +40,16 @@ pub fn with_leader(servers: usize) -> (AppState, ServerId) {
 
 /// Returns three servers, two of which were elected in the same term by forged votes.
 pub fn violated() -> AppState {
-    let mut state = does(fresh(3), [ClockAction::ToggleHold]);
+    let mut state = apply(fresh(3), [ClockAction::ToggleHold]);
     for server in [1, 2] {
-        state = does(state, [ClusterAction::Do(Command::Timeout(s(server)))]);
+        state = apply(state, [ClusterAction::Do(Command::Timeout(s(server)))]);
     }
     for server in [1, 2] {
         let forge = Command::Forge(s(3), s(server), granted(1));
-        state = does(state, [ClusterAction::Do(forge)]);
+        state = apply(state, [ClusterAction::Do(forge)]);
         let forged =
             state.cluster().network().envelopes().last().expect("the message is in flight").id;
-        state = does(state, [ClusterAction::Deliver(forged)]);
+        state = apply(state, [ClusterAction::Deliver(forged)]);
     }
     assert!(state.cluster().violation().is_some());
     state
@@ -58,7 +58,7 @@ pub fn violated() -> AppState {
 /// Returns a variety of states.
 pub fn many() -> Vec<AppState> {
     let (led, leader) = with_leader(5);
-    let requested = does(
+    let requested = apply(
         led.clone(),
         [
             Action::Cluster(ClusterAction::Request(None)),
@@ -66,24 +66,24 @@ pub fn many() -> Vec<AppState> {
             Action::Clock(ClockAction::Step),
         ],
     );
-    let crashed = does(requested.clone(), [ClusterAction::CrashLeader]);
-    let split = does(
+    let crashed = apply(requested.clone(), [ClusterAction::CrashLeader]);
+    let split = apply(
         led.clone(),
         [ClusterAction::Do(Command::Split(vec![[s(1), s(2)].into_iter().collect()]))],
     );
-    let paused = does(
+    let paused = apply(
         led.clone(),
         [
             Action::Cluster(ClusterAction::Do(Command::Pause(leader))),
             Action::Clock(ClockAction::ToggleHold),
         ],
     );
-    let voting = does(
+    let voting = apply(
         fresh(5),
         [ClockAction::ToggleHold, ClockAction::Step, ClockAction::Step, ClockAction::Step],
     );
-    let running = does(fresh(9), [ClockAction::Tick(400_000)]);
-    let split_vote = does(
+    let running = apply(fresh(9), [ClockAction::Tick(400_000)]);
+    let split_vote = apply(
         led.clone(),
         [Action::Cluster(ClusterAction::Do(Command::SplitVote)), Action::Clock(ClockAction::Step)],
     );

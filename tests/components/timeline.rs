@@ -8,7 +8,7 @@ use expect_test::expect;
 use test_support::s;
 
 use super::draw::{Drawn, en, name, page};
-use super::states::{does, fresh, many, violated, with_leader};
+use super::states::{apply, fresh, many, violated, with_leader};
 
 fn slider<'a>(drawn: &'a Drawn, attribute: &str) -> &'a str {
     drawn.attr("[role=slider]", attribute).unwrap_or_else(|| panic!("no {attribute}"))
@@ -18,10 +18,10 @@ fn slider<'a>(drawn: &'a Drawn, attribute: &str) -> &'a str {
 fn eventful() -> AppState {
     let (state, leader) = with_leader(5);
     let state =
-        does(state, [ClusterAction::Request(None), ClusterAction::Do(Command::Crash(leader))]);
-    let mut state = does(state, [ClockAction::Step]);
+        apply(state, [ClusterAction::Request(None), ClusterAction::Do(Command::Crash(leader))]);
+    let mut state = apply(state, [ClockAction::Step]);
     while state.cluster().leader().is_none() {
-        state = does(state, [ClockAction::Step]);
+        state = apply(state, [ClockAction::Step]);
     }
     state
 }
@@ -35,7 +35,7 @@ fn the_slider_reports_time_term_leader_and_event() {
 
     let (state, _) = with_leader(5);
     let events = state.place();
-    let state = does(state, [TravelAction::Seek(events - 1)]);
+    let state = apply(state, [TravelAction::Seek(events - 1)]);
     let drawn = page(&state);
     let now = state.cluster().now();
     let value_text = slider(&drawn, "aria-valuetext");
@@ -66,7 +66,7 @@ fn markers_are_labelled_buttons_with_one_tab_stop() {
 #[test]
 fn bands_name_term_and_leader() {
     let state = eventful();
-    let state = does(state, [ClockAction::PlayPause, ClockAction::Tick(5_000_000)]);
+    let state = apply(state, [ClockAction::PlayPause, ClockAction::Tick(5_000_000)]);
     let words = page(&state).all_words(".tape-words");
     let leader = state.cluster().leader().expect("there is a leader");
     expect!["term 1"].assert_eq(&words[0]);
@@ -77,7 +77,7 @@ fn bands_name_term_and_leader() {
 fn the_future_is_dimmed() {
     let state = eventful();
     assert!(!page(&state).has(".later"));
-    let drawn = page(&does(state, [TravelAction::Seek(1)]));
+    let drawn = page(&apply(state, [TravelAction::Seek(1)]));
     assert!(drawn.has(".later"));
     assert_eq!(drawn.reason(en!("tape-live")), None);
 }
@@ -89,14 +89,14 @@ fn live_is_shown_only_in_the_past() {
     };
     let state = eventful();
     assert!(!leads_there(&state));
-    assert!(leads_there(&does(state, [TravelAction::Seek(0)])));
+    assert!(leads_there(&apply(state, [TravelAction::Seek(0)])));
 }
 
 #[test]
 fn messages_are_hidden_during_fast_scrubbing() {
-    let racing = does(does(eventful(), [UiAction::Scrub(true)]), [TravelAction::Seek(1)]);
+    let racing = apply(apply(eventful(), [UiAction::Scrub(true)]), [TravelAction::Seek(1)]);
     assert!(!page(&racing).has("[data-note]"));
-    assert!(page(&does(racing, [UiAction::Scrub(false)])).has("[data-note]"));
+    assert!(page(&apply(racing, [UiAction::Scrub(false)])).has("[data-note]"));
 }
 
 #[test]
@@ -123,13 +123,13 @@ fn a_jump_without_a_target_is_disabled() {
         )
     "#]]
     .assert_debug_eq(&drawn.reason(en!("jump-next", what = en!("jump-election"))));
-    let drawn = page(&does(state, [TravelAction::Seek(0)]));
+    let drawn = page(&apply(state, [TravelAction::Seek(0)]));
     assert_eq!(drawn.reason(en!("jump-next", what = en!("jump-election"))), None);
 }
 
 #[test]
 fn the_jump_target_can_be_chosen() {
-    let drawn = page(&does(fresh(3), [UiAction::SelectServer(s(2))]));
+    let drawn = page(&apply(fresh(3), [UiAction::SelectServer(s(2))]));
     assert_eq!(name(drawn.one("select.tape-goal")), en!("jump-what"));
     let options = drawn.all_words("select.tape-goal option");
     expect![[r#"
@@ -168,19 +168,19 @@ fn a_violation_has_a_marker() {
 #[test]
 fn bookmarks_are_listed_with_their_names() {
     let open = Action::Ui(UiAction::TogglePanel(Panel::Bookmarks));
-    let drawn = page(&does(fresh(3), [open.clone()]));
+    let drawn = page(&apply(fresh(3), [open.clone()]));
     assert_eq!(drawn.attr("input[placeholder='1']", "aria-label"), Some(en!("bookmark-name")));
     assert!(drawn.words(".panel").contains(en!("bookmark-none")));
 
     let (state, _) = with_leader(3);
-    let state = does(
+    let state = apply(
         state,
         [
             Action::Branch(BranchAction::Bookmark("leader <b>".to_owned())),
             Action::Travel(TravelAction::Seek(2)),
         ],
     );
-    let drawn = page(&does(state, [Action::Branch(BranchAction::Bookmark("1".to_owned())), open]));
+    let drawn = page(&apply(state, [Action::Branch(BranchAction::Bookmark("1".to_owned())), open]));
     let names: Vec<&str> =
         drawn.all(".bookmark input").iter().filter_map(|it| it.attr("value")).collect();
     assert_eq!(names, ["1", "leader <b>"]);

@@ -4,14 +4,14 @@ use app_state::{Action, AppState, ClusterAction, UiAction};
 use expect_test::expect;
 
 use super::draw::{Drawn, name, page, words};
-use super::states::{does, with_leader};
+use super::states::{apply, with_leader};
 
 /// A valid value that looks like markup. The page itself has no such element.
 const VALUE: &str = "<u>&lt;";
 
 fn requested() -> AppState {
     let (state, _) = with_leader(3);
-    does(
+    apply(
         state,
         [
             Action::Ui(UiAction::Type(VALUE.to_owned())),
@@ -44,7 +44,7 @@ fn a_value_is_plain_text_wherever_it_is_shown() {
 fn typed_text_stays_in_its_field() {
     let (state, _) = with_leader(3);
     let typed = "\"><script>alert(1)</script>&";
-    let drawn = page(&does(state, [UiAction::Type(typed.to_owned())]));
+    let drawn = page(&apply(state, [UiAction::Type(typed.to_owned())]));
     assert_eq!(drawn.attr(".request-value", "value"), Some(typed));
     assert!(!drawn.has("script"));
 }
@@ -52,7 +52,8 @@ fn typed_text_stays_in_its_field() {
 #[test]
 fn a_notice_quotes_the_invalid_character() {
     let (state, _) = with_leader(3);
-    let state = does(state, [UiAction::Type("<\"".to_owned())]).after(ClusterAction::Request(None));
+    let state =
+        apply(state, [UiAction::Type("<\"".to_owned())]).after(ClusterAction::Request(None));
     expect![[
         r#"A value can’t contain “"”: only characters that can be seen, other than ", @ and #."#
     ]]

@@ -11,7 +11,7 @@ use text::Texts;
 use yew::prelude::*;
 
 use super::draw::{self, Drawn, en, name, words};
-use super::states::{does, fresh, with_leader};
+use super::states::{apply, fresh, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
     draw_still(state, None)
@@ -38,13 +38,13 @@ fn an_empty_run_shows_a_placeholder() {
     let drawn = draw(&fresh(3));
     assert!(!drawn.has("li"));
     assert!(drawn.words(".why-empty").starts_with(en!("diagram-empty")));
-    let state = does(fresh(3), [ClockAction::Step]);
+    let state = apply(fresh(3), [ClockAction::Step]);
     assert!(!draw(&state).has(".why-empty"));
 }
 
 #[test]
 fn the_newest_line_is_first_with_its_time_and_section() {
-    let state = does(fresh(5), [ClockAction::Step, ClockAction::Step]);
+    let state = apply(fresh(5), [ClockAction::Step, ClockAction::Step]);
     let drawn = draw(&state);
     let now = state.cluster().now();
     let time = format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000);
@@ -62,7 +62,7 @@ fn the_newest_line_is_first_with_its_time_and_section() {
 /// The explanation uses the state before the event to say how long the server waited.
 #[test]
 fn explanations_use_the_state_before_the_event() {
-    let drawn = draw(&does(fresh(5), [ClockAction::Step]));
+    let drawn = draw(&apply(fresh(5), [ClockAction::Step]));
     expect!["S4 heard no leader for 187 ms: it becomes a candidate in term 1, votes for itself and asks all others."].assert_eq(&drawn.words("li span"));
 }
 
@@ -70,7 +70,7 @@ fn explanations_use_the_state_before_the_event() {
 fn heartbeats_are_listed_only_while_they_are_newest() {
     let (state, _) = with_leader(3);
     let elected = draw(&state).all("li").len();
-    let state = does(state, [ClockAction::PlayPause, ClockAction::Tick(1_000_000)]);
+    let state = apply(state, [ClockAction::PlayPause, ClockAction::Tick(1_000_000)]);
     let drawn = draw(&state);
     let lines = drawn.all("li").len();
     assert!(lines <= elected + 2, "{lines} after {elected}: a quiet time brings no news");
@@ -80,10 +80,10 @@ fn heartbeats_are_listed_only_while_they_are_newest() {
 #[test]
 fn heartbeats_do_not_flicker_at_high_speed() {
     let (state, _) = with_leader(3);
-    let run = does(state, [ClockAction::PlayPause]).at_slowness(1);
+    let run = apply(state, [ClockAction::PlayPause]).at_slowness(1);
     let elected = draw(&run).all_words("li");
     for ms in [700, 710, 730] {
-        let later = does(run.clone(), [ClockAction::Tick(ms * 1_000)]);
+        let later = apply(run.clone(), [ClockAction::Tick(ms * 1_000)]);
         assert_eq!(draw(&later).all_words("li"), elected, "after {ms} ms");
     }
 }
@@ -92,7 +92,7 @@ fn heartbeats_do_not_flicker_at_high_speed() {
 fn the_column_holds_at_most_forty_lines() {
     let mut state = fresh(5);
     for _ in 0..40 {
-        state = does(
+        state = apply(
             state,
             [ClusterAction::Do(Command::Crash(s(1))), ClusterAction::Do(Command::Restart(s(1)))],
         );
@@ -102,9 +102,9 @@ fn the_column_holds_at_most_forty_lines() {
 
 #[test]
 fn an_undone_step_disappears() {
-    let once = does(fresh(5), [ClockAction::Step]);
+    let once = apply(fresh(5), [ClockAction::Step]);
     let state =
-        does(once.clone(), [Action::Clock(ClockAction::Step), Action::Travel(TravelAction::Back)]);
+        apply(once.clone(), [Action::Clock(ClockAction::Step), Action::Travel(TravelAction::Back)]);
     assert_eq!(draw(&state).all_words("li"), draw(&once).all_words("li"));
 }
 
@@ -145,11 +145,11 @@ fn one_topic_can_be_chosen() {
 /// S3 has voted for S1 and denies S2. The evidence shows why, and offers the alternative.
 #[test]
 fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
-    let mut state = does(fresh(3), [ClockAction::ToggleHold]);
+    let mut state = apply(fresh(3), [ClockAction::ToggleHold]);
     for server in [1, 2] {
-        state = does(state, [ClusterAction::Do(Command::Timeout(s(server)))]);
+        state = apply(state, [ClusterAction::Do(Command::Timeout(s(server)))]);
     }
-    state = does(state, vec![ClockAction::Step; 4]);
+    state = apply(state, vec![ClockAction::Step; 4]);
     let branch = state.history().branch().clone();
     let place = branch.marks().find(|mark| mark.kind == MarkKind::Refused(s(3)));
     let place = place.expect("it votes once").place;

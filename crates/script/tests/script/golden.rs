@@ -34,7 +34,7 @@ use std::path::{Path, PathBuf};
 use cluster::{Event, EventKind, NetworkEvent, OperatorEvent, ServerEvent};
 use raft::{Effect, Reason, Rule};
 use script::{Runner, Statement, transcript};
-use test_support::golden::{ERROR, OUTPUT, hold, with_output};
+use test_support::golden::{ERROR, OUTPUT, check, with_output};
 
 /// The topic whose scripts must end with an error.
 const ERRORS: &str = "errors";
@@ -172,7 +172,7 @@ fn every_case_matches_its_golden_output() {
                 let end = played.text.lines().last().unwrap_or_default();
                 wrong.push(format!("{}: ended with {end}", path.display()));
             }
-            wrong.extend(hold(&path, &played.text).err());
+            wrong.extend(check(&path, &played.text).err());
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -320,7 +320,7 @@ fn an_unencodable_command_is_reported_with_its_number() {
         configuration: raft::Configuration::simple(servers(&[1])),
         state: StateMachine::default(),
     };
-    let sheet = Persistent { snapshot: Some(snapshot.into()), ..sheet(1, None, &[]) };
+    let sheet = Persistent { snapshot: Some(snapshot.into()), ..persistent_state(1, None, &[]) };
     let saved = one_act(Command::Boot(s(1), sheet));
     assert_eq!(to_fragment(&saved), Err(LinkError::Unsayable(1)));
 }
