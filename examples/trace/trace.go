@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"os"
 	"reflect"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -43,6 +44,7 @@ var (
 	traceMutex sync.Mutex
 	// The latest instance of each server. The tester leaves earlier ones running for a while.
 	traceInstances = map[int]*Raft{}
+	traceIDs       = map[int]string{}
 )
 
 // trace logs the server's state after a step. Hold rf.mu.
@@ -113,7 +115,7 @@ func (rf *Raft) traceWrite(line traceLine) {
 	traceMutex.Lock()
 	defer traceMutex.Unlock()
 	if line["event"] == "restart" {
-		traceInstances[rf.me] = rf
+		traceInstances[rf.me], traceIDs[rf.me] = rf, strconv.FormatInt(time.Now().UnixNano(), 36)
 	}
 	// Older skeletons have rf.killed(). The current one runs each server in its own process.
 	if server, ok := interface{}(rf).(interface{ killed() bool }); ok && server.killed() {
@@ -123,6 +125,7 @@ func (rf *Raft) traceWrite(line traceLine) {
 		return
 	}
 	line["server"], line["time"] = rf.me, time.Now().Format("15:04:05.000000")
+	line["instance"] = traceIDs[rf.me]
 	if text, err := json.Marshal(line); err == nil {
 		os.Stdout.Write(append(text, '\n'))
 	}

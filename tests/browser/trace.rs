@@ -286,8 +286,8 @@ fn a_comparison_jumps_to_each_difference() {
     assert_eq!(says, votes().map(|vote| format!("{}: {vote}", second_line())));
     access::check_now(&page, "with two traces");
     page.click(&text(key!("trace-next-difference"), &[]));
-    wait_for(&page, &text(key!("trace-silent"), &[("server", "1")]))
-        && line(page).contains("leader");
+    wait_for(&page, &text(key!("trace-silent"), &[("server", "1")]));
+    page.until("the next difference is shown", |page| line(page).contains("leader"));
     page.click(&text(key!("trace-compare-end"), &[]));
     page.until("the comparison is closed", |page| {
         !page.body().contains(&text(key!("trace-compared"), &[("name", "other.jsonl")]))

@@ -24,7 +24,7 @@ mod view;
 use std::io::BufRead;
 
 pub use self::checker::engine::{TraceBreach, TraceChecker, TraceSummary};
-pub use self::checker::report::{TraceLocation, TraceReport, TraceRun, TraceWarning};
+pub use self::checker::report::{TraceReport, TraceRun, TraceWarning};
 pub use self::checker::rules::{RULES, RaftRule};
 use self::checker::session::Session;
 pub use self::checker::session::TraceFinding;
@@ -35,6 +35,7 @@ pub use self::format::{
 };
 pub use self::input::decode::decode_text;
 pub use self::input::records::MAX_LINE_BYTES;
+pub use self::model::location::TraceLocation;
 pub use self::model::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
     ObservedState, Place,

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::mem::{Discriminant, discriminant};
 
-use super::report::TraceLocation;
 use super::states::PossibleStates;
 use crate::format::Applied;
+use crate::model::location::TraceLocation;
 use crate::model::observation::{
     ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
 };

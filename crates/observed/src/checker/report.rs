@@ -6,16 +6,8 @@ use serde::{Deserialize, Serialize};
 use text::{Texts, key};
 
 use super::rules::{RULES, RaftRule};
+use crate::model::location::TraceLocation;
 use crate::model::reason::TraceReason;
-
-/// A line in one of a trace's files.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
-pub struct TraceLocation {
-    /// The index of the file.
-    pub file: usize,
-    /// The line number, starting at 1.
-    pub line: usize,
-}
 
 /// A problem that is not a violation: input that could not be used, or a lack of progress.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

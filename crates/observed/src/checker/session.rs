@@ -6,9 +6,10 @@ use text::key;
 
 use super::engine::{TraceBreach, TraceChecker, TraceSummary};
 use super::knowledge::Position;
-use super::report::{TraceLocation, TraceReport, TraceRun, TraceWarning, UNREADABLE_LINE};
+use super::report::{TraceReport, TraceRun, TraceWarning, UNREADABLE_LINE};
 use crate::format::{MAX_NAMES, Notice, ParsedLine};
 use crate::input::go_test::TestId;
+use crate::model::location::TraceLocation;
 use crate::model::reason::{TraceMistake, TraceReason};
 
 /// The maximum number of tests and groups in a trace.

@@ -31,6 +31,8 @@ pub(super) struct Stalls {
     /// The first line of an election in each term.
     elections: BTreeMap<u64, Position>,
     terms_with_leader: BTreeSet<u64>,
+    /// The servers that received a RequestVote of each term.
+    asked: BTreeMap<u64, BTreeSet<String>>,
     /// The terms that each server has been in.
     terms: BTreeMap<String, BTreeSet<u64>>,
     found: Vec<Stall>,
@@ -96,6 +98,11 @@ impl Stalls {
                 self.saw_leader(term);
             }
         }
+        if let Some(message) = step.received()
+            && let (ObservedRpc::RequestVote { .. }, Some(term)) = (&message.rpc, message.term)
+        {
+            self.asked.entry(term).or_default().insert(step.server.to_owned());
+        }
         let append =
             step.event.message().filter(|it| matches!(it.rpc, ObservedRpc::AppendEntries { .. }));
         append.and_then(|message| message.term).into_iter().for_each(|term| self.saw_leader(term));
@@ -110,9 +117,17 @@ impl Stalls {
         let next_leader = |term: u64| self.terms_with_leader.range(term..).next();
         let stall = |stretch: &[(u64, Position)]| {
             let (&(first, since), &(last, _)) = (stretch.first()?, stretch.last()?);
-            let needed = if next_leader(last).is_some() { ROUNDS_MIDWAY } else { ROUNDS_AT_END };
+            // A partition explains a stretch that ends, unless the requests reached a majority.
+            let reached_majority = |(term, _): &&(u64, Position)| {
+                let asked = self.asked.get(term).map_or(0, BTreeSet::len);
+                self.asked.is_empty() || (asked + 1) * 2 > self.terms.len()
+            };
+            let is_long = match next_leader(last) {
+                Some(_) => stretch.iter().filter(reached_majority).count() >= ROUNDS_MIDWAY,
+                None => stretch.len() >= ROUNDS_AT_END,
+            };
             let active = self.terms.values().filter(|it| it.range(first..=last).nth(2).is_some());
-            (stretch.len() >= needed && active.count() * 2 > self.terms.len()).then(|| {
+            (is_long && active.count() * 2 > self.terms.len()).then(|| {
                 let reason =
                     TraceReason::new(key!("trace-stall-elections")).with("count", stretch.len());
                 ("no-leader", since, reason.with("first", first).with("last", last))

@@ -55,6 +55,7 @@ pub(super) fn line_key(name: &str) -> Meaning {
         b"groupid" | b"gid" | b"raftgroup" | b"shard" | b"shardid" | b"regionid" => {
             Synonym("group")
         }
+        b"instance" => Field("instance"),
         b"time" => Field("time"),
         b"ts" | b"timestamp" => Synonym("time"),
         b"newtimeout" => Field("newTimeout"),

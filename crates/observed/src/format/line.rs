@@ -53,6 +53,8 @@ pub(crate) struct LineMetadata {
     pub(crate) rolls_back: bool,
     /// The Raft group, in a log of several.
     pub(crate) group: Option<String>,
+    /// An ID of the server process, which changes with every restart.
+    pub(crate) instance: Option<String>,
     /// The test during which the line was written, and its name as far as it is known yet.
     pub(crate) test: TestId,
     pub(crate) test_name: Option<Rc<str>>,

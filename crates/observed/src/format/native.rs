@@ -363,6 +363,7 @@ impl Step<'_> {
         let used = names.filter_map(TraceOption::implied_by);
         metadata.used_options =
             used.chain(is_compacted.then_some(TraceOption::Snapshots)).collect();
+        metadata.instance = self.fields.json("instance").map(plain);
         metadata.group = self.fields.json("group").map(plain);
         let index = self.fields.json("index").and_then(integer);
         metadata.applied = match self.kind {

@@ -1,9 +1,14 @@
 //! Follows the output of `go test` and of the MIT 6.5840 tester, to split a file into its tests.
 
+use std::collections::BTreeMap;
+use std::mem;
 use std::rc::Rc;
 
 /// The maximum number of characters kept of a test's name or failure message.
 const MAX_CHARS: usize = 200;
+
+/// The maximum number of server instances that are remembered.
+const MAX_INSTANCES: usize = 100_000;
 
 /// The test to which a line belongs.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
@@ -24,6 +29,10 @@ pub(crate) struct TestTracker {
     has_ended: bool,
     /// Whether the previous line was `--- FAIL`, which is followed by the reason.
     expects_reason: bool,
+    /// Whether a server has started without any state in the current test.
+    has_booted: bool,
+    /// The ordinal of the test in which each server instance first appeared.
+    instances: BTreeMap<String, usize>,
 }
 
 impl TestTracker {
@@ -62,9 +71,24 @@ impl TestTracker {
         if self.has_ended {
             self.start(None);
         }
+        self.has_booted = true;
+    }
+
+    /// Returns whether a server instance belongs to an earlier test. When a test times out, the
+    /// tester leaves its servers running next to those of the following tests.
+    pub(crate) fn is_leftover(&mut self, instance: &str) -> bool {
+        let has_own_servers = self.has_booted || self.id.function.is_some();
+        if let Some(ordinal) = self.instances.get(instance) {
+            return *ordinal < self.id.ordinal && has_own_servers;
+        }
+        if self.instances.len() < MAX_INSTANCES {
+            self.instances.insert(text::shortened(instance, MAX_CHARS), self.id.ordinal);
+        }
+        false
     }
 
     fn start(&mut self, function: Option<Rc<str>>) {
-        *self = Self { id: TestId { ordinal: self.id.ordinal + 1, function }, ..Self::default() };
+        let id = TestId { ordinal: self.id.ordinal + 1, function };
+        *self = Self { id, instances: mem::take(&mut self.instances), ..Self::default() };
     }
 }

@@ -221,6 +221,10 @@ impl<'a> FileLines<'a> {
                 }
             }
         }
+        if metadata.instance.as_ref().is_some_and(|it| self.tests.is_leftover(it)) {
+            content.observations.clear();
+            metadata.consumed = None;
+        }
         (metadata.test, metadata.test_name) = (self.tests.id.clone(), self.tests.name());
         if let Some(end) = metadata.consumed.filter(|end| line[*end..].contains('{')) {
             self.rest = Some((whole.into_owned(), start + end));

@@ -61,7 +61,7 @@ fn classic_bugs_are_reported_at_the_right_line_and_server() {
         02-heartbeat-null-entries.jsonl:4 append-entries: server 1 truncates its log from entry 1 on, although the AppendEntries from 0 does not conflict with it
         08-candidate-stays.jsonl:28 candidate-steps-down: server 0 stays a candidate after an AppendEntries from 2, the leader of term 1
         09-follower-sends-entries.jsonl:5 only-leader-sends: server 1 sends AppendEntries in term 2, but 0 leads that term
-        10-never-backs-up.jsonl:3 repeated-rejection: server 1 rejects prevLogIndex 3 from leader 0 30 times in term 2; the leader does not seem to lower nextIndex
+        10-never-backs-up.jsonl:3 repeated-rejection: in term 2, server 1 rejects the same prevLogIndex (3) 30 times; leader 0 does not seem to lower nextIndex
         10-never-backs-up.jsonl:63 test-failure: the test reports: --- FAIL: TestBackup (19.36s)
         11-apply-out-of-order.jsonl:2 apply-in-order: server 0 applies entry 3 before entry 1
         26-role-as-number.jsonl:3 current-term-commit: server 0, the leader of term 2, commits entry 1 of the earlier term 1 by counting replicas

@@ -178,9 +178,9 @@ fn a_file_of_an_unknown_kind_gets_a_guess() {
     ];
     expect![[r#"
         1: the file is empty
-        1: the file is not UTF-8 text; if it is compressed, decompress it first
-        1: this looks like a single JSON document, but a trace has one JSON object per line
-        1: this looks like a JSON log with the fields node, event; add server, or write patterns that extract them
+        1: the file is not text or gzip; extract it first if it is an archive
+        1: this looks like a JSON log with the fields node; add server, event, or write patterns that extract them
+        1: this looks like a JSON log with the fields host, event; add server, or write patterns that extract them
         1: this looks like an MIT 6.5840 debug log (time, topic, server); it needs patterns that identify its events
         1: this looks like tab-separated columns; it needs a pattern that names them, with \t for each tab
         1: this looks like a plain-text log in an unknown format; it needs patterns that identify its events"#]].assert_eq(&files.map(mistake).join("\n"));

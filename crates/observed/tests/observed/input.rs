@@ -193,6 +193,15 @@ fn tests_are_split_without_run_lines() {
 }
 
 #[test]
+fn servers_left_running_by_an_earlier_test_are_skipped() {
+    let old = r#"{"server":1,"instance":"a","event":"leader","term":9}"#;
+    let new = r#"{"server":1,"instance":"b","event":"restart","term":0}"#;
+    let trace = ["=== RUN   TestOne", old, "=== RUN   TestTwo", old, new, old, new].join("\n");
+    let (outcome, findings) = check(TraceReader::default(), &[("f", trace.as_bytes())]);
+    assert_eq!((findings.as_str(), outcome.summary.lines, outcome.report.skipped), ("", 3, 4));
+}
+
+#[test]
 fn groups_are_checked_and_shown_separately() {
     let line = |(group, server)| {
         format!("{{\"group\":{group},\"server\":{server},\"event\":\"leader\",\"term\":3}}\n")

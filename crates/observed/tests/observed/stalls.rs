@@ -53,6 +53,25 @@ fn elections_without_a_winner_count_only_if_a_majority_takes_part() {
 }
 
 #[test]
+fn a_partition_that_heals_is_not_a_stall() {
+    let trace = |is_delivered: bool| -> String {
+        let election = |term: u8| {
+            let request = format!(
+                r#""from":{},"term":{term},"message":{{"type":"RequestVote","term":{term}}}"#,
+                1 + term % 3
+            );
+            let delivery =
+                (is_delivered || term == 1).then(|| line(1 + (term + 1) % 3, "receive", &request));
+            line(1 + term % 3, "candidate", &format!(r#""term":{term}"#))
+                + &delivery.unwrap_or_default()
+        };
+        (1..=42).map(election).chain([line(1, "leader", r#""term":42"#)]).collect()
+    };
+    assert_eq!(stalls(&trace(true)), ["no-leader"]);
+    assert_eq!(stalls(&trace(false)), [""; 0]);
+}
+
+#[test]
 fn a_replicated_entry_that_is_never_committed_is_a_stall() {
     let stuck = reply(true, 0).repeat(25);
     assert_eq!(stalls(&stuck), ["never-committed"]);

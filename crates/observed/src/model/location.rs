@@ -1,0 +1,12 @@
+//! The location of a line in a trace of several files.
+
+use serde::{Deserialize, Serialize};
+
+/// A line in one of a trace's files.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
+pub struct TraceLocation {
+    /// The index of the file.
+    pub file: usize,
+    /// The line number, starting at 1.
+    pub line: usize,
+}
