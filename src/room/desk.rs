@@ -214,11 +214,11 @@ impl RoomState {
     /// Returns a warning that the room is out of sync, which the presenter must see in every view.
     #[must_use]
     pub fn alarm(&self) -> Option<Key> {
-        let is_cut = self.is_cut() && self.is_presented();
+        let is_cut = self.is_cut() && self.client().is_some_and(|client| client.is_presenter());
         let cannot_be_followed = || self.desk.0.borrow().presenting.cannot_be_followed();
         let is_late = || self.refusal() == Some(RoomRefusal::NotConducting);
         match is_cut {
-            true => Some(key!("room-lost")),
+            true => self.desk.0.borrow().line.outage().or(Some(key!("room-lost"))),
             false if is_late() => Some(key!("room-not-conducting")),
             false if self.desk.0.borrow().presenting.differs() => Some(key!("room-differs")),
             false => cannot_be_followed().then(|| key!("room-untold")),
@@ -407,7 +407,7 @@ fn receive(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
         },
         LineEvent::Closed => {
             client.lose_line();
-            if !client.is_member() && client.code().is_empty() {
+            if !client.is_member() && client.code().is_empty() && line.outage().is_none() {
                 drop(it);
                 return leave(desk, Some(RoomTrouble::NoHost));
             }

@@ -85,7 +85,6 @@ impl HostLine {
     }
 
     /// Returns the text that explains why the host is rejecting connections, if it gave a reason.
-    #[expect(dead_code, reason = "the presenter's alert does not show the reason yet")]
     pub(super) fn outage(&self) -> Option<Key> {
         self.outage.get().map(|outage| match outage {
             Outage::StorageFull => key!("room-storage-full"),

@@ -42,6 +42,28 @@ impl RoomsHost {
         Self { program, url: format!("http://{address}/"), address, arguments, _folder: folder }
     }
 
+    /// Starts a host, and returns it with a function that makes its disk full or frees it again. A file
+    /// size limit of zero fails every write, and setting it needs no privileges.
+    #[cfg(target_os = "linux")]
+    pub fn with_fillable_disk() -> (Self, impl Fn(bool)) {
+        use std::process::Command;
+
+        let folder = Folder::new("rooms");
+        let mut shell = Command::new("sh");
+        let script = r#"trap '' XFSZ; echo $$ > pid; exec "$0" serve --port 0 --dir "$1""#;
+        shell.args(["-c", script, &setting("RAFT_WORKSHOP_HOST"), &setting("RAFT_WORKSHOP_DIST")]);
+        shell.current_dir(&folder.0);
+        let (program, address) = test_support::programs::start_host(shell);
+        let pid = std::fs::read_to_string(folder.0.join("pid")).expect("the shell wrote its id");
+        let set_full = move |is_full| {
+            let limit = if is_full { "--fsize=0:" } else { "--fsize=unlimited:" };
+            let status = Command::new("prlimit").args(["--pid", pid.trim(), limit]).status();
+            assert!(status.expect("prlimit is installed").success());
+        };
+        let url = format!("http://{address}/");
+        (Self { program, url, address, arguments: Vec::new(), _folder: Some(folder) }, set_full)
+    }
+
     /// Kills the host with SIGKILL.
     pub fn die(&mut self) {
         self.program.kill();

@@ -223,6 +223,24 @@ fn a_phone_notices_a_relay_that_stops_forwarding_and_then_catches_up() {
     forgive_the_cut(&[&phone]);
 }
 
+#[cfg(target_os = "linux")]
+#[test]
+fn the_presenter_sees_a_full_disk_until_it_is_freed() {
+    let (host, set_full) = RoomsHost::with_fillable_disk();
+    let (presenter, [phone, other]) = open_room_for_two(&host, "servers=3&seed=7");
+    agree(&[&presenter, &phone]);
+    let before = shown(&phone).1;
+    let shows_cause = |page: &Page| page.body().contains(&text(key!("room-storage-full")));
+    set_full(true);
+    presenter.click("Step");
+    presenter.until("the presenter sees the cause", shows_cause);
+    phone.until("the phone is reconnecting", is_reconnecting);
+    set_full(false);
+    phone.until("the step arrives", |page| shown(page).1 > before);
+    presenter.until("the alert is gone", |page| !shows_cause(page));
+    forgive_the_cut(&[&presenter, &phone, &other]);
+}
+
 /// A script that makes the page believe that it has just been shown after a minute of suspension.
 const WAKE_UP: &str = "
     const now = Date.now;

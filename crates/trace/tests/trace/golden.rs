@@ -7,7 +7,7 @@
 use std::fs;
 use std::path::Path;
 
-use test_support::golden::{OUTPUT, check, with_output};
+use test_support::golden::{self, OUTPUT, with_output};
 
 use super::play::{lines, traced_by_line};
 use super::raft_tla::check;
@@ -21,7 +21,7 @@ fn every_kind_of_line_matches_the_golden_file() {
         let of_line = trace.iter().filter(|(of, _)| *of == number);
         of_line.map(|(_, line)| format!("{OUTPUT} {line}")).collect()
     });
-    check(&golden, &written).unwrap_or_else(|difference| panic!("{difference}"));
+    golden::check(&golden, &written).unwrap_or_else(|difference| panic!("{difference}"));
     assert!(check(3, &lines(&script)).is_ok());
     for e in
         ["Timeout", "Send", "Recv", "Drop", "Dup", "BecomeLeader", "Commit", "Propose", "Restart"]
