@@ -343,7 +343,7 @@ mod tests {
     fn an_untraceable_line_is_reported() {
         let (_, error) = traced("cluster 3\nset max-entries 2\n");
         let error = error.expect("more than one entry cannot be traced");
-        expect!["2: the trace cannot be checked: raft.tla sends one entry at a time, and max-entries is 2; set it to 1 at the start of the script"].assert_eq(&error);
+        expect!["2: cannot trace this run: raft.tla sends one entry at a time, but max-entries is 2; set it to 1 at the start of the script"].assert_eq(&error);
         assert_eq!(played("cluster 3\nset max-entries 2\n"), (String::new(), None));
     }
 }

@@ -50,7 +50,7 @@ pub struct SearchArguments {
     /// Clock drift of every server except S1, in percent, -50 to 100 (needs --lease)
     #[arg(long, value_name = "N", requires = "lease", value_parser = drift())]
     drift: Option<i8>,
-    /// Take one event per step instead of grouping related events into actions
+    /// Explore individual events instead of grouping related events into actions
     #[arg(long)]
     single_events: bool,
     /// Give up after this many distinct states [default: 4000000]
@@ -59,7 +59,7 @@ pub struct SearchArguments {
     /// Give up after using this much memory, in megabytes [default: 400]
     #[arg(long = "max-memory-mb", alias = "max-mb", value_name = "N", value_parser = at_least_one())]
     max_mb: Option<usize>,
-    /// Write the script to this file instead of standard output; if that fails, it is printed
+    /// Write the script to this file instead of standard output; falls back to standard output on error
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// The output format: text prints the script, json prints the whole result
@@ -84,7 +84,7 @@ struct BoundArguments {
     /// Crashes, each of which may be followed by a restart
     #[arg(long, value_name = "N", value_parser = bound())]
     crashes: Option<u8>,
-    /// Delayed messages: AppendEntries with entries and, with --reads, ReadIndex and its replies
+    /// Delayed messages: non-empty AppendEntries and, with --reads, ReadIndex and its replies
     #[arg(long = "late-messages", alias = "late", value_name = "N", value_parser = bound())]
     late: Option<u8>,
     /// Client retries
@@ -108,7 +108,7 @@ struct BoundArguments {
     /// Restarts with an empty disk
     #[arg(long = "disk-wipes", alias = "wipes", value_name = "N", value_parser = bound())]
     wipes: Option<u8>,
-    /// Waits for a lease to expire (needs --lease)
+    /// Lease expirations (needs --lease)
     #[arg(long = "lease-waits", alias = "waits", value_name = "N", value_parser = bound(), requires = "lease")]
     waits: Option<u8>,
     /// Client reads

@@ -20,7 +20,7 @@ use crate::player::{Outputs, Tracing, play};
 pub struct TraceArguments {
     /// The script or lesson, or - for standard input
     file: PathBuf,
-    /// Write to this file instead of standard output; it is removed on error
+    /// Write to this file instead of standard output; the file is removed on error
     #[arg(long, value_name = "OUT")]
     out: Option<PathBuf>,
 }

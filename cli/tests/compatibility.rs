@@ -92,6 +92,6 @@ fn each_skipped_command_is_reported_with_its_reason() {
     fs::write(&path, file.to_string()).expect("the temporary folder is writable");
     expect![[r#"
         warning: this run was recorded under earlier rules and cannot be replayed exactly; 1 of its commands had to be skipped: `timeout S9`
-        warning: acts[0]: skipped `timeout S9`: there is no server S9
+        warning: acts[0]: skipped `timeout S9`: server S9 does not exist
     "#]].assert_eq(&play(&path).1);
 }

@@ -125,7 +125,8 @@ pub fn tape(state: &AppState, painter: &Painter) -> Html {
     }
 }
 
-/// The tape and what acts on it.
+/// Renders the timeline and its controls.
+// Long: one piece of markup with the hooks that it needs.
 #[component]
 pub fn Tape(props: &TimelineProps) -> Html {
     let shared = use_shared();

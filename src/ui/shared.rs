@@ -103,7 +103,7 @@ impl Shared {
         Callback::from(move |_| shared.act(action.clone()))
     }
 
-    /// Returns a text that has no arguments.
+    /// Returns the localized string for a key without arguments.
     #[must_use]
     pub fn text(&self, key: Key) -> AttrValue {
         self.texts.get(key).into()

@@ -75,11 +75,11 @@ fn missing_files_of_a_host_are_reported() {
         errors_of(&[&["serve", "--dir", "missing"], &with_tls("missing.pem"), &with_tls(&invalid)]);
     expect![[r#"
         $ serve --dir missing
-        error: there is no folder missing
+        error: cannot serve missing: no such directory
         $ serve --port 0 --cert missing.pem --key missing.pem
         error: cannot read missing.pem: no such file
         $ serve --port 0 --cert TMP/invalid.pem --key TMP/invalid.pem
-        error: there is no certificate in PEM form in TMP/invalid.pem
+        error: no PEM certificate in TMP/invalid.pem
     "#]]
     .assert_eq(&errors);
 }
@@ -158,17 +158,17 @@ fn empty_and_binary_files_are_rejected() {
     let errors = |command| errors_of(&[&[command, &empty], &[command, &pdf], &[command, "-"]]);
     expect![[r#"
         $ play TMP/empty.raft
-        error: TMP/empty.raft: the file is empty: a script, a lesson or a saved run can be opened
+        error: TMP/empty.raft: the file is empty; expected a script, a lesson or a saved run
         $ play TMP/slides.pdf
-        error: TMP/slides.pdf: this is no text in UTF-8: a script, a lesson or a saved run can be opened
+        error: TMP/slides.pdf: the file is not UTF-8 text; expected a script, a lesson or a saved run
         $ play -
-        error: -: the file is empty: a script, a lesson or a saved run can be opened
+        error: -: the file is empty; expected a script, a lesson or a saved run
         $ trace TMP/empty.raft
-        error: TMP/empty.raft: the file is empty: a script, a lesson or a saved run can be opened
+        error: TMP/empty.raft: the file is empty; expected a script, a lesson or a saved run
         $ trace TMP/slides.pdf
-        error: TMP/slides.pdf: this is no text in UTF-8: a script, a lesson or a saved run can be opened
+        error: TMP/slides.pdf: the file is not UTF-8 text; expected a script, a lesson or a saved run
         $ trace -
-        error: -: the file is empty: a script, a lesson or a saved run can be opened
+        error: -: the file is empty; expected a script, a lesson or a saved run
     "#]].assert_eq(&["play", "trace"].map(errors).concat());
 }
 

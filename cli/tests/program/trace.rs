@@ -54,17 +54,20 @@ fn untraceable_input_is_reported() {
     assert_eq!((done.code, done.out.as_str()), (Some(1), ""));
     expect![[r#"
         -:1: cannot trace this run: raft.tla sends one entry at a time, but max-entries is 2; set it to 1 at the start of the script
+          |
+        1 | set max-entries 2
+          | ^^^^^^^^^^^^^^^^^
     "#]].assert_eq(&done.err);
     let done = call_with(&["trace", "-"], b"{}");
     expect![[r#"
-        error: a trace is written of a script only
+        error: cannot trace a saved run: only scripts and lessons can be traced
     "#]]
     .assert_eq(&done.err);
     let script = file("itself.raft", SCRIPT);
     let done = call(&["trace", &script, "--out", &script]);
     assert_eq!(done.code, Some(2));
     expect![[r#"
-        error: SCRIPT is the script; name another file for its trace
+        error: cannot write the trace to SCRIPT: that would overwrite the script
     "#]]
     .assert_eq(&done.err.replace(&script, "SCRIPT"));
     assert_eq!(fs::read(&script).ok().as_deref(), Some(SCRIPT));

@@ -55,7 +55,7 @@ pub enum Notice {
     NothingToUndo,
     /// There is nothing to redo.
     NothingToRedo,
-    /// There is no moment of the requested kind in that direction.
+    /// There is no earlier or later event of the requested kind.
     NoSuchMoment,
     /// A saved run cannot be replayed.
     Run(RunError),

@@ -15,7 +15,7 @@ pub struct Explanation {
     pub server: Option<ServerId>,
     /// The text, which describes the event and its reason.
     pub text: String,
-    /// Whether the event is worth reading about later. Votes, role changes, log changes, commits
+    /// Whether the event is significant enough to keep in the event list. Votes, role changes, log changes, commits
     /// and faults are; routine heartbeats and their replies are not.
     pub key_moment: bool,
     /// The disabled rules that would have prevented the event.

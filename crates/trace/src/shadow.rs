@@ -51,6 +51,7 @@ impl Shadow {
             | Effect::Ignored {
                 reason:
                     Reason::StaleTerm { .. }
+                    | Reason::StaleRequest
                     | Reason::NotCandidate
                     | Reason::NotLeader
                     | Reason::AlreadyMatched(_)

@@ -73,6 +73,7 @@ const STEPS: &[TestStep] = &[
         needs: &[&[
             Need::System(&tools::NATS),
             Need::System(&tools::CURL),
+            Need::System(&tools::GO),
             Need::System(&tools::OPENSSL),
         ]],
         run: native,

@@ -168,6 +168,9 @@ pub static CADDY: System = System { what: "Caddy", program: "caddy", packages: &
 
 pub static CURL: System = System { what: "curl", program: "curl", packages: &["curl"] };
 
+/// Go, which compiles the tracing file for the MIT lab in its test.
+pub static GO: System = System { what: "Go", program: "go", packages: &["golang-go"] };
+
 pub static OPENSSL: System = System { what: "OpenSSL", program: "openssl", packages: &["openssl"] };
 
 pub static NODE: System =

@@ -25,7 +25,7 @@ impl Reading {
         };
         let mut turns: Vec<StoredTurn> =
             self.checkpoints().filter(|it| !it.is_repeated).filter_map(turn).collect();
-        // Revealing an answer is a step that changes nothing else.
+        // Revealing an answer creates a duplicate checkpoint.
         turns.dedup();
         let (slug, answers) = (self.lesson.slug.as_str().into(), Answers::clone(&self.at.answers));
         StoredReading { slug, shut: self.is_closed, turns, answers }
@@ -39,7 +39,7 @@ impl Reading {
         Some(reading)
     }
 
-    /// Describes the progress to the other pages in a room.
+    /// Describes the progress to the other clients in a room.
     pub(crate) fn shown(&self, is_off_the_path: bool) -> ShownLesson {
         let position = &self.at.position;
         ShownLesson {
@@ -54,7 +54,7 @@ impl Reading {
         }
     }
 
-    /// Returns the reading that matches another page's progress, with `turns` as the way back.
+    /// Returns the reading that matches another client's progress, with `turns` as its earlier checkpoints.
     /// Returns `None` if `current` already matches or the progress does not fit the lesson.
     pub(crate) fn mirrored(
         current: Option<&Self>,

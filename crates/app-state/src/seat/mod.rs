@@ -42,7 +42,7 @@ impl Seats {
     }
 
     /// Returns the questions to ask before `command` is executed, and the cluster they are about.
-    /// If the running clock causes the command (`is_automatic`), routine inputs raise no questions.
+    /// If the running clock causes the command (`is_automatic`), routine inputs are skipped.
     pub(crate) fn turn_before(
         &self,
         cluster: &Rc<Cluster>,
@@ -103,7 +103,7 @@ impl Seats {
     }
 }
 
-/// Advances the clock to one microsecond before the event, so that the message is drawn at the seat.
+/// Advances the clock to one microsecond before the event, so that the message is drawn arriving at the user's server.
 fn just_before(cluster: &Rc<Cluster>, command: &Command) -> Rc<Cluster> {
     let due = cluster.next().filter(|_| *command == Command::Step);
     let last = due.map_or(0, |(at, _)| at.saturating_sub(1));

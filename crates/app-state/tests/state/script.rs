@@ -48,7 +48,7 @@ fn an_unreachable_cluster_state_is_rejected_before_it_is_shown() {
     };
     let message = rejection(Action::play_script);
     assert_eq!(rejection(Action::load_scenario), message);
-    expect!["3: no run of Raft leads to this table: the entries of term 2 begin at two places, but a term has at most one leader (Election Safety) (`boot!` starts from it all the same)"].assert_eq(&message);
+    expect!["3: Raft cannot reach this state: the entries of term 2 start at two different positions, but a term has at most one leader (Election Safety); use `boot!` to start from it anyway"].assert_eq(&message);
     assert_eq!(playing(&script.replace("boot S1", "boot! S1")).cluster().nodes().len(), 3);
 }
 
@@ -68,7 +68,7 @@ fn expectations_are_checked_with_the_preceding_line() {
     let Some(Notice::Script(error)) = page.0.ui().notice() else {
         panic!("the last line expects what is not so: {:?}", page.0.ui().notice());
     };
-    expect!["10: expected leader S1, but nobody leads"].assert_eq(&error.to_string());
+    expect!["10: expected leader S1, but there is no leader"].assert_eq(&error.to_string());
 }
 
 #[test]

@@ -315,7 +315,7 @@ fn reasons() -> Vec<Reason> {
         Reason::LeaseMayHold,
         Reason::StaleRequest,
     ];
-    assert!(all.iter().map(number).eq(0..=15));
+    assert!(all.iter().map(number).eq(0..=16));
     all
 }
 

@@ -90,7 +90,7 @@ fn large_messages_hit_the_work_limit() {
 fn in_flight_messages_are_limited() {
     let mut script = "cluster 3\nhold\ntimeout S1\n".to_string();
     (0..20).for_each(|_| script += "duplicate all\n");
-    expect!["12: the table holds at most 1000 notes"].assert_eq(&error_of(&script).to_string());
+    expect!["12: at most 1000 messages can be in flight"].assert_eq(&error_of(&script).to_string());
 }
 
 #[test]

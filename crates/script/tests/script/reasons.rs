@@ -5,13 +5,28 @@ use script::transcript;
 use test_support::cases::cases;
 use test_support::schedule::{Schedule, all_features};
 
-/// Parses a term, or an `index@term` as a key that orders logs by how up-to-date they are.
-fn rank(word: &str) -> (u64, u64) {
+/// A term or an `index@term`, ordered the way logs are compared (§5.4.1).
+#[derive(PartialEq, PartialOrd)]
+struct Operand {
+    term: u64,
+    index: u64,
+}
+
+fn operand(word: &str) -> Operand {
     let number = |digits: &str| {
         digits.trim_matches(|c: char| !c.is_ascii_digit()).parse().expect("the operand is a number")
     };
-    word.split_once('@')
-        .map_or_else(|| (number(word), 0), |(index, term)| (number(term), number(index)))
+    let (index, term) = word.split_once('@').unwrap_or(("0", word));
+    Operand { term: number(term), index: number(index) }
+}
+
+/// Returns the words on both sides of `operator` in the reason of a rejected or ignored message.
+fn operands(line: &str, operator: &str) -> Option<(Operand, Operand)> {
+    if !(line.contains(" refuses the ") || line.contains(" ignores the ")) {
+        return None;
+    }
+    let (before, after) = line.split_once(operator)?;
+    Some((operand(before.rsplit(' ').next()?), operand(after.split(' ').next()?)))
 }
 
 fn transcript_of(schedule: &Schedule) -> String {
@@ -28,21 +43,14 @@ proptest! {
     #[test]
     fn every_printed_comparison_is_true(schedule in all_features(40..100)) {
         for line in transcript_of(&schedule).lines() {
-            let words: Vec<&str> = line.split(' ').collect();
-            for window in words.windows(3) {
-                if let [left, "<", right] = window {
-                    prop_assert!(rank(left) < rank(right), "{}", line);
-                }
+            if let Some((left, right)) = operands(line, " < ") {
+                prop_assert!(left < right, "{}", line);
             }
-            if let Some((_, reason)) = line.split_once(" instead of ") {
-                let ours = words[words.iter().position(|word| *word == "instead").unwrap_or(1) - 1];
-                let (ours, prev) = (rank(ours), rank(reason.split(' ').next().unwrap_or_default()));
-                prop_assert!(ours.1 == prev.1 && ours.0 != prev.0, "{}", line);
+            if let Some((ours, prev)) = operands(line, " instead of ") {
+                prop_assert!(ours.index == prev.index && ours.term != prev.term, "{}", line);
             }
-            if let Some((before, after)) = line.split_once(" in a log up to ") {
-                let missing = rank(before.rsplit(' ').next().unwrap_or_default());
-                let last = rank(after.split(' ').next().unwrap_or_default());
-                prop_assert!(last.1 < missing.1, "{}", line);
+            if let Some((missing, last)) = operands(line, " in a log up to ") {
+                prop_assert!(last.index < missing.index, "{}", line);
             }
         }
     }

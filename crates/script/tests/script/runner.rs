@@ -174,7 +174,7 @@ fn blocked_messages_are_selected_only_if_there_are_no_others() {
     let cluster = cluster_after(&format!("{before}deliver all"));
     assert!(cluster.network().envelopes().iter().any(|envelope| envelope.to.number() == 3));
     let refused = error_of(&format!("{before}deliver S1->S3"));
-    expect!["5: S3 is paused: note #2 waits until it is resumed"].assert_eq(&refused);
+    expect!["5: cannot deliver message #2: S3 is paused"].assert_eq(&refused);
     assert_eq!(error_of(&format!("{before}deliver *->S3")), refused);
 }
 

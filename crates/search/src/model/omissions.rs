@@ -1,4 +1,4 @@
-//! The behavior that a model leaves out. A search that finds nothing says nothing about it.
+//! The behavior that a model leaves out. A search cannot rule out violations that depend on it.
 
 use std::fmt;
 

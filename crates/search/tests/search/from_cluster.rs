@@ -99,9 +99,11 @@ fn a_second_vote_is_unsafe_while_its_write_is_pending() {
     assert_eq!(violated_after(script), Property::ElectionSafety);
 }
 
-/// S2 has granted S1 a lease, and S3 starts an election that is not forced.
-const LEASED: &str = "cluster 3\nset lease on\nhold\ntimeout S1\nsettle\nrequest \"a\"\nsettle\nread\n\
-                      settle\ntimer S3 0ms\nrun 0ms\n";
+/// S2 has granted S1 a lease. S3 has not heard from S1 for an election timeout, and starts an
+/// election.
+const LEASED: &str = "cluster 3\nset lease on\nhold\ntimeout S1\nsettle\nrequest \"a\"\nsettle\n\
+                      cut S1->S3\ntimer S3 1s\nrun 160ms\nsettle\nread\nsettle\nheal\n\
+                      timer S3 0ms\nrun 0ms\n";
 
 #[test]
 fn a_vote_during_a_lease_can_cause_a_stale_read() {

@@ -140,7 +140,7 @@ fn invalid_goals_are_rejected() {
     let goals = ["S4 leader", "S1 leads", "leader then", "", "S1 leader leader"];
     let errors = goals.map(|text| SearchGoal::read(text, 3).expect_err(text).to_string());
     expect![[r#"
-        there is no server S4
+        server S4 does not exist
         unknown server condition `leads`; did you mean `leader`?
         expected a condition (leader, leaders, agreed, committed, leaderless, notes, note, time, safe, violated, members, read, broken), found the end of the line
         expected a condition (leader, leaders, agreed, committed, leaderless, notes, note, time, safe, violated, members, read, broken), found the end of the line
